@@ -28,7 +28,7 @@ func (c *Client) Artifact(ctx context.Context, a Artifact) ([]byte, error) {
 	if err != nil || ref.repository.Scheme != "oci" {
 		return nil, request{kind: "artifact", version: a.Version}.wrap(errors.New("its URL is not a valid oci:// URL"))
 	}
-	ref.tagSyntax = tagsWithPrefixV
+	ref.tagSyntax = fluxTags
 	ref.mediaType = a.MediaType
 	if strings.HasPrefix(ref.version, semverPrefix) {
 		ref.tagFilter = a.TagFilter

@@ -29,6 +29,8 @@ type cacheEntry struct {
 	Resolved string `json:"resolved,omitempty"`
 }
 
+func (e cacheEntry) isMutable() bool { return e.Resolved != "" }
+
 var fullDigest = regexp.MustCompile(`^([0-9a-f]{40}|[0-9a-f]{64})$`)
 
 func newCache(dir string) cache {

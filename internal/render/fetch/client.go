@@ -1,36 +1,7 @@
-// Package fetch provides remote charts, artifacts, files and git revisions: from a local
-// copy, from the cache or, if that is enabled, from the hosts that are allowed.
-//
-// Up to eight downloads run at a time.
-//
-// An OCIRepository follows Flux's rules: a range also matches tags that begin with v, and semverFilter
-// and layerSelector.mediaType apply. Without a selector, the chart layer or else the first layer is
-// used. If the artifact is built from this repository, the work tree is used instead, unless the source
-// names an exact version or a digest.
-//
-// # Charts from the tags of a clone
-//
-// The version that a tag supplies depends on its Chart.yaml:
-//
-//   - If it has a real version, the tag supplies that version. If several tags have it, the one named
-//     after it counts. Without such a tag, all must have the same chart.
-//   - If it has 0.0.0, or the same 0.1.0 or 0.0.x at every tag, the tag supplies the version in the
-//     tag's name, unless that name is for another chart.
-//
-// The second case needs a sign that the chart is not a vendored copy: it is at the top of the
-// repository, a tag has its name, or it changes between tags outside a folder such as vendor or
-// third_party. The publisher then sets the version when packaging, and so does check. It also sets that
-// of file:// dependencies with the same placeholder, and an appVersion such as main. Other dependencies
-// come from --source, the cache or --fetch, and the report names one that is missing.
-//
-// An exact version is found quickly if a tag is named after it, however many tags the clone has. A
-// range, a version that may be a placeholder, and one without such a tag need a look at every tag. That
-// is done once for all charts of the clone.
 package fetch
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -83,13 +54,16 @@ type Resolution struct {
 // Client fetches remote sources. It returns the same result for the same request for as long as it
 // lives, and is safe for concurrent use.
 type Client struct {
-	options       Options
+	options Options
+	// localCopies is options.Local, by normalized URL.
 	localCopies   map[string]string
 	cache         cache
 	network       network
 	downloadSlots chan struct{}
-	offline       func() *Client
+	// offline returns a client with the same options that opens no connection.
+	offline func() *Client
 
+	// These remember results, also errors, so that both revisions of a comparison see the same content.
 	contents     memo[request, []byte]
 	revisions    memo[request, gitRevision]
 	indexes      memo[string, *repo.IndexFile]
@@ -149,7 +123,7 @@ func (c *Client) noteRefusal(err error) {
 }
 
 func (c *Client) recordResolution(r request, e cacheEntry, cached bool) {
-	if e.Resolved == "" {
+	if !e.isMutable() {
 		return
 	}
 	c.mu.Lock()
@@ -191,61 +165,6 @@ func (e *hostError) Unwrap() error { return ErrHostNotAllowed }
 
 func (e *hostError) Error() string {
 	return fmt.Sprintf("the host %s %s; if you trust it, add --fetch-allow %[1]s", e.host, e.reason)
-}
-
-// cachedOrDownloaded returns the digest of a request's content, which is in the cache afterwards. intact verifies
-// cached content, and download stores new content. A mutable reference is resolved again if downloads are enabled.
-func (c *Client) cachedOrDownloaded(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
-	defer func() { c.noteRefusal(err) }()
-
-	if e, ok := c.cache.lookup(r); ok && (e.Resolved == "" || !c.options.Enabled) && intact(e.Digest) {
-		c.recordResolution(r, e, true)
-		return e.Digest, nil
-	}
-
-	if err := c.checkHost(Host(r.source)); err != nil {
-		return "", err
-	}
-
-	c.downloadSlots <- struct{}{}
-	defer func() { <-c.downloadSlots }()
-	if c.options.Progress != nil {
-		c.mu.Lock()
-		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.String()))
-		c.mu.Unlock()
-	}
-
-	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
-	defer cancel()
-	e, err := download(ctx)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
-		return "", fmt.Errorf("the download did not finish in time (the limit is %s): %w", downloadTimeout, ctx.Err())
-	}
-	if err != nil {
-		return "", err
-	}
-	c.recordResolution(r, e, false)
-	return e.Digest, c.cache.storeEntry(r, e)
-}
-
-// cachedOrDownloadedContent is cachedOrDownloaded for content that is one file. For a mutable
-// reference, download also returns what it resolved to.
-func (c *Client) cachedOrDownloadedContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
-	var data []byte
-	intact := func(digest string) bool {
-		data = c.cache.content(digest)
-		return data != nil
-	}
-	_, err := c.cachedOrDownloaded(ctx, r, intact, func(ctx context.Context) (e cacheEntry, err error) {
-		if data, e.Resolved, err = download(ctx); err == nil {
-			e.Digest, err = c.cache.storeContent(data)
-		}
-		return e, err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return data, nil
 }
 
 // sourceError is an error whose text is safe to print.

@@ -4,14 +4,19 @@ import (
 	"context"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"sync"
+
+	chart "helm.sh/helm/v4/pkg/chart/v2"
+	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// clone is the git repository that contains a folder of --source. All of its charts share it.
+// clone is the git repository around a folder that the user gave as a local copy of charts (--source
+// URL=PATH). Its tags hold their earlier versions.
 type clone struct {
 	// prefix is that folder's path from the repository's root.
 	prefix string
@@ -22,7 +27,7 @@ type clone struct {
 	chartsOfHead []string
 	folder       string
 
-	// mu is held while an objectReader uses objects.
+	// mu guards objects, which caches the trees and files that have been read.
 	mu      sync.Mutex
 	objects map[string]gitObject
 }
@@ -39,7 +44,7 @@ func openClone(ctx context.Context, folder string) (*clone, error) {
 
 	prefix, err := git.Run(ctx, folder, "rev-parse", "--show-prefix")
 	if err != nil {
-		return nil, ctx.Err()
+		return nil, ctx.Err() // git fails outside a repository, which is no error here
 	}
 	listing, err := git.Run(ctx, folder, "for-each-ref", "--format=%(objectname) %(refname:strip=2)", "refs/tags")
 	if err != nil {
@@ -69,4 +74,71 @@ func chartsOfHead(ctx context.Context, folder string) []string {
 		}
 	}
 	return dirs
+}
+
+const chartFile = "Chart.yaml"
+
+// chartsAt reads the chart from each tag that has it, in the first of its folders.
+func (c *clone) chartsAt(ctx context.Context, name string, tags []gitTag) ([]taggedChart, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	objects, err := startReader(ctx, c.folder, c.objects)
+	if err != nil {
+		return nil, err
+	}
+	defer objects.stop()
+
+	roots, err := objects.read(lists.Map(tags, func(t gitTag) string { return t.id + "^{tree}" }))
+	if err != nil {
+		return nil, err
+	}
+
+	// roots, folders, files and charts have one item for each tag. A missing git object is a zero value.
+	charts := make([]taggedChart, len(tags))
+	parsed := map[string]*chart.Metadata{} // by the id of the file, which most tags share
+	for _, dir := range c.chartFolders(name) {
+		folders, err := objects.readPath(roots, dir)
+		if err != nil {
+			return nil, err
+		}
+		files, err := objects.readPath(folders, chartFile)
+		if err != nil {
+			return nil, err
+		}
+
+		for i, file := range files {
+			if parsed[file.id] == nil {
+				parsed[file.id] = parseChartFile(file.data)
+			}
+			if metadata := parsed[file.id]; metadata.Name == name {
+				charts[i] = taggedChart{tag: tags[i].name, dir: dir, treeID: folders[i].id, metadata: metadata}
+				roots[i] = gitObject{} // the other folders are not searched
+			}
+		}
+	}
+	return lists.Filter(charts, func(c taggedChart) bool { return c.metadata != nil }), nil
+}
+
+// chartFolders lists where a chart may be: where HEAD has it, and the usual places where it may have been.
+func (c *clone) chartFolders(name string) []string {
+	dirs := slices.Clone(c.chartsOfHead)
+	// A repository of many charts names their folders after them. Searching all at every tag would be slow.
+	if named := lists.Filter(dirs, func(dir string) bool { return path.Base(dir) == name }); len(named) > 0 {
+		dirs = named
+	}
+	// A vendored copy lies deeper than the chart itself.
+	slices.SortStableFunc(dirs, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
+
+	const maxFolders = 20
+	dirs = append(dirs[:min(len(dirs), maxFolders)], ".", name, "charts/"+name)
+	return lists.Distinct(lists.Map(dirs, func(dir string) string { return path.Join(c.prefix, dir) }))
+}
+
+// parseChartFile returns empty metadata for invalid YAML.
+func parseChartFile(text []byte) *chart.Metadata {
+	metadata := new(chart.Metadata)
+	if yaml.Unmarshal(text, metadata) != nil {
+		return new(chart.Metadata)
+	}
+	return metadata
 }

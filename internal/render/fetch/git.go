@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -72,6 +70,7 @@ func (c *Client) hasCommit(ctx context.Context, commit string) bool {
 }
 
 // downloadRevision resolves ref on the server, and fetches its commit unless the cache has it.
+// The entry's Digest is that commit.
 func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e cacheEntry, err error) {
 	err = c.cache.withTempDir(func(temp string) error {
 		gitDir := filepath.Join(temp, "repository")
@@ -90,15 +89,20 @@ func (c *Client) downloadRevision(ctx context.Context, url, ref string) (e cache
 			return err
 		}
 
-		// The move fails if the target exists. Then another run was faster, or the cached copy is
-		// damaged.
-		target := c.cache.gitDir(e.Digest)
-		if moveIntoPlace(gitDir, target) == nil || c.hasCommit(ctx, e.Digest) || ctx.Err() != nil {
-			return ctx.Err()
-		}
-		return cmp.Or(moveIntoPlace(target, filepath.Join(temp, "damaged")), moveIntoPlace(gitDir, target))
+		return c.storeRepository(ctx, gitDir, e.Digest, temp)
 	})
 	return e, err
+}
+
+// storeRepository moves a fetched repository into the cache. If the cache has that folder already, then
+// either another run was faster, or the folder is damaged, and is moved to temp to be deleted.
+func (c *Client) storeRepository(ctx context.Context, gitDir, commit, temp string) error {
+	target := c.cache.gitDir(commit)
+	isStored := moveIntoPlace(gitDir, target) == nil || c.hasCommit(ctx, commit)
+	if isStored || ctx.Err() != nil { // a canceled check does not show damage
+		return ctx.Err()
+	}
+	return cmp.Or(moveIntoPlace(target, filepath.Join(temp, "damaged")), moveIntoPlace(gitDir, target))
 }
 
 func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (string, error) {
@@ -126,62 +130,4 @@ func findCommit(ctx context.Context, gitDir, id string) (string, error) {
 		return "", cmp.Or(ctx.Err(), errNoSuchRef)
 	}
 	return commit, nil
-}
-
-// gitRemote runs a command that contacts url. git cannot limit redirects to allowed hosts, so
-// it follows none, and is run again with the URL to which the server points.
-func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
-	run := func(url string) (string, error) {
-		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
-	}
-	out, err := run(url)
-	// git reports a redirect as an error with the HTTP status 30x.
-	if err == nil || !strings.Contains(err.Error(), "returned error: 30") {
-		return out, err
-	}
-	// GitLab's usual redirect is tried directly: git may have a CA or a proxy that this program lacks.
-	if suffixed := strings.TrimRight(url, "/") + ".git"; Host(suffixed) == Host(url) {
-		if out, err := run(suffixed); err == nil {
-			return out, nil
-		}
-	}
-	moved, err := c.movedRepository(ctx, url)
-	if err != nil {
-		return "", err
-	}
-	return run(moved)
-}
-
-var errGitRedirect = errors.New("the server redirects to another URL; use that URL, or give a clone with --source URL=PATH")
-
-// movedRepository follows the redirects of a renamed repository. git resolves host names itself, so
-// their addresses cannot be checked here: every host must be allowed by name.
-func (c *Client) movedRepository(ctx context.Context, url string) (string, error) {
-	const discovery = "/info/refs"
-	hostCheckingTransport := c.newTransport(ctx, Host(url), nil)
-	defer hostCheckingTransport.close()
-	hostCheckingTransport.onlyAllowedHosts = true
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimRight(url, "/")+discovery+"?service=git-upload-pack", http.NoBody)
-	if err != nil {
-		return "", errGitRedirect
-	}
-	resp, err := (&http.Client{Transport: hostCheckingTransport}).Do(req)
-	if errors.Is(err, ErrHostNotAllowed) {
-		return "", err
-	} else if err != nil {
-		return "", cmp.Or(ctx.Err(), errGitRedirect)
-	}
-	defer resp.Body.Close()
-
-	target := *resp.Request.URL
-	target.User = nil
-	target.RawQuery = ""
-	if target.Scheme == req.URL.Scheme && hostOf(&target) == hostOf(req.URL) {
-		target.User = req.URL.User
-	}
-	moved, isRepository := strings.CutSuffix(target.String(), discovery)
-	if !isRepository || resp.Request.Response == nil || !c.allows(Host(moved)) {
-		return "", errGitRedirect
-	}
-	return moved, nil
 }

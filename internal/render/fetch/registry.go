@@ -88,18 +88,22 @@ func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, re
 	case isRange && rangeErr != nil:
 		return nil, "", fmt.Errorf("invalid version range: %w", rangeErr)
 	case isRange:
-		// Search the tags below.
+		return c.pullHighest(ctx, repository, ref, constraint)
 	case rangeErr != nil: // a digest, or a tag such as "latest"
 		return pullLayer(ctx, repository, ref.version, ref.mediaType)
 	case validTag.MatchString(ref.version):
 		// "1.2" and "1.x" can be a tag or a range. The tag wins, and an OCIRepository never treats it
 		// as a range.
 		data, resolved, err = pullLayer(ctx, repository, ref.version, ref.mediaType)
-		if !errors.Is(err, errdef.ErrNotFound) || ref.tagSyntax == tagsWithPrefixV {
+		if !errors.Is(err, errdef.ErrNotFound) || ref.tagSyntax == fluxTags {
 			return data, resolved, err
 		}
 	}
+	return c.pullHighest(ctx, repository, ref, constraint)
+}
 
+// pullHighest downloads the highest tag in a range, and returns its version.
+func (c *Client) pullHighest(ctx context.Context, repository *remote.Repository, ref chartRef, constraint *semver.Constraints) (data []byte, resolved string, err error) {
 	tags, err := c.registryTags.get(fmt.Sprint(repository.Reference, repository.PlainHTTP), func() (all []string, err error) {
 		err = repository.Tags(ctx, "", func(page []string) error {
 			all = append(all, page...)
@@ -118,37 +122,14 @@ func (c *Client) pullFrom(ctx context.Context, repository *remote.Repository, re
 	return data, strings.ReplaceAll(tag, "_", "+"), err
 }
 
-// tagSyntax says which tags of a registry count as versions.
-type tagSyntax int
-
-const (
-	// tagsWithUnderscore are Helm's: strict versions, with "_" for "+".
-	tagsWithUnderscore tagSyntax = iota
-	// tagsWithPrefixV, those of a Flux OCIRepository, may begin with "v".
-	tagsWithPrefixV
-	// tagsWithEither may have both. That is so for a URL that names the chart, as in Argo CD, and for
-	// an OCIRepository that selects Helm's layer.
-	tagsWithEither
-)
-
-func (rule tagSyntax) parse(tag string) (*semver.Version, error) {
-	if rule != tagsWithPrefixV {
-		tag = strings.ReplaceAll(tag, "_", "+")
-	}
-	if rule != tagsWithUnderscore {
-		tag = strings.TrimPrefix(tag, "v")
-	}
-	return semver.StrictNewVersion(tag)
-}
-
 func (r chartRef) highestTag(tags []string, constraint *semver.Constraints) (string, error) {
 	filter, err := regexp.Compile(r.tagFilter)
 	if err != nil {
 		return "", fmt.Errorf("invalid semverFilter: %w", err)
 	}
 	rule := r.tagSyntax
-	if rule == tagsWithPrefixV && r.mediaType == registry.ChartLayerMediaType {
-		rule = tagsWithEither
+	if rule == fluxTags && r.mediaType == registry.ChartLayerMediaType {
+		rule = helmOrFluxTags
 	}
 	var best string
 	var highest *semver.Version

@@ -27,7 +27,8 @@ func withScheme(raw string) string {
 		return raw
 	}
 	if m := scpLike.FindStringSubmatch(raw); m != nil {
-		return "ssh://" + m[1] + m[3] + "/" + strings.TrimPrefix(m[2]+m[4], "/")
+		authority, path := m[1]+m[3], m[2]+m[4] // only one of the two alternatives has matched
+		return "ssh://" + authority + "/" + strings.TrimPrefix(path, "/")
 	}
 	return "oci://" + raw
 }

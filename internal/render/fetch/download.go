@@ -1,0 +1,67 @@
+package fetch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+)
+
+// cachedOrDownloaded makes sure that the cache has the content of a request, and returns its digest.
+// An exact version is downloaded once. A mutable reference, such as a branch or a range, is resolved
+// again in every run that may use the network.
+//
+// intact verifies cached content. download fetches new content and stores it.
+func (c *Client) cachedOrDownloaded(ctx context.Context, r request, intact func(digest string) bool, download func(context.Context) (cacheEntry, error)) (_ string, err error) {
+	defer func() { c.noteRefusal(err) }()
+
+	cached, isCached := c.cache.lookup(r)
+	mustResolveAgain := cached.isMutable() && c.options.Enabled
+	if isCached && !mustResolveAgain && intact(cached.Digest) {
+		c.recordResolution(r, cached, true)
+		return cached.Digest, nil
+	}
+
+	if err := c.checkHost(Host(r.source)); err != nil {
+		return "", err
+	}
+
+	c.downloadSlots <- struct{}{}
+	defer func() { <-c.downloadSlots }()
+	if c.options.Progress != nil {
+		c.mu.Lock()
+		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.String()))
+		c.mu.Unlock()
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
+	defer cancel()
+	e, err := download(ctx)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
+		return "", fmt.Errorf("the download did not finish in time (the limit is %s): %w", downloadTimeout, ctx.Err())
+	}
+	if err != nil {
+		return "", err
+	}
+	c.recordResolution(r, e, false)
+	return e.Digest, c.cache.storeEntry(r, e)
+}
+
+// cachedOrDownloadedContent is cachedOrDownloaded for content that is one file. For a mutable
+// reference, download also returns what it resolved to.
+func (c *Client) cachedOrDownloadedContent(ctx context.Context, r request, download func(context.Context) (data []byte, resolved string, err error)) ([]byte, error) {
+	var data []byte // set by whichever callback supplies the content, so that it is read only once
+	intact := func(digest string) bool {
+		data = c.cache.content(digest)
+		return data != nil
+	}
+	_, err := c.cachedOrDownloaded(ctx, r, intact, func(ctx context.Context) (e cacheEntry, err error) {
+		if data, e.Resolved, err = download(ctx); err == nil {
+			e.Digest, err = c.cache.storeContent(data)
+		}
+		return e, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return data, nil
+}
