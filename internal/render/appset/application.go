@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 
 	"k8s.io/apimachinery/pkg/util/strategicpatch"
 
@@ -45,7 +46,7 @@ func (e *expansion) applyTemplatePatch(app, params object) (object, error) {
 	if err != nil {
 		return nil, err
 	}
-	if e.allowsExternal && IsOpaque(text) { // the patch depends on data outside the repository
+	if e.dependsOnExternalData(text) { // the patch is unknown, and can be skipped unless it may change what is deployed
 		if patchesSource.MatchString(e.set.Spec.TemplatePatch) {
 			return nil, errors.New("the Application's source depends on data from outside the repository")
 		}
@@ -103,3 +104,6 @@ func isEmpty(value any) bool {
 	}
 	return value == nil || value == "" || value == false || value == 0.0
 }
+
+// patchesSource matches a templatePatch that may change the sources of an Application.
+var patchesSource = regexp.MustCompile(`source|to\w*(Yaml|Json)`)

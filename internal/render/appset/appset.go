@@ -1,5 +1,3 @@
-// Package appset expands an Argo CD ApplicationSet into the Applications that its
-// controller would create. It follows Argo CD 3.5 and opens no connection.
 package appset
 
 import (
@@ -119,12 +117,12 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 		return errors.New("the entry has no generator")
 	}
 	for _, kind := range kinds {
-		rows, err := e.generate(kind, entry, nil, 0)
+		sets, err := e.generate(kind, entry, nil, 0)
 		if err != nil {
 			return err
 		}
 		template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
-		for _, r := range rows {
+		for _, r := range sets {
 			name, data, err := e.renderApplication(template, r.params)
 			if err != nil {
 				if len(r.files) > 0 {

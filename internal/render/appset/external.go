@@ -2,32 +2,34 @@ package appset
 
 import (
 	"fmt"
-	"maps"
-	"regexp"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // GenerateOpaque returns the Applications that a set may generate from data outside the input, such as
-// pull requests. Each stands for any number of real ones, and has placeholders where that data goes.
-// Generate returns the others. An error means that nothing can be said about them.
+// pull requests. Each stands for any number of real ones, and has placeholders where that data goes:
+//
+//	generators: [{pullRequest: {}}]
+//	template: {spec: {source: {path: "previews/{{number}}"}}}   # becomes previews/opaque0text
+//
+// That still shows which files they may deploy. Generate returns the other Applications.
+// An error means that nothing can be said about them.
 func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 	e, err := newExpansion(set, env)
 	if err != nil {
 		return nil, err
 	}
-	e.allowsExternal = true
+	e.usesPlaceholders = true
 	var apps []Application
 	for _, entry := range e.set.Spec.Generators {
 		for _, kind := range generatorKinds(entry) {
-			rows, err := e.generate(kind, entry, nil, 0)
+			sets, err := e.generate(kind, entry, nil, 0)
 			if err != nil {
 				return nil, err
 			}
 			template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
-			for _, r := range rows {
+			for _, r := range sets {
 				if !r.isExternal {
 					continue
 				}
@@ -56,79 +58,38 @@ var externalParameters = map[string][]string{
 	},
 }
 
-// externalRow returns the row (set of parameters) that stands for all of a generator's results outside
-// the input.
-func (e *expansion) externalRow(kind string, g generator) (row, error) {
+// externalSet returns the paramSet that stands for all of a generator's results outside the input. It
+// lacks the unknown parameters, which makes the template write a placeholder for any text. The name of a
+// cluster gets a placeholder of its own, since it is known not to be that of a cluster in the input.
+func (e *expansion) externalSet(kind string, g generator) (paramSet, error) {
 	knownParams := object{}
 	if kind == "clusters" && !g.FlatList {
 		knownParams = object{"name": otherCluster, "nameNormalized": otherCluster}
 	}
 	params, err := e.withValues(knownParams, g.Values)
 	names, isKnownKind := externalParameters[kind]
-	return row{params: params, isExternal: true, externalParams: names, mayHaveAnyParam: !isKnownKind}, err
-}
-
-// withoutOverridden removes the parameters that outside data of another row may override.
-func withoutOverridden(params object, over row) object {
-	maps.DeleteFunc(params, func(key string, _ any) bool {
-		top, _, _ := strings.Cut(key, ".")
-		return slices.Contains(over.externalParams, top)
-	})
-	return params
-}
-
-// mergeExternal returns the rows that a merge generator may produce where one of the two rows is
-// external, so that its merge key is unknown. Keys are unique, so those in matchedKeys can match
-// nothing else.
-func (e *expansion) mergeExternal(bases, overrides []row, keys []string, matchedKeys map[string]bool) ([]row, error) {
-	var out []row
-	for _, base := range bases {
-		for _, over := range overrides {
-			known := over
-			if over.isExternal {
-				known = base
-			}
-			key, err := mergeKey(known.params, keys)
-			if err != nil {
-				return nil, err
-			}
-			bothKnown := !base.isExternal && !over.isExternal
-			if bothKnown || !known.isExternal && matchedKeys[key] {
-				continue
-			}
-			from := base
-			if over.mayHaveAnyParam {
-				from.params = nil
-			}
-			merged, err := e.mergeRows(from, over)
-			if err != nil {
-				return nil, err
-			}
-			out = append(out, merged)
-			if len(out) > maxApplications {
-				return nil, errTooMany
-			}
-		}
-	}
-	return out, nil
+	return paramSet{params: params, isExternal: true, externalParams: names, mayHaveAnyParam: !isKnownKind}, err
 }
 
 // mayMatch is matchesSelector, but true if the selector or the parameters have placeholders.
 func (e *expansion) mayMatch(selector metav1.LabelSelector, flat object) (bool, error) {
-	if e.allowsExternal && IsOpaque(fmt.Sprint(selector, flat)) {
+	if e.usesPlaceholders && IsOpaque(fmt.Sprint(selector, flat)) {
 		return true, nil
 	}
 	return matchesSelector(selector, flat)
 }
 
-// patchesSource matches a templatePatch that may change the sources of an Application.
-var patchesSource = regexp.MustCompile(`source|to\w*(Yaml|Json)`)
-
-// maySelect reports whether a generator's pattern with placeholders may select a path.
+// maySelect reports whether a git generator's pattern with placeholders, which a matrix has filled in,
+// may select a path. match is the generator's way of matching.
 func (e *expansion) maySelect(pattern, name string, match func(pattern, name string) bool) bool {
-	if MayName(pattern, name, nil) {
-		return MayName(pattern, name, e.env.Clusters)
+	if matchesAsGlob := MayName(pattern, name, nil); matchesAsGlob {
+		return MayName(pattern, name, e.env.Clusters) // false if the path belongs to a known cluster
 	}
-	// The wildcards of a pathspec match more than those of a glob.
+	// A git pathspec matches more than a glob, since its wildcards cross slashes.
 	return match(strings.NewReplacer(anyText, "*", otherCluster, "*").Replace(pattern), name)
+}
+
+// dependsOnExternalData reports whether rendering has put a placeholder into a text.
+func (e *expansion) dependsOnExternalData(text string) bool {
+	return e.usesPlaceholders && IsOpaque(text)
 }

@@ -1,7 +1,6 @@
 package appset
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,87 +26,91 @@ type generator struct {
 	Values map[string]string
 }
 
-// row is one set of parameters and the files that it came from.
-type row struct {
+// paramSet is one result of a generator: the parameters from which the template makes one Application.
+type paramSet struct {
 	params object
-	files  []string
-	// isExternal is true if the row stands for any results that need data from outside the repository.
-	// externalParams are the parameters that such data sets, and mayHaveAnyParam is true if it may set any.
-	isExternal, mayHaveAnyParam bool
-	externalParams              []string
+	// files are those from which a git generator read them.
+	files []string
+
+	// isExternal is true if the set stands for all results that need data from outside the repository,
+	// such as those of a pullRequest generator. params then has only what is known without that data.
+	isExternal bool
+	// externalParams names what that data sets, such as "number" and "branch".
+	externalParams []string
+	// mayHaveAnyParam is true if even the names are unknown, as for a plugin.
+	mayHaveAnyParam bool
 }
 
+// generatorKinds lists the generators in an entry of spec.generators: "git" for {git: ..., selector: ...}.
 func generatorKinds(entry object) []string {
 	return slices.DeleteFunc(sortedKeys(entry), func(key string) bool { return key == "selector" || entry[key] == nil })
 }
 
 // generate runs one generator of an entry and applies the entry's selector. The second child of a
-// matrix gets a row of the first as outerParams.
-func (e *expansion) generate(kind string, entry, outerParams object, depth int) ([]row, error) {
+// matrix gets a paramSet of the first as outerParams.
+func (e *expansion) generate(kind string, entry, outerParams object, depth int) ([]paramSet, error) {
 	var selector metav1.LabelSelector
 	if err := decode(entry["selector"], &selector); err != nil {
 		return nil, fmt.Errorf("selector: %w", err)
 	}
-	rows, err := e.runGenerator(kind, entry[kind], outerParams, depth)
+	sets, err := e.runGenerator(kind, entry[kind], outerParams, depth)
 	if _, external := errors.AsType[*ExternalError](err); external {
 		return nil, err
 	} else if err != nil {
 		return nil, fmt.Errorf("%s: %w", kind, err)
 	}
-	var selected []row
-	for _, r := range rows {
-		if err := e.chargeValue(r.params); err != nil {
+	var selected []paramSet
+	for _, set := range sets {
+		if err := e.chargeValue(set.params); err != nil {
 			return nil, err
 		}
-		ok, err := e.mayMatch(selector, flatten(r.params))
+		ok, err := e.mayMatch(selector, flatten(set.params))
 		if err != nil {
 			return nil, err
 		}
-		if ok || r.isExternal {
-			selected = append(selected, r)
+		if ok || set.isExternal { // its unknown parameters may match
+			selected = append(selected, set)
 		}
 	}
 	return selected, nil
 }
 
-// runGenerator returns the rows of one generator. One that needs data from outside the repository is an
-// error, unless e.allowsExternal is set: it then gives one row with placeholders.
-func (e *expansion) runGenerator(kind string, spec any, outerParams object, depth int) ([]row, error) {
-	var g generator
-	needsNoServer := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
-	if !needsNoServer && !e.allowsExternal {
+// runGenerator returns the results of one generator. One that needs data from outside the repository is
+// an error, unless e.usesPlaceholders is set: it then gives one external paramSet.
+func (e *expansion) runGenerator(kind string, spec any, outerParams object, depth int) ([]paramSet, error) {
+	runsOffline := slices.Contains([]string{"list", "git", "clusters", "matrix", "merge"}, kind)
+	if !runsOffline && !e.usesPlaceholders {
 		return nil, &ExternalError{Generator: kind}
 	}
+	var g generator
 	if err := e.decodeGenerator(spec, outerParams, &g); err != nil {
 		return nil, err
 	}
-	switch {
-	case !needsNoServer, e.allowsExternal && IsOpaque(g.ElementsYaml):
-		external, err := e.externalRow(kind, g)
-		return []row{external}, err
-	case kind == "list":
+	if !runsOffline || e.dependsOnExternalData(g.ElementsYaml) {
+		external, err := e.externalSet(kind, g)
+		return []paramSet{external}, err
+	}
+
+	switch kind {
+	case "list":
 		return e.list(g)
-	case kind == "git":
+	case "git":
 		return e.git(g)
-	case kind == "clusters" && e.allowsExternal:
-		external, err := e.externalRow(kind, g)
-		if err != nil || g.FlatList || len(e.env.Clusters) == 0 {
-			return []row{external}, err
-		}
-		known, err := e.clusters(g)
-		return append(known, external), err
-	case kind == "clusters":
+	case "clusters":
 		return e.clusters(g)
-	case depth > 1:
+	}
+
+	if depth > 1 {
 		return nil, errors.New("matrix and merge generators can be nested only once")
-	case kind == "matrix":
+	}
+	if kind == "matrix" {
 		return e.matrix(g, depth)
 	}
 	return e.merge(g, depth)
 }
 
-func (e *expansion) list(g generator) ([]row, error) {
-	var rows []row
+func (e *expansion) list(g generator) ([]paramSet, error) {
+	var sets []paramSet
 	for i, element := range g.Elements {
 		if !e.goTemplate {
 			if key, found := firstNonStringKey(element, true); found {
@@ -115,18 +118,20 @@ func (e *expansion) list(g generator) ([]row, error) {
 			}
 			element = flatten(element)
 		}
-		rows = append(rows, row{params: element})
+		sets = append(sets, paramSet{params: element})
 	}
 	var more []object
 	if err := e.parseYAML([]byte(g.ElementsYaml), &more); err != nil {
 		return nil, fmt.Errorf("elementsYaml: %w", err)
 	}
 	for _, element := range more {
-		rows = append(rows, row{params: element})
+		sets = append(sets, paramSet{params: element})
 	}
-	return rows, nil
+	return sets, nil
 }
 
+// firstNonStringKey finds what Argo CD refuses without goTemplate: anything but strings, and a top-level
+// map of strings called "values".
 func firstNonStringKey(element object, allowsValuesMap bool) (key string, found bool) {
 	for _, key := range sortedKeys(element) {
 		if values, ok := element[key].(object); ok && allowsValuesMap && key == "values" {
@@ -138,47 +143,6 @@ func firstNonStringKey(element object, allowsValuesMap bool) (key string, found 
 		}
 	}
 	return "", false
-}
-
-const localServer = "https://kubernetes.default.svc"
-
-func (e *expansion) clusters(g generator) ([]row, error) {
-	if len(e.env.Clusters) == 0 {
-		return nil, &ExternalError{Generator: "clusters"}
-	}
-	clusters := slices.SortedStableFunc(slices.Values(e.env.Clusters), func(a, b Cluster) int { return cmp.Compare(a.Name, b.Name) })
-	// Argo CD's own cluster needs no Secret, but without one no selector finds it.
-	if len(g.Selector.MatchLabels)+len(g.Selector.MatchExpressions) == 0 &&
-		!slices.ContainsFunc(clusters, func(c Cluster) bool { return c.Server == localServer }) {
-		clusters = slices.Insert(clusters, 0, Cluster{Name: "in-cluster", Server: localServer})
-	}
-	var rows []row
-	var all []any
-	for _, c := range clusters {
-		selected, err := e.mayMatch(g.Selector, flatten(c.Labels))
-		if err != nil {
-			return nil, err
-		}
-		if !selected {
-			continue
-		}
-		metadata := object{}
-		for key, m := range map[string]map[string]string{"labels": c.Labels, "annotations": c.Annotations} {
-			if len(m) > 0 {
-				metadata[key] = m
-			}
-		}
-		params := object{"name": c.Name, "nameNormalized": normalize(c.Name), "server": c.Server, "project": c.Project, "metadata": metadata}
-		if params, err = e.withValues(cloneParams(params), g.Values); err != nil {
-			return nil, err
-		}
-		rows = append(rows, row{params: params})
-		all = append(all, params)
-	}
-	if g.FlatList {
-		return []row{{params: object{"clusters": all}}}, nil
-	}
-	return rows, nil
 }
 
 // withValues adds a generator's values to its parameters, in the form that the

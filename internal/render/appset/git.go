@@ -16,55 +16,57 @@ type pathPattern struct {
 	Exclude bool
 }
 
-func (e *expansion) git(g generator) ([]row, error) {
+// git runs the git generator, which gives parameters for each matching directory, or for each object in
+// the matching files.
+func (e *expansion) git(g generator) ([]paramSet, error) {
 	if len(g.Directories)+len(g.Files) == 0 {
 		return nil, errors.New("needs directories or files")
 	}
-	if e.env.Repository == nil || e.allowsExternal && IsOpaque(g.RepoURL+g.Revision) {
+	if e.env.Repository == nil || e.dependsOnExternalData(g.RepoURL+g.Revision) {
 		return nil, &ExternalError{Generator: "git"}
 	}
 	repo, err := e.env.Repository(g.RepoURL, g.Revision)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.charge(0); err != nil {
+	if err := e.charge(0); err != nil { // checks only the time limit
 		return nil, err
 	}
 	if len(g.Directories) > 0 {
 		return e.gitDirectories(g, repo)
 	}
-	var rows []row
+	var sets []paramSet
 	for _, name := range e.selectFiles(repo.Files(), g.Files) {
 		found, err := e.gitFile(g, repo, name)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
-		rows = append(rows, found...)
+		sets = append(sets, found...)
 	}
-	return rows, nil
+	return sets, nil
 }
 
-func (e *expansion) gitDirectories(g generator, repo Repository) ([]row, error) {
+func (e *expansion) gitDirectories(g generator, repo Repository) ([]paramSet, error) {
 	visible := map[string]bool{}
 	for _, name := range repo.Files() {
 		for dir := path.Dir(name); dir != "." && dir != "/" && !visible[dir]; dir = path.Dir(dir) {
-			if !strings.Contains("/"+dir, "/.") {
+			if isHidden := strings.Contains("/"+dir, "/."); !isHidden {
 				visible[dir] = true
 			}
 		}
 	}
-	var rows []row
+	var sets []paramSet
 	for _, dir := range e.selectPaths(sortedKeys(visible), g.Directories, matchGlob) {
 		params, err := e.gitParams(g, nil, dir, "")
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", dir, err)
 		}
-		rows = append(rows, row{params: params})
+		sets = append(sets, paramSet{params: params})
 	}
-	return rows, nil
+	return sets, nil
 }
 
-func (e *expansion) gitFile(g generator, repo Repository, name string) ([]row, error) {
+func (e *expansion) gitFile(g generator, repo Repository, name string) ([]paramSet, error) {
 	data, err := repo.ReadFile(name)
 	if err != nil {
 		return nil, err
@@ -77,7 +79,7 @@ func (e *expansion) gitFile(g generator, repo Repository, name string) ([]row, e
 	if !isList {
 		items = []any{content}
 	}
-	var rows []row
+	var sets []paramSet
 	for _, item := range items {
 		fields, ok := item.(object)
 		if !ok && item != nil {
@@ -87,12 +89,14 @@ func (e *expansion) gitFile(g generator, repo Repository, name string) ([]row, e
 		if err != nil {
 			return nil, err
 		}
-		rows = append(rows, row{params: params, files: []string{name}})
+		sets = append(sets, paramSet{params: params, files: []string{name}})
 	}
-	return rows, nil
+	return sets, nil
 }
 
 // gitParams adds the path parameters and the generator's values to a file's content.
+// file is empty for a directory. Go templates get nested maps, as in {{.path.path}} and {{.path.segments}}.
+// The older syntax gets flat keys, as in {{path}}, {{path[0]}} and {{path.basename}}.
 func (e *expansion) gitParams(g generator, content object, dir, file string) (object, error) {
 	fields := object{"basename": path.Base(dir), "basenameNormalized": normalize(path.Base(dir))}
 	if file != "" {
@@ -123,7 +127,8 @@ func (e *expansion) gitParams(g generator, content object, dir, file string) (ob
 	return e.withValues(params, g.Values)
 }
 
-// selectFiles applies the patterns of a file generator, with the controller's globbing.
+// selectFiles applies the patterns of a file generator. Argo CD takes them as git pathspecs, unless its
+// new globbing is enabled. That setting is looked up only if it makes a difference.
 func (e *expansion) selectFiles(names []string, patterns []pathPattern) []string {
 	selected := e.selectPaths(names, patterns, matchPathspec)
 	newer := e.selectPaths(names, patterns, func(pattern, name string) bool {
@@ -141,7 +146,7 @@ func (e *expansion) selectPaths(names []string, patterns []pathPattern, match fu
 	for _, name := range names {
 		included, excluded := false, false
 		for _, p := range patterns {
-			if e.allowsExternal && IsOpaque(p.Path) { // the pattern depends on data outside the repository
+			if e.dependsOnExternalData(p.Path) { // a partly unknown pattern may include a name, but is never sure to exclude it
 				included = included || !p.Exclude && e.maySelect(p.Path, name, match)
 			} else if match(p.Path, name) {
 				included = true

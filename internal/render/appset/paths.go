@@ -11,14 +11,19 @@ import (
 var (
 	// pathParameter is a leading expression that yields a git generator's folder.
 	pathParameter = regexp.MustCompile(`^(\./)?\{\{-?\s*(path|(\.\w+)?\.path\.path)\s*-?\}\}`)
-	sourceRef     = regexp.MustCompile(`^(\$[\w-]+)?/`)
-	patchesPaths  = regexp.MustCompile(`\b(path|valueFiles|sources|components)"?\s*:|\b(source|helm)"?\s*:\s*\{\{[^}]*to(Yaml|Json)`)
-	escapeBraces  = strings.NewReplacer("{", `\{`, "}", `\}`)
+	// sourceRef is the "/" or "$values/" of a file whose path starts at the root of a repository.
+	sourceRef = regexp.MustCompile(`^(\$[\w-]+)?/`)
+	// patchesPaths matches a templatePatch that may set a path, which could then be any.
+	patchesPaths = regexp.MustCompile(`\b(path|valueFiles|sources|components)"?\s*:|\b(source|helm)"?\s*:\s*\{\{[^}]*to(Yaml|Json)`)
+	escapeBraces = strings.NewReplacer("{", `\{`, "}", `\}`)
 )
 
 // Paths returns doublestar globs for the repository paths that an ApplicationSet's
 // generators and Applications may read. It errs on the side of matching too much, but
 // does not follow references inside those files.
+//
+//	source: {path: charts/a}            charts/a/**
+//	source: {path: "sites/{{.name}}"}   anything below sites
 func Paths(set []byte) []string {
 	var s applicationSet
 	if json.Unmarshal(set, &s) != nil || patchesPaths.MatchString(s.Spec.TemplatePatch) {
@@ -30,19 +35,26 @@ func Paths(set []byte) []string {
 		globs = append(globs, files...)
 		for _, kind := range generatorKinds(entry) {
 			for _, p := range templatePaths(withDefaults(child(entry, kind, "template"), s.Spec.Template)) {
-				prefix := pathParameter.FindString(p)
-				if prefix == "" || len(folders) == 0 {
-					globs = append(globs, toGlob(p))
-					continue
-				}
-				for _, folder := range folders {
-					globs = append(globs, toGlob(folder+p[len(prefix):]))
-				}
+				globs = append(globs, globsOfTemplatePath(p, folders)...)
 			}
 		}
 	}
 	slices.Sort(globs)
 	return slices.Compact(globs)
+}
+
+// globsOfTemplatePath narrows a path such as "{{.path.path}}/deploy" to the folders of the git generators.
+func globsOfTemplatePath(templated string, folders []string) []string {
+	expression := pathParameter.FindString(templated)
+	if expression == "" || len(folders) == 0 {
+		return []string{toGlob(templated)}
+	}
+
+	var globs []string
+	for _, folder := range folders {
+		globs = append(globs, toGlob(folder+templated[len(expression):]))
+	}
+	return globs
 }
 
 // generatorPaths returns what git generators read, and the folders that they may yield.
@@ -72,44 +84,55 @@ func generatorPaths(entry object, depth int) (globs, folders []string) {
 	return globs, folders
 }
 
+// applicationSource has the fields of an Application's source that name paths.
+type applicationSource struct {
+	Path, Chart, Ref string
+	Helm             struct {
+		ValueFiles     []string
+		FileParameters []struct{ Path string }
+	}
+	Kustomize struct{ Components []string }
+}
+
 // templatePaths lists the folders and files that the sources of an Application template name.
 func templatePaths(template object) []string {
-	type source struct {
-		Path, Chart, Ref string
-		Helm             struct {
-			ValueFiles     []string
-			FileParameters []struct{ Path string }
-		}
-		Kustomize struct{ Components []string }
-	}
 	var spec struct {
-		Source         *source
-		Sources        []*source
-		SourceHydrator struct{ DrySource *source }
+		Source         *applicationSource
+		Sources        []*applicationSource
+		SourceHydrator struct{ DrySource *applicationSource }
 	}
 	if decode(template["spec"], &spec) != nil {
 		return []string{"."}
 	}
+
 	var paths []string
-	for _, s := range append(spec.Sources, spec.Source, spec.SourceHydrator.DrySource) {
-		if s == nil {
-			continue
+	for _, source := range append(spec.Sources, spec.Source, spec.SourceHydrator.DrySource) {
+		if source != nil {
+			paths = append(paths, source.paths()...)
 		}
-		inGit := s.Path != "" || s.Chart == "" && s.Ref == ""
-		if inGit {
-			paths = append(paths, s.Path)
-		}
-		files := slices.Concat(s.Helm.ValueFiles, s.Kustomize.Components)
-		for _, p := range s.Helm.FileParameters {
-			files = append(files, p.Path)
-		}
-		for _, file := range files {
-			switch root := sourceRef.FindString(file); {
-			case root != "" || !inGit && strings.HasPrefix(file, "{{"):
-				paths = append(paths, file[len(root):])
-			case inGit:
-				paths = append(paths, s.Path+"/"+file)
-			}
+	}
+	return paths
+}
+
+func (s *applicationSource) paths() (paths []string) {
+	// A source without a path, a chart or a ref deploys the root of its repository.
+	isGitFolder := s.Path != "" || s.Chart == "" && s.Ref == ""
+	if isGitFolder {
+		paths = append(paths, s.Path)
+	}
+
+	files := slices.Concat(s.Helm.ValueFiles, s.Kustomize.Components)
+	for _, p := range s.Helm.FileParameters {
+		files = append(files, p.Path)
+	}
+	for _, file := range files {
+		switch root := sourceRef.FindString(file); {
+		case root != "":
+			paths = append(paths, file[len(root):])
+		case isGitFolder:
+			paths = append(paths, s.Path+"/"+file)
+		case strings.HasPrefix(file, "{{"): // it may give "$values/...", and not a file of the remote chart
+			paths = append(paths, file)
 		}
 	}
 	return paths
@@ -123,9 +146,12 @@ func toGlob(p string) string {
 		return escapeBraces.Replace(path.Join("/", p, "**")[1:])
 	}
 	dir, start := path.Split(p[:first])
-	if up := strings.Count(p[first:], "../"); up > 0 {
+	if up := strings.Count(p[first:], "../"); up > 0 { // the path may leave dir
 		return toGlob(dir + strings.Repeat("../", up))
 	}
-	// The "x" keeps path.Clean from treating the suffix as a path of its own.
-	return escapeBraces.Replace(path.Join("/", dir, start+"*")[1:]) + "{,/**/*}" + escapeBraces.Replace(path.Clean("x" + p[last+2:])[1:]) + "/**"
+
+	const anyTextWithSlashes = "{,/**/*}" // continues the "*" at the end of before
+	before := path.Join("/", dir, start+"*")[1:]
+	after := path.Clean("x" + p[last+len("}}"):])[1:] // the "x" stands for the expression while cleaning
+	return escapeBraces.Replace(before) + anyTextWithSlashes + escapeBraces.Replace(after) + "/**"
 }

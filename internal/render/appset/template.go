@@ -10,15 +10,16 @@ import (
 	"github.com/valyala/fasttemplate"
 )
 
-// renderer fills parameters into strings, in either template syntax.
+// renderer fills parameters into strings: as Go templates, {{.name}}, if goTemplate is set, and otherwise
+// in Argo CD's older syntax, {{name}}. The budget limits its time and memory.
 type renderer struct {
 	*budget
 	goTemplate bool
 	missingKey string
 	parsed     map[string]*template.Template
-	// allowsExternal is true if a missing parameter may come from outside the repository, and gets a
+	// usesPlaceholders is true if a missing parameter may come from outside the repository, and gets a
 	// placeholder.
-	allowsExternal bool
+	usesPlaceholders bool
 }
 
 func newRenderer(goTemplate bool, options []string) (*renderer, error) {
@@ -83,14 +84,14 @@ func (r *renderer) renderWith(text string, params object, missingKey string) (st
 			if value, ok := params[strings.TrimSpace(tag)].(string); ok {
 				return io.WriteString(w, value)
 			}
-			if r.allowsExternal {
+			if r.usesPlaceholders {
 				return io.WriteString(w, anyText)
 			}
 			return io.WriteString(w, "{{"+tag+"}}")
 		})
 		return out.text.String(), err
 	}
-	if r.allowsExternal {
+	if r.usesPlaceholders {
 		return r.renderWithPlaceholders(text, params)
 	}
 	return r.execute(text, params, missingKey)
