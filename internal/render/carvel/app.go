@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Content classifies what an App of kapp-controller fetches. A higher value overrides a lower one.
+// Content classifies what an App of kapp-controller fetches. Of several sources, the highest value counts.
 type Content int
 
 // The kinds of content.
@@ -25,7 +25,12 @@ const (
 	Pools
 )
 
-// Fetches says what an App fetches.
+// Fetches says whether an App may deploy machine pools. It searches the inline files, and the files of
+// this repository that the App names, here those in deploy/config:
+//
+//	spec:
+//	  fetch: [{git: {url: URL-OF-THIS-REPOSITORY, subPath: deploy}}]
+//	  template: [{ytt: {paths: [config]}}]
 func Fetches(g *render.Graph, app *model.Object) Content {
 	return fetchedContent(g, app, map[string]bool{})
 }
@@ -87,7 +92,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 			return Pools
 		case o.GroupKind() == manifest.KappApp:
 			content = max(content, fetchedContent(g, o, visited))
-		case manifest.IsUnit(o):
+		case manifest.IsUnit(o): // a HelmRelease or the like, which is not followed
 			content = max(content, Unavailable)
 		}
 	}
@@ -95,6 +100,7 @@ func contentOfFile(g *render.Graph, name string, visited map[string]bool) Conten
 }
 
 // fetchedPaths lists the files and folders of the revision that an App takes from one of its sources.
+// It is empty for a source that is not this repository.
 func fetchedPaths(g *render.Graph, app *model.Object, source model.Value) []string {
 	git := source.Find("git")
 	if !git.Exists() {
@@ -113,7 +119,7 @@ func templatedPaths(app *model.Object, source model.Value) []string {
 	whole := []string{"."}
 	steps := app.Find("spec", "template").Items()
 	isAtRoot := len(app.Find("spec", "fetch").Items()) == 1 && !source.Find("path").Exists()
-	if !isAtRoot {
+	if !isAtRoot { // it lands in a subfolder, so the paths of the steps are not relative to it
 		return whole
 	}
 
@@ -124,7 +130,7 @@ func templatedPaths(app *model.Object, source model.Value) []string {
 			paths = append(paths, cmp.Or(chart.Find("path").Text(), "."))
 		}
 	}
-	paths = slices.DeleteFunc(paths, func(name string) bool { return name == "-" })
+	paths = slices.DeleteFunc(paths, func(name string) bool { return name == "-" }) // the output of the previous step
 	if len(paths) == 0 {
 		return whole
 	}

@@ -20,43 +20,61 @@ type Edit struct {
 	IsReadByUnit func(model.Reference) bool
 }
 
-// Reaches says how the edit may affect machines through ytt. It is empty if it cannot.
+// Reaches returns a sentence that says how the edit may affect machines through ytt, or "" if it cannot.
+// It looks from both revisions, since removing a value or a template matters as much as adding one.
 func (e Edit) Reaches() string {
 	base := ProjectOf(e.Base)
 	head := ProjectOf(e.Head)
 	return cmp.Or(e.effectIn(head, base), e.effectIn(base, head))
 }
 
-// effectIn describes how the file in revision p, compared with the other revision, may affect machines.
+// effectIn tries each role that the file may have in the revision p. Like the functions that it calls,
+// it returns "" for no effect.
 func (e Edit) effectIn(p, other *Project) string {
 	if !p.g.Tree.IsFile(e.File) {
 		return ""
 	}
-	// A template may load the file.
-	if templateFile := p.machineTemplateByInput()[e.File]; templateFile != "" && !e.editsOnlyComments(p, other) {
-		return "this file is an input of the ytt template " + p.g.Display(templateFile) + ", which generates machine-related objects"
+	if effect := e.effectAsLoadedFile(p, other); effect != "" {
+		return effect
 	}
-
 	if !isYAML(e.File) {
 		return ""
 	}
-	// The file itself may be a template or data values.
-	hasTemplates := len(p.machineTemplates()) > 0
-	if p.hasCode(e.File) || hasTemplates && e.mayBePlainValues(p) {
-		if effect := p.effectOfChange(p.sourceOf(e.File), other.sourceOf(e.File)); effect != "" {
-			return effect
-		}
+	if effect := e.effectAsTemplateOrValues(p, other); effect != "" {
+		return effect
 	}
+	return e.effectOfDataEntries(p, other)
+}
 
-	// Its ConfigMaps and Secrets may contain templates or data values.
-	dataEntries := p.dataEntriesOf(e.File)
-	otherDataEntries := other.dataEntriesOf(e.File)
-	for _, name := range sortedEntries(dataEntries) {
-		s := dataEntries[name]
-		if !hasTemplates && !s.isTemplate() {
+// effectAsLoadedFile covers a file that a template gets through load() or data.read().
+func (e Edit) effectAsLoadedFile(p, other *Project) string {
+	templateFile := p.machineTemplateByInput()[e.File]
+	if templateFile == "" || e.editsOnlyComments(p, other) {
+		return ""
+	}
+	return "this file is an input of the ytt template " + p.g.Display(templateFile) + ", which generates machine-related objects"
+}
+
+func (e Edit) effectAsTemplateOrValues(p, other *Project) string {
+	mayBeGivenToYtt := p.hasCode(e.File) || len(p.machineTemplates()) > 0 && e.mayBePlainValues(p)
+	if !mayBeGivenToYtt {
+		return ""
+	}
+	return p.effectOfChange(p.sourceOf(e.File), other.sourceOf(e.File))
+}
+
+// effectOfDataEntries covers the file's ConfigMaps and Secrets, from which kapp-controller can take
+// templates and data values.
+func (e Edit) effectOfDataEntries(p, other *Project) string {
+	valuesMayMatter := len(p.machineTemplates()) > 0
+	entries, otherEntries := p.dataEntriesOf(e.File), other.dataEntriesOf(e.File)
+	for _, name := range sortedEntries(entries) {
+		entry := entries[name]
+		if !entry.isTemplate() && !valuesMayMatter {
 			continue
 		}
-		if effect := p.effectOfChange(s, cmp.Or(otherDataEntries[name], newSource(e.File, ""))); effect != "" && !e.IsReadByUnit(name.object) {
+		otherOrEmpty := cmp.Or(otherEntries[name], newSource(e.File, ""))
+		if effect := p.effectOfChange(entry, otherOrEmpty); effect != "" && !e.IsReadByUnit(name.object) {
 			return effect
 		}
 	}
@@ -82,11 +100,12 @@ func (e Edit) editsOnlyComments(p, other *Project) bool {
 // the files of other tools are not.
 func (e Edit) mayBePlainValues(p *Project) bool {
 	inChart := p.g.Tree.IsFile(path.Join(path.Dir(e.File), discover.ChartFile))
-	if inChart || discover.IsMarker(e.File) {
+	if inChart || discover.IsMarker(e.File) { // a marker is a file such as kustomization.yaml
 		return false
 	}
 
 	s := p.sourceOf(e.File)
+	// KeysIn finds the keys of a file that is no manifest. But values may have a key "kind" too.
 	hasKindButNoAPIVersion := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
 	return hasKindButNoAPIVersion || len(p.g.KeysIn(p.g.Tree, e.File)) > 0
 }
@@ -97,20 +116,29 @@ func (p *Project) effectOfChange(s, other *source) string {
 	if s.text == other.text {
 		return ""
 	}
-	if !s.isTemplate() {
-		v := p.valuesIn(s)
-		reader, key := p.readerOf(v.changedSince(p.valuesIn(other)))
-		if reader == nil {
-			return ""
-		}
-		return "this file changes the ytt data value \"" + string(key) + "\", from which " + p.g.Display(reader.file) + " generates machine-related objects. The effect is unknown, because check does not run ytt"
+	if s.isTemplate() {
+		return p.effectOfTemplateChange(s, other)
 	}
 
-	// The rules check the fields that no code touches. They cannot check an App without a name.
+	changedPaths := p.valuesIn(s).changedSince(p.valuesIn(other))
+	reader, key := p.machineTemplateReading(changedPaths)
+	if reader == nil {
+		return ""
+	}
+	return "this file changes the ytt data value \"" + string(key) + "\", from which " + p.g.Display(reader.file) + " generates machine-related objects. The effect is unknown, because check does not run ytt"
+}
+
+func (p *Project) effectOfTemplateChange(s, other *source) string {
+	// A template whose code only fills in fields is also checked as a plain manifest. That covers an edit
+	// of a literal field, such as `replicas: 3`, but not in an App whose name is computed.
 	isNameless := func(app *model.Object) bool { return app.Name == "" }
-	isCheckedByRules := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
+	isCheckedAsManifest := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
 	switch {
-	case s.sameIgnoringComments(other), isCheckedByRules && s.sameCode(other), !p.newTemplate(s).writesMachines:
+	case s.sameIgnoringComments(other):
+		return ""
+	case isCheckedAsManifest && s.sameCode(other):
+		return ""
+	case !p.newTemplate(s).writesMachines:
 		return ""
 	case s.isOverlay():
 		return "this ytt overlay edits pools, and the plugin does not run ytt"

@@ -26,7 +26,7 @@ const maxNesting = 8
 // overlaysMachines reports whether a template has an overlay that may match a machine-related object.
 func (p *Project) overlaysMachines(t *template) bool {
 	for _, matcher := range t.documentMatchers() {
-		if slices.ContainsFunc(t.matchedKinds(matcher, maxNesting), p.namesMachineKind) {
+		if slices.ContainsFunc(t.matchedKinds(matcher, maxNesting), p.mayBeMachineKind) {
 			return true
 		}
 	}
@@ -35,6 +35,7 @@ func (p *Project) overlaysMachines(t *template) bool {
 
 // documentMatchers lists the argument `by` of each overlay of whole documents, "" if it is not understood.
 func (s *source) documentMatchers() []string {
+	// An annotation applies to the next YAML node. That is a document only if the next line of YAML is "---".
 	var matchers, pending []string
 	for _, l := range s.lines {
 		if arguments, found := strings.CutPrefix(l.code, "overlay/match "); found {
@@ -59,9 +60,17 @@ func matcherIn(arguments string) string {
 	return ""
 }
 
-// matchedKinds lists the kinds to which an expression limits a match. It has unknownKind if any may match.
-func (t *template) matchedKinds(expression string, nesting int) []string {
-	if nesting == 0 {
+// matchedKinds lists the kinds to which a Starlark expression limits a match. The list has unknownKind if
+// any kind may match. It understands these forms:
+//
+//	lambda i, left, right: left["kind"] == "Service"
+//	{"kind": "Service"}
+//	overlay.subset(X), overlay.or_op(X, Y)   the kinds of all arguments
+//	overlay.and_op(X, Y)                     those of the first argument that limits the kind
+//	service                                  a variable: whatever is assigned to it
+//	service()                                a function that returns YAML with a kind
+func (t *template) matchedKinds(expression string, depthLeft int) []string {
+	if depthLeft == 0 {
 		return []string{unknownKind}
 	}
 	if match := kindLambda.FindStringSubmatch(expression); match != nil {
@@ -73,7 +82,7 @@ func (t *template) matchedKinds(expression string, nesting int) []string {
 
 	match := callExpression.FindStringSubmatch(expression)
 	if match == nil {
-		return t.kindsOfAll(t.assignedTo(expression), nesting-1)
+		return t.kindsOfAll(t.assignedTo(expression), depthLeft-1)
 	}
 
 	arguments := splitList(match[2])
@@ -81,10 +90,10 @@ func (t *template) matchedKinds(expression string, nesting int) []string {
 	case len(arguments) == 0:
 		return []string{unknownKind}
 	case function == "overlay.subset", function == "overlay.or_op":
-		return t.kindsOfAll(arguments, nesting-1)
+		return t.kindsOfAll(arguments, depthLeft-1)
 	case function == "overlay.and_op":
 		for _, argument := range arguments {
-			if found := t.matchedKinds(argument, nesting-1); !slices.Contains(found, unknownKind) {
+			if found := t.matchedKinds(argument, depthLeft-1); !slices.Contains(found, unknownKind) {
 				return found
 			}
 		}
@@ -94,14 +103,14 @@ func (t *template) matchedKinds(expression string, nesting int) []string {
 	}
 }
 
-func (t *template) kindsOfAll(expressions []string, nesting int) []string {
+func (t *template) kindsOfAll(expressions []string, depthLeft int) []string {
 	if len(expressions) == 0 {
 		return []string{unknownKind}
 	}
 
 	var found []string
 	for _, expression := range expressions {
-		found = append(found, t.matchedKinds(expression, nesting)...)
+		found = append(found, t.matchedKinds(expression, depthLeft)...)
 		if slices.Contains(found, unknownKind) {
 			break
 		}
@@ -121,7 +130,7 @@ func kindOfDictionary(text string) string {
 // assignedTo lists the expressions that a variable is given.
 func (t *template) assignedTo(variable string) []string {
 	var expressions []string
-	for _, part := range t.parts {
+	for _, part := range t.withLoaded {
 		for _, match := range assignment.FindAllStringSubmatch(part.code, -1) {
 			if match[1] == variable {
 				expressions = append(expressions, match[2])
@@ -131,9 +140,13 @@ func (t *template) assignedTo(variable string) []string {
 	return expressions
 }
 
-// kindOfFragment returns the kind in the YAML that a function returns, if no statement precedes it.
+// kindOfFragment returns the kind in the YAML that a function returns, unless code precedes it:
+//
+//	#@ def service():
+//	kind: Service
+//	#@ end
 func (t *template) kindOfFragment(function string) string {
-	for _, part := range t.parts {
+	for _, part := range t.withLoaded {
 		start := slices.IndexFunc(part.lines, func(l line) bool { return strings.HasPrefix(l.code, "def "+function+"(") })
 		if start < 0 {
 			continue
@@ -157,7 +170,7 @@ func splitList(text string) []string {
 	var quote byte
 	start := 0
 	depth := 0
-	inParameters := false
+	inLambdaParameters := false
 	for i := 0; i < len(text) && depth >= 0; i++ {
 		switch char := text[i]; {
 		case char == '\\':
@@ -173,9 +186,9 @@ func splitList(text string) []string {
 		case char == ')', char == ']', char == '}':
 			depth--
 		case strings.HasPrefix(text[i:], "lambda "):
-			inParameters = true
-		case inParameters:
-			inParameters = char != ':'
+			inLambdaParameters = true
+		case inLambdaParameters:
+			inLambdaParameters = char != ':'
 		case char == ',' && depth == 0:
 			items = append(items, strings.TrimSpace(text[start:i]))
 			start = i + 1

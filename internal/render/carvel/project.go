@@ -13,26 +13,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Project is the ytt templates and values of a revision. The function fields are computed lazily.
+// Project is the ytt templates and data values in one revision of a repository. ytt is not run: their text
+// shows which templates may write machine-related objects, and which files and values those use.
 type Project struct {
-	g         *render.Graph
+	g *render.Graph
+	// manifests are the names of the files that were parsed as YAML or JSON.
 	manifests []string
 	// sources are the files and ConfigMap or Secret entries that contain ytt code.
-	sources   []*source
+	sources []*source
+
+	// These cache sourceOf and filesUsedBy.
 	byFile    manifest.Memo[string, *source]
 	usedFiles manifest.Memo[*source, []string]
 
-	files                       func() []string
-	machineKinds                func() map[string]bool
-	templates, machineTemplates func() []*template
-	// machineTemplateByInput maps a file to a template that uses it and writes machine-related objects.
+	// The rest is computed on first use, as most repositories have no ytt.
+
+	// files lists all files below the paths that are being checked.
+	files func() []string
+	// machineKinds has the machine-related kinds that occur in the revision, such as MachineDeployment.
+	machineKinds func() map[string]bool
+	// machineTemplates are the templates that write machine-related objects.
+	machineTemplates func() []*template
+	// machineTemplateByInput maps a file, such as helpers.star, to the file of a machine template that uses it.
 	machineTemplateByInput func() map[string]string
 }
 
-// template is a source that gives objects, with all that it loads.
+// template is a source that gives objects, as opposed to data values.
 type template struct {
 	*source
-	parts          []*source
+	// withLoaded is the source itself, followed by all that it loads or reads.
+	withLoaded []*source
+	// valueReads are the data values that any of those use.
 	valueReads     valueReads
 	writesMachines bool
 }
@@ -49,20 +60,28 @@ func newProject(g *render.Graph) *Project {
 	p.manifests = lists.Filter(g.ParsedFiles(), func(name string) bool { return g.Manifests(name) != nil })
 	for _, name := range p.manifests {
 		if g.Manifests(name).Ytt {
-			entries := p.dataEntriesOf(name)
-			all := append(lists.Map(sortedEntries(entries), func(e dataEntry) *source { return entries[e] }), p.sourceOf(name))
-			p.sources = append(p.sources, lists.Filter(all, func(s *source) bool { return s.code != "" })...)
+			p.sources = append(p.sources, p.sourcesWithCode(name)...)
 		}
 	}
 
 	p.files = sync.OnceValue(func() []string { return lists.FlatMap(g.Paths, g.Tree.Files) })
 	p.machineKinds = sync.OnceValue(p.findMachineKinds)
-	p.templates = sync.OnceValue(func() []*template { return lists.Map(lists.Filter(p.sources, (*source).isTemplate), p.newTemplate) })
-	p.machineTemplates = sync.OnceValue(func() []*template {
-		return lists.Filter(p.templates(), func(t *template) bool { return t.writesMachines })
-	})
+	p.machineTemplates = sync.OnceValue(p.findMachineTemplates)
 	p.machineTemplateByInput = sync.OnceValue(p.indexMachineTemplateInputs)
 	return p
+}
+
+// sourcesWithCode returns the ConfigMap and Secret entries in a file, and the file itself, if they have ytt code.
+func (p *Project) sourcesWithCode(name string) []*source {
+	entries := p.dataEntriesOf(name)
+	all := lists.Map(sortedEntries(entries), func(e dataEntry) *source { return entries[e] })
+	all = append(all, p.sourceOf(name))
+	return lists.Filter(all, func(s *source) bool { return s.code != "" })
+}
+
+func (p *Project) findMachineTemplates() []*template {
+	templates := lists.Map(lists.Filter(p.sources, (*source).isTemplate), p.newTemplate)
+	return lists.Filter(templates, func(t *template) bool { return t.writesMachines })
 }
 
 // sourceOf is empty for a file that does not exist.
@@ -103,9 +122,9 @@ func sortedEntries(entries map[dataEntry]*source) []dataEntry {
 }
 
 func (p *Project) newTemplate(s *source) *template {
-	t := &template{source: s, parts: p.withDependencies(s)}
-	t.valueReads = valueReadsOf(strings.Join(lists.Map(t.parts, func(part *source) string { return part.code }), "\n"))
-	t.writesMachines = slices.ContainsFunc(t.parts, p.writesMachines) || p.overlaysMachines(t)
+	t := &template{source: s, withLoaded: p.withDependencies(s)}
+	t.valueReads = valueReadsOf(strings.Join(lists.Map(t.withLoaded, func(part *source) string { return part.code }), "\n"))
+	t.writesMachines = slices.ContainsFunc(t.withLoaded, p.writesMachines) || p.overlaysMachines(t)
 	return t
 }
 
@@ -122,11 +141,11 @@ func (p *Project) indexMachineTemplateInputs() map[string]string {
 	}
 
 	for _, t := range p.machineTemplates() {
-		add(t.parts, t)
+		add(t.withLoaded, t)
 	}
 	for _, s := range lists.Filter(p.sources, (*source).isValues) {
 		v := p.valuesIn(s)
-		if reader, _ := p.readerOf(v.paths()); reader != nil {
+		if reader, _ := p.machineTemplateReading(v.paths()); reader != nil {
 			add(p.withDependencies(s), reader)
 		}
 	}

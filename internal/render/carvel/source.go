@@ -1,20 +1,3 @@
-// Package carvel finds the inputs from which ytt and kapp-controller make machines. It runs neither:
-// it reads which templates write machine-related objects, which data values and files those use, and
-// which folders an App fetches.
-//
-// Nothing records how ytt is called, so any YAML or JSON mapping may be values, and an overlay is for
-// pools unless its matcher names another kind.
-//
-//   - An edit of a data value, in a file, a ConfigMap or a Secret is unknown if any template for pools
-//     reads that key, or takes all of data.values.
-//   - An edit of a .star or .lib.yml file, or a file of data.read is unknown if a template for pools,
-//     or its values, loads it.
-//   - An edit of a template or overlay for pools is unknown if more than a comment changes. If its code
-//     only fills in fields, the other fields get ordinary verdicts, so scaling passes.
-//   - An edit of a kapp-controller App, or its values is unknown if it fetches pools from this
-//     repository or has them inline. Removing it is unknown too; adding one, or editing syncPeriod or
-//     paused, is not.
-//   - An edit of a template with kapp.k14s.io/versioned is always unknown.
 package carvel
 
 import (
@@ -28,26 +11,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// source is a file that ytt may get, or an entry of a ConfigMap or Secret in that file.
+// source is a file that ytt may get, or an entry of a ConfigMap or Secret in that file. ytt's code is in
+// YAML comments that begin with "#@":
+//
+//	#@ load("@ytt:data", "data")       a load
+//	#@ if data.values.gpu:             a statement
+//	#@overlay/match missing_ok=True    an annotation, which applies to the next node
+//	replicas: #@ data.values.size      code that fills in a field
 type source struct {
 	file, text string
-	// lines leave out comments and empty lines, unless they are a part of a string.
+	// lines are those of a YAML file, without plain comments and empty lines.
 	lines []line
-	// code is all Starlark and all annotations.
+	// code is all Starlark and all annotations. For a file that is not YAML, it is the whole text.
 	code string
 }
 
 type line struct {
 	text string
-	// code is what follows ytt's marker, "#@".
-	code     string
+	// code is what follows "#@".
+	code string
+	// inString is true within a block scalar, where "#" begins no comment.
 	inString bool
 }
 
 var (
-	codeComment  = regexp.MustCompile(`(?:^|\s)#@((?:\s|[a-z]+/).*)`)
+	codeComment = regexp.MustCompile(`(?:^|\s)#@((?:\s|[a-z]+/).*)`)
+	// textTemplate matches code inside a string, as in "pool-(@= name @)".
 	textTemplate = regexp.MustCompile(`(?s)\(@(.*?)@\)`)
-	blockScalar  = regexp.MustCompile(`^(\s*(?:- +)*)(?:[^#]*:\s+(?:[&!]\S*\s+)*)?[|>][+\-\d]*(\s+#.*)?\s*$`)
+	// blockScalar matches a line such as "key: |" or "- >-". It captures the indentation and any dashes.
+	blockScalar = regexp.MustCompile(`^(\s*(?:- +)*)(?:[^#]*:\s+(?:[&!]\S*\s+)*)?[|>][+\-\d]*(\s+#.*)?\s*$`)
 )
 
 func newSource(file, text string) *source {
@@ -71,19 +63,18 @@ func isYAML(name string) bool {
 }
 
 func splitLines(text string) []line {
-	const noString = -1
 	var lines []line
-	blockIndent := noString // the indentation that the lines of a block scalar exceed
+	inBlockScalar, blockIndent := false, 0
 	for raw := range strings.Lines(text) {
 		raw = strings.TrimRight(raw, "\r\n")
 		content := strings.TrimLeft(raw, " \t")
 		isIndented := content == "" || len(raw)-len(content) > blockIndent
-		if blockIndent != noString && isIndented {
+		if inBlockScalar && isIndented {
 			lines = append(lines, line{text: raw, inString: true})
 			continue
 		}
 
-		blockIndent = noString
+		inBlockScalar = false
 		isComment := strings.HasPrefix(content, "#") && !strings.HasPrefix(content, manifest.YttMarker)
 		if content == "" || isComment {
 			continue
@@ -94,14 +85,23 @@ func splitLines(text string) []line {
 		}
 		lines = append(lines, l)
 
-		if match := blockScalar.FindStringSubmatch(raw); match != nil {
-			blockIndent = len(match[1])
-			if isItem := strings.ContainsAny(raw[blockIndent:blockIndent+1], "|>"); isItem {
-				blockIndent = len(raw) - len(content)
-			}
-		}
+		blockIndent, inBlockScalar = startsBlockScalar(raw)
 	}
 	return lines
+}
+
+// startsBlockScalar reports whether a block scalar follows a line, and which indentation its lines exceed:
+// that of the key in "- key: |", and that of the dash in "- |".
+func startsBlockScalar(text string) (indent int, starts bool) {
+	match := blockScalar.FindStringSubmatch(text)
+	if match == nil {
+		return 0, false
+	}
+	afterDashes := len(match[1])
+	if hasKey := text[afterDashes] != '|' && text[afterDashes] != '>'; hasKey {
+		return afterDashes, true
+	}
+	return len(text) - len(strings.TrimLeft(text, " \t")), true
 }
 
 func (l line) isOnlyCode() bool {
@@ -145,6 +145,8 @@ func (s *source) sameCode(other *source) bool {
 	return slices.Equal(s.codeWithPositions(), other.codeWithPositions())
 }
 
+// codeWithPositions is a fingerprint of the code that edits of plain values do not change. For each line
+// with code, it has the number of the document, the line, and the next key if the code stands above one.
 func (s *source) codeWithPositions() []string {
 	var placed []string
 	document := 0

@@ -1,23 +1,21 @@
 package carvel
 
 import (
-	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file guesses, from the text alone, which kinds a ytt template (a source) writes and which files
-// it uses. ytt is never run, so this decides whether an edit of a template may affect machines.
+// This file guesses from the text alone whether a ytt template writes machine-related objects, since ytt
+// is never run. If it does, an edit of the template or of its inputs needs a review.
 
 var (
+	// kindInCode matches Starlark such as {"kind": "Cluster"} and doc["kind"] == "Cluster".
 	kindInCode   = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
 	typeField    = regexp.MustCompile(`^(apiVersion|kind):\s*["']?([\w./-]+)`)
 	computedKind = regexp.MustCompile(`^kind:.*(#@|\(@)`)
@@ -25,19 +23,20 @@ var (
 
 // writesMachines reports whether a source holds or selects a machine-related object.
 func (p *Project) writesMachines(s *source) bool {
+	// The apiVersion may be in code or in the YAML, or a kapp-controller App may fetch the objects.
 	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.appsWithPools(s)) > 0 {
 		return true
 	}
 
-	selected := lists.Map(kindInCode.FindAllStringSubmatch(s.code, -1), func(match []string) string { return match[1] })
+	kindsWithoutGroup := lists.Map(kindInCode.FindAllStringSubmatch(s.code, -1), func(match []string) string { return match[1] })
 	for _, gk := range s.documentKinds() {
 		if gk.Group == unknownGroup {
-			selected = append(selected, gk.Kind)
+			kindsWithoutGroup = append(kindsWithoutGroup, gk.Kind)
 		} else if isMachineKind(gk) || p.configuresNodePools(s, gk) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(selected, p.namesMachineKind)
+	return slices.ContainsFunc(kindsWithoutGroup, p.mayBeMachineKind)
 }
 
 // configuresNodePools reports whether a document may be a ConfigMap with a MachineConfig or the like.
@@ -51,6 +50,7 @@ const unknownKind = "?"
 // unknownGroup is that of a fragment without an apiVersion, or with a computed one.
 const unknownGroup = "?"
 
+// documentKinds lists the kinds of the objects in a source. A key "kind" in data values is none.
 func (s *source) documentKinds() []model.GroupKind {
 	if s.isValues() {
 		return nil
@@ -58,12 +58,14 @@ func (s *source) documentKinds() []model.GroupKind {
 	return s.kindsInText()
 }
 
-// kindsInText pairs the apiVersion and kind lines of each document. A ytt `end` also closes a document.
+// kindsInText pairs the apiVersion and kind lines of each document, which may have a kind in each branch
+// of an `if`. `#@ end` after a kind also closes a document, as it may end a function that returns one.
 func (s *source) kindsInText() []model.GroupKind {
 	var found []model.GroupKind
 	group := unknownGroup
 	var names []string
-	for _, l := range append(slices.Clip(s.lines), line{text: "---"}) {
+	endOfLastDocument := line{text: "---"}
+	for _, l := range append(slices.Clip(s.lines), endOfLastDocument) {
 		switch match := typeField.FindStringSubmatch(l.text); {
 		case l.startsDocument(), l.code == "end" && len(names) > 0:
 			for _, kind := range names {
@@ -83,20 +85,22 @@ func (s *source) kindsInText() []model.GroupKind {
 	return found
 }
 
+// isMachineKind is true for a vendor's kind that makes pools (Product), and for the kinds of Cluster API and
+// HyperShift, except those that roll nothing (Auxiliary), such as ClusterResourceSet.
 func isMachineKind(gk model.GroupKind) bool {
 	role := kinds.RoleOf(gk)
 	return role == kinds.Product || kinds.IsMachineAPIGroup(gk.Group) && role != kinds.Auxiliary
 }
 
-// namesMachineKind reports whether a kind without a group may be machine-related. Add-ons have kinds
+// mayBeMachineKind reports whether a kind without a group may be machine-related. Add-ons have kinds
 // like Cluster too, so the repository's own objects of that kind decide, if there are any.
-func (p *Project) namesMachineKind(kind string) bool {
+func (p *Project) mayBeMachineKind(kind string) bool {
 	switch {
-	case kind == unknownKind:
+	case kind == unknownKind: // it may be any kind that the repository has
 		return len(p.machineKinds()) > 0
 	case p.machineKinds()[kind]:
 		return true
-	case !kinds.MaySelectMachineKind("", kind):
+	case !kinds.MaySelectMachineKind("", kind): // no machine API has such a kind
 		return false
 	case strings.Contains(kind, "Machine"), strings.HasPrefix(kind, "Kubeadm"):
 		return true
@@ -112,6 +116,7 @@ func (p *Project) namesMachineKind(kind string) bool {
 	return true
 }
 
+// findMachineKinds collects the machine-related kinds that occur anywhere in the revision.
 func (p *Project) findMachineKinds() map[string]bool {
 	found := map[string]bool{}
 	for _, name := range p.manifests {
@@ -134,79 +139,4 @@ func (p *Project) appsWithPools(s *source) []*model.Object {
 	return lists.Filter(p.g.Parse(s.file, []byte(s.text), 0).Objects, func(o *model.Object) bool {
 		return o.GroupKind() == manifest.KappApp && Fetches(p.g, o) == Pools
 	})
-}
-
-var (
-	loadCall     = regexp.MustCompile(`\b(?:load|data\.read)\(\s*["']([^"']+)["']\s*[,)]`)
-	readCall     = regexp.MustCompile(`\bdata\.(?:read|list)\(\s*(["'][^"']+["']\s*\))?`)
-	readInFolder = regexp.MustCompile(`\bdata\.read\(\s*["'](/?[\w.-][\w./-]*)/[^"'/]*["']\s*[+.%]`)
-	libraryCall  = regexp.MustCompile(`\blibrary\.get\(\s*["']@?([^"']+)["']`)
-)
-
-const libraryFolder = "_ytt_lib"
-
-// filesUsedBy lists the files that a source loads or reads, and those of its libraries.
-func (p *Project) filesUsedBy(s *source) []string {
-	var files []string
-	for _, match := range loadCall.FindAllStringSubmatch(s.code, -1) {
-		name := match[1]
-		if strings.HasPrefix(name, "@ytt:") {
-			continue
-		}
-		if inLibrary, ok := strings.CutPrefix(name, "@"); ok {
-			name = path.Join(libraryFolder, strings.Replace(inLibrary, ":", "/", 1))
-		}
-		files = append(files, p.resolve(s.file, name)...)
-	}
-
-	for _, match := range libraryCall.FindAllStringSubmatch(s.code, -1) {
-		files = append(files, p.resolve(s.file, path.Join(libraryFolder, match[1]))...)
-	}
-
-	for _, match := range readInFolder.FindAllStringSubmatch(s.code, -1) {
-		files = append(files, lists.Filter(p.resolve(s.file, match[1]), p.mayBeData)...)
-	}
-
-	for _, match := range readCall.FindAllStringSubmatch(s.code, -1) {
-		isComputed := match[1] == "" || strings.Contains(match[0], "list(")
-		if isComputed {
-			files = append(files, lists.Filter(p.g.Tree.Files(path.Dir(s.file)), p.mayBeData)...)
-		}
-	}
-	return lists.SortedUnique(files)
-}
-
-// mayBeData reports whether data.read may mean a file. Manifests and templates are checked by themselves.
-func (p *Project) mayBeData(name string) bool {
-	f := p.g.Manifests(name)
-	isManifestOrTemplate := f != nil && (f.Ytt || f.Stats.Documents > 0)
-	return render.MayAffectOutput(name) && !isManifestOrTemplate
-}
-
-// resolve finds a file, or those in a folder. Which folders ytt gets is not known, and it merges them,
-// so a name may start at any folder above the source, or else anywhere.
-func (p *Project) resolve(from, name string) []string {
-	for dir := range revision.Ancestors(path.Dir(from)) {
-		if found := path.Join(dir, name); p.g.Tree.Exists(found) {
-			return lists.Filter(p.g.Tree.Files(found), render.MayAffectOutput)
-		}
-	}
-
-	part := path.Join("/", name) + "/"
-	return lists.Filter(p.files(), func(file string) bool { return strings.Contains("/"+file+"/", part) })
-}
-
-// withDependencies returns a source and all that it uses, directly or not.
-func (p *Project) withDependencies(s *source) []*source {
-	all := []*source{s}
-	seen := map[string]bool{s.file: true}
-	for i := 0; i < len(all); i++ {
-		for _, name := range p.usedFiles.Get(all[i], func() []string { return p.filesUsedBy(all[i]) }) {
-			if !seen[name] {
-				seen[name] = true
-				all = append(all, p.sourceOf(name))
-			}
-		}
-	}
-	return all
 }
