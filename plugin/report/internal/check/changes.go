@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// unaccounted lists the changed objects and files that no rule evaluated.
-func (d *Check) unaccounted() []evaluate.Change {
+// unevaluatedChanges lists the changed objects and files that no rule evaluated.
+func (d *Check) unevaluatedChanges() []evaluate.Change {
 	return lists.Filter(d.Changes, evaluate.Change.NeedsApproval)
 }
 
@@ -17,8 +17,8 @@ func (d *Check) changesWithDisposition(disposition evaluate.Disposition) []evalu
 	return lists.Filter(d.Changes, func(c evaluate.Change) bool { return c.Disposition == disposition && !c.OfUnit })
 }
 
-// writeDispositions writes, under -o wide, why each change passes or fails.
-func writeDispositions(p *display.Page, d *Check) {
+// writeChangeList writes, under -o wide, why each change passes or fails.
+func writeChangeList(p *display.Page, d *Check) {
 	if !p.Wide || len(d.Changes) == 0 {
 		return
 	}

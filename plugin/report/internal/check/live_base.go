@@ -9,30 +9,15 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
-
-// This file describes a live cluster that is an incomplete base, because it lacks an API or refuses reads.
-
-func isAboutAbsentAPI(n model.NotEvaluated) bool { return n.ID == evidence.APINotInstalled }
-
-// absentAPIs has a clause for Cluster API and for HyperShift, if the cluster does not serve it.
-func (d *Check) absentAPIs() []string {
-	return lists.FilterMap(d.Result.NotEvaluated, func(n model.NotEvaluated) (string, bool) { return n.Because, isAboutAbsentAPI(n) })
-}
-
-// notesForJSON adds the absent APIs to the notes, because JSON has no verdict line that would name them.
-func (d *Check) notesForJSON() []string {
-	sentences := lists.Map(d.absentAPIs(), func(clause string) string { return "Check the kubeconfig context: " + clause + "." })
-	return slices.Concat(sentences, d.Notes)
-}
 
 // refusedReads are the kinds that the cluster refused to show. Each leads to several notes and findings, but
 // one edit of a role resolves them all, so the default report gives that advice once.
 type refusedReads []model.Problem
 
-// hasRemedy reports whether advice is that of one of the refusals.
+// hasRemedy reports whether advice is that of one of the refusals. A note that results from a refusal is
+// recognized by that advice.
 func (r refusedReads) hasRemedy(advice string) bool {
 	return slices.ContainsFunc(r, func(p model.Problem) bool { return display.Clean(p.How) == display.Clean(advice) })
 }

@@ -16,7 +16,7 @@ func (d *Check) Mermaid() string {
 	g := &planGraph{}
 	g.WriteString("flowchart TD\n")
 	for _, reason := range d.absentAPIs() {
-		g.addNode(reason, nil, ":::held")
+		g.addNode(reason, nil, dashedNode)
 	}
 	all, groups := d.groupByClass(ClusterSummaries(d))
 	for i, s := range all {
@@ -25,7 +25,7 @@ func (d *Check) Mermaid() string {
 		g.WriteString("  end\n")
 	}
 	for _, s := range groups {
-		g.addNode(s.String(), nil, "")
+		g.addNode(s.String(), nil, plainNode)
 	}
 	g.WriteString("  classDef held stroke-dasharray: 5 5\n  classDef refused stroke:#c00,color:#c00\n")
 	return g.String()
@@ -37,15 +37,22 @@ type planGraph struct {
 	nodeCount int
 }
 
+// These suffixes give a node one of the classes that Mermaid defines at the end of the chart.
+const (
+	plainNode  = ""
+	dashedNode = ":::held" // for what is unknown or held back
+	redNode    = ":::refused"
+)
+
 func (g *planGraph) addCluster(s ClusterSummary) {
 	if s.isRefused() {
-		g.addNode(s.WhyNotPlanned(), nil, ":::refused")
+		g.addNode(s.WhyNotPlanned(), nil, redNode)
 		return
 	}
 	nodesBefore := g.nodeCount
 	if s.Change != nil {
 		if text := s.WhyNotPlanned(); text != "" {
-			g.addNode(text, nil, ":::held")
+			g.addNode(text, nil, dashedNode)
 		}
 		g.addSteps(*s.Change)
 	}
@@ -54,20 +61,20 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 			continue
 		}
 		verb := "roll "
-		if AnswerOf(cause.Rollouts[0]) == Deleted {
+		if AnswerOf(cause.pools[0]) == Deleted {
 			verb = "delete "
 		}
-		g.addNode(verb+PoolList(cause.Rollouts, false)+": "+cause.Text, nil, "")
+		g.addNode(verb+PoolList(cause.pools, false)+": "+cause.edit.text, nil, plainNode)
 	}
 	if unknown := s.PoolsWithAnswer(rollout.Unknown); len(unknown) > 0 {
-		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, ":::held")
+		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, dashedNode)
 	}
 	if g.nodeCount == nodesBefore {
-		g.addNode("nothing rolls"+s.Proviso, nil, "")
+		g.addNode("nothing rolls"+s.Proviso, nil, plainNode)
 	}
 	if s.Change != nil {
 		for _, stay := range s.Change.Stays {
-			g.addNode(stayText(stay), nil, ":::held")
+			g.addNode(stayText(stay), nil, dashedNode)
 		}
 	}
 }
@@ -82,7 +89,8 @@ func (g *planGraph) addSteps(c CheckedCluster) {
 			predecessors, lastNodes = lastNodes, nil
 		}
 		if s.Target == plan.ControlPlane {
-			lastNodes = append(lastNodes, g.addNode(stepText(s, &controlPlaneVersion), predecessors, ""))
+			lastNodes = append(lastNodes, g.addNode(stepText(s, controlPlaneVersion), predecessors, plainNode))
+			controlPlaneVersion = controlPlaneVersionAfter(s, controlPlaneVersion)
 			continue
 		}
 		prefix, suffix := actionText(s)
@@ -93,7 +101,7 @@ func (g *planGraph) addSteps(c CheckedCluster) {
 		}
 	}
 	if c.stalled() != "" {
-		g.addNode("the upgrade stops: "+c.stalled(), lastNodes, ":::held")
+		g.addNode("the upgrade stops: "+c.stalled(), lastNodes, dashedNode)
 	}
 }
 
@@ -115,10 +123,10 @@ func (g *planGraph) addBatches(prefix, suffix string, batches [][]string, from [
 		batches, omitted = batches[:maxListed], len(batches)-maxListed
 	}
 	for _, batch := range batches {
-		from = []string{g.addNode(prefix+batchText(batch)+suffix, from, "")}
+		from = []string{g.addNode(prefix+batchText(batch)+suffix, from, plainNode)}
 	}
 	if omitted > 0 {
-		from = []string{g.addNode(prefix+strconv.Itoa(omitted)+" more, one after the other"+suffix, from, "")}
+		from = []string{g.addNode(prefix+strconv.Itoa(omitted)+" more, one after the other"+suffix, from, plainNode)}
 	}
 	return from[0]
 }

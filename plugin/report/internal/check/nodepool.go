@@ -15,6 +15,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
+// writeNodePool writes the paragraph about a HyperShift NodePool in the text report. It says whether the pool
+// rolls, and then gives a reason for each edit:
+//
+//	NodePool clusters/workers  update
+//	  rolls 2 machines (Replace)
+//	  - spec.release.image 4.19.1 -> 4.19.2
+//	  - spec.taints changes, which does not roll nodes
+//
+// pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
+func writeNodePool(p *display.Page, pool verdict.Pool, proviso string) {
+	n := pool.NodePool()
+	p.BlankLine()
+	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + n.Change)
+	p.Line("  " + NodePoolVerdictText(pool, proviso))
+	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, n) {
+		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
+	}
+	if AnswerOf(*pool.Rollout) != Deleted {
+		writeForecast(p, n.Forecast)
+	}
+}
+
 // NodePools lists the verdicts about HyperShift's pools. Each has a paragraph of its own, whereas the
 // pools of Cluster API share that of their Cluster.
 func NodePools(d *Check) []verdict.Pool { return lists.Filter(d.pools(), verdict.Pool.IsNodePool) }
@@ -49,13 +71,14 @@ func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 		return "is created"
 	case n.Rolls == nodepool.No:
 		return "does not roll" + proviso
-	case n.How != rollout.Replace && n.How != rollout.InPlace:
-		return "may roll"
+	case n.How == rollout.Replace, n.How == rollout.InPlace:
+		return "may roll (" + n.How + ")"
 	}
-	return "may roll (" + n.How + ")"
+	return "may roll"
 }
 
 // reasonWithPlace returns one of the reasons of a NodePool, with the file and line of its first edit.
+// Reasons[index] is the sentence for Effects[index].
 func reasonWithPlace(c document.Context, n predict.Change, index int) string {
 	edits := n.Effects[index].Edits
 	if len(edits) == 0 {
@@ -99,20 +122,6 @@ func OtherReasons(c document.Context, pool verdict.Pool) []string {
 		}
 	}
 	return others
-}
-
-// writeNodePool writes the paragraph about a NodePool in the text report.
-func writeNodePool(p *display.Page, pool verdict.Pool, proviso string) {
-	n := pool.NodePool()
-	p.BlankLine()
-	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + n.Change)
-	p.Line("  " + NodePoolVerdictText(pool, proviso))
-	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, n) {
-		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
-	}
-	if AnswerOf(*pool.Rollout) != Deleted {
-		writeForecast(p, n.Forecast)
-	}
 }
 
 // writeForecast writes what the HyperShift operator will do in each reconcile (Passes), and how the

@@ -10,8 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// Notes is the "not evaluated" section of a report: the checks that lacked input. Routine notes, which
-// nearly every run has, are folded into one line.
+// Notes is the "not evaluated" section of a report: the checks that lacked input.
+//
+// Nearly every run that compares files has some, since only a live cluster shows, for example, which version
+// the control plane runs. Such routine notes would bury the important ones, so they are folded into one line:
+//
+//	6 more checks need the cluster: use --base live to read the cluster, or use -o wide to list the checks
 type Notes struct {
 	Shown   []document.Note
 	routine evidence.Routine
@@ -21,9 +25,9 @@ type Notes struct {
 	comparedWithFiles bool
 }
 
-// notesOf returns the notes, without those that the verdict or a finding already states. With
+// notesToShow returns the notes, without those that the verdict or a finding already states. With
 // --require-complete a routine note may fail the run, so all are shown.
-func notesOf(d *Check, style display.Style) Notes {
+func notesToShow(d *Check, style display.Style) Notes {
 	all := d.Result.NotEvaluated
 	style.Complete = style.Complete || d.RequireComplete
 	if style.Wide || style.Complete {
@@ -31,31 +35,38 @@ func notesOf(d *Check, style display.Style) Notes {
 	}
 
 	important, routine := evidence.Fold(all, d.NodePools)
-	notes := Notes{
+	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
+	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
+	return Notes{
+		Shown:             withoutRestated(grouped, VerdictOf(d)),
 		routine:           routine,
 		hasImportant:      len(important) > 0,
 		comparedWithFiles: slices.ContainsFunc(routine, assumesBaseIsApplied),
 	}
+}
 
-	v := VerdictOf(d)
-	important = evidence.NotInFindings(important, d.Findings(), document.Place)
-	for _, n := range document.Notes(d.refusedReads.joinNotes(important), style) {
-		if len(n.Places) == 0 && v.restatesNote(n.NotEvaluated) {
+// withoutRestated removes the notes and the advice that the verdict at the top of the report already has.
+func withoutRestated(notes []document.Note, v *Verdict) []document.Note {
+	var kept []document.Note
+	for _, n := range notes {
+		isAboutSeveralObjects := len(n.Places) > 0
+		if !isAboutSeveralObjects && v.restatesNote(n.NotEvaluated) {
 			continue
 		}
 		if v.isNextStep(n.How) {
 			n.How = ""
 		}
-		notes.Shown = append(notes.Shown, n)
+		kept = append(kept, n)
 	}
-	return notes
+	return kept
 }
 
+// assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.
 func assumesBaseIsApplied(n model.NotEvaluated) bool { return n.ID == "persisted-is-live" }
 
 // BriefNotes returns the notes, with only one example where many have the same id.
 func BriefNotes(d *Check, style display.Style) Notes {
-	notes := notesOf(d, style)
+	notes := notesToShow(d, style)
 	if !style.Complete && style.Limit > 0 {
 		notes.Shown = oneExampleEach(notes.Shown)
 	}

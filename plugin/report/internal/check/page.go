@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -12,58 +11,95 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
+// Text returns the report for a terminal: the verdict, what happens to machines, the findings and how to
+// approve. A change may affect one Cluster or a thousand, so it takes the most detailed layout that fits.
+func (d *Check) Text(style display.Style) string { return d.layoutText(style, d.chooseLayout(style)) }
+
 // ScreenLines is one screen of 40 lines, less the summary on standard error.
 const ScreenLines = 38
 
-// Text returns the verdict, what happens to machines, the findings and how to approve. It has a
-// paragraph for each Cluster if that fits on a screen, and otherwise one for each cause.
-func (d *Check) Text(style display.Style) string {
-	paragraphs := d.ownerParagraphs()
-	unaffectedLine := ""
-	affected := lists.Filter(paragraphs, func(b ownerParagraph) bool { return !b.isUnaffected })
-	unaffectedCount := len(paragraphs) - len(affected)
-	writeByCluster := func(p *display.Page) {
-		for _, b := range paragraphs {
-			b.write(p)
-		}
-		writeParagraph(p, unaffectedLine)
-	}
-	writeAllFindings := func(p *display.Page) { writeFullFindings(p, d) }
-	writeGroupedFindings := func(p *display.Page) { writeBriefFindings(p, d) }
-	fitsScreen := func(findings func(*display.Page)) bool {
-		unwrapped := style
-		unwrapped.Width = 0
-		return len(paragraphs) < ScreenLines && strings.Count(d.fullText(unwrapped, writeByCluster, findings), "\n") <= ScreenLines
-	}
-
-	// Replace the unaffected Clusters by their number if they are many, or if space is short.
-	if !style.Wide && unaffectedCount > 0 && (unaffectedCount > display.Few || !fitsScreen(writeAllFindings)) {
-		paragraphs = affected
-		unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffectedCount) + " (-o wide lists them)."
-	}
-
-	// Use the most detailed layout that fits. Grouping by cause does not shorten one Cluster with few causes.
-	if style.Wide || !d.repeatsCause(style.Limit) && fitsScreen(writeAllFindings) {
-		return d.fullText(style, writeByCluster, writeAllFindings)
-	}
-	isSmall := len(paragraphs) <= 1 && len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses)) <= shownExamples
-	if isSmall || fitsScreen(writeGroupedFindings) {
-		return d.fullText(style, writeByCluster, writeGroupedFindings)
-	}
-	return d.fullText(style, func(p *display.Page) { writeSections(p, d) }, writeGroupedFindings)
+// layout says in how much detail the text report lists pools and findings.
+type layout struct {
+	// owners has a paragraph for each Cluster and NodePool that is listed.
+	owners []ownerParagraph
+	// unaffectedLine counts those that were left out of owners, if any.
+	unaffectedLine string
+	// findingsByRule gives a paragraph to each rule, instead of to each finding.
+	findingsByRule bool
+	// poolsByCause gives a paragraph to each cause, instead of to each of the owners.
+	poolsByCause bool
 }
 
-// fullText returns the whole report, with the given writers for the pools and the findings.
-func (d *Check) fullText(style display.Style, writePools, writeFindings func(*display.Page)) string {
+// chooseLayout gives up detail step by step, until the report fits on a screen.
+func (d *Check) chooseLayout(style display.Style) layout {
+	chosen := layout{owners: d.ownerParagraphs()}
+	if style.Wide {
+		return chosen
+	}
+
+	affected := lists.Filter(chosen.owners, func(o ownerParagraph) bool { return !o.isUnaffected })
+	unaffected := len(chosen.owners) - len(affected)
+	if unaffected > display.Few || (unaffected > 0 && !d.fitsScreen(style, chosen)) {
+		chosen.owners = affected
+		chosen.unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffected) + " (-o wide lists them)."
+	}
+	if !d.repeatsCause(style.Limit) && d.fitsScreen(style, chosen) {
+		return chosen
+	}
+
+	chosen.findingsByRule = true
+	// Grouping by cause does not shorten one Cluster with few causes.
+	cannotShrink := len(chosen.owners) <= 1 && d.countCauses() <= shownExamples
+	if cannotShrink || d.fitsScreen(style, chosen) {
+		return chosen
+	}
+
+	chosen.poolsByCause = true
+	return chosen
+}
+
+// fitsScreen counts lines without wrapping, so that the layout does not depend on the terminal's width.
+func (d *Check) fitsScreen(style display.Style, l layout) bool {
+	style.Width = 0
+	return len(l.owners) < ScreenLines && strings.Count(d.layoutText(style, l), "\n") <= ScreenLines
+}
+
+func (d *Check) countCauses() int {
+	return len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses))
+}
+
+// repeatsCause reports whether one edited line causes several findings that need an approval, so that
+// grouping by cause is clearer. It is false if limit (--limit) is 0, which asks for every finding.
+func (d *Check) repeatsCause(limit int) bool {
+	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
+	return limit > 0 && len(lists.GroupBy(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
+}
+
+// layoutText returns the whole report in the given layout.
+func (d *Check) layoutText(style display.Style, l layout) string {
 	p := &display.Page{Style: style}
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
 		p.Labelled("assumes", d.Assumption())
 		p.Labelled("next", VerdictOf(d).NextStep())
 	}
-	writePools(p)
-	writeFindings(p)
-	writeDispositions(p, d)
+
+	if l.poolsByCause {
+		writeSections(p, d)
+	} else {
+		for _, owner := range l.owners {
+			owner.write(p)
+		}
+		writeParagraph(p, l.unaffectedLine)
+	}
+
+	if l.findingsByRule {
+		writeBriefFindings(p, d)
+	} else {
+		writeFullFindings(p, d)
+	}
+
+	writeChangeList(p, d)
 	writeParagraph(p, OmissionTexts(d, style)...)
 	if guide := VerdictOf(d).Guide(); guide != "" {
 		writeParagraph(p, "Help: "+guide)
@@ -73,13 +109,6 @@ func (d *Check) fullText(style display.Style, writePools, writeFindings func(*di
 		p.Line("  " + p.Cyan(display.Clean(command))) // never wrapped: it is for copying
 	}
 	return p.String()
-}
-
-// repeatsCause reports whether one edited line causes several findings that need an approval, so that
-// grouping by cause is clearer. It is false if limit (--limit) is 0, which asks for every finding.
-func (d *Check) repeatsCause(limit int) bool {
-	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
-	return limit > 0 && len(lists.GroupBy(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
 }
 
 // ApproveIntro returns the sentence before the approve command with the given index.
@@ -100,21 +129,6 @@ func writeParagraph(p *display.Page, lines ...string) {
 	}
 }
 
-func writeFullFindings(p *display.Page, d *Check) {
-	keyOf := document.UnlessWide(p.Style, func(f *model.Finding) document.GroupKey {
-		if gate.Approvable(f.Rule) { // not grouped, since its message has the pool's name and size
-			return document.GroupKey{}
-		}
-		return document.FindingKey(f)
-	})
-	findings := d.withoutRepeatedSteps(withoutRepeatedFixes(d.shortenedFindings()))
-	if text := document.GroupsText(document.GroupByKey(findings, keyOf), nil, p.Style); text != "" {
-		p.BlankLine()
-		p.WriteString(text)
-	}
-	writeNotes(p, notesOf(d, p.Style))
-}
-
 // ownerParagraph is the paragraph about one Cluster or NodePool.
 type ownerParagraph struct {
 	// rank is the OutcomeRank of its pools.
@@ -123,35 +137,26 @@ type ownerParagraph struct {
 	write        func(*display.Page)
 }
 
-// OutcomeRank returns the index in Outcomes of the most severe outcome of the pools. It returns len(Outcomes)
-// if none is affected.
-func OutcomeRank(pools ...rollout.Rollout) int {
-	first := len(Outcomes)
-	for i := range pools {
-		answer := AnswerOf(pools[i])
-		for k, o := range Outcomes[:first] {
-			if o.Answer == answer {
-				first = k
-			}
-		}
-	}
-	return first
-}
-
 // ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
 func (d *Check) ownerParagraphs() []ownerParagraph {
 	var paragraphs []ownerParagraph
 	for _, s := range ClusterSummaries(d) {
-		r := OutcomeRank(s.Rollouts...)
-		isUnaffected := r == len(Outcomes) && (s.Change == nil || !s.isChanged())
-		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeClusterSummary(p, s) }})
+		topologyChanges := s.Change != nil && s.isChanged()
+		paragraphs = append(paragraphs, ownerParagraph{
+			rank:         OutcomeRank(s.Rollouts...),
+			isUnaffected: !topologyChanges && noneAffected(s.Rollouts...),
+			write:        func(p *display.Page) { writeClusterSummary(p, s) },
+		})
 	}
+
 	proviso := VerdictOf(d).Proviso()
 	for _, pool := range NodePools(d) {
-		n := pool.NodePool()
-		r := OutcomeRank(*pool.Rollout)
-		isUnaffected := r == len(Outcomes) && n.Change == "unchanged" && len(n.Reasons) == 0
-		paragraphs = append(paragraphs, ownerParagraph{r, isUnaffected, func(p *display.Page) { writeNodePool(p, pool, proviso) }})
+		prediction := pool.NodePool()
+		paragraphs = append(paragraphs, ownerParagraph{
+			rank:         OutcomeRank(*pool.Rollout),
+			isUnaffected: noneAffected(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
+			write:        func(p *display.Page) { writeNodePool(p, pool, proviso) },
+		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
 	return paragraphs
@@ -179,19 +184,6 @@ func writeSections(p *display.Page, d *Check) {
 		}
 	}
 	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
-}
-
-// LargestSections returns up to limit sections of each outcome, and sentences that count the others.
-func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
-	for _, same := range lists.GroupBy(m.sections(), func(s Section) string { return s.heading }) {
-		if limit > 0 && len(same) > limit+1 {
-			pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
-			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+MachinesAndPoolsText(pools)+" (--limit 0 lists all).")
-			same = same[:limit]
-		}
-		shown = append(shown, same...)
-	}
-	return shown, omitted
 }
 
 // CreatedLines names the new Clusters that are accepted, and the new pools of existing Clusters.

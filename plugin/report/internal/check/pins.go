@@ -3,38 +3,46 @@ package check
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// poolsDependingOnPins names the pools whose verdict assumes that Cluster API honors pins (a worker
-// pool's own Kubernetes version), which no release is known to do. These pools get a pin, are held back
-// (Stays) or upgraded by one, or are refused because of one.
+// poolsDependingOnPins names the pools for which the report must warn that its answer is hypothetical.
+//
+// A pin is a version field in a pool's entry of spec.topology.workers, which is meant to keep the pool at
+// that Kubernetes version while the Cluster upgrades. The rules can evaluate pins, but no release of Cluster
+// API is known to honor them. So "gpu stays at v1.31.0 (pinned)" may not come true.
 func (d *Check) poolsDependingOnPins() []string {
 	var out []string
 	refusals := d.pinRefusals()
 	for _, c := range d.Clusters {
 		if c.Refused {
-			out = append(out, refusedPinnedPools(c.Change, refusals[objectInFolder{*c.New.Ref(), c.Folder}])...)
+			poolsWithErrors := refusals[objectInFolder{object: *c.New.Ref(), folder: c.Folder}]
+			out = append(out, refusedPinnedPools(c.Change, poolsWithErrors)...)
 			continue
 		}
 
 		pools := newlyPinnedPools(c.Change)
-		if c.Headroom != nil { // set only if pins limit the control plane's version
-			for _, stay := range c.Stays {
-				if stay.Why == "pinned" {
-					_, name, _ := strings.Cut(stay.Pool, "/")
-					pools = append(pools, name)
-				}
-			}
-			pools = append(pools, poolsUpgradedByPin(c.Change)...)
+		if pinsLimitControlPlane := c.Headroom != nil; pinsLimitControlPlane {
+			pools = slices.Concat(pools, poolsHeldByPin(c.Stays), poolsUpgradedByPin(c.Change))
 		}
 		out = append(out, lists.Distinct(pools)...)
 	}
 	return out
+}
+
+// poolsHeldByPin picks, from the pools that stay at their version, those that a pin holds back rather than
+// an annotation.
+func poolsHeldByPin(staying []topology.Stay) (pools []string) {
+	for _, stay := range staying {
+		if stay.Why == "pinned" {
+			_, name, _ := strings.Cut(stay.Pool, "/") // such as "MachineDeployment/gpu"
+			pools = append(pools, name)
+		}
+	}
+	return pools
 }
 
 func hasPin(e *topology.Entry) bool { return e != nil && e.Get("version").Exists() }
@@ -58,6 +66,7 @@ func poolsUpgradedByPin(c *topology.Change) (pools []string) {
 	if c.Old == nil { // nothing rolls in a new Cluster, and Owners is costly
 		return nil
 	}
+	// Owners says for each pool which field sets its version.
 	for _, owner := range c.Owners() {
 		if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
 			pools = append(pools, owner.Pool)
@@ -87,29 +96,18 @@ func (d *Check) pinRefusals() map[objectInFolder][]string {
 	return out
 }
 
-// refusedPinnedPools names the pools among subjects that have a pin. The same rules also report pools
+// refusedPinnedPools names the pools among poolsWithErrors that have a pin. The same rules also report pools
 // whose upgrade is only deferred.
-func refusedPinnedPools(c *topology.Change, subjects []string) (pools []string) {
+func refusedPinnedPools(c *topology.Change, poolsWithErrors []string) (pools []string) {
 	if c.Profile == topology.Released {
 		return nil
 	}
 
 	for _, p := range c.Pools {
 		pinned := hasPin(p.Old) || hasPin(p.New)
-		if pinned && slices.Contains(subjects, p.String()) {
+		if pinned && slices.Contains(poolsWithErrors, p.String()) {
 			pools = append(pools, p.Name)
 		}
 	}
 	return pools
 }
-
-// assumesClusterMatchesBase reports whether a finding rests on the one assumption that the rules of
-// package topology make. The messages of other rules name their own assumptions.
-func assumesClusterMatchesBase(f *model.Finding) bool {
-	if !f.Assumed || f.Suppressed != nil {
-		return false
-	}
-	return slices.ContainsFunc(topologyRules(), func(r topology.Rule) bool { return r.ID == f.Rule })
-}
-
-var topologyRules = sync.OnceValue(topology.Rules)

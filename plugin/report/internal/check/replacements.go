@@ -6,11 +6,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// countRepeatedReplacements returns the total number of machine replacements if an upgrade through
-// several versions replaces some machines more than once. Otherwise it returns 0.
+// countRepeatedReplacements counts the machine replacements of an upgrade through several Kubernetes
+// versions. A control plane of 3 machines that goes from v1.31 through v1.32 to v1.33 has 6 of them, which
+// "rolls 3 machines" would hide. It returns 0 if no machine is replaced more than once.
 func (d *Check) countRepeatedReplacements(rolling []rollout.Rollout) int {
 	upgrades := d.chainedUpgrades()
 	total, repeated := 0, false
@@ -18,17 +18,15 @@ func (d *Check) countRepeatedReplacements(rolling []rollout.Rollout) int {
 		if r.Machines == nil {
 			continue
 		}
-		key := topologyPart{namespace: r.Namespace, cluster: r.Cluster, folder: r.Folder}
-		if r.Pool != "" {
-			key.kind, key.pool = r.Kind, r.Pool
+
+		machines, times := *r.Machines, 1
+		if followsUpgradePlan(r) {
+			times = max(1, upgrades[topologyPartOf(r)])
 		}
-		times := 1
-		isTopologyPool := r.Group == "" && r.Kind != document.NodePoolKind
-		if isTopologyPool && !r.ByImage { // only these follow the steps of the upgrade plan
-			times = max(1, upgrades[key])
+		total += times * machines
+		if times > 1 && machines > 0 {
+			repeated = true
 		}
-		total += times * *r.Machines
-		repeated = repeated || times > 1 && *r.Machines > 0
 	}
 	if !repeated {
 		return 0
@@ -36,31 +34,50 @@ func (d *Check) countRepeatedReplacements(rolling []rollout.Rollout) int {
 	return total
 }
 
-// topologyPart identifies a pool of a Cluster. With empty kind and pool, it identifies the control
-// plane.
-type topologyPart struct{ namespace, cluster, folder, kind, pool string }
+// followsUpgradePlan reports whether the pool rolls each time that the topology controller gives it a new
+// version. A pool whose image decides on a rollout, rather than its version, does not.
+func followsUpgradePlan(r rollout.Rollout) bool {
+	return isGeneratedByTopology(r) && !isNodePool(r) && !r.ByImage
+}
+
+// topologyPart identifies the control plane or a worker pool of a Cluster.
+type topologyPart struct {
+	cluster    clusterKey
+	kind, pool string // empty for the control plane
+}
+
+func controlPlaneOf(cluster clusterKey) topologyPart { return topologyPart{cluster: cluster} }
+
+func topologyPartOf(r rollout.Rollout) topologyPart {
+	if r.Pool == "" {
+		return controlPlaneOf(clusterOf(&r))
+	}
+	return topologyPart{cluster: clusterOf(&r), kind: r.Kind, pool: r.Pool}
+}
 
 // chainedUpgrades counts how often each pool is upgraded, in the Clusters whose plan goes through
 // several versions.
 func (d *Check) chainedUpgrades() map[topologyPart]int {
-	out := map[topologyPart]int{}
+	counts := map[topologyPart]int{}
 	for _, c := range d.Clusters {
-		steps := lists.Filter(c.Steps(), func(s plan.Step) bool { return !s.Create && s.Target != plan.Delete })
-		if !slices.ContainsFunc(steps, func(s plan.Step) bool { return s.To != steps[0].To }) {
+		upgrades := lists.Filter(c.Steps(), func(s plan.Step) bool { return !s.Create && s.Target != plan.Delete })
+		hasSeveralVersions := slices.ContainsFunc(upgrades, func(s plan.Step) bool { return s.To != upgrades[0].To })
+		if !hasSeveralVersions {
 			continue
 		}
-		add := func(kind string, pools ...string) {
-			for _, pool := range pools {
-				out[topologyPart{c.New.Namespace, c.New.Name, c.Folder, kind, pool}]++
+
+		cluster := c.key()
+		for _, step := range upgrades {
+			if step.Target == plan.ControlPlane {
+				counts[controlPlaneOf(cluster)]++
 			}
-		}
-		for _, s := range steps {
-			if s.Target == plan.ControlPlane {
-				add("", "")
+			for _, name := range slices.Concat(step.MachineDeployments...) {
+				counts[topologyPart{cluster: cluster, kind: plan.MachineDeployment.String(), pool: name}]++
 			}
-			add(plan.MachineDeployment.String(), slices.Concat(s.MachineDeployments...)...)
-			add(plan.MachinePool.String(), slices.Concat(s.MachinePools...)...)
+			for _, name := range slices.Concat(step.MachinePools...) {
+				counts[topologyPart{cluster: cluster, kind: plan.MachinePool.String(), pool: name}]++
+			}
 		}
 	}
-	return out
+	return counts
 }

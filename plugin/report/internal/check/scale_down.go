@@ -9,9 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// With the setting gateScaleDown, a pool may need an approval although it does not roll. The report
-// then names that pool and its new size, where it otherwise only counts the machines that go.
-
+// hasGatedScaleDown reports whether a pool shrinks, and the setting gateScaleDown demands an approval for
+// that. The report then names the pool and its new size, where it otherwise only counts the machines that go.
 func hasGatedScaleDown(r rollout.Rollout) bool { return r.GatedScaleDown != nil }
 
 // hasUnreadableSize reports whether a gated scale-down is only possible, as when the size is encrypted.

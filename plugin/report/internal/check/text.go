@@ -1,21 +1,24 @@
 package check
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// writeClusterSummary writes the paragraph about one Cluster in the text report of `check`.
+// writeClusterSummary writes the paragraph about one Cluster in the text report of `check`:
+//
+//	Cluster prod/shop
+//	  deletes 3 machines: jobs
+//	    HelmRelease prod/batch is removed
+//	  rolls 3 machines: web
+//	    spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
+//	  creates: gpu (3)
+//	  does not roll: db (3)
 func writeClusterSummary(p *display.Page, s ClusterSummary) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
@@ -24,8 +27,8 @@ func writeClusterSummary(p *display.Page, s ClusterSummary) {
 
 // writeClusterDetails writes what rolls, in which order, and what does not.
 func writeClusterDetails(p *display.Page, s ClusterSummary) {
-	if s.Change == nil {
-		writeVerdicts(p, s)
+	if s.Change == nil { // Without a topology, there is no upgrade plan.
+		writePoolOutcomes(p, s)
 		return
 	}
 	c := *s.Change
@@ -37,7 +40,7 @@ func writeClusterDetails(p *display.Page, s ClusterSummary) {
 	} else if whyNotPlanned != "" {
 		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
 	}
-	writeVerdicts(p, s)
+	writePoolOutcomes(p, s)
 	for i, step := range s.NumberedSteps() {
 		if i == 0 && !s.isNewCluster() {
 			p.Line("  in this order:")
@@ -53,14 +56,16 @@ func writeClusterDetails(p *display.Page, s ClusterSummary) {
 	writeNextEdits(p, c.nextEdits())
 }
 
-// writeVerdicts says which machines are replaced, how many and why, then which are not.
-func writeVerdicts(p *display.Page, s ClusterSummary) {
-	if s.isRefused() && !s.anyPoolRolls() || s.isNewCluster() {
+// writePoolOutcomes says which machines are replaced, how many and why, then which are not.
+func writePoolOutcomes(p *display.Page, s ClusterSummary) {
+	hasNoEffect := s.isRefused() && !s.anyPoolRolls()
+	if hasNoEffect || s.isNewCluster() {
 		return
 	}
+
 	writeScaleDowns(p, s.Rollouts)
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
-	if noneAffected := OutcomeRank(s.Rollouts...) == len(Outcomes); noneAffected {
+	if noneAffected(s.Rollouts...) {
 		p.Line("  nothing rolls" + s.Proviso)
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
@@ -76,12 +81,10 @@ func writeVerdicts(p *display.Page, s ClusterSummary) {
 	writePoolLine(p, "does not roll"+s.Proviso, slices.DeleteFunc(unaffected, isNew))
 }
 
-func isNew(r rollout.Rollout) bool { return r.New }
-
 // writePoolsByCause writes a line for the pools of each cause, with their machines, and the cause below it.
 func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
 	for _, cause := range sharedCausesOf(list) {
-		pools := cause.Rollouts
+		pools := cause.pools
 		names := PoolList(pools, p.Wide)
 		if len(pools) == 1 {
 			only := pools[0]
@@ -91,36 +94,12 @@ func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
 
 		head := p.Yellow(label+machineCountText(pools)) + UpdateExtensionCaveat(pools)
 		p.Line(p.Wrap(head+": "+display.Clean(names), "  ", "      "))
-		writeCause(p, cause)
+		for _, line := range cause.lines(p.Style) {
+			p.Line(p.Wrap(line, "    ", "      "))
+		}
 	}
 	for _, text := range approvalLines(list) {
 		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
-	}
-}
-
-// writeCause writes a cause, its position, and how it reaches the machines.
-func writeCause(p *display.Page, cause sharedCause) {
-	if cause.Text != "" {
-		p.Line(p.Wrap(display.Clean(cause.Text+document.PlaceSuffix(cause.At)), "    ", "      "))
-	}
-	isDetail := cause.viaRepeatsText && !p.Wide
-	if cause.Via != "" && !isDetail {
-		p.Line(p.Wrap("through "+display.Clean(cause.Via), "    ", "      "))
-	}
-	if p.Wide {
-		for _, text := range cause.editsAfterFirst() {
-			p.Line(p.Wrap(display.Clean(text), "    ", "      "))
-		}
-	}
-	effects := effectTexts(lists.FlatMap(cause.Rollouts, templateEffects))
-	if !p.Wide {
-		effects = display.FirstFew(effects, shownExamples)
-	}
-	for _, text := range effects {
-		p.Line(p.Wrap("template: "+display.Clean(text), "    ", "      "))
-	}
-	for _, text := range cause.templateDifferenceTexts(p.Style) {
-		p.Line(p.Wrap(display.Clean(text), "    ", "      "))
 	}
 }
 
@@ -137,112 +116,6 @@ func writePoolLine(p *display.Page, label string, list []rollout.Rollout) {
 	if len(list) > 0 {
 		p.Line(p.Wrap(label+": "+display.Clean(PoolList(list, p.Wide)), "  ", "    "))
 	}
-}
-
-// PoolList names pools with their sizes. A long list is cut short unless wide is set.
-func PoolList(verdicts []rollout.Rollout, wide bool) string {
-	var parts []string
-	for i, r := range verdicts {
-		if i == maxListed && !wide && len(verdicts) > maxListed+1 {
-			parts = append(parts, "and "+display.Thousands(len(verdicts)-maxListed)+" more")
-			break
-		}
-		parts = append(parts, labelWithSize(r))
-	}
-	return strings.Join(parts, ", ")
-}
-
-// stepText describes a step of an upgrade plan. controlPlaneVersion is the version before the step; if
-// the step upgrades the control plane, it is updated for the next call.
-func stepText(s plan.Step, controlPlaneVersion *version.Version) string {
-	var text string
-	switch {
-	case s.Target != plan.ControlPlane:
-		text = poolsText(s)
-	case s.Create:
-		text = "create the control plane at " + s.To
-	case controlPlaneVersion.String() == s.To:
-		text = "control plane finishes its upgrade to " + s.To
-	default:
-		text = "control plane " + controlPlaneVersion.String() + " -> " + s.To
-	}
-	if to, err := version.ParseTolerant(s.To); err == nil && s.Target == plan.ControlPlane {
-		*controlPlaneVersion = to
-	}
-	if s.Parallel {
-		text += ", at the same time as the previous step"
-	}
-	return display.Clean(text)
-}
-
-// poolsText describes a step for worker pools. MachineDeployments and MachinePools upgrade side by
-// side, each in batches.
-func poolsText(s plan.Step) string {
-	var kindTexts []string
-	for _, pools := range []struct {
-		kind    string
-		batches [][]string
-	}{{"MachineDeployment", s.MachineDeployments}, {"MachinePool", s.MachinePools}} {
-		if len(pools.batches) > 0 {
-			kindTexts = append(kindTexts, batchesText(pools.kind, pools.batches))
-		}
-	}
-	text := strings.Join(kindTexts, "; in parallel, ")
-	switch {
-	case s.Target == plan.Delete:
-		return "delete " + text
-	case s.Create:
-		return "create at " + s.To + ": " + text
-	}
-	return "roll to " + s.To + ": " + text
-}
-
-// maxListed is how many pools or batches a line names before it counts the rest.
-const maxListed = 8
-
-func batchesText(kind string, batches [][]string) string {
-	total := 0
-	var parts []string
-	for i, batch := range batches {
-		total += len(batch)
-		if i < maxListed {
-			parts = append(parts, batchText(batch))
-		}
-	}
-	text := strings.Join(parts, ", then ")
-	if len(batches) > maxListed {
-		text += fmt.Sprintf(", and so on up to %s", batchText(batches[len(batches)-1]))
-	}
-	if total > 1 {
-		kind += "s"
-	}
-	if total > maxListed {
-		kind = strconv.Itoa(total) + " " + kind
-	}
-	return kind + " " + text
-}
-
-func batchText(names []string) string {
-	if len(names) <= maxListed {
-		return strings.Join(names, " + ")
-	}
-	return strings.Join(names[:maxListed], " + ") + fmt.Sprintf(" + %d more", len(names)-maxListed)
-}
-
-// stayText describes a pool that keeps its version. For a pool with its own (pinned) version, headroom
-// is how many more minor versions the control plane may advance.
-func stayText(s topology.Stay) string {
-	text := fmt.Sprintf("%s stays at %s (%s)", s.Pool, s.Version, s.Why)
-	if s.Why != "pinned" {
-		return display.Clean(text)
-	}
-	switch s.Headroom {
-	case 0:
-		text += "; raise this pin before you upgrade the control plane to the next minor version"
-	default:
-		text += "; this pin lets the control plane advance " + display.Count(s.Headroom, "more minor version")
-	}
-	return display.Clean(text)
 }
 
 func writeNextEdits(p *display.Page, list []string) {

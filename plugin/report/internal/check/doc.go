@@ -1,0 +1,15 @@
+// Package check holds the report of `check`, computes its overall verdict, and writes it as text.
+//
+// `check` compares a change with its base, which is a git revision, a set of files or a live cluster. It
+// says for each pool of machines whether the change replaces them. With a limit such as --no-rollout,
+// the run is a gate: it fails on a rollout that nobody has approved.
+//
+// The report is built in three layers:
+//
+//   - [Check] holds the results: a rollout.Rollout for each pool, whether or not it rolls, the findings of
+//     the rules, and a "not evaluated" note for each check that lacked input. JSON prints this.
+//   - [Verdict] reduces those results to the one line with which each format for people begins.
+//   - Below that line, the pools are listed by Cluster ([ClusterSummary]) or by cause ([Section]).
+//
+// A report says each thing once, so notes and findings leave out what the verdict has already said.
+package check

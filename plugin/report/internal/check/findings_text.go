@@ -1,0 +1,77 @@
+package check
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// writeFullFindings writes a paragraph for each finding, and then the "not evaluated" notes. Findings that
+// differ only in their object share a paragraph, except with -o wide.
+func writeFullFindings(p *display.Page, d *Check) {
+	keyOf := document.UnlessWide(p.Style, func(f *model.Finding) document.GroupKey {
+		if gate.Approvable(f.Rule) { // not grouped, since its message has the pool's name and size
+			return document.GroupKey{}
+		}
+		return document.FindingKey(f)
+	})
+	findings := d.withoutRepeatedSteps(withoutRepeatedFixes(d.shortenedFindings()))
+	if text := document.GroupsText(document.GroupByKey(findings, keyOf), nil, p.Style); text != "" {
+		p.BlankLine()
+		p.WriteString(text)
+	}
+	writeNotes(p, notesToShow(d, p.Style))
+}
+
+// writeBriefFindings writes one paragraph for each rule. If a rule has only a few findings, each is
+// written in full.
+func writeBriefFindings(p *display.Page, d *Check) {
+	suppressed := 0
+	for _, g := range RuleGroups(d) {
+		switch {
+		case g[0].Suppressed != nil:
+			suppressed += len(g)
+		case len(g) == 1, len(g) <= shownExamples && !g.repeatsListedRollouts():
+			for _, f := range g {
+				document.WriteFinding(p, document.Entry{Finding: *f})
+			}
+		default:
+			writeRuleGroup(p, g)
+		}
+	}
+	if suppressed > 0 {
+		p.BlankLine()
+		p.Line(p.Faint(display.Count(suppressed, "finding") + " suppressed; -o wide shows them"))
+	}
+	writeNotes(p, BriefNotes(d, p.Style))
+}
+
+// writeRuleGroup writes many findings as one paragraph:
+//
+//	error  rollout/not-allowed  3 findings
+//	  - NodePool clusters/workers needs an approval
+//	  - MachineDeployment prod/jobs needs an approval
+//	  - MachineDeployment prod/web needs an approval (values.yaml:3:7)
+//	  fix: revert the change, or approve it as shown below
+func writeRuleGroup(p *display.Page, g RuleGroup) {
+	p.BlankLine()
+	p.Line(p.Severity(g[0].Severity) + "  " + p.Bold(display.Clean(g[0].Rule)) + "  " + display.Count(len(g), "finding"))
+	shown := g.Examples(p.Limit)
+	for _, f := range shown {
+		p.Line(p.Wrap(document.WithSubject(f)+document.PlaceSuffix(f.Position), "  - ", "    "))
+	}
+	if more := len(g) - len(shown); more > 0 {
+		p.Line("  - and " + display.Thousands(more) + " more (--limit 0 lists all)")
+	}
+	fixLimit := min(p.Limit, 1) // --limit 0 stays unlimited
+	for _, fix := range display.FirstFew(distinctAdvice(shown), fixLimit) {
+		p.Labelled("fix", fix)
+	}
+}
+
+func distinctAdvice(list []*model.Finding) []string {
+	withAdvice := lists.Filter(list, func(f *model.Finding) bool { return f.Fix != nil && f.Fix.Description != "" })
+	return lists.Distinct(lists.Map(withAdvice, func(f *model.Finding) string { return f.Fix.Description }))
+}

@@ -1,0 +1,75 @@
+package check
+
+import "github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+
+// noteRole says how the text report may abbreviate one of Check.Notes. It is kept beside that list, because
+// the list is a public field of plain strings.
+type noteRole int
+
+const (
+	noteAlwaysShown  noteRole = iota
+	noteLikePrevious          // It says the same as the previous note, about another object.
+	noteAboutSchema           // It says that objects could not be validated.
+)
+
+// AddNotes adds a series of notes that say the same of different objects. Reports for people
+// show only the first few of a series.
+func (d *Check) AddNotes(series []string) {
+	role := noteAlwaysShown
+	for _, note := range series {
+		d.addNote(note, role)
+		role = noteLikePrevious
+	}
+}
+
+func (d *Check) addSchemaNotes(notes []string) {
+	for _, note := range notes {
+		d.addNote(note, noteAboutSchema)
+	}
+}
+
+func (d *Check) addNote(note string, role noteRole) {
+	if d.noteRoles == nil {
+		d.noteRoles = map[int]noteRole{}
+	}
+	d.noteRoles[len(d.Notes)] = role
+	d.Notes = append(d.Notes, note)
+}
+
+// abbreviatedNotes returns Check.Notes, with each series cut to --limit.
+func (d *Check) abbreviatedNotes(style display.Style) []string {
+	// A run that passes must say what it did not examine. One that fails has more urgent things to say.
+	withSchemaNotes := style.Wide || !VerdictOf(d).failsByFinding()
+	isLimited := style.Limit > 0 && !style.Wide
+
+	var out []string
+	for _, series := range d.notesBySeries(withSchemaNotes) {
+		if more := len(series) - style.Limit; isLimited && more > 1 {
+			out = append(out, series[:style.Limit]...)
+			out = append(out, "And "+display.Thousands(more)+" more like these (--limit 0 lists all).")
+		} else {
+			out = append(out, series...)
+		}
+	}
+	return out
+}
+
+// notesBySeries groups the notes by the AddNotes call that added them. Any other note forms its own
+// group.
+func (d *Check) notesBySeries(withSchemaNotes bool) [][]string {
+	var groups [][]string
+	for i, note := range d.Notes {
+		switch d.noteRoles[i] {
+		case noteAlwaysShown:
+			groups = append(groups, []string{note})
+		case noteLikePrevious:
+			last := len(groups) - 1
+			groups[last] = append(groups[last], note)
+		case noteAboutSchema:
+			if withSchemaNotes {
+				groups = append(groups, []string{note})
+			}
+		}
+	}
+	return groups
+}

@@ -1,0 +1,66 @@
+package check
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// missingInput is the first missing input that leaves it unknown whether machines roll. The verdict
+// line names only this one, and the "not evaluated" notes list the others.
+type missingInput struct {
+	scope missingScope
+	// description names the file, unit or object, and remedy says how to supply it.
+	description, remedy string
+	// note is the "not evaluated" note that the description is taken from, if any. isShortened is true
+	// if the description lacks a part of it.
+	note        model.NotEvaluated
+	isShortened bool
+	// unit is set if the scope is missingForUnit.
+	unit Unit
+}
+
+// missingScope says what could not be evaluated for lack of the input.
+type missingScope int
+
+const (
+	nothingMissing     missingScope = iota
+	missingForUnit                  // A HelmRelease, Kustomization or the like was not rendered.
+	missingForPool                  // A pool lacks its ClusterClass or a template, for example.
+	missingForChange                // No rule evaluated a changed object or file.
+	missingForAllPools              // Any pool may depend on the input.
+)
+
+// longestReason keeps the error of a patch from filling the verdict or its next step.
+const longestReason = 200
+
+func newMissingInput(scope missingScope, n model.NotEvaluated) missingInput {
+	whole := display.Clean(n.Because)
+	description := display.WithoutMiddle(whole, longestReason)
+	return missingInput{scope: scope, description: description, remedy: display.Clean(n.How), note: n, isShortened: description != whole}
+}
+
+// quotes reports whether the description and the remedy are the whole text of a note.
+func (m missingInput) quotes(n model.NotEvaluated) bool {
+	return !m.isShortened && m.note.Because == n.Because && m.note.How == n.How
+}
+
+// descriptionFor returns the description if the input is missing for that scope, or else "".
+func (m missingInput) descriptionFor(scope missingScope) string {
+	if m.scope != scope {
+		return ""
+	}
+	return m.description
+}
+
+// longestBriefReason is the longest reason that a verdict quotes. It is enough for "its chart is
+// remote", but not for the error of a template.
+const longestBriefReason = 60
+
+// briefFailure says in a few words that the unit was not rendered.
+func (u Unit) briefFailure() string {
+	text := u.title() + " could not be evaluated"
+	if len(u.Reason) <= longestBriefReason {
+		text = display.JoinNonEmpty(": ", text, u.Reason)
+	}
+	return display.Clean(text)
+}

@@ -1,0 +1,77 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+)
+
+// MachinesAndPoolsText returns a text such as "8,315 machines in 528 pools of 100 Clusters".
+func MachinesAndPoolsText(list []rollout.Rollout) string {
+	text := PoolCountText(list)
+	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || isWholeCluster(r) }
+	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
+		text += " of " + display.Count(clusters, "Cluster")
+	}
+
+	machines := machineCountText(list)
+	if machines == unknownSize {
+		return "all machines in " + text + " (the input does not say how many)"
+	}
+	return machines + " in " + text
+}
+
+// PoolCountText returns a text such as "1 control plane and 2 pools".
+func PoolCountText(list []rollout.Rollout) string {
+	counts := map[string]int{}
+	for _, r := range list {
+		noun := "pool"
+		switch {
+		case isNodePool(r):
+			noun = document.NodePoolKind
+		case isWholeCluster(r):
+			noun = "whole Cluster"
+		case r.IsControlPlane():
+			noun = "control plane"
+		}
+		counts[noun]++
+	}
+	parts := lists.FilterMap([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
+		return display.Count(counts[noun], noun), counts[noun] > 0
+	})
+	return strings.Join(parts, " and ")
+}
+
+// unknownSize stands for the machines of pools whose size the input does not give.
+const unknownSize = "all machines (number unknown)"
+
+// machineCountText returns "6 machines", or "at least 6 machines" if the size of a pool is unknown.
+func machineCountText(list []rollout.Rollout) string {
+	n, hasUnknownSize := 0, false
+	for _, r := range list {
+		if r.Machines == nil {
+			hasUnknownSize = true
+		} else {
+			n += *r.Machines
+		}
+	}
+	switch {
+	case hasUnknownSize && n == 0:
+		return unknownSize
+	case hasUnknownSize:
+		return "at least " + display.Count(n, "machine")
+	}
+	return display.Count(n, "machine")
+}
+
+// UpdateExtensionCaveat returns a suffix if an extension may update any of the pools in place.
+func UpdateExtensionCaveat(list []rollout.Rollout) string {
+	if slices.ContainsFunc(list, func(r rollout.Rollout) bool { return r.How == rollout.ReplaceUnlessUpdated }) {
+		return ", unless an extension updates them in place"
+	}
+	return ""
+}

@@ -1,0 +1,126 @@
+package check
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// unknownText returns the clause of the verdict that says what could not be evaluated, such as "38 pools
+// could not be evaluated". It returns "" if everything was.
+func (v *Verdict) unknownText() string {
+	switch {
+	case v.unknown.hasSpecificParts():
+		return display.JoinNonEmpty(", ", v.unknownPoolsText(), v.unevaluatedChangesText(), v.unrenderedUnitsText())
+	case !v.unknown.mayRoll():
+		return ""
+	}
+
+	missing := v.unknown.firstMissing.descriptionFor(missingForAllPools)
+	// The clause "may scale down ..., whose new size cannot be read" needs no vague addition.
+	scaleDownSaysWhy := !v.unknown.lacksEssentialInput && slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize)
+	if missing == "" && !scaleDownSaysWhy {
+		return "input is missing"
+	}
+	return missing
+}
+
+func (v *Verdict) unknownPoolsText() string {
+	pools := v.unknown.pools
+	if len(pools) == 0 {
+		return ""
+	}
+	if v.onlyControllerMakesPoolsUnknown() {
+		return "the change of the controller " + v.changedControllers[0] + " may roll " + display.Count(len(pools), "pool")
+	}
+
+	counts := strings.Join(unknownPoolTexts(pools, ""), ", ")
+	if v.quotesPoolReason() {
+		return display.JoinNonEmpty(": ", counts, v.unknown.firstMissing.descriptionFor(missingForPool))
+	}
+	return counts
+}
+
+// onlyControllerMakesPoolsUnknown is for a change that upgrades one controller, such as a Cluster API provider,
+// whose new version may replace machines. If that is all that leaves pools unknown, the verdict names it as
+// the reason, and not again as a caveat.
+func (v *Verdict) onlyControllerMakesPoolsUnknown() bool {
+	if len(v.changedControllers) != 1 || len(v.unknown.pools) == 0 {
+		return false
+	}
+	if v.unknown.firstMissing.note.ID != unevaluatedChangeNoteID {
+		return false
+	}
+
+	for _, r := range v.unknown.pools {
+		dependsOnController := r.Upgrade != ""
+		if !dependsOnController || mayBeDeleted(r) {
+			return false
+		}
+	}
+	return true
+}
+
+// unevaluatedChangeNoteID marks a note about a change whose effect is unknown, as opposed to missing input.
+const unevaluatedChangeNoteID = "unaccounted"
+
+// unknownPoolTexts counts the pools, those that may be deleted first. The suffix follows each noun, as in
+// "2 pools without machines could not be evaluated".
+func unknownPoolTexts(pools []rollout.Rollout, suffix string) []string {
+	type category struct{ mayBeDeleted, wholeCluster bool }
+	categoryOf := func(r rollout.Rollout) category {
+		return category{mayBeDeleted: mayBeDeleted(r), wholeCluster: isWholeCluster(r)}
+	}
+
+	var parts []string
+	for _, same := range lists.GroupBy(pools, categoryOf) {
+		noun := "pool"
+		if isWholeCluster(same[0]) {
+			noun = "Cluster"
+		}
+		subject := display.Count(len(same), noun) + suffix
+		if mayBeDeleted(same[0]) {
+			parts = slices.Insert(parts, 0, subject+" may be deleted")
+		} else {
+			parts = append(parts, subject+" could not be evaluated")
+		}
+	}
+	return parts
+}
+
+func (v *Verdict) unevaluatedChangesText() string {
+	if len(v.unknown.changes) == 0 {
+		return ""
+	}
+	return display.SomeOf(v.unknown.changes, 1, evaluate.Change.Title) + " could not be evaluated"
+}
+
+func (v *Verdict) unrenderedUnitsText() string {
+	if len(v.unknown.unrenderedUnits) == 0 {
+		return ""
+	}
+	text := nameFirstUnrendered(v.unknown.unrenderedUnits, v.unknown.firstMissing)
+	if v.breaksBuild {
+		text += "; the change does not build"
+	}
+	return text
+}
+
+// nameFirstUnrendered names the unit, such as a HelmRelease, that the user is told to repair first, and
+// counts the others.
+func nameFirstUnrendered(units []Unit, first missingInput) string {
+	if first.scope != missingForUnit {
+		return countByKind(units, "changed") + " could not be rendered"
+	}
+	if len(units) == 1 {
+		return first.description
+	}
+
+	i := slices.Index(units, first.unit)
+	others := slices.Concat(units[:i], units[i+1:])
+	return first.description + "; " + countByKind(others, "changed") + " could not be rendered either"
+}
