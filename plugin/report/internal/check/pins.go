@@ -66,7 +66,7 @@ func poolsUpgradedByPin(c *topology.Change) (pools []string) {
 	if c.Old == nil { // nothing rolls in a new Cluster, and Owners is costly
 		return nil
 	}
-	// Owners says for each pool which field sets its version.
+	// Owners says for each upgraded pool which field sets its new version.
 	for _, owner := range c.Owners() {
 		if strings.HasPrefix(owner.Field, "spec.topology.workers.") {
 			pools = append(pools, owner.Pool)

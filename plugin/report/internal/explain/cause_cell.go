@@ -12,7 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// causeCell holds the parts of the CAUSE cell of a pool in the table.
+// causeCell is the CAUSE cell of a pool in the table. It keeps the parts of its text separate, so that the
+// least useful can be dropped if the cell is narrow:
+//
+//	AWSMachine: Failed: reconciling the instance: launching the instance: no quota
+//	kind        segments, from the condition's reason to the root cause
 type causeCell struct {
 	// kind is the kind of the blocking object. It is empty for the pool itself and for a Machine.
 	kind string
@@ -91,12 +95,12 @@ func lacksMessage(c *pool.Cause) bool {
 	return false
 }
 
-// briefCause returns controllerCause as text, or "-".
-func (l *Line) briefCause() string { return cmp.Or(l.controllerCause().String(), "-") }
+// controllerCauseText returns controllerCause as text, or "-".
+func (l *Line) controllerCauseText() string { return cmp.Or(l.controllerCause().String(), "-") }
 
-// plainCause returns the cause in this program's words (Brief) if there are any, or else
-// controllerCause. It adds the worst finding if there is no cause, or if the pool has errors.
-func (l *Line) plainCause() causeCell {
+// preferredCause returns our own short wording of a recognized cause, such as "a budget blocks a drain", or
+// else the controller's. It adds the worst finding if there is no cause, or if the pool has errors.
+func (l *Line) preferredCause() causeCell {
 	cell := l.controllerCause()
 	if l.Cause != nil && l.Cause.Brief != "" {
 		cell = causeCell{segments: []string{l.Cause.Brief}}
@@ -108,30 +112,37 @@ func (l *Line) plainCause() causeCell {
 	return cell
 }
 
-func causeText(l *Line) string { return l.plainCause().String() }
+func causeText(l *Line) string { return l.preferredCause().String() }
 
 // shortenedCause shortens the cause to width characters. With a width of 30:
 //
 //	before  AWSMachine: Failed: reconciling the instance: launching the instance: no quota
 //	after   Failed: ... no quota
 func shortenedCause(l *Line, width int) string {
-	cell := l.plainCause()
+	cell := l.preferredCause()
 	if !cell.fits(width) {
 		cell.kind = "" // the least informative part
 	}
-
-	// Keep the reason and the root cause, and drop the segments between them one by one.
-	segments := cell.segments
-	for from := 2; from < len(segments) && !cell.fits(width); from++ {
-		cell.segments = []string{segments[0], "... " + strings.Join(segments[from:], ": ")}
-
-		// If nothing of the root cause fits, end with a single ellipsis.
-		if utf8.RuneCountInString(segments[0]+": ... ...") >= width {
-			cell = causeCell{segments: []string{segments[0], "..."}}
-			break
-		}
+	if hasMiddle := len(cell.segments) > 2; hasMiddle && !cell.fits(width) {
+		cell = cell.withoutMiddleSegments(width)
 	}
 	return display.WithoutEnd(display.Clean(cell.String()), width)
+}
+
+// withoutMiddleSegments drops the segments after the reason, until the cell fits or only the root cause is left.
+func (c causeCell) withoutMiddleSegments(width int) causeCell {
+	reason, rest := c.segments[0], c.segments[1:]
+
+	// If nothing of the root cause would fit, one ellipsis is enough.
+	if utf8.RuneCountInString(reason+": ... ...") >= width {
+		return causeCell{segments: []string{reason, "..."}}
+	}
+
+	for len(rest) > 1 && !c.fits(width) {
+		rest = rest[1:]
+		c.segments = []string{reason, "... " + strings.Join(rest, ": ")}
+	}
+	return c
 }
 
 func (c causeCell) fits(room int) bool {

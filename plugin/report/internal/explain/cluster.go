@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
@@ -14,8 +13,6 @@ func clusterLine(r *health.Report) *Line {
 	return &Line{
 		Status: clusterStatus(r), now: r.Now, object: r.Pool, cluster: r, resourceName: document.ObjectName(r.Pool.Ref()),
 		Payload: "-", Rollout: "-", Release: "-", operatorGeneration: "-", platform: "-", upgradeType: "-", candidates: []nodepool.State{},
-		pageText:   func(style display.Style) string { return clusterPage(r).text(style) },
-		pageValues: func() []string { return nil },
 	}
 }
 
@@ -24,8 +21,5 @@ func clusterStatus(r *health.Report) pool.Status {
 }
 
 func clusterPage(r *health.Report) poolPage {
-	return poolPage{
-		Status: clusterStatus(r), now: r.Now, wait: health.WaitOf(r.Assessment),
-		kindSections: func(display.Style) []pageSection { return nil },
-	}
+	return poolPage{Status: clusterStatus(r), now: r.Now, wait: health.WaitOf(r.Assessment)}
 }

@@ -2,47 +2,35 @@ package explain
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// clusterPool is the JSON form of a Cluster API pool. past holds its earlier rollouts, if they were
-// requested.
-type clusterPool struct {
-	*pools.Pool
-	past *pools.Past
-}
-
-// MarshalJSON writes the explanation with its findings.
-func (p clusterPool) MarshalJSON() ([]byte, error) {
-	return json.Marshal(struct {
-		pools.Explanation
-		Past         *pools.Past          `json:"past,omitempty"`
-		Findings     []model.Finding      `json:"findings"`
-		NotEvaluated []model.NotEvaluated `json:"notEvaluated"`
-	}{p.Explanation, p.past, document.NonNil(p.Findings), document.NonNil(p.NotEvaluated)})
-}
-
 // clusterPoolLine returns the table row of a Cluster API pool. Cells that only NodePools have are "-".
 func clusterPoolLine(p *pools.Pool) *Line {
-	candidates := document.NonNil(lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) }))
+	candidates := lists.Map(p.Candidates, func(s pools.State) nodepool.State { return nodepool.State(s) })
 	return &Line{
-		Status: clusterPoolStatus(p), now: p.Now(),
-		Payload: "-", Rollout: clusterPoolRolloutText(p), Release: ClusterVersion(p),
-		operatorGeneration: "-", platform: "-", upgradeType: p.Rollout.How, candidates: candidates, findings: p.Findings, object: p.Object, clusterPool: p,
-		notEvaluated: p.NotEvaluated, resourceName: document.ObjectName(p.Object.Ref()),
-		pageText:   func(style display.Style) string { return clusterPoolPage(p).text(style) },
-		pageValues: func() []string { return nil },
+		Status:             clusterPoolStatus(p),
+		Payload:            "-",
+		Rollout:            clusterPoolRolloutText(p),
+		Release:            ClusterVersion(p),
+		operatorGeneration: "-",
+		platform:           "-",
+		upgradeType:        p.Rollout.How,
+		candidates:         document.NonNil(candidates),
+		findings:           p.Findings,
+		notEvaluated:       p.NotEvaluated,
+		now:                p.Now(),
+		object:             p.Object,
+		resourceName:       document.ObjectName(p.Object.Ref()),
+		clusterPool:        p,
 	}
 }
 
@@ -95,7 +83,8 @@ func ClusterVersion(p *pools.Pool) string {
 	return strings.Join(otherVersions, ", ") + " to " + p.Versions.Wanted
 }
 
-// clusterPoolDetails returns what -o wide adds to a Cluster API pool's page, except messages in shown.
+// clusterPoolDetails returns what -o wide adds to the page of a Cluster API pool. A controller's message that
+// the page has already shown becomes "(see above)".
 func clusterPoolDetails(p *pools.Pool, shown shownMessages, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")
@@ -109,7 +98,7 @@ func clusterPoolDetails(p *pools.Pool, shown shownMessages, style display.Style)
 		return display.Count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
 	})
 	writeBullets(s, "History", p.History, func(r pools.Revision) string {
-		return strings.Join(slices.DeleteFunc([]string{r.At, r.Object, r.Version, display.Count(r.Replicas, "machine")}, func(t string) bool { return t == "" }), "  ")
+		return display.JoinNonEmpty("  ", r.At, r.Object, r.Version, display.Count(r.Replicas, "machine"))
 	})
 	return s.String()
 }
@@ -124,20 +113,25 @@ func clusterPoolIntro(p *pools.Pool) string {
 	return strings.Join(append(parts, "strategy "+p.Rollout.How, "evaluated with "+p.Engine), ", ") + controllerVersionText(p.Controllers)
 }
 
-// controllerVersionText is empty if the cluster runs the Cluster API release that this program
-// evaluates with. Otherwise it says what the difference means for the machines.
+// controllerVersionText warns if the cluster runs another release of Cluster API than the one built into this
+// program, since the two may disagree on which machines are up to date. Otherwise it returns "".
 func controllerVersionText(c *pools.Controllers) string {
 	if c == nil || c.Age == pools.Same {
 		return ""
 	}
-	upgrade := map[nodepool.Answer]string{
-		nodepool.Yes: "upgrading the controllers would replace machines without any spec change", nodepool.No: "upgrading the controllers would replace no machines of this pool",
-		nodepool.Unknown: "the effect of upgrading the controllers is unknown",
-	}[c.UpgradeRolls]
-	if c.Age == pools.Newer {
-		upgrade = "this report trusts them about which machines are up to date"
+
+	var consequence string
+	switch {
+	case c.Age == pools.Newer:
+		consequence = "this report trusts them about which machines are up to date"
+	case c.UpgradeRolls == nodepool.Yes:
+		consequence = "upgrading the controllers would replace machines without any spec change"
+	case c.UpgradeRolls == nodepool.No:
+		consequence = "upgrading the controllers would replace no machines of this pool"
+	case c.UpgradeRolls == nodepool.Unknown:
+		consequence = "the effect of upgrading the controllers is unknown"
 	}
-	return "; the running controllers are " + cmp.Or(c.Version, c.Age) + ": " + upgrade
+	return "; the running controllers are " + cmp.Or(c.Version, c.Age) + ": " + consequence
 }
 
 func writeBullets[T any](p *display.Page, title string, list []T, text func(T) string) {

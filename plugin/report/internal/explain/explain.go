@@ -1,10 +1,6 @@
-// Package explain holds the report of `explain`, and writes it as a table of pools or as the page of
-// one pool.
 package explain
 
 import (
-	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,8 +49,8 @@ type Explain struct {
 	// Unreadable are the kinds of pools, and of their Clusters, that could not be listed.
 	Unreadable []string
 
-	// Rows are pools without their details, which were dropped or are not in the shard report they came
-	// from.
+	// Rows are further pools, of which only the table row is known. Large fleets and merged shards use them
+	// instead of Pools and ClusterPools, to save memory.
 	Rows    Rows
 	summary Summary
 }
@@ -179,93 +175,10 @@ func (d *Explain) Namespaces() []string {
 	return lists.Map(d.linesInReportOrder(), func(l *Line) string { return l.Namespace })
 }
 
-type poolName struct {
-	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-}
-
-// explainItem is the JSON form of a NodePool.
-type explainItem struct {
-	NodePool              poolName             `json:"nodePool"`
-	Context               string               `json:"context,omitempty"`
-	HostedCluster         string               `json:"hostedCluster"`
-	ControlPlaneNamespace string               `json:"controlPlaneNamespace"`
-	Platform              string               `json:"platform"`
-	UpgradeType           string               `json:"upgradeType"`
-	OperatorGeneration    nodepool.Operator    `json:"operatorGeneration"`
-	State                 nodepool.State       `json:"state"`
-	Candidates            []nodepool.State     `json:"candidates"`
-	EffectiveHash         string               `json:"effectiveHash"`
-	Outdated              nodepool.Answer      `json:"outdated"`
-	Hashes                nodepool.Hashes      `json:"hashes"`
-	Versions              nodepool.Versions    `json:"versions"`
-	Why                   []pools.Cause        `json:"why"`
-	Decision              []nodepool.Step      `json:"decision"`
-	Gates                 nodepool.Gates       `json:"gates"`
-	Secrets               []nodepool.Verdict   `json:"secrets"`
-	Rollout               nodepool.Rollout     `json:"rollout"`
-	Payload               nodepool.Payload     `json:"payload"`
-	LastPass              nodepool.Pass        `json:"lastPass"`
-	Next                  []string             `json:"next"`
-	Past                  *pools.Past          `json:"past,omitempty"`
-	Findings              []model.Finding      `json:"findings"`
-	NotEvaluated          []model.NotEvaluated `json:"notEvaluated"`
-}
-
-func newExplainItem(p *nodepool.Pool) explainItem {
-	payload := p.Payload
-	payload.Verified = cmp.Or(payload.Verified, nodepool.Unknown)
-	payload.Difference = document.NonNil(payload.Difference)
-	return explainItem{
-		NodePool: poolName{p.Namespace, p.Name}, Context: p.Object.Origin.Context,
-		HostedCluster: p.ClusterName, ControlPlaneNamespace: p.ControlPlaneNamespace,
-		Platform: p.Platform, UpgradeType: p.UpgradeType, OperatorGeneration: p.Operator,
-		State: p.State, Candidates: document.NonNil(p.Candidates), EffectiveHash: p.EffectiveHash, Outdated: p.Outdated,
-		Hashes: p.Hashes, Versions: p.Versions, Why: pools.WhyOfNodePool(p), Decision: document.NonNil(p.Decision), Gates: p.Gates,
-		Secrets: document.NonNil(p.Verdicts), Rollout: p.Rollout, Payload: payload, LastPass: p.Pass, Next: document.NonNil(p.Next),
-		Findings: document.NonNil(p.Findings), NotEvaluated: document.NonNil(p.NotEvaluated),
-	}
-}
-
-// MarshalJSON writes the report; items are sorted by namespace and name.
-func (d *Explain) MarshalJSON() ([]byte, error) {
-	items := make([]explainItem, len(d.Pools))
-	for i, p := range d.Pools {
-		items[i] = newExplainItem(p)
-		if d.Past {
-			past := pools.PastOfNodePool(p)
-			items[i].Past = &past
-		}
-	}
-	clusterPools := make([]clusterPool, len(d.ClusterPools))
-	for i, p := range d.ClusterPools {
-		clusterPools[i] = clusterPool{Pool: p}
-		if d.Past {
-			past := p.Past()
-			clusterPools[i].past = &past
-		}
-	}
-	var rows []*Line
-	if d.Shard != nil {
-		rows = document.NonNil(d.linesInReportOrder())
-	}
-	return json.Marshal(struct {
-		APIVersion   string                  `json:"apiVersion"`
-		Kind         string                  `json:"kind"`
-		Shard        *Shard                  `json:"shard,omitempty"`
-		Overview     []pool.Status           `json:"overview"`
-		Items        []explainItem           `json:"items"`
-		Pools        []clusterPool           `json:"pools"`
-		Secrets      []secretstate.Judgement `json:"secrets,omitempty"`
-		Since        *since.Comparison       `json:"since,omitempty"`
-		Findings     []model.Finding         `json:"findings,omitempty"`
-		NotEvaluated []model.NotEvaluated    `json:"notEvaluated"`
-		Summary      Summary                 `json:"summary"`
-		// Only a shard writes these, for `report merge`.
-		Contexts bool    `json:"contexts,omitempty"`
-		Rows     []*Line `json:"rows,omitempty"`
-	}{document.APIVersion, "ExplainReport", d.Shard, document.NonNil(Statuses(d)), items, clusterPools, d.Secrets, d.Since, d.Result.Findings, document.NonNil(d.Result.NotEvaluated), d.summary, d.Shard != nil && d.Contexts, rows})
-}
-
 // SummaryOf returns the summary that Seal computed.
 func SummaryOf(d *Explain) Summary { return d.summary }
+
+// linesInReportOrder returns Pools, ClusterPools, Clusters and Rows as one list, in the form that they share.
+func (d *Explain) linesInReportOrder() []*Line {
+	return slices.Concat(lists.Map(d.Pools, nodePoolLine), lists.Map(d.ClusterPools, clusterPoolLine), lists.Map(d.Clusters, clusterLine), RowLines(d))
+}

@@ -12,10 +12,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
+// observationsText lists abnormal conditions and Events with their ages, or returns "" if there are none.
+// -o wide shows these observations, in case the cause that the page names is not the whole story:
+//
+//	Other abnormal conditions and Events
+//	  30m     NodePool drained: UpdatingConfig is True: Updating config in progress. Target config: fef19729
+func observationsText(title string, all []health.Observation, shown shownMessages, now time.Time, style display.Style) string {
+	if len(all) == 0 {
+		return ""
+	}
+
+	page := &display.Page{Style: style}
+	page.Heading(display.Clean(title))
+	for _, o := range all {
+		first := fmt.Sprintf("  %-6s  ", cmp.Or(age(o.At, now), "-"))
+		page.Line(page.Wrap(display.Clean(shown.omit(o.String())), first, strings.Repeat(" ", len(first))))
+	}
+	return "\n" + page.String()
+}
+
 const observationsTitle = "Other abnormal conditions and Events"
 
-// quotedLines returns the conditions and Events that the page quotes before its list of observations
-// (all other abnormal conditions and Events).
+// otherObservations returns the observations that the top of the page does not quote.
+func (l *Line) otherObservations() []health.Observation {
+	page, _ := l.page()
+	return withoutShown(l.Observations, page.quotedLines())
+}
+
+// quotedLines returns the conditions and Events that the page quotes in its sections about the cause, about
+// what the pool waits for, and about the machines that the user named.
 func (p poolPage) quotedLines() []string {
 	shown := p.quotedCauses()
 	if p.wait.Sentence != "" {
@@ -48,27 +73,6 @@ func withoutShown(all []health.Observation, shown []string) []health.Observation
 			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, o.Text())
 		})
 	})
-}
-
-// otherObservations returns the observations that the top of the page does not quote.
-func (l *Line) otherObservations() []health.Observation {
-	page, _ := l.page()
-	return withoutShown(l.Observations, page.quotedLines())
-}
-
-// observationsText lists observations with their ages under a title. It returns "" if there are none.
-func observationsText(title string, all []health.Observation, shown shownMessages, now time.Time, style display.Style) string {
-	if len(all) == 0 {
-		return ""
-	}
-
-	page := &display.Page{Style: style}
-	page.Heading(display.Clean(title))
-	for _, o := range all {
-		first := fmt.Sprintf("  %-6s  ", cmp.Or(age(o.At, now), "-"))
-		page.Line(page.Wrap(display.Clean(shown.omit(o.String())), first, strings.Repeat(" ", len(first))))
-	}
-	return "\n" + page.String()
 }
 
 // allPoolObservations lists the observations of each pool, for the text below a wide table.

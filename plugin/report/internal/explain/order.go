@@ -113,12 +113,34 @@ func (d *Explain) sortedNodePools() []*nodepool.Pool {
 	return lists.Map(nodePoolLines, func(l *Line) *nodepool.Pool { return l.nodePool })
 }
 
-// labelsText lists labels as kubectl does.
-func labelsText(o *model.Object) string {
-	var out []string
-	for key, v := range o.Get("metadata", "labels").Fields() {
-		out = append(out, key+"="+v.Text())
+// CompareLines puts the lines of several shards into the order that a single run has: NodePools by name, then
+// Cluster API pools in the order of pools.Pool.Compare.
+func CompareLines(a, b *Line) int {
+	aIsNodePool, bIsNodePool := a.Kind == document.NodePoolKind, b.Kind == document.NodePoolKind
+	switch {
+	case aIsNodePool && bIsNodePool:
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Context, b.Context))
+	case aIsNodePool:
+		return -1
+	case bIsNodePool:
+		return 1
 	}
-	slices.Sort(out)
-	return cmp.Or(strings.Join(out, ","), "<none>")
+
+	// A control plane is not in this list, so it comes before the workers of its Cluster.
+	workerKinds := []string{"MachineDeployment", "MachinePool"}
+	return cmp.Or(
+		cmp.Compare(a.Namespace, b.Namespace),
+		cmp.Compare(a.Cluster, b.Cluster),
+		cmp.Compare(slices.Index(workerKinds, a.Kind), slices.Index(workerKinds, b.Kind)),
+		cmp.Compare(a.Name, b.Name),
+		cmp.Compare(a.Context, b.Context),
+		cmp.Compare(a.Kind, b.Kind),
+	)
+}
+
+// sortedLines returns the lines in the order of --sort-by.
+func (d *Explain) sortedLines() []*Line {
+	out := d.linesInReportOrder()
+	d.Table.sort(out)
+	return out
 }

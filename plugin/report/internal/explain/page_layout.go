@@ -2,7 +2,6 @@ package explain
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -10,6 +9,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
+
+// layOutPage returns the page of a pool as text. The answer is at its top, so the page is shortened until it
+// fits on one screen. With -o wide, nothing is shortened.
+func layOutPage(s display.Style, sections []pageSection) string {
+	sections = slices.DeleteFunc(sections, func(section pageSection) bool { return section.title != "" && len(section.entries) == 0 })
+	if !s.Wide {
+		for i, section := range sections {
+			sections[i].entries = lists.Map(section.entries, paragraph.withShortSeparators)
+		}
+		fitToPage(s, sections)
+	}
+
+	p := &display.Page{Style: s}
+	for _, section := range sections {
+		p.BlankLine()
+		indent := section.indent()
+		if section.title != "" {
+			p.Line(section.heading(s))
+		}
+		for _, e := range section.entries {
+			p.Line(paragraphText(s, e, indent))
+		}
+		if section.omitted > 0 {
+			p.Line(indent + s.Faint("and "+display.Thousands(section.omitted)+" more; -o wide shows all"))
+		}
+	}
+	return p.String()
+}
 
 // pageSection is a titled part of a pool's page.
 type pageSection struct {
@@ -25,88 +52,36 @@ type pageSection struct {
 	omitted int
 }
 
-func (x *pageSection) heading(s display.Style) string {
-	if x.leadSentence == "" {
-		return x.title
-	}
+// The priorities of the sections of a page, lowest first. The lowest is shortened first.
+const (
+	priorityPayload = iota
+	priorityNext
+	priorityEdits
+	prioritySecrets
+	priorityFindings
+	priorityAdvice
+	priorityCause
+	priorityHead
+)
 
-	indent := strings.Repeat(" ", x.titleWidth+2)
-	return x.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(x.leadSentence), indent, indent), indent)
+func newSection(s display.Style, title string, priority int, entries []paragraph) pageSection {
+	return pageSection{title: s.Cyan(title), titleWidth: len(title), entries: entries, priority: priority}
 }
 
-func (x *pageSection) indent() string {
-	if x.title == "" {
+func (section *pageSection) heading(s display.Style) string {
+	if section.leadSentence == "" {
+		return section.title
+	}
+
+	indent := strings.Repeat(" ", section.titleWidth+2)
+	return section.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(section.leadSentence), indent, indent), indent)
+}
+
+func (section *pageSection) indent() string {
+	if section.title == "" {
 		return ""
 	}
 	return "  "
-}
-
-// paragraph is an entry of a section.
-type paragraph struct {
-	// label may contain color codes, so labelWidth gives its width on the screen.
-	label      string
-	labelWidth int
-	text       string
-	// shortLength is the number of characters to which the text may be cut if the page is too long. It is
-	// zero for a text that quotes nothing, because the plugin's own sentences are never cut.
-	shortLength int
-	// quote is the controller's message within text, if that is known. Only this part is then cut.
-	quote string
-}
-
-// shortText returns the text cut to about shortLength.
-func (e paragraph) shortText() string {
-	// Secrets are masked first, because a part of one would not be recognized.
-	text, quote := display.Clean(e.text), display.Clean(e.quote)
-	before, after, found := strings.Cut(text, quote)
-	if quote == "" || !found {
-		return display.WithoutMiddle(text, e.shortLength)
-	}
-	room := max(e.shortLength-utf8.RuneCountInString(before+after), minQuoteLength)
-	return before + display.WithoutMiddle(quote, room) + after
-}
-
-// separatorLine matches the rows of dashes in an error of the Azure SDK. Each would fill a line of the
-// page, and push the error code further down.
-var separatorLine = regexp.MustCompile(`-{20,}`)
-
-func (e paragraph) withShortSeparators() paragraph {
-	if !separatorLine.MatchString(e.text) {
-		return e
-	}
-	e.text = separatorLine.ReplaceAllString(display.Clean(e.text), "--")
-	e.quote = separatorLine.ReplaceAllString(display.Clean(e.quote), "--")
-	return e
-}
-
-// A controller's message can fill several screens. These are the lengths to which its paragraph is cut.
-const (
-	// quoteLength leaves whole what the plugin writes before and after the message.
-	quoteLength = 600
-	// minorQuoteLength is for a condition that is not the root cause.
-	minorQuoteLength = 240
-	// minQuoteLength is what remains of a message, however long the plugin's words around it are.
-	minQuoteLength = 120
-)
-
-// plainParagraphs makes entries of the plugin's own sentences.
-func plainParagraphs(texts ...string) []paragraph {
-	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text} })
-}
-
-// quotingParagraphs makes entries of texts that may quote a message or value of any length.
-func quotingParagraphs(texts ...string) []paragraph {
-	return lists.Map(texts, func(text string) paragraph { return paragraph{text: text, shortLength: quoteLength} })
-}
-
-// quotedPart returns the message that one of the plugin's sentences has in quotation marks. It returns
-// "" if the rest is so long that it must hold a message or value too.
-func quotedPart(text string) string {
-	first, last := strings.Index(text, `"`), strings.LastIndex(text, `"`)
-	if first == last || len(text)-(last-first) > 2*quoteLength {
-		return ""
-	}
-	return text[first+1 : last]
 }
 
 // pageLines is the height that a pool's page should not exceed.
@@ -128,57 +103,30 @@ func fitToPage(s display.Style, sections []pageSection) {
 	}
 	slices.SortStableFunc(byPriority, func(a, b *pageSection) int { return cmp.Compare(a.priority, b.priority) })
 
-	for _, x := range byPriority {
-		x.keepFirst(pageLines) // more can never fit, and measuring them is slow
-		for i, e := range slices.Backward(x.entries) {
+	for _, section := range byPriority {
+		section.keepFirst(pageLines) // more can never fit, and measuring them is slow
+		for i, e := range slices.Backward(section.entries) {
 			if e.shortLength > 0 && tooLong() {
-				x.entries[i].text = e.shortText()
+				section.entries[i].text = e.shortText()
 			}
 		}
 	}
 
 	// Entries are dropped in rounds, so that one long list does not empty all sections of lower priority.
 	for _, minEntries := range []int{6, 3, 1} {
-		for _, x := range byPriority {
-			for len(x.entries) > minEntries && tooLong() {
-				x.keepFirst(len(x.entries) - 1)
+		for _, section := range byPriority {
+			for len(section.entries) > minEntries && tooLong() {
+				section.keepFirst(len(section.entries) - 1)
 			}
 		}
 	}
 }
 
-func (x *pageSection) keepFirst(n int) {
-	if n < len(x.entries) {
-		x.omitted += len(x.entries) - n
-		x.entries = x.entries[:n]
+func (section *pageSection) keepFirst(n int) {
+	if n < len(section.entries) {
+		section.omitted += len(section.entries) - n
+		section.entries = section.entries[:n]
 	}
-}
-
-// layOutPage returns the sections as text. With -o wide, it shortens nothing.
-func layOutPage(s display.Style, sections []pageSection) string {
-	sections = slices.DeleteFunc(sections, func(x pageSection) bool { return x.title != "" && len(x.entries) == 0 })
-	if !s.Wide {
-		for i, x := range sections {
-			sections[i].entries = lists.Map(x.entries, paragraph.withShortSeparators)
-		}
-		fitToPage(s, sections)
-	}
-
-	p := &display.Page{Style: s}
-	for _, x := range sections {
-		p.BlankLine()
-		indent := x.indent()
-		if x.title != "" {
-			p.Line(x.heading(s))
-		}
-		for _, e := range x.entries {
-			p.Line(paragraphText(s, e, indent))
-		}
-		if x.omitted > 0 {
-			p.Line(indent + s.Faint("and "+display.Thousands(x.omitted)+" more; -o wide shows all"))
-		}
-	}
-	return p.String()
 }
 
 // withScreenWidth sets the width at which lines are counted, even if the output is not a terminal.
@@ -191,22 +139,18 @@ func withScreenWidth(s display.Style) display.Style {
 // than itself.
 func pageHeight(s display.Style, sections []pageSection) int {
 	s = withScreenWidth(s)
-	n := len(sections) - 1
-	for _, x := range sections {
-		if x.title != "" {
-			n += 1 + strings.Count(x.heading(s), "\n")
+	n := len(sections) - 1 // the blank lines between them
+	for _, section := range sections {
+		if section.title != "" {
+			n += 1 + strings.Count(section.heading(s), "\n")
 		}
-		n += min(x.omitted, 1)
-		for _, e := range x.entries {
-			wrapped := 1 + strings.Count(paragraphText(s, e, x.indent()), "\n")
+		if section.omitted > 0 {
+			n++ // "and 3 more"
+		}
+		for _, e := range section.entries {
+			wrapped := 1 + strings.Count(paragraphText(s, e, section.indent()), "\n")
 			n += max(wrapped, utf8.RuneCountInString(e.text)/s.Width)
 		}
 	}
 	return n
-}
-
-func paragraphText(s display.Style, e paragraph, indent string) string {
-	first := indent + strings.Repeat(" ", e.labelWidth)
-	wrapped := s.Wrap(display.Clean(e.text), first, indent+indent)
-	return strings.TrimRight(indent+e.label+strings.TrimPrefix(wrapped, first), " ")
 }

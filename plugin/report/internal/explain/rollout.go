@@ -8,7 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// writeRollout writes the Rollout section of a NodePool's details: its progress, and what blocks it.
+// writeRollout writes the Rollout section of a NodePool's details:
+//
+//	complete: no (3 desired, replicas 4); machines are being replaced: yes
+//	replicas: 3 desired, 1 updated, 3 available, 4 in total
+//	the next reconcile does not update the pool's MachineDeployment or MachineSet
+//	blocked by: Machine/drained-7d9f4-a is waiting for its node to drain: (see above)
 func (s *nodePoolDetailsWriter) writeRollout() {
 	if s.pool.State == nodepool.Deleting || s.pool.State == nodepool.Unsupported {
 		return
@@ -21,37 +26,50 @@ func (s *nodePoolDetailsWriter) writeRollout() {
 	}
 	s.Line(s.Wrap(WorkloadUpdateText(s.pool), "  ", "    "))
 	for _, b := range r.BlockedBy {
-		s.Line(s.Yellow("  blocked by: ") + strings.TrimPrefix(s.Wrap(display.Clean("blocked by: "+s.shown.omit(b)), "  ", "    "), "  blocked by: "))
+		const label = "blocked by: "
+		wrapped := s.Wrap(display.Clean(label+s.shown.omit(b)), "  ", "    ")
+		s.Line(s.Yellow("  "+label) + strings.TrimPrefix(wrapped, "  "+label))
 	}
 }
 
 // WorkloadUpdateText says whether and why the operator's next reconcile updates the NodePool's workload
 // (its MachineDeployment or MachineSet).
 func WorkloadUpdateText(p *nodepool.Pool) string {
-	updatesBecauseOf := p.Gates // for each possible cause, whether it updates the workload
-	causesByAnswer := map[nodepool.Answer][]string{}
-	for _, c := range []struct {
-		cause  string
-		answer nodepool.Answer
-	}{{"version", updatesBecauseOf.Version}, {"configuration", updatesBecauseOf.Config}, {"reversion", updatesBecauseOf.Revert}, {"machine template", updatesBecauseOf.PlatformTemplate}} {
-		causesByAnswer[c.answer] = append(causesByAnswer[c.answer], c.cause)
-	}
-	yes, unknown := strings.Join(causesByAnswer[nodepool.Yes], ", "), strings.Join(causesByAnswer[nodepool.Unknown], ", ")
+	certain, possible := updateReasons(p.Gates, nodepool.Yes), updateReasons(p.Gates, nodepool.Unknown)
 	reconcile := "the next reconcile"
-	if b, _ := p.Blocked(); b.Holds() || p.Paused() {
+	if isBlocked, _ := p.Blocked(); isBlocked.Holds() || p.Paused() {
 		reconcile = "the first reconcile that is not blocked"
 	}
 
 	const workload = "the pool's MachineDeployment or MachineSet"
 	switch {
-	case yes != "" && unknown != "":
-		return reconcile + " updates " + workload + " because of: " + yes + "; possibly also because of: " + unknown
-	case yes != "":
-		return reconcile + " updates " + workload + " because of: " + yes
-	case unknown != "":
-		return reconcile + " may update " + workload + " because of: " + unknown
+	case certain != "" && possible != "":
+		return reconcile + " updates " + workload + " because of: " + certain + "; possibly also because of: " + possible
+	case certain != "":
+		return reconcile + " updates " + workload + " because of: " + certain
+	case possible != "":
+		return reconcile + " may update " + workload + " because of: " + possible
 	}
 	return reconcile + " does not update " + workload
+}
+
+// updateReasons names the comparisons that have the given answer. The operator makes four of them, and
+// updates the workload if any finds a difference.
+func updateReasons(differs nodepool.Gates, answer nodepool.Answer) string {
+	var reasons []string
+	if differs.Version == answer {
+		reasons = append(reasons, "version")
+	}
+	if differs.Config == answer {
+		reasons = append(reasons, "configuration")
+	}
+	if differs.Revert == answer {
+		reasons = append(reasons, "reversion")
+	}
+	if differs.PlatformTemplate == answer {
+		reasons = append(reasons, "machine template")
+	}
+	return strings.Join(reasons, ", ")
 }
 
 // ReplicasText returns the replica counts of the NodePool's workload, or "" if there are none.

@@ -27,6 +27,7 @@ type Row struct {
 	line *Line
 }
 
+// overview and causeLink are the parts of pool.Status and pool.Cause that Row exposes as public API.
 type overview struct {
 	Kind, Namespace, Name, Context, Cluster string
 	Health                                  health.Health
@@ -79,7 +80,9 @@ func (r *Row) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// RowMaker fills in Rows. Different rows can be set concurrently.
+// RowMaker keeps the memory of a large fleet small if only a table is printed. The caller allocates Rows,
+// and hands over each pool as soon as it is explained, so that its details can be freed. Different rows can
+// be set concurrently.
 type RowMaker struct {
 	Rows
 	// Reasons keeps the texts of the "not evaluated" notes. Otherwise they can only be counted.
@@ -99,7 +102,7 @@ func (m *RowMaker) ClusterPool(i int, p *pools.Pool) {
 }
 
 func (m *RowMaker) rowWithoutDetails(l *Line) *Row {
-	l.nodePool, l.clusterPool, l.pageText, l.pageValues = nil, nil, nil, nil
+	l.nodePool, l.clusterPool = nil, nil
 	if !m.Reasons {
 		l.notEvaluated = m.withoutTexts(l.notEvaluated)
 	}

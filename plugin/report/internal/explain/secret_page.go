@@ -24,21 +24,22 @@ func secretPage(j secretstate.Judgement, s display.Style) string {
 	page.Line(s.Bold(display.Clean("Secret "+j.Namespace+"/"+j.Name)) + "  " + deletableText(j, s))
 	page.Line(s.Wrap(display.Clean(display.Sentence(j.Reason)), "", ""))
 
-	var facts [][2]string
+	type fact struct{ label, text string }
+	var facts []fact
 	if j.NodePool != "" {
-		facts = [][2]string{{"Belongs to", ownerText(j)}, {"Used by", usersText(j, s)}, {"Outlook", operatorActionText(j, s)}}
+		facts = []fact{{"Belongs to", ownerText(j)}, {"Used by", usersText(j, s)}, {"Outlook", operatorActionText(j, s)}}
 	}
 	if j.Next != "" {
-		facts = append(facts, [2]string{"To be sure", j.Next})
+		facts = append(facts, fact{"To be sure", j.Next})
 	}
 
-	for i, fact := range facts {
+	for i, f := range facts {
 		if i == 0 {
 			page.BlankLine()
 		}
-		label := fmt.Sprintf("%-12s", fact[0])
+		label := fmt.Sprintf("%-12s", f.label)
 		indent := strings.Repeat(" ", len(label))
-		page.Line(s.Cyan(label) + strings.TrimPrefix(s.Wrap(display.Clean(fact[1]), indent, indent), indent))
+		page.Line(s.Cyan(label) + strings.TrimPrefix(s.Wrap(display.Clean(f.text), indent, indent), indent))
 	}
 	return page.String()
 }
@@ -70,7 +71,7 @@ func usersText(j secretstate.Judgement, s display.Style) string {
 		return strings.Join(j.ReferencedBy, ", ")
 	case len(j.ReferencedBy) > 0:
 		return display.Some(j.ReferencedBy, fewReferences)
-	case j.Complete:
+	case j.Complete: // The input has every object that could refer to the Secret.
 		return "nothing"
 	}
 	return "nothing in the input"

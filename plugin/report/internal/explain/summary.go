@@ -32,11 +32,12 @@ func HealthCountsText(d *Explain) string {
 // footer returns the paragraphs below the table: counts by health, summaries of many pools, and what
 // was not evaluated.
 func (d *Explain) footer(lines []*Line, style display.Style) []string {
-	out := []string{HealthCountsText(d) + ". Specify a pool name for details."}
-	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines, func(l *Line) string { return l.Namespace }) {
-		out[0] += " If several pools have the same name, pass the folder of the one that you mean to -f."
+	counts := HealthCountsText(d) + ". Specify a pool name for details."
+	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines) {
+		counts += " If several pools have the same name, pass the folder of the one that you mean to -f."
 	}
-	out = slices.Concat(stateNotes(lines, style.Limit), out)
+
+	out := slices.Concat(stateFootnotes(lines), uncertainSecretsWarning(lines, style.Limit), []string{counts})
 	if len(lines) > ManyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(clustersWithIssues(lines, style.Limit), "none"),
@@ -54,33 +55,6 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	return out
 }
 
-// stateNotes returns the footnotes for pools whose state is uncertain. They name the alternatives to
-// the state in the table, and warn if a possible state puts Secrets at risk.
-func stateNotes(lines []*Line, limit int) []string {
-	alternatives := map[nodepool.State][]nodepool.State{}
-	var poolsAtRisk []string
-	var hazard string
-	for _, l := range lines {
-		switch text := secretstate.Hazard(l.candidates); {
-		case l.showsOneOfSeveralStates():
-			alternatives[l.candidates[0]] = append(alternatives[l.candidates[0]], l.candidates[1:]...)
-		case text != "" && l.Reason() != health.Manifest:
-			hazard = text
-			poolsAtRisk = append(poolsAtRisk, l.Namespace+"/"+l.Name)
-		}
-	}
-
-	var notes []string
-	for _, shownState := range slices.Sorted(maps.Keys(alternatives)) {
-		states := append([]nodepool.State{shownState}, lists.SortedUnique(alternatives[shownState])...)
-		notes = append(notes, secretstate.Footnote(states)+".")
-	}
-	if len(poolsAtRisk) > 0 {
-		notes = append(notes, "Warning: for "+display.Some(poolsAtRisk, limit)+", "+hazard+".")
-	}
-	return notes
-}
-
 // clustersWithIssues names the clusters whose pools have errors or warnings, the worst first.
 func clustersWithIssues(lines []*Line, limit int) string {
 	type issueCounts struct {
@@ -91,8 +65,10 @@ func clustersWithIssues(lines []*Line, limit int) string {
 	for _, l := range lines {
 		errors, warnings, _ := model.CountBySeverity(l.findings)
 		if errors+warnings > 0 {
-			t := byName[l.Context+l.Namespace+"/"+l.Cluster]
-			byName[l.Context+l.Namespace+"/"+l.Cluster] = issueCounts{l.Namespace + "/" + l.Cluster, t.errors + errors, t.warnings + warnings}
+			name := l.Namespace + "/" + l.Cluster
+			key := l.Context + name
+			sum := byName[key]
+			byName[key] = issueCounts{name: name, errors: sum.errors + errors, warnings: sum.warnings + warnings}
 		}
 	}
 	list := slices.SortedFunc(maps.Values(byName), func(a, b issueCounts) int {
@@ -116,4 +92,51 @@ func keysByFrequency(counts map[string]int) []string {
 	return slices.SortedFunc(maps.Keys(counts), func(a, b string) int {
 		return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b))
 	})
+}
+
+// hasDuplicateNames reports whether two pools have the same kind, namespace and name, as in two overlays.
+func hasDuplicateNames(lines []*Line) bool {
+	refs := lists.Map(lines, func(l *Line) model.ObjectRef {
+		return model.ObjectRef{Kind: l.Kind, Namespace: l.Namespace, Name: l.Name}
+	})
+	return len(lists.Distinct(refs)) < len(refs)
+}
+
+// stateFootnotes is for NodePools whose input allows several states that all keep the same Secrets. The table
+// shows the first of those states with a mark, and a footnote for each marked state names the alternatives.
+func stateFootnotes(lines []*Line) []string {
+	alternatives := map[nodepool.State][]nodepool.State{}
+	for _, l := range lines {
+		if l.showsOneOfSeveralStates() {
+			shown, others := l.candidates[0], l.candidates[1:]
+			alternatives[shown] = append(alternatives[shown], others...)
+		}
+	}
+
+	var notes []string
+	for _, shown := range slices.Sorted(maps.Keys(alternatives)) {
+		states := append([]nodepool.State{shown}, lists.SortedUnique(alternatives[shown])...)
+		notes = append(notes, secretstate.Footnote(states)+".")
+	}
+	return notes
+}
+
+// uncertainSecretsWarning returns one paragraph for the other NodePools, if one of their possible states puts
+// their ignition Secrets at risk. A mere manifest allows any state, so it gets no warning.
+func uncertainSecretsWarning(lines []*Line, limit int) []string {
+	var poolsAtRisk []string
+	var hazard string
+	for _, l := range lines {
+		if l.showsOneOfSeveralStates() || l.Reason() == health.Manifest {
+			continue
+		}
+		if text := secretstate.Hazard(l.candidates); text != "" {
+			hazard = text
+			poolsAtRisk = append(poolsAtRisk, l.Namespace+"/"+l.Name)
+		}
+	}
+	if len(poolsAtRisk) == 0 {
+		return nil
+	}
+	return []string{"Warning: for " + display.Some(poolsAtRisk, limit) + ", " + hazard + "."}
 }

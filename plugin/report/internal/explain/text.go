@@ -13,26 +13,30 @@ import (
 
 // Text returns the page of one pool, or the table of several.
 func (d *Explain) Text(style display.Style) string {
-	text := ""
 	switch {
-	case len(d.Secrets) > 0:
+	case len(d.Secrets) > 0: // explain secret/NAME
 		return secretPages(d.Secrets, style) + d.runFindingsText(style)
 	case d.Since != nil:
 		return comparisonText(d.Since, style)
 	case d.Past:
 		return d.pastRolloutsText(style)
-	case d.Count() == 1 && !d.NoHeaders && !d.ShowLabels:
+	case d.Count() == 0:
+		return d.belowTableText(style)
+	case d.NoHeaders:
+		return d.tableText(style)
+	case d.Count() == 1 && !d.ShowLabels:
 		return d.singlePoolText(style)
-	case d.Count() > 0:
-		text = d.tableText(style)
-		if d.NoHeaders {
-			return text
-		}
 	}
-	if style.Wide {
-		return text + d.allPoolObservations(style) + d.observationsOutsidePools(style) + findingsBelow(d.Findings(), d.NotEvaluated(), style)
+	return d.tableText(style) + d.belowTableText(style)
+}
+
+// belowTableText returns the findings that belong to no pool. -o wide adds those of each pool, and all
+// abnormal conditions and Events.
+func (d *Explain) belowTableText(style display.Style) string {
+	if !style.Wide {
+		return d.runFindingsText(style)
 	}
-	return text + d.runFindingsText(style)
+	return d.allPoolObservations(style) + d.observationsOutsidePools(style) + findingsBelow(d.Findings(), d.NotEvaluated(), style)
 }
 
 // singlePoolText returns one pool's page. Messages that its Cause section quotes are not repeated.
@@ -41,14 +45,19 @@ func (d *Explain) singlePoolText(style display.Style) string {
 	if !style.Wide {
 		return l.pageWithFindings(style) + d.runFindingsText(style)
 	}
+
+	alreadyQuoted := causeMessages(l.Status)
 	var findings []*model.Finding
 	for _, f := range d.Findings() {
-		if f.Rule != hazards.UndeterminedRule { // the page itself says what is undetermined
-			findings = append(findings, causeMessages(l.Status).omitFrom(*f))
+		if f.Rule != hazards.UndeterminedRule { // The page itself says that the pool's state is unknown.
+			findings = append(findings, alreadyQuoted.omitFrom(*f))
 		}
 	}
-	observations := observationsText(observationsTitle, l.otherObservations(), causeMessages(l.Status), l.now, style)
-	return l.pageText(style) + observations + d.observationsOutsidePools(style) + l.details(style) + findingsBelow(findings, d.NotEvaluated(), style)
+	return l.pageText(style) +
+		observationsText(observationsTitle, l.otherObservations(), alreadyQuoted, l.now, style) +
+		d.observationsOutsidePools(style) +
+		l.details(style) +
+		findingsBelow(findings, d.NotEvaluated(), style)
 }
 
 // pageWithFindings lays out a pool's page together with its findings, so that they share its lines.
@@ -62,13 +71,15 @@ func (l *Line) pageWithFindings(style display.Style) string {
 
 // details returns what -o wide adds to the page. A pool without a status has none.
 func (l *Line) details(style display.Style) string {
-	switch p, known := l.page(); {
-	case !known, p.manifest != nil, l.cluster != nil:
+	switch page, _ := l.page(); {
+	case page.manifest != nil:
 		return ""
 	case l.nodePool != nil:
 		return "\n" + nodePoolDetails(l.nodePool, causeMessages(l.Status), style)
+	case l.clusterPool != nil:
+		return "\n" + clusterPoolDetails(l.clusterPool, causeMessages(l.Status), style)
 	}
-	return "\n" + clusterPoolDetails(l.clusterPool, causeMessages(l.Status), style)
+	return ""
 }
 
 // fewUnread is how many unreadable parts of the input are listed. More are only counted.

@@ -13,7 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// View gives the HTML and Markdown formats access to one pool's line and page.
+// View is a pool of any kind for the HTML and Markdown formats. Their templates cannot reach unexported
+// fields, so it exports the cells of the pool's table row and the sections of its page.
 type View struct{ *Line }
 
 // Views returns the pools in the order of the table.
@@ -69,11 +70,12 @@ const cellLength = 320
 // BriefCause returns the cause for a table. A long one keeps its end, where a wrapped error has its
 // root cause.
 func (v View) BriefCause() string {
-	// Without Brief, Summary names only the overdue step, so the controller's message says more.
-	if v.Cause != nil && v.Cause.Brief != "" {
+	// A cause that we recognize has our own wording, as a sentence and in brief. For any other cause, the
+	// controller's message says more.
+	if isRecognized := v.Cause != nil && v.Cause.Brief != ""; isRecognized {
 		return cmp.Or(v.Cause.Summary, v.Cause.Brief)
 	}
-	return display.WithoutMiddle(v.briefCause(), cellLength)
+	return display.WithoutMiddle(v.controllerCauseText(), cellLength)
 }
 
 // WhyAndNext returns the sentences that say why the pool has its health, and what comes next.

@@ -1,0 +1,35 @@
+package explain
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+)
+
+// NodePoolCauses describes the edits that caused a rollout, with their authors from managedFields. If no
+// author is known, it adds a hint on why.
+func NodePoolCauses(p *nodepool.Pool) []string {
+	causes := pools.WhyOfNodePool(p)
+	texts := CauseTexts(causes)
+	hasAuthor := slices.ContainsFunc(causes, func(c pools.Cause) bool { return c.By != nil })
+	if len(causes) == 0 || hasAuthor {
+		return texts
+	}
+
+	_, operatorChangedHashInput := p.AppendedEndpoint()
+	switch {
+	case operatorChangedHashInput:
+		return append(texts, "nobody edited the configuration: a newer HyperShift operator adds the API endpoint to the configuration that it hashes")
+	case slices.ContainsFunc(causes, isCausedByOperator): // The cause already names the operator.
+		return texts
+	case p.Object.Get("metadata", "managedFields").Exists():
+		return append(texts, "no edit in the input matches the time of this change: check the ConfigMaps that the NodePool refers to, and whether the HyperShift operator was upgraded")
+	}
+	return append(texts, "to see the edit and its author, export the objects with --show-managed-fields")
+}
+
+func isCausedByOperator(c pools.Cause) bool {
+	return c.Path == wording.OperatorFormula || c.Path == wording.OperatorUpgrade
+}
