@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
+
+// Drawings lays out the HyperShift operator's decision trees for the HTML report. Each question and each
+// resulting state is a box, at the column and level that its node gives. Each answer is an arrow.
+func Drawings() []Drawing { return []Drawing{draw(deferringFlow), draw(immediateFlow)} }
 
 // Sizes in the chart, in units of its SVG view box.
 const (
@@ -14,6 +17,8 @@ const (
 	leafWidth, leafHeight      = 198, 42
 	halfRowHeight, chartMargin = 31, 8
 	lineHeight, charsPerLine   = 15, 25
+	// baselineShift is how far the baseline of a text lies below its middle.
+	baselineShift = 4
 	// rootColumn is centered between the columns 1 and 2.
 	rootColumn = -1
 )
@@ -30,7 +35,7 @@ type Drawing struct {
 type drawnBox struct {
 	ID                  string
 	X, Y, Width, Height int
-	State               bool
+	State               bool // true for a state, and false for a question
 	Lines               []drawnLine
 }
 
@@ -40,7 +45,7 @@ type drawnLine struct {
 	Bold bool
 }
 
-// drawnArrow is an arrow between two boxes. Path and Head are SVG paths, and Text is "Yes" or "No".
+// drawnArrow is an arrow between two boxes. Path and Head are SVG paths. Text, "Yes" or "No", stands at X and Y.
 type drawnArrow struct {
 	ID, Path, Head string
 	X, Y           int
@@ -57,72 +62,88 @@ func columnCenters(f flow) map[int]int {
 
 // draw computes the layout of a chart.
 func draw(f flow) Drawing {
-	d := Drawing{Name: f.name}
-	top := 0
+	top := 0 // negative if a node lies above the root
 	for _, n := range f.nodes {
 		top = min(top, n.level*halfRowHeight)
 	}
+
+	d := Drawing{Name: f.name}
+	boxOf := map[string]drawnBox{}
 	for _, n := range f.nodes {
-		b := drawBox(f, n, top)
-		d.Boxes = append(d.Boxes, b)
-		d.Width, d.Height = max(d.Width, b.X+b.Width+chartMargin), max(d.Height, b.Y+b.Height+chartMargin)
+		box := drawBox(f, n, top)
+		boxOf[n.id] = box
+		d.Boxes = append(d.Boxes, box)
+		d.Width = max(d.Width, box.X+box.Width+chartMargin)
+		d.Height = max(d.Height, box.Y+box.Height+chartMargin)
 	}
-	for i, n := range f.nodes {
-		for _, yes := range []bool{true, false} {
-			if to := f.next(n, yes); to != "" {
-				d.Arrows = append(d.Arrows, drawArrow(edge{n.id, yes}, f.name, d.Boxes[i], d.Boxes[f.index(to)]))
-			}
-		}
+	for _, e := range f.edges() {
+		d.Arrows = append(d.Arrows, drawArrow(e, f.name, boxOf[e.from], boxOf[f.target(e).id]))
 	}
 	return d
 }
 
 func drawBox(f flow, n flowNode, top int) drawnBox {
-	b := drawnBox{ID: f.name + "-" + n.id, Width: boxWidth, Height: boxHeight, State: n.state != ""}
+	box := drawnBox{ID: boxID(f.name, n), Width: boxWidth, Height: boxHeight, State: n.isLeaf()}
 	var texts []string
-	if b.State {
-		b.Width, b.Height = leafWidth, leafHeight
+	if n.isLeaf() {
+		box.Width, box.Height = leafWidth, leafHeight
 		texts = []string{string(n.state), payloadActionText[n.state]}
 	} else {
 		texts = strings.Split(display.Style{Width: charsPerLine}.Wrap(QuestionText[n.question], "", ""), "\n")
 	}
-	x, y := columnCenters(f)[n.column], chartMargin+boxHeight/2+n.level*halfRowHeight-top
-	b.X, b.Y = x-b.Width/2, y-b.Height/2
-	first := y - (len(texts)-1)*lineHeight/2 + 4
+
+	centerX := columnCenters(f)[n.column]
+	centerY := chartMargin + boxHeight/2 + n.level*halfRowHeight - top
+	box.X, box.Y = centerX-box.Width/2, centerY-box.Height/2
+
+	firstBaseline := centerY - (len(texts)-1)*lineHeight/2 + baselineShift
 	for i, text := range texts {
-		b.Lines = append(b.Lines, drawnLine{x, first + i*lineHeight, text, b.State && i == 0})
+		isStateName := n.isLeaf() && i == 0
+		box.Lines = append(box.Lines, drawnLine{X: centerX, Y: firstBaseline + i*lineHeight, Text: text, Bold: isStateName})
 	}
-	return b
+	return box
 }
+
+func boxID(chart string, n flowNode) string { return chart + "-" + n.id }
 
 func (b drawnBox) centre() (x, y int) { return b.X + b.Width/2, b.Y + b.Height/2 }
 
-// drawArrow returns a straight arrow between boxes in one column or row, and else one with corners.
+// drawArrow returns a straight arrow between boxes in one column or row, and else one with corners. In an SVG
+// path, M moves to a point, and H and V draw horizontally and vertically. The offsets of the label only keep
+// it clear of the line.
 func drawArrow(e edge, chart string, from, to drawnBox) drawnArrow {
-	a := drawnArrow{ID: arrowID(chart, e), Text: yesNo(e.yes)}
-	fx, fy := from.centre()
-	tx, ty := to.centre()
-	startX, endX, direction := from.X+from.Width, to.X, 1
-	if tx < fx {
-		startX, endX, direction = from.X, to.X+to.Width, -1
+	const (
+		rightwards, leftwards = 1, -1
+		tipLength             = 6 // The line ends inside the arrowhead, so that the tip stays sharp.
+		stubLength            = 14
+	)
+
+	fromX, fromY := from.centre()
+	toX, toY := to.centre()
+	fromBottom := from.Y + from.Height
+	startX, endX, direction := from.X+from.Width, to.X, rightwards
+	if toX < fromX {
+		startX, endX, direction = from.X, to.X+to.Width, leftwards
 	}
+
+	a := drawnArrow{ID: arrowID(chart, e), Text: yesNo(e.yes)}
 	switch {
-	case fx == tx: // down
-		a.Path = fmt.Sprintf("M%d %dV%d", fx, from.Y+from.Height, to.Y-6)
-		a.Head = downArrowhead(tx, to.Y)
-		a.X, a.Y = fx+20, from.Y+from.Height+18
-	case ty-fy >= boxHeight && !to.State: // sideways, then down
-		a.Path = fmt.Sprintf("M%d %dH%dV%d", startX, fy, tx, to.Y-6)
-		a.Head = downArrowhead(tx, to.Y)
-		a.X, a.Y = tx+direction*18, (from.Y+from.Height+to.Y)/2+4
-	case fy == ty: // straight
-		a.Path = fmt.Sprintf("M%d %dH%d", startX, fy, endX-direction*6)
-		a.Head = sideArrowhead(endX, ty, direction)
-		a.X, a.Y = startX+direction*20, fy-6
-	default: // a step
-		a.Path = fmt.Sprintf("M%d %dH%dV%dH%d", startX, fy, startX+direction*14, ty, endX-direction*6)
-		a.Head = sideArrowhead(endX, ty, direction)
-		a.X, a.Y = startX+direction*30, ty-6
+	case fromX == toX: // straight down
+		a.Path = fmt.Sprintf("M%d %dV%d", fromX, fromBottom, to.Y-tipLength)
+		a.Head = downArrowhead(toX, to.Y)
+		a.X, a.Y = fromX+20, fromBottom+18
+	case toY-fromY >= boxHeight && !to.State: // sideways, then down into the top of a question
+		a.Path = fmt.Sprintf("M%d %dH%dV%d", startX, fromY, toX, to.Y-tipLength)
+		a.Head = downArrowhead(toX, to.Y)
+		a.X, a.Y = toX+direction*18, (fromBottom+to.Y)/2+baselineShift
+	case fromY == toY: // straight sideways
+		a.Path = fmt.Sprintf("M%d %dH%d", startX, fromY, endX-direction*tipLength)
+		a.Head = sideArrowhead(endX, toY, direction)
+		a.X, a.Y = startX+direction*20, fromY-6
+	default: // a short stub sideways, then up or down, then sideways again
+		a.Path = fmt.Sprintf("M%d %dH%dV%dH%d", startX, fromY, startX+direction*stubLength, toY, endX-direction*tipLength)
+		a.Head = sideArrowhead(endX, toY, direction)
+		a.X, a.Y = startX+direction*30, toY-6
 	}
 	return a
 }
@@ -137,44 +158,3 @@ func arrowID(chart string, e edge) string {
 	}
 	return chart + "-" + e.from + "-no"
 }
-
-// Marks are the parts of a chart to highlight for one pool.
-type Marks struct {
-	Chart Drawing
-	// Parts are ids of arrows and boxes.
-	Parts []string
-	// Class is the CSS class: "on" if the route is certain, "may" if several are possible.
-	Class string
-	// Right is true if all routes end on the right side, which narrow screens should show first.
-	Right bool
-}
-
-// Marked returns what to highlight in each chart that has a route (a possible path) of the pool.
-func Marked(p *nodepool.Pool, drawn map[string]Drawing) []Marks {
-	charts, visited := visitedFlows(p)
-	var out []Marks
-	for i, f := range charts {
-		m := Marks{Chart: drawn[f.name], Class: "on"}
-		if len(p.Routes) > 1 {
-			m.Class = "may"
-		}
-		m.Right = visited[i].edges[edge{f.nodes[0].id, false}] == 0
-		for _, n := range f.nodes {
-			for _, yes := range []bool{true, false} {
-				if visited[i].edges[edge{n.id, yes}] > 0 {
-					m.Parts = append(m.Parts, arrowID(f.name, edge{n.id, yes}))
-				}
-			}
-		}
-		for _, n := range f.nodes {
-			if visited[i].nodes[n.id] > 0 {
-				m.Parts = append(m.Parts, f.name+"-"+n.id)
-			}
-		}
-		out = append(out, m)
-	}
-	return out
-}
-
-// Drawings returns the layouts of all charts.
-func Drawings() []Drawing { return []Drawing{draw(deferringFlow), draw(immediateFlow)} }

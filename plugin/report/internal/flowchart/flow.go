@@ -1,5 +1,3 @@
-// Package flowchart draws, as SVG and Mermaid, how the HyperShift operator decides a NodePool's state,
-// and so which ignition payload it maintains.
 package flowchart
 
 import (
@@ -8,8 +6,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
-// flow is the decision tree of some generations (ranges of releases) of the HyperShift operator. A
-// route is one path from its root to a leaf, and a state may have several leaves.
+// flow is a decision tree by which the HyperShift operator picks the state of a NodePool. One route through
+// it reads:
+//
+//	Was a change requested?                                 yes
+//	Does the deployed payload differ from the current one?  no
+//	NewRollout: creates the current payload
+//
+// The payload is the nodes' ignition configuration. The current one is what the operator would generate now,
+// the deployed one is what new machines boot with, and the completed one is the last that reached all nodes.
 type flow struct {
 	name string
 	// nodes are in the order of drawing, the first one is the root.
@@ -26,13 +31,16 @@ type flowNode struct {
 	column, level int
 }
 
-// sharedID returns the id of a question, or the state of a leaf, which all leaves of a state share.
+// sharedID is like id, but the same for all leaves of one state, such as new1 to new4. Mermaid draws those as
+// one node.
 func (n flowNode) sharedID() string {
-	if n.state != "" {
+	if n.isLeaf() {
 		return string(n.state)
 	}
 	return n.id
 }
+
+func (n flowNode) isLeaf() bool { return n.state != "" }
 
 func (f flow) index(id string) int {
 	return slices.IndexFunc(f.nodes, func(n flowNode) bool { return n.id == id })
@@ -45,7 +53,7 @@ func (f flow) node(id string) flowNode {
 	return flowNode{}
 }
 
-// deferringFlow is the decision of the operator generations B and C, which can defer a payload change.
+// deferringFlow is the tree of newer operators, which can defer a payload change that the user did not request.
 var deferringFlow = flow{"dual", []flowNode{
 	{id: "asked", question: nodepool.AskOutdated, yes: "differs", no: "drifts", column: rootColumn},
 	{id: "drifts", question: nodepool.AskDeployedDiffers, yes: "management", no: "completed", column: 1, level: 3},
@@ -70,7 +78,7 @@ var deferringFlow = flow{"dual", []flowNode{
 	{id: "superseded2", state: nodepool.SupersededRollout, column: 4, level: 17},
 }}
 
-// immediateFlow is the decision of generation A, which rolls out every payload change.
+// immediateFlow is the tree of older operators, which roll out every payload change.
 var immediateFlow = flow{"single", []flowNode{
 	{id: "deployed", question: nodepool.AskTargetDeployed, yes: "running", no: "willRoll", column: 1},
 	{id: "willRoll", state: nodepool.WillRoll, column: 0},
@@ -85,63 +93,29 @@ type edge struct {
 	yes  bool
 }
 
-// visits counts the pools that can reach each node and edge of a chart. Nodes are keyed by id, and
-// states also by name.
-type visits struct {
-	nodes map[string]int
-	edges map[edge]int
-}
-
-// visitRoutes walks the possible routes of a pool. It returns nil if none belongs to this chart.
-func (f flow) visitRoutes(routes []nodepool.Route) *visits {
-	counts := &visits{map[string]int{}, map[edge]int{}}
-	for _, r := range routes {
-		f.walk(r, counts)
-	}
-	if len(counts.nodes) == 0 {
-		return nil
-	}
-	return counts
-}
-
-// walk marks one route and returns the node where it ends. Generation B never asks AskVersionDiffers,
-// so its routes pass that node with the answer no.
-func (f flow) walk(r nodepool.Route, counts *visits) flowNode {
-	if !f.has(r.State) {
-		return flowNode{}
-	}
-	n := f.nodes[0]
-	for _, asked := range r.Path {
-		for n.question != asked.Question && n.question == nodepool.AskVersionDiffers {
-			counts.nodes[n.id], counts.edges[edge{n.id, false}] = 1, 1
-			n = f.node(n.no)
+// edges returns the two answers to each question, in the order of drawing.
+func (f flow) edges() []edge {
+	var edges []edge
+	for _, n := range f.nodes {
+		if !n.isLeaf() {
+			edges = append(edges, edge{from: n.id, yes: true}, edge{from: n.id, yes: false})
 		}
-		counts.nodes[n.id], counts.edges[edge{n.id, asked.Yes}] = 1, 1
-		n = f.node(f.next(n, asked.Yes))
 	}
-	counts.nodes[n.id], counts.nodes[n.sharedID()] = 1, 1
-	return n
+	return edges
 }
 
-func (f flow) next(n flowNode, yes bool) string {
-	if yes {
-		return n.yes
+// target returns the node that an answer leads to.
+func (f flow) target(e edge) flowNode {
+	if e.yes {
+		return f.node(f.node(e.from).yes)
 	}
-	return n.no
+	return f.node(f.node(e.from).no)
 }
+
+func (f flow) root() flowNode { return f.nodes[0] }
 
 func (f flow) has(s nodepool.State) bool {
 	return slices.ContainsFunc(f.nodes, func(n flowNode) bool { return n.state == s })
-}
-
-// merge adds the counts of other.
-func (counts *visits) merge(other *visits) {
-	for id, n := range other.nodes {
-		counts.nodes[id] += n
-	}
-	for e, n := range other.edges {
-		counts.edges[e] += n
-	}
 }
 
 // payloadActionText says which payload the operator maintains in each state.
@@ -163,16 +137,6 @@ func QuestionOutsideCharts(s nodepool.State) (question, answer string) {
 		return "Is the design of the HyperShift operator known?", "No"
 	}
 	return "Can the pool's objects be read?", "No"
-}
-
-// visitedFlows returns the charts in which a pool has a route, and what it reaches in each.
-func visitedFlows(p *nodepool.Pool) (charts []flow, visited []*visits) {
-	for _, f := range []flow{deferringFlow, immediateFlow} {
-		if counts := f.visitRoutes(p.Routes); counts != nil {
-			charts, visited = append(charts, f), append(visited, counts)
-		}
-	}
-	return charts, visited
 }
 
 // QuestionText has the text of each question.

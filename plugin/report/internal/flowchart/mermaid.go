@@ -3,10 +3,10 @@ package flowchart
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -37,96 +37,81 @@ func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []no
 	return g.String()
 }
 
-// decisionGraph builds a Mermaid flowchart. It counts the arrows, because Mermaid styles them by
-// number.
-type decisionGraph struct {
-	strings.Builder
-	// states are in the order in which they are drawn.
-	states []nodepool.State
-	indent string
-	edges  int
-	// highlighted are the numbers of the arrows on a pool's route.
-	highlighted []string
-}
-
-func (g *decisionGraph) line(format string, args ...any) {
-	fmt.Fprintf(g, "  "+g.indent+format+"\n", args...)
-}
-
-// drawWholeChart draws the full chart of each operator generation that the pool may have.
+// drawWholeChart draws each decision tree in which the pool has a route, and highlights what it can reach.
 func (g *decisionGraph) drawWholeChart(p *nodepool.Pool) {
 	g.line("about[%s]", display.MermaidLabel("NodePool "+p.ID()+": "+p.Headline()))
-	charts, visited := visitedFlows(p)
-	if len(charts) == 0 {
-		g.line("about --> pool_q")
-		g.edges++
+	visited := visitedFlows(p)
+	if len(visited) == 0 {
+		g.plainArrow("about", "pool_q")
 		g.drawOutsideCharts("pool", p)
 		return
 	}
-	for i, f := range charts {
-		counts := visited[i]
-		g.line("about --> %s_%s", f.name, f.nodes[0].id)
-		g.edges++
-		labelNode := func(n flowNode) (string, bool) {
-			reached := counts.nodes[n.sharedID()] > 0
-			return g.nodeTextWithHash(p, n, reached), reached
+
+	for _, v := range visited {
+		prefix := v.flow.name + "_"
+		g.plainArrow("about", prefix+v.flow.root().id)
+		for _, n := range oneLeafPerState(v.flow.nodes) {
+			text, reached := nodeText(n), v.reached.nodes[n.sharedID()] > 0
+			if reached {
+				text = nodeTextWithHash(p, n)
+			}
+			g.drawNode(prefix, n, label{text: text, highlighted: reached})
 		}
-		labelEdge := func(e edge) (string, bool) { return yesNo(e.yes), counts.edges[e] > 0 }
-		g.drawChart(f, f.name+"_", labelNode, labelEdge, showAll)
+		for _, e := range v.flow.edges() {
+			g.drawEdge(prefix, v.flow, e, label{text: yesNo(e.yes), highlighted: v.reached.edges[e] > 0})
+		}
 	}
 }
 
-func showAll(string) bool { return true }
-
-// drawSubgraph draws only the nodes that a pool reaches.
+// drawSubgraph draws only the nodes that the i-th pool reaches, and highlights its states.
 func (g *decisionGraph) drawSubgraph(i int, p *nodepool.Pool) {
 	name := "pool" + strconv.Itoa(i+1)
 	g.line("subgraph %s[%s]", name, display.MermaidLabel("NodePool "+p.ID()))
 	g.indent = "  "
-	charts, visited := visitedFlows(p)
-	for j, f := range charts {
-		counts := visited[j]
-		labelNode := func(n flowNode) (string, bool) { return g.nodeTextWithHash(p, n, true), n.state != "" }
-		labelEdge := func(e edge) (string, bool) { return yesNo(e.yes), false }
-		isReached := func(id string) bool { return counts.nodes[id] > 0 }
-		g.drawChart(f, name+"_"+f.name+"_", labelNode, labelEdge, isReached)
+
+	visited := visitedFlows(p)
+	for _, v := range visited {
+		prefix := name + "_" + v.flow.name + "_"
+		isReached := func(n flowNode) bool { return v.reached.nodes[n.id] > 0 }
+		for _, n := range oneLeafPerState(lists.Filter(v.flow.nodes, isReached)) {
+			g.drawNode(prefix, n, label{text: nodeTextWithHash(p, n), highlighted: n.isLeaf()})
+		}
+		for _, e := range v.flow.edges() {
+			if isReached(v.flow.node(e.from)) && isReached(v.flow.target(e)) {
+				g.drawEdge(prefix, v.flow, e, label{text: yesNo(e.yes)})
+			}
+		}
 	}
-	if len(charts) == 0 {
+	if len(visited) == 0 {
 		g.drawOutsideCharts(name, p)
 	}
+
 	g.indent = ""
 	g.line("end")
 }
 
 // drawCounts draws one chart with the number of pools at each node and arrow.
-func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
+func (g *decisionGraph) drawCounts(nodePools []*nodepool.Pool) {
 	outsideCharts := map[nodepool.State]int{}
 	sums := map[string]*visits{}
-	for _, p := range pools {
-		charts, visited := visitedFlows(p)
-		if len(charts) == 0 {
+	for _, p := range nodePools {
+		visited := visitedFlows(p)
+		if len(visited) == 0 {
 			outsideCharts[p.State]++
 		}
-		for i, f := range charts {
-			if sums[f.name] == nil {
-				sums[f.name] = &visits{map[string]int{}, map[edge]int{}}
+		for _, v := range visited {
+			if sums[v.flow.name] == nil {
+				sums[v.flow.name] = newVisits()
 			}
-			sums[f.name].merge(visited[i])
+			sums[v.flow.name].merge(v.reached)
 		}
 	}
-	fmt.Fprintf(g, "  %%%% %d pools; a pool whose state is not certain counts on every way that it can take\n", len(pools))
+
+	fmt.Fprintf(g, "  %%%% %d pools; a pool whose state is not certain counts on every way that it can take\n", len(nodePools))
 	for _, f := range []flow{deferringFlow, immediateFlow} {
-		counts := sums[f.name]
-		if counts == nil {
-			continue
+		if counts := sums[f.name]; counts != nil {
+			g.drawChartWithCounts(f, counts)
 		}
-		labelNode := func(n flowNode) (string, bool) {
-			return nodeText(n) + " (" + display.Count(counts.nodes[n.sharedID()], "pool") + ")", counts.nodes[n.sharedID()] > 0
-		}
-		labelEdge := func(e edge) (string, bool) {
-			return yesNo(e.yes) + " (" + strconv.Itoa(counts.edges[e]) + ")", counts.edges[e] > 0
-		}
-		g.drawChart(f, f.name+"_", labelNode, labelEdge, showAll)
 	}
 	for _, s := range g.states {
 		if outsideCharts[s] > 0 {
@@ -135,64 +120,43 @@ func (g *decisionGraph) drawCounts(pools []*nodepool.Pool) {
 	}
 }
 
-// drawChart draws the nodes for which isShown is true, and the arrows between them. labelNode and
-// labelEdge return a label and whether to highlight it.
-func (g *decisionGraph) drawChart(f flow, prefix string, labelNode func(flowNode) (string, bool), labelEdge func(edge) (string, bool), isShown func(string) bool) {
-	drawn := map[string]bool{}
-	for _, n := range f.nodes {
-		if !isShown(n.id) || drawn[n.sharedID()] {
-			continue
-		}
-		drawn[n.sharedID()] = true
-		text, marked := labelNode(n)
-		class := ""
-		if marked {
-			class = ":::taken"
-		}
-		if n.state != "" {
-			g.line("%s%s([%s])%s", prefix, n.sharedID(), display.MermaidLabel(text), class)
-		} else {
-			g.line("%s%s{%s}%s", prefix, n.id, display.MermaidLabel(text), class)
-		}
+func (g *decisionGraph) drawChartWithCounts(f flow, counts *visits) {
+	prefix := f.name + "_"
+	for _, n := range oneLeafPerState(f.nodes) {
+		count := counts.nodes[n.sharedID()]
+		g.drawNode(prefix, n, label{text: nodeText(n) + " (" + display.Count(count, "pool") + ")", highlighted: count > 0})
 	}
-	for _, n := range f.nodes {
-		for _, yes := range []bool{true, false} {
-			to := f.next(n, yes)
-			if to == "" || !isShown(n.id) || !isShown(to) {
-				continue
-			}
-			text, marked := labelEdge(edge{n.id, yes})
-			g.arrow(prefix+n.id, text, prefix+f.node(to).sharedID(), marked)
-		}
+	for _, e := range f.edges() {
+		count := counts.edges[e]
+		g.drawEdge(prefix, f, e, label{text: yesNo(e.yes) + " (" + strconv.Itoa(count) + ")", highlighted: count > 0})
 	}
 }
 
-func (g *decisionGraph) arrow(from, text, to string, marked bool) {
-	g.line("%s -->|%s| %s", from, display.MermaidLabel(text), to)
-	if marked {
-		g.highlighted = append(g.highlighted, strconv.Itoa(g.edges))
-	}
-	g.edges++
+// oneLeafPerState drops repeated leaves. Mermaid lays out the chart itself, so all arrows to a state can end
+// at one node, which is named by sharedID.
+func oneLeafPerState(nodes []flowNode) []flowNode {
+	return lists.Map(lists.GroupBy(nodes, flowNode.sharedID), func(same []flowNode) flowNode { return same[0] })
 }
 
-// drawOutsideCharts draws a pool whose state is in no chart.
-func (g *decisionGraph) drawOutsideCharts(name string, p *nodepool.Pool) {
-	question, answer := QuestionOutsideCharts(p.State)
-	g.line("%s_q{%s}:::taken", name, display.MermaidLabel(question))
-	g.line("%s_s([%s]):::taken", name, display.MermaidLabel(string(p.State)))
-	g.arrow(name+"_q", answer, name+"_s", true)
-}
-
-// nodeTextWithHash adds the payload hash to a state that the pool reaches, if the hash is known.
-func (g *decisionGraph) nodeTextWithHash(p *nodepool.Pool, n flowNode, reached bool) string {
-	if n.state != "" && reached && p.EffectiveHash != "" {
+// nodeTextWithHash adds to a state the hash of the ignition payload that the operator maintains, if it is known.
+func nodeTextWithHash(p *nodepool.Pool, n flowNode) string {
+	if n.isLeaf() && p.EffectiveHash != "" {
 		return nodeText(n) + " " + p.EffectiveHash
 	}
 	return nodeText(n)
 }
 
+// drawOutsideCharts draws one question and one state for a pool that no tree applies to, such as one that is
+// being deleted.
+func (g *decisionGraph) drawOutsideCharts(name string, p *nodepool.Pool) {
+	question, answer := QuestionOutsideCharts(p.State)
+	g.line("%s_q{%s}:::taken", name, display.MermaidLabel(question))
+	g.line("%s_s([%s]):::taken", name, display.MermaidLabel(string(p.State)))
+	g.arrow(name+"_q", name+"_s", label{text: answer, highlighted: true})
+}
+
 func nodeText(n flowNode) string {
-	if n.state != "" {
+	if n.isLeaf() {
 		return string(n.state) + ": " + payloadActionText[n.state]
 	}
 	return QuestionText[n.question]
@@ -203,13 +167,6 @@ func yesNo(yes bool) string {
 		return "Yes"
 	}
 	return "No"
-}
-
-func (g *decisionGraph) finish() {
-	g.line("classDef taken fill:#dbeafe,stroke:#1d4ed8,color:#0b2a6b,stroke-width:2px")
-	if len(g.highlighted) > 0 {
-		g.line("linkStyle %s stroke:#1d4ed8,stroke-width:3px", strings.Join(g.highlighted, ","))
-	}
 }
 
 // drawClusterPools draws each Cluster API pool with its state and first cause. Many pools are only
@@ -235,6 +192,6 @@ func (g *decisionGraph) drawClusterPools(list []*pools.Pool) {
 		if len(p.Why) > 0 {
 			cause = p.Why[0].String()
 		}
-		g.arrow(name, cause, name+"_s", true)
+		g.arrow(name, name+"_s", label{text: cause, highlighted: true})
 	}
 }

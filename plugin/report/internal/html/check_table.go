@@ -26,27 +26,35 @@ type tableCount struct {
 }
 
 // affectedRows returns a row for each Cluster or NodePool whose machines the change affects.
-func affectedRows(m check.Impact) []affectedRow {
-	var pools []rollout.Rollout
-	for _, o := range check.Outcomes {
-		pools = append(pools, m[o.Answer]...)
+func affectedRows(impact check.Impact) []affectedRow {
+	var worstFirst []rollout.Rollout
+	for _, outcome := range check.Outcomes {
+		worstFirst = append(worstFirst, impact[outcome.Answer]...)
 	}
-	return lists.Map(lists.GroupBy(pools, check.OwnerName), func(pools []rollout.Rollout) affectedRow {
-		worst := check.Outcomes[check.OutcomeRank(pools...)]
-		row := affectedRow{
-			Name: check.OwnerName(pools[0]), Outcome: outcomeText(pools), Tone: "alert",
-			Counts: []tableCount{
-				{display.Thousands(len(pools)), len(pools)}, machineCount(pools, check.Deleted), machineCount(pools, rollout.Yes, check.Later), machineCount(pools, rollout.Unknown),
-			},
-		}
-		if pools[0].Kind == "Cluster" {
-			row.Counts[0] = tableCount{"all", math.MaxInt32}
-		}
-		if worst.Answer == rollout.Yes || worst.Answer == check.Later {
-			row.Tone = "move"
-		}
-		return row
-	})
+	return lists.Map(lists.GroupBy(worstFirst, check.OwnerName), newAffectedRow)
+}
+
+// newAffectedRow sums up the affected pools of one Cluster, or a single NodePool.
+func newAffectedRow(pools []rollout.Rollout) affectedRow {
+	poolCount := tableCount{Text: display.Thousands(len(pools)), Value: len(pools)}
+	if standsForAllPools := pools[0].Kind == "Cluster"; standsForAllPools {
+		poolCount = tableCount{Text: "all", Value: math.MaxInt32}
+	}
+
+	tone := toneTrouble
+	if worst := check.Outcomes[check.OutcomeRank(pools...)].Answer; worst == rollout.Yes || worst == check.Later {
+		tone = toneChanging
+	}
+
+	deleted := machineCount(pools, check.Deleted)
+	replaced := machineCount(pools, rollout.Yes, check.Later)
+	unknown := machineCount(pools, rollout.Unknown)
+	return affectedRow{
+		Name:    check.OwnerName(pools[0]),
+		Outcome: outcomeText(pools),
+		Tone:    tone,
+		Counts:  []tableCount{poolCount, deleted, replaced, unknown},
+	}
 }
 
 // outcomeText counts the pools by outcome. For a whole Cluster or a NodePool, it returns only the

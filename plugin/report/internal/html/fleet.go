@@ -33,17 +33,20 @@ type fleetPage struct {
 	Data    fleetData
 }
 
-// fleetData is the JSON that the script reads. Each distinct line and paragraph is stored once, and
-// pools refer to it by index.
+// fleetData is the JSON that the page's script reads.
+//
+// Each pool has a page of text, and thousands of pages would make the file too large. But they differ mostly in
+// names and hashes. With placeholders for those, "token-drained-1fae70fb" and "token-infra-aecfbb3f" are the same
+// text. So each distinct line and paragraph is stored once, and pools refer to it by index.
 type fleetData struct {
-	Texts []string `json:"texts"`
-	// Blocks are paragraphs, as indexes of texts.
-	Blocks [][]int    `json:"blocks"`
-	Pools  []fleetRow `json:"pools"`
+	Lines []string `json:"texts"`
+	// Paragraphs are lists of indexes into Lines.
+	Paragraphs [][]int    `json:"blocks"`
+	Pools      []fleetRow `json:"pools"`
 }
 
-// fleetRow is one pool. In its details, the private-use character U+E000+i stands for Names[i], so that
-// pools can share texts.
+// fleetRow has the table cells of one pool. Names begins with its name, namespace and cluster. In its details,
+// the private-use character U+E000+i is the placeholder for Names[i].
 type fleetRow struct {
 	Names     []string `json:"n"`
 	Kind      string   `json:"k,omitempty"`
@@ -58,7 +61,7 @@ type fleetRow struct {
 	Worst     string   `json:"w"`
 	Payload   string   `json:"p"`
 	Release   string   `json:"v"`
-	// Details are indexes of Blocks. It is empty once maxDetailBytes is reached.
+	// Details are indexes of Paragraphs. It is empty once maxDetailBytes is reached.
 	Details []int `json:"d,omitempty"`
 }
 
@@ -66,67 +69,73 @@ func newFleetPage(d *explain.Explain, c document.Context) *fleetPage {
 	p := &fleetPage{Explain: d, Version: c.Version, Style: htmlStyle}
 	p.Script, p.Hash = scriptWithHash(htmlScript)
 	lines, healths := explain.Views(d), map[health.Health]int{}
-	b := &fleetBuilder{texts: map[string]int{}, blocks: map[string]int{}}
+	b := &fleetBuilder{lineIndex: map[string]int{}, paragraphIndex: map[string]int{}}
 	for _, l := range lines {
 		healths[l.Health]++
 		b.add(l)
 	}
-	p.Data = b.fleetData
+	p.Data = b.data
 	p.Healths, p.Bar = healthTilesAndBar(healths)
 	return p
 }
 
-// fleetBuilder builds fleetData. Its maps give the index of each text and block, and size estimates the
-// bytes of JSON.
+// fleetBuilder adds pools to fleetData without repeating a line or paragraph.
 type fleetBuilder struct {
-	fleetData
-	texts, blocks map[string]int
-	size          int
+	data                      fleetData
+	lineIndex, paragraphIndex map[string]int
+	// detailBytes estimates the size of the details in JSON.
+	detailBytes int
 }
 
-func (b *fleetBuilder) add(l explain.View) {
-	errors, warnings, _ := model.CountBySeverity(l.Findings())
+// These estimate what JSON needs for an index with its comma, and for the punctuation around a line.
+const bytesPerIndex, bytesAroundLine = 6, 4
+
+func (b *fleetBuilder) add(v explain.View) {
+	errors, warnings, _ := model.CountBySeverity(v.Findings())
 	row := fleetRow{
-		Names: []string{l.Name, l.Namespace, l.Cluster}, Kind: l.Kind, Context: l.Context, State: l.BriefState(),
-		Health: string(l.Health), Tone: healthTone(l.Health), Cause: l.BriefCause(),
-		Rollout: l.Progress(), Issues: l.Issues(), IssueTone: issueTone(errors, warnings), Worst: l.Worst(),
-		Payload: l.Payload, Release: l.Release,
+		Names:     []string{display.Clean(v.Name), display.Clean(v.Namespace), display.Clean(v.Cluster)},
+		Kind:      v.Kind,
+		Context:   display.Clean(v.Context),
+		State:     v.BriefState(),
+		Health:    string(v.Health),
+		Cause:     display.Clean(v.BriefCause()),
+		Tone:      healthTone(v.Health),
+		Rollout:   display.Clean(v.Progress()),
+		Issues:    v.Issues(),
+		IssueTone: issueTone(errors, warnings),
+		Worst:     display.Clean(v.Worst()),
+		Payload:   display.Clean(v.Payload),
+		Release:   display.Clean(v.Release),
 	}
-	for _, text := range []*string{&row.Names[0], &row.Names[1], &row.Names[2], &row.Context, &row.Cause, &row.Rollout, &row.Worst, &row.Payload, &row.Release} {
-		*text = display.Clean(*text)
+	if b.detailBytes < maxDetailBytes {
+		row.Names = append(row.Names, v.PageValues()...)
+		page := nameReplacer(row.Names).Replace(v.PageText())
+		row.Details = lists.Map(strings.Split(strings.TrimSpace(page), "\n\n"), b.storeParagraph)
+		b.detailBytes += bytesPerIndex * len(row.Details)
 	}
-	if b.size < maxDetailBytes {
-		row.Names = append(row.Names, l.PageValues()...)
-		b.addDetails(&row, l.PageText())
-	}
-	b.Pools = append(b.Pools, row)
+	b.data.Pools = append(b.data.Pools, row)
 }
 
-// addDetails adds the text of a pool's page, paragraph by paragraph.
-func (b *fleetBuilder) addDetails(row *fleetRow, page string) {
-	const bytesPerIndex = 6
-	page = nameReplacer(row.Names).Replace(page)
-	for _, paragraph := range strings.Split(strings.TrimSpace(page), "\n\n") {
-		i, seen := b.blocks[paragraph]
-		if !seen {
-			texts := lists.Map(strings.Split(paragraph, "\n"), b.textIndex)
-			i = len(b.Blocks)
-			b.blocks[paragraph] = i
-			b.Blocks = append(b.Blocks, texts)
-			b.size += bytesPerIndex * len(texts)
-		}
-		row.Details = append(row.Details, i)
-		b.size += bytesPerIndex
-	}
-}
-
-func (b *fleetBuilder) textIndex(text string) int {
-	i, seen := b.texts[text]
+// storeParagraph returns the index of a paragraph, and adds the paragraph if it is new.
+func (b *fleetBuilder) storeParagraph(text string) int {
+	i, seen := b.paragraphIndex[text]
 	if !seen {
-		i = len(b.Texts)
-		b.texts[text] = i
-		b.Texts = append(b.Texts, text)
-		b.size += len(text) + 4
+		lines := lists.Map(strings.Split(text, "\n"), b.storeLine)
+		i = len(b.data.Paragraphs)
+		b.paragraphIndex[text] = i
+		b.data.Paragraphs = append(b.data.Paragraphs, lines)
+		b.detailBytes += bytesPerIndex * len(lines)
+	}
+	return i
+}
+
+func (b *fleetBuilder) storeLine(text string) int {
+	i, seen := b.lineIndex[text]
+	if !seen {
+		i = len(b.data.Lines)
+		b.lineIndex[text] = i
+		b.data.Lines = append(b.data.Lines, text)
+		b.detailBytes += len(text) + bytesAroundLine
 	}
 	return i
 }
@@ -142,19 +151,9 @@ func nameReplacer(names []string) *strings.Replacer {
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(len(names[b]), len(names[a])) })
 	var pairs []string
 	for _, i := range order {
-		if utf8.RuneCountInString(names[i]) > 2 {
+		if utf8.RuneCountInString(names[i]) > 2 { // A placeholder takes three bytes.
 			pairs = append(pairs, names[i], string(rune(0xe000+i)))
 		}
 	}
 	return strings.NewReplacer(pairs...)
-}
-
-func issueTone(errors, warnings int) string {
-	switch {
-	case errors > 0:
-		return "alert"
-	case warnings > 0:
-		return "move"
-	}
-	return ""
 }

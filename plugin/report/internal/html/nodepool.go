@@ -10,14 +10,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
 )
 
-// nodePoolCard is the part of the HTML page about one NodePool; the template card.html calls its
-// methods. The decision is the series of questions by which the HyperShift operator picks the pool's
-// state, and so the ignition Secrets to keep. Routes are the possible paths through those questions.
+// nodePoolCard is the part of the HTML page about one HyperShift NodePool. The template card.html calls its
+// methods.
+//
+// The card retraces the operator's decision: a series of questions, such as "Was a change requested?", that
+// ends in a state, such as NewRollout. The state says which ignition Secrets the operator keeps. Charts
+// highlight the pool's possible routes through those questions, and Timeline shows the Secrets' lifetimes.
 type nodePoolCard struct {
 	*nodepool.Pool
 	Row      htmlRow
@@ -56,15 +60,18 @@ type cardStep struct {
 
 // Steps are the questions of the decision.
 func (c nodePoolCard) Steps() []cardStep {
-	var out []cardStep
-	for _, s := range c.Decision {
-		step := cardStep{flowchart.QuestionText[nodepool.Question(s.Question)], string(s.Answer), explain.ShortenAndClean(s.Because), s.Answer == nodepool.Unknown}
+	return lists.Map(c.Decision, func(s nodepool.Step) cardStep {
+		step := cardStep{
+			Question: flowchart.QuestionText[nodepool.Question(s.Question)],
+			Answer:   string(s.Answer),
+			Because:  explain.ShortenAndClean(s.Because),
+			Unknown:  s.Answer == nodepool.Unknown,
+		}
 		if step.Unknown {
 			step.Answer = "unknown"
 		}
-		out = append(out, step)
-	}
-	return out
+		return step
+	})
 }
 
 // Outcome returns the result of the decision.
@@ -110,7 +117,7 @@ func (c nodePoolCard) Recomputed() bool {
 	return c.Payload.Verified == nodepool.Yes || c.Payload.Verified == nodepool.No
 }
 
-// cardSecret is a secret with its times.
+// cardSecret is an ignition Secret, with what the operator does with it, such as "kept" or "deleted".
 type cardSecret struct {
 	nodepool.Verdict
 	FateText string
@@ -165,10 +172,13 @@ func relativeTimeText(now, t time.Time) string {
 	return "in " + display.DurationText(d)
 }
 
-// cardFact is a hash or version, and in Basis where it was read.
+// cardFact is a hash or version that the operator compares.
 type cardFact struct {
-	Name, Value, Basis string
-	Known, Present     bool
+	Name, Value string
+	// Basis says where it was read, such as "status.version".
+	Basis string
+	// Known is false if the input does not show the value. Present is also false if it is known to be unset.
+	Known, Present bool
 }
 
 // Facts lists what the decision compares.
@@ -179,20 +189,13 @@ func (c nodePoolCard) Facts() []cardFact {
 		if !f.Fact.Known {
 			value = "unknown"
 		}
-		out = append(out, cardFact{f.Name, display.Clean(value), explain.ShortenAndClean(f.Fact.Basis), f.Fact.Known, f.Fact.Set()})
+		out = append(out, cardFact{
+			Name:    f.Name,
+			Value:   display.Clean(value),
+			Basis:   explain.ShortenAndClean(f.Fact.Basis),
+			Known:   f.Fact.Known,
+			Present: f.Fact.Set(),
+		})
 	}
 	return out
-}
-
-// fateTone returns the CSS color class for what the operator does with a Secret.
-func fateTone(f nodepool.Fate) string {
-	switch f {
-	case nodepool.Kept, nodepool.Created:
-		return "rest"
-	case nodepool.Missing:
-		return "alert"
-	case nodepool.Leftover:
-		return "gone"
-	}
-	return "move"
 }
