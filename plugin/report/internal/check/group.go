@@ -26,13 +26,13 @@ func (s ClusterSummary) onlyClassChanges() bool {
 func (d *Check) groupByClass(all []ClusterSummary) ([]ClusterSummary, []classGroup) {
 	byClass := map[string][]ClusterSummary{}
 	for _, s := range all {
-		if class := d.Classes[[2]string{s.namespace, s.name}]; class != "" && s.onlyClassChanges() {
+		if class := d.classOf(s); class != "" && s.onlyClassChanges() {
 			byClass[class] = append(byClass[class], s)
 		}
 	}
 	maps.DeleteFunc(byClass, func(_ string, list []ClusterSummary) bool { return len(list) <= display.Few })
 	rest := slices.DeleteFunc(all, func(s ClusterSummary) bool {
-		return s.onlyClassChanges() && byClass[d.Classes[[2]string{s.namespace, s.name}]] != nil
+		return s.onlyClassChanges() && byClass[d.classOf(s)] != nil
 	})
 	return rest, lists.Map(slices.Sorted(maps.Keys(byClass)), func(class string) classGroup { return classGroup{class, byClass[class]} })
 }
@@ -50,7 +50,7 @@ func (g classGroup) title() string { return "ClusterClass " + g.class }
 func (g classGroup) rolloutText() string {
 	var pools, controlPlanes []rollout.Rollout
 	for _, r := range g.poolsWithAnswer(rollout.Yes) {
-		if r.Pool == "" {
+		if isControlPlane := r.Pool == ""; isControlPlane {
 			controlPlanes = append(controlPlanes, r)
 		} else {
 			pools = append(pools, r)
@@ -64,7 +64,7 @@ func (g classGroup) rolloutText() string {
 	case len(controlPlanes) > 0:
 		text += ", no pool rolls"
 	case len(later)+len(unknown)+len(refused) == 0:
-		text += ", nothing rolls" + g.clusters[0].Proviso
+		text += ", nothing rolls" + g.clusters[0].Proviso // " as far as is known", or empty
 	}
 	if len(controlPlanes) > 0 {
 		text += ", " + display.Count(len(controlPlanes), "control plane")
@@ -83,3 +83,5 @@ func (g classGroup) rolloutText() string {
 	}
 	return text
 }
+
+func (d *Check) classOf(s ClusterSummary) string { return d.Classes[[2]string{s.namespace, s.name}] }

@@ -37,7 +37,7 @@ type planGraph struct {
 	nodeCount int
 }
 
-// These suffixes give a node one of the classes that Mermaid defines at the end of the chart.
+// These suffixes give a node one of the classes that are defined at the end of the chart.
 const (
 	plainNode  = ""
 	dashedNode = ":::held" // for what is unknown or held back
@@ -57,7 +57,7 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 		g.addSteps(*s.Change)
 	}
 	for _, cause := range s.sharedCauses() {
-		if s.isShownInPlan(cause) {
+		if s.isShownInPlan(cause) { // The steps already show a new version.
 			continue
 		}
 		verb := "roll "
@@ -73,7 +73,7 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 		g.addNode("nothing rolls"+s.Proviso, nil, plainNode)
 	}
 	if s.Change != nil {
-		for _, stay := range s.Change.Stays {
+		for _, stay := range s.Change.Stays { // the pools that keep their version during the upgrade
 			g.addNode(stayText(stay), nil, dashedNode)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// isGeneratedByTopology reports whether a Cluster's spec.topology generates the pool. Only a pool that has
-// a manifest of its own carries an API group.
+// isGeneratedByTopology reports whether a Cluster API pool comes from a Cluster's spec.topology. Only one that
+// has a manifest of its own carries an API group.
 func isGeneratedByTopology(r rollout.Rollout) bool { return r.Group == "" }
 
 // isWholeCluster reports whether the entry stands for all machines of a Cluster, instead of for one pool.

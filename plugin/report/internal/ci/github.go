@@ -50,6 +50,7 @@ func GitHub(w io.Writer, doc document.Document, c document.Context) error {
 // fitGitHubLimit returns the annotations for findings and notes. If GitHub would drop some, the notes
 // are combined into one annotation, and another counts the omitted findings.
 func fitGitHubLimit(findings []annotation, notes []document.Note) []annotation {
+	// Each note is a notice, so the notes take room from the findings of that level.
 	room := map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(notes)}
 	for _, a := range findings {
 		room[a.level]--
@@ -59,7 +60,7 @@ func fitGitHubLimit(findings []annotation, notes []document.Note) []annotation {
 	}
 
 	combinedNotes := combineNotes(notes)
-	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(combinedNotes) - 1}
+	room = map[string]int{"error": githubLimit, "warning": githubLimit, "notice": githubLimit - len(combinedNotes) - 1} // 1 for "more findings"
 	var out []annotation
 	omitted := map[string]int{}
 	for _, a := range findings {
@@ -98,7 +99,7 @@ func combineNotes(missing []document.Note) []annotation {
 func worstFirst(list []*model.Finding) []*model.Finding {
 	rank := func(f *model.Finding) int {
 		if f.Suppressed != nil {
-			return model.Severity("").Rank()
+			return model.Severity("").Rank() // after every known severity
 		}
 		return f.Severity.Rank()
 	}

@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -25,9 +26,45 @@ const (
 	longestMessage     = 600
 )
 
-// writeCheck writes the report of `check` as the body of a pull request comment.
+// writeCheck writes the report of `check` as the body of a pull request comment. What a reviewer must act on
+// comes first, and the details are collapsed at the end.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
+	m.writeVerdict(v)
+
+	causes, omittedCauses := v.Impact.LargestSections(m.Style.Limit)
+	m.writeWithinBudget(causesBudget, slices.Concat(
+		lists.Map(causes, m.sectionText),
+		paragraphs(omittedCauses),
+		paragraphs(check.CreatedLines(d)),
+	))
+
+	findings := m.findingTables(d)
+	m.writeCounts(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
+	m.writeTable(findingsHead, errorsBudget, findings.errorsAndWarnings)
+
+	notes := check.BriefNotes(d, m.Style)
+	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
+	m.printf("\n")
+	m.writeWithinBudget(coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
+
+	if guide := v.Guide(); guide != "" {
+		m.printf("Help: [My pull request is blocked](%s)\n\n", guide)
+	}
+	m.writeWithinBudget(commandBudget, approveCommands(d))
+
+	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", append(clusterRows(d), nodePoolRows(d, m.Context)...))
+	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
+	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, findings.infos)
+	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, findings.suppressed)
+}
+
+const (
+	findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
+	notesHead    = "| Check | Where | Why | What to do |\n|---|---|---|---|\n"
+)
+
+func (m *markdown) writeVerdict(v *check.Verdict) {
 	if line := v.String(); line != "" {
 		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
 	}
@@ -37,45 +74,33 @@ func (m *markdown) writeCheck(d *check.Check) {
 	if step := v.NextStep(); step != "" {
 		m.printf("Next: %s\n\n", escapeAndClip(step))
 	}
-	sections, omitted := v.Impact.LargestSections(m.Style.Limit)
-	m.writeWithinBudget(causesBudget, append(lists.Map(sections, m.sectionText), paragraphs(append(omitted, check.CreatedLines(d)...))...))
+}
 
-	var errorsAndWarnings, infos, suppressed []string
-	for _, g := range check.RuleGroups(d) {
-		switch rows := m.findingRows(g); {
-		case g[0].Suppressed != nil:
-			suppressed = append(suppressed, rows...)
-		case g[0].Severity == model.Info:
-			infos = append(infos, rows...)
-		default:
-			errorsAndWarnings = append(errorsAndWarnings, rows...)
-		}
-	}
-	const findingsHead = "| Severity | Rule | Where | Finding |\n|---|---|---|---|\n"
-	m.writeCounts(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
-	m.writeTable(findingsHead, errorsBudget, errorsAndWarnings)
-
-	const notesHead = "| Check | Where | Why | What to do |\n|---|---|---|---|\n"
-	notes := check.BriefNotes(d, m.Style)
-	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
-	m.printf("\n")
-	m.writeWithinBudget(coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
-
-	if guide := v.Guide(); guide != "" {
-		m.printf("Help: [My pull request is blocked](%s)\n\n", guide)
-	}
-
+func approveCommands(d *check.Check) []string {
 	var commands []string
 	for i, command := range d.Approve {
 		// The command is one line that begins with a word, so it cannot close the fence.
 		commands = append(commands, check.ApproveIntro(i)+"\n\n```sh\n"+display.Clean(command)+"\n```\n\n")
 	}
-	m.writeWithinBudget(commandBudget, commands)
+	return commands
+}
 
-	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", clusterRows(d, m.Context))
-	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
-	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, infos)
-	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, suppressed)
+// findingTables has the rows of the three tables of findings.
+type findingTables struct{ errorsAndWarnings, infos, suppressed []string }
+
+func (m *markdown) findingTables(d *check.Check) findingTables {
+	var tables findingTables
+	for _, g := range check.RuleGroups(d) {
+		switch rows := m.findingRows(g); {
+		case g[0].Suppressed != nil:
+			tables.suppressed = append(tables.suppressed, rows...)
+		case g[0].Severity == model.Info:
+			tables.infos = append(tables.infos, rows...)
+		default:
+			tables.errorsAndWarnings = append(tables.errorsAndWarnings, rows...)
+		}
+	}
+	return tables
 }
 
 func (m *markdown) noteRow(n document.Note) string {
@@ -107,28 +132,39 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 	return rows
 }
 
-// clusterRows returns a table row for each affected Cluster or NodePool: what happens, and in which
-// order.
-func clusterRows(d *check.Check, c document.Context) []string {
+// clusterRows returns a table row for each affected Cluster. It has a line for each outcome, such as
+// "Replaced: web (3)", and then the steps of an upgrade.
+func clusterRows(d *check.Check) []string {
 	var rows []string
-	for _, s := range check.ClusterSummaries(d) {
-		var parts []string
-		for _, o := range check.Outcomes {
-			for _, list := range lists.GroupBy(s.PoolsWithAnswer(o.Answer), check.OutcomeHeading) {
-				parts = append(parts, escapeAndClip(check.OutcomeHeading(list[0])+": "+check.PoolList(list, false)))
+	for _, cluster := range check.ClusterSummaries(d) {
+		var lines []string
+		for _, outcome := range check.Outcomes {
+			// One outcome can have two headings, such as "Replaced" and "Updated in place".
+			for _, same := range lists.GroupBy(cluster.PoolsWithAnswer(outcome.Answer), check.OutcomeHeading) {
+				lines = append(lines, escapeAndClip(check.OutcomeHeading(same[0])+": "+check.PoolList(same, false)))
 			}
 		}
-		if order := s.NumberedSteps(); len(order) > 1 && len(parts) > 0 {
-			parts = append(parts, escapeAndClip("In this order: "+strings.Join(order, "; ")))
+		if len(lines) == 0 {
+			continue
 		}
-		if len(parts) > 0 {
-			rows = append(rows, tableRow(escapeAndClip(s.Title()), strings.Join(parts, "<br>")))
+
+		if steps := cluster.NumberedSteps(); len(steps) > 1 {
+			lines = append(lines, escapeAndClip("In this order: "+strings.Join(steps, "; ")))
 		}
+		rows = append(rows, tableRow(escapeAndClip(cluster.Title()), strings.Join(lines, "<br>")))
 	}
+	return rows
+}
+
+func nodePoolRows(d *check.Check, c document.Context) []string {
+	var rows []string
 	for _, n := range check.NodePools(d) {
-		if check.AnswerOf(*n.Rollout) != rollout.No {
-			rows = append(rows, tableRow(escapeAndClip("NodePool "+check.NodePoolName(n)), escapeAndClip(display.JoinNonEmpty("; ", check.NodePoolVerdictText(n, ""), strings.Join(check.OtherReasons(c, n), "; ")))))
+		if check.AnswerOf(*n.Rollout) == rollout.No {
+			continue
 		}
+		reasons := strings.Join(check.OtherReasons(c, n), "; ")
+		effect := display.JoinNonEmpty("; ", check.NodePoolVerdictText(n, ""), reasons)
+		rows = append(rows, tableRow(escapeAndClip("NodePool "+check.NodePoolName(n)), escapeAndClip(effect)))
 	}
 	return rows
 }

@@ -33,10 +33,10 @@ func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 		rules = append(rules, omittedFindingsRule)
 		descriptors = append(descriptors, jsonObject{"id": omittedFindingsRule, "shortDescription": message("More findings than a report can hold")})
 	}
-	position := findingPositionFunc(doc)
+
 	results := lists.Map(findings, func(f *model.Finding) jsonObject {
 		r := sarifResult(c, f)
-		r["locations"] = locations(c, f.Object, f.Subject, position(f))
+		r["locations"] = locations(c, f.Object, f.Subject, resultPosition(doc, f))
 		r["ruleIndex"] = slices.Index(rules, f.Rule)
 		return r
 	})
@@ -128,25 +128,23 @@ func sarifLevel(s model.Severity) string {
 	return "note"
 }
 
-// findingPositionFunc returns a function that gives every finding a file, made up if need be, because
-// GitHub code scanning rejects the whole upload if one result has none.
-func findingPositionFunc(doc document.Document) func(*model.Finding) model.Position {
-	return func(f *model.Finding) model.Position {
-		at := f.Position
-		for _, r := range f.Related {
-			at = cmp.Or(at, r.Position)
-		}
-		switch {
-		case at.File != "":
-			at.File = pathInDiff(doc, at.File)
-		case f.Object != nil:
-			at.File = display.JoinNonEmpty("/", "cluster", f.Object.Namespace, f.Object.Kind, f.Object.Name)
-		default:
-			at.File = "."
-		}
-		at.Line = max(at.Line, 1)
-		return at
+// resultPosition gives every finding a file, made up if need be, because GitHub code scanning rejects the
+// whole upload if one result has none.
+func resultPosition(doc document.Document, f *model.Finding) model.Position {
+	at := f.Position
+	for _, r := range f.Related {
+		at = cmp.Or(at, r.Position)
 	}
+	switch {
+	case at.File != "":
+		at.File = pathInDiff(doc, at.File)
+	case f.Object != nil:
+		at.File = display.JoinNonEmpty("/", "cluster", f.Object.Namespace, f.Object.Kind, f.Object.Name)
+	default:
+		at.File = "."
+	}
+	at.Line = max(at.Line, 1)
+	return at
 }
 
 // commitPrefix matches the "COMMIT:" before a file name. A file has it if the base revision did not

@@ -12,23 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// identityFields name the struct fields that identify a finding or an object. They are not masked,
-// because fingerprints are computed from them.
-var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
-
-// keyFields are further fields that are not masked, because a report groups and decides by them.
-var keyFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Finding]():      {"Field", "Folder"},
-	reflect.TypeFor[model.NotEvaluated](): {"ID"},
-	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
-	reflect.TypeFor[predict.Change]():     {"Change", "Folder", "How"},
-}
-
-// inputTypes hold the parsed input, which a document refers to but does not print.
-var inputTypes = []reflect.Type{reflect.TypeFor[model.Object](), reflect.TypeFor[model.Snapshot](), reflect.TypeFor[model.Value]()}
-
-// Find collects pointers to all printable strings that the roots reach. It uses reflection, so that a
-// new field or document cannot be forgotten.
+// Find collects pointers to all printable strings of a report, so that secrets in them can be overwritten in
+// place. A controller's message or a changed field may quote a password. Searching the finished output would
+// miss it, because each format wraps or escapes text in its own way.
+//
+// It uses reflection, so that a new field or kind of report cannot be forgotten.
 func Find(roots ...any) *Texts {
 	t := &Texts{seen: map[visited]bool{}, printed: map[reflect.Type][]printedField{}}
 	for _, root := range roots {
@@ -37,12 +25,25 @@ func Find(roots ...any) *Texts {
 	return t
 }
 
+// Texts points at the exported strings of a report.
+type Texts struct {
+	all          []*string
+	valueChanges []valueChange
+	// seen keeps the walk from following a pointer twice.
+	seen map[visited]bool
+	// printed caches printedFields.
+	printed map[reflect.Type][]printedField
+}
+
+// valueChange points at the fields From and To of any struct that has both, and is printed as "cx23 -> cx33".
+type valueChange struct{ from, to *string }
+
 // Replace passes each text through hide.
 func (t *Texts) Replace(hide func(string) string) {
 	replacements := map[string]string{} // a cache, since many Clusters repeat the same messages
 	changed := map[*string]string{}
 
-	// All are read before any is written, since equal Clusters share their texts.
+	// All are read before any is written, so that a string which equal Clusters share is not masked twice.
 	for _, text := range t.all {
 		replacement, done := replacements[*text]
 		if !done {
@@ -60,35 +61,40 @@ func (t *Texts) Replace(hide func(string) string) {
 }
 
 // ShowsChangedValues reports whether the document shows the old or new value of a changed field.
-func (t *Texts) ShowsChangedValues() bool { return len(t.fromToPairs) > 0 }
+func (t *Texts) ShowsChangedValues() bool { return len(t.valueChanges) > 0 }
 
 // Redact hides secret values. If the old or the new value of a field is secret, it hides both.
 func (t *Texts) Redact(s *mask.Secrets) {
 	if s.Empty() {
 		return
 	}
-	for _, change := range t.fromToPairs {
-		if !s.Hides(*change[0]) && !s.Hides(*change[1]) {
+	for _, change := range t.valueChanges {
+		if !s.Hides(*change.from) && !s.Hides(*change.to) {
 			continue
 		}
-		for _, side := range change {
-			if *side != "" {
-				*side = engine.Hidden
+		for _, value := range []*string{change.from, change.to} {
+			if *value != "" {
+				*value = engine.Hidden
 			}
 		}
 	}
 	t.Replace(s.Redact)
 }
 
-// Texts are the exported strings of a document.
-type Texts struct {
-	all []*string
-	// fromToPairs are the fields From and To of each struct that shows an old or a new value.
-	fromToPairs [][2]*string
-	seen        map[visited]bool
-	// printed caches printedFields.
-	printed map[reflect.Type][]printedField
+// identityFields name the struct fields that identify a finding or an object. They are not masked,
+// because fingerprints are computed from them.
+var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Namespace", "Rule", "Subject"}
+
+// keyFields are further fields that are not masked, because a report groups and decides by them.
+var keyFields = map[reflect.Type][]string{
+	reflect.TypeFor[model.Finding]():      {"Field", "Folder"},
+	reflect.TypeFor[model.NotEvaluated](): {"ID"},
+	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
+	reflect.TypeFor[predict.Change]():     {"Change", "Folder", "How"},
 }
+
+// inputTypes hold the parsed input, which a document refers to but does not print.
+var inputTypes = []reflect.Type{reflect.TypeFor[model.Object](), reflect.TypeFor[model.Snapshot](), reflect.TypeFor[model.Value]()}
 
 type printedField struct {
 	index int
@@ -176,7 +182,7 @@ func (t *Texts) walkStruct(v reflect.Value) {
 		t.walk(v.Field(field.index))
 	}
 	if from != nil && to != nil && (showsValue(*from) || showsValue(*to)) {
-		t.fromToPairs = append(t.fromToPairs, [2]*string{from, to})
+		t.valueChanges = append(t.valueChanges, valueChange{from: from, to: to})
 	}
 }
 

@@ -1,9 +1,6 @@
 package document
 
 import (
-	"strconv"
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -33,7 +30,8 @@ type Base struct {
 	covered //nolint:unused // coverage.Of calls its method
 }
 
-// covered keeps the name of the embedded field out of the public API.
+// covered records what the run could and could not examine, which coverage.Of returns for any report. The alias
+// keeps the name of the embedded field out of the public API.
 type covered = coverage.Holder //nolint:unused // Base embeds it
 
 // Head is the start of a report in JSON.
@@ -85,53 +83,6 @@ func Recount(b *Base) {
 	s.NotEvaluated = len(b.Result.NotEvaluated)
 }
 
-// SummaryLine says in one line what was looked at and found.
-func (b *Base) SummaryLine() string { return SummaryLine(b, b.findingGroups()) }
-
-// SummaryLine returns a line such as "9 errors of 2 kinds, 0 warnings, 0 infos in 30 objects". Each of
-// the groups is one kind.
-func SummaryLine(b *Base, groups [][]*model.Finding) string {
-	s := b.Summary
-	groupCounts := b.countGroups(groups)
-	parts := []string{
-		display.Count(s.Errors, "error") + groupCounts.kindsSuffix(model.Error, s.Errors), display.Count(s.Warnings, "warning") + groupCounts.kindsSuffix(model.Warning, s.Warnings),
-		display.Count(s.Infos, "info") + groupCounts.kindsSuffix(model.Info, s.Infos),
-	}
-	if s.Suppressed > 0 {
-		parts = append(parts, strconv.Itoa(s.Suppressed)+" suppressed")
-	}
-	if s.NotEvaluated > 0 {
-		parts = append(parts, strconv.Itoa(s.NotEvaluated)+" not evaluated"+groupCounts.kindsSuffix("", s.NotEvaluated))
-	}
-	line := strings.Join(parts, ", ")
-
-	var scope []string
-	if s.Objects > 0 {
-		scope = append(scope, display.Count(s.Objects, "object"))
-	}
-	if s.Read != nil && s.Read.Files > 0 {
-		scope = append(scope, display.Count(s.Read.Files, "file"))
-	}
-	if len(scope) > 0 {
-		line += " in " + strings.Join(scope, " of ")
-	}
-	return line
-}
-
-// groupCounts counts, by severity, the groups of entries that differ only in their object. The empty
-// severity counts "not evaluated" notes.
-type groupCounts map[model.Severity]int
-
-func (b *Base) countGroups(groups [][]*model.Finding) groupCounts {
-	out := groupCounts{"": len(GroupByKey(b.Result.NotEvaluated, noteKey))}
-	for _, same := range groups {
-		if same[0].Suppressed == nil {
-			out[same[0].Severity]++
-		}
-	}
-	return out
-}
-
 // findingGroups groups the findings that differ only in their object.
 func (b *Base) findingGroups() [][]*model.Finding {
 	if b.groups == nil {
@@ -146,14 +97,6 @@ func BaseText(b *Base, style display.Style) string {
 		return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
 	}
 	return GroupsText(b.findingGroups(), b.Result.NotEvaluated, style)
-}
-
-// kindsSuffix returns a text such as " of 3 kinds" if there are many entries and some repeat.
-func (counts groupCounts) kindsSuffix(s model.Severity, n int) string {
-	if n <= display.Few || counts[s] == n {
-		return ""
-	}
-	return " of " + display.Count(counts[s], "kind")
 }
 
 // Pointers returns a pointer to each element.

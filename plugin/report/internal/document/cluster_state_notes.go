@@ -27,8 +27,11 @@ var clusterStateQuestions = []question{
 	{"bootstrap-kind", "how Machines of pinned pools are bootstrapped"},
 }
 
-// mergeClusterStateNotes replaces an object's notes about clusterStateQuestions by one note, if it has
-// several and the change was compared with manifests.
+// mergeClusterStateNotes shortens the "not evaluated" section of a run that compares files. Each Cluster then has
+// a note for several of clusterStateQuestions, all with the same remedy, so they become one:
+//
+//	the change was compared with manifests, but only the live cluster shows whether the base is applied and
+//	which version the control plane runs
 func mergeClusterStateNotes(list []model.NotEvaluated) []model.NotEvaluated {
 	idsByObject := map[model.ObjectRef][]string{}
 	for _, n := range list {
@@ -36,12 +39,21 @@ func mergeClusterStateNotes(list []model.NotEvaluated) []model.NotEvaluated {
 			idsByObject[*n.Object] = append(idsByObject[*n.Object], n.ID)
 		}
 	}
+
 	out := make([]model.NotEvaluated, 0, len(list))
 	for _, n := range list {
-		if !isClusterStateNote(n) || len(idsByObject[*n.Object]) < 2 || !slices.Contains(idsByObject[*n.Object], baseAppliedNoteID) {
+		if !isClusterStateNote(n) {
 			out = append(out, n)
-		} else if n.ID == baseAppliedNoteID {
-			out = append(out, clusterStateNote(n, idsByObject[*n.Object]))
+			continue
+		}
+
+		ids := idsByObject[*n.Object]
+		comparedWithManifests := slices.Contains(ids, baseAppliedNoteID)
+		switch {
+		case len(ids) < 2 || !comparedWithManifests:
+			out = append(out, n)
+		case n.ID == baseAppliedNoteID: // The merged note takes the place of this one, and the others are dropped.
+			out = append(out, clusterStateNote(n, ids))
 		}
 	}
 	return out

@@ -3,6 +3,8 @@
 package document
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -65,4 +67,13 @@ type Context struct {
 // Fails reports whether a finding fails the run.
 func (c Context) Fails(f *model.Finding) bool {
 	return coverage.Policy{FailOn: c.FailOn}.Fails(f)
+}
+
+// RuleOf finds the description of a rule.
+func RuleOf(c Context, id string) (model.Meta, bool) {
+	i := slices.IndexFunc(c.Rules, func(m model.Meta) bool { return m.ID == id })
+	if i < 0 {
+		return model.Meta{}, false
+	}
+	return c.Rules[i], true
 }

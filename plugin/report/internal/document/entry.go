@@ -2,7 +2,6 @@ package document
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -10,8 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Entry is a finding as a report shows it. If it has Places, it stands for several findings that differ
-// only in their object.
+// Entry is a finding as a report shows it. A fleet has the same finding for many objects, so one entry can
+// stand for all of them. It then has the texts of the first, and lists the objects in Places:
+//
+//	warning  pin/ceiling  12 MachineDeployments
+//	  md-0 of team-0/c00000 is pinned (and 11 more like it)
+//	  fix: edit c00000 (likewise for the others)
+//	  - Cluster team-0/c00000, MachineDeployment/md-0 (all.yaml:1)
+//	  - Cluster team-0/c00003, MachineDeployment/md-0 (all.yaml:4)
+//	  ...
 type Entry struct {
 	model.Finding
 	Places Places `json:"places,omitempty"`
@@ -23,73 +29,37 @@ type Note struct {
 	Places Places `json:"places,omitempty"`
 }
 
-// place is an object, or a part of one, to which a text applies.
-type place struct {
-	Object  *model.ObjectRef `json:"object,omitempty"`
-	Subject string           `json:"subject,omitempty"`
-	model.Position
-	// folderSuffix tells apart objects that have the same name and position.
-	folderSuffix string
-}
-
-// Places are the objects that share a text.
-type Places []place
-
 // Entries merges the findings that differ only in their object, in order of first appearance.
 func Entries(list []*model.Finding, style display.Style) []Entry {
 	return lists.Map(GroupByKey(list, UnlessWide(style, FindingKey)), joinedEntry)
 }
 
 func joinedEntry(same []*model.Finding) Entry {
-	e := Entry{Finding: *same[0]}
-	if len(same) > 1 {
-		e.Places = make(Places, len(same))
-		for i, f := range same {
-			e.Places[i] = place{f.Object, f.Subject, f.Position, folderSuffix(f)}
+	first := same[0]
+	e := Entry{Finding: *first}
+	if len(same) == 1 {
+		return e
+	}
+
+	e.Places = lists.Map(same, func(f *model.Finding) place {
+		return place{Object: f.Object, Subject: f.Subject, Position: f.Position, folderSuffix: folderSuffix(f)}
+	})
+	// These fields are true only of the first finding.
+	e.Object, e.Related = nil, nil
+	e.Subject, e.Field, e.Folder = "", "", ""
+	e.Position = model.Position{}
+
+	// A text that names the first object must say that there are others.
+	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != first.Message }) {
+		e.Message += e.Places.othersSuffix()
+	}
+	if first.Fix != nil {
+		e.Fix = &model.Fix{Description: first.Fix.Description}
+		if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Fix.Description != first.Fix.Description }) {
+			e.Fix.Description += likewiseSuffix
 		}
-		e.standForAll(same)
 	}
 	return e
-}
-
-// GroupKey is equal for entries that differ only in their object and position. Entries with the zero
-// key are never grouped.
-type GroupKey struct {
-	id, text, path, fix, suppressed string
-	severity                        model.Severity
-	hasFix                          bool
-}
-
-// FindingKey returns the finding's texts, with placeholders for the names of its object.
-func FindingKey(f *model.Finding) GroupKey {
-	if f.Object == nil {
-		return GroupKey{}
-	}
-	at := place{Object: f.Object, Subject: f.Subject}
-	key := GroupKey{id: f.Rule, severity: f.Severity, text: at.withPlaceholders(f.Message), path: strings.Join(f.Path, "\n"), hasFix: f.Fix != nil}
-	if key.hasFix {
-		key.fix = at.withPlaceholders(f.Fix.Description)
-	}
-	if f.Suppressed != nil {
-		key.suppressed = SuppressedText(f.Suppressed)
-	}
-	return key
-}
-
-func noteKey(n model.NotEvaluated) GroupKey {
-	if n.Object == nil {
-		return GroupKey{}
-	}
-	at := place{Object: n.Object}
-	return GroupKey{id: n.ID, text: at.withPlaceholders(n.Because), fix: at.withPlaceholders(n.How)}
-}
-
-// UnlessWide returns keyOf, or for a wide style a function that groups nothing.
-func UnlessWide[T any](style display.Style, keyOf func(T) GroupKey) func(T) GroupKey {
-	if style.Wide {
-		return func(T) GroupKey { return GroupKey{} }
-	}
-	return keyOf
 }
 
 const likewiseSuffix = " (likewise for the others)"
@@ -99,64 +69,30 @@ func (p Places) othersSuffix() string {
 	return " (and " + display.Thousands(len(p)-1) + " more like it)"
 }
 
-// standForAll turns the entry for the first finding into one that stands for all.
-func (e *Entry) standForAll(same []*model.Finding) {
-	e.Object, e.Subject, e.Field, e.Position, e.Related = nil, "", "", model.Position{}, nil
-	e.Folder = ""
-	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Message != e.Message }) {
-		e.Message += e.Places.othersSuffix()
-	}
-	if e.Fix == nil {
-		return
-	}
-	text := e.Fix.Description
-	if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Fix.Description != text }) {
-		text += likewiseSuffix
-	}
-	e.Fix = &model.Fix{Description: text}
-}
-
 // Notes merges the notes that differ only in their object.
 func Notes(list []model.NotEvaluated, style display.Style) []Note {
 	if !style.Wide && !style.Complete {
 		list = mergeClusterStateNotes(list)
 	}
-	var out []Note
-	for _, same := range GroupByKey(list, UnlessWide(style, noteKey)) {
-		n := Note{NotEvaluated: same[0]}
-		if len(same) > 1 {
-			n.standForAll(same)
-		}
-		out = append(out, n)
-	}
-	return out
+	return lists.Map(GroupByKey(list, UnlessWide(style, noteKey)), joinedNote)
 }
 
-func (n *Note) standForAll(same []model.NotEvaluated) {
-	n.Places = lists.Map(same, func(s model.NotEvaluated) place { return place{Object: s.Object} })
+func joinedNote(same []model.NotEvaluated) Note {
+	first := same[0]
+	n := Note{NotEvaluated: first}
+	if len(same) == 1 {
+		return n
+	}
+
+	n.Places = lists.Map(same, func(other model.NotEvaluated) place { return place{Object: other.Object} })
 	n.Object = nil
-	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.Because != n.Because }) {
+	if slices.ContainsFunc(same, func(other model.NotEvaluated) bool { return other.Because != first.Because }) {
 		n.Because += n.Places.othersSuffix()
 	}
-	if slices.ContainsFunc(same, func(s model.NotEvaluated) bool { return s.How != n.How }) {
+	if slices.ContainsFunc(same, func(other model.NotEvaluated) bool { return other.How != first.How }) {
 		n.How += likewiseSuffix
 	}
-}
-
-// GroupByKey groups the elements with equal non-zero keys, in order of first appearance.
-func GroupByKey[T any](list []T, keyOf func(T) GroupKey) [][]T {
-	var out [][]T
-	index := map[GroupKey]int{}
-	for _, x := range list {
-		k := keyOf(x)
-		if i, seen := index[k]; seen && k != (GroupKey{}) {
-			out[i] = append(out[i], x)
-			continue
-		}
-		index[k] = len(out)
-		out = append(out, []T{x})
-	}
-	return out
+	return n
 }
 
 // Expand returns the findings that an entry stands for.

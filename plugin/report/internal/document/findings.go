@@ -2,12 +2,9 @@ package document
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -36,21 +33,23 @@ func GroupsText(groups [][]*model.Finding, notEvaluated []model.NotEvaluated, st
 	return p.String()
 }
 
-// WriteFinding writes the paragraph of a finding. An entry with Places stands for the same finding on
-// several objects. Path is a flow of data, and the first entries of Related are its steps' positions.
+// WriteFinding writes the paragraph of a finding:
+//
+//	error  pool/bootstrap-rolls  modules/pool/main.tf:41:3
+//	  aws_autoscaling_group.g
+//	  the bootstrap input reaches the launch template and starts an instance refresh
+//	  flow: var.node_bootstrap (modules/pool/variables.tf:3)
+//	     -> local.user_data (modules/pool/locals.tf:2)
+//	     -> aws_launch_template.lt.user_data (line 12)
+//	     -> instance refresh
+//	  see: aws_autoscaling_group.g (pool/unexpected-roll): has the same cause
+//	  fix: ignore changes of user_data in the refresh
+//
+// If the entry stands for the same finding on several objects, their list follows.
 func WriteFinding(p *display.Page, e Entry) {
 	f := &e.Finding
 	p.BlankLine()
-	head := p.Severity(f.Severity) + "  " + p.Bold(display.Clean(f.Rule))
-	if len(e.Places) > 0 {
-		head += "  " + e.Places.String()
-	}
-	if at := Place(f.Position); at != "" && p.Width > 0 && len(f.Severity)+len(f.Rule)+len(at)+len("    ") > p.Width {
-		head += "\n" + p.Wrap(at, "  ", "  ")
-	} else if at != "" {
-		head += "  " + at
-	}
-	p.Line(head)
+	p.Line(findingHeading(p.Style, e))
 	if about := SubjectUnlessInMessage(f); about != "" {
 		p.Line(p.Wrap(about, "  ", "  "))
 	}
@@ -58,12 +57,15 @@ func WriteFinding(p *display.Page, e Entry) {
 	if p.Wide {
 		p.Labelled("field", f.Field)
 	}
+
+	// Related begins with the position of each step of the flow. The rest are cross-references.
 	for i, step := range f.Path {
 		writeStep(p, i, step+stepPlace(f, i))
 	}
 	for _, r := range f.Related[min(len(f.Path), len(f.Related)):] {
 		p.Labelled("see", RelatedText(r))
 	}
+
 	if f.Fix != nil {
 		p.Labelled("fix", f.Fix.Description)
 	}
@@ -73,6 +75,25 @@ func WriteFinding(p *display.Page, e Entry) {
 	for _, text := range e.Places.Named(p.Limit) {
 		p.Line(p.Wrap(text, "  - ", "    "))
 	}
+}
+
+// findingHeading returns the severity, rule and position. A position that does not fit gets its own line.
+func findingHeading(s display.Style, e Entry) string {
+	const gap = "  "
+	heading := s.Severity(e.Severity) + gap + s.Bold(display.Clean(e.Rule))
+	if len(e.Places) > 0 {
+		heading += gap + e.Places.String()
+	}
+
+	position := Place(e.Position)
+	width := len(e.Severity) + len(e.Rule) + len(position) + 2*len(gap)
+	switch {
+	case position == "":
+		return heading
+	case s.Width > 0 && width > s.Width:
+		return heading + "\n" + s.Wrap(position, "  ", "  ")
+	}
+	return heading + gap + position
 }
 
 // writeStep writes one step of the data flow that proves a finding.
@@ -128,80 +149,6 @@ func WriteNotes(p *display.Page, list []Note) {
 	}
 }
 
-// Place returns "file:line:column" for printing, without the unknown parts, and with the template that
-// the text came from.
-func Place(at model.Position) string {
-	if at.File == "" {
-		return ""
-	}
-	out := display.Clean(at.File)
-	for _, n := range []int{at.Line, at.Column} {
-		if n <= 0 {
-			break
-		}
-		out += ":" + strconv.Itoa(n)
-	}
-	if !strings.HasSuffix(at.File, at.Template) {
-		out += " via " + display.Clean(at.Template)
-	}
-	return out
-}
-
-// About names an object and a part of it, cleaned: "Cluster default/c1, MachineDeployment/md-0".
-func About(o *model.ObjectRef, subject string) string {
-	if o == nil {
-		return display.Clean(subject)
-	}
-	return display.JoinNonEmpty(", ", display.Clean(o.Kind+" "+Qualified(o)), display.Clean(subject))
-}
-
-// Message returns the finding's message for printing. It spells the name of the object as About does.
-func Message(f *model.Finding) string {
-	return display.Clean(wording.QualifiedMessage(f)) + folderSuffix(f)
-}
-
-// SubjectUnlessInMessage names what the finding is about, or returns "" if its message does so.
-func SubjectUnlessInMessage(f *model.Finding) string {
-	if f.Rule == drain.BlockedRule || f.Rule == drain.AtRiskRule {
-		return "" // the message names both the pool and the obstacle
-	}
-
-	about := About(f.Object, f.Subject)
-	message := Message(f)
-	if f.Object != nil {
-		namesSubject := f.Subject == "" || wording.Mentions(message, f.Subject)
-		if namesSubject && wording.Mentions(message, About(f.Object, "")) {
-			return ""
-		}
-		return about
-	}
-
-	// Without an object, the subject may be KIND/NAME.
-	for _, name := range []string{about, strings.Replace(about, "/", " ", 1), strings.TrimPrefix(about, "File/")} {
-		if strings.HasPrefix(message, name+" ") || strings.HasPrefix(message, name+": ") {
-			return ""
-		}
-	}
-	return about
-}
-
-// ObjectName is the name of an object as -o name prints it: kind in lower case, group and name.
-func ObjectName(o *model.ObjectRef) string {
-	kind := strings.ToLower(o.Kind)
-	if group, _, ok := strings.Cut(o.APIVersion, "/"); ok {
-		kind += "." + group
-	}
-	return kind + "/" + o.Name
-}
-
-// Qualified returns "namespace/name", or the name if there is no namespace.
-func Qualified(o *model.ObjectRef) string {
-	if o.Namespace == "" {
-		return o.Name
-	}
-	return o.Namespace + "/" + o.Name
-}
-
 // RelatedText returns "place: subject (rule): message", without the unknown parts.
 func RelatedText(r model.Related) string {
 	who := r.Subject
@@ -221,18 +168,4 @@ func SuppressedText(s *model.Suppression) string {
 		out += ": " + s.Reason
 	}
 	return out
-}
-
-// WithSubject returns the finding's message, preceded by the name of its object unless the message
-// has that name.
-func WithSubject(f *model.Finding) string {
-	return display.JoinNonEmpty(": ", SubjectUnlessInMessage(f), Message(f))
-}
-
-// PlaceSuffix returns " (file:line:column)", or "" if the position is unknown.
-func PlaceSuffix(at model.Position) string {
-	if text := Place(at); text != "" {
-		return " (" + text + ")"
-	}
-	return ""
 }

@@ -5,14 +5,26 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strings"
-
-	"k8s.io/client-go/util/jsonpath"
 )
 
-// jsonIndenter indents what a json.Encoder writes. No Write may split a string, or an empty list or
-// object. It gives the bytes of json.Indent, which validates the document again and holds all of
-// the result in memory.
+// EncodeJSON writes a value, on one line if indent is empty.
+func EncodeJSON(w io.Writer, v any, indent string) error {
+	enc := json.NewEncoder(newIndenter(w, indent))
+	enc.SetEscapeHTML(false)
+	return encode(enc, v)
+}
+
+func encode(enc *json.Encoder, v any) error {
+	if err := enc.Encode(v); err != nil {
+		return fmt.Errorf("encode report: %w", err)
+	}
+	return nil
+}
+
+// jsonIndenter indents compact JSON as it passes through. The result is that of json.Indent, which is too costly
+// for a large report: it validates the document again, and holds all of it in memory.
+//
+// It trusts its input to come from a json.Encoder. A string, "[]" or "{}" must arrive in a single Write.
 type jsonIndenter struct {
 	out    io.Writer
 	indent string
@@ -41,7 +53,8 @@ func (w *jsonIndenter) Write(document []byte) (int, error) {
 			buf = append(buf, data[i:end+1]...)
 			i = end
 		case '{', '[':
-			if i+1 < len(data) && (data[i+1] == '}' || data[i+1] == ']') {
+			closesAtOnce := i+1 < len(data) && (data[i+1] == '}' || data[i+1] == ']')
+			if closesAtOnce {
 				buf = append(buf, c, data[i+1])
 				i++
 				break
@@ -73,7 +86,7 @@ func (w *jsonIndenter) Write(document []byte) (int, error) {
 func closingQuote(data []byte, start int) int {
 	for end := start; ; {
 		end += 1 + bytes.IndexByte(data[end+1:], '"')
-		escaped := false
+		escaped := false // by an odd number of backslashes
 		for i := end - 1; data[i] == '\\'; i-- {
 			escaped = !escaped
 		}
@@ -83,20 +96,10 @@ func closingQuote(data []byte, start int) int {
 	}
 }
 
-// NewPath parses a JSONPath as kubectl's options do: the braces and the first dot are optional.
-func NewPath(text string) (*jsonpath.JSONPath, error) {
-	p := jsonpath.New(text).AllowMissingKeys(true)
-	inner := strings.TrimPrefix(strings.TrimSuffix(strings.TrimPrefix(text, "{"), "}"), ".")
-	if err := p.Parse("{." + inner + "}"); err != nil {
-		return nil, fmt.Errorf("%s: %w", text, err)
-	}
-	return p, nil
-}
-
 // escapeHighControls escapes U+007F to U+009F, the control characters that encoding/json
 // leaves as they are.
 func escapeHighControls(data []byte) []byte {
-	const del, latin1Lead = 0x7f, 0xc2
+	const del, latin1Lead = 0x7f, 0xc2 // In UTF-8, U+0080 to U+009F begin with the byte 0xc2.
 	if bytes.IndexByte(data, del) < 0 && bytes.IndexByte(data, latin1Lead) < 0 {
 		return data
 	}
@@ -106,18 +109,4 @@ func escapeHighControls(data []byte) []byte {
 		}
 	}
 	return data
-}
-
-// EncodeJSON writes a value, on one line if indent is empty.
-func EncodeJSON(w io.Writer, v any, indent string) error {
-	enc := json.NewEncoder(newIndenter(w, indent))
-	enc.SetEscapeHTML(false)
-	return encode(enc, v)
-}
-
-func encode(enc *json.Encoder, v any) error {
-	if err := enc.Encode(v); err != nil {
-		return fmt.Errorf("encode report: %w", err)
-	}
-	return nil
 }

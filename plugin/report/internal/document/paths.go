@@ -4,10 +4,7 @@ import (
 	"net/url"
 	"path"
 	"runtime"
-	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // pathStyle handles Windows or Unix file names. Unlike package filepath, it lets tests cover both on
@@ -38,15 +35,6 @@ func (p pathStyle) relative(dir, file string) string {
 		return name[len(dirPrefix):]
 	}
 	return file
-}
-
-// RuleOf finds the description of a rule.
-func RuleOf(c Context, id string) (model.Meta, bool) {
-	i := slices.IndexFunc(c.Rules, func(m model.Meta) bool { return m.ID == id })
-	if i < 0 {
-		return model.Meta{}, false
-	}
-	return c.Rules[i], true
 }
 
 func nativePathStyle() pathStyle { return pathStyle{windows: runtime.GOOS == "windows"} }

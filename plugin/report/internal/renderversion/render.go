@@ -5,24 +5,21 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
-	"strings"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// maxShown bounds how many changes of one document a page shows; JSON has all.
-const maxShown = 20
-
-// Render is the report of `render-version check`, `diff` and `pin`: whether rendered output changed
-// without a version bump. Base and head are the states before and after the change. A pin is a stored
-// fingerprint of the output.
+// Render is the report of `render-version check`, `diff` and `pin`.
+//
+// Some tools update machines only when a version number changes, such as that of a Helm chart. These commands
+// check that the version was raised whenever the rendered output changed. They compare the head, which is the
+// state after the change, with a base revision or with a pin, a file that records a version and the fingerprint
+// of its output.
 type Render struct {
 	document.Base
 	Verdict rendering.Verdict
@@ -94,7 +91,17 @@ func (r *Render) Names() []string {
 	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text returns the verdict, the changes, their effect on machines, and the findings.
+// Text returns the verdict, the changes, their effect on machines, and the findings:
+//
+//	verdict: the output changed without a version bump
+//	version: 3 (unchanged)
+//
+//	ConfigMap/kube-system/kubelet
+//	  ~ /data/maxPods  110 -> 250
+//
+//	effect on machines
+//	  Machines that are updated only when the version changes keep the old output.
+//	  New machines may get the new output.
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
 	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
@@ -135,109 +142,7 @@ func (r *Render) findingsText(style display.Style) string {
 	return document.FindingsText(document.Pointers(findings), r.Result.NotEvaluated, style)
 }
 
-func (r *Render) hasNote(id string) bool {
-	return slices.ContainsFunc(r.Result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == id })
-}
-
-// machineEffectText says how the change reaches machines. They get new output only with a new version,
-// so a change that the user accepted without a bump passes the check, but does not reach them.
-func (r *Render) machineEffectText() string {
-	describe := rendering.Machines
-	if r.Chart {
-		describe = chartEffect
-	}
-
-	base, head := r.versions()
-	sameVersion := head != "" && base == head
-	if r.Verdict == rendering.StalePin && sameVersion {
-		return "None that is known: the version is unchanged, and only the RenderPin is out of date."
-	}
-	if r.hasNote("chart-edit") && (r.Verdict == rendering.OK || r.Verdict == rendering.NeedlessBump) {
-		return "Unknown for Helm releases with other values than the checked cases, whose output is unchanged."
-	}
-	if r.Verdict != rendering.OK {
-		return describe(r.Verdict)
-	}
-
-	outputDiffers := r.BaseFingerprint != "" && r.BaseFingerprint != r.HeadFingerprint
-	switch {
-	case outputDiffers && r.onlyMetadataDiffers(sameVersion):
-		return "None: the version is unchanged, and the differences need no new version."
-	case outputDiffers && sameVersion && r.lacksBase():
-		return "Unknown for the new documents, because the base has no output to compare them with. The version is unchanged."
-	case outputDiffers && sameVersion:
-		return "The change was accepted without a new version. " + describe(rendering.MissingBump)
-	case outputDiffers && r.Chart:
-		return describe(rendering.StalePin)
-	case outputDiffers:
-		return "Machines get the new output with the new version. Depending on the tool that applies the output, they may be restarted or replaced."
-	case r.PinOnly && sameVersion:
-		// The pin is updated with each bump, so a match does not prove that nothing changed.
-		return r.recipients() + " get this output when they are created with version " + head + " or upgraded to that version. To see what changed since a revision, run `render-version check --base-ref REVISION`."
-	case r.BaseFingerprint != "" && sameVersion && len(r.Result.NotEvaluated) > 0:
-		return "None that is known: the version and the checked part of the output stay the same."
-	case r.BaseFingerprint != "" && (sameVersion || head == ""):
-		return "None: version and output stay the same."
-	}
-	return describe(r.Verdict)
-}
-
-// recipients names who gets the output. A chart reaches machines through its Helm releases.
-func (r *Render) recipients() string {
-	if r.Chart {
-		return "Helm releases"
-	}
-	return "Machines"
-}
-
-// onlyMetadataDiffers reports whether the versions stay, and only fields that need no bump differ, such
-// as the label helm.sh/chart. If objects have their own versions, sameVersion is ignored and all must
-// stay.
-func (r *Render) onlyMetadataDiffers(sameVersion bool) bool {
-	for _, o := range r.Objects {
-		sameVersion = o.keepsVersion()
-		if !sameVersion {
-			break
-		}
-	}
-
-	needsBump := func(c rendering.Change) bool {
-		if len(r.Objects) > 0 {
-			return c.Path == "" // a whole document; changed fields have passed their object's check
-		}
-		return !strings.HasSuffix(c.Path, "/labels/helm.sh~1chart")
-	}
-	return sameVersion && len(r.Changes) > 0 && !slices.ContainsFunc(r.Changes, needsBump)
-}
-
-func (o RenderObject) keepsVersion() bool {
-	if o.Version.Base != nil && o.Version.Head != nil {
-		return *o.Version.Base == *o.Version.Head
-	}
-	return o.SemanticVersion.Head != "" && o.SemanticVersion.Base == o.SemanticVersion.Head
-}
-
-// lacksBase reports whether the only changes are added documents, and the base failed to render.
-func (r *Render) lacksBase() bool {
-	edits := slices.ContainsFunc(r.Changes, func(c rendering.Change) bool { return c.Path != "" || c.Kind != rendering.Added })
-	return !edits && r.hasNote("base")
-}
-
-// chartEffect is rendering.Machines for a chart, whose output reaches machines through its releases.
-func chartEffect(v rendering.Verdict) string {
-	switch v {
-	case rendering.MissingBump, rendering.VersionLowered:
-		return "Helm releases that already have this chart version may keep the old output until a later upgrade."
-	case rendering.NeedlessBump:
-		return "Helm releases are upgraded. With the values of the checked cases, their output is unchanged."
-	case rendering.StalePin:
-		return "Helm releases get new output when they upgrade to a new chart version. `kubectl rollout-pin check` says which machines the upgrade replaces."
-	case rendering.OK:
-		return "Helm releases get this output when they install or upgrade to this chart version."
-	}
-	return rendering.Machines(v)
-}
-
+// verdictText adds to the verdict what could not be examined. If that is everything, there is no verdict.
 func (r *Render) verdictText(s display.Style) string {
 	caveat := coverage.Of(r).Caveat()
 	switch {
@@ -290,107 +195,16 @@ func shortFingerprint(fingerprint string, style display.Style) string {
 	return fingerprint[:shown]
 }
 
+// transitionText shows how a version or a fingerprint changed.
 func (r *Render) transitionText(base, head string) string {
 	matchesPin := r.PinOnly && r.Verdict == rendering.OK
 	switch {
 	case base == "" || r.Pinned != "":
 		return head
 	case base == head && matchesPin:
-		return head + " (as pinned)" // also right after a bump
+		return head + " (as pinned)" // not "unchanged": the pin may have been updated with a bump
 	case base == head:
 		return head + " (unchanged)"
 	}
 	return base + " -> " + head
-}
-
-// writeChanges writes the changed paths grouped by document.
-func (r *Render) writeChanges(p *display.Page) {
-	hintWritten := false
-	for _, same := range lists.GroupBy(r.Changes, documentTitle) {
-		p.BlankLine()
-		p.Line(p.Bold(display.Clean(documentTitle(same[0]))))
-		for _, c := range same[:min(len(same), maxShown)] {
-			p.Line("  " + changeText(c, p.Wide))
-		}
-		if more := len(same) - maxShown; more > 0 {
-			p.Line(p.Faint(fmt.Sprintf("  and %d more; -o json has all", more)))
-		}
-		if !hintWritten && slices.ContainsFunc(same, hidesDocument) {
-			p.Line(p.Wrap("To see which fields of an embedded file changed, add --open-embedded.", "  ", "  "))
-			hintWritten = true
-		}
-	}
-}
-
-func hidesDocument(c rendering.Change) bool { return mask.HidesDocument(c) }
-
-func documentTitle(c rendering.Change) string {
-	name := cmp.Or(c.File, c.Document)
-	if c.Case == "" {
-		return name
-	}
-	return c.Case + ": " + name
-}
-
-// changeText returns a line such as "~ /data/hostname  pool-a -> pool-b".
-func changeText(c rendering.Change, wide bool) string {
-	sign := map[string]string{rendering.Added: "+ ", rendering.Removed: "- ", rendering.Changed: "~ "}[c.Kind]
-	path := c.Path
-	if path == "" {
-		path = "(document " + c.Kind + ")"
-	}
-	out := sign + display.Clean(path)
-	if values := valueText(c, wide); values != "" {
-		out += "  " + values
-	}
-	return out
-}
-
-func valueText(c rendering.Change, wide bool) string {
-	kinds := ""
-	if c.FromKind != "" {
-		kinds = fmt.Sprintf(" (%s -> %s)", c.FromKind, c.ToKind)
-	}
-	switch {
-	case hidesDocument(c):
-		return "(content hidden: the embedded file may contain secrets)" + kinds
-	case c.Secret:
-		return "(value hidden: it may be secret, and no flag shows it)" + kinds
-	case c.From != nil && c.To != nil:
-		return valueExcerpt(*c.From, *c.To, wide) + " -> " + valueExcerpt(*c.To, *c.From, wide) + kinds
-	case c.From != nil:
-		return valueExcerpt(*c.From, "", wide) + kinds
-	case c.To != nil:
-		return valueExcerpt(*c.To, "", wide) + kinds
-	}
-	return kinds
-}
-
-// valueExcerpt shortens a long value to the part where it differs from other.
-// Wide output has all of that part, and the table its beginning.
-func valueExcerpt(value, other string, wide bool) string {
-	const width, margin = 60, 20
-	a, b := []rune(value), []rune(other)
-	if max(len(a), len(b)) <= width {
-		return cmp.Or(display.Clean(value), `""`)
-	}
-	prefix, suffix, shorter := 0, 0, min(len(a), len(b))
-	for prefix < shorter && a[prefix] == b[prefix] {
-		prefix++
-	}
-	for prefix+suffix < shorter && a[len(a)-1-suffix] == b[len(b)-1-suffix] {
-		suffix++
-	}
-	start, end := max(0, prefix-margin), min(len(a), len(a)-suffix+margin)
-	if !wide {
-		end = min(end, start+width)
-	}
-	text := display.Clean(string(a[start:end]))
-	if start > 0 {
-		text = "..." + text
-	}
-	if end < len(a) {
-		text += "..."
-	}
-	return cmp.Or(text, `""`)
 }
