@@ -23,7 +23,11 @@ func poolAutoscalingIgnoreChanges() Rule {
 				"regularly, and each apply undoes the autoscaler's change.",
 			Fix: "Add the argument that sets the number of instances, such as desired_capacity on AWS, to lifecycle.ignore_changes of the scaling " +
 				"group. Terraform then ignores that argument even while autoscaling is off, so also set the group's minimum and maximum size to " +
-				"var.replicas while autoscaling is off.",
+				"var.replicas while autoscaling is off. " +
+				"On Google Cloud, instead set target_size to null while autoscaling is on, and to var.replicas otherwise. On Azure, ignore " +
+				"changes of instances, and while autoscaling is off, use an autoscale setting whose minimum, maximum and default are " +
+				"var.replicas. On Oracle Cloud (OCI), define a second instance pool that exists only while autoscaling is on, and ignore " +
+				"changes of its size.",
 			Source: "CAPTF MachinePool role, autoscaling (input) and Drift order; tfcapi-lint pool/autoscaling-ignore-changes",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("    ignore_changes = [desired_capacity]\n", "")},
 		},

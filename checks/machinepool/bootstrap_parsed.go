@@ -19,7 +19,8 @@ func poolBootstrapParsed() Rule {
 				"settings, and the data may be compressed. A module that parses or edits the data can break with another bootstrap provider, or " +
 				"with a new release of the same one.",
 			Fix: "Pass var.bootstrap_data to the instances unchanged. Add your own configuration separately, for example as a second part of a " +
-				"multipart MIME message.",
+				"multipart MIME message. " +
+				"You may split the base64 text into lines, for example with `join(\"\\n\", regexall(\".{1,76}\", var.bootstrap_data))`.",
 			Source: "CAPTF MachinePool role, node_labels (input)",
 			Fails: model.Example{Args: lintArgs, Files: awsPool(
 				"= local.user_data", `= base64encode(yamlencode(merge(yamldecode(base64decode(var.bootstrap_data)), { labels = local.labels })))`)},

@@ -23,7 +23,8 @@ func poolBootstrapReplaced() Rule {
 				"info.",
 			Fix: "Give the later part the merge type `" + cloudinit.Append + "`, so that cloud-init appends to the lists. In a cloudinit_config data source, set the " +
 				"part's merge_type argument. In a message that you write yourself, add a Merge-Type header to the part, or set the key merge_how " +
-				"in the part's content.",
+				"in the part's content. " +
+				"If you gzip the part, use merge_how, because cloud-init discards the headers of a gzipped part.",
 			Source: "cloud-init, Merging user data sections",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool(mergeHeader, "")},
 		},

@@ -18,7 +18,10 @@ func poolBootstrapRolls() Rule {
 				"\"$Latest\" instead of the template's latest_version. On Google Cloud, put the bootstrap data in all_instances_config.metadata, " +
 				"and set minimal_action = \"REFRESH\" in the update policy. On Azure, set the azurerm provider's features " +
 				"roll_instances_when_required and reimage_on_manual_upgrade to false. On Oracle Cloud (OCI), create a new instance configuration " +
-				"for the new data, and update the existing instance pool to use that configuration.",
+				"for the new data, and update the existing instance pool to use that configuration. " +
+				"You can also store the data in a bucket, a parameter store or a secret manager, and fetch it with an unchanging script in the " +
+				"user data. The script must refer to the stored object by its bucket, key, name or ID. Either store the data decoded (on S3, " +
+				"with content_base64), or decode it in the script.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool(`"$Latest"`, `aws_launch_template.lt.latest_version`)},
 		},

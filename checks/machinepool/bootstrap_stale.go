@@ -23,7 +23,9 @@ func poolBootstrapStale() Rule {
 				"scales out or replaces a failed instance.",
 			Fix: "Write var.bootstrap_data to the launch template on every apply, and do not list the user data in ignore_changes. Make the " +
 				"scaling group use the newest version of the template. On AWS, either set launch_template.version = \"$Latest\" on the group, or " +
-				"let the group use the template's default version and set update_default_version = true on the launch template.",
+				"let the group use the template's default version and set update_default_version = true on the launch template. " +
+				"Terraform sends a write-only argument, such as value_wo, only when its version argument changes. If you store the data that " +
+				"way, set `value_wo_version = parseint(substr(sha256(var.bootstrap_data), 0, 8), 16)`.",
 			Source: "CAPTF MachinePool role, Bootstrap rotation",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
 			Passes: model.Example{Args: lintArgs, Files: awsPool("    version = \"$Latest\"\n", "")},

@@ -8,7 +8,7 @@ var clusterNotStable = Rule{Meta: model.Meta{
 	Why: aboutPins +
 		"Under the proposal, Cluster API refuses to set, raise or remove a pin until the control plane, the pools without a pin and the edited pool have finished upgrading, and no lifecycle hook is pending. " +
 		"Another pinned pool may still be upgrading. " +
-		"The draft implementation of pins (--profile draft-impl) differs in two ways. To set or raise a pin, you must also wait for the other pinned pools. To remove a pin, you only wait for the pool itself.",
+		"The draft implementation of pins (--profile draft-impl) differs in two ways. To set or raise a pin, you must also wait for the other pinned pools, and no upgrade may be deferred. To remove a pin, you only wait for the pool itself.",
 	Fix:    "Wait until the upgrade in progress has ended, and then edit the pin.",
 	Source: "Cluster API proposal 20260706 (worker version pinning), Behavior",
 	Fails:  updateExample(cluster("v1.32.1", "md-0@v1.32.1", "md-1"), cluster("v1.32.1", "md-0@v1.31.4", "md-1"), controlPlaneYAML("v1.32.1", "v1.32.1"), workerYAML("md-0", "v1.31.4"), workerYAML("md-1", "v1.31.4")),

@@ -10,7 +10,9 @@ var unsafeAnnotation = Rule{Meta: model.Meta{
 	Title: "An annotation disables Cluster API's checks of version changes",
 	Why: "The Cluster has the annotation " + skipVersionAnnotation + ". " +
 		"With this annotation, Cluster API's webhook accepts version changes that it would otherwise refuse, such as a downgrade, or a new version during an unfinished upgrade. " +
-		"The version must still be valid, and must be among the kubernetesVersions of the ClusterClass if the ClusterClass lists any.",
+		"The version must still be valid, and must be among the kubernetesVersions of the ClusterClass if the ClusterClass lists any. " +
+		"With --profile draft-impl, the annotation also lets you edit a worker version pin during an upgrade, lower a pin, pin a pool " +
+		"to an older version than it runs, and remove a pin before the pool has reached the Cluster's version.",
 	Fix:    "Remove the annotation from the Cluster as soon as you no longer need it.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.32.1", "md-0").withAnnotations(skipVersionAnnotation+`: ""`), cluster("v1.32.0", "md-0"), controlPlaneYAML("v1.32.0", "v1.31.4")),

@@ -36,7 +36,7 @@ func settingsTable() (generatedTable, error) {
 		if !beginsWithName {
 			return generatedTable{}, fmt.Errorf("%s: %s needs a comment that begins with its name", settingsSource, field.Name)
 		}
-		table.rows = append(table.rows, []string{codeSpan(key), defaults[key], "This setting " + meaning})
+		table.rows = append(table.rows, []string{codeSpan(key), defaults[key], strings.ToUpper(meaning[:1]) + meaning[1:]})
 	}
 	return table, nil
 }

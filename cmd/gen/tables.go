@@ -72,7 +72,7 @@ func tableRow(cells []string) string {
 func codeSpan(text string) string { return "`" + text + "`" }
 
 func metricsTable() generatedTable {
-	table := generatedTable{file: "docs/metrics.md", columns: []string{"Gauge", "Meaning", "Labels"}}
+	table := generatedTable{file: "docs/fleets.md", columns: []string{"Gauge", "Meaning", "Labels"}}
 	for _, gauge := range metrics.Definitions() {
 		labels := strings.Join(lists.Map(gauge.Labels, codeSpan), ", ")
 		table.rows = append(table.rows, []string{codeSpan(gauge.Name), gauge.Help, labels})

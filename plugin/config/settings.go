@@ -31,7 +31,7 @@ type Settings struct {
 	// Base gives the state of your objects before the change, either as `{files: [PATH]}` or as `{objects:
 	// [MANIFEST]}`.
 	Base *Base `json:"base,omitempty"`
-	// Profile selects the rules for worker pools that are pinned to their own Kubernetes version: those of the
+	// Profile selects the rules for worker version pins: those of the
 	// Cluster API proposal (`caep`), of its draft implementation (`draft-impl`), or of released versions of
 	// Cluster API (`released`).
 	Profile string `json:"profile,omitempty"`
@@ -77,12 +77,12 @@ type Settings struct {
 	Set map[string]string `json:"set,omitempty"`
 	// SetFrom lists files that give values to the variables in your manifests, such as `${NAME}`.
 	SetFrom []string `json:"setFrom,omitempty"`
-	// FailOn is the lowest severity of a finding that makes a command exit with code 1: `error`, `warning`,
+	// FailOn sets the lowest severity of a finding that makes a command exit with code 1: `error`, `warning`,
 	// `info` or `never`.
 	FailOn string `json:"failOn,omitempty"`
 	// RequireComplete makes a command exit with code 3 if a check could not run because its input was missing.
 	RequireComplete *bool `json:"requireComplete,omitempty"`
-	// StuckAfter allows each step of a rollout, such as draining a Node, at least this much time before the
+	// StuckAfter allows each step of a rollout at least this much time before the
 	// pool is reported as Stuck or Degraded. Write a duration such as `45m`.
 	StuckAfter string `json:"stuckAfter,omitempty"`
 	// Emit says whether the KRM function returns the objects that it received (`items`) or no objects (`none`).

@@ -18,6 +18,13 @@
 // overdue step only says that it waits, package cause ranks that evidence, and shows the best piece
 // next to the cause. Observe lists all of it, for a pool of any health.
 //
+// Events normally only add detail. They change the health if they show that three machines in a row
+// were marked unhealthy, and no machine joined in between.
+//
+// The cause can also be something that the pool depends on: its Cluster or HostedCluster, their
+// infrastructure and control plane, a controller's Deployment, or a pool that is upgraded first. Such a
+// failure is not the cause if a machine has joined since it began.
+//
 // # Precedence
 //
 // A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,

@@ -1,23 +1,17 @@
 package project
 
 import (
-	"os"
 	"testing"
 
 	"github.com/blang/semver/v4"
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
-func TestManualListsEveryRelease(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/install.md")
-	require.NoError(t, err)
-
+func TestDevelopmentIsNewerThanEveryRelease(t *testing.T) {
+	development := semver.MustParse(Development[1:])
 	for _, release := range Releases {
-		assert.Contains(t, string(page), "| "+release.Version+" | "+release.Commit[:8]+" |")
-		assert.True(t, semver.MustParse(Development[1:]).GT(semver.MustParse(release.Version[1:])))
+		assert.True(t, development.GT(semver.MustParse(release.Version[1:])), release.Version)
 	}
-	assert.Contains(t, string(page), Development)
 }
 
 func TestVersionOfABuild(t *testing.T) {

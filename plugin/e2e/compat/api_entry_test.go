@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// entryPoints are the functions that docs/go-api.md recommends, by package.
+// entryPoints are the functions that docs/scripting.md recommends, by package.
 var entryPoints = map[string][]string{
 	"plugin":        {"Main", "NewRootCommand"},
 	"checks/render": {"Verify"},
@@ -21,7 +21,7 @@ var entryPoints = map[string][]string{
 
 // A reader of any public package learns from its documentation whether to use it.
 func TestPublicPackagesSayHowToUseThem(t *testing.T) {
-	page := strings.Join(lines(t, filepath.Join(root, "docs", "go-api.md")), "\n")
+	page := strings.Join(lines(t, filepath.Join(root, "docs", "scripting.md")), "\n")
 	files := output(t, "git", "ls-files", "--cached", "--others", "--exclude-standard")
 
 	for _, dir := range publicFolders(files) {

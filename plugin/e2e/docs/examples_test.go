@@ -92,6 +92,8 @@ func (s *shell) follow(e example, folder string) string {
 		s.mustRun(e.argument)
 	case cluster:
 		s.connect(strings.Fields(e.argument))
+	case savedFile:
+		require.NoError(s.t, os.WriteFile(e.argument, []byte(e.body), 0o600))
 	case script:
 		assert.Empty(s.t, s.mustRun(e.body), "show the output: write the block as a transcript\n%s", e.body)
 	case transcript:
@@ -135,13 +137,17 @@ func (s *shell) replay(text string) string {
 	return fresh.String()
 }
 
+// shownFailure matches the output of a command that a page expects to fail: an error of the plugin,
+// a kustomize build that the gate stops, or a failed Go test.
+var shownFailure = regexp.MustCompile(`\A(?:error: |Verdict: not allowed)|(?m:^FAIL$)`)
+
 // shownOutput runs a command, and returns its output with the elisions of the shown one.
 func (s *shell) shownOutput(command, shown string) string {
 	output := s.run(command)
 
 	// Otherwise -update would write the error of a broken example into the page.
 	hasFindings := s.exitCode == program.ExitFindings && strings.Contains(command, "rollout-pin")
-	if !hasFindings && !strings.HasPrefix(shown, "error: ") {
+	if !hasFindings && !shownFailure.MatchString(shown) {
 		require.Zero(s.t, s.exitCode, "%s\n%s", command, output)
 	}
 

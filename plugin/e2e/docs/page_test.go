@@ -42,6 +42,7 @@ const (
 	// Fenced blocks.
 	transcript exampleKind = "transcript" // commands after "$ ", each with its output
 	script     exampleKind = "script"     // commands that print nothing, or that cannot run here
+	savedFile  exampleKind = "file"       // a file that the reader saves, after <!-- file: PATH -->
 	listing    exampleKind = "listing"    // anything else
 
 	// Comments, by the words before their colon.
@@ -66,7 +67,8 @@ type example struct {
 }
 
 var examplePattern = regexp.MustCompile(`(?m)` +
-	"^(?: *<!-- needs: (?P<needs>.+) -->\n+)?(?P<indent> *)```(?P<language>\\w*)\n(?P<block>(?s:.*?))^ *```$" +
+	"^(?: *<!-- needs: (?P<needs>.+) -->\n+)?(?:<!-- file: (?P<path>.+) -->\n)?" +
+	"(?P<indent> *)```(?P<language>\\w*)\n(?P<block>(?s:.*?))^ *```$" +
 	`|^<!-- (?P<kind>setup|cluster|picture of|output of): (?P<argument>.+) -->\n(?P<after>(?:[>!].*\n)*)`)
 
 // examplesOf lists the examples of a page in order.
@@ -88,6 +90,10 @@ func examplesOf(page string) []example {
 			e.body += strings.TrimPrefix(line, e.indent)
 		}
 
+		if path := group("path"); path != "" {
+			e.kind = savedFile
+			e.argument = path
+		}
 		if e.kind == "" {
 			e.kind = kindOfBlock(group("language"), e.body)
 		}

@@ -9,7 +9,7 @@ kinds:
   role: machinePool
   versions: [v1alpha1]
   note: >-
-    The table assumes that the pool's Terraform module follows the provider's module contract, which [lint](lint.md)
+    The table assumes that the pool's Terraform module follows the provider's module contract, which [lint](guides/lint-a-module.md)
     checks. Cluster API does not drain the nodes of such a pool.
   formats: {variables.*: json}
   effects:

@@ -30,7 +30,7 @@ func ruleIndex(rules []model.Meta) []byte {
 	var b bytes.Buffer
 	b.WriteString("# Rules\n\nEach finding in a report names the rule that produced it. The rule's page shows a sample finding, explains how to fix the problem, and has an example that fails and an example that passes.\n")
 	b.WriteString("To read about a rule in your terminal, run `kubectl rollout-pin rules explain ID`.\n")
-	b.WriteString("[NodePool secrets](../nodepool-secrets.md) defines the terms that the `nodepool` rules use.\n")
+	b.WriteString("[NodePool secrets](../guides/nodepool-secrets.md) defines the terms that the `nodepool` rules use.\n")
 	// The catalog is ordered by package, and several packages have rules of one group.
 	for _, group := range lists.GroupBy(rules, func(m model.Meta) string { return groupOf(m.ID) }) {
 		fmt.Fprintf(&b, "\n## %s\n\n", groupOf(group[0].ID))
