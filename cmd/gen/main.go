@@ -46,7 +46,11 @@ func run(args []string) error {
 		if err != nil {
 			return err
 		}
-		return writeIfChanged("docs/reference.md", referencePage(outputs))
+		page, err := referencePage(outputs)
+		if err != nil {
+			return err
+		}
+		return writeIfChanged("docs/reference.md", page)
 	case "rules":
 		return writeRulePages("docs/rules")
 	case "tables":

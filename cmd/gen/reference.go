@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,17 +15,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
-func referencePage(outputs []jsonOutput) []byte {
+// lookupTableFiles are the handwritten sections of the reference, which list formats and limits.
+var lookupTableFiles = []string{"cmd/gen/tables/checks.md", "cmd/gen/tables/delivery.md"}
+
+func referencePage(outputs []jsonOutput) ([]byte, error) {
 	var b bytes.Buffer
-	b.WriteString("# Reference\n\nThis page lists every command with its flags, and the fields of the JSON output. `make generate` writes it from the help of the commands.\n\n## Commands\n")
+	b.WriteString("# Reference\n\nThis page lists every command with its flags, then formats and limits, and then the fields of the JSON output. `make generate` writes it from the commands and from `cmd/gen/tables`.\n\n## Commands\n")
 	root := plugin.NewRootCommand("kubectl rollout-pin", genericiooptions.IOStreams{})
 	fmt.Fprintf(&b, "\nYou can repeat a flag of the type `stringArray` or `strings`. The latter also takes several values separated by commas.\n\nEvery command has these flags:\n\n%s", flagTable(root.PersistentFlags(), nil))
 	check, _, _ := root.Find([]string{"check"})
 	for _, cmd := range root.Commands() {
 		writeCommandSections(&b, cmd, check)
 	}
+	for _, file := range lookupTableFiles {
+		sections, err := os.ReadFile(file)
+		if err != nil {
+			return nil, err
+		}
+		fmt.Fprintf(&b, "\n%s", sections)
+	}
 	writeJSONTables(&b, outputs)
-	return b.Bytes()
+	return b.Bytes(), nil
 }
 
 // writeCommandSections documents cmd and its subcommands. For flags that `check` has too, it refers to

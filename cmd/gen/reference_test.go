@@ -35,7 +35,9 @@ func TestReference(t *testing.T) {
 	t.Run("is fresh", func(t *testing.T) {
 		got, err := os.ReadFile("docs/reference.md")
 		require.NoError(t, err)
-		assert.Equal(t, string(referencePage(outputs)), string(got), "docs/reference.md is out of date; run: go run ./cmd/gen docs")
+		want, err := referencePage(outputs)
+		require.NoError(t, err)
+		assert.Equal(t, string(want), string(got), "docs/reference.md is out of date; run: go run ./cmd/gen docs")
 	})
 	t.Run("has the JSON of every command", func(t *testing.T) {
 		for queue := root.Commands(); len(queue) > 0; queue = slices.Concat(queue[1:], queue[0].Commands()) {
