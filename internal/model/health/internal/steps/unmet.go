@@ -112,7 +112,7 @@ const (
 func (u Unmet) IsOverdue() bool { return u.State == Overdue }
 
 // HasRealCondition reports whether a controller wrote Condition, and not this plugin.
-func (u Unmet) HasRealCondition() bool { return u.HasRealCondition() }
+func (u Unmet) HasRealCondition() bool { return u.Condition.Type != "" }
 
 // AwaitsTimeout reports whether the step is unusually slow, but its Machine's timeout allows that.
 func (u Unmet) AwaitsTimeout() bool { return !u.TimeoutAt.IsZero() }
