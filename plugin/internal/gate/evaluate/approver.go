@@ -52,9 +52,9 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 }
 
 // Unit implements gate.Approver. A gate.Unit is any unaccounted change: of a unit, an object or a file.
-func (a approver) Unit(u gate.Unit) gate.Approval {
+func (a approver) Unit(u approvalRequest) gate.Approval {
 	direct := a.matcher.Unit(u)
-	subject := a.gate.subjectDetails[u]
+	subject := a.gate.neededByRequest[u]
 	if isApproved(direct) || subject == nil {
 		return direct
 	}
@@ -77,7 +77,7 @@ func (a approver) Unit(u gate.Unit) gate.Approval {
 
 // coveringApproval tries the approvals of the units that cover u, of their ApplicationSets, of the repair
 // of a broken build, and of a kustomization that earlier releases could not build.
-func (a approver) coveringApproval(u gate.Unit, coveredBy []gate.Unit) gate.Approval {
+func (a approver) coveringApproval(u approvalRequest, coveredBy []approvalRequest) gate.Approval {
 	if answer := approvalOfAll(coveredBy, a.matcher.Unit); isApproved(answer) {
 		return answer
 	}

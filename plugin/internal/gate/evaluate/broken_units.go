@@ -18,13 +18,13 @@ import (
 // isBrokenWithoutMachines reports whether a kustomization or folder does not build, but all its files
 // are available on both sides, and contain nothing machine-related and no changed unit.
 func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
-	if !f.ComparesRevisions() {
+	if !f.change.ComparesRevisions() {
 		return false
 	}
 	if !g.Cause.FailsForReal() && !f.isMissingOnBothSides(g.Unit, g.Gap) { // it may build in Flux or Argo CD
 		return false
 	}
-	if g.Unit.OtherSide == nil && slices.Contains(f.Units.Head, g.Unit) {
+	if !inBothRevisions(g.Unit) && slices.Contains(f.change.Units.Head, g.Unit) {
 		return false // the change adds something that does not build
 	}
 	for _, u := range []*target.Unit{g.Unit, g.Unit.OtherSide} {
@@ -38,7 +38,7 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 // losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
 // delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
 func (f *gapFinder) losesAddOnFolder(g Gap) bool {
-	if g.Kind != render.FolderRemoved || g.Unit.OtherSide == nil {
+	if g.Kind != render.FolderRemoved || !inBothRevisions(g.Unit) {
 		return false
 	}
 	return !f.mayHaveDeliveredMachines(g.Unit.OtherSide)
@@ -74,7 +74,7 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 		if path.Base(name) == discover.ChartFile {
 			return false // a chart's templates may compute any object
 		}
-		if file, changed := f.Files[name]; changed && file.Content().Has(manifest.Definitions) {
+		if file, changed := f.change.Files[name]; changed && file.Content().Has(manifest.Definitions) {
 			return false
 		}
 	}
@@ -83,7 +83,7 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 
 // isExcusedPart reports whether a gap is a remote part that --unrelated excuses on the side that builds.
 func isExcusedPart(u *target.Unit, gap render.Gap) bool {
-	if gap.StopsBuild() || gap.Name == "" || u.OtherSide == nil {
+	if gap.StopsBuild() || gap.Name == "" || !inBothRevisions(u) {
 		return false
 	}
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
@@ -93,7 +93,7 @@ func isExcusedPart(u *target.Unit, gap render.Gap) bool {
 // shallow clone ends before the last commit at which it built. The repair may then prune or replace the
 // objects of that file.
 func (f *gapFinder) mayHaveLostFile(u *target.Unit) bool {
-	for _, repair := range f.Repairs {
+	for _, repair := range f.change.Repairs {
 		if repair.Search == pipeline.CloneEnds && repair.Unit.SameAs(u.Unit) {
 			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
 		}
@@ -107,11 +107,11 @@ func (f *gapFinder) isMissingOnBothSides(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case !u.LacksFile(gap):
 		return false
-	case slices.Contains(f.Units.Base, u):
+	case slices.Contains(f.change.Units.Base, u):
 		return true
-	case u.OtherSide == nil:
+	case !inBothRevisions(u):
 		return false
-	case u.Definition == nil:
+	case !isControllerManaged(u):
 		return false // without a controller, a script may generate the file before the build
 	}
 	return slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Name == gap.Name })

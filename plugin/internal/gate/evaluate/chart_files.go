@@ -144,7 +144,7 @@ func kindMissingFromOutput(text []byte, output []*model.Object) string {
 // and no output changes with it.
 func isUnusedChartFile(change *pipeline.Change, name string) bool {
 	templatesMayReadIt := false
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+	for _, u := range headAndBaseUnits(change) {
 		if !slices.Contains(u.InputFiles, name) {
 			continue
 		}

@@ -13,9 +13,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -80,19 +81,19 @@ func evaluateMixedStates(change *pipeline.Change, unrendered references.Unrender
 	var out []mixedVerdict
 	for _, state := range pipeline.MixedStates(change) {
 		kapp := newKapp(state.Change)
-		for _, targetScope := range state.Change.Scopes {
-			in, err := prepare(state.Change, targetScope, kapp, options)
+		for _, plan := range state.Change.Scopes {
+			in, err := prepare(state.Change, plan, kapp, options)
 			if err != nil {
 				return nil, err
 			}
 
-			result := evaluateScope(in, nil, unrendered, kapp, options)
-			sizes := size.NewReader(in.sides)
-			for _, p := range result.Pools(in.sides.Desired, in.sides.Base) {
-				definition := targetScope.Outcome(verdict.DefinitionOf(p.Rollout))
+			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
+			sizes := size.NewReader(in.mgmt)
+			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
+				definition := plan.Outcome(verdict.DefinitionOf(p.Rollout))
 				_, scaleDown := sizes.ScaleDown(p.Rollout)
 				if definition != nil && (harmOf(p.Rollout) != machinesStay || scaleDown != nil) {
-					out = append(out, mixedVerdict{pool: p, target: definition.Target, order: state.Order, release: releaseBehind(p, targetScope, state), scaleDown: scaleDown})
+					out = append(out, mixedVerdict{pool: p, target: definition.Target, order: state.Order, release: releaseBehind(p, plan, state), scaleDown: scaleDown})
 				}
 			}
 		}
@@ -102,9 +103,9 @@ func evaluateMixedStates(change *pipeline.Change, unrendered references.Unrender
 
 // releaseBehind names the release with mixed output that delivers a pool or one of its inputs. If the
 // pool is affected in another way, as through its Namespace, it names the candidates.
-func releaseBehind(p verdict.Pool, targetScope *pipeline.Scope, state pipeline.MixedState) string {
+func releaseBehind(p verdict.Pool, plan *pipeline.Scope, state pipeline.MixedState) string {
 	for _, ref := range append([]model.Reference{verdict.DefinitionOf(p.Rollout)}, p.Inputs...) {
-		o := targetScope.Outcome(ref)
+		o := plan.Outcome(ref)
 		if o != nil && len(o.RenderedInBase) > 0 && slices.Contains(state.Releases, o.RenderedInBase[0].Unit.ID) {
 			return o.RenderedInBase[0].Unit.String()
 		}
@@ -114,17 +115,17 @@ func releaseBehind(p verdict.Pool, targetScope *pipeline.Scope, state pipeline.M
 
 // worseThanHead selects the mixed verdicts that do more to a pool than the head does, and gives them
 // their advice. A verdict can be in both lists.
-func worseThanHead(in scopeInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []mixedVerdict) {
+func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []mixedVerdict) {
 	if len(in.mixed) == 0 {
 		return nil, nil
 	}
 	inHead := indexPools(pools)
-	rollouts = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isWorseThanHead(in.sides, inHead) })
-	scaleDowns = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isSmallerThanHead(in.sides, sizes, inHead) })
+	rollouts = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isWorseThanHead(in.mgmt, inHead) })
+	scaleDowns = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isSmallerThanHead(in.mgmt, sizes, inHead) })
 
 	isHypothetical := func(m mixedVerdict) bool { return m.order == pipeline.NewChartFirstIfBumped }
 	// A bump reaches the other management clusters too, whose intended rollouts are not known here.
-	elsewhere := lists.Filter(in.mixed, func(m mixedVerdict) bool { return !m.existsIn(in.sides) })
+	elsewhere := lists.Filter(in.mixed, func(m mixedVerdict) bool { return !m.existsIn(in.mgmt) })
 	bumpIsSafe := !slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), isHypothetical)
 
 	withAdvice := func(m mixedVerdict) (mixedVerdict, bool) {
@@ -147,7 +148,7 @@ func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
 
 // withMixedVerdicts makes each pool unknown that fares worse in a mixed state. It records possible
 // deletions in remarks, and returns the notes with one more for each such pool, which has the advice.
-func withMixedVerdicts(in scopeInput, worse []mixedVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
+func withMixedVerdicts(in mgmtInput, worse []mixedVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
 	if len(worse) == 0 {
 		return pools, notes
 	}
@@ -166,29 +167,29 @@ func withMixedVerdicts(in scopeInput, worse []mixedVerdict, pools []verdict.Pool
 			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
 			notes = delivered.WithoutDeletionNote(notes, ref)
 		}
-		object := scope.LastManifest(in.sides.Delivery.Outcome(ref))
+		object := syncplan.LastManifest(in.mgmt.SyncPlan.Outcome(ref))
 		notes = append(notes, model.NotEvaluated{ID: chartOrderID, Object: object.Ref(), Because: m.reason().String(), How: m.advice})
 	}
 	verdict.Sort(pools)
 	return pools, notes
 }
 
-func (m mixedVerdict) existsIn(sides scope.Sides) bool {
-	definition := sides.Delivery.Outcome(verdict.DefinitionOf(m.pool.Rollout))
+func (m mixedVerdict) existsIn(mgmt management.Cluster) bool {
+	definition := mgmt.OutcomeOfPool(m.pool.Rollout)
 	if definition == nil || definition.Target != m.target {
 		return false
 	}
-	return len(definition.Old) > 0 && sides.Reports(definition.Old[0])
+	return len(definition.Old) > 0 && mgmt.ShouldReport(definition.Old[0])
 }
 
 // isWorseThanHead reports whether the pool exists in the management cluster of sides, and the mixed
 // state does more to it than the head intends.
-func (m mixedVerdict) isWorseThanHead(sides scope.Sides, inHead map[verdict.Key]verdict.Pool) bool {
-	if harmOf(m.pool.Rollout) == machinesStay || !m.existsIn(sides) {
+func (m mixedVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
+	if harmOf(m.pool.Rollout) == machinesStay || !m.existsIn(mgmt) {
 		return false
 	}
 
-	definition := sides.Delivery.Outcome(verdict.DefinitionOf(m.pool.Rollout))
+	definition := mgmt.OutcomeOfPool(m.pool.Rollout)
 	head, hasVerdict := inHead[verdict.KeyOf(m.pool.Rollout)]
 	switch {
 	case !hasVerdict:

@@ -2,7 +2,7 @@ package evaluate
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -11,14 +11,14 @@ import (
 // commit renames the value "replicas" to "size", the new chart with the old values may render replicas: 0.
 
 // isSmallerThanHead reports whether the mixed state has a risky scale-down that the head does not intend.
-func (m mixedVerdict) isSmallerThanHead(sides scope.Sides, sizes *size.Reader, inHead map[verdict.Key]verdict.Pool) bool {
-	if m.scaleDown == nil || !m.existsIn(sides) {
+func (m mixedVerdict) isSmallerThanHead(mgmt management.Cluster, sizes *size.Reader, inHead map[verdict.Key]verdict.Pool) bool {
+	if m.scaleDown == nil || !m.existsIn(mgmt) {
 		return false
 	}
 
 	head, hasVerdict := inHead[verdict.KeyOf(m.pool.Rollout)]
 	if !hasVerdict {
-		return len(sides.Delivery.Outcome(verdict.DefinitionOf(m.pool.Rollout)).Desired) > 0
+		return len(mgmt.OutcomeOfPool(m.pool.Rollout).Desired) > 0
 	}
 	if _, intended := sizes.ScaleDown(head.Rollout); intended != nil {
 		return *m.scaleDown.ScaleDown.To < *intended.ScaleDown.To

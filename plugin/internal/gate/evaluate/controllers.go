@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -26,19 +26,19 @@ type controllerEffects struct {
 }
 
 // withControllerChanges adds what an upgraded controller does to pools that may not change themselves.
-func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerEffects {
+func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerEffects {
 	out := controllerEffects{pools: pools}
 	if config.Groups.Has("topology") {
-		out.result = sides.OnlyReported(advisory.Unserved(sides.Base, sides.Desired), sides.Desired)
+		out.result = mgmt.OnlyReported(advisory.Unserved(mgmt.Base, mgmt.Desired), mgmt.Desired)
 	}
 
 	evaluatesPools := config.Groups.Has("topology") || config.Groups.Has("nodepool")
-	if sides.Base == nil || !evaluatesPools {
+	if mgmt.Base == nil || !evaluatesPools {
 		return out
 	}
-	out.result.Merge(model.Result{NotEvaluated: advisory.Uncompared(sides.Base.All(), sides.Desired.All())})
-	changes := advisory.Changes(sides.Base.All(), sides.Desired.All(), sides.Delivery.Deleted()...)
-	if len(changes) > 0 && baseIsSnapshotOrDump(sides) {
+	out.result.Merge(model.Result{NotEvaluated: advisory.Uncompared(mgmt.Base.All(), mgmt.Desired.All())})
+	changes := advisory.Changes(mgmt.Base.All(), mgmt.Desired.All(), mgmt.SyncPlan.Deleted()...)
+	if len(changes) > 0 && baseIsSnapshotOrDump(mgmt) {
 		var notes []model.NotEvaluated
 		changes, notes = advisory.WithoutAssumedDefaults(changes)
 		out.result.Merge(model.Result{NotEvaluated: notes})
@@ -49,10 +49,10 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 
 	out.assessment = advisory.Assess(advisory.Input{
 		Changes:    changes,
-		Existing:   sides.Existing(),
-		Desired:    sides.Desired,
-		Complete:   sides.Change.Live && sides.BaseIsComplete,
-		Selects:    sides.NeedsVerdict,
+		Existing:   mgmt.Existing(),
+		Desired:    mgmt.Desired,
+		Complete:   mgmt.Change.Live && mgmt.BaseIsComplete,
+		Selects:    mgmt.NeedsVerdict,
 		AdjustSize: sizes.Resize,
 		Gates:      config.Settings.Gates,
 		Parameters: nodepool.Parameters{Now: config.Now},
@@ -64,12 +64,12 @@ func withControllerChanges(sides scope.Sides, sizes *size.Reader, pools []verdic
 
 // baseIsSnapshotOrDump reports whether the base has pools or clusters that were saved by the snapshot
 // command or from a cluster. Such files hold only selected kinds.
-func baseIsSnapshotOrDump(sides scope.Sides) bool {
-	if sides.Change.Live || sides.Change.ComparesRevisions() {
+func baseIsSnapshotOrDump(mgmt management.Cluster) bool {
+	if mgmt.Change.Live || mgmt.Change.ComparesRevisions() {
 		return false
 	}
-	return slices.ContainsFunc(sides.Base.All(), func(o *model.Object) bool {
-		return kinds.DescribesMachines(o.GroupKind()) && (snapshot.IsStored(o) || !o.Rendered())
+	return slices.ContainsFunc(mgmt.Base.All(), func(o *model.Object) bool {
+		return kinds.DescribesMachines(o.GroupKind()) && (snapshot.IsStored(o) || management.CameFromAPIServer(o))
 	})
 }
 

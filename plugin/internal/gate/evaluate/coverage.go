@@ -6,9 +6,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -18,8 +18,8 @@ type objectKey struct {
 	target target.Key
 }
 
-func objectKeyOf(sides scope.Sides, ref model.Reference) objectKey {
-	if o := sides.Delivery.Outcome(ref); o != nil {
+func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
+	if o := mgmt.SyncPlan.Outcome(ref); o != nil {
 		return objectKey{ref, o.Target}
 	}
 	return objectKey{Reference: ref}
@@ -30,17 +30,17 @@ func objectKeyOf(sides scope.Sides, ref model.Reference) objectKey {
 // needs another reason to pass the gate.
 //
 // A fleet has many such objects, so only those with the name of a changed object are kept.
-func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objectKey]verdictCoverage {
+func findCoverage(mgmtResults []mgmtResult, changed []*objectChange) map[objectKey]verdictCoverage {
 	names := map[string]bool{}
 	for _, c := range changed {
 		names[c.object().Name] = true
 	}
 
 	out := map[objectKey]verdictCoverage{}
-	for _, sr := range scopeResults {
-		visitCovered(sr.sides, sr.Verdicts, func(ref model.Reference, how verdictCoverage) {
+	for _, evaluated := range mgmtResults {
+		visitCovered(evaluated.mgmt, evaluated.Verdicts, func(ref model.Reference, how verdictCoverage) {
 			if names[ref.Name] {
-				key := objectKeyOf(sr.sides, ref)
+				key := objectKeyOf(evaluated.mgmt, ref)
 				out[key] = max(out[key], how) // ownVerdict outranks verdictInput
 			}
 		})
@@ -48,16 +48,16 @@ func findCoverage(scopeResults []scopeResult, changed []*objectChange) map[objec
 	return out
 }
 
-func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, verdictCoverage)) {
-	pools := v.allPools(sides.Desired, sides.Base)
+func visitCovered(mgmt management.Cluster, v Verdicts, visit func(model.Reference, verdictCoverage)) {
+	pools := v.allPools(mgmt.Desired, mgmt.Base)
 	for i := range pools {
 		r := &pools[i]
 		visit(verdict.DefinitionOf(r), ownVerdict)
-		if sides.IsNew(verdict.DefinitionOf(r)) {
+		if mgmt.IsNew(verdict.DefinitionOf(r)) {
 			continue // the verdict of a new pool says nothing about existing machines
 		}
 		for _, input := range append([]model.Reference{verdict.ClusterOf(r)}, r.Inputs...) {
-			if r.How == rollout.Deleted && deletionDeletesMachines(sides, input) {
+			if r.How == rollout.Deleted && deletionDeletesMachines(mgmt, input) {
 				visit(input, ownVerdict)
 			} else {
 				visit(input, verdictInput)
@@ -76,9 +76,9 @@ func visitCovered(sides scope.Sides, v Verdicts, visit func(model.Reference, ver
 
 // deletionDeletesMachines reports whether an object is deleted, and is of a kind whose deletion the
 // verdicts count as deleting the machines of its pools.
-func deletionDeletesMachines(sides scope.Sides, ref model.Reference) bool {
-	o := sides.Delivery.Outcome(ref)
-	if o == nil || o.Action < apply.MayDelete {
+func deletionDeletesMachines(mgmt management.Cluster, ref model.Reference) bool {
+	o := mgmt.SyncPlan.Outcome(ref)
+	if !syncplan.MayDelete(o) {
 		return false
 	}
 	return slices.Contains([]kinds.Role{kinds.Cluster, kinds.InfrastructureCluster, kinds.InfrastructurePool}, kinds.RoleOfPart(ref.GroupKind))

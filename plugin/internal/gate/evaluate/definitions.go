@@ -15,7 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // The change of a CRD or Crossplane definition affects the objects of its kind. Package apply deletes
@@ -25,16 +26,16 @@ import (
 // withDefinitionHazards adds to changed each definition whose change may delete or roll pools; its hazard
 // says how. An outcome is what a sync does to one object. Lost units are the charts and Kustomizations
 // that did not render.
-func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relations, lost delivered.LostUnits) []*objectChange {
-	for _, o := range sides.Delivery.Outcomes() {
+func withDefinitionHazards(changed []*objectChange, mgmt management.Cluster, r *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
+	for _, o := range mgmt.SyncPlan.Outcomes() {
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.RenderedInBase) == 0 {
 			continue
 		}
-		if !o.RenderedInBase[0].Unit.SelectedOnEitherSide() || lost.Hides(o) {
+		if !o.RenderedInBase[0].Unit.SelectedOnEitherSide() || withoutOutput.ExplainsAbsence(o) {
 			continue
 		}
 
-		change := kindDefinition{Outcome: o, sides: sides, relations: r}.hazardousChange()
+		change := kindDefinition{Outcome: o, mgmt: mgmt, relations: r}.hazardousChange()
 		if change == nil {
 			continue
 		}
@@ -47,7 +48,7 @@ func withDefinitionHazards(changed []*objectChange, sides scope.Sides, r *relati
 // kindDefinition is a CRD or a Crossplane definition of the base.
 type kindDefinition struct {
 	*apply.Outcome
-	sides     scope.Sides
+	mgmt      management.Cluster
 	relations *relations
 }
 
@@ -57,7 +58,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 	if kinds.IsMachineAPIGroup(manifest.DefinedGroup(d.Old[0])) {
 		return nil
 	}
-	if d.Action >= apply.MayDelete {
+	if syncplan.MayDelete(d.Outcome) {
 		return d.deletionHazard()
 	}
 	return d.defaultsHazard()
@@ -65,7 +66,7 @@ func (d kindDefinition) hazardousChange() *objectChange {
 
 // deletionHazard reports a pruned definition from whose instances a Composition makes pools.
 func (d kindDefinition) deletionHazard() *objectChange {
-	if d.RenderedInBase[0].Unit.Definition == nil {
+	if !isControllerManaged(d.RenderedInBase[0].Unit) {
 		return nil // kubectl does not prune a definition that was only removed from a folder
 	}
 
@@ -89,7 +90,7 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 		return nil
 	}
 
-	before, after, edited := pipeline.EditedDefinition(d.sides.Change, d.Outcome)
+	before, after, edited := pipeline.EditedDefinition(d.mgmt.Change, d.Outcome)
 	if !edited {
 		return nil
 	}
@@ -114,15 +115,15 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 // instances are the existing objects of the input that the definition defines.
 func (d kindDefinition) instances() []*apply.Outcome {
 	group := manifest.DefinedGroup(d.Old[0])
-	return lists.Filter(d.sides.Delivery.Outcomes(), func(o *apply.Outcome) bool {
+	return lists.Filter(d.mgmt.SyncPlan.Outcomes(), func(o *apply.Outcome) bool {
 		return o.Group == group && len(o.Old) > 0 && manifest.Defines(d.Old[0], o.GroupKind)
 	})
 }
 
 // composition finds a Crossplane Composition that makes pools from instances of the kind, or nil.
 func (d kindDefinition) composition() *target.Unit {
-	for _, u := range d.sides.Change.Units.Base {
-		if u.Definition == nil || !target.MayHidePools(u.Unit) {
+	for _, u := range d.mgmt.Change.Units.Base {
+		if !isControllerManaged(u) || !target.MayHidePools(u.Unit) {
 			continue
 		}
 		if manifest.Defines(d.Old[0], model.RefKind(u.Definition.Find("spec", "compositeTypeRef"))) {
@@ -139,7 +140,7 @@ func (d kindDefinition) makesPools(o *apply.Outcome) bool {
 
 	if d.relations.isUnit(o.Desired[0]) {
 		id := render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name}
-		return slices.ContainsFunc(d.sides.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && u.LeadsToPools() })
+		return slices.ContainsFunc(d.mgmt.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && u.LeadsToPools() })
 	}
 
 	c := &objectChange{action: updated, old: o.Old[0], new: o.Desired[0]}

@@ -70,9 +70,8 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
-	// subject is what an approval must name. It is nil if the change is accounted for, or if the
-	// subject of another change covers it.
-	subject *approvalSubject
+	// needed is nil if the change is accounted for, or if the approval of another change covers it.
+	needed *neededApproval
 	// needsRelease is true if the remedy is to declare the file in the setting `releases`.
 	needsRelease bool
 }
@@ -84,7 +83,7 @@ func (c Change) Title() string {
 
 // NeedsApproval reports whether the change fails the gate by itself, and not through a unit
 // that could not be rendered.
-func (c Change) NeedsApproval() bool { return c.subject != nil && c.Type != Unit }
+func (c Change) NeedsApproval() bool { return c.needed != nil && c.Type != Unit }
 
 func sortChanges(changes []Change) []Change {
 	slices.SortStableFunc(changes, func(a, b Change) int {
@@ -115,13 +114,13 @@ func describeChanges(changes []Change) (out model.Result) {
 		case !c.NeedsApproval():
 			continue
 		case c.object == nil:
-			out.NotEvaluated = append(out.NotEvaluated, *c.subject.note())
+			out.NotEvaluated = append(out.NotEvaluated, *c.needed.note())
 		default:
 			id := unaccountedID
 			if c.object.GroupKind() == manifest.ClusterClass {
 				id = "input" // earlier releases used this ID
 			}
-			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.subject.How})
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: id, Object: c.object.Ref(), Because: c.Reason, How: c.needed.request.How})
 		}
 	}
 	return out

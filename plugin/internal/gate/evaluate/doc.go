@@ -5,13 +5,14 @@
 //
 //	findGaps       lists the gaps, the parts that could not be rendered (gaps.go)
 //	prepare        gives both sides of a management cluster as its API server stores them (input.go)
-//	evaluateScope  gives each of its pools a verdict (scope_result.go)
+//	evaluate...    gives each of its pools a verdict (management_cluster.go)
 //	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //
-// The packages below this one are the steps of evaluateScope:
+// The packages below this one are the steps of evaluateManagementCluster:
 //
-//	scope      holds the two sides, which every stage reads
+//	management holds the objects of one management cluster, which every stage reads
+//	syncplan   says what a sync does to one of them
 //	rules      asks the rules in checks for the first verdicts
 //	delivered  amends them for deletions and hidden values
 //	references follows the references to templates
@@ -23,8 +24,9 @@
 //
 // # Terms
 //
-// A change has two sides: the base, and the head that replaces it. A scope is one management cluster
-// on both sides. Reports and approvals name it by its folder in the repository, and call it a target.
+// A change has two sides: the base, and the head that replaces it. A scope, here also called the sync
+// plan, says what happens to each object of one management cluster. Reports and approvals name that
+// cluster by its folder in the repository, and call it a target.
 //
 // A unit is what is rendered as a whole: a Kustomization, HelmRelease or Application, or else a chart
 // or folder that none of those applies. Its Definition is its Flux or Argo CD object, if it has one.
@@ -41,8 +43,8 @@
 //	README.md                                    Outside
 //	a HelmRelease whose chart was not fetched    Unaccounted: it needs an approval
 //
-// That HelmRelease has a gap, a part that could not be rendered. It becomes a subject: a name and a
-// digest, which an approval must match.
+// That HelmRelease has a gap, a part that could not be rendered. It becomes an approvalRequest: a name
+// and a digest, which an approval must match.
 //
 // A wrapper is an object that embeds manifests. The parts of a pool or Cluster are the templates and
 // other objects that it refers to.

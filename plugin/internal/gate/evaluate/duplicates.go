@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -23,16 +23,16 @@ import (
 //
 // This file drops the verdicts and findings that both give, so that a report prints and counts them once.
 
-type scopeVerdicts struct {
+type mgmtVerdicts struct {
 	Verdicts
-	targetScope *pipeline.Scope
+	plan *pipeline.Scope
 }
 
 // dropDuplicates removes from each scope what another scope also reports about the same object.
-func dropDuplicates(scopes []scopeVerdicts) []scopeVerdicts {
+func dropDuplicates(scopes []mgmtVerdicts) []mgmtVerdicts {
 	for i := range scopes {
 		for k := range scopes {
-			if i != k && mayBeSameCluster(scopes[i].targetScope, scopes[k].targetScope) {
+			if i != k && mayBeSameCluster(scopes[i].plan, scopes[k].plan) {
 				scopes[i] = withoutDuplicatesOf(scopes[i], scopes[k])
 			}
 		}
@@ -50,8 +50,8 @@ func mayBeSameCluster(s, other *pipeline.Scope) bool {
 }
 
 // withoutDuplicatesOf drops the verdicts and findings of s that other has too.
-func withoutDuplicatesOf(s, other scopeVerdicts) scopeVerdicts {
-	isShared := func(ref model.Reference) bool { return isSameObject(s.targetScope, other.targetScope, ref) }
+func withoutDuplicatesOf(s, other mgmtVerdicts) mgmtVerdicts {
+	isShared := func(ref model.Reference) bool { return isSameObject(s.plan, other.plan, ref) }
 	s.setPools(withoutDuplicates(s.Pools(), other.Pools(), poolStatement, isShared))
 	s.Clusters = withoutDuplicates(s.Clusters, other.Clusters, clusterStatement, isShared)
 	s.Findings = withoutDuplicates(s.Findings, other.Findings, findingStatement, isShared)
@@ -97,9 +97,9 @@ func isSameObject(s, other *pipeline.Scope, ref model.Reference) bool {
 	own := s.Outcome(ref)
 	theirs := other.Outcome(ref)
 	switch {
-	case own == nil, theirs == nil, scope.LastManifest(own) == nil, scope.LastManifest(theirs) == nil:
+	case own == nil, theirs == nil, syncplan.LastManifest(own) == nil, syncplan.LastManifest(theirs) == nil:
 		return false
-	case scope.LastManifest(own).Origin.File != scope.LastManifest(theirs).Origin.File:
+	case syncplan.LastManifest(own).Origin.File != syncplan.LastManifest(theirs).Origin.File:
 		return false
 	case managesItself(s, own.Target): // the other scope must be the local cluster of the same folder
 		return theirs.Target == target.Key{Folder: own.Target.Folder}

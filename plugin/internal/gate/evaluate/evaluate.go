@@ -12,8 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 )
 
 // Options say how a change is evaluated.
@@ -85,8 +85,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	if buildErr != nil && !change.ComparesRevisions() {
 		return nil, buildErr
 	}
-	lost := findLostUnits(gaps)
-	unrendered := unrenderedSides(gaps)
+	withoutOutput := findUnitsWithoutOutput(gaps)
+	unrendered := revisionsWithUnknownOutput(gaps)
 
 	// A chart and its values arrive separately, so the cluster may get a state that neither side has.
 	mixed, err := evaluateMixedStates(change, unrendered, options)
@@ -96,34 +96,34 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 
 	// Evaluate each management cluster separately, since it has its own names and controllers.
 	kapp := newKapp(change) // Carvel kapp renames versioned objects instead of updating them
-	var scopeResults []scopeResult
-	for _, targetScope := range change.Scopes {
-		in, err := prepare(change, targetScope, kapp, options)
+	var mgmtResults []mgmtResult
+	for _, plan := range change.Scopes {
+		in, err := prepare(change, plan, kapp, options)
 		if err != nil {
 			return nil, cmp.Or(buildErr, err)
 		}
 		in.mixed = mixed
-		scopeResults = append(scopeResults, evaluateScope(in, lost, unrendered, kapp, options))
+		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, withoutOutput, unrendered, kapp, options))
 	}
 
 	// The other units are applied although one is broken, so the error must not hide what they do.
 	if buildErr != nil {
-		return nil, withOtherEffects(buildErr, scopeResults)
+		return nil, withOtherEffects(buildErr, mgmtResults)
 	}
 
 	// "Nothing rolls" is true only if every change is accounted for. That needs all verdicts, since a
 	// class that one management cluster gets may be used in another.
 	digests := &unitDigests{change: change}
-	objects := accountForObjects(change, scopeResults, gaps, digests, kapp, options)
+	objects := accountForObjects(change, mgmtResults, gaps, digests, kapp, options)
 	units := accountForUnits(change, gaps)
 	files, counts := accountForFiles(change, gaps, options.MachineKinds)
-	skipped := skippedEdits(scopeResults, options.MachineKinds)
+	skipped := skippedEdits(mgmtResults, options.MachineKinds)
 	changes := sortChanges(slices.Concat(objects, skipped, units, files))
 
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
 	missing := slices.Concat(options.MissingEvidence, forbiddenReads(first.Desired, first.Base, options.MachineKinds))
-	gateOutput, err := newGatekeeper(change, changes, digests, options).run(scopeResults, missing)
+	gateOutput, err := newGatekeeper(change, changes, digests, options).run(mgmtResults, missing)
 	if err != nil {
 		return nil, err
 	}
@@ -138,11 +138,11 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		refusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
-	for _, sr := range scopeResults {
-		result.Notes = append(result.Notes, sr.remarks.Notes...)
-		result.MissingEvidence = append(result.MissingEvidence, sr.missing.notes...)
-		result.OnlyInBase = append(result.OnlyInBase, sr.missing.onlyInBase...)
-		result.Objects += len(lists.Filter(sr.sides.Desired.All(), sr.sides.Delivery.Reports))
+	for _, evaluated := range mgmtResults {
+		result.Notes = append(result.Notes, evaluated.remarks.Notes...)
+		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
+		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
+		result.Objects += len(lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.SyncPlan.Reports))
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Findings = withTemplateRemedies(result.Findings, change)
@@ -156,19 +156,19 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 // FindingsAsWritten evaluates objects as an admission policy sees them: without Flux, Argo CD or the
 // API server's defaults. The mode says what the base is.
 func FindingsAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, options Options) []model.Finding {
-	sides := scope.Sides{
+	mgmt := management.Cluster{
 		Desired:         desired,
 		Base:            base,
 		Written:         desired,
 		BaseIsComplete:  mode.Live || mode.Prune,
-		Delivery:        &pipeline.Scope{Desired: desired, Base: base},
+		SyncPlan:        &pipeline.Scope{Desired: desired, Base: base},
 		Change:          &pipeline.Change{Mode: mode},
 		Selects:         options.Selects,
 		IncludeAffected: options.IncludeAffectedClusters,
 	}
-	ruleResult := rules.Run(rules.Input{Sides: sides, Config: options.rulesConfig()})
+	ruleResult := rules.Run(rules.Input{Mgmt: mgmt, Config: options.rulesConfig()})
 
-	v := toVerdicts(sides, ruleResult.Clusters, ruleResult.Pools, ruleResult.Result)
+	v := toVerdicts(mgmt, ruleResult.Clusters, ruleResult.Pools, ruleResult.Result)
 	v.Merge(gate.Evaluate(&gate.Input{Limits: options.Limits, New: desired, Base: base, Rollouts: v.allPools(desired, base)}))
 	return v.Findings
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // This file finds what the input lacks: live objects that could not be read, variables
@@ -74,16 +74,16 @@ func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {
 }
 
 // reportPlaceholders reports the variables without a value in objects that rules read.
-func reportPlaceholders(sides scope.Sides) model.Result {
-	hasNodePools := len(sides.Desired.List(manifest.NodePool, "")) > 0
+func reportPlaceholders(mgmt management.Cluster) model.Result {
+	hasNodePools := len(mgmt.Desired.List(manifest.NodePool, "")) > 0
 	var objects []*model.Object
-	for _, o := range sides.Desired.All() {
-		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && sides.Delivery.Used(o) }
-		if len(o.Placeholders) == 0 || !sides.Reports(o) {
+	for _, o := range mgmt.Desired.All() {
+		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && mgmt.SyncPlan.Used(o) }
+		if len(o.Placeholders) == 0 || !mgmt.ShouldReport(o) {
 			continue
 		}
 		if kinds.DescribesMachines(o.GroupKind()) || isPoolConfig() {
-			objects = append(objects, withoutUnchangedEncrypted(sides, o))
+			objects = append(objects, withoutUnchangedEncrypted(mgmt, o))
 		}
 	}
 	return model.PlaceholderFindings(objects)
@@ -91,11 +91,11 @@ func reportPlaceholders(sides scope.Sides) model.Result {
 
 // withoutUnchangedEncrypted drops the placeholders that Flux fills from an encrypted value which the
 // change does not touch. Their ciphertext is compared, so no input is missing.
-func withoutUnchangedEncrypted(sides scope.Sides, o *model.Object) *model.Object {
-	if !sides.Change.ComparesRevisions() {
+func withoutUnchangedEncrypted(mgmt management.Cluster, o *model.Object) *model.Object {
+	if !mgmt.Change.ComparesRevisions() {
 		return o
 	}
-	outcome := sides.Delivery.Outcome(o.Reference())
+	outcome := mgmt.SyncPlan.Outcome(o.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return o
 	}
@@ -131,7 +131,7 @@ func withoutUnresolvedNames(desired, base *model.Snapshot) (named *model.Snapsho
 		if i < 0 {
 			return false
 		}
-		if scope.Find(o.Reference(), base) != nil || !kinds.DescribesMachines(o.GroupKind()) {
+		if management.Find(o.Reference(), base) != nil || !kinds.DescribesMachines(o.GroupKind()) {
 			return false
 		}
 		p := o.Placeholders[i]
@@ -150,20 +150,20 @@ func isInName(p model.Placeholder) bool {
 
 // onlyInBase lists the pools whose manifests only the base has. The input may be only a part of the
 // desired state, so they are assumed to stay.
-func onlyInBase(sides scope.Sides) []*model.Object {
-	if sides.Change.Live {
+func onlyInBase(mgmt management.Cluster) []*model.Object {
+	if mgmt.Change.Live {
 		return nil
 	}
 
 	var out []*model.Object
-	for _, o := range append(rollout.Removed(sides.Desired, sides.Base), sides.Base.List(manifest.NodePool, "")...) {
+	for _, o := range append(rollout.Removed(mgmt.Desired, mgmt.Base), mgmt.Base.List(manifest.NodePool, "")...) {
 		if _, generated := nodepool.Owner(o); generated {
 			continue // HyperShift makes it from a NodePool, so no input has it
 		}
-		if !sides.Reports(o) || ownership.IsFromCluster(o) {
+		if !mgmt.ShouldReport(o) || ownership.IsFromCluster(o) {
 			continue
 		}
-		if scope.Find(o.Reference(), sides.Desired) == nil {
+		if mgmt.FindInDesired(o.Reference()) == nil {
 			out = append(out, o)
 		}
 	}

@@ -57,10 +57,10 @@ func findFileUses(change *pipeline.Change, gaps []Gap) map[string]fileUse {
 
 	changedGaps := strictestChangedGaps(gaps)
 	uses := map[string]fileUse{}
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+	for _, u := range headAndBaseUnits(change) {
 		changedGap := cmp.Or(changedGaps[u], changedGaps[u.OtherSide])
 		names := u.InputFiles
-		if changedGap != nil && u.Definition != nil { // the edit may be in the Flux or Argo CD object itself
+		if changedGap != nil && isControllerManaged(u) { // the edit may be in the Flux or Argo CD object itself
 			names = append(slices.Clip(names), u.Position().File)
 		}
 		for _, name := range names {

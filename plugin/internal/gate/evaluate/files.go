@@ -5,12 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // nothingReads begins a clause about a file that no unit reads.
@@ -141,11 +140,11 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 		entry.needsRelease = c.suspicion.needsRelease
 	}
 	if c.isSuspect() {
-		entry.subject = &approvalSubject{Unit: gate.Unit{
+		entry.needed = &neededApproval{request: approvalRequest{
 			Kind: "File", Name: name, Position: model.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
 			Message: name + ": " + entry.Reason, How: how,
 		}}
-		entry.Note = entry.subject.note()
+		entry.Note = entry.needed.note()
 	}
 	return entry
 }
@@ -196,7 +195,7 @@ func objectsOf(file *manifest.File) []*model.Object {
 
 func existsUnchangedInBase(change *pipeline.Change, o *model.Object) bool {
 	for _, s := range change.Scopes {
-		if old := scope.Find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
+		if old := management.Find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
 			return true
 		}
 	}

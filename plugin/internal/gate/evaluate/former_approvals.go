@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // This file keeps one kind of stored approval valid. It concerns a kustomization that patches a remote
@@ -26,7 +27,7 @@ func changedUnitLeavesOutEdits(change *pipeline.Change) bool {
 	if change.Units == nil {
 		return false
 	}
-	return slices.ContainsFunc(slices.Concat(change.Units.Head, change.Units.Base), func(u *target.Unit) bool {
+	return slices.ContainsFunc(headAndBaseUnits(change), func(u *target.Unit) bool {
 		return u.Changed() && u.LeavesOutEdits()
 	})
 }
@@ -52,7 +53,7 @@ func unitsCausingChanges(change *pipeline.Change, folder string, ref model.Refer
 		}
 
 		for _, container := range s.Outcomes() {
-			if container.Action >= apply.MayDelete && isContainerOf(container, ref) {
+			if syncplan.MayDelete(container) && isContainerOf(container, ref) {
 				units = append(units, unitsInBase(container)...)
 			}
 		}
@@ -71,14 +72,14 @@ func isContainerOf(container *apply.Outcome, ref model.Reference) bool {
 }
 
 // wholeUnitApprovalOfSubject finds a whole-unit approval for a unit or an object with an unknown effect.
-func (a approver) wholeUnitApprovalOfSubject(subject gate.Unit) gate.Approval {
+func (a approver) wholeUnitApprovalOfSubject(subject approvalRequest) gate.Approval {
 	if !a.gate.mayHaveWholeUnitApprovals {
 		return gate.Approval{}
 	}
 
 	units := a.gate.change.Units
 	for _, u := range slices.Concat(units.Head, units.Base) {
-		if isSubjectOf(subject, u) {
+		if isRequestFor(subject, u) {
 			return a.wholeUnitApproval(u, unitSet{})
 		}
 	}
@@ -114,7 +115,7 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 // changedSuppliers lists the changed units that deliver the definition, the values or the source of u.
 func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
 	suppliers := append([]*render.Unit{u.Parent}, u.Providers...)
-	if u.OtherSide != nil {
+	if inBothRevisions(u) {
 		suppliers = append(suppliers, u.OtherSide.Parent)
 		suppliers = append(suppliers, u.OtherSide.Providers...)
 	}
@@ -132,15 +133,15 @@ func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
 
 // wholeUnitSubjects lists the subjects under which u may have been approved. There are none for a unit
 // that earlier versions built.
-func (a approver) wholeUnitSubjects(u *target.Unit) []gate.Unit {
+func (a approver) wholeUnitSubjects(u *target.Unit) []approvalRequest {
 	head, base := u, u.OtherSide
 	if !slices.Contains(a.gate.change.Units.Head, u) {
 		head, base = base, head
 	}
 
-	var subjects []gate.Unit
+	var subjects []approvalRequest
 	add := func(id render.ID, digest string) {
-		subjects = append(subjects, gate.Unit{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Target: u.Environment, Digest: digest})
+		subjects = append(subjects, approvalRequest{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Target: u.Environment, Digest: digest})
 	}
 	if base != nil && base.LeavesOutEdits() {
 		add(base.ID, baseApprovalDigest(base))
@@ -149,7 +150,7 @@ func (a approver) wholeUnitSubjects(u *target.Unit) []gate.Unit {
 		return subjects
 	}
 
-	if head.Definition != nil {
+	if isControllerManaged(head) {
 		add(head.ID, head.ApprovalDigest)
 	}
 	// A Kustomization such as flux-system is defined in its own folder. Without building that folder,

@@ -92,13 +92,13 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 		excluded:          g.Excluded,
 		changed:           g.Changed,
 		classChanges:      slices.ContainsFunc(g.classEdits, classEditMayRoll),
-		firstApply:        !f.HasBase(),
-		hidesVisiblePools: g.Cause == render.MattersIfChanged && target.HoldsPools(u.Unit, target.OwnsMachines),
+		firstApply:        !f.change.HasBase(),
+		hidesVisiblePools: rendersDespite(g.Gap) && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
 		newCluster:        f.isNewCluster(u),
 	}
 	switch {
-	case g.Extent == render.NothingApplied, u.NotApplied && u.OtherSide == nil:
+	case g.Extent == render.NothingApplied, u.NotApplied && !inBothRevisions(u):
 		c.content = undeliveredContent
 	case !u.DeletionRisk.IsZero():
 		c.content = anyContent // all its objects may be deleted, whatever they are
@@ -113,14 +113,14 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
 // from the base proves that only if the base is complete, or has other clusters of its kind.
 func (f *gapFinder) isNewCluster(u *target.Unit) bool {
-	if u.Definition == nil || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
+	if !isControllerManaged(u) || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
 		return false
 	}
-	if u.OtherSide != nil || f.BaseIsPlain() {
+	if inBothRevisions(u) || f.change.BaseIsPlain() {
 		return false
 	}
-	baseWouldHaveIt := f.BaseIsComplete()
-	for _, old := range f.Units.Base {
+	baseWouldHaveIt := f.change.BaseIsComplete()
+	for _, old := range f.change.Units.Base {
 		if old.ID == u.ID {
 			return false // it is removed, moves, or was applied by hand
 		}
@@ -140,7 +140,7 @@ func classEditMayRoll(edit pipeline.ClassEdit) bool {
 
 func (f *gapFinder) findPoolDependencies() []model.Reference {
 	var out []model.Reference
-	for _, s := range f.Scopes {
+	for _, s := range f.change.Scopes {
 		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
 		for _, o := range s.Desired.All() {
 			if kinds.OwnsMachines(o.GroupKind()) {
@@ -152,7 +152,7 @@ func (f *gapFinder) findPoolDependencies() []model.Reference {
 }
 
 func (f *gapFinder) findHostKinds() []model.GroupKind {
-	objects := lists.FlatMap(f.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
+	objects := lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
 	return kinds.NewIndirectInputs(objects).HostKinds()
 }
 

@@ -62,7 +62,7 @@ func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.a
 // gapFinder collects the gaps of one change. Its function fields compute their results when first
 // needed.
 type gapFinder struct {
-	*pipeline.Change
+	change       *pipeline.Change
 	classEdits   []pipeline.ClassEdit
 	machineKinds []kinds.Link
 	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
@@ -78,7 +78,7 @@ type gapFinder struct {
 
 // findGaps lists the gaps of both sides. The list is complete even if the change breaks a unit.
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
-	f := &gapFinder{Change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
+	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
 	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
 	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
 	f.valueSources = sync.OnceValue(f.findValueSources)
@@ -127,19 +127,19 @@ func (f *gapFinder) recordError(err error) {
 
 // isAssumedToStay reports whether a file of the base is missing from an input that may be partial.
 func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
-	if f.ComparesRevisions() || f.Prune {
+	if f.change.ComparesRevisions() || f.change.Prune {
 		return false
 	}
-	return u.OtherSide == nil && u.Definition == nil
+	return !inBothRevisions(u) && !isControllerManaged(u)
 }
 
 // addHeadGap adds a gap of the head, unless it is latent and cannot hide a change of machines.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if gap.Cause == render.MattersIfChanged && !g.Changed {
+	if rendersDespite(gap) && !g.Changed {
 		return
 	}
-	if gap.Cause == render.MattersIfChanged && !f.hidesMachineChange(u, gap) {
+	if rendersDespite(gap) && !f.hidesMachineChange(u, gap) {
 		return
 	}
 
@@ -172,16 +172,16 @@ func classDigests(edits []pipeline.ClassEdit) []string {
 }
 
 func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
-	if f.IsAlreadyApplied != nil && f.IsAlreadyApplied(u.Unit) {
+	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
 		return false
 	}
-	return !hasGap(u.OtherSide, gap) && !isUnchangedBrokenFolder(u, gap)
+	return !hasEqualGap(u.OtherSide, gap) && !isUnchangedBrokenFolder(u, gap)
 }
 
 // isUnchangedBrokenFolder reports whether a folder that nothing delivers is built for the first time,
 // only because the unit around it is removed.
 func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
-	if u.Definition != nil || u.Changed() {
+	if isControllerManaged(u) || u.Changed() {
 		return false
 	}
 	return u.OtherSide.NotApplied && gap.Cause.FailsForReal()
@@ -190,15 +190,15 @@ func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
 // addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
 func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
-		if hasGap(u.OtherSide, gap) {
+		if hasEqualGap(u.OtherSide, gap) {
 			continue
 		}
-		if gap.Cause == render.MattersIfChanged && !f.baseHidesMachineChange(u, gap) {
+		if rendersDespite(gap) && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
 		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
 		switch {
-		case u.OtherSide == nil && u.Definition != nil && target.HiddenBy(u) == nil:
+		case !inBothRevisions(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
 			describe = func(gap render.Gap) string {
 				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
 			}
@@ -217,7 +217,7 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	if gap.Kind != render.TemplateNotReached && u.Kind != string(discover.Template) {
 		return false
 	}
-	file, changed := f.Files[f.WithoutRevision(gap.File)]
+	file, changed := f.change.Files[f.change.WithoutRevision(gap.File)]
 	return changed && !file.InHead()
 }
 
@@ -241,7 +241,7 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	f.found = append(f.found, g)
 }
 
-func hasGap(u *target.Unit, gap render.Gap) bool {
+func hasEqualGap(u *target.Unit, gap render.Gap) bool {
 	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
 }
 
@@ -252,11 +252,11 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 	switch {
 	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
 		return manifest.Hash(u.ApprovalDigest, u.ApprovalDigest)
-	case u.Definition == nil:
+	case !isControllerManaged(u):
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
 	case !u.DeletionRisk.IsZero():
 		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
-	case !hasGap(u, gap): // the gap comes from the comparison, not from rendering
+	case !hasEqualGap(u, gap): // the gap comes from the comparison, not from rendering
 		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
 	}
 	return u.ApprovalDigest
@@ -265,7 +265,7 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 // baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
 // inputs, which a preflight inside the cluster does not have.
 func baseApprovalDigest(u *target.Unit) string {
-	if u.OtherSide == nil {
+	if !inBothRevisions(u) {
 		return manifest.Hash("removed", u.Key())
 	}
 	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
@@ -276,15 +276,15 @@ func baseApprovalDigest(u *target.Unit) string {
 func (f *gapFinder) isFatal(g Gap) bool {
 	u := g.Unit
 	switch {
-	case g.Excluded, g.Cause == render.MattersIfChanged:
+	case g.Excluded, rendersDespite(g.Gap):
 		return false
-	case f.Strict && u.Kind == string(discover.Kustomize):
+	case f.change.Strict && u.Kind == string(discover.Kustomize):
 		return true
 	case g.Cause == render.NamelessObject && f.userNamed(g.File): // a named file has an object without a name
 		return true
 	case !g.Changed:
 		return false
-	case u.OtherSide != nil && u.File+u.Name != "": // the base has the unit: fatal only if it built there
+	case inBothRevisions(u) && u.File+u.Name != "": // the base has the unit: fatal only if it built there
 		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
 	case g.Cause.FailsForReal() && f.hidesDefinition(u):
 		return true
@@ -297,13 +297,13 @@ func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
 	if !u.FailsToBuild() {
 		return false
 	}
-	return slices.ContainsFunc(f.Units.Base, func(old *target.Unit) bool { return u.HidesDefinition(old.Unit) })
+	return slices.ContainsFunc(f.change.Units.Base, func(old *target.Unit) bool { return u.HidesDefinition(old.Unit) })
 }
 
 // errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
 func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
-	existed := u.OtherSide != nil || f.hidesDefinition(u)
+	existed := inBothRevisions(u) || f.hidesDefinition(u)
 	if existed && gap.Cause.FailsForReal() {
 		err.Problem += "; the change does not build"
 	}
@@ -322,19 +322,21 @@ func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
 	if f.hidesDefinition(u) {
 		return false
 	}
-	return slices.ContainsFunc(f.Units.Head, func(other *target.Unit) bool { return other.Definition != nil })
+	return slices.ContainsFunc(f.change.Units.Head, func(other *target.Unit) bool { return isControllerManaged(other) })
 }
 
-func (f *gapFinder) userNamed(file string) bool { return f.IsNamedFile != nil && f.IsNamedFile(file) }
+func (f *gapFinder) userNamed(file string) bool {
+	return f.change.IsNamedFile != nil && f.change.IsNamedFile(file)
+}
 
 // unitSet is a set of units of the head.
 type unitSet map[*target.Unit]bool
 
-// findLostUnits returns the units that fail the gate and have no output at all.
-func findLostUnits(gaps []Gap) delivered.LostUnits {
-	out := delivered.LostUnits{}
+// findUnitsWithoutOutput returns the units that fail the gate and have no output at all.
+func findUnitsWithoutOutput(gaps []Gap) delivered.UnitsWithoutOutput {
+	out := delivered.UnitsWithoutOutput{}
 	for _, g := range gaps {
-		hasNoOutput := g.Cause != render.MattersIfChanged && len(g.Unit.Objects) == 0
+		hasNoOutput := !rendersDespite(g.Gap) && len(g.Unit.Objects) == 0
 		if g.Blocks() && hasNoOutput {
 			out[g.Unit] = true
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -75,8 +75,8 @@ type gatekeeper struct {
 	// baseUnknown is true if the user gave no base, which only the KRM function allows.
 	baseUnknown bool
 	// unaccounted are the changes with an unknown effect, which need an approval.
-	unaccounted    []gate.Unit
-	subjectDetails map[gate.Unit]*approvalSubject
+	unaccounted     []approvalRequest
+	neededByRequest map[approvalRequest]*neededApproval
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
 	// mayHaveWholeUnitApprovals is true if the approvals in former_approvals.go can apply.
@@ -91,7 +91,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		now:             options.Now,
 		digests:         digests,
 		baseUnknown:     options.BaseUnknown,
-		subjectDetails:  map[gate.Unit]*approvalSubject{},
+		neededByRequest: map[approvalRequest]*neededApproval{},
 		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
 	}
 	g.mayHaveWholeUnitApprovals = changedUnitLeavesOutEdits(change)
@@ -100,9 +100,9 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 	}
 
 	for _, c := range changes {
-		if c.subject != nil {
-			g.unaccounted = append(g.unaccounted, c.subject.Unit)
-			g.subjectDetails[c.subject.Unit] = c.subject
+		if c.needed != nil {
+			g.unaccounted = append(g.unaccounted, c.needed.request)
+			g.neededByRequest[c.needed.request] = c.needed
 		}
 	}
 	return g
@@ -111,18 +111,18 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 // run applies the limits and approvals. Pools are gated in their own management cluster. Unaccounted
 // changes and unreadable input belong to the change as a whole, and --max-machines limits the sum over
 // all management clusters. With only one, a single pass does all three.
-func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (gatedVerdicts, error) {
+func (g *gatekeeper) run(mgmtResults []mgmtResult, missing []model.Problem) (gatedVerdicts, error) {
 	unseen := missing
 	if g.change.HasBase() {
 		unseen = slices.Concat(missing, g.change.Problems())
 	} else if g.baseUnknown {
-		unseen = slices.Concat(missing, problemsWithoutBase(scopeResults))
+		unseen = slices.Concat(missing, problemsWithoutBase(mgmtResults))
 	}
-	if len(scopeResults) == 1 {
-		return g.gateScope(scopeResults[0], g.limits, g.unaccounted, unseen)
+	if len(mgmtResults) == 1 {
+		return g.gateCluster(mgmtResults[0], g.limits, g.unaccounted, unseen)
 	}
 
-	perCluster, err := g.gateEachScope(scopeResults)
+	perCluster, err := g.gateEachCluster(mgmtResults)
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
@@ -138,24 +138,24 @@ func (g *gatekeeper) run(scopeResults []scopeResult, missing []model.Problem) (g
 	return gatedVerdicts{Verdicts: all.Verdicts, approvals: perCluster.approvals}, nil
 }
 
-// gateEachScope gates each management cluster by itself, without --max-machines.
-func (g *gatekeeper) gateEachScope(scopeResults []scopeResult) (gatedVerdicts, error) {
+// gateEachCluster gates each management cluster by itself, without --max-machines.
+func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, error) {
 	limits := g.limits
 	limits.MaxMachines = nil
 
 	var joined gatedVerdicts
-	var parts []scopeVerdicts
-	for _, sr := range scopeResults {
-		gated, err := g.gateScope(sr, limits, nil, nil)
+	var parts []mgmtVerdicts
+	for _, evaluated := range mgmtResults {
+		gated, err := g.gateCluster(evaluated, limits, nil, nil)
 		if err != nil {
 			return gatedVerdicts{}, err
 		}
 		joined.approvals.merge(gated.approvals)
-		parts = append(parts, scopeVerdicts{Verdicts: gated.Verdicts, targetScope: sr.sides.Delivery})
+		parts = append(parts, mgmtVerdicts{Verdicts: gated.Verdicts, plan: evaluated.mgmt.SyncPlan})
 	}
 
 	for _, part := range dropDuplicates(parts) {
-		joined.Join(&part.Verdicts, part.targetScope.Folder, part.targetScope.Ambiguous)
+		joined.Join(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous)
 	}
 	return joined, nil
 }
@@ -165,49 +165,49 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	sum := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
 	if sum.Active() {
-		for _, targetScope := range g.change.Scopes {
-			sum.New = sum.New.With(lists.Filter(targetScope.Desired.All(), targetScope.Reports)...)
+		for _, plan := range g.change.Scopes {
+			sum.New = sum.New.With(lists.Filter(plan.Desired.All(), plan.Reports)...)
 		}
 	}
 	sum.Rollouts = withScaleDownsAsDeletions(joined.allPools(sum.New, sum.Base))
 	return gate.Evaluate(sum)
 }
 
-// gateScope gates the pools of one management cluster, together with the given unaccounted changes and
+// gateCluster gates the pools of one management cluster, together with the given unaccounted changes and
 // unreadable input. Approvals are compared with the manifests, without what a server adds to them.
-func (g *gatekeeper) gateScope(sr scopeResult, limits gate.Limits, unaccounted []gate.Unit, unseen []model.Problem) (gatedVerdicts, error) {
-	sides := sr.sides
-	targetScope := sides.Delivery
+func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unaccounted []approvalRequest, unseen []model.Problem) (gatedVerdicts, error) {
+	mgmt := evaluated.mgmt
+	plan := mgmt.SyncPlan
 	in := &gate.Input{
 		Limits:     limits,
-		New:        sides.Written,
-		Base:       targetScope.Base,
-		Target:     targetScope.Folder,
-		Removed:    targetScope.Deleted(),
-		Rollouts:   withScaleDownsAsDeletions(sr.allPools(sides.Desired, sides.Base)),
+		New:        mgmt.Written,
+		Base:       plan.Base,
+		Target:     plan.Folder,
+		Removed:    plan.Deleted(),
+		Rollouts:   withScaleDownsAsDeletions(evaluated.allPools(mgmt.Desired, mgmt.Base)),
 		Units:      unaccounted,
-		UnitDigest: func(key string) string { return g.digests.digestOf(targetScope.Folder, key) },
-		Unseen:     slices.Concat(unseen, sr.missing.blocking),
+		UnitDigest: func(key string) string { return g.digests.digestOf(plan.Folder, key) },
+		Unseen:     slices.Concat(unseen, evaluated.missing.blocking),
 	}
 
 	matcher := g.newMatcher(in)
-	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(sides, ref) }
-	matcher.MayDelete = func(r rollout.Rollout) bool { return sr.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
-	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(targetScope, g.digests, pool) }
-	out, err := g.enforce(sr.Verdicts, in, matcher)
+	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
+	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
+	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }
+	out, err := g.enforce(evaluated.Verdicts, in, matcher)
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
 
-	out.Findings = sr.locator.GateFindings(out.Findings, in.Rollouts)
-	out.Findings = withRemedies(out.Findings, sr.remarks)
-	out.Findings = append(out.Findings, disjointWindows(windowsOf(targetScope, in, matcher))...)
+	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
+	out.Findings = withRemedies(out.Findings, evaluated.remarks)
+	out.Findings = append(out.Findings, disjointWindows(windowsOf(plan, in, matcher))...)
 	return out, nil
 }
 
-func writtenManifest(sides scope.Sides, ref model.Reference) approval.Written {
-	object, tokens := sides.Delivery.AsRendered(ref)
-	return approval.Written{Object: cmp.Or(object, scope.Find(ref, sides.Written)), Tokens: tokens, HiddenInputs: hiddenBranchSupplements(sides, ref)}
+func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Written {
+	object, tokens := mgmt.SyncPlan.AsRendered(ref)
+	return approval.Written{Object: cmp.Or(object, management.Find(ref, mgmt.Written)), Tokens: tokens, HiddenInputs: hiddenBranchSupplements(mgmt, ref)}
 }
 
 func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // hiddenBranchSupplements returns an extra input for the approval of a pool whose chart computes fields
@@ -20,8 +20,8 @@ import (
 // of an `if` on such a value, or only a placeholder without the text around it. An edit of the rest would
 // leave the approval valid. So the approval also stores a digest of all inputs of the chart. It cannot
 // store the digests of the computed fields, which may be digests of secrets.
-func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.Supplement {
-	o := sides.Delivery.Outcome(ref)
+func hiddenBranchSupplements(mgmt management.Cluster, ref model.Reference) []approval.Supplement {
+	o := mgmt.SyncPlan.Outcome(ref)
 	if o == nil || len(o.RenderedInHead) == 0 {
 		return nil
 	}
@@ -33,7 +33,7 @@ func hiddenBranchSupplements(sides scope.Sides, ref model.Reference) []approval.
 	return []approval.Supplement{{
 		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
 		Digest:              digestOfAllInputs(o.RenderedInHead[0].Unit),
-		Changed:             sides.Change.ComparesRevisions() && !slices.Equal(now, before),
+		Changed:             mgmt.Change.ComparesRevisions() && !slices.Equal(now, before),
 		VisiblePartInDigest: o.WhyMayChange.IsZero(),
 	}}
 }

@@ -6,14 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 )
 
-// scopeInput is one management cluster before and after the change, ready for the rules.
-type scopeInput struct {
-	sides     scope.Sides
+// mgmtInput is one management cluster before and after the change, ready for the rules.
+type mgmtInput struct {
+	mgmt      management.Cluster
 	admission rules.Admission
 	missing   missingInput
 	// mixed are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
@@ -32,58 +32,58 @@ type missingInput struct {
 }
 
 // prepare brings both sides into the form in which the controllers see them.
-func prepare(change *pipeline.Change, targetScope *pipeline.Scope, kapp *kapp, options Options) (scopeInput, error) {
-	opened, err := snapshot.Open(targetScope.Desired, targetScope.Base)
+func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
+	opened, err := snapshot.Open(plan.Desired, plan.Base)
 	if err != nil {
-		return scopeInput{}, err
+		return mgmtInput{}, err
 	}
-	sides := scope.Sides{
+	mgmt := management.Cluster{
 		Desired:         opened.Objects,
 		Base:            opened.Base,
-		BaseIsComplete:  change.BaseIsComplete() && len(forbiddenReads(targetScope.Desired, targetScope.Base, options.MachineKinds)) == 0,
-		Delivery:        targetScope,
+		BaseIsComplete:  change.BaseIsComplete() && len(forbiddenReads(plan.Desired, plan.Base, options.MachineKinds)) == 0,
+		SyncPlan:        plan,
 		Change:          change,
 		Selects:         options.Selects,
 		IncludeAffected: options.IncludeAffectedClusters,
 	}
 
-	missing := missingInput{blocking: opened.Unproven, Result: reportPlaceholders(sides)}
+	missing := missingInput{blocking: opened.Unproven, Result: reportPlaceholders(mgmt)}
 
 	// Two revisions have the same variables and all their pools. Other input may not match its base in either.
-	if !change.ComparesRevisions() && sides.Base != nil {
-		named, unnamed := withoutUnresolvedNames(sides.Desired, sides.Base)
-		sides.Desired = named
+	if !change.ComparesRevisions() && mgmt.Base != nil {
+		named, unnamed := withoutUnresolvedNames(mgmt.Desired, mgmt.Base)
+		mgmt.Desired = named
 		missing.blocking = append(missing.blocking, unnamed.blocking...)
 		missing.notes = unnamed.NotEvaluated
-		missing.onlyInBase = onlyInBase(sides)
+		missing.onlyInBase = onlyInBase(mgmt)
 	}
 	if options.Limits.Active() {
 		missing.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
 	}
 
 	// A default that only one side spells out is no change, so both sides get the API server's defaults.
-	stored, err := options.Store(apiServerChange(sides, kapp))
+	stored, err := options.Store(apiServerChange(mgmt, kapp))
 	if err != nil {
-		return scopeInput{}, err
+		return mgmtInput{}, err
 	}
-	sides.Written = sides.Desired
-	sides.Desired = stored.Desired
-	sides.Base = stored.Base
-	assumed := sides.OnlyReported(model.Result{NotEvaluated: opened.NotEvaluated}, sides.Desired)
+	mgmt.Written = mgmt.Desired
+	mgmt.Desired = stored.Desired
+	mgmt.Base = stored.Base
+	assumed := mgmt.OnlyReported(model.Result{NotEvaluated: opened.NotEvaluated}, mgmt.Desired)
 	missing.notes = append(missing.notes, assumed.NotEvaluated...)
 
 	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.GivenCRDs, IsFalseRefusal: opened.IsFalseRefusal}
-	return scopeInput{sides: sides, admission: admission, missing: missing}, nil
+	return mgmtInput{mgmt: mgmt, admission: admission, missing: missing}, nil
 }
 
-func apiServerChange(sides scope.Sides, kapp *kapp) apiserver.Change {
+func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 	return apiserver.Change{
-		Desired:        sides.Desired,
-		Base:           sides.Base,
-		ShouldValidate: sides.Reports,
-		IsRenamed:      func(o *model.Object) bool { return kapp.isRenamed(sides.Base, o) },
+		Desired:        mgmt.Desired,
+		Base:           mgmt.Base,
+		ShouldValidate: mgmt.ShouldReport,
+		IsRenamed:      func(o *model.Object) bool { return kapp.isRenamed(mgmt.Base, o) },
 		UsesServerSideApply: func(o *model.Object) bool {
-			outcome := sides.Delivery.Outcome(o.Reference())
+			outcome := mgmt.SyncPlan.Outcome(o.Reference())
 			return outcome != nil && outcome.UsesServerSideApply()
 		},
 	}

@@ -27,13 +27,13 @@ import (
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.NotApplied: // no unit delivers these manifests
-		return f.ComparesRevisions()
-	case u.OtherSide == nil:
+		return f.change.ComparesRevisions()
+	case !inBothRevisions(u):
 		return f.newUnitHidesMachineChange(u, gap)
 	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
-		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.Units.Head, u, gap.File)
+		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.change.Units.Head, u, gap.File)
 	case gap.Kind == render.TemplateNotReached: // a template that the known values do not render
-		return f.fileMayDiffer(gap.File) && !f.templateIsAccountedFor(f.Units.Head, u, gap)
+		return f.fileMayDiffer(gap.File) && !f.templateIsAccountedFor(f.change.Units.Head, u, gap)
 	}
 	return true
 }
@@ -43,64 +43,64 @@ func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bo
 	switch {
 	case u.Kind == manifest.GitRepo.Kind:
 		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
-	case u.Definition != nil && u.Definition.GroupKind() == manifest.KappApp:
+	case isControllerManaged(u) && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
 	case f.mayContainDependency(u, gap.Listed), f.editsUnpairedCopy(u, gap):
 		return true
 	}
 	// Against a cluster or a dump, a Flux or Argo CD object looks new even if its machines exist.
-	return u.Definition != nil && f.BaseIsPlain()
+	return isControllerManaged(u) && f.change.BaseIsPlain()
 }
 
 // editsUnpairedCopy recognizes an edited chart or template that only looks new. With `-f after --base
 // before`, before/shop and after/shop have different paths, so they are not paired once one is edited.
 func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
-	if f.ComparesRevisions() || u.Definition != nil {
+	if f.change.ComparesRevisions() || isControllerManaged(u) {
 		return false
 	}
 	nameOf := func(u *target.Unit) string { return cmp.Or(u.Chart, path.Base(u.Name)) }
-	copies := lists.Filter(f.Units.Base, func(old *target.Unit) bool {
-		return old.OtherSide == nil && old.Kind == u.Kind && nameOf(old) == nameOf(u)
+	copies := lists.Filter(f.change.Units.Base, func(old *target.Unit) bool {
+		return !inBothRevisions(old) && old.Kind == u.Kind && nameOf(old) == nameOf(u)
 	})
-	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return hasGap(old, gap) })
+	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return hasEqualGap(old, gap) })
 }
 
 // baseHidesMachineChange is hidesMachineChange for a latent gap that only the base has. Removing
 // something that was not evaluated, or moving and editing it, can do as much as an edit in place.
 func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
-	file := f.WithoutRevision(gap.File)
+	file := f.change.WithoutRevision(gap.File)
 	switch {
 	case f.mayContainDependency(u, gap.Listed):
 		return true
-	case u.Definition != nil && u.OtherSide == nil: // the unit is removed; its visible pools get verdicts, but it may have had more
+	case isControllerManaged(u) && !inBothRevisions(u): // the unit is removed; its visible pools get verdicts, but it may have had more
 		return gap.Extent == render.AnyObjects
-	case u.Definition != nil: // the unit stays, and what the gap hid is gone
+	case isControllerManaged(u): // the unit stays, and what the gap hid is gone
 		return true
 	case u.NotApplied, f.movedWithUnit(u, gap): // it was not delivered, or only moves
 		return false
 	case gap.Kind == render.UnusedValues:
-		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.Units.Base, f.Units.Head), u, file)
+		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.change.Units.Base, f.change.Units.Head), u, file)
 	case gap.Kind == render.TemplateNotReached:
 		if !f.contentIsLost(u, file) || f.alreadyFailsGate(file) {
 			return false
 		}
-		return !f.templateIsAccountedFor(f.Units.Base, u, gap)
+		return !f.templateIsAccountedFor(f.change.Units.Base, u, gap)
 	}
-	return u.OtherSide == nil && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.contentIsLost(u, name) })
+	return !inBothRevisions(u) && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.contentIsLost(u, name) })
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.
 func (f *gapFinder) fileMayDiffer(name string) bool {
-	_, changed := f.Files[name]
-	return changed || !f.ComparesRevisions()
+	_, changed := f.change.Files[name]
+	return changed || !f.change.ComparesRevisions()
 }
 
 // fileMayBeEdited is like fileMayDiffer, but false for a new file.
 func (f *gapFinder) fileMayBeEdited(name string) bool {
-	if file, changed := f.Files[name]; changed {
+	if file, changed := f.change.Files[name]; changed {
 		return file.InBase()
 	}
-	return !f.ComparesRevisions()
+	return !f.change.ComparesRevisions()
 }
 
 // valuesAreEvaluated reports whether another unit, or a trial render of the chart with the file, shows
@@ -131,7 +131,7 @@ func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
 func renderedByAnother(side []*target.Unit, u *target.Unit, gap render.Gap) bool {
 	for _, other := range side {
 		rendersChart := other.File == u.File && other.Rendered()
-		if rendersChart && !hasGap(other, gap) {
+		if rendersChart && !hasEqualGap(other, gap) {
 			return true
 		}
 	}

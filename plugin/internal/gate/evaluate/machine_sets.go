@@ -14,8 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -54,14 +55,14 @@ func (c *objectChange) isHarmlessMachineSetField(f field) bool {
 
 // adoptionHazard warns if a MachineDeployment with another template begins to select a standalone
 // MachineSet. It would adopt the set, and replace its machines. It returns "" otherwise.
-func adoptionHazard(sides scope.Sides, c *objectChange) string {
-	if c.new == nil || sides.Base == nil {
+func adoptionHazard(mgmt management.Cluster, c *objectChange) string {
+	if c.new == nil || mgmt.Base == nil {
 		return ""
 	}
 	switch c.new.GroupKind() {
 	case model.MachineDeploymentKind:
-		for _, set := range objectsAfterChange(sides, machineSet, c.new.Namespace) {
-			if sides.IsNew(set.Reference()) {
+		for _, set := range objectsAfterChange(mgmt, machineSet, c.new.Namespace) {
+			if mgmt.IsNew(set.Reference()) {
 				continue
 			}
 			if wouldAdoptAndReplace(c.new, set) && !selectsSet(c.old, set) {
@@ -72,7 +73,7 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 		if c.old == nil {
 			return ""
 		}
-		for _, pool := range objectsAfterChange(sides, model.MachineDeploymentKind, c.new.Namespace) {
+		for _, pool := range objectsAfterChange(mgmt, model.MachineDeploymentKind, c.new.Namespace) {
 			if wouldAdoptAndReplace(pool, c.new) && !selectsSet(pool, c.old) {
 				return "the selector of MachineDeployment " + pool.Name + " now matches this MachineSet, so the MachineDeployment may adopt the MachineSet and replace its machines"
 			}
@@ -81,12 +82,12 @@ func adoptionHazard(sides scope.Sides, c *objectChange) string {
 	return ""
 }
 
-func objectsAfterChange(sides scope.Sides, gk model.GroupKind, namespace string) []*model.Object {
-	out := slices.Clip(sides.Desired.List(gk, namespace))
-	for _, o := range sides.Base.List(gk, namespace) {
-		outcome := sides.Delivery.Outcome(o.Reference())
-		gone := outcome != nil && outcome.Action >= apply.Delete
-		if !gone && scope.Find(o.Reference(), sides.Desired) == nil {
+func objectsAfterChange(mgmt management.Cluster, gk model.GroupKind, namespace string) []*model.Object {
+	out := slices.Clip(mgmt.Desired.List(gk, namespace))
+	for _, o := range mgmt.Base.List(gk, namespace) {
+		outcome := mgmt.SyncPlan.Outcome(o.Reference())
+		gone := syncplan.Deletes(outcome)
+		if !gone && mgmt.FindInDesired(o.Reference()) == nil {
 			out = append(out, o)
 		}
 	}
@@ -129,17 +130,17 @@ func selectsSet(pool, set *model.Object) bool {
 
 // shrinkingMachineSets gives a verdict to each standalone MachineSet that is only scaled down, so that
 // the lost machines are counted.
-func shrinkingMachineSets(sides scope.Sides, sizes *size.Reader) []verdict.Pool {
+func shrinkingMachineSets(mgmt management.Cluster, sizes *size.Reader) []verdict.Pool {
 	var out []verdict.Pool
-	for _, o := range sides.Desired.List(machineSet, "") {
-		old := scope.Find(o.Reference(), sides.Base)
-		if old == nil || !sides.Reports(o) {
+	for _, o := range mgmt.Desired.List(machineSet, "") {
+		old := mgmt.FindInBase(o.Reference())
+		if old == nil || !mgmt.ShouldReport(o) {
 			continue
 		}
-		if !isStandaloneSet(o) || !o.Rendered() {
+		if !isStandaloneSet(o) || management.CameFromAPIServer(o) {
 			continue
 		}
-		if outcome := sides.Delivery.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
+		if outcome := mgmt.SyncPlan.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
 			continue
 		}
 

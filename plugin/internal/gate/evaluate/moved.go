@@ -23,8 +23,8 @@ import (
 // movedWithUnit reports whether a gap of the base reappears unchanged in a new unit of the head.
 func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
-	for _, u := range f.Units.Head {
-		isNewWithGap := u.OtherSide == nil && hasGap(u, gap)
+	for _, u := range f.change.Units.Head {
+		isNewWithGap := !inBothRevisions(u) && hasEqualGap(u, gap)
 		if isNewWithGap && (!oldChartRemains || u.File == old.File) {
 			return true
 		}
@@ -49,20 +49,20 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 	if old.Kind != string(discover.Chart) {
 		return false
 	}
-	return old.OtherSide != nil || slices.ContainsFunc(f.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
+	return inBothRevisions(old) || slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
 }
 
 // belongsTo reports whether a new file is inside the chart of old, or is a values file for it outside
 // of all charts.
 func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
 	current := old
-	if old.OtherSide != nil {
+	if inBothRevisions(old) {
 		current = old.OtherSide
 	}
 	if revision.Within(file, path.Dir(current.File)) {
 		return true
 	}
-	for _, u := range f.Units.Head {
+	for _, u := range f.change.Units.Head {
 		if u.Kind == string(discover.Chart) && revision.Within(file, path.Dir(u.File)) {
 			return false
 		}

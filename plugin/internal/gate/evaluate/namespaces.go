@@ -12,9 +12,9 @@ import (
 // Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that a unit
 // delivers under a known name. This file finds the other ways.
 
-func findPoolNamespaces(scopeResults []scopeResult) []string {
+func findPoolNamespaces(mgmtResults []mgmtResult) []string {
 	var names []string
-	for _, o := range existingObjects(scopeResults) {
+	for _, o := range existingObjects(mgmtResults) {
 		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
 			names = append(names, o.Namespace)
 		}

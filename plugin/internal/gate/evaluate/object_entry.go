@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 type objectReporter struct {
@@ -35,11 +35,11 @@ func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
 
 // toChange returns an object's entry with its disposition (whether and why it passes). An unaccounted
 // object also gets the subject that an approval must name.
-func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
-	sides := sr.sides
+func (e objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
+	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Position: c.position(), object: o}
-	out.Disposition, out.Reason = dispositionOf(c, sr.controllers)
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Position: c.position(), object: o}
+	out.Disposition, out.Reason = dispositionOf(c, evaluated.controllers)
 	if out.Disposition != Unaccounted {
 		return out
 	}
@@ -49,19 +49,19 @@ func (e objectReporter) toChange(c *objectChange, sr scopeResult) Change {
 	if lacksPoolsThatUseIt && !c.kappVersioned {
 		how = "use --base live, or add the Clusters or pools that use this object with --filename; or " + reviewAdvice
 	}
-	out.Reason += wrongNamespaceHint(sides, sr.Clusters, o)
-	if e.approvedWithUnits[objectKeyOf(sides, o.Reference())] {
+	out.Reason += wrongNamespaceHint(mgmt, evaluated.Clusters, o)
+	if e.approvedWithUnits[objectKeyOf(mgmt, o.Reference())] {
 		return out
 	}
-	out.subject = &approvalSubject{coveredBy: e.deliveringUnit(sides, o), Unit: gate.Unit{
-		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sides.Delivery.Folder, Object: o, Position: out.Position,
-		Message: out.Title() + ": " + out.Reason, Note: out.Reason, How: how, Digest: e.digest(sides, c),
+	out.needed = &neededApproval{coveredBy: e.deliveringUnit(mgmt, o), request: approvalRequest{
+		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Object: o, Position: out.Position,
+		Message: out.Title() + ": " + out.Reason, Note: out.Reason, How: how, Digest: e.digest(mgmt, c),
 	}}
-	if findingNeedsFolder(o.Reference(), sides.Delivery.Ambiguous) {
-		out.subject.Folder = sides.Delivery.Folder
+	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {
+		out.needed.request.Folder = mgmt.SyncPlan.Folder
 	}
 	if c.new != nil {
-		out.subject.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
+		out.needed.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
 	}
 	return out
 }
@@ -78,13 +78,13 @@ func (c *objectChange) position() model.Position {
 }
 
 // wrongNamespaceHint names a Cluster that looks for a ClusterClass of this name in another namespace, or returns "".
-func wrongNamespaceHint(sides scope.Sides, clusters []upgrade.Judged, class *model.Object) string {
+func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, class *model.Object) string {
 	if class.GroupKind() != manifest.ClusterClass {
 		return ""
 	}
 	for _, c := range clusters {
 		wanted := model.ClassOf(c.New.Object)
-		if wanted.Name == class.Name && sides.Latest(wanted) == nil {
+		if wanted.Name == class.Name && mgmt.Latest(wanted) == nil {
 			return "; Cluster " + c.New.Namespace + "/" + c.New.Name + " looks for a ClusterClass of this name in namespace " + wanted.Namespace
 		}
 	}
@@ -93,13 +93,13 @@ func wrongNamespaceHint(sides scope.Sides, clusters []upgrade.Judged, class *mod
 
 // digest identifies the state that an approval is for. It depends on the manifest alone, so that CI and
 // a preflight in the cluster agree, and on no value of a Secret.
-func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
+func (e objectReporter) digest(mgmt management.Cluster, c *objectChange) string {
 	ref := c.object().Reference()
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
 	}
-	written := &render.Object{Object: cmp.Or(scope.Find(ref, sides.Written), c.new)}
-	if o := sides.Delivery.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+	written := &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), c.new)}
+	if o := mgmt.SyncPlan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
 		written = o.RenderedInHead[0].Object
 	}
 	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
@@ -112,7 +112,7 @@ func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 		}
 	}
 	parts = append(parts, lists.SortedUnique(metadata)...)
-	_, inputDigests := sides.Delivery.AsRendered(ref)
+	_, inputDigests := mgmt.SyncPlan.AsRendered(ref)
 	for _, path := range slices.Sorted(maps.Keys(inputDigests)) {
 		parts = append(parts, path, inputDigests[path])
 	}
@@ -121,15 +121,15 @@ func (e objectReporter) digest(sides scope.Sides, c *objectChange) string {
 
 // deliveringUnit returns the unit whose approval covers an object, if any. The unit may not have
 // rendered where the approval was recorded.
-func (e objectReporter) deliveringUnit(sides scope.Sides, object *model.Object) []gate.Unit {
-	o := sides.Delivery.Outcome(object.Reference())
+func (e objectReporter) deliveringUnit(mgmt management.Cluster, object *model.Object) []approvalRequest {
+	o := mgmt.SyncPlan.Outcome(object.Reference())
 	if o == nil {
 		return nil
 	}
 	members := slices.Concat(o.RenderedInHead, o.RenderedInBase)
-	if len(members) == 0 || members[0].Unit.Definition == nil {
+	if len(members) == 0 || !isControllerManaged(members[0].Unit) {
 		return nil
 	}
 	u := members[0].Unit
-	return []gate.Unit{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: e.digests.digestOf(sides.Delivery.Folder, u.Key())}}
+	return []approvalRequest{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: e.digests.digestOf(mgmt.SyncPlan.Folder, u.Key())}}
 }

@@ -14,10 +14,10 @@ import (
 const maxPoolsInError = 10
 
 // withOtherEffects adds to the error for a broken unit the pools that the change is certain to delete or roll.
-func withOtherEffects(buildErr error, scopeResults []scopeResult) error {
+func withOtherEffects(buildErr error, mgmtResults []mgmtResult) error {
 	var deleted, rolled []string
-	for _, sr := range scopeResults {
-		for _, r := range sr.allPools(sr.sides.Desired, sr.sides.Base) {
+	for _, evaluated := range mgmtResults {
+		for _, r := range evaluated.allPools(evaluated.mgmt.Desired, evaluated.mgmt.Base) {
 			name := path.Join(r.Cluster, r.Name)
 			switch {
 			case r.Rolls != rollout.Yes, !gate.NeedsApproval(r):

@@ -6,20 +6,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // A part is a template, infrastructure or control plane object that a pool or Cluster refers to.
 // A provider may have any API group, so this file recognizes its parts by those references.
 
-func findRequired(scopeResults []scopeResult) *kinds.Required {
+func findRequired(mgmtResults []mgmtResult) *kinds.Required {
 	var referrers []*model.Object
-	for _, sr := range scopeResults {
-		referrers = append(referrers, kinds.ObjectsWithParts(sr.sides.Desired, sr.sides.Base)...)
-		referrers = append(referrers, sr.sides.Delivery.RemovedPools...)
+	for _, evaluated := range mgmtResults {
+		referrers = append(referrers, kinds.ObjectsWithParts(evaluated.mgmt.Desired, evaluated.mgmt.Base)...)
+		referrers = append(referrers, evaluated.mgmt.SyncPlan.RemovedPools...)
 	}
 	return kinds.NewRequired(referrers)
 }
@@ -38,21 +38,21 @@ func (r *relations) definesProviderPart(ref model.Reference) bool {
 
 // definitionHazard warns if a pruned CRD deletes a part that is still referred to. A part that is
 // already marked as deleted is evaluated by itself.
-func definitionHazard(sides scope.Sides, c *objectChange) string {
+func definitionHazard(mgmt management.Cluster, c *objectChange) string {
 	if c.action != deleted || c.old.GroupKind() != manifest.CRD {
 		return ""
 	}
 
-	crd := sides.Delivery.Outcome(c.old.Reference())
-	if len(crd.RenderedInBase) == 0 || crd.RenderedInBase[0].Unit.Definition == nil {
+	crd := mgmt.SyncPlan.Outcome(c.old.Reference())
+	if len(crd.RenderedInBase) == 0 || !isControllerManaged(crd.RenderedInBase[0].Unit) {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 
 	isDeleted := func(ref model.Reference) bool {
-		o := sides.Delivery.Outcome(ref)
-		return o != nil && o.Action >= apply.MayDelete
+		o := mgmt.SyncPlan.Outcome(ref)
+		return syncplan.MayDelete(o)
 	}
-	staying := slices.DeleteFunc(kinds.ObjectsWithParts(sides.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
+	staying := slices.DeleteFunc(kinds.ObjectsWithParts(mgmt.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
 	for _, part := range kinds.NewRequired(staying).DefinedBy(crd.Reference) {
 		if !isDeleted(part) {
 			return "deleting this definition also deletes " + part.Kind + " " + part.Name + ", which a pool or Cluster refers to"
@@ -62,9 +62,9 @@ func definitionHazard(sides scope.Sides, c *objectChange) string {
 }
 
 // kindsInProviderGroups finds the kinds of the parts that are in a provider's own API group.
-func kindsInProviderGroups(sides ...*model.Snapshot) map[model.GroupKind]bool {
+func kindsInProviderGroups(snapshots ...*model.Snapshot) map[model.GroupKind]bool {
 	found := map[model.GroupKind]bool{}
-	for _, o := range kinds.ObjectsWithParts(sides...) {
+	for _, o := range kinds.ObjectsWithParts(snapshots...) {
 		for _, part := range kinds.Parts(o) {
 			if part.HasForeignGroup() {
 				found[part.GroupKind] = true

@@ -9,20 +9,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // toVerdicts converts the final verdicts of the pools to the form that reports read.
-func toVerdicts(sides scope.Sides, clusters []upgrade.Judged, pools []verdict.Pool, result model.Result) Verdicts {
+func toVerdicts(mgmt management.Cluster, clusters []upgrade.Judged, pools []verdict.Pool, result model.Result) Verdicts {
 	rollouts, nodePools := verdict.Split(pools)
 	slices.SortStableFunc(nodePools, compareNodePools)
-	result.Merge(unknownNodePools(sides, nodePools, result.NotEvaluated))
+	result.Merge(unknownNodePools(mgmt, nodePools, result.NotEvaluated))
 
-	return Verdicts{Clusters: clusters, Rollouts: rollouts, NodePools: nodePools, Classes: classesOf(sides, rollouts), Result: result}
+	return Verdicts{Clusters: clusters, Rollouts: rollouts, NodePools: nodePools, Classes: classesOf(mgmt, rollouts), Result: result}
 }
 
-func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]string {
+func classesOf(mgmt management.Cluster, rollouts []rollout.Rollout) map[[2]string]string {
 	classes := map[[2]string]string{}
 	for i := range rollouts {
 		r := &rollouts[i]
@@ -32,7 +32,7 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 		}
 
 		classes[key] = ""
-		if c := sides.Latest(verdict.ClusterOf(r)); c != nil {
+		if c := mgmt.Latest(verdict.ClusterOf(r)); c != nil {
 			classes[key] = topology.ClassOf(c)
 		}
 	}
@@ -41,7 +41,7 @@ func classesOf(sides scope.Sides, rollouts []rollout.Rollout) map[[2]string]stri
 
 // unknownNodePools adds a "not evaluated" note for each NodePool with an unknown verdict, so that
 // --require-complete sees it. The rules of Cluster API add theirs themselves.
-func unknownNodePools(sides scope.Sides, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
+func unknownNodePools(mgmt management.Cluster, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
 	explained := map[model.Reference]bool{}
 	for _, n := range listed {
 		if n.Object != nil {
@@ -54,8 +54,8 @@ func unknownNodePools(sides scope.Sides, nodePools []predict.Change, listed []mo
 		if n.Rolls != nodepool.Unknown || explained[ref] {
 			continue
 		}
-		if o := scope.Find(ref, sides.Desired); o != nil {
-			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: adviceForUnknownNodePool(sides, n)})
+		if o := mgmt.FindInDesired(ref); o != nil {
+			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{ID: unaccountedID, Object: o.Ref(), Because: n.Cause, How: adviceForUnknownNodePool(mgmt, n)})
 		}
 	}
 	return out
@@ -63,9 +63,9 @@ func unknownNodePools(sides scope.Sides, nodePools []predict.Change, listed []mo
 
 // adviceForUnknownNodePool offers the cluster as the base if that may give an answer. Only a live NodePool shows
 // which operator manages it and whether an edit is pending. It does not show what an unfamiliar field does.
-func adviceForUnknownNodePool(sides scope.Sides, n predict.Change) string {
-	old := scope.Find(verdict.NodePoolOf(n), sides.Base)
-	if old == nil || !old.Rendered() || n.Field != "" {
+func adviceForUnknownNodePool(mgmt management.Cluster, n predict.Change) string {
+	old := mgmt.FindInBase(verdict.NodePoolOf(n))
+	if old == nil || management.CameFromAPIServer(old) || n.Field != "" {
 		return reviewAdvice
 	}
 	return "use --base live, because the answer may depend on the NodePool's state in the cluster, or " + reviewAdvice

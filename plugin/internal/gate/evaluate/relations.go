@@ -65,43 +65,43 @@ type unitLink struct {
 	unit string
 }
 
-func newRelations(change *pipeline.Change, scopeResults []scopeResult, machineKinds []kinds.Link) *relations {
+func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds []kinds.Link) *relations {
 	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
-	for _, sr := range scopeResults {
-		maps.Copy(r.nodeContent, nodeContent(sr.sides.Delivery))
+	for _, evaluated := range mgmtResults {
+		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.SyncPlan))
 	}
 
-	units := slices.Concat(change.Units.Head, change.Units.Base)
+	units := headAndBaseUnits(change)
 	for _, u := range units {
-		if u.Definition != nil {
+		if isControllerManaged(u) {
 			r.unitKeys[u.Key()] = true
 		}
 		for _, gap := range u.Gaps {
 			if gap.Excluded {
 				continue
 			}
-			if gap.Cause != render.MattersIfChanged && gap.Extent != render.OnlyListed {
+			if !rendersDespite(gap) && gap.Extent != render.OnlyListed {
 				r.mayHidePools = true
 			}
-			if u.OtherSide != nil { // a new or removed unit fails the gate itself
+			if inBothRevisions(u) { // a new or removed unit fails the gate itself
 				r.unrenderedInputs = append(r.unrenderedInputs, linksOf(u, gap.MayRead.Objects)...)
 			}
 		}
 	}
 
 	r.renderedInputs = sync.OnceValue(func() []unitLink { return renderedLinks(units) })
-	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(scopeResults)) })
-	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(scopeResults) })
-	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(scopeResults) })
+	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
+	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })
+	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(mgmtResults) })
 	r.baseIsPlain = change.BaseIsPlain()
 	return r
 }
 
-func existingObjects(scopeResults []scopeResult) []*model.Object {
+func existingObjects(mgmtResults []mgmtResult) []*model.Object {
 	var out []*model.Object
-	for _, sr := range scopeResults {
-		out = append(out, sr.sides.Existing().All()...)
-		out = append(out, sr.sides.Delivery.Deleted()...)
+	for _, evaluated := range mgmtResults {
+		out = append(out, evaluated.mgmt.Existing().All()...)
+		out = append(out, evaluated.mgmt.SyncPlan.Deleted()...)
 	}
 	return out
 }
@@ -113,7 +113,7 @@ func linksOf(u *target.Unit, links []kinds.Link) []unitLink {
 func renderedLinks(units []*target.Unit) []unitLink {
 	var out []unitLink
 	for _, u := range units {
-		if u.Definition != nil {
+		if isControllerManaged(u) {
 			out = append(out, linksOf(u, kinds.Links(u.Definition.Find("spec")))...)
 		}
 	}
@@ -233,7 +233,7 @@ func embeds(o *model.Object) bool { return o != nil && kinds.EmbedsMachineManife
 // define, but that were not read from the input. The caller reads it again with these kinds.
 func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
 	out := unreadParts(change, wasRead)
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+	for _, u := range headAndBaseUnits(change) {
 		for _, gap := range u.Gaps {
 			if gap.Excluded {
 				continue

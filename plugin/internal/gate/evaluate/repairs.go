@@ -50,7 +50,7 @@ func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate
 		}
 
 		for _, subject := range a.gate.unaccounted {
-			if isSubjectOf(subject, unbuilt) || isSubjectOf(subject, target.Counterpart(unbuilt)) {
+			if isRequestFor(subject, unbuilt) || isRequestFor(subject, target.Counterpart(unbuilt)) {
 				return a.matcher.Unit(subject)
 			}
 		}
@@ -63,7 +63,7 @@ func (a approver) fileChanged(name string) bool {
 	return changed
 }
 
-func isSubjectOf(subject gate.Unit, u *target.Unit) bool {
+func isRequestFor(subject approvalRequest, u *target.Unit) bool {
 	id := render.ID{Kind: subject.Kind, Namespace: subject.Namespace, Name: subject.Name}
 	return id == u.ID && subject.Target == u.Environment
 }
@@ -111,7 +111,7 @@ func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
 			continue
 		}
 
-		subject := gate.Unit{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
+		subject := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
 		if answer := a.matcher.Unit(subject); isApproved(answer) {
 			return answer
 		}
@@ -129,7 +129,7 @@ func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
 	}
 
 	inputs := u.InputFiles
-	if u.OtherSide != nil {
+	if inBothRevisions(u) {
 		inputs = slices.Concat(inputs, u.OtherSide.InputFiles)
 	}
 	for _, name := range inputs {

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/locate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -20,8 +20,8 @@ import (
 
 // withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
 // The result has the warnings about risky scale-downs.
-func withSizeChanges(sides scope.Sides, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, options Options) ([]verdict.Pool, model.Result) {
-	if sets := shrinkingMachineSets(sides, sizes); len(sets) > 0 {
+func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, options Options) ([]verdict.Pool, model.Result) {
+	if sets := shrinkingMachineSets(mgmt, sizes); len(sets) > 0 {
 		pools = append(pools, sets...)
 		verdict.Sort(pools)
 	}
@@ -30,7 +30,7 @@ func withSizeChanges(sides scope.Sides, sizes *size.Reader, locator *locate.Loca
 			p.New = sizes.IsNew(p.Rollout)
 		}
 	}
-	if sides.Base == nil {
+	if mgmt.Base == nil {
 		return pools, model.Result{}
 	}
 
@@ -49,7 +49,7 @@ func withSizeChanges(sides scope.Sides, sizes *size.Reader, locator *locate.Loca
 		}
 	}
 	if isGated {
-		pools = withGatedHiddenSizes(sides, sizes, pools)
+		pools = withGatedHiddenSizes(mgmt, sizes, pools)
 	}
 	return pools, warnings
 }

@@ -11,17 +11,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // withGatedHiddenSizes applies the setting gateScaleDown to the pools whose replicas change to a value
 // that cannot be read. New ciphertext, for example, may mean zero.
-func withGatedHiddenSizes(sides scope.Sides, sizes *size.Reader, pools []verdict.Pool) []verdict.Pool {
-	for _, hidden := range delivered.HiddenSizes(sides) {
+func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []verdict.Pool) []verdict.Pool {
+	for _, hidden := range delivered.HiddenSizes(mgmt) {
 		// The pool looks unchanged, so with --changed-only it has no verdict yet.
-		pool := unchangedPoolAt(sides, scope.LastManifest(hidden.Outcome), hidden.Field)
+		pool := unchangedPoolAt(mgmt, syncplan.LastManifest(hidden.Outcome), hidden.Field)
 		if i := slices.IndexFunc(pools, func(p verdict.Pool) bool { return isSamePool(p.Rollout, pool.Rollout) }); i >= 0 {
 			pool = pools[i]
 		} else {
@@ -44,9 +45,9 @@ func withGatedHiddenSizes(sides scope.Sides, sizes *size.Reader, pools []verdict
 }
 
 // unchangedPoolAt returns the verdict "does not roll" for the pool whose replicas are in a field of o.
-func unchangedPoolAt(sides scope.Sides, o *model.Object, field string) verdict.Pool {
+func unchangedPoolAt(mgmt management.Cluster, o *model.Object, field string) verdict.Pool {
 	if o.GroupKind() == manifest.NodePool {
-		return verdict.OfNodePool(predict.Change{Namespace: o.Namespace, Name: o.Name, Change: "update", Rolls: nodepool.No, Reasons: []string{}}, sides.Desired)
+		return verdict.OfNodePool(predict.Change{Namespace: o.Namespace, Name: o.Name, Change: "update", Rolls: nodepool.No, Reasons: []string{}}, mgmt.Desired)
 	}
 
 	r := &rollout.Rollout{Namespace: o.Namespace, Cluster: o.Name, Rolls: rollout.No, Because: []rollout.Cause{}}
@@ -60,7 +61,7 @@ func unchangedPoolAt(sides scope.Sides, o *model.Object, field string) verdict.P
 		r.Kind = "ControlPlane"
 	default:
 		r.Group, r.Kind, r.Name = o.Group(), o.Kind, o.Name
-		r.Cluster = model.FindClusters(sides.Desired).Of(o)
+		r.Cluster = model.FindClusters(mgmt.Desired).Of(o)
 	}
 	return verdict.Of(r)
 }

@@ -7,10 +7,10 @@ import (
 
 // skippedEdits lists the edits of machine-related objects that Flux or Argo CD is told not to apply, for
 // example with "reconcile: disabled". The rules never see such an edit, so the report has to mention it.
-func skippedEdits(scopeResults []scopeResult, machineKinds []kinds.Link) []Change {
+func skippedEdits(mgmtResults []mgmtResult, machineKinds []kinds.Link) []Change {
 	var out []Change
-	for _, sr := range scopeResults {
-		for _, outcome := range sr.sides.Delivery.Outcomes() {
+	for _, evaluated := range mgmtResults {
+		for _, outcome := range evaluated.mgmt.SyncPlan.Outcomes() {
 			setting := apply.SettingThatSkipsEdit(outcome)
 			if setting == "" {
 				continue
@@ -19,12 +19,12 @@ func skippedEdits(scopeResults []scopeResult, machineKinds []kinds.Link) []Chang
 			edited := outcome.RenderedInHead[0]
 			o := edited.Object.Object
 			isRelated := kinds.MachineRelated(o) || kinds.AnyHasKind(machineKinds, o.GroupKind())
-			if !isRelated || !sr.sides.Reports(o) {
+			if !isRelated || !evaluated.mgmt.ShouldReport(o) {
 				continue
 			}
 
 			out = append(out, Change{
-				Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: sr.sides.Delivery.Folder,
+				Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: evaluated.mgmt.SyncPlan.Folder,
 				Position: o.At(o.Get("metadata", "name")), object: o,
 				Disposition: NoEffect,
 				Reason:      edited.Unit.String() + " does not apply edits while the object is marked with `" + setting + "`",

@@ -21,7 +21,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	if len(stops) == 0 {
 		return
 	}
-	if f.IsAlreadyApplied != nil && f.IsAlreadyApplied(u.Unit) {
+	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
 		return
 	}
 
@@ -75,7 +75,7 @@ func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
-func hasRenderedBase(u *target.Unit) bool { return u.OtherSide != nil && !u.OtherSide.FromCluster }
+func hasRenderedBase(u *target.Unit) bool { return inBothRevisions(u) && !u.OtherSide.FromCluster }
 
 // digestOfStops keeps an approval from covering a different invalid file or dependency, which the
 // unit's digest omits.
@@ -99,7 +99,7 @@ func (f *gapFinder) poolUnitsBlockedBy(stopped *target.Unit, waits func(u, other
 			withPools = append(withPools, queue[0])
 		}
 
-		for _, u := range f.Units.Head {
+		for _, u := range f.change.Units.Head {
 			if !blocked[u] && waits(u, queue[0]) {
 				blocked[u] = true
 				queue = append(queue, u)

@@ -11,20 +11,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 )
 
-// approvalSubject is a change with an unknown effect, as an approval names it.
-type approvalSubject struct {
-	gate.Unit
+// approvalRequest names a change with an unknown effect, be it of a HelmRelease, an object or a file.
+// A stored approval grants it if it has the same name and digest, so a further edit voids the approval.
+type approvalRequest = gate.Unit
+
+// neededApproval is a request, with the other ways in which the user may have approved the change.
+type neededApproval struct {
+	request approvalRequest
 	// annotation is the reason in the changed object's allow annotation.
 	annotation string
-	// coveredBy are units whose approvals, all together, also approve this subject.
-	coveredBy []gate.Unit
+	// coveredBy are units whose approvals, all together, also grant the request.
+	coveredBy []approvalRequest
 	// formerDigests are those under which earlier versions of this program may have approved the same
 	// change.
 	formerDigests []string
 }
 
-func (s *approvalSubject) note() *model.NotEvaluated {
-	return &model.NotEvaluated{ID: unaccountedID, Because: s.Message, How: s.How}
+func (s *neededApproval) note() *model.NotEvaluated {
+	return &model.NotEvaluated{ID: unaccountedID, Because: s.request.Message, How: s.request.How}
 }
 
 // applicationSetKey returns the key of the ApplicationSet whose approval covers an Application, or "".
@@ -36,15 +40,15 @@ func (g *gatekeeper) applicationSetKey(application string) string {
 }
 
 // generatingSets lists the ApplicationSets that generate the units, or nil unless each unit has one.
-func (g *gatekeeper) generatingSets(units []gate.Unit) []gate.Unit {
-	var out []gate.Unit
+func (g *gatekeeper) generatingSets(units []approvalRequest) []approvalRequest {
+	var out []approvalRequest
 	for _, u := range units {
 		set := g.applicationSets()[approval.UnitSubject(u).ID]
 		if set == nil {
 			return nil
 		}
 		digest := g.digests.digestOf(u.Target, set.Key())
-		out = append(out, gate.Unit{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
+		out = append(out, approvalRequest{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
 	}
 	return out
 }

@@ -53,7 +53,7 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
 	inHead := u.Supplements()
 	inBase := map[string]string{}
-	if u.OtherSide != nil {
+	if inBothRevisions(u) {
 		inBase = u.OtherSide.Supplements()
 	}
 	var out []approval.Supplement
@@ -95,7 +95,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 		for _, gap := range u.Gaps {
 			file, changed := d.change.Files[gap.File]
 			isNew := changed && !file.InBase()
-			unevaluated := u.Definition == nil && gap.Cause == render.MattersIfChanged
+			unevaluated := !isControllerManaged(u) && rendersDespite(gap)
 			if unevaluated && isNew {
 				digests = append(digests, gap.Digests.Inputs)
 			}
@@ -106,13 +106,13 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 
 // losesFile reports whether a chart or folder without a definition loses a file whose effect was not evaluated.
 func (d *unitDigests) losesFile(old *target.Unit) bool {
-	if old.Definition != nil {
+	if isControllerManaged(old) {
 		return false
 	}
 	for _, gap := range old.Gaps {
 		file, changed := d.change.Files[d.change.WithoutRevision(gap.File)]
 		removed := changed && !file.InHead()
-		if gap.Cause == render.MattersIfChanged && removed {
+		if rendersDespite(gap) && removed {
 			return true
 		}
 	}
@@ -122,12 +122,12 @@ func (d *unitDigests) losesFile(old *target.Unit) bool {
 // changedValuesFiles returns the edited and removed files with which a script may install a chart. The
 // digest of an approval covers only the first of them.
 func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
-	if u.OtherSide == nil || !d.change.ComparesRevisions() {
+	if !inBothRevisions(u) || !d.change.ComparesRevisions() {
 		return nil
 	}
 	var out []approval.Supplement
 	for _, gap := range u.OtherSide.Gaps {
-		if gap.Kind != render.UnusedValues || hasGap(u, gap) {
+		if gap.Kind != render.UnusedValues || hasEqualGap(u, gap) {
 			continue
 		}
 		name := d.change.WithoutRevision(gap.File)
@@ -162,7 +162,7 @@ func findApprovable(change *pipeline.Change, folder string) map[string]approvabl
 		}
 	}
 	for _, u := range change.Units.Base {
-		removedBySync := change.Live && u.OtherSide == nil
+		removedBySync := change.Live && !inBothRevisions(u)
 		if removedBySync && out[u.Key()].digest == "" {
 			out[u.Key()] = approvableUnit{digest: baseApprovalDigest(u)}
 		}

@@ -77,7 +77,7 @@ func (f *gapFinder) unitsWithMachines(units []*target.Unit) (certain, possible m
 }
 
 func (f *gapFinder) findValueSources() []valueSource {
-	units := slices.Concat(f.Units.Head, f.Units.Base)
+	units := headAndBaseUnits(f.change)
 	producers := valueProducers(units)
 	hasMachines, mayHaveMachines := f.unitsWithMachines(units)
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -33,7 +32,7 @@ func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	}
 	// The remaining changed units were rendered completely.
 	for _, u := range target.DeliveredUnits(change.Units.Head) {
-		if u.Definition == nil {
+		if !isControllerManaged(u) {
 			continue
 		}
 		if listed[u] || listed[u.OtherSide] {
@@ -62,16 +61,16 @@ func unitChange(g Gap) Change {
 	if !g.Blocks() {
 		return c
 	}
-	c.subject = &approvalSubject{Unit: gate.Unit{
+	c.needed = &neededApproval{request: approvalRequest{
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
 		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
 	}}
-	c.subject.formerDigests = digestsBeforeVariants(g)
-	if u.Definition != nil {
-		c.subject.Object = u.Definition.Object
-		c.subject.Folder = pipeline.ClusterOfDefinition(u).Name()
+	c.needed.formerDigests = digestsBeforeVariants(g)
+	if isControllerManaged(u) {
+		c.needed.request.Object = u.Definition.Object
+		c.needed.request.Folder = pipeline.ClusterOfDefinition(u).Name()
 	} else {
-		c.Note = c.subject.note()
+		c.Note = c.needed.note()
 	}
 	if !g.Changed {
 		c.Reason = "it may contain Clusters that use a ClusterClass which this change edits, and was not rendered: " + g.Reason
@@ -95,7 +94,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 
 	var affectedUnits []*Change
 	for i := range changes {
-		if c := &changes[i]; c.subject != nil && digestsOfUnchanged[c.subject.Digest] {
+		if c := &changes[i]; c.needed != nil && digestsOfUnchanged[c.needed.request.Digest] {
 			affectedUnits = append(affectedUnits, c)
 		}
 	}
@@ -109,7 +108,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		how = "run with --fetch, or " + reviewAdvice
 	}
 	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })
-	joined := &approvalSubject{Unit: gate.Unit{
+	joined := &neededApproval{request: approvalRequest{
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.ReportedKey(edits[0].Target).Folder,
 		Object: class, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and Clusters that use it may be defined in %s, which were not rendered", class.Kind, class.Name, lists.JoinAtMost(names, 3)),
@@ -118,10 +117,10 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 
 	// Every unit keeps its entry in the report, but only the first has a subject: the joined one.
 	for _, c := range affectedUnits {
-		joined.coveredBy = append(joined.coveredBy, c.subject.Unit)
-		c.subject = nil
+		joined.coveredBy = append(joined.coveredBy, c.needed.request)
+		c.needed = nil
 	}
-	joined.Digest = manifest.Hash(lists.SortedUnique(lists.Map(joined.coveredBy, func(u gate.Unit) string { return u.Digest }))...)
-	affectedUnits[0].subject = joined
+	joined.request.Digest = manifest.Hash(lists.SortedUnique(lists.Map(joined.coveredBy, func(u approvalRequest) string { return u.Digest }))...)
+	affectedUnits[0].needed = joined
 	return changes
 }

@@ -137,7 +137,7 @@ func (f unreadFiles) mayBeOnlyMachineSource(file pipeline.ChangedFile) bool {
 
 func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 	names := map[string]bool{}
-	for _, u := range target.DeliveredUnits(slices.Concat(change.Units.Head, change.Units.Base)) {
+	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
 		for _, gap := range u.Gaps {
 			if gap.Kind == render.UnusedValues {
 				names[change.WithoutRevision(gap.File)] = true
@@ -157,7 +157,7 @@ type machineChart struct {
 // available, the keys of the unit's values files stand in. Those come last, as they explain less.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var known, unknown []machineChart
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+	for _, u := range headAndBaseUnits(change) {
 		hasMachines := target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds))
 		if u.Pending {
 			continue

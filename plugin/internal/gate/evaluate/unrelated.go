@@ -17,7 +17,7 @@ import (
 
 // whyNotUnrelated says how a changed gap may affect pools although it makes none, or returns "".
 func (f *gapFinder) whyNotUnrelated(g Gap) string {
-	if !f.ComparesRevisions() || !g.Changed {
+	if !f.change.ComparesRevisions() || !g.Changed {
 		return ""
 	}
 
@@ -47,12 +47,12 @@ func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
 	}
 
 	groups := g.Unit.LostGitOpsGroups(g.Gap, headOf(g.Unit))
-	return slices.ContainsFunc(f.Units.Base, func(u *target.Unit) bool {
-		if u.Definition == nil || !slices.Contains(groups, u.Definition.Group()) {
+	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
+		if !isControllerManaged(u) || !slices.Contains(groups, u.Definition.Group()) {
 			return false
 		}
 		definedIn := target.Key{Folder: u.Target.Folder}
-		if u.ParentUnit != nil && u.ParentUnit.Definition != nil {
+		if u.ParentUnit != nil && isControllerManaged(u.ParentUnit) {
 			definedIn.Destination = u.ParentUnit.Target.Destination
 		}
 		mayBeSameCluster := definedIn.Contains(g.Unit.Target) || g.Unit.Target.Contains(definedIn)
@@ -98,14 +98,14 @@ func (f *gapFinder) poolsDependOnUnrendered(g Gap, kind string) bool {
 	for _, v := range f.valueSources() {
 		needed = append(needed, kinds.Link{Kind: v.kind, Name: v.name})
 	}
-	for _, u := range slices.Concat(f.Units.Head, f.Units.Base) {
+	for _, u := range headAndBaseUnits(f.change) {
 		for _, ref := range u.LookedUpObjects {
 			needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
 		}
 	}
 
 	rendered := map[kinds.Link]bool{}
-	for _, u := range target.DeliveredUnits(f.Units.Head) {
+	for _, u := range target.DeliveredUnits(f.change.Units.Head) {
 		for _, o := range u.Objects {
 			rendered[o.Link()] = true
 		}
@@ -130,15 +130,15 @@ func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 	if kinds.IsMachineAPIGroup(group) {
 		return true
 	}
-	return slices.ContainsFunc(f.Units.Base, func(u *target.Unit) bool {
-		return u.Definition != nil && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
+	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
+		return isControllerManaged(u) && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
 	})
 }
 
 // isReadForPools reports whether another unit that may deliver pools reads a matching object, such as
 // its Flux source.
 func (f *gapFinder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
-	for _, u := range slices.Concat(f.Units.Head, f.Units.Base) {
+	for _, u := range headAndBaseUnits(f.change) {
 		if u == owner || u == owner.OtherSide || !slices.ContainsFunc(u.LookedUpObjects, matches) {
 			continue
 		}

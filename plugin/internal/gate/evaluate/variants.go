@@ -25,7 +25,7 @@ import (
 // its file.
 func variantShowsEdit(u *target.Unit) bool {
 	headVariant := u.Variant()
-	if headVariant == nil || u.OtherSide == nil {
+	if headVariant == nil || !inBothRevisions(u) {
 		return false
 	}
 	baseVariant := u.OtherSide.Variant()
@@ -50,7 +50,7 @@ func isVariantWith(u *target.Unit, valuesFile string) bool {
 
 // evaluatedByVariant reports whether a variant of a chart of either side shows the edit of a values file.
 func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool {
-	for _, u := range f.Units.Head {
+	for _, u := range f.change.Units.Head {
 		if !isVariantWith(u, file) || !variantShowsEdit(u) {
 			continue
 		}
@@ -64,17 +64,17 @@ func (f *gapFinder) evaluatedByVariant(chartUnit *target.Unit, file string) bool
 // chartDigestsCoveringPool lets an approval of a chart also approve a pool that only a variant renders,
 // for example from a template that the defaults skip. It returns the digests that such an approval may
 // have stored: one for each changed gap (unevaluated part) of the chart.
-func chartDigestsCoveringPool(targetScope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
-	variant := variantDelivering(targetScope, pool)
+func chartDigestsCoveringPool(plan *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
+	variant := variantDelivering(plan, pool)
 	if variant == nil {
 		return nil
 	}
-	withDefaults := digests.find(targetScope.Folder, variant.Chart).unit
-	if withDefaults == nil || withDefaults.OtherSide == nil {
+	withDefaults := digests.find(plan.Folder, variant.Chart).unit
+	if withDefaults == nil || !inBothRevisions(withDefaults) {
 		return nil
 	}
 
-	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasGap(withDefaults.OtherSide, gap) })
+	gaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasEqualGap(withDefaults.OtherSide, gap) })
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
 	if !variant.Edited { // its values file is unchanged
 		return append(lists.Map(gaps, digestOf), baseApprovalDigest(withDefaults.OtherSide))
@@ -107,7 +107,7 @@ func digestsBeforeVariants(g Gap) []string {
 			break
 		}
 		variantsMayShow := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
-		if variantsMayShow && !hasGap(head.OtherSide, gap) {
+		if variantsMayShow && !hasEqualGap(head.OtherSide, gap) {
 			digests = append(digests, gapApprovalDigest(head, gap))
 		}
 	}
@@ -115,8 +115,8 @@ func digestsBeforeVariants(g Gap) []string {
 }
 
 // variantDelivering returns the variant that renders an object, or nil.
-func variantDelivering(targetScope *pipeline.Scope, ref model.Reference) *render.Variant {
-	o := targetScope.Outcome(ref)
+func variantDelivering(plan *pipeline.Scope, ref model.Reference) *render.Variant {
+	o := plan.Outcome(ref)
 	if o == nil {
 		return nil
 	}

@@ -29,8 +29,8 @@ type Verdicts struct {
 
 // Pools lists the verdicts about all pools, NodePools last. Rollouts and NodePools are only the form in
 // which reports publish this list. The sides are those of verdict.OfNodePool.
-func (v *Verdicts) Pools(sides ...*model.Snapshot) []verdict.Pool {
-	return verdict.Join(v.Rollouts, v.NodePools, sides...)
+func (v *Verdicts) Pools(snapshots ...*model.Snapshot) []verdict.Pool {
+	return verdict.Join(v.Rollouts, v.NodePools, snapshots...)
 }
 
 func (v *Verdicts) setPools(pools []verdict.Pool) {
@@ -118,10 +118,10 @@ func mergeSorted[T any](a, b []T, compare func(a, b T) int, unaffected func(T) b
 }
 
 // allPools is Pools in the form that the gate's rules take.
-func (v *Verdicts) allPools(sides ...*model.Snapshot) []rollout.Rollout {
+func (v *Verdicts) allPools(snapshots ...*model.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {
-		out = append(out, *verdict.OfNodePool(n, sides...).Rollout)
+		out = append(out, *verdict.OfNodePool(n, snapshots...).Rollout)
 	}
 	return out
 }

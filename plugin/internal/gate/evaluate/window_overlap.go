@@ -45,7 +45,7 @@ func disjointWindows(windows []window) []model.Finding {
 }
 
 // windowsOf lists the approvals that let the pools and units of a scope pass.
-func windowsOf(targetScope *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
+func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
 	if !in.Active() {
 		return nil
 	}
@@ -55,12 +55,12 @@ func windowsOf(targetScope *pipeline.Scope, in *gate.Input, matcher *approval.Ma
 			continue
 		}
 		if e, found := matcher.ValidEntry(matcher.PoolSubject(r)); found {
-			out = append(out, window{e, syncUnitOf(targetScope, verdict.DefinitionOf(&r))})
+			out = append(out, window{e, syncUnitOf(plan, verdict.DefinitionOf(&r))})
 		}
 	}
 	for _, u := range in.Units {
 		if e, found := matcher.ValidEntry(matcher.UnitSubject(u)); found && u.Object != nil {
-			out = append(out, window{e, syncUnitOf(targetScope, u.Object.Reference())})
+			out = append(out, window{e, syncUnitOf(plan, u.Object.Reference())})
 		}
 	}
 	return out
@@ -68,8 +68,8 @@ func windowsOf(targetScope *pipeline.Scope, in *gate.Input, matcher *approval.Ma
 
 // syncUnitOf returns the Kustomization or Application that applies an object, or nil. A HelmRelease is
 // checked with the unit that delivers it.
-func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
-	o := targetScope.Outcome(ref)
+func syncUnitOf(plan *pipeline.Scope, ref model.Reference) *target.Unit {
+	o := plan.Outcome(ref)
 	if o == nil {
 		return nil
 	}
@@ -80,7 +80,7 @@ func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
 	case len(o.RenderedInBase) > 0:
 		// The object is pruned by the nearest unit that the head still has.
 		u = o.RenderedInBase[0].Unit
-		for u.OtherSide == nil && u.ParentUnit != nil {
+		for !inBothRevisions(u) && u.ParentUnit != nil {
 			u = u.ParentUnit
 		}
 		u = u.OtherSide
@@ -88,7 +88,7 @@ func syncUnitOf(targetScope *pipeline.Scope, ref model.Reference) *target.Unit {
 	for u != nil && u.Kind == manifest.HelmRelease.Kind {
 		u = u.ParentUnit
 	}
-	if u == nil || u.Definition == nil {
+	if u == nil || !isControllerManaged(u) {
 		return nil
 	}
 	return u

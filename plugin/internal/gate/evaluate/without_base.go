@@ -8,12 +8,12 @@ import (
 // problemsWithoutBase keeps a gate without a base from passing input that configures machines but has
 // no pool, such as a HostedCluster or a ClusterClass alone. If the input has pools, their unknown
 // verdicts already fail the gate.
-func problemsWithoutBase(scopeResults []scopeResult) []model.Problem {
-	for _, sr := range scopeResults {
-		if len(sr.Pools()) > 0 {
+func problemsWithoutBase(mgmtResults []mgmtResult) []model.Problem {
+	for _, evaluated := range mgmtResults {
+		if len(evaluated.Pools()) > 0 {
 			continue
 		}
-		for _, o := range sr.sides.Desired.All() {
+		for _, o := range evaluated.mgmt.Desired.All() {
 			if kinds.ShapesMachines(o, nil) || kinds.IsNodeConfig(o) {
 				return []model.Problem{{
 					Message: "there is no base to compare " + o.Kind + " " + o.Name + " with",

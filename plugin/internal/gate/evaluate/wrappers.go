@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // A wrapper is an object that embeds manifests, such as an ExternalSecret or a Job's script.
@@ -28,13 +28,13 @@ const (
 	unaffectedPools
 )
 
-func classifyContents(c *objectChange, current scopeResult, all []scopeResult, options Options) wrapperContents {
+func classifyContents(c *objectChange, current mgmtResult, all []mgmtResult, options Options) wrapperContents {
 	switch {
 	case c.whyMayChange != "":
 		return unknownContents
 	case embedsOnlyPoolTemplates(c, current.templates(), all):
 		return poolTemplates
-	case c.action == updated && keepsMachines(current.sides, c, options):
+	case c.action == updated && keepsMachines(current.mgmt, c, options):
 		return unaffectedPools
 	}
 	return unknownContents
@@ -43,7 +43,7 @@ func classifyContents(c *objectChange, current scopeResult, all []scopeResult, o
 // embedsOnlyPoolTemplates reports whether a wrapper embeds only templates that no ClusterClass may use.
 // A pool rolls only if the name of its template changes, so an edit of the content is harmless. For a
 // ClusterClass it is not, because the topology controller copies the content into its Clusters.
-func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []scopeResult) bool {
+func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []mgmtResult) bool {
 	for _, wrapper := range []*model.Object{c.old, c.new} {
 		if wrapper == nil {
 			continue
@@ -56,7 +56,7 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []scopeResul
 				return false // its users are elsewhere, and may be classes
 			case wrapper == c.old && !use.embedded[link]:
 				return false // it may be deleted while its pool still uses it
-			case slices.ContainsFunc(all, func(sr scopeResult) bool { return sr.templates().classMayUse(link) }):
+			case slices.ContainsFunc(all, func(evaluated mgmtResult) bool { return evaluated.templates().classMayUse(link) }):
 				return false
 			}
 		}
@@ -79,9 +79,9 @@ func (u *templateUse) classMayUse(template kinds.Link) bool {
 	return u.hasUnknownClass || slices.ContainsFunc(u.ofClasses, template.Names)
 }
 
-func findTemplateUse(sides scope.Sides) *templateUse {
+func findTemplateUse(mgmt management.Cluster) *templateUse {
 	u := &templateUse{embedded: map[kinds.Link]bool{}}
-	for _, side := range []*model.Snapshot{sides.Desired, sides.Base} {
+	for _, side := range []*model.Snapshot{mgmt.Desired, mgmt.Base} {
 		if side == nil {
 			continue
 		}
@@ -90,9 +90,9 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			switch {
 			case owned, o.GroupKind() == manifest.ClusterClass:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
-			case lacksClassOf(sides, o):
+			case lacksClassOf(mgmt, o):
 				u.hasUnknownClass = true
-			case side != sides.Desired: // the rest counts only after the change
+			case side != mgmt.Desired: // the rest counts only after the change
 			case kinds.HasVerdict(o.GroupKind()):
 				u.ofPools = append(u.ofPools, manifest.References(o)...)
 			case !kinds.IsMachineAPIGroup(o.Group()):
@@ -100,19 +100,19 @@ func findTemplateUse(sides scope.Sides) *templateUse {
 			}
 		}
 	}
-	u.hasUnknownClass = u.hasUnknownClass || mayHaveClassOutsideSnapshots(sides)
+	u.hasUnknownClass = u.hasUnknownClass || mayHaveClassOutsideSnapshots(mgmt)
 	return u
 }
 
 // mayHaveClassOutsideSnapshots looks at what the snapshots lack: the Clusters that are not reported, and
 // the units that were not rendered.
-func mayHaveClassOutsideSnapshots(sides scope.Sides) bool {
-	for _, o := range sides.Delivery.Outcomes() {
-		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(sides, object) }) {
+func mayHaveClassOutsideSnapshots(mgmt management.Cluster) bool {
+	for _, o := range mgmt.SyncPlan.Outcomes() {
+		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(mgmt, object) }) {
 			return true
 		}
 	}
-	for _, unit := range sides.Change.Units.Head {
+	for _, unit := range mgmt.Change.Units.Head {
 		unseen := unit.Pending && !unit.IsAddOn()
 		if unseen && unit.Content.Has(manifest.Clusters|manifest.Machines) {
 			return true
@@ -121,9 +121,9 @@ func mayHaveClassOutsideSnapshots(sides scope.Sides) bool {
 	return false
 }
 
-func lacksClassOf(sides scope.Sides, o *model.Object) bool {
+func lacksClassOf(mgmt management.Cluster, o *model.Object) bool {
 	class := model.ClassOf(o)
-	return class.Name != "" && sides.Latest(class) == nil
+	return class.Name != "" && mgmt.Latest(class) == nil
 }
 
 func (u *templateUse) addWrapper(o *model.Object) {
@@ -149,7 +149,7 @@ func withoutMovedIntoWrappers(gone []*model.Object, templates func() *templateUs
 
 // keepsMachines reports whether the edit of a wrapper would replace no machine. It evaluates the
 // embedded manifests of both versions as an ordinary change.
-func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
+func keepsMachines(mgmt management.Cluster, c *objectChange, options Options) bool {
 	for _, f := range c.fields {
 		if f.path[0] == "metadata" && c.mayHaveEffect(f) {
 			return false
@@ -175,7 +175,7 @@ func keepsMachines(sides scope.Sides, c *objectChange, options Options) bool {
 		if !kinds.IsMachineAPIGroup(o.Group()) {
 			continue
 		}
-		if sides.Latest(o.Reference()) != nil {
+		if mgmt.Latest(o.Reference()) != nil {
 			return false // applying it again may undo what the other definition says
 		}
 		before.Add(old.manifests[i])

@@ -7,19 +7,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // conditionalCause returns a change that makes a pool roll, if every such change depends on an unknown
 // fact, such as the version of Helm.
-func conditionalCause(sides scope.Sides, r *rollout.Rollout, definition model.Reference) *apply.Outcome {
+func conditionalCause(mgmt management.Cluster, r *rollout.Rollout, definition model.Reference) *apply.Outcome {
 	if r.Rolls != rollout.Yes {
 		return nil
 	}
 
 	var first *apply.Outcome
 	for _, input := range slices.Concat([]model.Reference{definition}, r.Inputs) {
-		o := sides.Delivery.Outcome(input)
+		o := mgmt.SyncPlan.Outcome(input)
 		if o == nil || !o.Changes() {
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -29,13 +29,13 @@ type deletion struct {
 
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
-	targetScope *pipeline.Scope
-	refused     map[model.Reference]bool
+	plan    *pipeline.Scope
+	refused map[model.Reference]bool
 	// failingUnits are the units that deliver a refused object or pool.
 	failingUnits map[*target.Unit]bool
 }
 
-func newDeletions(targetScope *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
+func newDeletions(plan *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
 	refs := slices.Collect(maps.Keys(refused))
 	for _, p := range pools {
 		if p.Rolls == rollout.Refused {
@@ -45,17 +45,17 @@ func newDeletions(targetScope *pipeline.Scope, pools []verdict.Pool, refused map
 
 	failingUnits := map[*target.Unit]bool{}
 	for _, ref := range refs {
-		if o := targetScope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+		if o := plan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
 			failingUnits[o.RenderedInHead[0].Unit] = true
 		}
 	}
-	return deletions{targetScope: targetScope, refused: refused, failingUnits: failingUnits}
+	return deletions{plan: plan, refused: refused, failingUnits: failingUnits}
 }
 
 // deletionOfMachines finds the most certain deletion that deletes the machines of a pool: that of the pool
 // itself, of its Cluster, or of the infrastructure that they run on.
 func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
-	own := d.targetScope.Outcome(verdict.DefinitionOf(r))
+	own := d.plan.Outcome(verdict.DefinitionOf(r))
 	mostCertain := d.deletionOf(own, r.Rolls == rollout.Refused)
 	if own != nil && own.Action == apply.Create {
 		return mostCertain
@@ -68,7 +68,7 @@ func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 	}
 	for _, ref := range clusterAndInfrastructure {
 		const refusedByVerdict = false
-		if other := d.deletionOf(d.targetScope.Outcome(ref), refusedByVerdict); other.action > mostCertain.action {
+		if other := d.deletionOf(d.plan.Outcome(ref), refusedByVerdict); other.action > mostCertain.action {
 			mostCertain = other
 		}
 	}
@@ -84,7 +84,7 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 
 	refused := refusedByVerdict || d.refused[o.Reference]
 	switch {
-	case o.Action >= apply.Delete:
+	case syncplan.Deletes(o):
 		return deletion{o, o.Action, o.Why}
 	case !o.WhyDeletedIfRefused.IsZero() && refused:
 		return deletion{o, apply.Delete, o.WhyDeletedIfRefused}
@@ -115,18 +115,18 @@ func markDeleted(r verdict.Pool, cause deletion) {
 // markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
 // anyway, unless that is about a rollout which began before this change (UnderWay).
 func markMayBeDeleted(r verdict.Pool, cause deletion) {
-	revision := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why, Edits: deletionCause(cause.Outcome, cause.why)}
+	revised := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why, Edits: deletionCause(cause.Outcome, cause.why)}
 	needsApproval := r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
 	failsGate := r.Rolls == rollout.Refused || needsApproval
 	if !failsGate || r.UnderWay {
-		revision.Rolls = rollout.Unknown
-		revision.How = rollout.Deleted
-		r.Because = revision.Edits
+		revised.Rolls = rollout.Unknown
+		revised.How = rollout.Deleted
+		r.Because = revised.Edits
 		r.UnderWay = false
 	}
-	r.Revise(revision)
+	r.Revise(revised)
 
-	if last := scope.LastManifest(cause.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
+	if last := syncplan.LastManifest(cause.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
 		r.Machines = nil // an inventory gave only its name
 	}
 }
@@ -147,7 +147,7 @@ func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []mode
 
 // deletionCause points at the unit if that is removed, or else at the last place of the manifest.
 func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
-	last := scope.LastManifest(o)
+	last := syncplan.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
 	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
 		if u := o.RenderedInBase[0].Unit; u.Definition != nil && u.OtherSide == nil {
@@ -159,11 +159,11 @@ func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.
 // New machines may need them.
-func DeletedRequirements(targetScope *pipeline.Scope, lost LostUnits) []*model.Object {
+func DeletedRequirements(plan *pipeline.Scope, withoutOutput UnitsWithoutOutput) []*model.Object {
 	var out []*model.Object
-	for _, o := range targetScope.Outcomes() {
-		isRemoved := o.Action >= apply.MayDelete && len(o.Desired) == 0
-		if !isRemoved || lost.Hides(o) {
+	for _, o := range plan.Outcomes() {
+		isRemoved := syncplan.MayDelete(o) && len(o.Desired) == 0
+		if !isRemoved || withoutOutput.ExplainsAbsence(o) {
 			continue
 		}
 		if capacity.IsCountedKind(o.GroupKind) || slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {

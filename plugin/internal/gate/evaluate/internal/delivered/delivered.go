@@ -11,19 +11,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Input is what the rules said about one management cluster.
 type Input struct {
-	Sides scope.Sides
+	Mgmt management.Cluster
 	// Amend modifies Pools and RuleResult; read those of its Result afterwards.
 	Pools      []verdict.Pool
 	RuleResult model.Result
 	// Refused are the objects whose update the API server refuses.
-	Refused map[model.Reference]bool
-	Lost    LostUnits
+	Refused       map[model.Reference]bool
+	WithoutOutput UnitsWithoutOutput
 }
 
 // Result is the input after the amendments.
@@ -50,32 +50,32 @@ const removedID = "removed"
 
 // Amend corrects the verdicts of the pools by what Flux, Argo CD or Helm does to their objects.
 func Amend(in Input) Result {
-	sides := in.Sides
-	if len(sides.Delivery.Outcomes()) == 0 { // plain input is delivered by no tool
+	mgmt := in.Mgmt
+	if len(mgmt.SyncPlan.Outcomes()) == 0 { // plain input is delivered by no tool
 		return Result{Pools: in.Pools, RuleResult: in.RuleResult}
 	}
 
 	// The rules could only guess what becomes of a removed pool.
 	result := in.RuleResult
 	result.NotEvaluated = slices.DeleteFunc(result.NotEvaluated, func(n model.NotEvaluated) bool { return n.ID == removedID })
-	result.Findings = append(result.Findings, unstableObjects(sides)...)
-	result.Findings = append(result.Findings, lists.Map(HiddenSizes(sides), HiddenSize.Warning)...)
+	result.Findings = append(result.Findings, unstableObjects(mgmt)...)
+	result.Findings = append(result.Findings, lists.Map(HiddenSizes(mgmt), HiddenSize.Warning)...)
 
 	// Everything that may lose machines needs a verdict before it can be marked as deleted.
-	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(sides))
-	pools = in.Lost.withoutPools(sides.Delivery, pools)
-	nameHostedClusters(sides.Delivery, pools)
+	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(mgmt))
+	pools = in.WithoutOutput.withoutPools(mgmt.SyncPlan, pools)
+	nameHostedClusters(mgmt.SyncPlan, pools)
 
-	remarks, notes := reviseVerdicts(sides, pools, in.Refused)
+	remarks, notes := reviseVerdicts(mgmt, pools, in.Refused)
 	result.NotEvaluated = append(result.NotEvaluated, notes...)
-	remarks.Notes = keptPoolNotes(sides, pools)
-	return Result{Pools: withoutClustersLackingTopology(sides.Delivery, pools), RuleResult: result, Remarks: remarks}
+	remarks.Notes = keptPoolNotes(mgmt, pools)
+	return Result{Pools: withoutClustersLackingTopology(mgmt.SyncPlan, pools), RuleResult: result, Remarks: remarks}
 }
 
 // reviseVerdicts applies the first rule that fits to each pool, and returns a note for each that becomes unknown.
-func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
-	deletions := newDeletions(sides.Delivery, pools, refused)
-	hiddenChanges := hiddenChangesByUser(sides.Delivery)
+func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
+	deletions := newDeletions(mgmt.SyncPlan, pools, refused)
+	hiddenChanges := hiddenChangesByUser(mgmt.SyncPlan)
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
@@ -85,10 +85,10 @@ func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.R
 	var notes []model.NotEvaluated
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
-		outcome := sides.Delivery.Outcome(ref)
+		outcome := mgmt.SyncPlan.Outcome(ref)
 		deletion := deletions.deletionOfMachines(p.Rollout)
 		hiddenChange := hiddenChanges[ref]
-		conditional := conditionalCause(sides, p.Rollout, ref)
+		conditional := conditionalCause(mgmt, p.Rollout, ref)
 
 		switch {
 		case deletion.action >= apply.Delete:
@@ -106,7 +106,7 @@ func reviseVerdicts(sides scope.Sides, pools []verdict.Pool, refused map[model.R
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
 			remarks.Remedies[ref] = conditional.Condition.Remedy
 			notes = append(notes, conditionNote(conditional))
-		case p.Rolls == rollout.Unknown && cannotRoll(sides, p.Rollout, outcome):
+		case p.Rolls == rollout.Unknown && cannotRoll(mgmt, p.Rollout, outcome):
 			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: wording.Unstored("it is new, or none of its inputs changed")})
 		}
 	}

@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -20,13 +21,13 @@ const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin
 // template takes its image from an encrypted value whose ciphertext changes, both sides show the same
 // placeholder, and the template's Outcome has a WhyMayChange. The result maps each object that depends on
 // the template, such as its pool, to that Outcome.
-func hiddenChangesByUser(targetScope *pipeline.Scope) map[model.Reference]*apply.Outcome {
+func hiddenChangesByUser(plan *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byUser := map[model.Reference]*apply.Outcome{}
-	for _, o := range targetScope.Outcomes() {
+	for _, o := range plan.Outcomes() {
 		if o.WhyMayChange.IsZero() {
 			continue
 		}
-		for user := range targetScope.Dependencies().Users(o.Reference) {
+		for user := range plan.Dependencies().Users(o.Reference) {
 			byUser[user] = cmp.Or(byUser[user], o)
 		}
 	}
@@ -42,11 +43,11 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 }
 
 // unstableObjects reports the objects that differ on every render.
-func unstableObjects(sides scope.Sides) []model.Finding {
+func unstableObjects(mgmt management.Cluster) []model.Finding {
 	var out []model.Finding
-	for _, o := range sides.Delivery.Outcomes() {
-		if o.UnstableField != nil && isReported(sides, o) {
-			out = append(out, delivery.Unstable(scope.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason.String()))
+	for _, o := range mgmt.SyncPlan.Outcomes() {
+		if o.UnstableField != nil && isReported(mgmt, o) {
+			out = append(out, delivery.Unstable(syncplan.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason.String()))
 		}
 	}
 	return out
@@ -60,11 +61,11 @@ type HiddenSize struct {
 
 // HiddenSizes lists such fields of the selected objects. Those objects look unchanged, so isReported
 // would drop them under --changed-only.
-func HiddenSizes(sides scope.Sides) []HiddenSize {
+func HiddenSizes(mgmt management.Cluster) []HiddenSize {
 	var out []HiddenSize
-	for _, o := range sides.Delivery.Outcomes() {
+	for _, o := range mgmt.SyncPlan.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
-			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && sides.Selects(scope.LastManifest(o)) {
+			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && mgmt.Selects(syncplan.LastManifest(o)) {
 				out = append(out, HiddenSize{Outcome: o, Field: field})
 			}
 		}
@@ -74,7 +75,7 @@ func HiddenSizes(sides scope.Sides) []HiddenSize {
 
 // Warning returns the finding that says that the pool may be scaled down.
 func (h HiddenSize) Warning() model.Finding {
-	return delivery.HiddenSize(scope.LastManifest(h.Outcome), h.Field)
+	return delivery.HiddenSize(syncplan.LastManifest(h.Outcome), h.Field)
 }
 
 // claimsMachinesStay reports whether a verdict says that existing machines stay, which an unreadable
@@ -96,17 +97,17 @@ func certainlyNew(o *apply.Outcome) bool {
 // cannotRoll reports whether an unknown verdict can safely become "no". Between two git revisions, that
 // is so if none of the pool's inputs changed, or if the pool is new and has placeholders, which made
 // its verdict unknown.
-func cannotRoll(sides scope.Sides, r *rollout.Rollout, outcome *apply.Outcome) bool {
+func cannotRoll(mgmt management.Cluster, r *rollout.Rollout, outcome *apply.Outcome) bool {
 	switch {
-	case outcome == nil, !sides.Change.ComparesRevisions():
+	case outcome == nil, !mgmt.Change.ComparesRevisions():
 		return false
 	case certainlyNew(outcome):
 		return len(outcome.Desired[0].Placeholders) > 0
-	case sides.Delivery.IsAffected(outcome.Reference):
+	case mgmt.SyncPlan.IsAffected(outcome.Reference):
 		return false
 	}
 	for _, input := range r.Inputs {
-		if o := sides.Delivery.Outcome(input); o != nil && o.Changes() {
+		if o := mgmt.SyncPlan.Outcome(input); o != nil && o.Changes() {
 			return false
 		}
 	}

@@ -9,12 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// LostUnits are units of the head that render only in the base, as when the cache has the old
+// UnitsWithoutOutput are units of the head that render only in the base, as when the cache has the old
 // version of a chart. They fail the gate in place of their objects, which look removed.
-type LostUnits map[*target.Unit]bool
+type UnitsWithoutOutput map[*target.Unit]bool
 
-// Hides reports whether an object looks removed only because one of the units has no output.
-func (lost LostUnits) Hides(o *apply.Outcome) bool {
+// ExplainsAbsence reports whether an object looks removed only because one of the units has no output.
+func (withoutOutput UnitsWithoutOutput) ExplainsAbsence(o *apply.Outcome) bool {
 	if o == nil || o.Action != apply.MayDelete {
 		return false
 	}
@@ -23,19 +23,21 @@ func (lost LostUnits) Hides(o *apply.Outcome) bool {
 	}
 
 	u := o.RenderedInBase[0].Unit
-	if lost[target.HiddenBy(u)] {
+	if withoutOutput[target.HiddenBy(u)] {
 		return true
 	}
 	for u.OtherSide == nil && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
-	return lost[u.OtherSide]
+	return withoutOutput[u.OtherSide]
 }
 
 // withoutPools drops the pools of the lost units. Otherwise approving a unit would approve their deletion.
-func (lost LostUnits) withoutPools(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
-	if len(lost) == 0 {
+func (withoutOutput UnitsWithoutOutput) withoutPools(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+	if len(withoutOutput) == 0 {
 		return pools
 	}
-	return slices.DeleteFunc(pools, func(p verdict.Pool) bool { return lost.Hides(targetScope.Outcome(verdict.DefinitionOf(p.Rollout))) })
+	return slices.DeleteFunc(pools, func(p verdict.Pool) bool {
+		return withoutOutput.ExplainsAbsence(plan.Outcome(verdict.DefinitionOf(p.Rollout)))
+	})
 }

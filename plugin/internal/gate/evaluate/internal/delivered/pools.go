@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -23,20 +24,20 @@ import (
 //
 // An Outcome says what the sync does to one object. Its actions from MayDelete on may delete the object.
 
-func isReported(sides scope.Sides, o *apply.Outcome) bool {
-	object := scope.LastManifest(o)
-	return object != nil && sides.Reports(object)
+func isReported(mgmt management.Cluster, o *apply.Outcome) bool {
+	object := syncplan.LastManifest(o)
+	return object != nil && mgmt.ShouldReport(object)
 }
 
 // verdictsForDeletedObjects gives a verdict to each deleted object with machines for which the rules have none.
-func verdictsForDeletedObjects(sides scope.Sides) []verdict.Pool {
+func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 	var out []verdict.Pool
-	for _, o := range sides.Delivery.Outcomes() {
+	for _, o := range mgmt.SyncPlan.Outcomes() {
 		switch {
-		case o.Action < apply.MayDelete, !isReported(sides, o):
+		case !syncplan.MayDelete(o), !isReported(mgmt, o):
 		case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
-			out = append(out, verdict.OfNodePool(removedNodePool(o), sides.Desired, sides.Base))
-		case hasMachinesWithoutVerdict(sides.Delivery, o):
+			out = append(out, verdict.OfNodePool(removedNodePool(o), mgmt.Desired, mgmt.Base))
+		case hasMachinesWithoutVerdict(mgmt.SyncPlan, o):
 			out = append(out, newVerdict(o))
 		}
 	}
@@ -45,19 +46,19 @@ func verdictsForDeletedObjects(sides scope.Sides) []verdict.Pool {
 
 func removedNodePool(o *apply.Outcome) predict.Change {
 	removed := predict.Change{Namespace: o.Namespace, Name: o.Name, Change: predict.Removed}
-	if object := scope.LastManifest(o); !object.Rendered() || !o.IgnoresSize() {
+	if object := syncplan.LastManifest(o); management.CameFromAPIServer(object) || !o.IgnoresSize() {
 		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
 	}
 	return removed
 }
 
 // hasMachinesWithoutVerdict reports whether an object has machines that no verdict covers.
-func hasMachinesWithoutVerdict(targetScope *pipeline.Scope, o *apply.Outcome) bool {
+func hasMachinesWithoutVerdict(plan *pipeline.Scope, o *apply.Outcome) bool {
 	if o.GroupKind != manifest.HostedCluster {
 		return kinds.RoleOf(o.GroupKind) == kinds.Machine
 	}
-	for user := range targetScope.Dependencies().Users(o.Reference) {
-		if user.GroupKind == manifest.NodePool && targetScope.Outcome(user) != nil {
+	for user := range plan.Dependencies().Users(o.Reference) {
+		if user.GroupKind == manifest.NodePool && plan.Outcome(user) != nil {
 			return false
 		}
 	}
@@ -65,7 +66,7 @@ func hasMachinesWithoutVerdict(targetScope *pipeline.Scope, o *apply.Outcome) bo
 }
 
 func newVerdict(o *apply.Outcome) verdict.Pool {
-	object := scope.LastManifest(o)
+	object := syncplan.LastManifest(o)
 	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
 	r := &rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}
 	if kinds.RoleOf(o.GroupKind) == kinds.Machine {
@@ -75,20 +76,20 @@ func newVerdict(o *apply.Outcome) verdict.Pool {
 }
 
 // nameHostedClusters fills in the cluster of removed NodePools, which neither snapshot has.
-func nameHostedClusters(targetScope *pipeline.Scope, pools []verdict.Pool) {
+func nameHostedClusters(plan *pipeline.Scope, pools []verdict.Pool) {
 	for _, p := range pools {
 		if !p.IsNodePool() || p.Cluster != "" {
 			continue
 		}
-		if own := targetScope.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
-			p.Cluster = scope.LastManifest(own).Find("spec", "clusterName").Text()
+		if own := plan.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
+			p.Cluster = syncplan.LastManifest(own).Find("spec", "clusterName").Text()
 		}
 	}
 }
 
 // keptPoolNotes names the pools that stay in the cluster without a manifest, unless they are deleted
 // with their owner.
-func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
+func keptPoolNotes(mgmt management.Cluster, pools []verdict.Pool) []string {
 	deleted := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.How == rollout.Deleted {
@@ -97,11 +98,11 @@ func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
 	}
 
 	var notes []string
-	for _, o := range sides.Delivery.Outcomes() {
+	for _, o := range mgmt.SyncPlan.Outcomes() {
 		if o.Action != apply.Keep || deleted[o.Reference] {
 			continue
 		}
-		if kinds.HasVerdict(o.GroupKind) && isReported(sides, o) {
+		if kinds.HasVerdict(o.GroupKind) && isReported(mgmt, o) {
 			notes = append(notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why.String()+". It would still be deleted by "+o.DeletedLaterBy()+".")
 		}
 	}
@@ -110,7 +111,7 @@ func keptPoolNotes(sides scope.Sides, pools []verdict.Pool) []string {
 
 // withoutClustersLackingTopology drops the verdict of a Cluster without a topology if its pools are listed, since
 // it has no other machines.
-func withoutClustersLackingTopology(targetScope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+func withoutClustersLackingTopology(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	hasPools := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.Kind != manifest.Cluster.Kind {
@@ -122,7 +123,7 @@ func withoutClustersLackingTopology(targetScope *pipeline.Scope, pools []verdict
 		if p.Kind != manifest.Cluster.Kind || !hasPools[verdict.ClusterOf(p.Rollout)] {
 			return false
 		}
-		o := targetScope.Outcome(verdict.ClusterOf(p.Rollout))
+		o := plan.Outcome(verdict.ClusterOf(p.Rollout))
 		if o == nil || len(o.Old) == 0 {
 			return false
 		}

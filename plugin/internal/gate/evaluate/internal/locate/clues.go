@@ -31,13 +31,13 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 	}
 	for _, o := range outcomes {
 		if r.How == rollout.Deleted && len(o.RenderedInBase) > 0 {
-			c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(o.RenderedInBase[0].Origin.File))
+			c.deletedFiles = append(c.deletedFiles, l.mgmt.Change.WithoutRevision(o.RenderedInBase[0].Origin.File))
 			for u := o.RenderedInBase[0].Unit; u != nil && u.Definition != nil; u = u.ParentUnit {
-				c.deletedFiles = append(c.deletedFiles, l.sides.Change.WithoutRevision(u.Definition.Origin.File))
+				c.deletedFiles = append(c.deletedFiles, l.mgmt.Change.WithoutRevision(u.Definition.Origin.File))
 			}
 		}
 		onBothSides := len(o.RenderedInHead) > 0 && len(o.RenderedInBase) > 0
-		if onBothSides && o.RenderedInHead[0].Origin.File != l.sides.Change.WithoutRevision(o.RenderedInBase[0].Origin.File) {
+		if onBothSides && o.RenderedInHead[0].Origin.File != l.mgmt.Change.WithoutRevision(o.RenderedInBase[0].Origin.File) {
 			c.movedToFiles = append(c.movedToFiles, o.RenderedInHead[0].Origin.File)
 		}
 	}

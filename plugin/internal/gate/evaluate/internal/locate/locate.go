@@ -24,23 +24,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Locator finds positions for one management cluster. It is not safe for concurrent use.
 type Locator struct {
-	sides scope.Sides
+	mgmt  management.Cluster
 	diffs *fileDiffs
 	// refined caches refineInString. Even a fleet has few distinct causes.
 	refined map[model.Position]model.Position
 }
 
 // New returns a Locator that compares files only when it needs them.
-func New(sides scope.Sides) *Locator {
+func New(mgmt management.Cluster) *Locator {
 	return &Locator{
-		sides:   sides,
-		diffs:   &fileDiffs{files: sides.Change.Files, diffs: map[string]*fileDiff{}},
+		mgmt:    mgmt,
+		diffs:   &fileDiffs{files: mgmt.Change.Files, diffs: map[string]*fileDiff{}},
 		refined: map[model.Position]model.Position{},
 	}
 }
@@ -50,7 +50,7 @@ func New(sides scope.Sides) *Locator {
 func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 	causes := r.Because
 	for i, cause := range r.Because {
-		if l.sides.Change.ComparesRevisions() && !l.inDiff(cause.Position) {
+		if l.mgmt.Change.ComparesRevisions() && !l.inDiff(cause.Position) {
 			cause.Position = l.likeliestEdit(r, cause)
 		}
 
@@ -76,9 +76,9 @@ func (l *Locator) FindingPosition(f *model.Finding) model.Position {
 // editBehind returns the edited line that causes a finding. If the field itself is not edited, its own
 // line is kept, as that is the one to correct.
 func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Position {
-	o := l.sides.Delivery.Outcome(ref)
+	o := l.mgmt.SyncPlan.Outcome(ref)
 	changes := o != nil && o.Changes()
-	if !l.sides.Change.ComparesRevisions() || !changes {
+	if !l.mgmt.Change.ComparesRevisions() || !changes {
 		return f.Position
 	}
 	from := strings.TrimSpace(valuesAt(o.Old, f.Field))
@@ -100,7 +100,7 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 // GateFindings moves the gate's findings to an edited line, for the pools whose findings may still
 // point at their manifest: NodePools, and pools that have a reason as text but no list of causes.
 func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
-	if !l.sides.Change.ComparesRevisions() {
+	if !l.mgmt.Change.ComparesRevisions() {
 		return findings
 	}
 	toLocate := map[model.ObjectRef]*rollout.Rollout{}
@@ -131,7 +131,7 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 }
 
 func (l *Locator) inDiff(at model.Position) bool {
-	_, changed := l.sides.Change.Files[l.sides.Change.WithoutRevision(at.File)]
+	_, changed := l.mgmt.Change.Files[l.mgmt.Change.WithoutRevision(at.File)]
 	return changed
 }
 
@@ -143,7 +143,7 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.P
 	clues := l.cluesOf(r, cause, outcomes)
 	files := lists.Filter(l.sourceFiles(outcomes), func(file string) bool { return l.inDiff(model.Position{File: file}) })
 	if len(files) == 0 {
-		files = l.ignoreFilesAbove(l.sides.Change.WithoutRevision(cause.File))
+		files = l.ignoreFilesAbove(l.mgmt.Change.WithoutRevision(cause.File))
 	}
 
 	best := cause.Position
@@ -168,7 +168,7 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.P
 func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	var out []*apply.Outcome
 	for i, ref := range lists.Distinct(slices.Concat([]model.Reference{verdict.DefinitionOf(r), verdict.ClusterOf(r)}, r.Inputs)) {
-		o := l.sides.Delivery.Outcome(ref)
+		o := l.mgmt.SyncPlan.Outcome(ref)
 		if o == nil {
 			continue
 		}
@@ -200,13 +200,13 @@ func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 			units = append(units, u.OtherSide, u.ParentUnit)
 		}
 	}
-	return lists.Distinct(lists.Map(files, l.sides.Change.WithoutRevision))
+	return lists.Distinct(lists.Map(files, l.mgmt.Change.WithoutRevision))
 }
 
 // ignoreFilesAbove lists the changed .sourceignore files that can remove a file from Flux's source. No
 // unit counts them among its inputs.
 func (l *Locator) ignoreFilesAbove(file string) []string {
-	return lists.Filter(slices.Sorted(maps.Keys(l.sides.Change.Files)), func(name string) bool {
+	return lists.Filter(slices.Sorted(maps.Keys(l.mgmt.Change.Files)), func(name string) bool {
 		folder, base := path.Split(name)
 		return base == ".sourceignore" && strings.HasPrefix(file, folder)
 	})

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // refineInString moves the position of a cause from the start of a multi-line string, such as the line
@@ -21,7 +21,7 @@ func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference
 	if at.Line == 0 {
 		return at
 	}
-	if file, changed := l.sides.Change.Files[at.File]; changed && l.sides.Change.ComparesRevisions() {
+	if file, changed := l.mgmt.Change.Files[at.File]; changed && l.mgmt.Change.ComparesRevisions() {
 		return l.diffs.firstEditInText(at, file)
 	}
 	return l.firstEditInLiteralBlock(cause, objects)
@@ -32,8 +32,8 @@ func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference
 func (l *Locator) firstEditInLiteralBlock(cause rollout.Cause, objects []model.Reference) model.Position {
 	at := cause.Position
 	for _, ref := range objects {
-		old := scope.Find(ref, l.sides.Base)
-		now := scope.Find(ref, l.sides.Written)
+		old := l.mgmt.FindInBase(ref)
+		now := management.Find(ref, l.mgmt.Written)
 		if old == nil || now == nil {
 			continue
 		}

@@ -12,19 +12,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Trace returns the causes of a pool's rollout, and moves those in templated output to the edited line.
 // A template does not say where a value came from, so Trace looks for the value among the edited lines.
 // If the chart's version changes, it adds that to the explanation (Via) of the cause.
 func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
-	outcomes := l.sides.Delivery.Outcomes()
+	outcomes := l.mgmt.SyncPlan.Outcomes()
 	if len(outcomes) == 0 || len(r.Because) == 0 {
 		return r.Because
 	}
 
-	pool := l.sides.Delivery.Outcome(verdict.DefinitionOf(r))
+	pool := l.mgmt.OutcomeOfPool(r)
 	causes := slices.Clone(r.Because) // equal Clusters share this slice
 	for i, cause := range causes {
 		u := templatingUnit(cause, pool, outcomes)
@@ -129,8 +128,8 @@ func inPinnedRevision(u *target.Unit, cause rollout.Cause) bool {
 func sourcesOf(u *render.Unit) []string {
 	files := slices.Clone(u.InputFiles)
 	slices.Reverse(files) // values files are read after the chart
-	for _, provider := range u.Providers {
-		files = append(files, provider.InputFiles...)
+	for _, supplier := range u.Providers {
+		files = append(files, supplier.InputFiles...)
 	}
 	if u.Definition != nil {
 		files = append(u.Definition.Files(), files...)

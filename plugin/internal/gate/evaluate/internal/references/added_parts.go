@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -36,16 +35,16 @@ func (s addedPart) reason() wording.Reason {
 // missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
 // themselves.
 func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
-	sides := f.Sides
+	mgmt := f.Mgmt
 	ref := part.Reference
 	switch {
-	case scope.Find(ref, sides.Base) != nil, scope.Find(ref, sides.Desired) == nil:
+	case mgmt.FindInBase(ref) != nil, mgmt.FindInDesired(ref) == nil:
 		return false
 	case from.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
 		return false
-	case !sides.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
+	case !mgmt.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
 		return false // the base does not show that it was missing
-	case part.HasForeignGroup() && !sides.Change.Live && !sides.Change.ComparesRevisions():
+	case part.HasForeignGroup() && !mgmt.Change.Live && !mgmt.Change.ComparesRevisions():
 		return false // a snapshot leaves out such kinds
 	}
 	return !f.baseIndex().mayContain(from, ref) && !f.baseIndex().embeds(ref)
@@ -68,7 +67,7 @@ func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEv
 	for _, s := range added {
 		p, hasVerdict := verdicts[s.from.Reference()]
 		if !hasVerdict {
-			if !f.Sides.NeedsVerdict(s.from) {
+			if !f.Mgmt.NeedsVerdict(s.from) {
 				continue
 			}
 			p = f.newVerdict(s.from)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 // objectIndex finds objects on one side of a change that a reference may mean, although none has its exact name.
@@ -87,12 +87,12 @@ func partialKeys(role kinds.Role, ref model.Reference) []partialKey {
 	}
 }
 
-func findUnused(sides scope.Sides) unusedObjects {
-	used := kinds.NewRequired(kinds.ObjectsWithParts(sides.Desired))
+func findUnused(mgmt management.Cluster) unusedObjects {
+	used := kinds.NewRequired(kinds.ObjectsWithParts(mgmt.Desired))
 	out := unusedObjects{}
-	for _, o := range sides.Desired.All() {
+	for _, o := range mgmt.Desired.All() {
 		ref := o.Reference()
-		if used.Has(ref) || !sides.IsNew(ref) {
+		if used.Has(ref) || !mgmt.IsNew(ref) {
 			continue
 		}
 		for _, key := range partialKeys(kinds.RoleOfPart(ref.GroupKind), ref) {

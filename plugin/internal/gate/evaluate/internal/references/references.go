@@ -30,7 +30,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -39,11 +40,11 @@ type Unrendered struct{ Head, Base bool }
 
 // Input is one management cluster, after package delivered has amended its verdicts.
 type Input struct {
-	Sides scope.Sides
+	Mgmt management.Cluster
 	// Follow modifies Pools; read those of its Result afterwards.
-	Pools      []verdict.Pool
-	Lost       delivered.LostUnits
-	Unrendered Unrendered
+	Pools         []verdict.Pool
+	WithoutOutput delivered.UnitsWithoutOutput
+	Unrendered    Unrendered
 	// IsGated is true if the user has set a limit such as --require-approval.
 	IsGated bool
 }
@@ -65,18 +66,18 @@ type follower struct {
 
 // Follow looks at each reference that exists after the change.
 func Follow(in Input) Result {
-	sides := in.Sides
+	mgmt := in.Mgmt
 	f := &follower{Input: in}
-	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Base) })
-	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(sides.Desired) })
-	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(sides) })
+	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Base) })
+	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Desired) })
+	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(mgmt) })
 	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
-	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(sides) })
+	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(mgmt) })
 
 	var found model.Result
 	var added []addedPart
 	for _, from := range f.referrers() {
-		old := kinds.Parts(scope.Find(from.Reference(), sides.Base))
+		old := kinds.Parts(mgmt.FindInBase(from.Reference()))
 		for _, part := range kinds.Parts(from) {
 			isNew := !kinds.ContainsPart(old, part.Reference)
 			if u, broken := f.unresolved(from, part, isNew); broken {
@@ -95,9 +96,9 @@ func Follow(in Input) Result {
 // referrers lists the reported objects with hand-written references, as they are after the change.
 func (f *follower) referrers() []*model.Object {
 	var out []*model.Object
-	for _, o := range kinds.ObjectsWithParts(f.Sides.Desired, f.Sides.Base) {
-		isLatest := f.Sides.Latest(o.Reference()) == o
-		if !hasGeneratedReferences(o) && !f.Sides.IsUnaffected(o.Reference()) && isLatest && f.Sides.Reports(o) {
+	for _, o := range kinds.ObjectsWithParts(f.Mgmt.Desired, f.Mgmt.Base) {
+		isLatest := f.Mgmt.Latest(o.Reference()) == o
+		if !hasGeneratedReferences(o) && !f.Mgmt.IsUnaffected(o.Reference()) && isLatest && f.Mgmt.ShouldReport(o) {
 			out = append(out, o)
 		}
 	}
@@ -121,13 +122,13 @@ func (f *follower) isBeingDeleted(o *model.Object) bool {
 	}
 
 	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
-	return isRemoved(f.Sides.Delivery.Outcome(o.Reference())) || isRemoved(f.Sides.Delivery.Outcome(cluster))
+	return isRemoved(f.Mgmt.SyncPlan.Outcome(o.Reference())) || isRemoved(f.Mgmt.SyncPlan.Outcome(cluster))
 }
 
 // isRemoved reports whether an object may be deleted for good. It is false for one that moves to
 // another unit, which creates it again. The outcome may be nil.
 func isRemoved(o *apply.Outcome) bool {
-	if o == nil || o.Action < apply.MayDelete {
+	if !syncplan.MayDelete(o) {
 		return false
 	}
 	return len(o.Desired) == 0 || o.DeletedWithContainer()
@@ -143,25 +144,25 @@ func deletedPools(pools []verdict.Pool) map[model.Reference]bool {
 	return out
 }
 
-func findClusters(sides scope.Sides) model.Clusters {
-	if sides.Base == nil {
-		return model.FindClusters(sides.Desired)
+func findClusters(mgmt management.Cluster) model.Clusters {
+	if mgmt.Base == nil {
+		return model.FindClusters(mgmt.Desired)
 	}
-	return model.FindClusters(sides.Base.With(sides.Delivery.RemovedPools...), sides.Desired)
+	return model.FindClusters(mgmt.Base.With(mgmt.SyncPlan.RemovedPools...), mgmt.Desired)
 }
 
 func (f *follower) baseReadWasRefused(gk model.GroupKind) bool {
-	if f.Sides.Base == nil {
+	if f.Mgmt.Base == nil {
 		return false
 	}
-	return slices.ContainsFunc(f.Sides.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
+	return slices.ContainsFunc(f.Mgmt.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
 }
 
 // clusterLacks reports whether an object that the base lacks is known not to be in the cluster.
 func (f *follower) clusterLacks(ref model.Reference) bool {
-	change := f.Sides.Change
+	change := f.Mgmt.Change
 	if change.Live {
 		return true
 	}
-	return change.BaseIsPlain() && f.Sides.Base.Complete(ref.GroupKind, ref.Namespace)
+	return change.BaseIsPlain() && f.Mgmt.Base.Complete(ref.GroupKind, ref.Namespace)
 }

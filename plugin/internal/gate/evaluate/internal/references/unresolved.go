@@ -9,17 +9,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // unresolved checks the reference of the object `from` to a part, such as its template. It returns true
 // if the change deletes the part, or adds a reference (isNew) to a part that does not exist.
 func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
-	outcome := f.Sides.Delivery.Outcome(part.Reference)
+	outcome := f.Mgmt.SyncPlan.Outcome(part.Reference)
 	switch {
 	case isRemoved(outcome):
 		return f.checkPruned(from, part, outcome)
-	case isNew && f.Sides.Latest(part.Reference) == nil:
+	case isNew && f.Mgmt.Latest(part.Reference) == nil:
 		return f.checkDangling(from, part)
 	}
 	return delivery.Unresolved{}, false
@@ -30,13 +30,13 @@ func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *app
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
-	case f.Lost.Hides(outcome):
+	case f.WithoutOutput.ExplainsAbsence(outcome):
 		return delivery.Unresolved{}, false // it only looks removed, because its unit does not render
 	case f.isBeingDeleted(from), f.headIndex().embeds(part.Reference):
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: scope.First(outcome.Old), Similar: f.unused().findSimilar(part)}
+	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: f.unused().findSimilar(part)}
 	if f.mayOutlivePruning(from, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	}
@@ -91,8 +91,8 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 // resolvedInBaseRevision reports whether a reference named an object of the repository before it was edited.
 // The author has then probably forgotten to commit the new object.
 func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) bool {
-	old := scope.Find(from.Reference(), f.Sides.Base)
-	if old == nil || !f.Sides.Change.ComparesRevisions() {
+	old := f.Mgmt.FindInBase(from.Reference())
+	if old == nil || !f.Mgmt.Change.ComparesRevisions() {
 		return false
 	}
 
@@ -103,7 +103,7 @@ func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) b
 		if old.APIVersion != from.APIVersion { // references have other paths in another API version
 			isSameReference = earlier.GroupKind == part.GroupKind
 		}
-		return isSameReference && scope.Find(earlier.Reference, f.Sides.Base) != nil
+		return isSameReference && f.Mgmt.FindInBase(earlier.Reference) != nil
 	})
 }
 
@@ -113,7 +113,7 @@ func (f *follower) hasUnknownName(from *model.Object, part kinds.Part) bool {
 		return true
 	}
 
-	outcome := f.Sides.Delivery.Outcome(from.Reference())
+	outcome := f.Mgmt.SyncPlan.Outcome(from.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}
@@ -135,24 +135,24 @@ func (f *follower) kindMayBeUnread(gk model.GroupKind) bool {
 	if gk.Group == "" || kinds.IsMachineAPIGroup(gk.Group) {
 		return false
 	}
-	return len(f.Sides.Desired.List(gk, "")) == 0
+	return len(f.Mgmt.Desired.List(gk, "")) == 0
 }
 
 // inputHasOtherParts reports whether the input is where the parts of an object are kept. Between two
 // revisions, the parts that the object had in the base count too.
 func (f *follower) inputHasOtherParts(from *model.Object) bool {
-	sides := f.Sides
+	mgmt := f.Mgmt
 	for _, part := range kinds.Parts(from) {
-		if scope.Find(part.Reference, sides.Desired) != nil {
+		if mgmt.FindInDesired(part.Reference) != nil {
 			return true
 		}
 	}
-	if !sides.Change.ComparesRevisions() {
+	if !mgmt.Change.ComparesRevisions() {
 		return false
 	}
 
-	for _, part := range kinds.Parts(scope.Find(from.Reference(), sides.Base)) {
-		if scope.Find(part.Reference, sides.Base) != nil {
+	for _, part := range kinds.Parts(mgmt.FindInBase(from.Reference())) {
+		if mgmt.FindInBase(part.Reference) != nil {
 			return true
 		}
 	}

@@ -15,11 +15,11 @@ const maxAlternatives = 8
 // it gets the verdict of its first definition.
 func RunWithAlternatives(in Input) Output {
 	result := Run(in)
-	headCopies := in.Sides.Desired.Copies()
+	headCopies := in.Mgmt.Desired.Copies()
 	if len(headCopies) == 0 {
 		return result
 	}
-	baseCopies := in.Sides.Base.Copies()
+	baseCopies := in.Mgmt.Base.Copies()
 
 	rollingByDefinitionCount := map[int]map[verdict.Key]verdict.Pool{}
 	for i, p := range result.Pools {
@@ -52,9 +52,9 @@ func runEachDefinition(in Input, count int) []Output {
 	answers := make([]Output, count)
 	for i := range answers {
 		narrowed := in
-		narrowed.Sides.Desired = withDefinition(in.Sides.Desired, i, count)
-		narrowed.Sides.Base = withDefinition(in.Sides.Base, i, count)
-		narrowed.Resize = size.NewReader(narrowed.Sides).Resize
+		narrowed.Mgmt.Desired = withDefinition(in.Mgmt.Desired, i, count)
+		narrowed.Mgmt.Base = withDefinition(in.Mgmt.Base, i, count)
+		narrowed.Resize = size.NewReader(narrowed.Mgmt).Resize
 		narrowed.Admission = Admission{CRDs: in.Admission.CRDs}
 		if i == 0 { // a refusal is about the first definition
 			narrowed.Admission.Rejected = in.Admission.Rejected

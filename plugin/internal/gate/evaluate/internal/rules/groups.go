@@ -15,7 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -29,24 +29,24 @@ type groupResults struct {
 
 // runGroups runs the selected groups of rules on the base and desired state of one management cluster.
 func runGroups(in Input) groupResults {
-	sides := in.Sides
+	mgmt := in.Mgmt
 	var out groupResults
 	var found model.Result
 
 	if in.Groups.Has("topology") {
-		out.clusters, found = evaluateTopologies(sides, in.Config, in.Admission.CRDs)
+		out.clusters, found = evaluateTopologies(mgmt, in.Config, in.Admission.CRDs)
 		out.Merge(found)
 		out.rollouts, found = evaluateRollouts(in, out.clusters)
 		out.Merge(found)
 	}
 	if in.Groups.Has("machinepool") {
-		found = poolmanifest.Evaluate(&poolmanifest.Input{New: sides.Desired, Base: sides.Base, Clock: in.Now, ClockKnown: in.NowGiven})
-		out.Merge(sides.OnlyReported(found, sides.Desired))
+		found = poolmanifest.Evaluate(&poolmanifest.Input{New: mgmt.Desired, Base: mgmt.Base, Clock: in.Now, ClockKnown: in.NowGiven})
+		out.Merge(mgmt.OnlyReported(found, mgmt.Desired))
 	}
 	if in.Groups.Has("nodepool") {
-		out.nodePools, found = evaluateNodePools(sides, in.Admission.Rejected, in.Now)
+		out.nodePools, found = evaluateNodePools(mgmt, in.Admission.Rejected, in.Now)
 		out.Merge(found)
-		out.Merge(checkNodePoolManifests(sides, in.Now))
+		out.Merge(checkNodePoolManifests(mgmt, in.Now))
 	}
 
 	out.Findings = rollout.Join(out.Findings)
@@ -55,8 +55,8 @@ func runGroups(in Input) groupResults {
 
 // evaluateTopologies checks the version changes of each Cluster with a topology, and returns whether it
 // is admitted.
-func evaluateTopologies(sides scope.Sides, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
-	in := topology.Input{Settings: config.Settings, New: sides.Desired, Base: sides.Base, Live: sides.Change.Live, BaseUnknown: config.BaseUnknown}
+func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
+	in := topology.Input{Settings: config.Settings, New: mgmt.Desired, Base: mgmt.Base, Live: mgmt.Change.Live, BaseUnknown: config.BaseUnknown}
 	if in.Base != nil {
 		in.Base = withCRDs(in.Base, crds)
 	} else {
@@ -65,10 +65,10 @@ func evaluateTopologies(sides scope.Sides, config Config, crds []*model.Object) 
 
 	var changes []*topology.Change
 	for _, c := range topology.Changes(in) {
-		if !sides.Reports(c.New.Object) {
+		if !mgmt.ShouldReport(c.New.Object) {
 			continue
 		}
-		if sides.IncludeAffected || c.Reported() {
+		if mgmt.IncludeAffected || c.Reported() {
 			changes = append(changes, c)
 		}
 	}
@@ -83,7 +83,7 @@ func evaluateTopologies(sides scope.Sides, config Config, crds []*model.Object) 
 
 // withCRDs adds the CRDs that a side lacks. The CRD of Clusters shows whether pools can pin their own version.
 func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
-	missing := lists.Filter(crds, func(o *model.Object) bool { return scope.Find(o.Reference(), side) == nil })
+	missing := lists.Filter(crds, func(o *model.Object) bool { return management.Find(o.Reference(), side) == nil })
 	if len(missing) == 0 {
 		return side
 	}
@@ -100,20 +100,20 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		steps[c.New.Object] = c.Steps()
 	}
 
-	sides := in.Sides
+	mgmt := in.Mgmt
 	return rollout.Evaluate(rollout.Input{
-		New:      sides.Desired,
-		Base:     sides.Base,
-		Whole:    sides.BaseIsComplete,
+		New:      mgmt.Desired,
+		Base:     mgmt.Base,
+		Whole:    mgmt.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
-		Removed:  lists.Filter(sides.Delivery.RemovedPools, sides.Reports),
+		Removed:  lists.Filter(mgmt.SyncPlan.RemovedPools, mgmt.ShouldReport),
 		Gone:     in.Deleted,
 		Now:      in.Now,
 		Gates:    in.Settings.Gates,
 		Pins:     pinsAreHonored(clusters, in.Settings),
-		Selects:  sides.NeedsVerdict,
+		Selects:  mgmt.NeedsVerdict,
 		Resize:   in.Resize,
-		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(sides.Base, o) },
+		Renamed:  func(o *model.Object) bool { return in.Renamed != nil && in.Renamed(mgmt.Base, o) },
 		Steps:    func(cluster *model.Object) []plan.Step { return steps[cluster] },
 		Refused:  func(cluster *model.Object) bool { return refused[cluster] },
 	})
@@ -130,35 +130,35 @@ func pinsAreHonored(clusters []upgrade.Judged, settings topology.Settings) bool 
 	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
 }
 
-func evaluateNodePools(sides scope.Sides, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
+func evaluateNodePools(mgmt management.Cluster, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
 	all, found := predict.Evaluate(&predict.Input{
-		New: sides.Desired, Base: sides.Base, Whole: sides.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
+		New: mgmt.Desired, Base: mgmt.Base, Whole: mgmt.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
 	})
 
 	var reported []predict.Change
 	for _, n := range all {
-		if o := sides.Latest(verdict.NodePoolOf(n)); o == nil || sides.Reports(o) {
+		if o := mgmt.Latest(verdict.NodePoolOf(n)); o == nil || mgmt.ShouldReport(o) {
 			reported = append(reported, n)
 		}
 	}
-	return reported, sides.OnlyReported(found, sides.Desired, sides.Base)
+	return reported, mgmt.OnlyReported(found, mgmt.Desired, mgmt.Base)
 }
 
 // checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
 // is written, without what the base or an API server adds.
-func checkNodePoolManifests(sides scope.Sides, now time.Time) (found model.Result) {
-	if len(sides.Written.List(manifest.NodePool, "")) == 0 {
+func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model.Result) {
+	if len(mgmt.Written.List(manifest.NodePool, "")) == 0 {
 		return found
 	}
 
 	// Advice about applying a manifest does not concern a dump that nobody applies.
-	written := model.MapObjects(sides.Written, func(o *model.Object) *model.Object {
-		if isArchived(sides, o) {
+	written := model.MapObjects(mgmt.Written, func(o *model.Object) *model.Object {
+		if isArchived(mgmt, o) {
 			return model.AsRead(o)
 		}
 		return o
 	})
-	pools := lists.Filter(written.List(manifest.NodePool, ""), sides.Reports)
+	pools := lists.Filter(written.List(manifest.NodePool, ""), mgmt.ShouldReport)
 
 	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: now})
 	for _, o := range pools {
@@ -169,7 +169,7 @@ func checkNodePoolManifests(sides scope.Sides, now time.Time) (found model.Resul
 
 // isArchived reports whether an object was saved from a cluster, and is only kept in git: it does not
 // change, and no Flux or Argo CD object applies it.
-func isArchived(sides scope.Sides, o *model.Object) bool {
-	outcome := sides.Delivery.Outcome(o.Reference())
+func isArchived(mgmt management.Cluster, o *model.Object) bool {
+	outcome := mgmt.SyncPlan.Outcome(o.Reference())
 	return outcome != nil && !outcome.Changes() && o.Origin.Unit == "" && model.IsExport(o)
 }

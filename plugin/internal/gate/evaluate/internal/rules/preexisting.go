@@ -6,14 +6,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 // downgradePreexisting lowers errors to warnings if the base revision already had the fault: a
 // duplicate, or an invalid object that the change does not affect. It also returns the objects for
 // Answer.Ambiguous.
-func downgradePreexisting(sides scope.Sides, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
-	if !sides.Change.ComparesRevisions() {
+func downgradePreexisting(mgmt management.Cluster, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
+	if !mgmt.Change.ComparesRevisions() {
 		return findings, nil
 	}
 
@@ -24,12 +25,12 @@ func downgradePreexisting(sides scope.Sides, findings []model.Finding) ([]model.
 			continue
 		}
 
-		switch o := sides.Delivery.Outcome(f.Object.Reference()); {
+		switch o := mgmt.SyncPlan.Outcome(f.Object.Reference()); {
 		case o == nil:
 		case f.Rule == "rollout/defined-twice" && len(o.Old) >= len(o.Desired):
 			f.Severity = model.Warning
 		case !reportsInvalidObject(f.Rule):
-		case sides.IsUnaffected(o.Reference):
+		case mgmt.IsUnaffected(o.Reference):
 			f.Severity = model.Warning
 		case hasAmbiguousBase(o):
 			f.Severity = model.Warning
@@ -49,5 +50,5 @@ func hasAmbiguousBase(o *apply.Outcome) bool {
 	if o.Group != wellknown.HyperShiftGroup || len(o.RenderedInHead) == 0 {
 		return false
 	}
-	return scope.DefinedDifferently(o.Old)
+	return syncplan.DefinedDifferently(o.Old)
 }

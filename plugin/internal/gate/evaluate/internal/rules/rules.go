@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -47,7 +47,7 @@ type Admission struct {
 
 // Input is what the rules are told. Only Sides and Config are required.
 type Input struct {
-	Sides scope.Sides
+	Mgmt management.Cluster
 	Config
 	Admission Admission
 	// Deleted are the classes, templates, Secrets, hosts and IP pools that the change deletes.
@@ -70,7 +70,7 @@ type Output struct {
 
 // Run gives each pool the verdict that follows from the two sides alone.
 func Run(in Input) Output {
-	sides := in.Sides
+	mgmt := in.Mgmt
 	groups := runGroups(in)
 
 	result := groups.Result
@@ -78,16 +78,16 @@ func Run(in Input) Output {
 	if in.Admission.IsFalseRefusal != nil {
 		result.Findings = slices.DeleteFunc(result.Findings, in.Admission.IsFalseRefusal)
 	}
-	result.Merge(parseProblems(sides))
+	result.Merge(parseProblems(mgmt))
 
 	// An error refuses its Cluster, so the severities must be final before the verdicts are.
-	findings := model.WithoutPlaceholders(result.Findings, sides.Desired.All())
-	findings, ambiguous := downgradePreexisting(sides, findings)
-	result.Findings = downgradeUncertainSecrets(sides, findings)
+	findings := model.WithoutPlaceholders(result.Findings, mgmt.Desired.All())
+	findings, ambiguous := downgradePreexisting(mgmt, findings)
+	result.Findings = downgradeUncertainSecrets(mgmt, findings)
 
 	rollouts := verdict.Decide(groups.clusters, groups.rollouts, result.Findings)
-	rollout.Extend(rollouts, in.Settings.Gates, sides.Desired, sides.Base)
-	pools := verdict.Join(rollouts, groups.nodePools, sides.Desired, sides.Base)
+	rollout.Extend(rollouts, in.Settings.Gates, mgmt.Desired, mgmt.Base)
+	pools := verdict.Join(rollouts, groups.nodePools, mgmt.Desired, mgmt.Base)
 	if in.BaseUnknown {
 		markUnknown(pools)
 	}
@@ -104,11 +104,11 @@ func markUnknown(pools []verdict.Pool) {
 }
 
 // parseProblems reports repeated keys on both sides, and what could not be read of the base.
-func parseProblems(sides scope.Sides) model.Result {
-	found := duplicateKeys(sides.Desired, sides.Reports)
-	if sides.Base != nil {
-		found.Merge(duplicateKeys(sides.Base, sides.Reports))
-		found.NotEvaluated = NotEvaluated(sides.Base.Problems())
+func parseProblems(mgmt management.Cluster) model.Result {
+	found := duplicateKeys(mgmt.Desired, mgmt.ShouldReport)
+	if mgmt.Base != nil {
+		found.Merge(duplicateKeys(mgmt.Base, mgmt.ShouldReport))
+		found.NotEvaluated = NotEvaluated(mgmt.Base.Problems())
 	}
 	return found
 }

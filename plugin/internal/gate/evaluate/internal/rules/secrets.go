@@ -11,24 +11,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
 const missingSecretRule = "rollout/missing-secret"
 
 // downgradeUncertainSecrets lowers the error for a missing Secret or key to a warning if it may exist after all.
-func downgradeUncertainSecrets(sides scope.Sides, findings []model.Finding) []model.Finding {
+func downgradeUncertainSecrets(mgmt management.Cluster, findings []model.Finding) []model.Finding {
 	for i, f := range findings {
 		if f.Rule != missingSecretRule {
 			continue
 		}
 
-		o := sides.Delivery.Outcome(f.Object.Reference())
+		o := mgmt.SyncPlan.Outcome(f.Object.Reference())
 		if o == nil || !slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
 			continue
 		}
-		mayStillExist := mayStay(o, sides.Change.Live) || mayHideKeys(o)
-		if mayStillExist || mayBeRegenerated(o, sides.Change.Files) {
+		mayStillExist := mayStay(o, mgmt.Change.Live) || mayHideKeys(o)
+		if mayStillExist || mayBeRegenerated(o, mgmt.Change.Files) {
 			findings[i].Severity = model.Warning
 		}
 	}

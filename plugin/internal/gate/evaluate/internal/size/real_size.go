@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -30,7 +31,7 @@ func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, max
 
 	written := poolspec.SizeOf(o)
 	drifts := outcome.IgnoresSize() || written.Autoscaled()
-	if !o.Rendered() || !drifts {
+	if management.CameFromAPIServer(o) || !drifts {
 		return written.Replicas.Count(), 0
 	}
 	return nil, written.AutoscalerMaximum()
@@ -38,7 +39,7 @@ func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, max
 
 // Resize corrects the number of machines in a verdict if the replicas in the manifest may not be the real size.
 func (s *Reader) Resize(r *rollout.Rollout) {
-	if s.sides.Base == nil || s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
+	if s.mgmt.Base == nil || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
 		return
 	}
 
@@ -86,7 +87,7 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 // sizeMayDrift reports whether something other than the manifest may set the pool's size.
 func (s *Reader) sizeMayDrift(r *rollout.Rollout, side size) bool {
 	inTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind // there, r.Pool is "" for the control plane
-	if o := s.sides.Delivery.Outcome(verdict.DefinitionOf(r)); o != nil && o.IgnoresSize() {
+	if o := s.mgmt.OutcomeOfPool(r); o != nil && o.IgnoresSize() {
 		return !inTopology || r.Pool != ""
 	}
 	return side.scaling.Autoscaled()

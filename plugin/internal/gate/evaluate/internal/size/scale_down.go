@@ -26,7 +26,7 @@ type Risk struct {
 
 // ScaleDown counts the machines that a pool is known to lose. The risk is nil for an ordinary scale-down.
 func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
-	if !IsScalable(r) || s.sides.IsUnaffected(verdict.DefinitionOf(r)) {
+	if !IsScalable(r) || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
 		return 0, nil
 	}
 

@@ -24,22 +24,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Reader reads the sizes of one management cluster's pools. It is not safe for concurrent use.
 type Reader struct {
-	sides   scope.Sides
+	mgmt    management.Cluster
 	entries topologyEntries
 }
 
 // NewReader returns a Reader for the pools of one management cluster.
-func NewReader(sides scope.Sides) *Reader { return &Reader{sides: sides} }
+func NewReader(mgmt management.Cluster) *Reader { return &Reader{mgmt: mgmt} }
 
 // IsNew reports whether the base has neither the pool nor its entry in a topology.
 func (s *Reader) IsNew(r *rollout.Rollout) bool {
-	old := scope.Find(verdict.DefinitionOf(r), s.sides.Base)
+	old := s.mgmt.FindInBase(verdict.DefinitionOf(r))
 	if old == nil {
 		return true
 	}
@@ -64,10 +64,10 @@ func (s size) current() *int { return cmp.Or(s.replicas().Count(), s.running) }
 
 // findBefore returns an object as it is before the change. The base omits those that the change deletes.
 func (s *Reader) findBefore(ref model.Reference) *model.Object {
-	if o := scope.Find(ref, s.sides.Base); o != nil {
+	if o := s.mgmt.FindInBase(ref); o != nil {
 		return o
 	}
-	if outcome := s.sides.Delivery.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
+	if outcome := s.mgmt.SyncPlan.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
 		return outcome.Old[0]
 	}
 	return nil
@@ -75,7 +75,7 @@ func (s *Reader) findBefore(ref model.Reference) *model.Object {
 
 // findAfter returns an object of the input, or else its last version.
 func (s *Reader) findAfter(ref model.Reference) *model.Object {
-	if o := scope.Find(ref, s.sides.Desired); o != nil {
+	if o := s.mgmt.FindInDesired(ref); o != nil {
 		return o
 	}
 	return s.findBefore(ref)
@@ -106,7 +106,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 }
 
 // isFromCluster reports whether the pool was read from a cluster or a dump, and so shows its real size.
-func (s size) isFromCluster() bool { return !s.object.Rendered() }
+func (s size) isFromCluster() bool { return management.CameFromAPIServer(s.object) }
 
 func isControlPlane(r *rollout.Rollout) bool {
 	return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")

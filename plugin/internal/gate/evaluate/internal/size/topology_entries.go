@@ -10,7 +10,7 @@ import (
 // topologyEntries caches Rollout.TopologyEntry, so that the list is not searched for each pool. The
 // pools of a Cluster are asked for in a row, so it keeps only the last two Cluster objects: both sides of one.
 type topologyEntries struct {
-	sides [2]clusterDeployments
+	recent [2]clusterDeployments
 }
 
 type clusterDeployments struct {
@@ -22,9 +22,9 @@ func (t *topologyEntries) find(r *rollout.Rollout, cluster *model.Object) model.
 	if r.Pool == "" || r.Kind != "MachineDeployment" {
 		return r.TopologyEntry(cluster)
 	}
-	for _, side := range t.sides {
-		if side.cluster == cluster {
-			return side.byName[r.Pool]
+	for _, cached := range t.recent {
+		if cached.cluster == cluster {
+			return cached.byName[r.Pool]
 		}
 	}
 	entries := cluster.Get("spec", "topology", "workers", "machineDeployments").Items()
@@ -32,6 +32,6 @@ func (t *topologyEntries) find(r *rollout.Rollout, cluster *model.Object) model.
 	for _, entry := range slices.Backward(entries) { // the first of a name counts
 		byName[entry.Find("name").Text()] = entry
 	}
-	t.sides = [2]clusterDeployments{t.sides[1], {cluster, byName}}
+	t.recent = [2]clusterDeployments{t.recent[1], {cluster, byName}}
 	return byName[r.Pool]
 }

@@ -10,16 +10,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/locate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/scope"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 )
 
-// scopeResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
-type scopeResult struct {
+// mgmtResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
+type mgmtResult struct {
 	Verdicts
-	sides       scope.Sides
+	mgmt        management.Cluster
 	missing     missingInput
 	remarks     delivered.Remarks
 	controllers advisory.Assessment
@@ -29,19 +29,19 @@ type scopeResult struct {
 	locator   *locate.Locator
 }
 
-// evaluateScope gives every pool of one management cluster its final verdict: whether it rolls.
-func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered references.Unrendered, kapp *kapp, options Options) scopeResult {
-	sides := in.sides
-	sizes := size.NewReader(sides)
-	locator := locate.New(sides)
-	templates := sync.OnceValue(func() *templateUse { return findTemplateUse(sides) })
+// evaluateManagementCluster gives every pool of one management cluster its final verdict: whether it rolls.
+func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrendered references.Unrendered, kapp *kapp, options Options) mgmtResult {
+	mgmt := in.mgmt
+	sizes := size.NewReader(mgmt)
+	locator := locate.New(mgmt)
+	templates := sync.OnceValue(func() *templateUse { return findTemplateUse(mgmt) })
 
 	// The rules compare the two sides. They are told what is deleted, since a pool may still need it.
 	ruleResult := rules.RunWithAlternatives(rules.Input{
-		Sides:     sides,
+		Mgmt:      mgmt,
 		Config:    options.rulesConfig(),
 		Admission: in.admission,
-		Deleted:   slices.Concat(withoutMovedIntoWrappers(sides.Delivery.RemovedTemplates, templates), delivered.DeletedRequirements(sides.Delivery, lost)),
+		Deleted:   slices.Concat(withoutMovedIntoWrappers(mgmt.SyncPlan.RemovedTemplates, templates), delivered.DeletedRequirements(mgmt.SyncPlan, withoutOutput)),
 		Renamed:   kapp.isRenamed,
 		Resize:    sizes.Resize,
 	})
@@ -58,20 +58,20 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	// Deletions and unreadable values override the rules. They come second, since a refused update can
 	// end in a deletion.
 	amended := delivered.Amend(delivered.Input{
-		Sides:      sides,
-		Pools:      ruleResult.Pools,
-		RuleResult: ruleResult.Result,
-		Refused:    refusedObjects(ruleResult.Findings),
-		Lost:       lost,
+		Mgmt:          mgmt,
+		Pools:         ruleResult.Pools,
+		RuleResult:    ruleResult.Result,
+		Refused:       refusedObjects(ruleResult.Findings),
+		WithoutOutput: withoutOutput,
 	})
 	result := amended.RuleResult
 
 	// Whether a reference resolves depends on what is deleted, and deleted pools need no template.
-	resolved := references.Follow(references.Input{Sides: sides, Pools: amended.Pools, Lost: lost, Unrendered: unrendered, IsGated: options.Limits.Active()})
+	resolved := references.Follow(references.Input{Mgmt: mgmt, Pools: amended.Pools, WithoutOutput: withoutOutput, Unrendered: unrendered, IsGated: options.Limits.Active()})
 	result.Merge(resolved.Report)
 
 	// Pools whose inputs do not change are known not to roll by now. An upgraded controller may still roll them.
-	upgraded := withControllerChanges(sides, sizes, resolved.Pools, options.rulesConfig())
+	upgraded := withControllerChanges(mgmt, sizes, resolved.Pools, options.rulesConfig())
 	result.Merge(upgraded.result)
 
 	// The verdicts about the head are complete, so they can be compared with those of the mixed states.
@@ -80,7 +80,7 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	result.NotEvaluated = notes
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
-	pools, warnings := withSizeChanges(sides, sizes, locator, pools, options)
+	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, options)
 	result.Merge(warnings)
 	pools, warnings = withMixedScaleDowns(mixedScaleDowns, pools)
 	result.Merge(warnings)
@@ -95,11 +95,11 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 		}
 	}
 
-	verdicts := toVerdicts(sides, ruleResult.Clusters, pools, result)
+	verdicts := toVerdicts(mgmt, ruleResult.Clusters, pools, result)
 	verdicts.Merge(in.missing.Result)
-	return scopeResult{
+	return mgmtResult{
 		Verdicts:    verdicts,
-		sides:       sides,
+		mgmt:        mgmt,
 		missing:     in.missing,
 		remarks:     amended.Remarks,
 		controllers: upgraded.assessment,
@@ -108,8 +108,8 @@ func evaluateScope(in scopeInput, lost delivered.LostUnits, unrendered reference
 	}
 }
 
-// unrenderedSides says on which sides a gap (an unrendered part) that fails the gate may deliver a template.
-func unrenderedSides(gaps []Gap) references.Unrendered {
+// revisionsWithUnknownOutput says on which sides a gap (an unrendered part) that fails the gate may deliver a template.
+func revisionsWithUnknownOutput(gaps []Gap) references.Unrendered {
 	var out references.Unrendered
 	for _, g := range gaps {
 		switch {
@@ -118,7 +118,7 @@ func unrenderedSides(gaps []Gap) references.Unrendered {
 			out.Base = true
 		default:
 			out.Head = true
-			out.Base = out.Base || g.Unit.OtherSide != nil && !g.Unit.OtherSide.Rendered()
+			out.Base = out.Base || inBothRevisions(g.Unit) && !g.Unit.OtherSide.Rendered()
 		}
 	}
 	return out

@@ -1,0 +1,35 @@
+// Package syncplan answers questions about an apply.Outcome, which says what a sync by Flux, Argo CD or
+// Helm does to one object.
+package syncplan
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// LastManifest is the object as it will be, or else as it was.
+func LastManifest(o *apply.Outcome) *model.Object { return cmp.Or(First(o.Desired), First(o.Old)) }
+
+// First returns the first definition of an object, which is the one that the rules read, or nil.
+func First(objects []*model.Object) *model.Object {
+	if len(objects) == 0 {
+		return nil
+	}
+	return objects[0]
+}
+
+// DefinedDifferently reports whether the definitions of one object disagree.
+func DefinedDifferently(definitions []*model.Object) bool {
+	return len(definitions) > 1 && len(slices.CompactFunc(slices.Clone(definitions), manifest.Equal)) > 1
+}
+
+// MayDelete reports whether the sync possibly or certainly deletes the object, even to create it again.
+// The outcome may be nil.
+func MayDelete(o *apply.Outcome) bool { return o != nil && o.Action >= apply.MayDelete }
+
+// Deletes is like MayDelete, but true only for a certain deletion.
+func Deletes(o *apply.Outcome) bool { return o != nil && o.Action >= apply.Delete }
