@@ -12,7 +12,7 @@ import (
 //
 // An approval may have been recorded by a run that saw less than this one. Without --fetch, for example,
 // the user approves a HelmRelease as a whole, but a run that downloads the chart sees its objects. So if
-// a subject has no approval of its own, the approver looks for a wider one that covers it.
+// something has no approval of its own, the approver looks for a wider one that covers it.
 type approver struct {
 	matcher *approval.Matcher
 	gate    *gatekeeper
@@ -36,7 +36,7 @@ func approvalOfAll[T any](items []T, lookUp func(T) gate.Approval) gate.Approval
 // Pool implements gate.Approver.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	direct := a.matcher.Pool(r)
-	// The approval of a unit does not cover a controller upgrade.
+	// The approval of a release does not cover a controller upgrade.
 	if isApproved(direct) || r.Upgrade != "" {
 		return direct
 	}
@@ -51,43 +51,47 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	return direct
 }
 
-// Unit implements gate.Approver. A gate.Unit is any unaccounted change: of a unit, an object or a file.
-func (a approver) Unit(u approvalRequest) gate.Approval {
-	direct := a.matcher.Unit(u)
-	subject := a.gate.neededByRequest[u]
-	if isApproved(direct) || subject == nil {
+// Unit implements gate.Approver. It looks up a release, object or file whose effect is unknown.
+func (a approver) Unit(request approvalRequest) gate.Approval {
+	direct := a.matcher.Unit(request)
+	needed := a.gate.neededByRequest[request]
+	if isApproved(direct) || needed == nil {
 		return direct
 	}
 
-	for _, digest := range subject.formerDigests {
-		former := u
+	for _, digest := range needed.formerDigests { // as earlier releases of this program stored them
+		former := request
 		former.Digest = digest
 		if answer := a.matcher.Unit(former); isApproved(answer) {
 			return answer
 		}
 	}
-	if covering := a.coveringApproval(u, subject.coveredBy); isApproved(covering) {
+	if covering := a.coveringApproval(request, needed.coveredBy); isApproved(covering) {
 		return covering
 	}
-	if subject.annotation != "" && !a.matcher.Change.RequireApproval {
-		return gate.Approval{Reason: subject.annotation}
+	if needed.annotation != "" && !a.matcher.Change.RequireApproval {
+		return gate.Approval{Reason: needed.annotation}
 	}
 	return direct // It may say why a recorded approval does not count.
 }
 
-// coveringApproval tries the approvals of the units that cover u, of their ApplicationSets, of the repair
-// of a broken build, and of a kustomization that earlier releases could not build.
-func (a approver) coveringApproval(u approvalRequest, coveredBy []approvalRequest) gate.Approval {
+// coveringApproval looks for a wider approval that includes the request. It tries, in order:
+//
+//   - the releases in coveredBy, such as the HelmRelease that renders the changed object;
+//   - the ApplicationSets that generate those;
+//   - the repair of a broken kustomization that delivers the object;
+//   - a kustomization that earlier releases of this program could not build.
+func (a approver) coveringApproval(request approvalRequest, coveredBy []approvalRequest) gate.Approval {
 	if answer := approvalOfAll(coveredBy, a.matcher.Unit); isApproved(answer) {
 		return answer
 	}
 	if answer := approvalOfAll(a.gate.generatingSets(coveredBy), a.matcher.Unit); isApproved(answer) {
 		return answer
 	}
-	if u.Object != nil && !manifest.IsUnit(u.Object) {
-		if answer := a.repairApproval(u.Target, u.Object.Reference()); isApproved(answer) {
+	if request.Object != nil && !manifest.IsUnit(request.Object) {
+		if answer := a.repairApproval(request.Target, request.Object.Reference()); isApproved(answer) {
 			return answer
 		}
 	}
-	return a.wholeUnitApprovalOfSubject(u)
+	return a.wholeUnitApprovalOfRequest(request)
 }

@@ -22,7 +22,7 @@ import (
 // This file tells the two apart by looking for the same edit in the chart's output.
 
 // editMissingFromOutput names a machine-related object that a chart's file changes, if the output of
-// the units that read the file does not change likewise. Otherwise it returns "".
+// the releases of that chart does not change likewise. Otherwise it returns "".
 func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []kinds.Link) string {
 	file := change.Files[name]
 	before, after := file.Manifests()
@@ -103,7 +103,7 @@ func changesBetween(before, after []*model.Object) []*objectChange {
 // a template may set them.
 func (c *objectChange) mayExplain(output *objectChange) bool {
 	if output.object().GroupKind() != c.object().GroupKind() {
-		return kinds.EmbedsMachineManifest(output.object())
+		return kinds.EmbedsMachineManifest(output.object()) // The template may put the file into a ConfigMap.
 	}
 	if output.action != updated || c.action != updated {
 		return output.action == c.action || output.object().Name == c.object().Name
@@ -140,7 +140,7 @@ func kindMissingFromOutput(text []byte, output []*model.Object) string {
 	return ""
 }
 
-// isUnusedChartFile reports whether a changed file lies in a chart, but no unit takes values from it,
+// isUnusedChartFile reports whether a changed file lies in a chart, but no release takes values from it,
 // and no output changes with it.
 func isUnusedChartFile(change *pipeline.Change, name string) bool {
 	templatesMayReadIt := false
@@ -149,7 +149,7 @@ func isUnusedChartFile(change *pipeline.Change, name string) bool {
 			continue
 		}
 		if isVariantWith(u, name) && variantShowsEdit(u) {
-			return false
+			return false // The chart was also rendered with this file as its values, and that shows the edit.
 		}
 		if !change.Files[name].IsUnusedValuesIn(u.Unit) {
 			return false

@@ -12,20 +12,60 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// If a commit edits both a chart in git and its values, the cluster can get the one without the other
-// (a pipeline.MixedState). This file gives the pools a verdict in each such state. A pool that fares
-// worse there than in the head becomes unknown.
+// If a commit edits both a chart in git and its values, the cluster can get the one without the other.
+// Suppose that it renames a value in both, so that the head renders the same pools as the base:
+//
+//	Chart.yaml keeps its version   Flux keeps the old chart, and gives it the new values.
+//	The version is raised          The new chart may meet the old values for a moment.
+//
+// In either partial sync the chart misses its value, and may roll or delete a pool. This file evaluates
+// those states, and finds the pools that fare worse there than in the head.
 
-// chartOrderID is the ID of the "not evaluated" note about such a pool.
-const chartOrderID = "chart-and-values"
+// evaluatePartialSyncs lists the pools that may lose machines in a partial sync.
+func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]partialSyncVerdict, error) {
+	var out []partialSyncVerdict
+	for _, state := range pipeline.MixedStates(change) {
+		kapp := newKapp(state.Change)
+		for _, plan := range state.Change.Scopes {
+			in, err := prepare(state.Change, plan, kapp, options)
+			if err != nil {
+				return nil, err
+			}
+
+			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
+			sizes := size.NewReader(in.mgmt)
+			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
+				outcome := plan.Outcome(verdict.DefinitionOf(p.Rollout))
+				_, scaleDown := sizes.ScaleDown(p.Rollout)
+				if outcome != nil && (harmOf(p.Rollout) != machinesStay || scaleDown != nil) {
+					out = append(out, partialSyncVerdict{
+						pool: p, target: outcome.Target, order: state.Order,
+						release: releaseBehind(p, plan, state), scaleDown: scaleDown,
+					})
+				}
+			}
+		}
+	}
+	return out, nil
+}
+
+// partialSyncVerdict is a pool that may lose machines in a partial sync.
+type partialSyncVerdict struct {
+	pool verdict.Pool
+	// target is the pool's management cluster, and order says which chart meets which values.
+	target  target.Key
+	order   pipeline.ChartOrder
+	release string
+	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
+	scaleDown *size.Risk
+	advice    string
+}
 
 var (
 	oldChartStays = wording.Phrase{
@@ -65,43 +105,7 @@ func harmOf(r *rollout.Rollout) harm {
 	return machinesReplaced
 }
 
-// mixedVerdict is a pool that may lose machines in a mixed state.
-type mixedVerdict struct {
-	pool    verdict.Pool
-	target  target.Key
-	order   pipeline.ChartOrder
-	release string
-	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
-	scaleDown *size.Risk
-	advice    string
-}
-
-// evaluateMixedStates lists the pools that may lose machines through a release with mixed output.
-func evaluateMixedStates(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]mixedVerdict, error) {
-	var out []mixedVerdict
-	for _, state := range pipeline.MixedStates(change) {
-		kapp := newKapp(state.Change)
-		for _, plan := range state.Change.Scopes {
-			in, err := prepare(state.Change, plan, kapp, options)
-			if err != nil {
-				return nil, err
-			}
-
-			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
-			sizes := size.NewReader(in.mgmt)
-			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
-				definition := plan.Outcome(verdict.DefinitionOf(p.Rollout))
-				_, scaleDown := sizes.ScaleDown(p.Rollout)
-				if definition != nil && (harmOf(p.Rollout) != machinesStay || scaleDown != nil) {
-					out = append(out, mixedVerdict{pool: p, target: definition.Target, order: state.Order, release: releaseBehind(p, plan, state), scaleDown: scaleDown})
-				}
-			}
-		}
-	}
-	return out, nil
-}
-
-// releaseBehind names the release with mixed output that delivers a pool or one of its inputs. If the
+// releaseBehind names the partially synced release that delivers a pool or one of its inputs. If the
 // pool is affected in another way, as through its Namespace, it names the candidates.
 func releaseBehind(p verdict.Pool, plan *pipeline.Scope, state pipeline.MixedState) string {
 	for _, ref := range append([]model.Reference{verdict.DefinitionOf(p.Rollout)}, p.Inputs...) {
@@ -113,27 +117,28 @@ func releaseBehind(p verdict.Pool, plan *pipeline.Scope, state pipeline.MixedSta
 	return lists.JoinAtMost(lists.Map(state.Releases, render.ID.String), 2)
 }
 
-// worseThanHead selects the mixed verdicts that do more to a pool than the head does, and gives them
+// worseThanHead selects the verdicts of partial syncs that do more to a pool than the head does, and gives them
 // their advice. A verdict can be in both lists.
-func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []mixedVerdict) {
-	if len(in.mixed) == 0 {
+func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []partialSyncVerdict) {
+	if len(in.partialSyncs) == 0 {
 		return nil, nil
 	}
 	inHead := indexPools(pools)
-	rollouts = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isWorseThanHead(in.mgmt, inHead) })
-	scaleDowns = lists.Filter(in.mixed, func(m mixedVerdict) bool { return m.isSmallerThanHead(in.mgmt, sizes, inHead) })
+	rollouts = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isWorseThanHead(in.mgmt, inHead) })
+	scaleDowns = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isSmallerThanHead(in.mgmt, sizes, inHead) })
 
-	isHypothetical := func(m mixedVerdict) bool { return m.order == pipeline.NewChartFirstIfBumped }
+	// If the version is not raised, the state after raising it is evaluated too, but only to choose the advice.
+	isHypothetical := func(partial partialSyncVerdict) bool { return partial.order == pipeline.NewChartFirstIfBumped }
 	// A bump reaches the other management clusters too, whose intended rollouts are not known here.
-	elsewhere := lists.Filter(in.mixed, func(m mixedVerdict) bool { return !m.existsIn(in.mgmt) })
+	elsewhere := lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return !partial.existsIn(in.mgmt) })
 	bumpIsSafe := !slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), isHypothetical)
 
-	withAdvice := func(m mixedVerdict) (mixedVerdict, bool) {
-		m.advice = splitAdvice
-		if m.order == pipeline.OldChartStays && bumpIsSafe {
-			m.advice = bumpAdvice
+	withAdvice := func(partial partialSyncVerdict) (partialSyncVerdict, bool) {
+		partial.advice = splitAdvice
+		if partial.order == pipeline.OldChartStays && bumpIsSafe {
+			partial.advice = bumpAdvice
 		}
-		return m, !isHypothetical(m)
+		return partial, !isHypothetical(partial)
 	}
 	return lists.FilterMap(rollouts, withAdvice), lists.FilterMap(scaleDowns, withAdvice)
 }
@@ -146,84 +151,30 @@ func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
 	return byKey
 }
 
-// withMixedVerdicts makes each pool unknown that fares worse in a mixed state. It records possible
-// deletions in remarks, and returns the notes with one more for each such pool, which has the advice.
-func withMixedVerdicts(in mgmtInput, worse []mixedVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
-	if len(worse) == 0 {
-		return pools, notes
-	}
-
-	inHead := indexPools(pools)
-	for _, m := range worse {
-		key, ref := verdict.KeyOf(m.pool.Rollout), verdict.DefinitionOf(m.pool.Rollout)
-		if _, hasVerdict := inHead[key]; !hasVerdict {
-			inHead[key] = unchangedPool(*m.pool.Rollout)
-			pools = append(pools, inHead[key])
-		}
-		m.amend(inHead[key])
-
-		if m.pool.How == rollout.Deleted {
-			remarks.MayBeDeleted[key] = true
-			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
-			notes = delivered.WithoutDeletionNote(notes, ref)
-		}
-		object := syncplan.LastManifest(in.mgmt.SyncPlan.Outcome(ref))
-		notes = append(notes, model.NotEvaluated{ID: chartOrderID, Object: object.Ref(), Because: m.reason().String(), How: m.advice})
-	}
-	verdict.Sort(pools)
-	return pools, notes
-}
-
-func (m mixedVerdict) existsIn(mgmt management.Cluster) bool {
-	definition := mgmt.OutcomeOfPool(m.pool.Rollout)
-	if definition == nil || definition.Target != m.target {
+func (partial partialSyncVerdict) existsIn(mgmt management.Cluster) bool {
+	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
+	if outcome == nil || outcome.Target != partial.target {
 		return false
 	}
-	return len(definition.Old) > 0 && mgmt.ShouldReport(definition.Old[0])
+	return len(outcome.Old) > 0 && mgmt.ShouldReport(outcome.Old[0])
 }
 
-// isWorseThanHead reports whether the pool exists in the management cluster of sides, and the mixed
-// state does more to it than the head intends.
-func (m mixedVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
-	if harmOf(m.pool.Rollout) == machinesStay || !m.existsIn(mgmt) {
+// isWorseThanHead reports whether the pool exists in the management cluster, and the partial
+// sync does more to it than the head intends.
+func (partial partialSyncVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
+	if harmOf(partial.pool.Rollout) == machinesStay || !partial.existsIn(mgmt) {
 		return false
 	}
 
-	definition := mgmt.OutcomeOfPool(m.pool.Rollout)
-	head, hasVerdict := inHead[verdict.KeyOf(m.pool.Rollout)]
+	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
+	head, hasVerdict := inHead[verdict.KeyOf(partial.pool.Rollout)]
 	switch {
 	case !hasVerdict:
-		return len(definition.Desired) > 0
+		return len(outcome.Desired) > 0 // The head keeps the pool as it is.
 	case head.Rolls == rollout.Refused:
 		return false
-	case apply.MayBePrunedEarly(definition): // the head's verdict is about the same state, but lacks the advice
-		return m.pool.How == rollout.Deleted
+	case apply.MayBePrunedEarly(outcome): // the head's verdict is about the same state, but lacks the advice
+		return partial.pool.How == rollout.Deleted
 	}
-	return harmOf(m.pool.Rollout) > harmOf(head.Rollout)
-}
-
-func (m mixedVerdict) reason() wording.Reason {
-	if m.order == pipeline.OldChartStays {
-		return oldChartStays.With(m.release)
-	}
-	return newChartFirst.With(m.release)
-}
-
-// amend revises the verdict of the head. One that is as strict already stays, since baselines store its reason.
-func (m mixedVerdict) amend(head verdict.Pool) {
-	if harmOf(head.Rollout) >= harmOf(m.pool.Rollout) {
-		return
-	}
-	if harmOf(head.Rollout) == machinesReplaced && head.Rolls == rollout.Yes {
-		return // the rollout is certain, and the note tells of the deletion
-	}
-
-	causes := slices.Clone(m.pool.Because)
-	if m.pool.How == rollout.Deleted && len(causes) > 0 {
-		causes[0].Via = []string{m.reason().String()}
-	}
-	head.Because = causes
-	head.Machines, head.Most = m.pool.Machines, m.pool.Most
-	head.Why, head.WhyKey, head.UnderWay = "", "", false
-	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: m.pool.How, Reason: m.reason(), Edits: causes})
+	return harmOf(partial.pool.Rollout) > harmOf(head.Rollout)
 }

@@ -10,51 +10,52 @@ import (
 // A pool can shrink while only one of a chart and its values has arrived (see chart_order.go). If a
 // commit renames the value "replicas" to "size", the new chart with the old values may render replicas: 0.
 
-// isSmallerThanHead reports whether the mixed state has a risky scale-down that the head does not intend.
-func (m mixedVerdict) isSmallerThanHead(mgmt management.Cluster, sizes *size.Reader, inHead map[verdict.Key]verdict.Pool) bool {
-	if m.scaleDown == nil || !m.existsIn(mgmt) {
+// isSmallerThanHead reports whether the partial sync has a risky scale-down that the head does not intend.
+func (partial partialSyncVerdict) isSmallerThanHead(mgmt management.Cluster, sizes *size.Reader, inHead map[verdict.Key]verdict.Pool) bool {
+	if partial.scaleDown == nil || !partial.existsIn(mgmt) {
 		return false
 	}
 
-	head, hasVerdict := inHead[verdict.KeyOf(m.pool.Rollout)]
+	head, hasVerdict := inHead[verdict.KeyOf(partial.pool.Rollout)]
 	if !hasVerdict {
-		return len(mgmt.OutcomeOfPool(m.pool.Rollout).Desired) > 0
+		return len(mgmt.OutcomeOfPool(partial.pool.Rollout).Desired) > 0 // The head keeps the pool as it is.
 	}
 	if _, intended := sizes.ScaleDown(head.Rollout); intended != nil {
-		return *m.scaleDown.ScaleDown.To < *intended.ScaleDown.To
+		return *partial.scaleDown.ScaleDown.To < *intended.ScaleDown.To
 	}
 	return size.IsScalable(head.Rollout)
 }
 
-// withMixedScaleDowns warns of each scale-down. With the setting gateScaleDown, the gate counts it too.
-func withMixedScaleDowns(smaller []mixedVerdict, pools []verdict.Pool) ([]verdict.Pool, model.Result) {
+// withPartialSyncScaleDowns warns of each scale-down, and adds it to the pool's verdict.
+// With the setting gateScaleDown, the gate counts it too.
+func withPartialSyncScaleDowns(smaller []partialSyncVerdict, pools []verdict.Pool) ([]verdict.Pool, model.Result) {
 	var warnings model.Result
 	if len(smaller) == 0 {
 		return pools, warnings
 	}
 
 	inHead := indexPools(pools)
-	for _, m := range smaller {
-		key := verdict.KeyOf(m.pool.Rollout)
+	for _, partial := range smaller {
+		key := verdict.KeyOf(partial.pool.Rollout)
 		head, hasVerdict := inHead[key]
 		if !hasVerdict {
-			head = unchangedPool(*m.pool.Rollout)
+			head = unchangedPool(*partial.pool.Rollout)
 			inHead[key] = head
 			pools = append(pools, head)
 		}
 		if !size.IsScalable(head.Rollout) {
-			continue // another mixed state may delete the pool
+			continue // another partial sync may delete the pool
 		}
 
-		head.ScaledDown = max(head.ScaledDown, m.pool.ScaledDown)
-		if m.pool.GatedScaleDown != nil {
-			gateScaleDown(head, *m.pool.GatedScaleDown)
+		head.ScaledDown = max(head.ScaledDown, partial.pool.ScaledDown)
+		if partial.pool.GatedScaleDown != nil {
+			gateScaleDown(head, *partial.pool.GatedScaleDown)
 		}
 
-		warning := m.scaleDown.Warning
-		warning.Message = m.reason().String() + "; in that state, " + warning.Message
+		warning := partial.scaleDown.Warning
+		warning.Message = partial.reason().String() + "; in that state, " + warning.Message
 		warning.Statement = ""
-		warning.Fix = &model.Fix{Description: m.advice}
+		warning.Fix = &model.Fix{Description: partial.advice}
 		warnings.Findings = append(warnings.Findings, warning)
 	}
 	verdict.Sort(pools)

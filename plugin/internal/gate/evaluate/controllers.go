@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -25,10 +24,12 @@ type controllerEffects struct {
 	result     model.Result
 }
 
-// withControllerChanges adds what an upgraded controller does to pools that may not change themselves.
+// withControllerChanges handles a change that upgrades or reconfigures a controller, such as Cluster API or
+// HyperShift. That can roll pools whose manifests do not change. Package advisory has the known cases, and
+// this function merges their results into the verdicts.
 func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerEffects {
 	out := controllerEffects{pools: pools}
-	if config.Groups.Has("topology") {
+	if config.Groups.Has("topology") { // the rules for Cluster API; "nodepool" has those for HyperShift
 		out.result = mgmt.OnlyReported(advisory.Unserved(mgmt.Base, mgmt.Desired), mgmt.Desired)
 	}
 
@@ -39,6 +40,7 @@ func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []
 	out.result.Merge(model.Result{NotEvaluated: advisory.Uncompared(mgmt.Base.All(), mgmt.Desired.All())})
 	changes := advisory.Changes(mgmt.Base.All(), mgmt.Desired.All(), mgmt.SyncPlan.Deleted()...)
 	if len(changes) > 0 && baseIsSnapshotOrDump(mgmt) {
+		// A setting that such a base lacks may only be left out, so it must not be taken for its default.
 		var notes []model.NotEvaluated
 		changes, notes = advisory.WithoutAssumedDefaults(changes)
 		out.result.Merge(model.Result{NotEvaluated: notes})
@@ -74,10 +76,7 @@ func baseIsSnapshotOrDump(mgmt management.Cluster) bool {
 }
 
 func withUpgrades(pools []verdict.Pool, upgrades []rollout.Rollout) []verdict.Pool {
-	index := map[verdict.Key]verdict.Pool{}
-	for _, p := range pools {
-		index[verdict.KeyOf(p.Rollout)] = p
-	}
+	index := indexPools(pools)
 	for _, upgraded := range upgrades {
 		key := verdict.KeyOf(&upgraded)
 		if _, hasVerdict := index[key]; !hasVerdict {
@@ -100,26 +99,4 @@ func unchangedPool(upgraded rollout.Rollout) verdict.Pool {
 	}
 	unchanged := advisory.WithoutUpgrade(upgraded)
 	return verdict.Of(&unchanged)
-}
-
-// dispositionOf says whether and why the change of an object passes. For an object that installs a
-// controller or holds its settings, the advisories about upgrades decide.
-func dispositionOf(c *objectChange, controllers advisory.Assessment) (Disposition, string) {
-	// Only the change of a controller that would otherwise pass (NoEffect, or Outside of the gate's
-	// concern) is decided anew.
-	disposition, reason := c.disposition()
-	if disposition != NoEffect && disposition != Outside {
-		return disposition, reason
-	}
-	ref := c.object().Reference()
-	if why := controllers.WhyVerdictNeeded(ref); why != "" {
-		return Unaccounted, why
-	}
-	if controllers.Rolls(ref) {
-		return Evaluated, "this change of the controller is known to replace machines, so the report shows a result for each affected pool"
-	}
-	if c.action != updated || !install.InstallsController(c.object()) {
-		return disposition, reason
-	}
-	return NoEffect, "it is a controller, and no advisory says that this change replaces machines"
 }

@@ -12,10 +12,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
+// findCoverage finds the objects whose change is already judged by a verdict on whether a pool rolls:
+//
+//	MachineDeployment web   ownVerdict:   the verdict is about this object
+//	its machine template    verdictInput: the verdict was computed from it
+//	its Cluster             verdictInput, or ownVerdict if it has a topology or is deleted with the pool
+//
+// A changed object that is not in the result needs another reason to pass the gate. To save memory in a
+// fleet, the result has only the objects with the name of a changed one.
+func findCoverage(mgmtResults []mgmtResult, changed []*objectChange) map[objectKey]verdictCoverage {
+	changedNames := map[string]bool{}
+	for _, c := range changed {
+		changedNames[c.object().Name] = true
+	}
+
+	out := map[objectKey]verdictCoverage{}
+	for _, evaluated := range mgmtResults {
+		visitCovered(evaluated.mgmt, evaluated.Verdicts, func(ref model.Reference, coverage verdictCoverage) {
+			if changedNames[ref.Name] {
+				key := objectKeyOf(evaluated.mgmt, ref)
+				out[key] = max(out[key], coverage) // ownVerdict outranks verdictInput
+			}
+		})
+	}
+	return out
+}
+
+// visitCovered calls visit for each object that the verdicts of one management cluster cover. A shared
+// object, such as a Cluster, is visited once for each pool.
+func visitCovered(mgmt management.Cluster, verdicts Verdicts, visit func(model.Reference, verdictCoverage)) {
+	pools := verdicts.allPools(mgmt.Desired, mgmt.Base)
+	for i := range pools {
+		pool := &pools[i]
+		poolObject := verdict.DefinitionOf(pool) // the Cluster, for a pool in spec.topology
+		visit(poolObject, ownVerdict)
+		if mgmt.IsNew(poolObject) {
+			continue // the verdict of a new pool says nothing about existing machines
+		}
+		for _, dependency := range append([]model.Reference{verdict.ClusterOf(pool)}, pool.Inputs...) {
+			if pool.How == rollout.Deleted && deletionDeletesMachines(mgmt, dependency) {
+				visit(dependency, ownVerdict)
+			} else {
+				visit(dependency, verdictInput)
+			}
+		}
+	}
+	for _, c := range verdicts.Clusters { // those with a topology
+		visit(c.New.Reference(), ownVerdict)
+	}
+	for _, f := range verdicts.Findings {
+		if f.Rule == "rollout/owned-by-topology" {
+			visit(f.Object.Reference(), ownVerdict) // the topology reverts the edit
+		}
+	}
+}
+
 // objectKey identifies an object among those of all management clusters.
 type objectKey struct {
 	model.Reference
-	target target.Key
+	managementCluster target.Key
 }
 
 func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
@@ -23,55 +78,6 @@ func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
 		return objectKey{ref, o.Target}
 	}
 	return objectKey{Reference: ref}
-}
-
-// findCoverage finds the objects whose change the verdicts account for. A MachineDeployment has its
-// ownVerdict, and its templates and Cluster are each a verdictInput. A changed object that is neither
-// needs another reason to pass the gate.
-//
-// A fleet has many such objects, so only those with the name of a changed object are kept.
-func findCoverage(mgmtResults []mgmtResult, changed []*objectChange) map[objectKey]verdictCoverage {
-	names := map[string]bool{}
-	for _, c := range changed {
-		names[c.object().Name] = true
-	}
-
-	out := map[objectKey]verdictCoverage{}
-	for _, evaluated := range mgmtResults {
-		visitCovered(evaluated.mgmt, evaluated.Verdicts, func(ref model.Reference, how verdictCoverage) {
-			if names[ref.Name] {
-				key := objectKeyOf(evaluated.mgmt, ref)
-				out[key] = max(out[key], how) // ownVerdict outranks verdictInput
-			}
-		})
-	}
-	return out
-}
-
-func visitCovered(mgmt management.Cluster, v Verdicts, visit func(model.Reference, verdictCoverage)) {
-	pools := v.allPools(mgmt.Desired, mgmt.Base)
-	for i := range pools {
-		r := &pools[i]
-		visit(verdict.DefinitionOf(r), ownVerdict)
-		if mgmt.IsNew(verdict.DefinitionOf(r)) {
-			continue // the verdict of a new pool says nothing about existing machines
-		}
-		for _, input := range append([]model.Reference{verdict.ClusterOf(r)}, r.Inputs...) {
-			if r.How == rollout.Deleted && deletionDeletesMachines(mgmt, input) {
-				visit(input, ownVerdict)
-			} else {
-				visit(input, verdictInput)
-			}
-		}
-	}
-	for _, c := range v.Clusters {
-		visit(c.New.Reference(), ownVerdict)
-	}
-	for _, f := range v.Findings {
-		if f.Rule == "rollout/owned-by-topology" {
-			visit(f.Object.Reference(), ownVerdict) // the topology reverts the edit
-		}
-	}
 }
 
 // deletionDeletesMachines reports whether an object is deleted, and is of a kind whose deletion the

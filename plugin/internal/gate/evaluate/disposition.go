@@ -14,7 +14,7 @@ import (
 // Disposition says how the gate accounts for one changed object, unit or file, and so whether that change passes.
 type Disposition int
 
-// The dispositions. The zero value fails the gate, so a change that no rule mentions cannot pass.
+// The dispositions, the strictest first. The zero value fails the gate, so a change that no rule mentions cannot pass.
 const (
 	// Unaccounted changes may affect a machine in an unknown way. They need an approval.
 	Unaccounted Disposition = iota
@@ -34,6 +34,8 @@ var dispositionNames = []string{"unaccounted", "evaluated", "no effect", "exclud
 
 func (d Disposition) String() string { return dispositionNames[d] }
 
+func (d Disposition) isStricterThan(other Disposition) bool { return d < other }
+
 // MarshalText writes the name.
 func (d Disposition) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
 
@@ -52,7 +54,7 @@ type Change struct {
 	Type      Type   `json:"type"`
 	Kind      string `json:"kind,omitempty"`
 	Namespace string `json:"namespace,omitempty"`
-	// Name is the path of a file.
+	// Name is that of the object or unit, or the path of the file.
 	Name string `json:"name"`
 	// Target is the management cluster, if there are several.
 	Target      string      `json:"target,omitempty"`

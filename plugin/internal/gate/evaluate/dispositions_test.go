@@ -40,12 +40,12 @@ func TestFileDispositions(t *testing.T) {
 		facts fileChange
 		want  Disposition
 	}{
-		"rendered":           {fileChange{reader: &readerDisposition{disposition: Evaluated}}, Evaluated},
-		"ignored, but read":  {fileChange{reader: &readerDisposition{disposition: Evaluated}, ignored: true}, Evaluated},
-		"of a blocking unit": {fileChange{reader: &readerDisposition{}}, Unaccounted},
+		"rendered":           {fileChange{inherited: &inheritedDisposition{disposition: Evaluated}}, Evaluated},
+		"ignored, but read":  {fileChange{inherited: &inheritedDisposition{disposition: Evaluated}, ignored: true}, Evaluated},
+		"of a blocking unit": {fileChange{inherited: &inheritedDisposition{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
-		"stray pool":         {fileChange{unrenderedObject: "MachineDeployment a", hasObjects: true}, Unaccounted},
-		"undelivered pool":   {fileChange{undelivered: true, hasObjects: true}, NoEffect},
+		"stray pool":         {fileChange{risk: unrenderedEditRisk("MachineDeployment a", nothingReads+" the file"), hasObjects: true}, Unaccounted},
+		"undelivered pool":   {fileChange{hasUnappliedPools: true, hasObjects: true}, NoEffect},
 		"other objects":      {fileChange{hasObjects: true}, Outside},
 		"input of a script":  {fileChange{}, Outside},
 	} {

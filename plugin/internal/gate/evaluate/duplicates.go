@@ -14,7 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Each scope is evaluated as a separate management cluster, but two can be the same real one:
+// Each cluster folder and each remote destination is evaluated as a separate management cluster (a
+// pipeline.Scope), but two can be the same real one:
 //
 //   - A folder with the Cluster shop is applied locally, and also through the Secret shop-kubeconfig.
 //     That cluster manages itself.
@@ -60,7 +61,8 @@ func withoutDuplicatesOf(s, other mgmtVerdicts) mgmtVerdicts {
 
 // statement is what a report says about an object, in a form that can be a map key.
 type statement struct {
-	about   model.Reference
+	about model.Reference
+	// printed has the texts that the report shows, and is only compared. A pool has the most, six.
 	printed [6]string
 }
 
@@ -104,9 +106,9 @@ func isSameObject(s, other *pipeline.Scope, ref model.Reference) bool {
 	case managesItself(s, own.Target): // the other scope must be the local cluster of the same folder
 		return theirs.Target == target.Key{Folder: own.Target.Folder}
 	case own.Target.Folder != "", own.Target.Destination != theirs.Target.Destination:
-		return false
+		return false // It is known to be in another cluster.
 	}
-	// The object belongs to no environment, so it is the other's if both change in the same way.
+	// The object belongs to no cluster folder, so it is the other's if both change in the same way.
 	if own.Action != theirs.Action {
 		return false
 	}

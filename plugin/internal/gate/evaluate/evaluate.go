@@ -89,7 +89,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	unrendered := revisionsWithUnknownOutput(gaps)
 
 	// A chart and its values arrive separately, so the cluster may get a state that neither side has.
-	mixed, err := evaluateMixedStates(change, unrendered, options)
+	partialSyncs, err := evaluatePartialSyncs(change, unrendered, options)
 	if err != nil {
 		return nil, cmp.Or(buildErr, err)
 	}
@@ -102,7 +102,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		if err != nil {
 			return nil, cmp.Or(buildErr, err)
 		}
-		in.mixed = mixed
+		in.partialSyncs = partialSyncs
 		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, withoutOutput, unrendered, kapp, options))
 	}
 
@@ -122,7 +122,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
-	missing := slices.Concat(options.MissingEvidence, forbiddenReads(first.Desired, first.Base, options.MachineKinds))
+	missing := slices.Concat(options.MissingEvidence, blockingReadFailures(first.Desired, first.Base, options.MachineKinds))
 	gateOutput, err := newGatekeeper(change, changes, digests, options).run(mgmtResults, missing)
 	if err != nil {
 		return nil, err

@@ -3,50 +3,13 @@ package evaluate
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
-
-// field is one difference between two versions of an object.
-type field struct {
-	// path has "*" for the item of a list.
-	path     []string
-	old, new model.Value
-}
-
-// pattern matches a path and everything below it. "*" matches any key or item.
-type pattern []string
-
-func patterns(dotted ...string) []pattern {
-	return lists.Map(dotted, func(text string) pattern { return strings.Split(text, ".") })
-}
-
-func (f field) within(list []pattern) bool {
-	for _, p := range list {
-		if len(p) <= len(f.path) && slices.EqualFunc(p, f.path[:len(p)], stepMatches) {
-			return true
-		}
-	}
-	return false
-}
-
-func stepMatches(wanted, step string) bool { return wanted == "*" || wanted == step }
-
-// paths returns the paths of fields as messages show them.
-func paths(fields []field) []string {
-	return lists.Distinct(lists.Map(fields, func(f field) string {
-		if f.new.Exists() || !f.old.Present() {
-			return f.new.Path()
-		}
-		return f.old.Path()
-	}))
-}
 
 // changedFields compares two versions of an object, apart from its status and the metadata that a
 // server adds. A live object has fields that no manifest set; those count as removed only if an earlier
@@ -79,6 +42,7 @@ type differ struct {
 	hasSchema bool
 }
 
+// Split returns the children to compare one by one, or false if Same must compare the values as a whole.
 func (d differ) Split(p diff.Pair) ([]diff.Part, bool) {
 	inMetadata := len(p.Path) > 0 && p.Path[0].Name == "metadata"
 	switch {
@@ -107,11 +71,12 @@ func sections(object diff.Pair) []string {
 	return keys
 }
 
+// Same reports whether applying the new value leaves the stored one as it is.
 func (d differ) Same(p diff.Pair) bool {
 	switch {
 	case !p.New.Exists() && !d.removes(p.Path.Keys()):
 		return true
-	case !p.Old.Exists() && !p.New.Exists():
+	case !p.Old.Exists() && !p.New.Exists(): // Each is absent or null.
 		dropsNulls := d.hasSchema || d.oldIsStored
 		return p.Old.Null() == p.New.Null() || dropsNulls
 	case p.Old.IsScalar() && p.New.IsScalar():
@@ -145,8 +110,8 @@ func isNumberOrBool(v model.Value) bool {
 	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
 }
 
-// pairItems pairs the items of equally long lists by position, and those of other lists by name. An
-// item that changes its order counts as different, since order may matter.
+// pairItems pairs the items of equally long lists by position, and those of other lists by name. From
+// [a, b] to [a, c, b], only c differs. An item that changes its order counts as different, since order may matter.
 func pairItems(p diff.Pair) []diff.Part {
 	if parts, ok := p.ItemsByIndex(); ok {
 		return parts
@@ -158,28 +123,28 @@ func pairItems(p diff.Pair) []diff.Part {
 		parts = append(parts, diff.Part{Step: anyItem, Old: old, New: changed, Unmatched: true})
 	}
 
-	after := p.New.Items()
-	remaining := map[string]bool{}
-	for _, item := range after {
-		remaining[itemName(item)] = true
+	unpairedNew := p.New.Items()
+	newNames := map[string]bool{}
+	for _, item := range unpairedNew {
+		newNames[itemName(item)] = true
 	}
 	for _, item := range p.Old.Items() {
-		if !remaining[itemName(item)] || itemName(item) == "" {
+		if !newNames[itemName(item)] || itemName(item) == "" {
 			unmatched(item, model.Value{})
 			continue
 		}
-		for len(after) > 0 && itemName(after[0]) != itemName(item) {
-			unmatched(model.Value{}, after[0])
-			after = after[1:]
+		for len(unpairedNew) > 0 && itemName(unpairedNew[0]) != itemName(item) {
+			unmatched(model.Value{}, unpairedNew[0])
+			unpairedNew = unpairedNew[1:]
 		}
-		if len(after) == 0 {
+		if len(unpairedNew) == 0 {
 			unmatched(item, item) // moved
 			continue
 		}
-		parts = append(parts, diff.Part{Step: anyItem, Old: item, New: after[0]})
-		after = after[1:]
+		parts = append(parts, diff.Part{Step: anyItem, Old: item, New: unpairedNew[0]})
+		unpairedNew = unpairedNew[1:]
 	}
-	for _, item := range after {
+	for _, item := range unpairedNew {
 		unmatched(model.Value{}, item)
 	}
 	return parts

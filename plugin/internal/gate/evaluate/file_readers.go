@@ -9,47 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// A changed file passes or fails with the units that read it. A values file of a HelmRelease, for example,
-// is Evaluated if the chart was rendered, and Unaccounted if the chart is missing and may have pools.
+// A changed file inherits the result of the charts, kustomizations and releases (units) that read it. The
+// values file of a HelmRelease is Evaluated if the chart was rendered. If the chart could not be downloaded,
+// the release has a Gap in place of its output, and the file passes or fails with that gap.
 
-// readerDisposition is the disposition that a changed file gets from a unit that reads it.
-type readerDisposition struct {
-	disposition Disposition
-	reason      string
-}
-
-// fileUse says how units read a changed file. It is the zero value if none does.
-type fileUse struct {
-	// reader is the strictest disposition that a unit gives the file, or nil if none gives it one.
-	reader *readerDisposition
-	// These say whether the file is read by a unit that reaches a cluster, and by one that does not.
-	byAppliedUnit, byUnappliedUnit bool
-}
-
-func (use fileUse) onlyByUnappliedUnits() bool { return use.byUnappliedUnit && !use.byAppliedUnit }
-
-// with adds a unit that reads the file. changedGap is nil unless a part of the unit that was not
-// rendered changes.
-func (use fileUse) with(u *target.Unit, changedGap *Gap) fileUse {
-	if u.NotApplied {
-		use.byUnappliedUnit = true
-	} else {
-		use.byAppliedUnit = true
-	}
-
-	switch {
-	case changedGap != nil:
-		use.reader = stricterReader(use.reader, readerDisposition{changedGap.Disposition, "it belongs to " + unitChange(*changedGap).Title()})
-	case u.NotApplied: // its objects are not compared
-	case u.Kind == string(discover.Template):
-		use.reader = stricterReader(use.reader, readerDisposition{NoEffect, "the file is a template of another tool, and was only added or moved"})
-	default:
-		use.reader = stricterReader(use.reader, readerDisposition{Evaluated, "its objects are compared"})
-	}
-	return use
-}
-
-// findFileUses says how the units of both sides read each changed file.
+// findFileUses says how the units of the base and the head read each changed file.
 func findFileUses(change *pipeline.Change, gaps []Gap) map[string]fileUse {
 	if len(change.Files) == 0 {
 		return nil
@@ -58,7 +22,7 @@ func findFileUses(change *pipeline.Change, gaps []Gap) map[string]fileUse {
 	changedGaps := strictestChangedGaps(gaps)
 	uses := map[string]fileUse{}
 	for _, u := range headAndBaseUnits(change) {
-		changedGap := cmp.Or(changedGaps[u], changedGaps[u.OtherSide])
+		changedGap := cmp.Or(changedGaps[u], changedGaps[u.OtherSide]) // in either revision
 		names := u.InputFiles
 		if changedGap != nil && isControllerManaged(u) { // the edit may be in the Flux or Argo CD object itself
 			names = append(slices.Clip(names), u.Position().File)
@@ -72,12 +36,53 @@ func findFileUses(change *pipeline.Change, gaps []Gap) map[string]fileUse {
 	return uses
 }
 
-// strictestChangedGaps picks one changed gap for each unit that has any. A lower disposition is stricter.
+// inheritedDisposition is the disposition that a changed file gets from a unit that reads it.
+type inheritedDisposition struct {
+	disposition Disposition
+	reason      string
+}
+
+// fileUse says how units read a changed file. It is the zero value if none does.
+type fileUse struct {
+	// inherited is the strictest disposition that a unit gives the file, or nil if none gives it one.
+	inherited *inheritedDisposition
+	// These say whether the file is read by a unit that reaches a cluster, and by one that does not.
+	byAppliedUnit, byUnappliedUnit bool
+}
+
+func (use fileUse) inherits(d Disposition) bool {
+	return use.inherited != nil && use.inherited.disposition == d
+}
+
+// onlyByUnappliedUnits is true for a manifest that the kustomization in its folder does not list.
+func (use fileUse) onlyByUnappliedUnits() bool { return use.byUnappliedUnit && !use.byAppliedUnit }
+
+// with adds a unit that reads the file. changedGap is nil unless a part of the unit that was not
+// rendered changes.
+func (use fileUse) with(u *target.Unit, changedGap *Gap) fileUse {
+	if u.NotApplied {
+		use.byUnappliedUnit = true
+	} else {
+		use.byAppliedUnit = true
+	}
+
+	switch {
+	case changedGap != nil:
+		return use.inheriting(changedGap.Disposition, "it belongs to "+unitChange(*changedGap).Title())
+	case u.NotApplied:
+		return use // Its objects are not compared, so it has no result to pass on.
+	case u.Kind == string(discover.Template): // Jinja or the like; an edit would be a changed gap.
+		return use.inheriting(NoEffect, "the file is a template of another tool, and was only added or moved")
+	}
+	return use.inheriting(Evaluated, "its objects are compared")
+}
+
+// strictestChangedGaps picks one changed gap for each unit that has any.
 func strictestChangedGaps(gaps []Gap) map[*target.Unit]*Gap {
 	byUnit := map[*target.Unit]*Gap{}
 	for i := range gaps {
 		g := &gaps[i]
-		if known := byUnit[g.Unit]; g.Changed && (known == nil || g.Disposition < known.Disposition) {
+		if known := byUnit[g.Unit]; g.Changed && (known == nil || g.Disposition.isStricterThan(known.Disposition)) {
 			byUnit[g.Unit] = g
 		}
 	}
@@ -91,16 +96,17 @@ func accountsForFile(change *pipeline.Change, u *target.Unit, name string) bool 
 	if wasDeclared && change.Files[name].InHead() {
 		return false
 	}
-	// A variant only tries a chart with a file that looks like its values.
+	// A chart may be rendered on the guess that the file is its values. That counts only if the edit shows.
 	return !isVariantWith(u, name) || variantShowsEdit(u)
 }
 
-// readerOrder puts first what a user most needs to know about a file that several units read.
-var readerOrder = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
+// inheritancePriority puts first what a user most needs to know about a file that several units read.
+var inheritancePriority = []Disposition{Unaccounted, Excluded, Evaluated, NoEffect}
 
-func stricterReader(known *readerDisposition, other readerDisposition) *readerDisposition {
-	if known != nil && slices.Index(readerOrder, known.disposition) <= slices.Index(readerOrder, other.disposition) {
-		return known
+// inheriting gives the file a disposition, unless it has one of the same or a higher priority.
+func (use fileUse) inheriting(d Disposition, reason string) fileUse {
+	if use.inherited == nil || slices.Index(inheritancePriority, d) < slices.Index(inheritancePriority, use.inherited.disposition) {
+		use.inherited = &inheritedDisposition{disposition: d, reason: reason}
 	}
-	return &other
+	return use
 }

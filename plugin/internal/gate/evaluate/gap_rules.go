@@ -1,22 +1,22 @@
 package evaluate
 
 import (
-	"cmp"
-	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides whether a gap, a part of a unit that could not be rendered, passes the gate. An
-// unchanged gap normally passes. A changed one fails, unless something shows that it cannot reach
-// existing machines. factsOf collects that evidence, and disposition draws the conclusion.
+// This file decides whether a gap, something that could not be rendered, passes the gate. Suppose that a
+// change edits the values of a HelmRelease whose chart fails without a cluster:
+//
+//	The chart's templates have only a Service     NoEffect: it passes
+//	They have a MachineDeployment                 Unaccounted: it needs an approval
+//	They have the ConfigMap of a NodePool         Unaccounted
+//
+// factsOf collects the evidence, and disposition draws the conclusion.
 
 // gapContent says what a gap may contain.
 type gapContent int
@@ -34,10 +34,12 @@ const (
 
 // gapChange has the facts that decide the disposition of a gap.
 type gapChange struct {
+	// reason says why the part was not rendered.
 	reason string
 	// excluded is true if --ignore or --unrelated names the part.
 	excluded bool
-	// hidesVisiblePools is true if the part is an unreadable input of pools that are rendered.
+	// hidesVisiblePools is true if the part is an unreadable input of pools that are rendered,
+	// such as their encrypted values. The user cannot exclude that.
 	hidesVisiblePools bool
 	changed           bool
 	// classChanges is true if a ClusterClass changes that its Clusters could use.
@@ -87,7 +89,7 @@ func (c gapChange) passesOnlyByOutput() bool {
 // factsOf collects the facts that decide the disposition of a gap.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
-	c := gapChange{
+	return gapChange{
 		reason:            g.Reason,
 		excluded:          g.Excluded,
 		changed:           g.Changed,
@@ -96,18 +98,23 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 		hidesVisiblePools: rendersDespite(g.Gap) && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
 		newCluster:        f.isNewCluster(u),
+		content:           f.contentOf(g),
 	}
+}
+
+func (f *gapFinder) contentOf(g Gap) gapContent {
+	u := g.Unit
 	switch {
 	case g.Extent == render.NothingApplied, u.NotApplied && !inBothRevisions(u):
-		c.content = undeliveredContent
+		return undeliveredContent
 	case !u.DeletionRisk.IsZero():
-		c.content = anyContent // all its objects may be deleted, whatever they are
+		return anyContent // all its objects may be deleted, whatever they are
 	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Listed):
-		c.content = noMachineOutput
+		return noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
-		c.content = noMachineFiles
+		return noMachineFiles
 	}
-	return c
+	return anyContent
 }
 
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
@@ -116,9 +123,10 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 	if !isControllerManaged(u) || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
 		return false
 	}
-	if inBothRevisions(u) || f.change.BaseIsPlain() {
+	if inBothRevisions(u) || f.change.BaseIsPlain() { // A dump or a live cluster has no units to compare with.
 		return false
 	}
+
 	baseWouldHaveIt := f.change.BaseIsComplete()
 	for _, old := range f.change.Units.Base {
 		if old.ID == u.ID {
@@ -135,75 +143,5 @@ func classEditMayRoll(edit pipeline.ClassEdit) bool {
 		return false
 	}
 	c.role = kinds.RoleOf(edit.Object.GroupKind())
-	return c.whyMayChange != "" || !c.isHarmless()
-}
-
-func (f *gapFinder) findPoolDependencies() []model.Reference {
-	var out []model.Reference
-	for _, s := range f.change.Scopes {
-		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
-		for _, o := range s.Desired.All() {
-			if kinds.OwnsMachines(o.GroupKind()) {
-				out = append(out, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
-			}
-		}
-	}
-	return lists.Distinct(out)
-}
-
-func (f *gapFinder) findHostKinds() []model.GroupKind {
-	objects := lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })
-	return kinds.NewIndirectInputs(objects).HostKinds()
-}
-
-// mayContainDependency reports whether any of the objects that an unrendered part of u may contain is
-// needed by machines: as Helm values, node configuration, Namespace, host, or a kind of the setting
-// machineKinds. A Link is a pattern for objects, whose kind or name may be unknown.
-func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
-	for _, link := range contents {
-		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
-			return true
-		}
-		isProject := link.Kind == manifest.Project.Kind && link.HasKind(manifest.Project)
-		if isProject && link.Name != "" {
-			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name} // an OpenShift Project is a Namespace
-		}
-		if slices.ContainsFunc(f.poolDependencies(), link.Names) {
-			return true
-		}
-		if f.isKindOfMachines(link) {
-			return true
-		}
-	}
-	return false
-}
-
-// isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.
-func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
-	if link.Kind != "" && slices.ContainsFunc(f.hostKinds(), link.HasKind) {
-		return true
-	}
-	for _, machineKind := range f.machineKinds {
-		if link.HasKind(model.GroupKind{Group: cmp.Or(machineKind.Group, link.Group), Kind: machineKind.Kind}) {
-			return true
-		}
-	}
-	return false
-}
-
-// poolNamespaceIn names a Namespace with pools that the gap may contain.
-func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
-	if gap.Extent != render.OnlyListed {
-		return "", false
-	}
-	var names []string
-	for _, link := range gap.Listed {
-		if link.Kind == manifest.Namespace.Kind {
-			names = append(names, lists.FilterMap(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
-		}
-	}
-	if len(names) == 0 {
-		return "", false
-	}
-	return slices.Min(names), true
+	return c.hiddenChange != "" || !c.isHarmless()
 }

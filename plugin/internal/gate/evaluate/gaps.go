@@ -1,7 +1,6 @@
 package evaluate
 
 import (
-	"fmt"
 	"slices"
 	"sync"
 
@@ -13,51 +12,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// This file finds the gaps: the parts of units that could not be rendered, such as a remote base without
-// --fetch. It compares the gaps of each unit with those of its OtherSide, the same unit in the base or head:
+// This file finds the gaps: the parts of a Kustomization, HelmRelease or other unit that could not be
+// rendered. Without --fetch, the remote base in this kustomization is one:
 //
-//	In the base  In the head   Result
-//	?ref=v1      ?ref=v1       an unchanged gap, which matters only if a ClusterClass changes or
-//	                           its objects may be deleted
-//	?ref=v1      ?ref=v2       a changed gap of the head
-//	?ref=v1      no such entry a changed gap of the base, whose objects may be pruned
-//	it builds    it is broken  an error, because Flux or Argo CD would fail too (FailsForReal)
+//	resources:
+//	- https://git.example.com/team/addons//base?ref=v1
 //
-// gap_rules.go decides whether a gap passes. Latent gaps, which have the cause MattersIfChanged, are in
-// units that do render; latent.go decides whether they count at all.
+// Its objects cannot be compared, so the gaps of the two revisions are compared instead:
+//
+//	Base      Head      Result
+//	?ref=v1   ?ref=v1   an unchanged gap, which normally passes
+//	?ref=v1   ?ref=v2   a changed gap of the head, which normally needs an approval
+//	?ref=v1   no entry  a changed gap of the base, whose objects may be pruned
 
-// Gap is a part of the input that was not rendered.
-type Gap struct {
-	render.Gap
-	Unit *target.Unit
-	// Message names the unit and the reason.
-	Message string
-	// Changed is true unless the part is known to be as it was.
-	Changed bool
-	// InBase is true for a part that only the base has.
-	InBase bool
-	// Disposition and Why say whether and why the part's change passes. They mean nothing for an
-	// unchanged part that no class edit affects.
-	Disposition Disposition
-	Why         string
+// findGaps lists the gaps of both revisions. The list is complete even if the change breaks a unit.
+func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
+	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
+	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
+	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
+	f.valueSources = sync.OnceValue(f.findValueSources)
+	f.hostKinds = sync.OnceValue(f.findHostKinds)
 
-	// passesOnlyByOutput is true if the part passes only because its templates can produce nothing
-	// machine-related.
-	passesOnlyByOutput bool
-	approvalDigest     string
-	// classEdits are the edits of ClusterClasses whose Clusters the part may contain.
-	classEdits []pipeline.ClassEdit
+	f.collectFromHead()
+	f.collectFromBase()
+	return f.found, f.buildErr
 }
-
-// Blocks reports whether the part may roll machines, so that a gate must fail.
-func (g Gap) Blocks() bool { return g.Disposition == Unaccounted }
-
-// Causes reports whether a finding is the gate's refusal of this gap.
-func (g Gap) Causes(f *model.Finding) bool { return g.Blocks() && f.About == g.approvalDigest }
 
 // gapFinder collects the gaps of one change. Its function fields compute their results when first
 // needed.
@@ -76,23 +57,17 @@ type gapFinder struct {
 	buildErr error
 }
 
-// findGaps lists the gaps of both sides. The list is complete even if the change breaks a unit.
-func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
-	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
-	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
-	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
-	f.valueSources = sync.OnceValue(f.findValueSources)
-	f.hostKinds = sync.OnceValue(f.findHostKinds)
-
-	for _, u := range change.Units.Head {
+func (f *gapFinder) collectFromHead() {
+	for _, u := range f.change.Units.Head {
 		if !u.SelectedOnEitherSide() {
 			continue
 		}
-		if u.Undelivered && !u.NotApplied { // only the base delivers these files
+		onlyBaseAppliesIt := u.Undelivered && !u.NotApplied
+		if onlyBaseAppliesIt {
 			continue
 		}
 		gaps := u.Gaps
-		if !change.Live { // add the gaps that only the comparison of both sides shows
+		if !f.change.Live { // add the gaps that only the comparison of both revisions shows
 			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u))
 		}
 		for _, gap := range gaps {
@@ -100,28 +75,23 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 		}
 		f.addStops(u) // faults that keep Flux from applying the unit
 	}
+}
 
-	// Add the gaps of the base, unless the head already fails the gate for the same unit or for its
-	// unbuilt parent.
+// collectFromBase runs second. It skips a unit that already fails the gate in the head, by itself or
+// through a parent that was not built, so that one change needs only one approval.
+func (f *gapFinder) collectFromBase() {
 	blocked := unitSet{}
 	for _, g := range f.found {
 		if g.Blocks() {
 			blocked[g.Unit] = true
 		}
 	}
-	for _, u := range target.DeliveredUnits(change.Units.Base) {
-		alreadyBlocked := blocked[target.Counterpart(u)] || blocked[target.HiddenBy(u)]
+	for _, u := range target.DeliveredUnits(f.change.Units.Base) {
+		inHead, unbuiltParent := target.Counterpart(u), target.HiddenBy(u)
+		alreadyBlocked := blocked[inHead] || blocked[unbuiltParent]
 		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)
 		}
-	}
-	return f.found, f.buildErr
-}
-
-// recordError keeps only the first error.
-func (f *gapFinder) recordError(err error) {
-	if f.buildErr == nil {
-		f.buildErr = err
 	}
 }
 
@@ -130,16 +100,13 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	if f.change.ComparesRevisions() || f.change.Prune {
 		return false
 	}
-	return !inBothRevisions(u) && !isControllerManaged(u)
+	return isRemovedUnit(u) && !isControllerManaged(u)
 }
 
-// addHeadGap adds a gap of the head, unless it is latent and cannot hide a change of machines.
+// addHeadGap adds a gap of the head, unless its unit still renders and it hides no change of machines.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if rendersDespite(gap) && !g.Changed {
-		return
-	}
-	if rendersDespite(gap) && !f.hidesMachineChange(u, gap) {
+	if rendersDespite(gap) && (!g.Changed || !f.hidesMachineChange(u, gap)) {
 		return
 	}
 
@@ -154,7 +121,7 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 
 	// The gap may contain Clusters of an edited ClusterClass.
 	for _, edit := range f.classEdits {
-		if edit.Target.Contains(u.Target) || u.Target.Contains(edit.Target) {
+		if mayBeSameTarget(edit.Target, u.Target) {
 			g.classEdits = append(g.classEdits, edit)
 		}
 	}
@@ -167,15 +134,11 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
 }
 
-func classDigests(edits []pipeline.ClassEdit) []string {
-	return lists.SortedUnique(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
-}
-
 func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
 		return false
 	}
-	return !hasEqualGap(u.OtherSide, gap) && !isUnchangedBrokenFolder(u, gap)
+	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
 }
 
 // isUnchangedBrokenFolder reports whether a folder that nothing delivers is built for the first time,
@@ -184,13 +147,13 @@ func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
 	if isControllerManaged(u) || u.Changed() {
 		return false
 	}
-	return u.OtherSide.NotApplied && gap.Cause.FailsForReal()
+	return baseVersionOf(u).NotApplied && gap.Cause.FailsForReal()
 }
 
 // addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
 func (f *gapFinder) addBaseGaps(u *target.Unit) {
 	for _, gap := range u.Gaps {
-		if hasEqualGap(u.OtherSide, gap) {
+		if hasEqualGap(headVersionOf(u), gap) {
 			continue
 		}
 		if rendersDespite(gap) && !f.baseHidesMachineChange(u, gap) {
@@ -198,7 +161,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		}
 		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
 		switch {
-		case !inBothRevisions(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
+		case isRemovedUnit(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
 			describe = func(gap render.Gap) string {
 				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
 			}
@@ -221,8 +184,9 @@ func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
 	return changed && !file.InHead()
 }
 
-// add decides whether a gap passes, and records it. Its reason changes if the edit refutes --unrelated,
-// so describe writes its message only after that is decided.
+// add decides whether a gap passes, and records it. The user may have excluded it with --unrelated.
+// If it affects pools all the same, the exclusion ends, and the gap may get another Reason. So its message is
+// written only then, by describe.
 func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	refutation := ""
 	if why := f.whyNotUnrelated(g); why != "" {
@@ -239,107 +203,4 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 		g.Message += "; its output may include the Namespace " + name + ", and deleting that Namespace would delete the pools in it"
 	}
 	f.found = append(f.found, g)
-}
-
-func hasEqualGap(u *target.Unit, gap render.Gap) bool {
-	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
-}
-
-// gapApprovalDigest returns the digest that an approval of the gap stores: the digest of the unit's
-// inputs (u.ApprovalDigest), plus whatever else the gap depends on. It must not change, since users have
-// stored it.
-func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
-	switch {
-	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
-		return manifest.Hash(u.ApprovalDigest, u.ApprovalDigest)
-	case !isControllerManaged(u):
-		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
-	case !u.DeletionRisk.IsZero():
-		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
-	case !hasEqualGap(u, gap): // the gap comes from the comparison, not from rendering
-		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
-	}
-	return u.ApprovalDigest
-}
-
-// baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
-// inputs, which a preflight inside the cluster does not have.
-func baseApprovalDigest(u *target.Unit) string {
-	if !inBothRevisions(u) {
-		return manifest.Hash("removed", u.Key())
-	}
-	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
-}
-
-// isFatal reports whether a gap ends the run with an error, because this change causes it, and not the
-// state of the repository.
-func (f *gapFinder) isFatal(g Gap) bool {
-	u := g.Unit
-	switch {
-	case g.Excluded, rendersDespite(g.Gap):
-		return false
-	case f.change.Strict && u.Kind == string(discover.Kustomize):
-		return true
-	case g.Cause == render.NamelessObject && f.userNamed(g.File): // a named file has an object without a name
-		return true
-	case !g.Changed:
-		return false
-	case inBothRevisions(u) && u.File+u.Name != "": // the base has the unit: fatal only if it built there
-		return g.Cause.FailsForReal() && !slices.ContainsFunc(u.OtherSide.Gaps, func(old render.Gap) bool { return old.Cause.Fails() })
-	case g.Cause.FailsForReal() && f.hidesDefinition(u):
-		return true
-	}
-	return pipeline.IsFatalGap(u.Unit, g.Gap)
-}
-
-// hidesDefinition reports whether a unit of the head is a broken folder that defined a unit of the base.
-func (f *gapFinder) hidesDefinition(u *target.Unit) bool {
-	if !u.FailsToBuild() {
-		return false
-	}
-	return slices.ContainsFunc(f.change.Units.Base, func(old *target.Unit) bool { return u.HidesDefinition(old.Unit) })
-}
-
-// errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
-func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
-	err := pipeline.Fault(u.Unit, gap)
-	existed := inBothRevisions(u) || f.hidesDefinition(u)
-	if existed && gap.Cause.FailsForReal() {
-		err.Problem += "; the change does not build"
-	}
-	if f.mayBeTemplateFolder(u) {
-		err.Problem += "; " + ignoreUndelivered(u.Name)
-	}
-	return err
-}
-
-// mayBeTemplateFolder reports whether a kustomization that defines no unit lies outside of all Flux
-// and Argo CD objects, in a repository that has some.
-func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
-	if u.Kind != string(discover.Kustomize) || u.Name == "." || u.Content.Has(manifest.Definitions) {
-		return false
-	}
-	if f.hidesDefinition(u) {
-		return false
-	}
-	return slices.ContainsFunc(f.change.Units.Head, func(other *target.Unit) bool { return isControllerManaged(other) })
-}
-
-func (f *gapFinder) userNamed(file string) bool {
-	return f.change.IsNamedFile != nil && f.change.IsNamedFile(file)
-}
-
-// unitSet is a set of units of the head.
-type unitSet map[*target.Unit]bool
-
-// findUnitsWithoutOutput returns the units that fail the gate and have no output at all.
-func findUnitsWithoutOutput(gaps []Gap) delivered.UnitsWithoutOutput {
-	out := delivered.UnitsWithoutOutput{}
-	for _, g := range gaps {
-		hasNoOutput := !rendersDespite(g.Gap) && len(g.Unit.Objects) == 0
-		if g.Blocks() && hasNoOutput {
-			out[g.Unit] = true
-		}
-	}
-	return out
 }

@@ -30,6 +30,9 @@ func hiddenBranchSupplements(mgmt management.Cluster, ref model.Reference) []app
 	if len(now)+len(before) == 0 {
 		return nil
 	}
+
+	// An older approval lacks this input. It is refused only if the computed fields are edited in a way
+	// that the rendered manifests do not show.
 	return []approval.Supplement{{
 		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
 		Digest:              digestOfAllInputs(o.RenderedInHead[0].Unit),
@@ -48,15 +51,15 @@ func digestOfAllInputs(unit *target.Unit) string {
 }
 
 // computedFieldDigests identifies the fields that can roll machines, and that a chart computes from unreadable values.
-func computedFieldDigests(side []target.DeliveredObject) []string {
-	if len(side) == 0 {
+func computedFieldDigests(rendered []target.DeliveredObject) []string {
+	if len(rendered) == 0 {
 		return nil
 	}
-	var tokens []string
-	for _, field := range side[0].Opaque {
+	var digests []string
+	for _, field := range rendered[0].Opaque {
 		if field.Computed && render.AffectsSpec(manifest.SplitPath(field.Field)) {
-			tokens = append(tokens, field.Token+field.Layout)
+			digests = append(digests, field.Token+field.Layout) // of the value, and of the text around it
 		}
 	}
-	return lists.SortedUnique(tokens)
+	return lists.SortedUnique(digests)
 }

@@ -11,28 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 )
 
-// mgmtInput is one management cluster before and after the change, ready for the rules.
-type mgmtInput struct {
-	mgmt      management.Cluster
-	admission rules.Admission
-	missing   missingInput
-	// mixed are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
-	mixed []mixedVerdict
-}
-
-// missingInput is what the input of a management cluster does not show.
-type missingInput struct {
-	// blocking are the assumptions and omitted objects that fail a gate.
-	blocking []model.Problem
-	// notes describe those, and the assumptions that a gate accepts.
-	notes []model.NotEvaluated
-	// onlyInBase are the pools that are assumed to stay.
-	onlyInBase []*model.Object
-	model.Result
-}
-
-// prepare brings both sides into the form in which the controllers see them.
+// prepare brings the base and the desired state into the form in which the controllers see them.
 func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
+	// Either state may be a file that the snapshot command saved, which holds only a part of each object.
 	opened, err := snapshot.Open(plan.Desired, plan.Base)
 	if err != nil {
 		return mgmtInput{}, err
@@ -40,28 +21,28 @@ func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options 
 	mgmt := management.Cluster{
 		Desired:         opened.Objects,
 		Base:            opened.Base,
-		BaseIsComplete:  change.BaseIsComplete() && len(forbiddenReads(plan.Desired, plan.Base, options.MachineKinds)) == 0,
+		BaseIsComplete:  change.BaseIsComplete() && len(blockingReadFailures(plan.Desired, plan.Base, options.MachineKinds)) == 0,
 		SyncPlan:        plan,
 		Change:          change,
 		Selects:         options.Selects,
 		IncludeAffected: options.IncludeAffectedClusters,
 	}
 
-	missing := missingInput{blocking: opened.Unproven, Result: reportPlaceholders(mgmt)}
+	missing := missingInput{blocking: opened.Unproven, report: reportPlaceholders(mgmt)}
 
-	// Two revisions have the same variables and all their pools. Other input may not match its base in either.
+	// Unlike a git revision, loose files may lack pools of the base, or have variables where it has real names.
 	if !change.ComparesRevisions() && mgmt.Base != nil {
 		named, unnamed := withoutUnresolvedNames(mgmt.Desired, mgmt.Base)
 		mgmt.Desired = named
 		missing.blocking = append(missing.blocking, unnamed.blocking...)
-		missing.notes = unnamed.NotEvaluated
+		missing.notes = unnamed.notes
 		missing.onlyInBase = onlyInBase(mgmt)
 	}
 	if options.Limits.Active() {
-		missing.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
+		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
 	}
 
-	// A default that only one side spells out is no change, so both sides get the API server's defaults.
+	// A default that only one state spells out is no change, so both get the API server's defaults.
 	stored, err := options.Store(apiServerChange(mgmt, kapp))
 	if err != nil {
 		return mgmtInput{}, err
@@ -74,6 +55,27 @@ func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options 
 
 	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.GivenCRDs, IsFalseRefusal: opened.IsFalseRefusal}
 	return mgmtInput{mgmt: mgmt, admission: admission, missing: missing}, nil
+}
+
+// mgmtInput is one management cluster before and after the change, ready for the rules.
+type mgmtInput struct {
+	mgmt      management.Cluster
+	admission rules.Admission
+	missing   missingInput
+	// partialSyncs are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
+	partialSyncs []partialSyncVerdict
+}
+
+// missingInput is what the input of a management cluster does not show.
+type missingInput struct {
+	// blocking are the assumptions and omitted objects that fail a gate.
+	blocking []model.Problem
+	// notes describe those, and the assumptions that a gate accepts.
+	notes []model.NotEvaluated
+	// onlyInBase are the pools that are assumed to stay.
+	onlyInBase []*model.Object
+	// report has the findings about those pools, and about variables without a value.
+	report model.Result
 }
 
 func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {

@@ -11,24 +11,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A latent gap is in a unit that renders, but whose output may not show the effect of a change. Take a
-// chart that no HelmRelease installs, with the default value gpu: false and this template:
+// A chart can render, and still not show the effect of a change. Take one that no HelmRelease installs, with
+// the default value gpu: false and this template:
 //
 //	{{ if .Values.gpu }}
 //	kind: MachineDeployment
 //	...
 //	{{ end }}
 //
-// An edit of that pool changes no output here, but a script may install the chart with gpu: true. Other
-// latent gaps are encrypted values, and values files with which no unit installs the chart. This file
-// decides which of them may hide a change of existing machines. The others are not reported.
+// An edit of that pool changes no output here, but a script may install the chart with gpu: true. The renderer
+// records the skipped text as a gap of the chart's unit, as it does encrypted values and unused values files.
+// This file decides which of those gaps may hide a change of existing machines. The others are not reported.
 
-// hidesMachineChange reports whether a changed latent gap may hide a change of existing machines.
+// hidesMachineChange reports whether a new or edited gap of the head may hide a change of existing machines.
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
-	case u.NotApplied: // no unit delivers these manifests
+	case u.NotApplied: // manifests that their kustomization leaves out
 		return f.change.ComparesRevisions()
-	case !inBothRevisions(u):
+	case isAddedUnit(u):
 		return f.newUnitHidesMachineChange(u, gap)
 	case gap.Kind == render.UnusedValues: // a values file with which no unit installs the chart
 		return f.fileMayBeEdited(gap.File) && !f.valuesAreEvaluated(f.change.Units.Head, u, gap.File)
@@ -42,7 +42,7 @@ func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case u.Kind == manifest.GitRepo.Kind:
-		return false // a new GitRepo only adds bundles, and against a cluster nothing shows that it changes
+		return false // a new GitRepo of Rancher Fleet only adds bundles, and against a cluster nothing shows that it changes
 	case isControllerManaged(u) && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
 	case f.mayContainDependency(u, gap.Listed), f.editsUnpairedCopy(u, gap):
@@ -60,33 +60,9 @@ func (f *gapFinder) editsUnpairedCopy(u *target.Unit, gap render.Gap) bool {
 	}
 	nameOf := func(u *target.Unit) string { return cmp.Or(u.Chart, path.Base(u.Name)) }
 	copies := lists.Filter(f.change.Units.Base, func(old *target.Unit) bool {
-		return !inBothRevisions(old) && old.Kind == u.Kind && nameOf(old) == nameOf(u)
+		return isRemovedUnit(old) && old.Kind == u.Kind && nameOf(old) == nameOf(u)
 	})
 	return len(copies) > 0 && !slices.ContainsFunc(copies, func(old *target.Unit) bool { return hasEqualGap(old, gap) })
-}
-
-// baseHidesMachineChange is hidesMachineChange for a latent gap that only the base has. Removing
-// something that was not evaluated, or moving and editing it, can do as much as an edit in place.
-func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
-	file := f.change.WithoutRevision(gap.File)
-	switch {
-	case f.mayContainDependency(u, gap.Listed):
-		return true
-	case isControllerManaged(u) && !inBothRevisions(u): // the unit is removed; its visible pools get verdicts, but it may have had more
-		return gap.Extent == render.AnyObjects
-	case isControllerManaged(u): // the unit stays, and what the gap hid is gone
-		return true
-	case u.NotApplied, f.movedWithUnit(u, gap): // it was not delivered, or only moves
-		return false
-	case gap.Kind == render.UnusedValues:
-		return f.contentIsLost(u, file) && !f.valuesAreEvaluated(slices.Concat(f.change.Units.Base, f.change.Units.Head), u, file)
-	case gap.Kind == render.TemplateNotReached:
-		if !f.contentIsLost(u, file) || f.alreadyFailsGate(file) {
-			return false
-		}
-		return !f.templateIsAccountedFor(f.change.Units.Base, u, gap)
-	}
-	return !inBothRevisions(u) && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.contentIsLost(u, name) })
 }
 
 // fileMayDiffer is true for every file unless two revisions are compared.
@@ -105,18 +81,19 @@ func (f *gapFinder) fileMayBeEdited(name string) bool {
 
 // valuesAreEvaluated reports whether another unit, or a trial render of the chart with the file, shows
 // its effect.
-func (f *gapFinder) valuesAreEvaluated(side []*target.Unit, u *target.Unit, file string) bool {
-	return readByAnotherUnit(side, u, file) || f.evaluatedByVariant(u, file)
+func (f *gapFinder) valuesAreEvaluated(units []*target.Unit, u *target.Unit, file string) bool {
+	return readByAnotherUnit(units, u, file) || f.evaluatedByVariant(u, file)
 }
 
 // templateIsAccountedFor reports whether a template is rendered elsewhere, or fails the gate already.
-func (f *gapFinder) templateIsAccountedFor(side []*target.Unit, u *target.Unit, gap render.Gap) bool {
-	return renderedByAnother(side, u, gap) || f.alreadyFailsGate(gap.File)
+func (f *gapFinder) templateIsAccountedFor(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
+	return renderedByAnother(units, u, gap) || f.alreadyFailsGate(gap.File)
 }
 
-// readByAnotherUnit reports whether a unit really uses the file. Trial renders (variants) do not count.
-func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
-	for _, other := range side {
+// readByAnotherUnit reports whether a unit really uses the file. A variant, which only tries a
+// chart with a file that looks like its values, does not count.
+func readByAnotherUnit(units []*target.Unit, u *target.Unit, file string) bool {
+	for _, other := range units {
 		if other.File == u.File || other.Variant() != nil {
 			continue
 		}
@@ -128,8 +105,8 @@ func readByAnotherUnit(side []*target.Unit, u *target.Unit, file string) bool {
 }
 
 // renderedByAnother reports whether another values file of the same chart renders the template.
-func renderedByAnother(side []*target.Unit, u *target.Unit, gap render.Gap) bool {
-	for _, other := range side {
+func renderedByAnother(units []*target.Unit, u *target.Unit, gap render.Gap) bool {
+	for _, other := range units {
 		rendersChart := other.File == u.File && other.Rendered()
 		if rendersChart && !hasEqualGap(other, gap) {
 			return true

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
 )
 
-// mgmtResult is the evaluation of one management cluster (a scope), before approvals and limits are applied.
+// mgmtResult is the evaluation of one management cluster, before approvals and limits are applied.
 type mgmtResult struct {
 	Verdicts
 	mgmt        management.Cluster
@@ -36,7 +36,7 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 	locator := locate.New(mgmt)
 	templates := sync.OnceValue(func() *templateUse { return findTemplateUse(mgmt) })
 
-	// The rules compare the two sides. They are told what is deleted, since a pool may still need it.
+	// The rules compare the base with the desired state. They are told what is deleted, since a pool may still need it.
 	ruleResult := rules.RunWithAlternatives(rules.Input{
 		Mgmt:      mgmt,
 		Config:    options.rulesConfig(),
@@ -47,7 +47,7 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 	})
 	markAmbiguous(ruleResult.Ambiguous)
 
-	// Only causes from the rules can lie in templated output, so trace them before other causes are added.
+	// Point each changed field in Helm output at the edited value. The causes that later stages add are not templated.
 	for _, p := range ruleResult.Pools {
 		if p.IsNodePool() {
 			sizes.Resize(p.Rollout) // the rules of Cluster API call this themselves
@@ -74,15 +74,16 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 	upgraded := withControllerChanges(mgmt, sizes, resolved.Pools, options.rulesConfig())
 	result.Merge(upgraded.result)
 
-	// The verdicts about the head are complete, so they can be compared with those of the mixed states.
-	mixedRollouts, mixedScaleDowns := worseThanHead(in, sizes, upgraded.pools)
-	pools, notes := withMixedVerdicts(in, mixedRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
+	// The verdicts about the head are complete, so they can be compared with what happens if a release
+	// gets only one of its new chart and its new values.
+	partialRollouts, partialScaleDowns := worseThanHead(in, sizes, upgraded.pools)
+	pools, notes := withPartialSyncRollouts(in, partialRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
 	result.NotEvaluated = notes
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
 	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, options)
 	result.Merge(warnings)
-	pools, warnings = withMixedScaleDowns(mixedScaleDowns, pools)
+	pools, warnings = withPartialSyncScaleDowns(partialScaleDowns, pools)
 	result.Merge(warnings)
 
 	// All causes are known now. The rest only finds their positions in the files.
@@ -96,7 +97,7 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 	}
 
 	verdicts := toVerdicts(mgmt, ruleResult.Clusters, pools, result)
-	verdicts.Merge(in.missing.Result)
+	verdicts.Merge(in.missing.report)
 	return mgmtResult{
 		Verdicts:    verdicts,
 		mgmt:        mgmt,
@@ -106,22 +107,6 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 		templates:   templates,
 		locator:     locator,
 	}
-}
-
-// revisionsWithUnknownOutput says on which sides a gap (an unrendered part) that fails the gate may deliver a template.
-func revisionsWithUnknownOutput(gaps []Gap) references.Unrendered {
-	var out references.Unrendered
-	for _, g := range gaps {
-		switch {
-		case !g.Changed, !g.Blocks():
-		case g.InBase:
-			out.Base = true
-		default:
-			out.Head = true
-			out.Base = out.Base || inBothRevisions(g.Unit) && !g.Unit.OtherSide.Rendered()
-		}
-	}
-	return out
 }
 
 // definedSeveralTimes reaches the baselines of NodePools, so its key must never change.

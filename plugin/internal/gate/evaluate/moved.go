@@ -21,10 +21,11 @@ import (
 // The File of a chart's unit is its Chart.yaml, and its Gaps name the files that were not rendered.
 
 // movedWithUnit reports whether a gap of the base reappears unchanged in a new unit of the head.
+// If the old chart remains, a copy of the file in another chart does not count.
 func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.change.Units.Head {
-		isNewWithGap := !inBothRevisions(u) && hasEqualGap(u, gap)
+		isNewWithGap := isAddedUnit(u) && hasEqualGap(u, gap)
 		if isNewWithGap && (!oldChartRemains || u.File == old.File) {
 			return true
 		}
@@ -32,12 +33,12 @@ func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	return false
 }
 
-// contentIsLost reports whether a file of a base unit is edited or removed, and not just moved.
-func (f *gapFinder) contentIsLost(old *target.Unit, name string) bool {
+// isEditedOrRemoved reports whether a file of a base unit is edited or removed, and not just moved.
+func (f *gapFinder) isEditedOrRemoved(old *target.Unit, name string) bool {
 	if !f.fileMayDiffer(name) {
 		return false
 	}
-	copies := f.copiesOfRemoved()[name]
+	copies := f.copiesOfRemoved()[name] // new files with the same content
 	if !f.chartRemains(old) {
 		return len(copies) == 0
 	}
@@ -57,7 +58,7 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
 	current := old
 	if inBothRevisions(old) {
-		current = old.OtherSide
+		current = headVersionOf(old)
 	}
 	if revision.Within(file, path.Dir(current.File)) {
 		return true

@@ -9,18 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that a unit
-// delivers under a known name. This file finds the other ways.
-
-func findPoolNamespaces(mgmtResults []mgmtResult) []string {
-	var names []string
-	for _, o := range existingObjects(mgmtResults) {
-		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
-			names = append(names, o.Namespace)
-		}
-	}
-	return lists.SortedUnique(names)
-}
+// Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that is
+// pruned under a known name. This file handles one whose name is computed, or that is embedded in another object.
 
 // namespaceHazard says how a change may delete the Namespace of a pool, or returns "".
 func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
@@ -36,10 +26,20 @@ func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 		return ""
 	case c.action == deleted:
 		return "the change deletes a Namespace whose name cannot be computed, and that Namespace may contain a pool"
-	case c.whyMayChange != "":
-		return "this Namespace may contain a pool, and " + c.whyMayChange
+	case c.hiddenChange != "":
+		return "this Namespace may contain a pool, and " + c.hiddenChange
 	}
 	return ""
+}
+
+func findPoolNamespaces(mgmtResults []mgmtResult) []string {
+	var names []string
+	for _, o := range existingObjects(mgmtResults) {
+		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
+			names = append(names, o.Namespace)
+		}
+	}
+	return lists.SortedUnique(names)
 }
 
 func hasComputedName(o *model.Object) bool {

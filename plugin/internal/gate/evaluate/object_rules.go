@@ -1,128 +1,22 @@
 package evaluate
 
 import (
-	"cmp"
 	"slices"
-	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file decides whether a changed object passes the gate, from the facts that objects.go has found.
-// An edited ClusterClass, for example, is:
+// This file decides whether a changed object passes the gate. An edited ClusterClass, for example, is:
 //
-//	Evaluated    if a Cluster that uses it has verdicts, which then decide whether the change passes
-//	NoEffect     otherwise, if only harmless fields change, or the live cluster has no user of the class
-//	Unaccounted  if no user was found in files, since one may exist elsewhere; this needs an approval
+//	Evaluated    if the pools of a Cluster that uses it have verdicts, which then decide
+//	NoEffect     otherwise, if only harmless fields change, or no Cluster in the live cluster uses it
+//	Unaccounted  if the files have no such Cluster, since one may exist elsewhere; this needs an approval
 //
-// The users of an object are the pools and clusters that refer to it. In each switch below, the first
-// case that matches decides.
-
-// action is what happens to an object.
-type action int
-
-const (
-	updated action = iota
-	created
-	// deleted includes what may be deleted, and what is deleted and created again.
-	deleted
-	// kept objects are no longer delivered, and stay in the cluster.
-	kept
-)
-
-// verdictCoverage says how the verdicts account for an object.
-type verdictCoverage int
-
-const (
-	noVerdict verdictCoverage = iota
-	// verdictInput is an object from which the verdict of a pool was computed.
-	verdictInput
-	// ownVerdict is a pool, a Cluster with a topology, or an object whose deletion a verdict reports.
-	ownVerdict
-)
-
-// userState says what is known of the pools and clusters that refer to an object.
-type userState int
-
-const (
-	noVisibleUsers userState = iota
-	// formerUsers are deleted by the change, or no longer refer to the object.
-	formerUsers
-	// excludedUsers are outside the user's selection.
-	excludedUsers
-	// currentUsers refer to the object after the change.
-	currentUsers
-)
-
-// baseKind says how complete the base is.
-type baseKind int
-
-const (
-	// partialBase is files that may lack objects which exist.
-	partialBase baseKind = iota
-	// completeBase has every manifest of the input, though others may exist elsewhere.
-	completeBase
-	// clusterBase is the live cluster or a dump, and so shows all users.
-	clusterBase
-)
-
-// objectChange has the facts that decide the disposition of an object.
-type objectChange struct {
-	action action
-	// old is nil if the object is created, and new if it is deleted.
-	old, new *model.Object
-	fields   []field
-	// whyMayChange, if set, says why the object may change although its manifests do not show it.
-	whyMayChange string
-	// hazard, if set, says how the change may delete or replace machines that do not refer to the object.
-	hazard string
-
-	// role is what the object is to Cluster API. If it has none, relation says how it still affects
-	// machines, and whyRelated says that in words.
-	role       kinds.Role
-	relation   relation
-	whyRelated string
-	// renderedBy is a rendered unit that takes its values or its source from the object.
-	renderedBy string
-	// excluded is true outside the user's selection, and refused if admission refuses the update.
-	excluded, refused    bool
-	bothSidesFromCluster bool
-
-	// mayBeSelectedByLabels is true if a unit that is not rendered may find the object by its labels.
-	mayBeSelectedByLabels bool
-	usedByClass           bool
-	// kappVersioned is true for an edited template that Carvel's kapp creates under a new name.
-	kappVersioned bool
-
-	// now is the time that the controllers are assumed to see.
-	now time.Time
-	// contents says what the change does to the manifests that the object embeds.
-	contents wrapperContents
-
-	coverage verdictCoverage
-	users    userState
-	base     baseKind
-}
-
-func (c *objectChange) object() *model.Object { return cmp.Or(c.new, c.old) }
-
-// isUnrelated reports whether neither its kind nor its use ties an object to machines.
-func (c *objectChange) isUnrelated() bool {
-	return c.role == kinds.Unrelated && c.relation == noRelation
-}
-
-func (c *objectChange) isAcceptedUpdate() bool { return c.action == updated && !c.refused }
-
-func (c *objectChange) editsOnlyIgnoredMetadata() bool {
-	if c.action != updated || c.whyMayChange != "" {
-		return false
-	}
-	return !slices.ContainsFunc(c.fields, c.mayHaveEffect)
-}
+// The switches below are decision tables. The first case that matches decides, and its text is the reason
+// that the report prints.
 
 // disposition returns the result of firstMatchingRule, unless the change would pass although it affects
 // Karpenter's nodes, which have no verdict.
@@ -188,16 +82,17 @@ func (c *objectChange) dispositionOfCreation() (Disposition, string) {
 	switch {
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.whyMayChange != "" && !slices.Contains([]kinds.Role{kinds.Unrelated, kinds.Template}, c.role):
-		return Unaccounted, c.whyMayChange
-	case kinds.HasVerdict(c.object().GroupKind()) && c.role != kinds.Cluster:
+	case c.hiddenChange != "" && c.role != kinds.Unrelated && c.role != kinds.Template:
+		return Unaccounted, c.hiddenChange
+	case kinds.HasVerdict(c.object().GroupKind()) && c.role != kinds.Cluster: // a pool that should have got a verdict
 		return Unaccounted, "no rule could tell whether this object's machines are replaced"
 	case c.role == kinds.Product && c.base == partialBase:
 		return Unaccounted, c.whyRelated + ", and the base does not show whether the object already exists"
 	case c.relation == hostsMachines:
 		return NoEffect, "it is a new host, on which no machine runs yet"
 	case c.role == kinds.Unrelated && c.relation != configuresNodes:
-		return Unaccounted, c.whyRelated + ", and the object is new, so its effect on existing machines is unknown" // the pools that it embeds or supplies may already exist
+		// Its kind is unrelated, but it embeds or supplies pools, which may already exist.
+		return Unaccounted, c.whyRelated + ", and the object is new, so its effect on existing machines is unknown"
 	}
 	return NoEffect, "it is new, and no existing pool refers to it"
 }
@@ -208,28 +103,28 @@ func (c *objectChange) dispositionOfDeletion() (Disposition, string) {
 	switch {
 	case c.role == kinds.Template && c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.users == formerUsers:
+	case c.referrers == formerReferrers:
 		return Evaluated, "the pools that used it are deleted, or no longer use it"
-	case c.users == excludedUsers:
+	case c.referrers == excludedReferrers:
 		return Excluded, "your filters do not select the pools that reference it"
 	case c.role == kinds.Template:
 		return NoEffect, "deleting a template replaces no machines"
 	case c.role == kinds.Class:
 		return NoEffect, "a ClusterClass cannot be deleted while a Cluster uses it"
-	case c.role == kinds.BootstrapConfig && c.users == noVisibleUsers:
+	case c.role == kinds.BootstrapConfig && c.referrers == noVisibleReferrers:
 		return NoEffect, "no pool uses it"
-	case c.users == currentUsers:
+	case c.referrers == currentReferrers:
 		return Unaccounted, "the change deletes this object, although a pool or cluster still refers to it"
 	}
 	return Unaccounted, joinReasons(c.whyRelated, "the change deletes the object, which may delete machines")
 }
 
 func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
-	feedsPools := c.mayRollUsers() || c.relation != noRelation
+	feedsPools := c.mayRollReferrers() || c.relation != noRelation
 	switch {
 	case c.refused:
 		return Evaluated, "the API server would refuse the update"
-	case c.bothSidesFromCluster && !feedsPools:
+	case c.comparesTwoDumps && !feedsPools:
 		return NoEffect, "both the old and the new version were saved from a cluster, so the difference is not an edit of a manifest"
 	case c.role == kinds.InfrastructureCluster:
 		return c.infrastructureUpdate()
@@ -239,32 +134,32 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.whyMayChange == "" && c.isHarmless():
+	case c.hiddenChange == "" && c.isHarmless():
 		return NoEffect, "none of the changed fields replaces machines"
-	case c.users == excludedUsers:
+	case c.referrers == excludedReferrers:
 		return Excluded, "your filters do not select the pools that reference it"
 	case c.role == kinds.BootstrapConfig:
 		return NoEffect, "existing machines keep the data that they booted with"
 	case c.role == kinds.Template && !c.usedByClass:
 		return NoEffect, "no ClusterClass uses this template, and a pool rolls only when the name of its template changes"
-	case c.mayRollUsers():
-		return c.dispositionWithoutUsers()
-	case c.whyMayChange != "":
-		return Unaccounted, c.whyMayChange
+	case c.mayRollReferrers():
+		return c.dispositionWithoutReferrers()
+	case c.hiddenChange != "":
+		return Unaccounted, c.hiddenChange
 	}
 	return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
 }
 
-// mayRollUsers reports whether the rules evaluate the object through the pools that use it.
-func (c *objectChange) mayRollUsers() bool {
+// mayRollReferrers reports whether the rules evaluate the object through the pools that use it.
+func (c *objectChange) mayRollReferrers() bool {
 	roles := []kinds.Role{kinds.Class, kinds.Template, kinds.Cluster, kinds.InfrastructurePool}
 	return slices.Contains(roles, c.role) || c.relation == configuresNodes
 }
 
-// dispositionWithoutUsers handles an edit that could roll pools, when no such pool has a verdict.
-func (c *objectChange) dispositionWithoutUsers() (Disposition, string) {
+// dispositionWithoutReferrers handles an edit that could roll pools, when no such pool has a verdict.
+func (c *objectChange) dispositionWithoutReferrers() (Disposition, string) {
 	switch {
-	case c.base == clusterBase && c.users != currentUsers:
+	case c.base == clusterBase && c.referrers != currentReferrers:
 		return NoEffect, "the cluster has no pool that uses it"
 	case c.role == kinds.Class:
 		return Unaccounted, "the ClusterClass changes, but no Cluster that uses it was found, so its effect is unknown"
@@ -298,7 +193,7 @@ func (c *objectChange) infrastructureUpdate() (Disposition, string) {
 	case c.coverage != noVerdict:
 		return Evaluated, "it is evaluated with the pools of its cluster"
 	case c.base != clusterBase && len(change.ReachesPools) > 0:
-		return c.dispositionWithoutUsers()
+		return c.dispositionWithoutReferrers()
 	}
 	return NoEffect, "none of the changed fields replaces machines"
 }

@@ -6,8 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -17,9 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
-// This file finds the changed objects and the facts about them. From those, object_rules.go decides
-// each one's disposition: whether it passes the gate, and why.
-
+// accountForObjects decides for each changed object whether it passes the gate. It lists the changes of all
+// management clusters, examines how each relates to machines, and turns those facts into a report entry.
 func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps []Gap, digests *unitDigests, kapp *kapp, options Options) []Change {
 	if !change.HasBase() {
 		return nil
@@ -31,23 +28,23 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 		return withDefinitionHazards(changedObjects(evaluated.mgmt, relations, withoutOutput), evaluated.mgmt, relations, withoutOutput)
 	})
 
-	facts := &objectFacts{
+	examiner := &objectExaminer{
 		options:     options,
 		mgmtResults: mgmtResults,
 		relations:   relations,
 		kapp:        kapp,
 		coverage:    findCoverage(mgmtResults, slices.Concat(changed...)),
 	}
-	entries := objectReporter{digests: digests, mask: options.Approvals.mask, approvedWithUnits: classEditsOfUnits(gaps)}
+	reporter := objectReporter{digests: digests, mask: options.Approvals.mask, coveredClassEdits: classEditsOfUnits(gaps)}
 
 	var out []Change
 	for i, evaluated := range mgmtResults {
 		refused := refusedObjects(evaluated.Findings)
 		for _, c := range changed[i] {
 			c.refused = refused[c.object().Reference()]
-			facts.addTo(c, evaluated)
+			examiner.fillInFacts(c, evaluated)
 
-			entry := entries.toChange(c, evaluated)
+			entry := reporter.toChange(c, evaluated)
 			if entry.Disposition == Outside && c.base == clusterBase {
 				continue // unrelated objects are not read from a cluster, so they all look new
 			}
@@ -74,8 +71,8 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 		switch {
 		case !o.Changes(), object == nil, !mgmt.SyncPlan.Reports(object): // nothing to report
 		case withoutOutput.ExplainsAbsence(o): // it only looks removed, because its unit does not render
-		case relations.isUnit(object) && !manifest.IsWrapper(o.GroupKind): // see accountForUnits
-		case relations.isUnit(object): // a wrapper's unit does not cover the Namespaces that it embeds
+		case relations.definesUnit(object) && !manifest.IsWrapper(o.GroupKind): // see accountForUnits
+		case relations.definesUnit(object): // A ManifestWork or the like may also embed the Namespace of a pool.
 			if c := changeOf(mgmt, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
 				out = append(out, c)
 			}
@@ -88,12 +85,11 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 	return out
 }
 
-// changeOf turns what a sync does to an object into its change, or nil. The actions from MayDelete on are
-// those that may delete the object, even if it is created again.
+// changeOf turns what a sync does to an object into its change, or nil.
 func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	old := cmp.Or(mgmt.FindInBase(o.Reference), syncplan.First(o.Old))
 	changed := mgmt.FindInDesired(o.Reference)
-	// An installer that is created again, as a hook is, counts for what it installs.
+	// If a hook that installs a controller is recreated, it is compared like an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
 	if syncplan.MayDelete(o) && !reinstalls {
 		return &objectChange{action: deleted, old: old}
@@ -116,89 +112,14 @@ func whyAmbiguous(o *apply.Outcome) string {
 }
 
 // compareObjects returns the change between two versions, or nil if there is none. For a new object, old is nil.
-func compareObjects(old, changed *model.Object, whyMayChange string) *objectChange {
+// hiddenChange, if set, says why equal manifests may still differ, as with a new encrypted value.
+func compareObjects(old, changed *model.Object, hiddenChange string) *objectChange {
 	if old == nil {
-		return &objectChange{action: created, new: changed, whyMayChange: whyMayChange}
+		return &objectChange{action: created, new: changed, hiddenChange: hiddenChange}
 	}
 	fields := changedFields(old, changed)
-	if len(fields) == 0 && whyMayChange == "" {
+	if len(fields) == 0 && hiddenChange == "" {
 		return nil
 	}
-	return &objectChange{action: updated, old: old, new: changed, fields: fields, whyMayChange: whyMayChange}
-}
-
-// objectFacts finds the facts about changed objects. It knows all management clusters, because a class
-// that one gets may be used in another.
-type objectFacts struct {
-	options     Options
-	mgmtResults []mgmtResult
-	relations   *relations
-	kapp        *kapp
-	coverage    map[objectKey]verdictCoverage
-	// references caches the dependencies of each management cluster, by its index in mgmtResults.
-	references manifest.Memo[int, dependencies]
-}
-
-// addTo fills in the facts of c, which is a change in the management cluster of sr.
-func (f *objectFacts) addTo(c *objectChange, evaluated mgmtResult) {
-	mgmt := evaluated.mgmt
-	key := objectKeyOf(mgmt, c.object().Reference())
-	c.excluded = !mgmt.Selects(c.object())
-	c.coverage = f.coverage[key]
-	c.base = baseKindOf(mgmt, c)
-	c.now = f.options.Now
-	if c.action == updated && !mgmt.Change.ComparesRevisions() {
-		c.bothSidesFromCluster = management.CameFromAPIServer(c.old) && management.CameFromAPIServer(c.new)
-	}
-
-	f.relations.classify(c)
-	c.hazard = cmp.Or(
-		c.hazard,
-		namespaceHazard(c, f.relations.poolNamespaces),
-		adoptionHazard(mgmt, c),
-		definitionHazard(mgmt, c),
-		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
-	)
-
-	// The other facts are costly, and no rule reads them for these objects.
-	if c.coverage == ownVerdict || c.role == kinds.Auxiliary || c.isUnrelated() {
-		return
-	}
-
-	c.users, c.usedByClass = f.usersInAllClusters(c, key)
-	if c.relation == embedsManifests {
-		c.contents = classifyContents(c, evaluated, f.mgmtResults, f.options)
-	}
-	if c.role == kinds.Template && c.action == updated {
-		c.kappVersioned = f.kapp.isVersioned(c.old, c.new)
-	}
-}
-
-// usersInAllClusters says which pools refer to the object in any management cluster, and whether a
-// ClusterClass does.
-func (f *objectFacts) usersInAllClusters(c *objectChange, key objectKey) (found userState, usedByClass bool) {
-	for i := range f.mgmtResults {
-		mgmt := f.mgmtResults[i].mgmt
-		if objectKeyOf(mgmt, key.Reference) != key {
-			continue
-		}
-
-		refs := f.references.Get(i, func() dependencies { return findDependencies(mgmt) })
-		inScope, usedByClassInScope := usersOf(c, mgmt, refs)
-		found = max(found, inScope)
-		usedByClass = usedByClass || usedByClassInScope
-	}
-	return found, usedByClass
-}
-
-func baseKindOf(mgmt management.Cluster, c *objectChange) baseKind {
-	switch {
-	case mgmt.Change.ComparesRevisions():
-		return completeBase
-	case mgmt.Change.Live, ownership.IsFromCluster(c.old):
-		return clusterBase
-	case mgmt.BaseIsComplete, len(mgmt.Base.List(c.object().GroupKind(), "")) > 0:
-		return completeBase
-	}
-	return partialBase
+	return &objectChange{action: updated, old: old, new: changed, fields: fields, hiddenChange: hiddenChange}
 }

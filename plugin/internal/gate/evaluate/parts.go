@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -15,6 +14,7 @@ import (
 // A part is a template, infrastructure or control plane object that a pool or Cluster refers to.
 // A provider may have any API group, so this file recognizes its parts by those references.
 
+// findRequired collects the parts that are referred to before or after the change.
 func findRequired(mgmtResults []mgmtResult) *kinds.Required {
 	var referrers []*model.Object
 	for _, evaluated := range mgmtResults {
@@ -36,9 +36,9 @@ func (r *relations) definesProviderPart(ref model.Reference) bool {
 	return r.referencedParts().Has(ref)
 }
 
-// definitionHazard warns if a pruned CRD deletes a part that is still referred to. A part that is
+// prunedCRDHazard warns if a pruned CRD deletes a part that is still referred to. A part that is
 // already marked as deleted is evaluated by itself.
-func definitionHazard(mgmt management.Cluster, c *objectChange) string {
+func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 	if c.action != deleted || c.old.GroupKind() != manifest.CRD {
 		return ""
 	}
@@ -72,31 +72,4 @@ func kindsInProviderGroups(snapshots ...*model.Snapshot) map[model.GroupKind]boo
 		}
 	}
 	return found
-}
-
-func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
-	var out []kinds.Link
-	seen := map[model.GroupKind]bool{}
-	for _, s := range change.Scopes {
-		for _, o := range kinds.ObjectsWithParts(s.Desired, s.Base) {
-			for _, part := range kinds.Parts(o) {
-				if seen[part.GroupKind] {
-					continue
-				}
-
-				seen[part.GroupKind] = true
-				if part.HasForeignGroup() && !wasRead(part.GroupKind) {
-					out = append(out, linkToKind(part))
-				}
-			}
-		}
-	}
-	return out
-}
-
-func linkToKind(part kinds.Part) kinds.Link {
-	if part.Role == kinds.ControlPlane {
-		return kinds.Link{Group: part.Group} // the whole group, as the kind of its machine template is not yet known
-	}
-	return kinds.Link{Group: part.Group, Kind: part.Kind}
 }

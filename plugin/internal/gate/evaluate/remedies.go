@@ -12,11 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
-// The gate's rules see only that a pool is unknown. The renderer's remedy is added to their findings
-// afterwards.
+// The gate's findings have general advice, such as to approve the change. This file adds what only rendering
+// shows: how to supply a missing value, or that a file is a template which should be ignored.
 
 const notKnownRule = "rollout/not-known"
 
+// withRemedies adds to each finding about an unknown pool the advice that was recorded with its verdict.
 func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.Finding {
 	for i := range findings {
 		f := &findings[i]

@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// A repair makes a unit build that does not build in the base:
+// A repair makes a Kustomization or other unit build that does not build in the base:
 //
 //	Monday   A commit misspells a file name in kustomization.yaml, so Flux stops applying the unit.
 //	Tuesday  The change that is being checked corrects the name.
@@ -21,37 +21,37 @@ import (
 // earlier releases. This file lets that approval also count in a run that sees the individual pools.
 
 // repairApproval finds the approval of a repair that causes all changes of an object and of its
-// dependencies. folder names the management cluster.
-func (a approver) repairApproval(folder string, ref model.Reference) gate.Approval {
+// dependencies.
+func (a approver) repairApproval(mgmtFolder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
-	if covering := a.unbuiltParentApproval(folder, ref); isApproved(covering) {
+	if covering := a.unbuiltParentApproval(mgmtFolder, ref); isApproved(covering) {
 		return covering
 	}
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
 	}
-	return approvalOfAll(unitsDeliveringChanges(change, folder, ref), a.approvalOfRepairAbove)
+	return approvalOfAll(unitsDeliveringChanges(change, mgmtFolder, ref), a.approvalOfRepairedAncestor)
 }
 
 // unbuiltParentApproval handles a broken unit that defines another, as a Kustomization defines a
 // HelmRelease. The base then lacks the child's objects, so they look new although they may exist. Earlier
 // releases took them for new, and asked only for an approval of the parent.
-func (a approver) unbuiltParentApproval(folder string, ref model.Reference) gate.Approval {
+func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) gate.Approval {
 	for _, s := range a.gate.change.Scopes {
 		o := s.Outcome(ref)
-		if s.Folder != folder || o == nil || o.Action != apply.Create {
+		if s.Folder != mgmtFolder || o == nil || o.Action != apply.Create {
 			continue
 		}
 
 		u := o.RenderedInHead[0].Unit
-		unbuilt := target.HiddenBy(u)
-		if unbuilt == nil || slices.ContainsFunc(u.InputFiles, a.fileChanged) {
+		unbuiltParent := target.HiddenBy(u)
+		if unbuiltParent == nil || slices.ContainsFunc(u.InputFiles, a.fileChanged) {
 			continue // the parent's approval covers only the child's definition, not its files
 		}
 
-		for _, subject := range a.gate.unaccounted {
-			if isRequestFor(subject, unbuilt) || isRequestFor(subject, target.Counterpart(unbuilt)) {
-				return a.matcher.Unit(subject)
+		for _, request := range a.gate.unaccounted {
+			if isRequestFor(request, unbuiltParent) || isRequestFor(request, target.Counterpart(unbuiltParent)) {
+				return a.matcher.Unit(request)
 			}
 		}
 	}
@@ -63,65 +63,37 @@ func (a approver) fileChanged(name string) bool {
 	return changed
 }
 
-func isRequestFor(subject approvalRequest, u *target.Unit) bool {
-	id := render.ID{Kind: subject.Kind, Namespace: subject.Namespace, Name: subject.Name}
-	return id == u.ID && subject.Target == u.Environment
+func isRequestFor(request approvalRequest, u *target.Unit) bool {
+	id := render.ID{Kind: request.Kind, Namespace: request.Namespace, Name: request.Name}
+	return id == u.ID && request.Target == u.Environment
 }
 
-// unitsDeliveringChanges lists the units of the base that deliver the changes of an object and of what
-// it uses. An entry is nil for a unit that only the head has.
-func unitsDeliveringChanges(change *pipeline.Change, folder string, ref model.Reference) []*target.Unit {
-	var units []*target.Unit
-	for _, s := range change.Scopes {
-		if s.Folder != folder || s.Outcome(ref) == nil {
-			continue
-		}
-
-		used := s.Dependencies().Used(ref)
-		for _, o := range s.Outcomes() {
-			if used[o.Reference] && o.Changes() {
-				units = append(units, unitsInBase(o)...)
-			}
-		}
-	}
-	return units
-}
-
-func unitsInBase(o *apply.Outcome) []*target.Unit {
-	var units []*target.Unit
-	for _, m := range o.RenderedInBase {
-		units = append(units, m.Unit)
-	}
-	for _, m := range o.RenderedInHead {
-		units = append(units, m.Unit.OtherSide)
-	}
-	return units
-}
-
-// approvalOfRepairAbove finds the approval of a repair of u or an ancestor, if nothing else changes in u.
-func (a approver) approvalOfRepairAbove(u *target.Unit) gate.Approval {
+// approvalOfRepairedAncestor finds the approval of a repair of u or an ancestor, if nothing else changes in u.
+func (a approver) approvalOfRepairedAncestor(u *target.Unit) gate.Approval {
 	change := a.gate.change
-	if u == nil || hasOwnEdits(change, u) {
+	if u == nil || hasEditsBeyondRepair(change, u) {
 		return gate.Approval{}
 	}
 
 	for _, repair := range change.Repairs {
 		broken := repair.Unit
-		if repair.Search != pipeline.Found || !u.IsWithin(broken.Unit) {
+		foundLastGoodCommit := repair.Search == pipeline.Found
+		if !foundLastGoodCommit || !u.IsWithin(broken.Unit) {
 			continue
 		}
 
-		subject := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
-		if answer := a.matcher.Unit(subject); isApproved(answer) {
+		// This is what a run in a shallow clone asks the user to approve.
+		request := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
+		if answer := a.matcher.Unit(request); isApproved(answer) {
 			return answer
 		}
 	}
 	return gate.Approval{}
 }
 
-// hasOwnEdits reports whether the files of a unit that is not itself repaired change. The approval of
+// hasEditsBeyondRepair reports whether the files of a unit that is not itself repaired change. The approval of
 // an ancestor covers only its definition.
-func hasOwnEdits(change *pipeline.Change, u *target.Unit) bool {
+func hasEditsBeyondRepair(change *pipeline.Change, u *target.Unit) bool {
 	for _, repair := range change.Repairs {
 		if repair.Unit.SameAs(u.Unit) {
 			return false

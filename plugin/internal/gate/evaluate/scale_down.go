@@ -54,6 +54,7 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 	return pools, warnings
 }
 
+// gateScaleDown makes a scale-down count at the gate, and notes whether the pool needs an approval anyway.
 func gateScaleDown(p verdict.Pool, scaleDown poolspec.ScaleDown) {
 	scaleDown.WithRollout = gate.NeedsApproval(*p.Rollout)
 	p.GatedScaleDown = &scaleDown
@@ -78,19 +79,22 @@ func withScaleDownsAsDeletions(pools []rollout.Rollout) []rollout.Rollout {
 // become three, these are two, or all five if the other three are replaced.
 func asDeletion(r rollout.Rollout) rollout.Rollout {
 	scaleDown := r.GatedScaleDown
+	newSizeIsKnown := scaleDown.To != nil // It is not if the replicas are encrypted.
 	certainlyRolls := scaleDown.WithRollout && r.Replaces()
-	r.Rolls = rollout.Yes
-	if scaleDown.To == nil && !certainlyRolls {
-		r.Rolls = rollout.Unknown
+	r.Rolls = rollout.Unknown
+	if newSizeIsKnown || certainlyRolls {
+		r.Rolls = rollout.Yes
 	}
 	r.How = rollout.Deleted
+	// This change starts the deletion at once, even if a rollout is under way or scheduled.
 	r.UnderWay = false
 	r.Due = time.Time{}
 
 	untouched := 0
-	if scaleDown.To != nil && !scaleDown.WithRollout {
+	if newSizeIsKnown && !scaleDown.WithRollout {
 		untouched = *scaleDown.To
 	}
+	// Machines is the exact number. If the old size is unknown, there is only the upper bound Most.
 	r.Machines = nil
 	r.Most = max(0, scaleDown.FromAtMost-untouched)
 	if scaleDown.From != nil {

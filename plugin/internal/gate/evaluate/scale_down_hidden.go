@@ -36,6 +36,7 @@ func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []v
 
 		scaleDown := poolspec.ScaleDown{HiddenDigest: hiddenSizeDigest(hidden), Holder: hidden.Outcome.Reference, Position: hidden.Warning().Position}
 		scaleDown.From, scaleDown.FromAtMost = sizes.Before(pool.Rollout)
+		// A hosted control plane has no machines, but its replicas still count.
 		wasEmpty := scaleDown.From != nil && *scaleDown.From == 0 && !pool.Hosted
 		if size.IsScalable(pool.Rollout) && !wasEmpty {
 			gateScaleDown(pool, scaleDown)
@@ -77,14 +78,14 @@ func isSamePool(a, b *rollout.Rollout) bool {
 // hiddenSizeDigest identifies the new value without revealing it, so that an approval covers no other.
 func hiddenSizeDigest(hidden delivered.HiddenSize) string {
 	head := hidden.Outcome.RenderedInHead[0]
-	var tokens []string
+	var valueDigests []string
 	for _, opaque := range head.Opaque {
 		if opaque.Field == hidden.Field {
-			tokens = append(tokens, opaque.Token)
+			valueDigests = append(valueDigests, opaque.Token)
 		}
 	}
-	if len(tokens) == 0 { // Only the old value was hidden.
+	if len(valueDigests) == 0 { // Only the old value was hidden.
 		return head.Follow(hidden.Field).Text()
 	}
-	return strings.Join(tokens, " ")
+	return strings.Join(valueDigests, " ")
 }

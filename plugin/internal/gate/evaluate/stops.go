@@ -15,7 +15,7 @@ import (
 // if any of them delivers pools.
 
 // addStops handles the stops that the change adds to a unit. A certain one is an error. One that depends
-// on the state of the cluster is recorded as a changed gap, so that the user can approve it.
+// on the state of the cluster needs an approval.
 func (f *gapFinder) addStops(u *target.Unit) {
 	stops := target.NewStops(u)
 	if len(stops) == 0 {
@@ -40,11 +40,17 @@ func (f *gapFinder) addStops(u *target.Unit) {
 	if !hasRenderedBase(u) && !slices.ContainsFunc(blockedUnits, hasRenderedBase) {
 		return
 	}
+	f.requireApprovalOfStops(u, stops)
+}
+
+// requireApprovalOfStops records uncertain stops in the way of a part that could not be rendered (a Gap),
+// which fails the gate until it is approved.
+func (f *gapFinder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) {
 	stop := stops[0]
 	gap := render.Gap{
 		Position: stop.Position,
-		Cause:    render.MattersIfChanged,
-		Bounds:   render.Bounds{Extent: render.OnlyFields},
+		Cause:    render.MattersIfChanged,                  // The rendered output stays usable,
+		Bounds:   render.Bounds{Extent: render.OnlyFields}, // and lacks no object.
 		Digests:  render.GapDigests{Inputs: digestOfStops(stops)},
 		Reason:   stop.Reason.String(),
 		Advice:   render.FinalAdvice(stop.How + ", or approve the change if " + stop.Unless),
@@ -58,9 +64,11 @@ func (f *gapFinder) addStops(u *target.Unit) {
 // dependsOn only makes u wait, and counts only against the units that are known to have pools.
 func (f *gapFinder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*target.Unit {
 	if slices.ContainsFunc(stops, stopsBuild) {
-		return f.poolUnitsBlockedBy(u, waitsFor)
+		return lists.Filter(f.withDependents(u, waitsFor), f.mayDeliverPools)
 	}
-	return lists.Filter(f.poolUnitsBlockedBy(u, waitsForUpdate), f.isKnownToDeliverPools)
+	return lists.Filter(f.withDependents(u, waitsForUpdate), func(waiting *target.Unit) bool {
+		return f.mayDeliverPools(waiting) && f.isKnownToDeliverPools(waiting)
+	})
 }
 
 // stopsBuild is false for a unit that only waits for a missing dependency.
@@ -75,7 +83,7 @@ func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
 }
 
-func hasRenderedBase(u *target.Unit) bool { return inBothRevisions(u) && !u.OtherSide.FromCluster }
+func hasRenderedBase(u *target.Unit) bool { return inBothRevisions(u) && !baseVersionOf(u).FromCluster }
 
 // digestOfStops keeps an approval from covering a different invalid file or dependency, which the
 // unit's digest omits.
@@ -90,23 +98,23 @@ func digestOfStops(stops []render.Stop) string {
 	return manifest.Hash(parts...)
 }
 
-// poolUnitsBlockedBy lists the units that may deliver pools, among a stopped unit and those that wait for it.
-func (f *gapFinder) poolUnitsBlockedBy(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
-	var withPools []*target.Unit
-	blocked := unitSet{stopped: true}
-	for queue := []*target.Unit{stopped}; len(queue) > 0; queue = queue[1:] {
-		if !target.IsFullyExcluded(queue[0]) && target.MayDeliverPools(queue[0], target.ShapesMachines(f.machineKinds)) {
-			withPools = append(withPools, queue[0])
-		}
-
+// withDependents lists a stopped unit, and all that wait for it directly or indirectly.
+func (f *gapFinder) withDependents(stopped *target.Unit, waits func(u, other *target.Unit) bool) []*target.Unit {
+	units := []*target.Unit{stopped}
+	seen := unitSet{stopped: true}
+	for next := 0; next < len(units); next++ {
 		for _, u := range f.change.Units.Head {
-			if !blocked[u] && waits(u, queue[0]) {
-				blocked[u] = true
-				queue = append(queue, u)
+			if !seen[u] && waits(u, units[next]) {
+				seen[u] = true
+				units = append(units, u)
 			}
 		}
 	}
-	return withPools
+	return units
+}
+
+func (f *gapFinder) mayDeliverPools(u *target.Unit) bool {
+	return !target.IsFullyExcluded(u) && target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds))
 }
 
 // waitsFor reports whether a unit takes its values or its source from another, or names it in dependsOn.

@@ -31,3 +31,16 @@ func rendersDespite(gap render.Gap) bool { return gap.Cause == render.MattersIfC
 func headAndBaseUnits(change *pipeline.Change) []*target.Unit {
 	return slices.Concat(change.Units.Head, change.Units.Base)
 }
+
+// headVersionOf returns what a unit of the base becomes, or nil if it is removed.
+func headVersionOf(base *target.Unit) *target.Unit { return base.OtherSide }
+
+// mayBeSameTarget reports whether two keys may name the same management cluster.
+func mayBeSameTarget(a, b target.Key) bool { return a.Contains(b) || b.Contains(a) }
+
+func hasEqualGap(u *target.Unit, gap render.Gap) bool {
+	return u != nil && slices.ContainsFunc(u.Gaps, gap.Equal)
+}
+
+// unitSet is a set of units.
+type unitSet map[*target.Unit]bool

@@ -15,7 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// unwrapped is a wrapper (an object that embeds manifests) split into those manifests and the rest.
+// unwrapped is a wrapper, such as a ConfigMap with manifests in its data, split into those manifests and the
+// rest. If two versions have the same restDigest, they differ only inside their manifests, which can then be
+// compared in pairs.
 type unwrapped struct {
 	manifests []*model.Object
 	// restDigest covers everything else, and the place and name of each manifest.

@@ -9,7 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
-// dependencies are those between the objects of a management cluster, on each side of the change.
+// dependencies are those between the objects of a management cluster, before and after the change.
 type dependencies struct {
 	before, after *manifest.Dependencies
 }
@@ -27,26 +27,27 @@ func findDependencies(mgmt management.Cluster) dependencies {
 	return dependencies{before: manifest.NewDependencies(before), after: manifest.NewDependencies(after)}
 }
 
-// usersOf classifies the pools and clusters that depend on an object, and says whether a ClusterClass does.
-func usersOf(c *objectChange, mgmt management.Cluster, refs dependencies) (found userState, usedByClass bool) {
+// referrersOf classifies the pools and clusters that depend on an object, and says whether a ClusterClass does.
+// Among several, a current referrer outranks an excluded one, and that outranks a former one.
+func referrersOf(c *objectChange, mgmt management.Cluster, refs dependencies) (found referrerState, usedByClass bool) {
 	ref := c.object().Reference()
-	for user := range refs.before.Users(ref) {
-		if user != ref && kinds.OwnsMachines(user.GroupKind) {
-			found = max(found, formerUsers)
+	for referrer := range refs.before.Users(ref) {
+		if referrer != ref && kinds.OwnsMachines(referrer.GroupKind) {
+			found = max(found, formerReferrers)
 		}
 	}
-	for user := range refs.after.Users(ref) {
-		switch o := mgmt.Latest(user); {
-		case user == ref, o == nil: // the object itself, or a missing user
-		case user.GroupKind == manifest.ClusterClass:
+	for referrer := range refs.after.Users(ref) {
+		switch o := mgmt.Latest(referrer); {
+		case referrer == ref, o == nil: // the object itself, or a missing referrer
+		case referrer.GroupKind == manifest.ClusterClass:
 			usedByClass = true
-		case !kinds.OwnsMachines(user.GroupKind): // no pool or cluster
-		case mgmt.IsNew(user) && c.action != deleted: // it has no machines to roll yet
-		case user.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count instead
+		case !kinds.OwnsMachines(referrer.GroupKind): // no pool or cluster
+		case mgmt.IsNew(referrer) && c.action != deleted: // it has no machines to roll yet
+		case referrer.GroupKind == manifest.HostedCluster && c.action != deleted: // its NodePools count instead
 		case mgmt.NeedsVerdict(o):
-			found = currentUsers
+			found = currentReferrers
 		default:
-			found = max(found, excludedUsers)
+			found = max(found, excludedReferrers)
 		}
 	}
 	return found, usedByClass

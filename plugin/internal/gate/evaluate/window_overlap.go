@@ -16,7 +16,7 @@ import (
 // approval in it is open. This file finds the approvals for which that never happens, as when one pool is
 // approved from March 1 until March 2, and another of the same Kustomization from March 2 until March 3.
 
-// window is a valid approval, with the unit whose sync applies its subject.
+// window is a valid approval, with the Kustomization or Application that applies what it approves.
 type window struct {
 	approval.Entry
 	// syncUnit is nil if no controller is known.
@@ -44,7 +44,7 @@ func disjointWindows(windows []window) []model.Finding {
 	return out
 }
 
-// windowsOf lists the approvals that let the pools and units of a scope pass.
+// windowsOf lists the approvals that let the pools and unevaluated changes of a management cluster pass.
 func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
 	if !in.Active() {
 		return nil
@@ -80,10 +80,10 @@ func syncUnitOf(plan *pipeline.Scope, ref model.Reference) *target.Unit {
 	case len(o.RenderedInBase) > 0:
 		// The object is pruned by the nearest unit that the head still has.
 		u = o.RenderedInBase[0].Unit
-		for !inBothRevisions(u) && u.ParentUnit != nil {
+		for isRemovedUnit(u) && u.ParentUnit != nil {
 			u = u.ParentUnit
 		}
-		u = u.OtherSide
+		u = headVersionOf(u)
 	}
 	for u != nil && u.Kind == manifest.HelmRelease.Kind {
 		u = u.ParentUnit

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
@@ -28,13 +27,13 @@ const (
 	unaffectedPools
 )
 
-func classifyContents(c *objectChange, current mgmtResult, all []mgmtResult, options Options) wrapperContents {
+func classifyContents(c *objectChange, own mgmtResult, allClusters []mgmtResult, options Options) wrapperContents {
 	switch {
-	case c.whyMayChange != "":
+	case c.hiddenChange != "":
 		return unknownContents
-	case embedsOnlyPoolTemplates(c, current.templates(), all):
+	case embedsOnlyPoolTemplates(c, own.templates(), allClusters):
 		return poolTemplates
-	case c.action == updated && keepsMachines(current.mgmt, c, options):
+	case c.action == updated && keepsMachines(own.mgmt, c, options):
 		return unaffectedPools
 	}
 	return unknownContents
@@ -43,20 +42,20 @@ func classifyContents(c *objectChange, current mgmtResult, all []mgmtResult, opt
 // embedsOnlyPoolTemplates reports whether a wrapper embeds only templates that no ClusterClass may use.
 // A pool rolls only if the name of its template changes, so an edit of the content is harmless. For a
 // ClusterClass it is not, because the topology controller copies the content into its Clusters.
-func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []mgmtResult) bool {
+func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, allClusters []mgmtResult) bool {
 	for _, wrapper := range []*model.Object{c.old, c.new} {
 		if wrapper == nil {
 			continue
 		}
-		for _, link := range kinds.EmbeddedManifests(wrapper) {
+		for _, embedded := range kinds.EmbeddedManifests(wrapper) {
 			switch {
-			case !kinds.IsTemplate(model.GroupKind{Group: link.Group, Kind: link.Kind}):
+			case !kinds.IsTemplate(model.GroupKind{Group: embedded.Group, Kind: embedded.Kind}):
 				return false
-			case !slices.ContainsFunc(use.ofPools, link.Names):
-				return false // its users are elsewhere, and may be classes
-			case wrapper == c.old && !use.embedded[link]:
+			case !slices.ContainsFunc(use.ofPools, embedded.Names):
+				return false // the objects that use it are elsewhere, and may be classes
+			case wrapper == c.old && !use.embedded[embedded]:
 				return false // it may be deleted while its pool still uses it
-			case slices.ContainsFunc(all, func(evaluated mgmtResult) bool { return evaluated.templates().classMayUse(link) }):
+			case slices.ContainsFunc(allClusters, func(evaluated mgmtResult) bool { return evaluated.templates().classMayUse(embedded) }):
 				return false
 			}
 		}
@@ -67,7 +66,7 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, all []mgmtResult
 // templateUse says who uses and embeds the templates of one management cluster.
 type templateUse struct {
 	// ofPools are the templates of pools and control planes after the change, and ofClasses
-	// those of ClusterClasses and their topologies on either side.
+	// those of ClusterClasses and their topologies before or after it.
 	ofPools, ofClasses []model.Reference
 	// hasUnknownClass is true if there is a ClusterClass whose templates are not known.
 	hasUnknownClass bool
@@ -81,18 +80,18 @@ func (u *templateUse) classMayUse(template kinds.Link) bool {
 
 func findTemplateUse(mgmt management.Cluster) *templateUse {
 	u := &templateUse{embedded: map[kinds.Link]bool{}}
-	for _, side := range []*model.Snapshot{mgmt.Desired, mgmt.Base} {
-		if side == nil {
+	for _, state := range []*model.Snapshot{mgmt.Desired, mgmt.Base} {
+		if state == nil {
 			continue
 		}
-		for _, o := range side.All() {
+		for _, o := range state.All() {
 			_, owned := o.Label(wellknown.TopologyOwnedLabel)
 			switch {
 			case owned, o.GroupKind() == manifest.ClusterClass:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
 			case lacksClassOf(mgmt, o):
 				u.hasUnknownClass = true
-			case side != mgmt.Desired: // the rest counts only after the change
+			case state != mgmt.Desired: // the rest counts only after the change
 			case kinds.HasVerdict(o.GroupKind()):
 				u.ofPools = append(u.ofPools, manifest.References(o)...)
 			case !kinds.IsMachineAPIGroup(o.Group()):
@@ -127,9 +126,9 @@ func lacksClassOf(mgmt management.Cluster, o *model.Object) bool {
 }
 
 func (u *templateUse) addWrapper(o *model.Object) {
-	for _, link := range kinds.EmbeddedManifests(o) {
-		u.embedded[link] = true
-		u.hasUnknownClass = u.hasUnknownClass || link.HasKind(manifest.ClusterClass)
+	for _, embedded := range kinds.EmbeddedManifests(o) {
+		u.embedded[embedded] = true
+		u.hasUnknownClass = u.hasUnknownClass || embedded.HasKind(manifest.ClusterClass)
 	}
 }
 
@@ -141,94 +140,8 @@ func withoutMovedIntoWrappers(gone []*model.Object, templates func() *templateUs
 	}
 	use := templates()
 	return slices.DeleteFunc(slices.Clone(gone), func(o *model.Object) bool {
-		link := kinds.Link{Group: o.Group(), Kind: o.Kind, Name: o.Name}
-		movesIntoWrapper := kinds.IsTemplate(o.GroupKind()) && use.embedded[link]
-		return movesIntoWrapper && !use.classMayUse(link)
+		embedded := kinds.Link{Group: o.Group(), Kind: o.Kind, Name: o.Name}
+		movesIntoWrapper := kinds.IsTemplate(o.GroupKind()) && use.embedded[embedded]
+		return movesIntoWrapper && !use.classMayUse(embedded)
 	})
 }
-
-// keepsMachines reports whether the edit of a wrapper would replace no machine. It evaluates the
-// embedded manifests of both versions as an ordinary change.
-func keepsMachines(mgmt management.Cluster, c *objectChange, options Options) bool {
-	for _, f := range c.fields {
-		if f.path[0] == "metadata" && c.mayHaveEffect(f) {
-			return false
-		}
-	}
-
-	old, oldIsPlainYAML := unwrap(c.old)
-	changed, newIsPlainYAML := unwrap(c.new)
-	if !oldIsPlainYAML || !newIsPlainYAML {
-		return false
-	}
-	// Anything but the embedded manifests must be unchanged. Both then have the same objects in the same order.
-	if old.restDigest != changed.restDigest {
-		return false
-	}
-
-	before := model.NewBuilder()
-	after := model.NewBuilder()
-	for i, o := range changed.manifests {
-		if !editsOnlyPoolValues(old.manifests[i], o) {
-			return false
-		}
-		if !kinds.IsMachineAPIGroup(o.Group()) {
-			continue
-		}
-		if mgmt.Latest(o.Reference()) != nil {
-			return false // applying it again may undo what the other definition says
-		}
-		before.Add(old.manifests[i])
-		after.Add(o)
-	}
-
-	return plainChangeKeepsMachines(before.Snapshot(), after.Snapshot(), options)
-}
-
-// plainChangeKeepsMachines runs a separate evaluation, without limits, of two sets of plain manifests.
-func plainChangeKeepsMachines(before, after *model.Snapshot, options Options) bool {
-	change, err := pipeline.Compare(&pipeline.Side{Plain: after}, &pipeline.Side{Plain: before}, pipeline.Mode{})
-	if err != nil {
-		return false
-	}
-	everything := func(*model.Object) bool { return true }
-	result, err := Run(change, Options{Settings: options.Settings, Selects: everything, Now: options.Now, Store: options.Store})
-	return err == nil && result.keepsEveryMachine()
-}
-
-// editsOnlyPoolValues reports whether an embedded manifest is unchanged, or is a pool or auxiliary object
-// with edited values. Pools outside the wrapper may depend on any other object.
-func editsOnlyPoolValues(old, changed *model.Object) bool {
-	omitNothing := func(string, model.Value) bool { return false }
-	if old.Canonical(omitNothing) == changed.Canonical(omitNothing) {
-		return true
-	}
-	roles := []kinds.Role{kinds.Pool, kinds.ControlPlane, kinds.Auxiliary}
-	if !slices.Contains(roles, kinds.RoleOf(changed.GroupKind())) || old.APIVersion != changed.APIVersion {
-		return false
-	}
-	// The manifest may be a patch, in which a field that is left out does not have its default.
-	for _, f := range changedFields(old, changed) {
-		inBoth := f.old.Exists() && f.new.Exists()
-		if !inBoth && f.path[0] != "metadata" {
-			return false
-		}
-	}
-	return true
-}
-
-func (r *Result) keepsEveryMachine() bool {
-	for _, p := range r.Pools() {
-		if !isUnaffected(p) {
-			return false
-		}
-	}
-	for _, f := range r.Findings {
-		if f.Severity == model.Error || f.Rule == scaleDownRule {
-			return false
-		}
-	}
-	return !slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Disposition == Unaccounted })
-}
-
-const scaleDownRule = "rollout/scale-down"

@@ -1,12 +1,10 @@
 package delivered
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -18,20 +16,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// deletion is the deletion of an object that takes machines with it. Its Outcome is what a sync does to
-// the object.
+// A pool can lose its machines without rolling. This file finds these ways:
+//
+//   - The sync prunes the pool, its Cluster or their infrastructure object.
+//   - The API server refuses an update, and Flux or Argo CD, told to force it, recreates the object.
+//   - The API server refuses any object of a release, and the controller then uninstalls the release.
+
+// deletion is the deletion of an object that takes machines with it. The zero value means that there is none.
 type deletion struct {
-	*apply.Outcome
-	// action is MayDelete, Delete or Recreate, and Unchanged if the object stays.
+	object *apply.Outcome
+	// action is, by increasing severity, Unchanged, MayDelete, Delete or Recreate.
 	action apply.Action
 	why    wording.Reason
 }
+
+func (d deletion) isCertain() bool { return d.action >= apply.Delete }
+
+func (d deletion) isOnlyPossible() bool { return d.action == apply.MayDelete }
 
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
 	plan    *pipeline.Scope
 	refused map[model.Reference]bool
-	// failingUnits are the units that deliver a refused object or pool.
+	// failingUnits are the releases and Kustomizations that deliver a refused object or pool.
 	failingUnits map[*target.Unit]bool
 }
 
@@ -58,7 +65,7 @@ func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 	own := d.plan.Outcome(verdict.DefinitionOf(r))
 	mostCertain := d.deletionOf(own, r.Rolls == rollout.Refused)
 	if own != nil && own.Action == apply.Create {
-		return mostCertain
+		return mostCertain // A new pool has no machines to lose with its Cluster.
 	}
 	clusterAndInfrastructure := []model.Reference{verdict.ClusterOf(r)}
 	for _, input := range r.Inputs {
@@ -94,67 +101,6 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 		return deletion{o, o.Action, o.Why}
 	}
 	return deletion{}
-}
-
-// ownerDeleted is for a pool that is deleted with another object, such as its Cluster. Baselines store
-// a hash of the key, so edit only the text.
-var ownerDeleted = wording.Phrase{
-	Key:  "%s %s is deleted: %s",
-	Text: "%s %s is deleted: %s",
-}
-
-func markDeleted(r verdict.Pool, cause deletion) {
-	why := cause.why
-	if cause.Kind != r.Kind && !cause.DeletedWithContainer() {
-		why = ownerDeleted.With(cause.Kind, cause.Name, why)
-	}
-	r.Because = deletionCause(cause.Outcome, why)
-	r.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why, Edits: r.Because})
-}
-
-// markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
-// anyway, unless that is about a rollout which began before this change (UnderWay).
-func markMayBeDeleted(r verdict.Pool, cause deletion) {
-	revised := verdict.Revision{Rolls: r.Rolls, How: r.How, Reason: cause.why, Edits: deletionCause(cause.Outcome, cause.why)}
-	needsApproval := r.Rolls == rollout.Yes && gate.NeedsApproval(*r.Rollout)
-	failsGate := r.Rolls == rollout.Refused || needsApproval
-	if !failsGate || r.UnderWay {
-		revised.Rolls = rollout.Unknown
-		revised.How = rollout.Deleted
-		r.Because = revised.Edits
-		r.UnderWay = false
-	}
-	r.Revise(revised)
-
-	if last := syncplan.LastManifest(cause.Outcome); last.Kind == r.Kind && !last.Find("spec").Exists() {
-		r.Machines = nil // an inventory gave only its name
-	}
-}
-
-func possibleDeletionNote(cause deletion) model.NotEvaluated {
-	return model.NotEvaluated{
-		ID: removedID, Object: cause.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
-		How: cmp.Or(cause.DeletionRemedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
-	}
-}
-
-// WithoutDeletionNote drops the note that an object may be deleted, for a caller that has better advice.
-func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []model.NotEvaluated {
-	return slices.DeleteFunc(notes, func(n model.NotEvaluated) bool {
-		return n.ID == removedID && n.Object != nil && n.Object.Reference() == ref
-	})
-}
-
-// deletionCause points at the unit if that is removed, or else at the last place of the manifest.
-func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
-	last := syncplan.LastManifest(o)
-	at := last.At(last.Get("metadata", "name"))
-	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
-		if u := o.RenderedInBase[0].Unit; u.Definition != nil && u.OtherSide == nil {
-			at = u.Position()
-		}
-	}
-	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why.String()}}}
 }
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.

@@ -9,44 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
-
-// Input is what the rules said about one management cluster.
-type Input struct {
-	Mgmt management.Cluster
-	// Amend modifies Pools and RuleResult; read those of its Result afterwards.
-	Pools      []verdict.Pool
-	RuleResult model.Result
-	// Refused are the objects whose update the API server refuses.
-	Refused       map[model.Reference]bool
-	WithoutOutput UnitsWithoutOutput
-}
-
-// Result is the input after the amendments.
-type Result struct {
-	Pools      []verdict.Pool
-	RuleResult model.Result
-	Remarks    Remarks
-}
-
-// Remarks are what the gate and the report need to know beside the verdicts.
-type Remarks struct {
-	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
-	MayBeDeleted map[verdict.Key]bool
-	// Remedies say, by a pool's definition, how to supply the values that leave its verdict unknown.
-	Remedies map[model.Reference]string
-	// DeletionRemedies replace the usual advice for a pool that may be deleted, by its definition.
-	DeletionRemedies map[model.Reference]string
-	// Notes name the pools that stay in the cluster without a manifest.
-	Notes []string
-}
-
-// removedID is the ID of the "not evaluated" note for a possible deletion.
-const removedID = "removed"
 
 // Amend corrects the verdicts of the pools by what Flux, Argo CD or Helm does to their objects.
 func Amend(in Input) Result {
@@ -72,10 +38,44 @@ func Amend(in Input) Result {
 	return Result{Pools: withoutClustersLackingTopology(mgmt.SyncPlan, pools), RuleResult: result, Remarks: remarks}
 }
 
-// reviseVerdicts applies the first rule that fits to each pool, and returns a note for each that becomes unknown.
+// Input is what the rules said about one management cluster.
+type Input struct {
+	Mgmt management.Cluster
+	// Amend modifies Pools and RuleResult; read those of its Result afterwards.
+	Pools      []verdict.Pool
+	RuleResult model.Result
+	// Refused are the objects whose update the API server refuses.
+	Refused map[model.Reference]bool
+	// WithoutOutput are the releases that no longer render. Their pools only look deleted.
+	WithoutOutput UnitsWithoutOutput
+}
+
+// Result is the input after the amendments.
+type Result struct {
+	Pools      []verdict.Pool
+	RuleResult model.Result
+	Remarks    Remarks
+}
+
+// Remarks are what the gate and the report need to know beside the verdicts.
+type Remarks struct {
+	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
+	MayBeDeleted map[verdict.Key]bool
+	// Remedies say, for a pool or the Cluster whose topology has it, how to supply the values that leave its verdict unknown.
+	Remedies map[model.Reference]string
+	// DeletionRemedies replace the usual advice for a pool that may be deleted. They have the same keys.
+	DeletionRemedies map[model.Reference]string
+	// Notes name the pools that stay in the cluster without a manifest.
+	Notes []string
+}
+
+// removedID is the ID of the "not evaluated" note for a possible deletion.
+const removedID = "removed"
+
+// reviseVerdicts applies the first case that fits to each pool, and returns a note for each that becomes unknown.
 func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
 	deletions := newDeletions(mgmt.SyncPlan, pools, refused)
-	hiddenChanges := hiddenChangesByUser(mgmt.SyncPlan)
+	hiddenChanges := hiddenChangesByDependent(mgmt.SyncPlan)
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
@@ -91,18 +91,18 @@ func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[m
 		conditional := conditionalCause(mgmt, p.Rollout, ref)
 
 		switch {
-		case deletion.action >= apply.Delete:
+		case deletion.isCertain():
 			markDeleted(p, deletion)
-		case deletion.action == apply.MayDelete:
+		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			remarks.DeletionRemedies[ref] = deletion.DeletionRemedy
+			remarks.DeletionRemedies[ref] = deletion.object.DeletionRemedy
 			notes = append(notes, possibleDeletionNote(deletion))
-		case hiddenChange != nil && claimsMachinesStay(p, outcome):
+		case hiddenChange != nil && claimsMachinesStay(p, outcome): // An encrypted value changes, for example.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
 			remarks.Remedies[ref] = hiddenChange.Remedy
 			notes = append(notes, hiddenValueNote(hiddenChange))
-		case conditional != nil:
+		case conditional != nil: // The rollout depends on an unknown fact, such as the version of Helm.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
 			remarks.Remedies[ref] = conditional.Condition.Remedy
 			notes = append(notes, conditionNote(conditional))

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
@@ -17,21 +16,21 @@ import (
 // ReviewAdvice is the last remedy for whatever cannot be evaluated.
 const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
 
-// hiddenChangesByUser finds the objects that may change although their rendered manifests do not. If a
-// template takes its image from an encrypted value whose ciphertext changes, both sides show the same
+// hiddenChangesByDependent finds the objects that may change although their rendered manifests do not. If a
+// template takes its image from an encrypted value whose ciphertext changes, both revisions show the same
 // placeholder, and the template's Outcome has a WhyMayChange. The result maps each object that depends on
 // the template, such as its pool, to that Outcome.
-func hiddenChangesByUser(plan *pipeline.Scope) map[model.Reference]*apply.Outcome {
-	byUser := map[model.Reference]*apply.Outcome{}
+func hiddenChangesByDependent(plan *pipeline.Scope) map[model.Reference]*apply.Outcome {
+	byDependent := map[model.Reference]*apply.Outcome{}
 	for _, o := range plan.Outcomes() {
 		if o.WhyMayChange.IsZero() {
 			continue
 		}
-		for user := range plan.Dependencies().Users(o.Reference) {
-			byUser[user] = cmp.Or(byUser[user], o)
+		for dependent := range plan.Dependencies().Users(o.Reference) {
+			byDependent[dependent] = cmp.Or(byDependent[dependent], o)
 		}
 	}
-	return byUser
+	return byDependent
 }
 
 func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
@@ -42,7 +41,7 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange.String(), How: how}
 }
 
-// unstableObjects reports the objects that differ on every render.
+// unstableObjects reports the objects that differ on every render, as with randAlphaNum in a chart.
 func unstableObjects(mgmt management.Cluster) []model.Finding {
 	var out []model.Finding
 	for _, o := range mgmt.SyncPlan.Outcomes() {
@@ -51,31 +50,6 @@ func unstableObjects(mgmt management.Cluster) []model.Finding {
 		}
 	}
 	return out
-}
-
-// HiddenSize is a replicas field that may change invisibly, as when its ciphertext changes.
-type HiddenSize struct {
-	Outcome *apply.Outcome
-	Field   string
-}
-
-// HiddenSizes lists such fields of the selected objects. Those objects look unchanged, so isReported
-// would drop them under --changed-only.
-func HiddenSizes(mgmt management.Cluster) []HiddenSize {
-	var out []HiddenSize
-	for _, o := range mgmt.SyncPlan.Outcomes() {
-		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
-			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && mgmt.Selects(syncplan.LastManifest(o)) {
-				out = append(out, HiddenSize{Outcome: o, Field: field})
-			}
-		}
-	}
-	return out
-}
-
-// Warning returns the finding that says that the pool may be scaled down.
-func (h HiddenSize) Warning() model.Finding {
-	return delivery.HiddenSize(syncplan.LastManifest(h.Outcome), h.Field)
 }
 
 // claimsMachinesStay reports whether a verdict says that existing machines stay, which an unreadable

@@ -32,7 +32,7 @@ func (withoutOutput UnitsWithoutOutput) ExplainsAbsence(o *apply.Outcome) bool {
 	return withoutOutput[u.OtherSide]
 }
 
-// withoutPools drops the pools of the lost units. Otherwise approving a unit would approve their deletion.
+// withoutPools drops the pools of these units. Otherwise approving a unit would approve their deletion.
 func (withoutOutput UnitsWithoutOutput) withoutPools(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	if len(withoutOutput) == 0 {
 		return pools

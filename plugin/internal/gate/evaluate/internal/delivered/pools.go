@@ -2,11 +2,9 @@ package delivered
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -18,59 +16,61 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// The rules give a verdict to the pools that they can compare. But a sync also deletes machines when it
-// prunes a NodePool, a HostedCluster, a MachineSet or a single Machine. This file adds blank verdicts for
-// those, which reviseVerdicts then marks as deleted, and notes the pools that are not pruned.
-//
-// An Outcome says what the sync does to one object. Its actions from MayDelete on may delete the object.
-
-func isReported(mgmt management.Cluster, o *apply.Outcome) bool {
-	object := syncplan.LastManifest(o)
-	return object != nil && mgmt.ShouldReport(object)
-}
+// Comparing two versions of a pool shows whether it rolls. But a sync also deletes machines when it prunes a
+// NodePool, a HostedCluster, a MachineSet or a single Machine, and those have no verdict from the comparison.
+// This file creates blank verdicts for them, which the caller then marks as deleted.
 
 // verdictsForDeletedObjects gives a verdict to each deleted object with machines for which the rules have none.
 func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 	var out []verdict.Pool
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, outcome := range mgmt.SyncPlan.Outcomes() {
 		switch {
-		case !syncplan.MayDelete(o), !isReported(mgmt, o):
-		case o.GroupKind == manifest.NodePool && len(o.Desired) == 0:
-			out = append(out, verdict.OfNodePool(removedNodePool(o), mgmt.Desired, mgmt.Base))
-		case hasMachinesWithoutVerdict(mgmt.SyncPlan, o):
-			out = append(out, newVerdict(o))
+		case !syncplan.MayDelete(outcome), !isReported(mgmt, outcome):
+			continue
+		case outcome.GroupKind == manifest.NodePool && len(outcome.Desired) == 0: // One that is recreated has a verdict.
+			out = append(out, verdict.OfNodePool(removedNodePool(outcome), mgmt.Desired, mgmt.Base))
+		case hasMachinesWithoutVerdict(mgmt.SyncPlan, outcome):
+			out = append(out, newVerdict(outcome))
 		}
 	}
 	return out
 }
 
-func removedNodePool(o *apply.Outcome) predict.Change {
-	removed := predict.Change{Namespace: o.Namespace, Name: o.Name, Change: predict.Removed}
-	if object := syncplan.LastManifest(o); management.CameFromAPIServer(object) || !o.IgnoresSize() {
+func isReported(mgmt management.Cluster, outcome *apply.Outcome) bool {
+	object := syncplan.LastManifest(outcome)
+	return object != nil && mgmt.ShouldReport(object)
+}
+
+func removedNodePool(outcome *apply.Outcome) predict.Change {
+	removed := predict.Change{Namespace: outcome.Namespace, Name: outcome.Name, Change: predict.Removed}
+	object := syncplan.LastManifest(outcome)
+	// If Flux or Argo CD lets the replicas drift, a manifest does not show the size, which then stays unknown.
+	if management.CameFromAPIServer(object) || !outcome.IgnoresSize() {
 		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
 	}
 	return removed
 }
 
-// hasMachinesWithoutVerdict reports whether an object has machines that no verdict covers.
-func hasMachinesWithoutVerdict(plan *pipeline.Scope, o *apply.Outcome) bool {
-	if o.GroupKind != manifest.HostedCluster {
-		return kinds.RoleOf(o.GroupKind) == kinds.Machine
+// hasMachinesWithoutVerdict is true for a Machine or MachineSet, and for a HostedCluster whose NodePools are
+// not in the input.
+func hasMachinesWithoutVerdict(plan *pipeline.Scope, outcome *apply.Outcome) bool {
+	if outcome.GroupKind != manifest.HostedCluster {
+		return kinds.RoleOf(outcome.GroupKind) == kinds.Machine
 	}
-	for user := range plan.Dependencies().Users(o.Reference) {
-		if user.GroupKind == manifest.NodePool && plan.Outcome(user) != nil {
+	for dependent := range plan.Dependencies().Users(outcome.Reference) {
+		if dependent.GroupKind == manifest.NodePool && plan.Outcome(dependent) != nil {
 			return false
 		}
 	}
 	return true
 }
 
-func newVerdict(o *apply.Outcome) verdict.Pool {
-	object := syncplan.LastManifest(o)
-	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), o.Name)
-	r := &rollout.Rollout{Group: o.Group, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: cluster}
-	if kinds.RoleOf(o.GroupKind) == kinds.Machine {
-		r.Machines, r.Most = size.OfMachineOrSet(object, o)
+func newVerdict(outcome *apply.Outcome) verdict.Pool {
+	object := syncplan.LastManifest(outcome)
+	cluster := cmp.Or(object.Find("spec", "clusterName").Text(), outcome.Name)
+	r := &rollout.Rollout{Group: outcome.Group, Kind: outcome.Kind, Namespace: outcome.Namespace, Name: outcome.Name, Cluster: cluster}
+	if kinds.RoleOf(outcome.GroupKind) == kinds.Machine {
+		r.Machines, r.Most = size.OfMachineOrSet(object, outcome) // the exact number, or else an upper bound
 	}
 	return verdict.Of(r)
 }
@@ -85,48 +85,4 @@ func nameHostedClusters(plan *pipeline.Scope, pools []verdict.Pool) {
 			p.Cluster = syncplan.LastManifest(own).Find("spec", "clusterName").Text()
 		}
 	}
-}
-
-// keptPoolNotes names the pools that stay in the cluster without a manifest, unless they are deleted
-// with their owner.
-func keptPoolNotes(mgmt management.Cluster, pools []verdict.Pool) []string {
-	deleted := map[model.Reference]bool{}
-	for _, p := range pools {
-		if p.How == rollout.Deleted {
-			deleted[verdict.DefinitionOf(p.Rollout)] = true
-		}
-	}
-
-	var notes []string
-	for _, o := range mgmt.SyncPlan.Outcomes() {
-		if o.Action != apply.Keep || deleted[o.Reference] {
-			continue
-		}
-		if kinds.HasVerdict(o.GroupKind) && isReported(mgmt, o) {
-			notes = append(notes, o.Kind+" "+o.Namespace+"/"+o.Name+" is kept: "+o.Why.String()+". It would still be deleted by "+o.DeletedLaterBy()+".")
-		}
-	}
-	return notes
-}
-
-// withoutClustersLackingTopology drops the verdict of a Cluster without a topology if its pools are listed, since
-// it has no other machines.
-func withoutClustersLackingTopology(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
-	hasPools := map[model.Reference]bool{}
-	for _, p := range pools {
-		if p.Kind != manifest.Cluster.Kind {
-			hasPools[verdict.ClusterOf(p.Rollout)] = true
-		}
-	}
-
-	return slices.DeleteFunc(pools, func(p verdict.Pool) bool {
-		if p.Kind != manifest.Cluster.Kind || !hasPools[verdict.ClusterOf(p.Rollout)] {
-			return false
-		}
-		o := plan.Outcome(verdict.ClusterOf(p.Rollout))
-		if o == nil || len(o.Old) == 0 {
-			return false
-		}
-		return model.ClassOf(o.Old[0]).Name == ""
-	})
 }

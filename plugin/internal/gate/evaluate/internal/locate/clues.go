@@ -18,26 +18,34 @@ type clues struct {
 	before, after string
 	// lineCountDelta is how much more often each line occurs in the new value than in the old one.
 	lineCountDelta map[string]int
-	// deletedFiles are the files of a deleted pool and of its units, which a removed line may have named.
+	// deletedFiles are the files of a deleted pool and of the HelmReleases and Kustomizations above it.
+	// A removed line may have named one.
 	deletedFiles []string
 	// movedToFiles are the new files of objects that come from another file than before.
 	movedToFiles []string
 }
 
+// cluesOf collects the clues from what the sync does to a pool and to the objects that it uses.
 func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
 	c := valueClues(cause.Path, outcomes)
 	if cause.Path == "" { // No field is known, but the text of the reason may quote the edited value.
 		c.after += r.Why
 	}
+
+	pathInRepository := l.mgmt.Change.WithoutRevision
 	for _, o := range outcomes {
-		if r.How == rollout.Deleted && len(o.RenderedInBase) > 0 {
-			c.deletedFiles = append(c.deletedFiles, l.mgmt.Change.WithoutRevision(o.RenderedInBase[0].Origin.File))
-			for u := o.RenderedInBase[0].Unit; u != nil && u.Definition != nil; u = u.ParentUnit {
-				c.deletedFiles = append(c.deletedFiles, l.mgmt.Change.WithoutRevision(u.Definition.Origin.File))
+		if len(o.RenderedInBase) == 0 {
+			continue
+		}
+		old := o.RenderedInBase[0]
+		oldFile := pathInRepository(old.Origin.File)
+		if r.How == rollout.Deleted {
+			c.deletedFiles = append(c.deletedFiles, oldFile)
+			for release := old.Unit; release != nil && release.Definition != nil; release = release.ParentUnit {
+				c.deletedFiles = append(c.deletedFiles, pathInRepository(release.Definition.Origin.File))
 			}
 		}
-		onBothSides := len(o.RenderedInHead) > 0 && len(o.RenderedInBase) > 0
-		if onBothSides && o.RenderedInHead[0].Origin.File != l.mgmt.Change.WithoutRevision(o.RenderedInBase[0].Origin.File) {
+		if len(o.RenderedInHead) > 0 && o.RenderedInHead[0].Origin.File != oldFile {
 			c.movedToFiles = append(c.movedToFiles, o.RenderedInHead[0].Origin.File)
 		}
 	}
@@ -85,7 +93,7 @@ func texts(v model.Value) string {
 	return out.String()
 }
 
-// identityKeys rename the objects of a unit, or make it deliver other objects.
+// identityKeys rename the objects of a kustomization or release, or make it deliver other objects.
 var identityKeys = []string{"namespace", "namePrefix", "nameSuffix", "targetNamespace", "path", "prune"}
 
 // score rates how well an edit matches the clues. A line that names a deleted or moved file is the best match.

@@ -70,14 +70,15 @@ func compareFile(name string, f pipeline.ChangedFile) *fileDiff {
 		if op.Tag == 'e' { // equal lines
 			continue
 		}
-		for i := range max(op.I2-op.I1, op.J2-op.J1) {
-			at := min(op.J1+i, op.J2, last)
+		removed, added := before[op.I1:op.I2], now[op.J1:op.J2]
+		for i := range max(len(removed), len(added)) {
+			at := min(op.J1+i, op.J2, last) // A line that is only removed is placed at the line after the hunk.
 			e := edit{Position: model.Position{File: name, Line: at + 1, Column: indent(now[at]) + 1}, context: enclosing(now, at)}
-			if op.J1+i < op.J2 {
-				e.added = now[op.J1+i]
+			if i < len(added) {
+				e.added = added[i]
 			}
-			if op.I1+i < op.I2 {
-				e.removed = before[op.I1+i]
+			if i < len(removed) {
+				e.removed = removed[i]
 			}
 			e.comment = isComment(e.removed, e.added)
 			edits = append(edits, e)

@@ -18,11 +18,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -67,69 +65,6 @@ func (l *Locator) Causes(r *rollout.Rollout) []rollout.Cause {
 	return causes
 }
 
-// FindingPosition returns the position of the edit behind a finding about an object, such as a refusal.
-func (l *Locator) FindingPosition(f *model.Finding) model.Position {
-	ref := f.Object.Reference()
-	return l.refineInString(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
-}
-
-// editBehind returns the edited line that causes a finding. If the field itself is not edited, its own
-// line is kept, as that is the one to correct.
-func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Position {
-	o := l.mgmt.SyncPlan.Outcome(ref)
-	changes := o != nil && o.Changes()
-	if !l.mgmt.Change.ComparesRevisions() || !changes {
-		return f.Position
-	}
-	from := strings.TrimSpace(valuesAt(o.Old, f.Field))
-	to := strings.TrimSpace(valuesAt(o.Desired, f.Field))
-	edited := len(o.Old) > 0 && from != to
-	isRightFile := l.inDiff(f.Position) || !edited
-	if f.Line > 0 && isRightFile {
-		return f.Position
-	}
-	owner := rollout.Rollout{Group: ref.Group, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
-	cause := rollout.Cause{Path: f.Field, Position: f.Position}
-	if !strings.Contains(from+to, "\n") { // with a multi-line value, any of its lines would match
-		cause.From = from
-		cause.To = to
-	}
-	return l.likeliestEdit(&owner, cause)
-}
-
-// GateFindings moves the gate's findings to an edited line, for the pools whose findings may still
-// point at their manifest: NodePools, and pools that have a reason as text but no list of causes.
-func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout) []model.Finding {
-	if !l.mgmt.Change.ComparesRevisions() {
-		return findings
-	}
-	toLocate := map[model.ObjectRef]*rollout.Rollout{}
-	for i := range pools {
-		r := &pools[i]
-		pointsAtManifest := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind
-		if pointsAtManifest && r.Why != "" && !r.UnderWay {
-			toLocate[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
-		}
-	}
-	for i := range findings {
-		f := &findings[i]
-		if !gate.Approvable(f.Rule) || f.Object == nil {
-			continue
-		}
-		r := toLocate[model.ObjectRef{Kind: f.Object.Kind, Namespace: f.Object.Namespace, Name: f.Object.Name}]
-		if r == nil {
-			continue
-		}
-		// The finding points at the start of the manifest, which is the edit only if the manifest is removed.
-		if r.How != rollout.Deleted || !l.inDiff(f.Position) {
-			byReason := *r
-			byReason.Because = nil // the causes choose only the line, not the file
-			f.Position = r.FindingPosition(l.likeliestEdit(&byReason, rollout.Cause{Position: f.Position}))
-		}
-	}
-	return findings
-}
-
 func (l *Locator) inDiff(at model.Position) bool {
 	_, changed := l.mgmt.Change.Files[l.mgmt.Change.WithoutRevision(at.File)]
 	return changed
@@ -167,12 +102,13 @@ func (l *Locator) likeliestEdit(r *rollout.Rollout, cause rollout.Cause) model.P
 // A Namespace or CRD that deletes one of them counts too.
 func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	var out []*apply.Outcome
-	for i, ref := range lists.Distinct(slices.Concat([]model.Reference{verdict.DefinitionOf(r), verdict.ClusterOf(r)}, r.Inputs)) {
+	pool := verdict.DefinitionOf(r)
+	for _, ref := range lists.Distinct(slices.Concat([]model.Reference{pool, verdict.ClusterOf(r)}, r.Inputs)) {
 		o := l.mgmt.SyncPlan.Outcome(ref)
 		if o == nil {
 			continue
 		}
-		if i == 0 || o.Changes() {
+		if ref == pool || o.Changes() {
 			out = append(out, o)
 		}
 		if o.DeletedWithContainer() {
@@ -182,7 +118,8 @@ func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	return out
 }
 
-// sourceFiles lists the files that the objects are rendered from on either side, the nearest first.
+// sourceFiles lists the files that the objects are rendered from in either revision: first their own, then
+// those of their HelmRelease or Kustomization, and then those of whatever applies that.
 func (l *Locator) sourceFiles(outcomes []*apply.Outcome) []string {
 	var files []string
 	var units []*target.Unit

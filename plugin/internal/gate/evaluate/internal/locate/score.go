@@ -18,7 +18,8 @@ const (
 	showsOwnValue   = 16
 	showsOtherValue = 8
 
-	// The best of these clues counts; see clues.score.
+	// The first of these that applies counts. The line names the file of a deleted or moved object; it sets a
+	// key such as namePrefix while a pool is deleted; or it is a line or a piece of a long value such as a script.
 	namesAffectedFile = 40
 	changesIdentity   = 24
 	wholeLineOfValue  = 24
@@ -45,15 +46,15 @@ func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 		insideTemplate := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
 		score += showsOtherValue + slices.Max(append(lists.Map(insideTemplate, e.closeness), 0))
 	}
-	for _, word := range e.context {
-		if strings.Contains("-"+r.Name+"-"+r.Pool+"-"+r.Cluster+"-", "-"+word+"-") {
+	for _, word := range e.context { // the YAML keys and names that enclose the line
+		if isPartOfPoolName(word, r) {
 			score += belowNameOfPool
 		}
 	}
 	if e.File == cause.File {
 		score += inFileOfCause
 	}
-	if path.Base(e.File) != discover.ChartFile {
+	if path.Base(e.File) != discover.ChartFile { // A version in Chart.yaml is raised along with any edit.
 		score += outsideChartFile
 	}
 	return score
@@ -91,4 +92,9 @@ func containsValue(text, value string) bool { return len(value) > 2 && strings.C
 func keyValue(line string) (key, value string) {
 	key, value, _ = strings.Cut(strings.TrimLeft(line, " -"), ":")
 	return key, strings.Trim(value, " \r\"',")
+}
+
+// isPartOfPoolName reports whether a word is a dash-separated part of the name of a pool or its cluster.
+func isPartOfPoolName(word string, r *rollout.Rollout) bool {
+	return strings.Contains("-"+r.Name+"-"+r.Pool+"-"+r.Cluster+"-", "-"+word+"-")
 }

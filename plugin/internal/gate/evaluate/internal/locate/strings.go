@@ -1,14 +1,12 @@
 package locate
 
 import (
-	"regexp"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
@@ -22,7 +20,7 @@ func (l *Locator) refineInString(cause rollout.Cause, objects ...model.Reference
 		return at
 	}
 	if file, changed := l.mgmt.Change.Files[at.File]; changed && l.mgmt.Change.ComparesRevisions() {
-		return l.diffs.firstEditInText(at, file)
+		return l.diffs.firstEditInScalar(at, file)
 	}
 	return l.firstEditInLiteralBlock(cause, objects)
 }
@@ -82,73 +80,4 @@ func firstChangedLine(old, now string) int {
 		}
 	}
 	return len(lines)
-}
-
-// textStart matches the start of a block, quoted or plain scalar, after its anchor and tag.
-var textStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
-
-// firstEditInText returns the first edited line of the string that begins at a position. It returns the
-// position itself if no string begins there, or if that line is edited.
-func (d *fileDiffs) firstEditInText(at model.Position, file pipeline.ChangedFile) model.Position {
-	edited := d.diffOf(at.File, file)
-	block, found := textAt(edited.lines, at)
-	if !found {
-		return at
-	}
-
-	for _, e := range edited.edits {
-		if e.Line == at.Line {
-			break
-		}
-		if e.Line > at.Line && block.covers(e) {
-			at.Line = min(e.Line, block.last)
-			at.Column = indent(edited.lines[at.Line-1]) + 1
-			break
-		}
-	}
-	return at
-}
-
-// textBlock is the extent of a scalar in a file.
-type textBlock struct {
-	// depth is the indentation that the scalar's lines exceed, and last the number of its last line.
-	depth, last int
-}
-
-// textAt finds the extent of the scalar that begins at a position, from the indentation of the next lines.
-func textAt(lines []string, at model.Position) (text textBlock, found bool) {
-	if at.Line > len(lines) {
-		return text, false
-	}
-	start := lines[at.Line-1]
-	if at.Column < 1 || at.Column > len(start) {
-		return text, false
-	}
-	if !textStart.MatchString(start[at.Column-1:]) {
-		return text, false
-	}
-
-	key := start[:at.Column-1]
-	text.depth = len(key) - len(strings.TrimLeft(key, " -")) // the text is indented more than its key
-	if text.depth == len(key) {
-		text.depth = max(strings.LastIndex(key, "-"), indent(key)-1) // or than the dash of its item
-	}
-
-	text.last = at.Line
-	for _, line := range lines[at.Line:] {
-		if indent(line) <= text.depth && strings.TrimSpace(line) != "" {
-			break
-		}
-		text.last++
-	}
-	return text, true
-}
-
-// covers reports whether the string extends to an edit, or did before the edit removed its end.
-func (t textBlock) covers(e edit) bool {
-	if e.Line <= t.last {
-		return true
-	}
-	removesText := e.added == "" && indent(e.removed) > t.depth
-	return e.Line == t.last+1 && removesText
 }

@@ -14,9 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Trace returns the causes of a pool's rollout, and moves those in templated output to the edited line.
-// A template does not say where a value came from, so Trace looks for the value among the edited lines.
-// If the chart's version changes, it adds that to the explanation (Via) of the cause.
+// Trace returns the changed fields that cause a pool's rollout, and points those in templated output at the
+// line that the user edited. If a chart renders `name: {{ .Values.image }}` and the name becomes image-8,
+// that is the line `image: image-8` in a values file. Helm does not record where a value came from, so Trace
+// looks for the value among the edited lines.
+//
+// If the chart's version changes, Trace also adds that to the explanation (Via) of the cause.
 func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	outcomes := l.mgmt.SyncPlan.Outcomes()
 	if len(outcomes) == 0 || len(r.Because) == 0 {
@@ -26,16 +29,16 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	pool := l.mgmt.OutcomeOfPool(r)
 	causes := slices.Clone(r.Because) // equal Clusters share this slice
 	for i, cause := range causes {
-		u := templatingUnit(cause, pool, outcomes)
-		if u == nil {
+		release := templatingUnit(cause, pool, outcomes)
+		if release == nil {
 			continue
 		}
 
-		causes[i].Position = l.editInUnit(u, r, cause)
+		causes[i].Position = l.editInUnit(release, r, cause)
 		if cause.Inside || r.How == rollout.Deleted {
 			continue
 		}
-		if bump := describeChartUpgrade(u); bump != "" {
+		if bump := describeChartUpgrade(release); bump != "" {
 			causes[i].Via = append([]string{bump}, cause.Via...)
 		}
 	}
@@ -44,16 +47,16 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 
 // editInUnit finds the likeliest edit among the source files of a unit. A cause that already has a line
 // moves only to an edit that shows its value.
-func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
-	best := u.Position()
+func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
+	best := release.Position()
 	bestScore := cannotBeCause
-	if cause.Line > 0 && !inPinnedRevision(u, cause) {
+	if cause.Line > 0 && !inPinnedRevision(release, cause) {
 		best = cause.Position
 		bestScore = showsOtherValue - 1 // only a line that contains the value scores higher
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
-	for _, e := range lists.FlatMap(sourcesOf(u.Unit), l.diffs.editsOf) {
+	for _, e := range lists.FlatMap(sourcesOf(release.Unit), l.diffs.editsOf) {
 		if score := e.score(cause, r, clues); score > bestScore {
 			best = e.Position
 			bestScore = score
@@ -61,23 +64,24 @@ func (l *Locator) editInUnit(u *target.Unit, r *rollout.Rollout, cause rollout.C
 	}
 
 	best.Template = cause.Template
-	if best.Template == "" && inPinnedRevision(u, cause) {
+	if best.Template == "" && inPinnedRevision(release, cause) {
 		best.Template = cause.File
 	}
 	return best
 }
 
 // describeChartUpgrade returns "" unless a release gets another version of its chart.
-func describeChartUpgrade(u *target.Unit) string {
-	hadVersion := u.OtherSide != nil && u.OtherSide.ChartVersion != ""
-	if !hadVersion || u.OtherSide.ChartVersion == u.ChartVersion {
+func describeChartUpgrade(release *target.Unit) string {
+	old := release.OtherSide
+	hadVersion := old != nil && old.ChartVersion != ""
+	if !hadVersion || old.ChartVersion == release.ChartVersion {
 		return ""
 	}
-	return "chart " + u.Chart + " " + u.OtherSide.ChartVersion + " -> " + u.ChartVersion
+	return "chart " + release.Chart + " " + old.ChartVersion + " -> " + release.ChartVersion
 }
 
 // templatingUnit finds the unit whose chart, variables, pinned source or ApplicationSet produced a cause, or nil.
-func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outcome) *target.Unit {
+func templatingUnit(cause rollout.Cause, pool *apply.Outcome, outcomes []*apply.Outcome) *target.Unit {
 	isDelivered := pool != nil && len(pool.RenderedInHead) > 0
 	if isDelivered && producedByUnitOf(pool.RenderedInHead[0], cause) {
 		return pool.RenderedInHead[0].Unit
@@ -87,7 +91,7 @@ func templatingUnit(cause rollout.Cause, pool *apply.Outcome, all []*apply.Outco
 	}
 
 	// The cause is in another object, such as a machine template that a different chart renders.
-	for _, o := range all {
+	for _, o := range outcomes {
 		if !o.Changes() || len(o.RenderedInHead) == 0 {
 			continue
 		}
@@ -104,37 +108,39 @@ func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && caus
 // producedByUnitOf reports whether a cause comes from the unit that delivers the pool: from its chart,
 // the ApplicationSet that generates it, a substituted variable, or a pinned revision.
 func producedByUnitOf(pool target.DeliveredObject, cause rollout.Cause) bool {
-	u := pool.Unit
+	release := pool.Unit
 	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	switch {
 	case isFromChart(cause):
-		return u.Chart != "" && u.Changed()
-	case u.ParentUnit != nil && u.ParentUnit.Kind == manifest.ApplicationSet.Kind:
+		return release.Chart != "" && release.Changed()
+	case release.ParentUnit != nil && release.ParentUnit.Kind == manifest.ApplicationSet.Kind:
 		return true
-	case u.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause):
+	case release.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause):
 		return true
-	case cause.Line == 0 && u.Changed():
+	case cause.Line == 0 && release.Changed():
 		return true
 	}
-	return inPinnedRevision(u, cause)
+	return inPinnedRevision(release, cause)
 }
 
 // inPinnedRevision reports whether a cause lies in a pinned git revision, which is not part of the diff.
-func inPinnedRevision(u *target.Unit, cause rollout.Cause) bool {
-	return slices.ContainsFunc(u.Revisions, func(r render.Revision) bool { return r.Exact && strings.Contains(cause.File, r.Ref+":") })
+// Such a file is named "REF:path".
+func inPinnedRevision(release *target.Unit, cause rollout.Cause) bool {
+	return slices.ContainsFunc(release.Revisions, func(r render.Revision) bool { return r.Exact && strings.Contains(cause.File, r.Ref+":") })
 }
 
 // sourcesOf lists the files that may contain a unit's values, the likeliest first.
-func sourcesOf(u *render.Unit) []string {
-	files := slices.Clone(u.InputFiles)
+func sourcesOf(release *render.Unit) []string {
+	files := slices.Clone(release.InputFiles)
 	slices.Reverse(files) // values files are read after the chart
-	for _, supplier := range u.Providers {
+	for _, supplier := range release.Providers {
 		files = append(files, supplier.InputFiles...)
 	}
-	if u.Definition != nil {
-		files = append(u.Definition.Files(), files...)
-		if len(u.Definition.Placeholders) > 0 || u.Definition.Origin.Template != "" {
-			files = append(files, sourcesOf(cmp.Or(u.Parent, new(render.Unit)))...)
+	if release.Definition != nil {
+		files = append(release.Definition.Files(), files...)
+		if len(release.Definition.Placeholders) > 0 || release.Definition.Origin.Template != "" {
+			// The HelmRelease itself is templated, so its values may come from whatever renders it.
+			files = append(files, sourcesOf(cmp.Or(release.Parent, new(render.Unit)))...)
 		}
 	}
 	return files

@@ -12,47 +12,60 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A pool whose template does not exist cannot begin the rollout that its reference asks for. The
-// change that adds the template begins it, although it does not edit the pool.
+// A change can start a rollout without editing the pool:
+//
+//	Monday   A commit points a MachineDeployment at a new template, but forgets to add that. The pool waits.
+//	Tuesday  The change that is being checked adds the template, and the pool rolls.
+//
+// The template may also have been applied by hand in between, so such a pool's verdict is unknown.
 
 // addedPart is a template or other object that the change adds for a pool which already names it.
 type addedPart struct {
-	from *model.Object
-	part kinds.Part
+	referrer *model.Object
+	part     kinds.Part
 }
 
-// partAdded can reach a baseline, so edit only its text.
+// partAdded has a Key by which users' baselines match the finding, so edit only its Text.
 var partAdded = wording.Phrase{
 	Key:  "the change adds %s %s, which %s %s already refers to, so a rollout that was waiting for this object may start",
 	Text: "the change adds %s %s, which %s %s already refers to, so a rollout that was waiting for this object may start",
 }
 
-func (s addedPart) reason() wording.Reason {
-	return partAdded.With(s.part.Kind, s.part.Name, s.from.Kind, s.from.Name)
+func (addition addedPart) reason() wording.Reason {
+	return partAdded.With(addition.part.Kind, addition.part.Name, addition.referrer.Kind, addition.referrer.Name)
 }
 
-// addsMissingPart reports whether the change adds a part that the pool or control plane `from` was
+// addsMissingPart reports whether the change adds a part that a pool or control plane was
 // missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
 // themselves.
-func (f *follower) addsMissingPart(from *model.Object, part kinds.Part) bool {
+func (f *checker) addsMissingPart(referrer *model.Object, part kinds.Part) bool {
 	mgmt := f.Mgmt
 	ref := part.Reference
 	switch {
 	case mgmt.FindInBase(ref) != nil, mgmt.FindInDesired(ref) == nil:
 		return false
-	case from.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(from.GroupKind()) != kinds.Pool:
+	case referrer.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(referrer.GroupKind()) != kinds.Pool:
 		return false
-	case !mgmt.BaseIsComplete && !f.clusterLacks(ref), f.baseReadWasRefused(ref.GroupKind), f.Unrendered.Base:
-		return false // the base does not show that it was missing
-	case part.HasForeignGroup() && !mgmt.Change.Live && !mgmt.Change.ComparesRevisions():
-		return false // a snapshot leaves out such kinds
+	case f.baseMayOmit(part):
+		return false
 	}
-	return !f.baseIndex().mayContain(from, ref) && !f.baseIndex().embeds(ref)
+	return !f.baseIndex().mayContain(referrer, ref) && !f.baseIndex().embeds(ref)
+}
+
+// baseMayOmit reports whether a part that the base lacks may have existed all the same.
+func (f *checker) baseMayOmit(part kinds.Part) bool {
+	mgmt := f.Mgmt
+	isPartial := !mgmt.BaseIsComplete && !f.absenceIsCertain(part.Reference)
+	if isPartial || f.baseReadWasRefused(part.GroupKind) || f.Unrendered.Base {
+		return true
+	}
+	// A saved snapshot leaves out the kinds in a provider's own API group.
+	return part.HasForeignGroup() && !mgmt.Change.Live && !mgmt.Change.ComparesRevisions()
 }
 
 // markUnknown makes the verdict unknown for each pool that gets a missing part, unless it already rolls
 // or is refused.
-func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
+func (f *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
 	pools := f.Pools
 	if len(added) == 0 {
 		return pools, nil
@@ -64,20 +77,20 @@ func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEv
 	}
 
 	var notes []model.NotEvaluated
-	for _, s := range added {
-		p, hasVerdict := verdicts[s.from.Reference()]
+	for _, addition := range added {
+		p, hasVerdict := verdicts[addition.referrer.Reference()]
 		if !hasVerdict {
-			if !f.Mgmt.NeedsVerdict(s.from) {
+			if !f.Mgmt.NeedsVerdict(addition.referrer) {
 				continue
 			}
-			p = f.newVerdict(s.from)
-			verdicts[s.from.Reference()] = p
+			p = f.newVerdict(addition.referrer)
+			verdicts[addition.referrer.Reference()] = p
 			pools = append(pools, p)
 		}
 
 		if rolloutMayStart(p) {
-			note := f.addedPartNote(s)
-			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: s.reason()})
+			note := f.addedPartNote(addition)
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: addition.reason()})
 			notes = append(notes, note)
 		}
 	}
@@ -86,6 +99,7 @@ func (f *follower) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEv
 	return pools, notes
 }
 
+// rolloutMayStart is false for a pool without machines, and for one whose verdict already says what happens.
 func rolloutMayStart(p verdict.Pool) bool {
 	if p.Empty() || p.How != "" {
 		return false
@@ -94,7 +108,7 @@ func rolloutMayStart(p verdict.Pool) bool {
 }
 
 // newVerdict returns a "does not roll" verdict for a pool that only the base has, to which the rules gave none.
-func (f *follower) newVerdict(o *model.Object) verdict.Pool {
+func (f *checker) newVerdict(o *model.Object) verdict.Pool {
 	return verdict.Of(&rollout.Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
 		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
@@ -102,13 +116,13 @@ func (f *follower) newVerdict(o *model.Object) verdict.Pool {
 	})
 }
 
-func (f *follower) addedPartNote(s addedPart) model.NotEvaluated {
+func (f *checker) addedPartNote(addition addedPart) model.NotEvaluated {
 	how := delivered.ReviewAdvice
-	if !f.clusterLacks(s.part.Reference) {
+	if !f.absenceIsCertain(addition.part.Reference) {
 		how = "use --base live to see whether the object already exists in the cluster, or " + how
 	}
 	return model.NotEvaluated{
-		ID: "template-added", Object: s.from.Ref(), How: how,
-		Because: s.reason().String(),
+		ID: "template-added", Object: addition.referrer.Ref(), How: how,
+		Because: addition.reason().String(),
 	}
 }

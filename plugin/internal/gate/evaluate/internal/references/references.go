@@ -35,10 +35,40 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// Unrendered says which side has a changed unit that could not be rendered, and so may deliver any object.
+// Follow looks at each reference that exists after the change.
+func Follow(in Input) Result {
+	mgmt := in.Mgmt
+	f := &checker{Input: in}
+	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Base) })
+	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Desired) })
+	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(mgmt) })
+	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
+	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(mgmt) })
+
+	var found model.Result
+	var added []addedPart
+	for _, referrer := range f.referrers() {
+		old := kinds.Parts(mgmt.FindInBase(referrer.Reference()))
+		for _, part := range kinds.Parts(referrer) {
+			isNew := !kinds.ContainsPart(old, part.Reference)
+			if u, broken := f.unresolved(referrer, part, isNew); broken {
+				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
+			} else if !isNew && f.addsMissingPart(referrer, part) {
+				added = append(added, addedPart{referrer: referrer, part: part})
+			}
+		}
+	}
+
+	pools, notes := f.markUnknown(added)
+	found.NotEvaluated = notes
+	return Result{Pools: pools, Report: found}
+}
+
+// Unrendered says which revision has a changed release that could not be rendered,
+// and so may deliver any object.
 type Unrendered struct{ Head, Base bool }
 
-// Input is one management cluster, after package delivered has amended its verdicts.
+// Input is one management cluster, with verdicts that already show which pools are deleted.
 type Input struct {
 	Mgmt management.Cluster
 	// Follow modifies Pools; read those of its Result afterwards.
@@ -55,7 +85,7 @@ type Result struct {
 	Report model.Result
 }
 
-type follower struct {
+type checker struct {
 	Input
 	// These are computed when first needed, since most changes leave all references alone.
 	baseIndex, headIndex func() *objectIndex
@@ -64,37 +94,8 @@ type follower struct {
 	clusters             func() model.Clusters
 }
 
-// Follow looks at each reference that exists after the change.
-func Follow(in Input) Result {
-	mgmt := in.Mgmt
-	f := &follower{Input: in}
-	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Base) })
-	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Desired) })
-	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(mgmt) })
-	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
-	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(mgmt) })
-
-	var found model.Result
-	var added []addedPart
-	for _, from := range f.referrers() {
-		old := kinds.Parts(mgmt.FindInBase(from.Reference()))
-		for _, part := range kinds.Parts(from) {
-			isNew := !kinds.ContainsPart(old, part.Reference)
-			if u, broken := f.unresolved(from, part, isNew); broken {
-				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
-			} else if !isNew && f.addsMissingPart(from, part) {
-				added = append(added, addedPart{from: from, part: part})
-			}
-		}
-	}
-
-	pools, notes := f.markUnknown(added)
-	found.NotEvaluated = notes
-	return Result{Pools: pools, Report: found}
-}
-
 // referrers lists the reported objects with hand-written references, as they are after the change.
-func (f *follower) referrers() []*model.Object {
+func (f *checker) referrers() []*model.Object {
 	var out []*model.Object
 	for _, o := range kinds.ObjectsWithParts(f.Mgmt.Desired, f.Mgmt.Base) {
 		isLatest := f.Mgmt.Latest(o.Reference()) == o
@@ -105,6 +106,7 @@ func (f *follower) referrers() []*model.Object {
 	return out
 }
 
+// hasGeneratedReferences reports whether a controller writes the object's references, and creates their targets.
 func hasGeneratedReferences(o *model.Object) bool {
 	if _, owned := o.Label(wellknown.TopologyOwnedLabel); owned {
 		return true
@@ -116,7 +118,7 @@ func hasGeneratedReferences(o *model.Object) bool {
 }
 
 // isBeingDeleted reports whether an object is, or may be, deleted, by itself or with its Cluster.
-func (f *follower) isBeingDeleted(o *model.Object) bool {
+func (f *checker) isBeingDeleted(o *model.Object) bool {
 	if f.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
 		return true
 	}
@@ -151,18 +153,19 @@ func findClusters(mgmt management.Cluster) model.Clusters {
 	return model.FindClusters(mgmt.Base.With(mgmt.SyncPlan.RemovedPools...), mgmt.Desired)
 }
 
-func (f *follower) baseReadWasRefused(gk model.GroupKind) bool {
+func (f *checker) baseReadWasRefused(gk model.GroupKind) bool {
 	if f.Mgmt.Base == nil {
 		return false
 	}
 	return slices.ContainsFunc(f.Mgmt.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
 }
 
-// clusterLacks reports whether an object that the base lacks is known not to be in the cluster.
-func (f *follower) clusterLacks(ref model.Reference) bool {
+// absenceIsCertain reports whether an object that the base lacks is known not to be in the cluster.
+func (f *checker) absenceIsCertain(ref model.Reference) bool {
 	change := f.Mgmt.Change
 	if change.Live {
 		return true
 	}
+	// A dump proves it if it has the full list of that kind.
 	return change.BaseIsPlain() && f.Mgmt.Base.Complete(ref.GroupKind, ref.Namespace)
 }

@@ -12,76 +12,85 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
-// unresolved checks the reference of the object `from` to a part, such as its template. It returns true
-// if the change deletes the part, or adds a reference (isNew) to a part that does not exist.
-func (f *follower) unresolved(from *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
+// A MachineDeployment whose infrastructureRef names a missing template cannot create machines. This file
+// checks one such reference, from a referrer to a part, and says how certain it is that the part is missing:
+//
+//	Pruned, MayBePruned  the change deletes it, or may
+//	NotInCluster         the reference is new, and the cluster is known to lack the part
+//	NotInRepository      the reference is edited, and git has the old part but not the new one
+//	NotInInput           it was not found, but may be applied from elsewhere
+
+// unresolved returns true if the change deletes the part, or adds a reference (isNew) to one that does not exist.
+func (f *checker) unresolved(referrer *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
 	outcome := f.Mgmt.SyncPlan.Outcome(part.Reference)
 	switch {
 	case isRemoved(outcome):
-		return f.checkPruned(from, part, outcome)
+		return f.checkPruned(referrer, part, outcome)
 	case isNew && f.Mgmt.Latest(part.Reference) == nil:
-		return f.checkDangling(from, part)
+		return f.checkDangling(referrer, part)
 	}
 	return delivery.Unresolved{}, false
 }
 
 // checkPruned handles a reference to an object that is removed.
-func (f *follower) checkPruned(from *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
+func (f *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
 	case f.WithoutOutput.ExplainsAbsence(outcome):
-		return delivery.Unresolved{}, false // it only looks removed, because its unit does not render
-	case f.isBeingDeleted(from), f.headIndex().embeds(part.Reference):
+		return delivery.Unresolved{}, false // it only looks removed, because its release does not render
+	case f.isBeingDeleted(referrer), f.headIndex().embeds(part.Reference):
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: f.unused().findSimilar(part)}
-	if f.mayOutlivePruning(from, part, outcome) {
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: f.unused().findSimilar(part)}
+	if f.mayOutlivePruning(referrer, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	}
 	return u, true
 }
 
 // mayOutlivePruning reports whether a reference to a removed object may still resolve after the sync.
-func (f *follower) mayOutlivePruning(from *model.Object, part kinds.Part, outcome *apply.Outcome) bool {
+func (f *checker) mayOutlivePruning(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) bool {
 	switch {
-	case outcome.Action == apply.MayDelete, f.hasUnknownName(from, part):
+	case outcome.Action == apply.MayDelete, f.nameIsPlaceholder(referrer, part):
 		return true
 	case outcome.DeletedWithContainer():
 		return false // it goes with its Namespace or CRD, so nothing can bring it back
 	}
-	// A unit that was not rendered, or a manifest with an unknown name, may still deliver it.
-	return f.Unrendered.Head || f.headIndex().mayContain(from, part.Reference)
+	// A release that was not rendered, or a manifest with an unknown name, may still deliver it.
+	return f.Unrendered.Head || f.headIndex().mayContain(referrer, part.Reference)
 }
 
-// mayExistUnseen reports whether a part that neither side has may exist all the same: a name is not
+// mayExistUnseen reports whether a part that neither the base nor the head has may exist all the same: a name is not
 // known, its kind was not read, or another object has its manifest as text.
-func (f *follower) mayExistUnseen(from *model.Object, part kinds.Part) bool {
+func (f *checker) mayExistUnseen(referrer *model.Object, part kinds.Part) bool {
 	switch {
-	case f.hasUnknownName(from, part), f.baseReadWasRefused(part.GroupKind), f.kindMayBeUnread(part.GroupKind):
+	case f.nameIsPlaceholder(referrer, part), f.baseReadWasRefused(part.GroupKind), f.kindMayBeUnread(part.GroupKind):
 		return true
-	case f.headIndex().mayContain(from, part.Reference), f.baseIndex().mayContain(from, part.Reference):
+	case f.headIndex().mayContain(referrer, part.Reference), f.baseIndex().mayContain(referrer, part.Reference):
 		return true
 	}
 	return f.headIndex().embeds(part.Reference)
 }
 
-// checkDangling handles a new reference to an object that neither side has.
-func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
-	if f.mayExistUnseen(from, part) || f.isBeingDeleted(from) {
+// checkDangling handles a new reference to an object that neither the base nor the head has.
+func (f *checker) checkDangling(referrer *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
+	if f.mayExistUnseen(referrer, part) || f.isBeingDeleted(referrer) {
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: from, Part: part, Absence: delivery.NotInInput, Similar: f.unused().findSimilar(part)}
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.NotInInput, Similar: f.unused().findSimilar(part)}
 	switch {
-	case f.IsGated && !f.Unrendered.Head && f.resolvedInBaseRevision(from, part):
+	case f.IsGated && !f.Unrendered.Head && f.resolvedInBaseRevision(referrer, part):
 		u.Absence = delivery.NotInRepository
-	case !f.clusterLacks(part.Reference):
+	case !f.absenceIsCertain(part.Reference):
 		// The part may be applied from elsewhere, so report it only with a sign of a typo or an omission.
-		return u, u.Similar != nil || f.inputHasOtherParts(from)
-	case f.Unrendered.Head: // a unit that is not rendered may deliver it
-	case kinds.RoleOf(from.GroupKind()) == kinds.Cluster: // a Cluster waits for its parts, which may be applied next
+		return u, u.Similar != nil || f.inputHasOtherParts(referrer)
+	case f.Unrendered.Head:
+		return u, true // A release that was not rendered may deliver it.
+	case kinds.RoleOf(referrer.GroupKind()) == kinds.Cluster:
+		return u, true // A Cluster waits for its parts, which may be applied next.
 	default:
 		u.Absence = delivery.NotInCluster
 	}
@@ -90,8 +99,8 @@ func (f *follower) checkDangling(from *model.Object, part kinds.Part) (delivery.
 
 // resolvedInBaseRevision reports whether a reference named an object of the repository before it was edited.
 // The author has then probably forgotten to commit the new object.
-func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) bool {
-	old := f.Mgmt.FindInBase(from.Reference())
+func (f *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part) bool {
+	old := f.Mgmt.FindInBase(referrer.Reference())
 	if old == nil || !f.Mgmt.Change.ComparesRevisions() {
 		return false
 	}
@@ -100,20 +109,20 @@ func (f *follower) resolvedInBaseRevision(from *model.Object, part kinds.Part) b
 	field := old.Follow(part.At.Path())
 	return slices.ContainsFunc(kinds.Parts(old), func(earlier kinds.Part) bool {
 		isSameReference := earlier.GroupKind == model.RefKind(field) && earlier.Name == field.Find("name").Text()
-		if old.APIVersion != from.APIVersion { // references have other paths in another API version
+		if old.APIVersion != referrer.APIVersion { // references have other paths in another API version
 			isSameReference = earlier.GroupKind == part.GroupKind
 		}
 		return isSameReference && f.Mgmt.FindInBase(earlier.Reference) != nil
 	})
 }
 
-// hasUnknownName reports whether the name in a reference is a placeholder for a value that cannot be read.
-func (f *follower) hasUnknownName(from *model.Object, part kinds.Part) bool {
+// nameIsPlaceholder reports whether the name in a reference is a placeholder for a value that cannot be read.
+func (f *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) bool {
 	if model.ContainsVariable(part.Name) {
 		return true
 	}
 
-	outcome := f.Mgmt.SyncPlan.Outcome(from.Reference())
+	outcome := f.Mgmt.SyncPlan.Outcome(referrer.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}
@@ -131,7 +140,7 @@ func covers(path, field string) bool {
 }
 
 // kindMayBeUnread reports whether the input may have objects of a kind that the parser skipped.
-func (f *follower) kindMayBeUnread(gk model.GroupKind) bool {
+func (f *checker) kindMayBeUnread(gk model.GroupKind) bool {
 	if gk.Group == "" || kinds.IsMachineAPIGroup(gk.Group) {
 		return false
 	}
@@ -140,9 +149,9 @@ func (f *follower) kindMayBeUnread(gk model.GroupKind) bool {
 
 // inputHasOtherParts reports whether the input is where the parts of an object are kept. Between two
 // revisions, the parts that the object had in the base count too.
-func (f *follower) inputHasOtherParts(from *model.Object) bool {
+func (f *checker) inputHasOtherParts(referrer *model.Object) bool {
 	mgmt := f.Mgmt
-	for _, part := range kinds.Parts(from) {
+	for _, part := range kinds.Parts(referrer) {
 		if mgmt.FindInDesired(part.Reference) != nil {
 			return true
 		}
@@ -151,7 +160,7 @@ func (f *follower) inputHasOtherParts(from *model.Object) bool {
 		return false
 	}
 
-	for _, part := range kinds.Parts(mgmt.FindInBase(from.Reference())) {
+	for _, part := range kinds.Parts(mgmt.FindInBase(referrer.Reference())) {
 		if mgmt.FindInBase(part.Reference) != nil {
 			return true
 		}

@@ -10,9 +10,12 @@ import (
 // maxAlternatives limits how many definitions of one pool are evaluated.
 const maxAlternatives = 8
 
-// RunWithAlternatives is Run for input in which several files may define one pool, of which a user
-// applies one. The rules call such a pool unknown. If the change rolls it in each of the files,
-// it gets the verdict of its first definition.
+// RunWithAlternatives is Run for input in which several files define the same pool, and the user applies
+// only one of them. Run calls such a pool unknown, since it cannot tell which.
+//
+// So the rules run again with only the first definition in the base and the head, then with only the second,
+// and so on. If the pool rolls every time, the choice does not matter, and it gets the verdict of the first
+// run, with the largest size of all runs.
 func RunWithAlternatives(in Input) Output {
 	result := Run(in)
 	headCopies := in.Mgmt.Desired.Copies()
@@ -21,6 +24,7 @@ func RunWithAlternatives(in Input) Output {
 	}
 	baseCopies := in.Mgmt.Base.Copies()
 
+	// All pools with the same number of definitions share one set of runs.
 	rollingByDefinitionCount := map[int]map[verdict.Key]verdict.Pool{}
 	for i, p := range result.Pools {
 		ref := verdict.DefinitionOf(p.Rollout)
@@ -33,9 +37,9 @@ func RunWithAlternatives(in Input) Output {
 		}
 
 		if rollingByDefinitionCount[count] == nil {
-			answers := runEachDefinition(in, count)
-			rollingByDefinitionCount[count] = rollingInAll(answers)
-			for _, other := range answers {
+			runs := runEachDefinition(in, count)
+			rollingByDefinitionCount[count] = rollingInAll(runs)
+			for _, other := range runs {
 				result.Ambiguous = append(result.Ambiguous, other.Ambiguous...)
 			}
 		}
@@ -49,8 +53,8 @@ func RunWithAlternatives(in Input) Output {
 // runEachDefinition runs the rules count times. Run i sees only definition i of each object that has
 // count definitions.
 func runEachDefinition(in Input, count int) []Output {
-	answers := make([]Output, count)
-	for i := range answers {
+	runs := make([]Output, count)
+	for i := range runs {
 		narrowed := in
 		narrowed.Mgmt.Desired = withDefinition(in.Mgmt.Desired, i, count)
 		narrowed.Mgmt.Base = withDefinition(in.Mgmt.Base, i, count)
@@ -59,22 +63,22 @@ func runEachDefinition(in Input, count int) []Output {
 		if i == 0 { // a refusal is about the first definition
 			narrowed.Admission.Rejected = in.Admission.Rejected
 		}
-		answers[i] = Run(narrowed)
+		runs[i] = Run(narrowed)
 	}
-	return answers
+	return runs
 }
 
 // rollingInAll finds the pools that roll in each of the results, at their largest size.
 func rollingInAll(results []Output) map[verdict.Key]verdict.Pool {
 	rolling := rollingIn(results[0])
-	for _, answer := range results[1:] {
-		other := rollingIn(answer)
+	for _, run := range results[1:] {
+		other := rollingIn(run)
 		for key, kept := range rolling {
 			switch p, found := other[key]; {
 			case !found:
 				delete(rolling, key)
 			case p.Machines == nil:
-				kept.Machines = nil
+				kept.Machines = nil // One size is unknown, so the largest is too.
 			case kept.Machines != nil && *p.Machines > *kept.Machines:
 				kept.Machines = p.Machines
 			}
@@ -83,9 +87,9 @@ func rollingInAll(results []Output) map[verdict.Key]verdict.Pool {
 	return rolling
 }
 
-func rollingIn(answer Output) map[verdict.Key]verdict.Pool {
+func rollingIn(run Output) map[verdict.Key]verdict.Pool {
 	rolling := map[verdict.Key]verdict.Pool{}
-	for _, p := range answer.Pools {
+	for _, p := range run.Pools {
 		if p.Rolls == rollout.Yes {
 			rolling[verdict.KeyOf(p.Rollout)] = p
 		}
@@ -93,12 +97,12 @@ func rollingIn(answer Output) map[verdict.Key]verdict.Pool {
 	return rolling
 }
 
-func withDefinition(side *model.Snapshot, index, count int) *model.Snapshot {
+func withDefinition(state *model.Snapshot, index, count int) *model.Snapshot {
 	var chosen []*model.Object
-	for _, copies := range side.Copies() {
+	for _, copies := range state.Copies() {
 		if len(copies) == count {
 			chosen = append(chosen, copies[index])
 		}
 	}
-	return side.Choose(chosen...)
+	return state.Choose(chosen...)
 }

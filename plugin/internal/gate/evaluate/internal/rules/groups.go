@@ -2,21 +2,16 @@ package rules
 
 import (
 	"slices"
-	"time"
 
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // groupResults are the results of the groups of rules (topology, machinepool, nodepool), each in its own form.
@@ -81,13 +76,13 @@ func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Ob
 	return clusters, found
 }
 
-// withCRDs adds the CRDs that a side lacks. The CRD of Clusters shows whether pools can pin their own version.
-func withCRDs(side *model.Snapshot, crds []*model.Object) *model.Snapshot {
-	missing := lists.Filter(crds, func(o *model.Object) bool { return management.Find(o.Reference(), side) == nil })
+// withCRDs adds the CRDs that a snapshot lacks. The CRD of Clusters shows whether pools can pin their own version.
+func withCRDs(state *model.Snapshot, crds []*model.Object) *model.Snapshot {
+	missing := lists.Filter(crds, func(o *model.Object) bool { return management.Find(o.Reference(), state) == nil })
 	if len(missing) == 0 {
-		return side
+		return state
 	}
-	return side.With(missing...)
+	return state.With(missing...)
 }
 
 // evaluateRollouts decides for each pool of Cluster API whether it rolls, given the upgrade steps of
@@ -119,57 +114,14 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 	})
 }
 
-// pinsAreHonored reports whether a worker pool's own version (its pin) takes effect, which it does not
-// under the released rules of Cluster API (the profile Released). A Cluster's profile overrides the
-// setting, as it reflects the controller's release and the CRD. If Clusters differ, the upgrade plan
-// still rolls the pools whose pins are ignored.
+// pinsAreHonored reports whether a worker pool in a topology can have its own Kubernetes version (a pin).
+// Released versions of Cluster API, the profile Released, ignore it.
+//
+// The profile that was detected for a Cluster overrides the user's setting. One Cluster that honors pins is
+// enough, because the upgrade plans of the others still roll their pinned pools.
 func pinsAreHonored(clusters []upgrade.Judged, settings topology.Settings) bool {
 	if len(clusters) == 0 {
 		return settings.Profile != topology.Released
 	}
 	return slices.ContainsFunc(clusters, func(c upgrade.Judged) bool { return c.Profile != topology.Released })
-}
-
-func evaluateNodePools(mgmt management.Cluster, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
-	all, found := predict.Evaluate(&predict.Input{
-		New: mgmt.Desired, Base: mgmt.Base, Whole: mgmt.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
-	})
-
-	var reported []predict.Change
-	for _, n := range all {
-		if o := mgmt.Latest(verdict.NodePoolOf(n)); o == nil || mgmt.ShouldReport(o) {
-			reported = append(reported, n)
-		}
-	}
-	return reported, mgmt.OnlyReported(found, mgmt.Desired, mgmt.Base)
-}
-
-// checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
-// is written, without what the base or an API server adds.
-func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model.Result) {
-	if len(mgmt.Written.List(manifest.NodePool, "")) == 0 {
-		return found
-	}
-
-	// Advice about applying a manifest does not concern a dump that nobody applies.
-	written := model.MapObjects(mgmt.Written, func(o *model.Object) *model.Object {
-		if isArchived(mgmt, o) {
-			return model.AsRead(o)
-		}
-		return o
-	})
-	pools := lists.Filter(written.List(manifest.NodePool, ""), mgmt.ShouldReport)
-
-	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: now})
-	for _, o := range pools {
-		found.Merge(model.Run(hazards.ManifestRules(), fleet.Pool(o)))
-	}
-	return found
-}
-
-// isArchived reports whether an object was saved from a cluster, and is only kept in git: it does not
-// change, and no Flux or Argo CD object applies it.
-func isArchived(mgmt management.Cluster, o *model.Object) bool {
-	outcome := mgmt.SyncPlan.Outcome(o.Reference())
-	return outcome != nil && !outcome.Changes() && o.Origin.Unit == "" && model.IsExport(o)
 }

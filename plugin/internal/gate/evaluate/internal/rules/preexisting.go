@@ -12,7 +12,7 @@ import (
 
 // downgradePreexisting lowers errors to warnings if the base revision already had the fault: a
 // duplicate, or an invalid object that the change does not affect. It also returns the objects for
-// Answer.Ambiguous.
+// Output.Ambiguous.
 func downgradePreexisting(mgmt management.Cluster, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
 	if !mgmt.Change.ComparesRevisions() {
 		return findings, nil

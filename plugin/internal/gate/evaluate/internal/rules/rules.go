@@ -1,4 +1,4 @@
-// Package rules runs the rules in checks on the two sides (base and desired state) of one management
+// Package rules runs the rules in checks on the base and the desired state of one management
 // cluster, and gives each pool its first verdict.
 package rules
 
@@ -68,7 +68,8 @@ type Output struct {
 	model.Result
 }
 
-// Run gives each pool the verdict that follows from the two sides alone.
+// Run gives each pool the verdict that follows from comparing the base with the desired state.
+// What Flux or Argo CD prunes or recreates is added later.
 func Run(in Input) Output {
 	mgmt := in.Mgmt
 	groups := runGroups(in)
@@ -85,6 +86,7 @@ func Run(in Input) Output {
 	findings, ambiguous := downgradePreexisting(mgmt, findings)
 	result.Findings = downgradeUncertainSecrets(mgmt, findings)
 
+	// Combine each Cluster's upgrade plan with its template changes, so that a pool has one verdict.
 	rollouts := verdict.Decide(groups.clusters, groups.rollouts, result.Findings)
 	rollout.Extend(rollouts, in.Settings.Gates, mgmt.Desired, mgmt.Base)
 	pools := verdict.Join(rollouts, groups.nodePools, mgmt.Desired, mgmt.Base)
@@ -103,7 +105,7 @@ func markUnknown(pools []verdict.Pool) {
 	}
 }
 
-// parseProblems reports repeated keys on both sides, and what could not be read of the base.
+// parseProblems reports repeated keys in both states, and what could not be read of the base.
 func parseProblems(mgmt management.Cluster) model.Result {
 	found := duplicateKeys(mgmt.Desired, mgmt.ShouldReport)
 	if mgmt.Base != nil {
@@ -114,9 +116,9 @@ func parseProblems(mgmt management.Cluster) model.Result {
 }
 
 // duplicateKeys reports repeated YAML keys. It skips the objects of other node managers, which are not evaluated.
-func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model.Result {
+func duplicateKeys(state *model.Snapshot, reports func(*model.Object) bool) model.Result {
 	var objects []*model.Object
-	for _, o := range side.All() {
+	for _, o := range state.All() {
 		if len(o.Duplicates) == 0 {
 			continue
 		}
@@ -127,7 +129,8 @@ func duplicateKeys(side *model.Snapshot, reports func(*model.Object) bool) model
 	return model.Result{Findings: model.DuplicateKeyFindings(objects)}
 }
 
-// NotEvaluated turns missing evidence into notes for a report, whether or not a gate is set.
+// NotEvaluated turns failed reads into notes for a report, whether or not a gate is set. The Evidence
+// of a problem names the purpose of the read, and becomes the note's ID.
 func NotEvaluated(missing []model.Problem) []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, p := range missing {

@@ -23,6 +23,42 @@ import (
 //
 // So such a pool never passes as empty on the word of its manifest.
 
+// Resize corrects the number of machines in a verdict if the replicas in the manifest may not be the real size.
+func (s *Reader) Resize(r *rollout.Rollout) {
+	if s.mgmt.Base == nil || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
+		return
+	}
+
+	before, after := s.sizeIn(r, s.objectBefore), s.sizeIn(r, s.objectAfter)
+	if before.object == nil {
+		return // The pool is new.
+	}
+	if !s.sizeMayDrift(r, before) && !after.scaling.Autoscaled() {
+		return // The manifest has the real size.
+	}
+
+	highestMaximum := max(ptr.Deref(before.maximum(), 0), ptr.Deref(after.maximum(), 0))
+	if r.Machines == nil {
+		r.Most = max(r.Most, highestMaximum)
+		return
+	}
+	if !countComesFromManifest(r, before, after) {
+		return
+	}
+
+	if before.isFromCluster() {
+		r.Machines = cmp.Or(before.running, before.replicas().Count(), r.Machines)
+		return
+	}
+
+	// Only manifests are known, so the exact number becomes a bound. A Most of 0 means that there is none.
+	r.Most = 0
+	if before.maximum() != nil || after.maximum() != nil {
+		r.Most = max(highestMaximum, *r.Machines)
+	}
+	r.Machines = nil
+}
+
 // OfMachineOrSet returns the size of a Machine or MachineSet, or else its autoscaling maximum.
 func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, maximum int) {
 	if o.Kind == "Machine" {
@@ -37,40 +73,9 @@ func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, max
 	return nil, written.AutoscalerMaximum()
 }
 
-// Resize corrects the number of machines in a verdict if the replicas in the manifest may not be the real size.
-func (s *Reader) Resize(r *rollout.Rollout) {
-	if s.mgmt.Base == nil || s.mgmt.IsUnaffected(verdict.DefinitionOf(r)) {
-		return
-	}
-
-	before, after := s.sizeIn(r, s.findBefore), s.sizeIn(r, s.findAfter)
-	if before.object == nil || !s.sizeMayDrift(r, before) && !after.scaling.Autoscaled() {
-		return
-	}
-
-	highestMaximum := max(ptr.Deref(before.maximum(), 0), ptr.Deref(after.maximum(), 0))
-	if r.Machines == nil {
-		r.Most = max(r.Most, highestMaximum)
-		return
-	}
-	if !countsWrittenSize(r, before, after) {
-		return
-	}
-
-	if before.isFromCluster() {
-		r.Machines = cmp.Or(before.running, before.replicas().Count(), r.Machines)
-		return
-	}
-	r.Most = 0
-	if before.maximum() != nil || after.maximum() != nil {
-		r.Most = max(highestMaximum, *r.Machines)
-	}
-	r.Machines = nil
-}
-
-// countsWrittenSize reports whether the verdict's number of machines comes from a manifest, and not
+// countComesFromManifest reports whether the verdict's number of machines comes from a manifest, and not
 // from observed machines.
-func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
+func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
 	if r.Kind == manifest.Cluster.Kind || isHosted(r) {
 		return false
 	}
@@ -81,14 +86,14 @@ func countsWrittenSize(r *rollout.Rollout, before, after size) bool {
 	}
 	// A pool outside a topology gets a default if it omits replicas.
 	omitsReplicas := !before.isFromCluster() && !before.replicas().Exists()
-	return r.Group != "" && omitsReplicas
+	return hasOwnObject(r) && omitsReplicas
 }
 
 // sizeMayDrift reports whether something other than the manifest may set the pool's size.
-func (s *Reader) sizeMayDrift(r *rollout.Rollout, side size) bool {
-	inTopology := r.Group == "" && r.Kind != manifest.NodePool.Kind // there, r.Pool is "" for the control plane
+func (s *Reader) sizeMayDrift(r *rollout.Rollout, state size) bool {
 	if o := s.mgmt.OutcomeOfPool(r); o != nil && o.IgnoresSize() {
-		return !inTopology || r.Pool != ""
+		isTopologyControlPlane := !hasOwnObject(r) && r.Kind != manifest.NodePool.Kind && r.Pool == ""
+		return !isTopologyControlPlane // In a Cluster, ignored replicas are taken to be those of workers.
 	}
-	return side.scaling.Autoscaled()
+	return state.scaling.Autoscaled()
 }

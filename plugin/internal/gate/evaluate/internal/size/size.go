@@ -1,5 +1,5 @@
 // Package size says how many machines a pool has, and how many a lower size removes. Package poolspec
-// reads the fields; this package compares the two sides of a change.
+// reads the fields; this package compares the states before and after a change.
 //
 // Scaling down passes the gate, with these exceptions:
 //
@@ -43,13 +43,13 @@ func (s *Reader) IsNew(r *rollout.Rollout) bool {
 	if old == nil {
 		return true
 	}
-	isEntry := r.Group == "" && r.Pool != ""
+	isEntry := !hasOwnObject(r) && r.Pool != ""
 	return isEntry && !s.entries.find(r, old).Present()
 }
 
-// size is what one side of a change says about a pool's number of machines.
+// size is what the base or the desired state says about a pool's number of machines.
 type size struct {
-	// object is the pool, or the Cluster whose topology has it. It is nil if this side lacks the pool.
+	// object is the pool, or the Cluster whose topology has it. It is nil if this state lacks the pool.
 	object  *model.Object
 	scaling poolspec.Scaling
 	// running is the number that a cluster shows for a pool without replicas of its own.
@@ -62,8 +62,8 @@ func (s size) maximum() *int { return poolspec.Number(s.scaling.Limits().Max) }
 
 func (s size) current() *int { return cmp.Or(s.replicas().Count(), s.running) }
 
-// findBefore returns an object as it is before the change. The base omits those that the change deletes.
-func (s *Reader) findBefore(ref model.Reference) *model.Object {
+// objectBefore returns an object as it is before the change. The base omits those that the change deletes.
+func (s *Reader) objectBefore(ref model.Reference) *model.Object {
 	if o := s.mgmt.FindInBase(ref); o != nil {
 		return o
 	}
@@ -73,14 +73,15 @@ func (s *Reader) findBefore(ref model.Reference) *model.Object {
 	return nil
 }
 
-// findAfter returns an object of the input, or else its last version.
-func (s *Reader) findAfter(ref model.Reference) *model.Object {
+// objectAfter returns an object of the input, or else its last version.
+func (s *Reader) objectAfter(ref model.Reference) *model.Object {
 	if o := s.mgmt.FindInDesired(ref); o != nil {
 		return o
 	}
-	return s.findBefore(ref)
+	return s.objectBefore(ref)
 }
 
+// sizeIn reads the size of a pool from the objects that find returns: objectBefore or objectAfter.
 func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 	o := find(verdict.DefinitionOf(r))
 	switch {
@@ -88,7 +89,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 		return size{}
 	case r.Kind == manifest.NodePool.Kind:
 		return size{object: o, scaling: poolspec.ScalingOf(o, find), running: o.Find("status", "replicas").Count()}
-	case r.Group != "": // The pool is an object of its own.
+	case hasOwnObject(r):
 		return size{object: o, scaling: poolspec.ScalingOf(o, find)}
 	}
 
@@ -117,3 +118,7 @@ func isHosted(r *rollout.Rollout) bool {
 	hasNoMachines := r.Machines != nil && *r.Machines == 0
 	return isControlPlane(r) && hasNoMachines
 }
+
+// hasOwnObject is true for a pool of Cluster API that has its own manifest, and false for an entry in the
+// spec.topology of a Cluster.
+func hasOwnObject(r *rollout.Rollout) bool { return r.Group != "" }

@@ -1,0 +1,130 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+)
+
+// supplements returns the inputs of a chart or release that its approval stores beside the main digest.
+// Users have stored main digests, so their formula cannot be extended. An input that it omits gets a name
+// and a digest of its own, such as "the values file shop/values-gpu.yaml".
+//
+// An approval that lists a supplement must have the same digest for it. One that lacks the supplement is
+// refused only if that is marked as Changed.
+func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
+	u := d.find(folder, key).unit
+	replacements := d.possibleReplacements(key)
+	if u == nil {
+		return replacements
+	}
+	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), replacements)
+}
+
+// recordedInputs returns the supplements that the renderer recorded for the unit, in either revision.
+func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
+	inHead := u.Supplements()
+	inBase := map[string]string{}
+	if inBothRevisions(u) {
+		inBase = baseVersionOf(u).Supplements()
+	}
+	var out []approval.Supplement
+	for _, name := range lists.SortedUnique(slices.AppendSeq(slices.Collect(maps.Keys(inHead)), maps.Keys(inBase))) {
+		out = append(out, approval.Supplement{Name: name, Digest: inHead[name], Changed: d.change.ComparesRevisions() && inHead[name] != inBase[name]})
+	}
+	return out
+}
+
+// filesThatMayBeRead covers the files that a unit owns: it names them or has them in its folder, but
+// rendering did not read them. The real tool may.
+func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
+	base := baseVersionOf(u)
+	if base == nil || u.OwnedDigest() == "" && base.OwnedDigest() == "" {
+		return nil
+	}
+
+	changed := d.change.ComparesRevisions() && u.OwnedDigest() != base.OwnedDigest()
+	if patchesMissingRemoteBase(base) && !patchesMissingRemoteBase(u) {
+		// Earlier releases could not build the old revision, and may have taken the unit for new. Their
+		// approvals then lack this supplement, which must not be required; see former_approvals.go.
+		changed = false
+	}
+	return []approval.Supplement{{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed}}
+}
+
+// possibleReplacements handles a file that is not rendered, and is moved and edited in one change, say
+// from pool.yaml.j2 to workers.yaml.j2. The gate sees a removal, which needs an approval, and
+// a new file, which needs none. So that approval must also cover the content of all such new files.
+func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
+	if !d.change.ComparesRevisions() {
+		return nil
+	}
+	if !slices.ContainsFunc(d.change.Units.Base, func(u *target.Unit) bool { return u.Key() == key && d.losesFile(u) }) {
+		return nil
+	}
+	var digests []string
+	for _, u := range d.change.Units.Head {
+		for _, unrendered := range u.Gaps {
+			file, changed := d.change.Files[unrendered.File]
+			isNew := changed && !file.InBase()
+			unevaluated := !isControllerManaged(u) && rendersDespite(unrendered)
+			if unevaluated && isNew {
+				digests = append(digests, unrendered.Digests.Inputs)
+			}
+		}
+	}
+	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
+}
+
+// losesFile reports whether a chart or folder that no controller applies loses a file whose effect was not evaluated.
+func (d *unitDigests) losesFile(old *target.Unit) bool {
+	if isControllerManaged(old) {
+		return false
+	}
+	for _, unrendered := range old.Gaps {
+		file, changed := d.change.Files[d.change.WithoutRevision(unrendered.File)]
+		removed := changed && !file.InHead()
+		if rendersDespite(unrendered) && removed {
+			return true
+		}
+	}
+	return false
+}
+
+// changedValuesFiles returns the edited and removed files with which a script may install a chart. The
+// digest of an approval covers only the first of them.
+func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
+	if !inBothRevisions(u) || !d.change.ComparesRevisions() {
+		return nil
+	}
+	var out []approval.Supplement
+	for _, unrendered := range baseVersionOf(u).Gaps {
+		if unrendered.Kind != render.UnusedValues || hasEqualGap(u, unrendered) {
+			continue
+		}
+		name := d.change.WithoutRevision(unrendered.File)
+		digest := valuesDigest(u, name)
+		// A symbolic link is not among the changed files, but its values change when its target is edited.
+		if _, changed := d.change.Files[name]; changed || digest != removedValues {
+			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: digest, Changed: true, VisiblePartInDigest: true})
+		}
+	}
+	return out
+}
+
+// removedValues stands in for the digest of a file that no longer has values of the chart.
+const removedValues = "removed"
+
+func valuesDigest(u *target.Unit, file string) string {
+	for _, unrendered := range u.Gaps {
+		if unrendered.Kind == render.UnusedValues && unrendered.File == file {
+			return unrendered.Digests.Inputs
+		}
+	}
+	return removedValues
+}

@@ -1,0 +1,85 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// isFatal reports whether a failure to render ends the run with an error. A change that breaks a
+// kustomization gets one, since Flux or Argo CD would fail too. A kustomization that was broken before must
+// not stop every later check, so it is only reported as not rendered.
+func (f *gapFinder) isFatal(g Gap) bool {
+	u := g.Unit
+	isNamed := u.File != "" || u.Name != ""
+	failsInClusterToo := g.Cause.FailsForReal()
+	switch {
+	case g.Excluded, rendersDespite(g.Gap):
+		return false
+	case f.change.Strict && u.Kind == string(discover.Kustomize):
+		return true
+	case g.Cause == render.NamelessObject && f.userNamed(g.File): // In other files, it may be a patch.
+		return true
+	case !g.Changed:
+		return false
+	case inBothRevisions(u) && isNamed:
+		return failsInClusterToo && !failedToRender(baseVersionOf(u))
+	case failsInClusterToo && f.breaksExistingDefinition(u):
+		return true
+	}
+	return pipeline.IsFatalGap(u.Unit, g.Gap) // There is no earlier version to compare with.
+}
+
+func failedToRender(u *target.Unit) bool {
+	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Cause.Fails() })
+}
+
+// breaksExistingDefinition reports whether a folder does not build, and had a Flux or Argo CD object in the base.
+// The Kustomization flux-system, for example, is defined in the folder that it applies. Once that folder
+// is broken, the Kustomization is not seen, and the folder looks new.
+func (f *gapFinder) breaksExistingDefinition(u *target.Unit) bool {
+	if !u.FailsToBuild() {
+		return false
+	}
+	return slices.ContainsFunc(f.change.Units.Base, func(old *target.Unit) bool { return u.HidesDefinition(old.Unit) })
+}
+
+// errorFor returns the error for a fatal gap, and adds whether the change breaks an existing unit.
+func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
+	err := pipeline.Fault(u.Unit, gap)
+	existed := inBothRevisions(u) || f.breaksExistingDefinition(u)
+	if existed && gap.Cause.FailsForReal() {
+		err.Problem += "; the change does not build"
+	}
+	if f.mayBeTemplateFolder(u) {
+		err.Problem += "; " + ignoreUndelivered(u.Name)
+	}
+	return err
+}
+
+// mayBeTemplateFolder reports whether a kustomization that defines no unit lies outside of all Flux
+// and Argo CD objects, in a repository that has some.
+func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
+	if u.Kind != string(discover.Kustomize) || u.Name == "." || u.Content.Has(manifest.Definitions) {
+		return false
+	}
+	if f.breaksExistingDefinition(u) {
+		return false
+	}
+	return slices.ContainsFunc(f.change.Units.Head, func(other *target.Unit) bool { return isControllerManaged(other) })
+}
+
+func (f *gapFinder) userNamed(file string) bool {
+	return f.change.IsNamedFile != nil && f.change.IsNamedFile(file)
+}
+
+// recordError keeps only the first error.
+func (f *gapFinder) recordError(err error) {
+	if f.buildErr == nil {
+		f.buildErr = err
+	}
+}

@@ -1,0 +1,72 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+)
+
+// The approval of a Kustomization or HelmRelease (a unit) covers a pool only if nothing else changes that
+// pool. If one Kustomization edits the pool and another its template, both must be approved. This file
+// finds those units. Each management cluster has its own sync plan, and is named by its folder in git.
+
+// unitsCausingChanges lists the units of the base that change an object or its dependencies. For an
+// object that is deleted with its Namespace or CRD, these are the units that delivered that container.
+func unitsCausingChanges(change *pipeline.Change, mgmtFolder string, ref model.Reference) []*target.Unit {
+	var units []*target.Unit
+	for _, plan := range change.Scopes {
+		if o := plan.Outcome(ref); plan.Folder != mgmtFolder || o == nil || !o.DeletedWithContainer() {
+			continue
+		}
+
+		for _, container := range plan.Outcomes() {
+			if syncplan.MayDelete(container) && isContainerOf(container, ref) {
+				units = append(units, unitsInBase(container)...)
+			}
+		}
+	}
+	if len(units) > 0 {
+		return units
+	}
+	return unitsDeliveringChanges(change, mgmtFolder, ref)
+}
+
+func isContainerOf(container *apply.Outcome, ref model.Reference) bool {
+	if manifest.IsNamespace(container.GroupKind) {
+		return container.Name == ref.Namespace
+	}
+	return container.GroupKind == manifest.CRD && len(container.Old) > 0 && manifest.Defines(container.Old[0], ref.GroupKind)
+}
+
+// unitsDeliveringChanges lists the units of the base that deliver the changes of an object and of what
+// it uses. An entry is nil for a unit that only the head has.
+func unitsDeliveringChanges(change *pipeline.Change, mgmtFolder string, ref model.Reference) []*target.Unit {
+	var units []*target.Unit
+	for _, plan := range change.Scopes {
+		if plan.Folder != mgmtFolder || plan.Outcome(ref) == nil {
+			continue
+		}
+
+		used := plan.Dependencies().Used(ref)
+		for _, o := range plan.Outcomes() {
+			if used[o.Reference] && o.Changes() {
+				units = append(units, unitsInBase(o)...)
+			}
+		}
+	}
+	return units
+}
+
+func unitsInBase(o *apply.Outcome) []*target.Unit {
+	var units []*target.Unit
+	for _, rendered := range o.RenderedInBase {
+		units = append(units, rendered.Unit)
+	}
+	for _, rendered := range o.RenderedInHead {
+		units = append(units, baseVersionOf(rendered.Unit))
+	}
+	return units
+}

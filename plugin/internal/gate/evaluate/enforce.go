@@ -1,0 +1,89 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// enforce checks a change against limits such as --no-rollout. It adds a finding to v for each violation that
+// no approval excuses, and notes in each approved pool why it may roll. If in has rollouts, they must be those
+// of v.Pools, in that order.
+func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gatedVerdicts, error) {
+	if !in.Active() { // The user has set no limit.
+		return gatedVerdicts{Verdicts: v}, nil
+	}
+	if err := g.loadApprovals(in); err != nil {
+		return gatedVerdicts{}, err
+	}
+	if in.Base != nil && in.Base.Proves() { // it has complete lists of objects, so it is a cluster or a dump
+		matcher.Live = true
+	}
+	in.Approver = approver{matcher: matcher, gate: g}
+
+	result := GateResult{Targets: []*approval.Matcher{matcher}}
+	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))
+	g.lookUpUnaccountedApprovals(in, matcher, &result)
+
+	v.Merge(gate.Evaluate(in))
+	return gatedVerdicts{Verdicts: v, approvals: result}, nil
+}
+
+// lookUpPoolApprovals sets Allowed in each pool that needs an approval, and adds to result what is pending.
+func (g *gatekeeper) lookUpPoolApprovals(pools []verdict.Pool, in *gate.Input, matcher *approval.Matcher, result *GateResult) []verdict.Pool {
+	for i, r := range in.Rollouts {
+		if !gate.NeedsApproval(r) {
+			continue
+		}
+		pools[i].Allowed = in.Allowed(r)
+		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
+		g.recordWindowOrPending(result, matcher.PoolSubject(r), in.Approval(r), permitted)
+	}
+	return pools
+}
+
+// lookUpUnaccountedApprovals adds each change with an unknown effect to result, as approved or pending.
+func (g *gatekeeper) lookUpUnaccountedApprovals(in *gate.Input, matcher *approval.Matcher, result *GateResult) {
+	for _, u := range in.Units {
+		answer := in.UnitApproval(u)
+		approved := isApproved(answer)
+		g.recordWindowOrPending(result, matcher.UnitSubject(u), answer, approved)
+		if approved {
+			result.ApprovedUnits = append(result.ApprovedUnits, u.Kind+" "+u.Name+" ("+answer.Reason+")")
+		}
+	}
+}
+
+// onlyMaxMachinesApplies reports whether a rollout needs no approval of its own, because it is only
+// counted against --max-machines.
+func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
+	if in.NoRollout || in.RequireApproval {
+		return false
+	}
+	return r.Rolls != rollout.Unknown && r.Machines != nil
+}
+
+// loadApprovals adds the approval objects among the manifests to the ledger, in which the matcher searches.
+func (g *gatekeeper) loadApprovals(in *gate.Input) error {
+	if in.Base != nil {
+		g.approvals.Ledger.AddBase(in.Base.Every(approval.Kind))
+	}
+	if g.approvals.OnlyLedger {
+		return nil
+	}
+	return g.approvals.Ledger.Add(in.New.Every(approval.Kind))
+}
+
+// recordWindowOrPending notes what the user still waits for: the time window of an approval, or the approval.
+func (g *gatekeeper) recordWindowOrPending(result *GateResult, s approval.Subject, answer gate.Approval, permitted bool) {
+	switch {
+	case !answer.Opens.IsZero():
+		result.Windows = append(result.Windows, answer.Opens)
+	case !permitted:
+		result.Unapproved++
+		if !g.approvals.CountOnly {
+			result.Pending = append(result.Pending, s)
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package evaluate
+
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+)
+
+// riskOf says how a changed file may affect machines although no rendered output shows it, or returns nil.
+// That happens if a script applies the file, passes it to helm, or runs it through ytt.
+func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
+	if use.inherits(Unaccounted) || use.inherits(Excluded) {
+		return nil // It already fails the gate, or is excluded, with its chart or kustomization.
+	}
+	if use.onlyByUnappliedUnits() {
+		return d.riskThroughYtt(name)
+	}
+
+	file := d.change.Files[name]
+	switch {
+	case use.inherited == nil: // No chart or kustomization reads the file.
+		if object := changedMachineObject(d.change, file, d.machineKinds); object != "" {
+			return unrenderedEditRisk(object, nothingReads+" the file")
+		}
+		return cmp.Or(d.riskThroughYtt(name), d.riskOfUnreferencedFile(name))
+	case use.inherits(Evaluated) && file.IsChartData(): // It is applied only if a template outputs it.
+		if object := editMissingFromOutput(d.change, name, d.machineKinds); object != "" {
+			return unrenderedEditRisk(object, "the rendered output of its chart does not show the edit")
+		}
+	case use.inherits(Evaluated) && isUnusedChartFile(d.change, name):
+		return cmp.Or(d.riskThroughYtt(name), d.riskAsValuesOfOwnChart(name))
+	}
+	return d.riskThroughYtt(name)
+}
+
+func unrenderedEditRisk(object, whyUnseen string) *fileRisk {
+	return &fileRisk{
+		reason: "this file changes " + object + ", but " + whyUnseen,
+		how:    "name the file with --filename, or leave it out with --ignore if it affects no machines, or " + reviewAdvice,
+	}
+}
+
+// changedMachineObject names a machine-related object that a file adds, edits or
+// removes, or returns "". An added pool counts too, since it may exist already, unless it only moved there.
+func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, machineKinds []kinds.Link) string {
+	before, after := file.Manifests()
+	for _, o := range objectsOf(after) {
+		if !kinds.ShapesMachines(o, machineKinds) {
+			continue
+		}
+		if findInFile(before, o) == nil && !existsUnchangedInBase(change, o) {
+			return o.Kind + " " + o.Name
+		}
+	}
+	if before == nil {
+		return ""
+	}
+
+	unparsable := after != nil && after.Err != nil
+	if unparsable && after.Content.Has(manifest.Clusters|manifest.Machines) {
+		return "text that names Cluster API or HyperShift"
+	}
+	for _, old := range before.Objects {
+		changed := findInFile(after, old)
+		edited := changed != nil && len(changedFields(old, changed)) > 0
+		editedOrRemoved := edited || changed == nil
+		if kinds.ShapesMachines(old, machineKinds) && editedOrRemoved {
+			return old.Kind + " " + old.Name
+		}
+		if manifest.IsUnit(old) && edited { // a HelmRelease, Application or the like
+			return old.Kind + " " + old.Name
+		}
+	}
+	if file.PatchesMachines() {
+		return "a patch for pools"
+	}
+	return ""
+}
+
+func objectsOf(file *manifest.File) []*model.Object {
+	if file == nil {
+		return nil
+	}
+	return file.Objects
+}
+
+func existsUnchangedInBase(change *pipeline.Change, o *model.Object) bool {
+	for _, s := range change.Scopes {
+		if old := management.Find(o.Reference(), s.Base); old != nil && len(changedFields(old, o)) == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func findInFile(file *manifest.File, o *model.Object) *model.Object {
+	for _, other := range objectsOf(file) {
+		if other.Reference() == o.Reference() {
+			return other
+		}
+	}
+	return nil
+}

@@ -1,0 +1,42 @@
+package evaluate
+
+import (
+	"fmt"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// gapApprovalDigest returns the digest that an approval of the gap stores: the digest of the unit's
+// inputs (u.ApprovalDigest), plus whatever else the gap depends on. It must not change, since users have
+// stored it.
+func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
+	switch {
+	case u.Kind == string(discover.Helmfile): // stored approvals used the unit's digest as that of the gap
+		return manifest.Hash(u.ApprovalDigest, u.ApprovalDigest)
+	case !isControllerManaged(u):
+		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs)
+	case !u.DeletionRisk.IsZero():
+		return manifest.Hash(u.ApprovalDigest, u.DeletionRisk.Key())
+	case !hasEqualGap(u, gap): // the gap comes from the comparison, not from rendering
+		return manifest.Hash(u.ApprovalDigest, gap.Digests.Inputs, fmt.Sprint(u.Revisions))
+	}
+	return u.ApprovalDigest
+}
+
+// baseApprovalDigest returns the approval digest for a unit of the base. For a removal it omits the old
+// inputs, which a preflight inside the cluster does not have.
+func baseApprovalDigest(u *target.Unit) string {
+	if !inBothRevisions(u) {
+		return manifest.Hash("removed", u.Key())
+	}
+	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
+}
+
+func classDigests(edits []pipeline.ClassEdit) []string {
+	return lists.SortedUnique(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
+}

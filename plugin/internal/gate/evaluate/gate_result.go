@@ -1,0 +1,49 @@
+package evaluate
+
+import (
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+)
+
+// Approvals say which recorded approvals count.
+type Approvals struct {
+	// Ledger has the approvals that were found outside the input. It may be nil.
+	Ledger *approval.Ledger
+	// OnlyLedger disregards the approvals that come with the input.
+	OnlyLedger bool
+	// EnforceWindows is for preflights inside the cluster: an approval counts only while its window is open.
+	EnforceWindows bool
+	// CountOnly leaves GateResult.Pending empty, which is large for a fleet.
+	CountOnly bool
+	// Mask replaces the values that came from Secrets. It may be nil.
+	Mask func(string) string
+}
+
+func (a Approvals) mask(text string) string {
+	if a.Mask == nil {
+		return text
+	}
+	return a.Mask(text)
+}
+
+// GateResult says which approvals the gate used or lacked. Its refusals are findings.
+type GateResult struct {
+	// Targets has the matcher of each management cluster that was gated.
+	Targets []*approval.Matcher
+	// Pending are the pools and units that lack an approval, and Unapproved is their number.
+	Pending    []approval.Subject
+	Unapproved int
+	// ApprovedUnits name the units that pass by approval without being evaluated, each with its reason.
+	ApprovedUnits []string
+	// Windows are the start times of the approval windows that have not opened.
+	Windows []time.Time
+}
+
+func (r *GateResult) merge(other GateResult) {
+	r.Targets = append(r.Targets, other.Targets...)
+	r.Pending = append(r.Pending, other.Pending...)
+	r.Unapproved += other.Unapproved
+	r.ApprovedUnits = append(r.ApprovedUnits, other.ApprovedUnits...)
+	r.Windows = append(r.Windows, other.Windows...)
+}

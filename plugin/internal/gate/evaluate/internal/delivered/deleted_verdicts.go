@@ -1,0 +1,77 @@
+package delivered
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// markDeleted overrides the verdict of a pool whose machines a sync certainly deletes, as by pruning its Cluster.
+func markDeleted(pool verdict.Pool, cause deletion) {
+	why := cause.why
+	if cause.object.Kind != pool.Kind && !cause.object.DeletedWithContainer() {
+		why = ownerDeleted.With(cause.object.Kind, cause.object.Name, why)
+	}
+	pool.Because = deletionCause(cause.object, why)
+	pool.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why, Edits: pool.Because})
+}
+
+// ownerDeleted is for a pool that is deleted with another object, such as its Cluster. Baselines store
+// a hash of the key, so edit only the text.
+var ownerDeleted = wording.Phrase{
+	Key:  "%s %s is deleted: %s",
+	Text: "%s %s is deleted: %s",
+}
+
+// markMayBeDeleted makes a pool's verdict unknown. It keeps a certain verdict that fails the gate
+// anyway, unless that is about a rollout which began before this change (UnderWay).
+func markMayBeDeleted(pool verdict.Pool, cause deletion) {
+	revised := verdict.Revision{Rolls: pool.Rolls, How: pool.How, Reason: cause.why, Edits: deletionCause(cause.object, cause.why)}
+	needsApproval := pool.Rolls == rollout.Yes && gate.NeedsApproval(*pool.Rollout)
+	failsGate := pool.Rolls == rollout.Refused || needsApproval
+	if !failsGate || pool.UnderWay {
+		revised.Rolls = rollout.Unknown
+		revised.How = rollout.Deleted
+		pool.Because = revised.Edits
+		pool.UnderWay = false
+	}
+	pool.Revise(revised)
+
+	if last := syncplan.LastManifest(cause.object); last.Kind == pool.Kind && !last.Find("spec").Exists() {
+		pool.Machines = nil // The object is known only by its name in an inventory, so its size is unknown.
+	}
+}
+
+func possibleDeletionNote(cause deletion) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: removedID, Object: cause.object.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
+		How: cmp.Or(cause.object.DeletionRemedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
+	}
+}
+
+// WithoutDeletionNote drops the note that an object may be deleted, for a caller that has better advice.
+func WithoutDeletionNote(notes []model.NotEvaluated, ref model.Reference) []model.NotEvaluated {
+	return slices.DeleteFunc(notes, func(n model.NotEvaluated) bool {
+		return n.ID == removedID && n.Object != nil && n.Object.Reference() == ref
+	})
+}
+
+// deletionCause points at the HelmRelease or Kustomization if the change removes that, or else at the
+// last place of the object's manifest.
+func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
+	last := syncplan.LastManifest(o)
+	at := last.At(last.Get("metadata", "name"))
+	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
+		if u := o.RenderedInBase[0].Unit; u.Definition != nil && u.OtherSide == nil {
+			at = u.Position()
+		}
+	}
+	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why.String()}}}
+}

@@ -1,0 +1,60 @@
+package rules
+
+import (
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// evaluateNodePools decides for each selected NodePool of HyperShift whether it rolls. rejected are the
+// refusals of the API server.
+func evaluateNodePools(mgmt management.Cluster, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
+	all, found := predict.Evaluate(&predict.Input{
+		New: mgmt.Desired, Base: mgmt.Base, Whole: mgmt.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
+	})
+
+	var reported []predict.Change
+	for _, n := range all {
+		if o := mgmt.Latest(verdict.NodePoolOf(n)); o == nil || mgmt.ShouldReport(o) {
+			reported = append(reported, n)
+		}
+	}
+	return reported, mgmt.OnlyReported(found, mgmt.Desired, mgmt.Base)
+}
+
+// checkNodePoolManifests runs the rules of `explain` that need only manifests. They see the input as it
+// is written, without what the base or an API server adds.
+func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model.Result) {
+	if len(mgmt.Written.List(manifest.NodePool, "")) == 0 {
+		return found
+	}
+
+	// Advice about applying a manifest does not concern a dump that nobody applies.
+	written := model.MapObjects(mgmt.Written, func(o *model.Object) *model.Object {
+		if isArchived(mgmt, o) {
+			return model.AsRead(o)
+		}
+		return o
+	})
+	pools := lists.Filter(written.List(manifest.NodePool, ""), mgmt.ShouldReport)
+
+	fleet := nodepool.NewFleet(written, nodepool.Parameters{Now: now})
+	for _, o := range pools {
+		found.Merge(model.Run(hazards.ManifestRules(), fleet.Pool(o)))
+	}
+	return found
+}
+
+// isArchived reports whether an object was saved from a cluster, and is only kept in git: it does not
+// change, and no Flux or Argo CD object applies it.
+func isArchived(mgmt management.Cluster, o *model.Object) bool {
+	outcome := mgmt.SyncPlan.Outcome(o.Reference())
+	return outcome != nil && !outcome.Changes() && o.Origin.Unit == "" && model.IsExport(o)
+}

@@ -1,0 +1,124 @@
+package size
+
+import (
+	"fmt"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// compareSizes finds the edit that removes machines from a pool:
+//
+//	Before        After                   Machines removed  Warning
+//	replicas: 5   replicas: 3             2                 no
+//	replicas: 5   replicas: 0             5                 yes
+//	replicas: 12  autoscaling maximum 3   9                 yes
+//	maximum 9     maximum 9, replicas: 3  not known         yes
+//
+// If both the replicas and the maximum are lowered, the one that leaves fewer machines counts.
+func compareSizes(before, after size, controlPlane bool) reduction {
+	byReplicas, byMaximum := lowerReplicas(before, after, controlPlane), lowerMaximum(before, after)
+	maximumIsLower := byMaximum.shrinks() && byMaximum.newSize < byReplicas.newSize
+	if maximumIsLower || !byReplicas.shrinks() {
+		return byMaximum
+	}
+	return byReplicas
+}
+
+// reduction is an edit that removes machines, or may. The zero value removes none.
+type reduction struct {
+	// newSize is set by field, which is in the object holder.
+	newSize int
+	field   model.Value
+	holder  *model.Object
+	// machines is 0 if the number is not known.
+	machines int
+	// warning, if set, says why the change may be a mistake.
+	warning string
+}
+
+func (r reduction) shrinks() bool { return r.machines > 0 || r.warning != "" }
+
+func lowerReplicas(before, after size, controlPlane bool) reduction {
+	wanted := after.replicas().Count()
+	if wanted == nil || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling) {
+		return reduction{}
+	}
+
+	current := before.current()
+	if before.scaling.IgnoresReplicas() && !before.isFromCluster() {
+		current = nil // The change turns the autoscaler off, and the manifest's replicas had no effect so far.
+	}
+	if atMost := before.upperBound(current); atMost != nil && *wanted >= *atMost {
+		return reduction{}
+	}
+
+	change := reduction{newSize: *wanted, field: after.replicas(), holder: after.object}
+	if current != nil {
+		change.machines = *current - *wanted
+	}
+	addsReplicas := before.replicas().Count() == nil
+	switch {
+	case current != nil && *wanted == 0:
+		change.warning = fmt.Sprintf("the pool is scaled from %d to zero, which deletes all its machines", *current)
+	case current != nil && controlPlane:
+		change.warning = fmt.Sprintf("the control plane shrinks from %d machines to %d", *current, *wanted)
+	case turnsOffAutoscaler(before, after):
+		change.warning = fmt.Sprintf("the change turns off the pool's autoscaler, so replicas takes effect and deletes every machine above %d", *wanted)
+	case addsReplicas && (before.scaling.Autoscaled() || before.scaling.Limits().Max.Exists()):
+		change.warning = fmt.Sprintf("the change sets replicas on an autoscaled pool, so applying the manifest deletes every machine above %d", *wanted)
+	case *wanted == 0:
+		change.warning = "the pool is scaled to zero, which deletes all its machines"
+	}
+	return change
+}
+
+// turnsOffAutoscaler reports whether a provider begins to apply the replicas that it ignored. An
+// annotation that only the live pool has does not show that, because applying the manifest leaves it.
+func turnsOffAutoscaler(before, after size) bool {
+	if !ownership.Removes(before.object, after.object, "metadata", "annotations", poolspec.ReplicasManagedBy) {
+		before.scaling.Declared.ManagedBy = model.Value{}
+	}
+	return before.scaling.IgnoresReplicas() && !after.scaling.IgnoresReplicas()
+}
+
+// upperBound returns the most machines that the pool can have, or nil. The current size may be nil too.
+func (s size) upperBound(current *int) *int {
+	declaresNoSize := !s.replicas().Exists() && !s.scaling.Autoscaled() && len(s.object.Placeholders) == 0
+	switch {
+	case current != nil:
+		return current
+	case declaresNoSize && s.object.Kind == manifest.NodePool.Kind:
+		return new(0) // That is the default of a NodePool.
+	}
+	return s.maximum()
+}
+
+// lowerMaximum finds a new autoscaling maximum that is known to be below the pool's size.
+func lowerMaximum(before, after size) reduction {
+	oldMaximum, maximum := before.maximum(), after.maximum()
+	if maximum == nil || oldMaximum != nil && *maximum >= *oldMaximum {
+		return reduction{}
+	}
+
+	limits := after.scaling.Limits()
+	change := reduction{newSize: *maximum, field: limits.Max, holder: limits.Holder}
+	current := before.current()
+	oldMinimum := ptr.Deref(poolspec.Number(before.scaling.Limits().Min), 0)
+	switch {
+	case current != nil && *maximum < *current:
+		change.machines = *current - *maximum
+		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current)
+	case current != nil && before.isFromCluster(), !before.scaling.Autoscaled():
+		return reduction{} // The real size is within the maximum.
+	case *maximum < oldMinimum:
+		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's previous minimum of %d, so the pool may shrink to that maximum", *maximum, oldMinimum)
+	case *maximum == 0:
+		change.warning = "the autoscaling maximum is zero, so the pool may lose all its machines"
+	}
+	return change
+}

@@ -1,0 +1,41 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// baseHidesMachineChange is hidesMachineChange for a gap that only the base has. Removing
+// something that was not evaluated, or moving and editing it, can do as much as an edit in place.
+func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
+	switch {
+	case f.mayContainDependency(u, gap.Listed):
+		return true
+	case !isControllerManaged(u):
+		return f.losesUnevaluatedFile(u, gap)
+	case isRemovedUnit(u):
+		// The rendered pools of a removed release get verdicts, so only further objects matter.
+		return gap.Extent == render.AnyObjects
+	}
+	return true // The release stays, and loses whatever the gap contained.
+}
+
+// losesUnevaluatedFile reports whether a chart or folder of the base, which a script may apply, loses a
+// template or values file whose effect nothing shows.
+func (f *gapFinder) losesUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
+	if u.NotApplied || f.movedWithUnit(u, gap) {
+		return false
+	}
+
+	units := f.change.Units
+	file := f.change.WithoutRevision(gap.File) // Paths of the base start with its git revision.
+	if gap.Kind == render.UnusedValues {
+		return f.isEditedOrRemoved(u, file) && !f.valuesAreEvaluated(slices.Concat(units.Base, units.Head), u, file)
+	}
+	if gap.Kind == render.TemplateNotReached {
+		return f.isEditedOrRemoved(u, file) && !f.alreadyFailsGate(file) && !f.templateIsAccountedFor(units.Base, u, gap)
+	}
+	return isRemovedUnit(u) && slices.ContainsFunc(u.InputFiles, func(name string) bool { return f.isEditedOrRemoved(u, name) })
+}

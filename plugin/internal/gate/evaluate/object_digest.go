@@ -1,0 +1,40 @@
+package evaluate
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+)
+
+// digest identifies the state that an approval is for. It depends on the manifest alone, so that CI and
+// a preflight in the cluster agree, and on no value of a Secret.
+func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string {
+	ref := c.object().Reference()
+	if c.action == deleted {
+		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
+	}
+	written := &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), c.new)}
+	if o := mgmt.SyncPlan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+		written = o.RenderedInHead[0].Object
+	}
+	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
+	var metadata []string
+	for _, section := range []string{"labels", "annotations"} {
+		for key, value := range written.Find("metadata", section).Fields() {
+			if c.mayHaveEffect(field{path: []string{"metadata", section, key}}) {
+				metadata = append(metadata, key+"="+value.Text())
+			}
+		}
+	}
+	parts = append(parts, lists.SortedUnique(metadata)...)
+	_, inputDigests := mgmt.SyncPlan.AsRendered(ref)
+	for _, path := range slices.Sorted(maps.Keys(inputDigests)) {
+		parts = append(parts, path, inputDigests[path])
+	}
+	return manifest.Hash(lists.Map(parts, r.mask)...)
+}

@@ -1,0 +1,89 @@
+package evaluate
+
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+)
+
+// objectExaminer finds the facts about changed objects. It knows all management clusters, because a class
+// that one gets may be used in another.
+type objectExaminer struct {
+	options     Options
+	mgmtResults []mgmtResult
+	relations   *relations
+	kapp        *kapp
+	coverage    map[objectKey]verdictCoverage
+	// dependencies caches the dependencies of each management cluster, by its index in mgmtResults.
+	dependencies manifest.Memo[int, dependencies]
+}
+
+// fillInFacts adds what ties a changed object to machines. For an edited machine template, these are its role,
+// whether the verdict of a pool was computed from it, and whether pools or a ClusterClass refer to it.
+func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
+	mgmt := evaluated.mgmt
+	key := objectKeyOf(mgmt, c.object().Reference())
+	c.excluded = !mgmt.Selects(c.object())
+	c.coverage = f.coverage[key]
+	c.base = baseKindOf(mgmt, c)
+	c.now = f.options.Now
+	if c.action == updated && !mgmt.Change.ComparesRevisions() {
+		c.comparesTwoDumps = management.CameFromAPIServer(c.old) && management.CameFromAPIServer(c.new)
+	}
+
+	f.relations.classify(c)
+	c.hazard = cmp.Or(
+		c.hazard,
+		namespaceHazard(c, f.relations.poolNamespaces),
+		adoptionHazard(mgmt, c),
+		prunedCRDHazard(mgmt, c),
+		clusterSecretHazard(c, mgmt.Change.Units.Head, f.options.MachineKinds),
+	)
+
+	// The other facts are costly, and no rule reads them for these objects.
+	if c.coverage == ownVerdict || c.role == kinds.Auxiliary || c.isUnrelated() {
+		return
+	}
+
+	c.referrers, c.usedByClass = f.referrersInAllClusters(c, key)
+	if c.relation == embedsManifests {
+		c.contents = classifyContents(c, evaluated, f.mgmtResults, f.options)
+	}
+	if c.role == kinds.Template && c.action == updated {
+		c.kappVersioned = f.kapp.isVersioned(c.old, c.new)
+	}
+}
+
+// referrersInAllClusters says which pools refer to the object in any management cluster, and whether a
+// ClusterClass does.
+func (f *objectExaminer) referrersInAllClusters(c *objectChange, key objectKey) (found referrerState, usedByClass bool) {
+	for i := range f.mgmtResults {
+		mgmt := f.mgmtResults[i].mgmt
+		if objectKeyOf(mgmt, key.Reference) != key {
+			continue // That cluster does not get this object, though it may have one of the same name.
+		}
+
+		refs := f.dependencies.Get(i, func() dependencies { return findDependencies(mgmt) })
+		here, usedByClassHere := referrersOf(c, mgmt, refs)
+		found = max(found, here) // current outranks excluded, and that outranks former
+		usedByClass = usedByClass || usedByClassHere
+	}
+	return found, usedByClass
+}
+
+// baseKindOf says what the absence of an object from the base proves. Files that have one object of a kind are
+// taken to have all of them.
+func baseKindOf(mgmt management.Cluster, c *objectChange) baseKind {
+	switch {
+	case mgmt.Change.ComparesRevisions():
+		return completeBase
+	case mgmt.Change.Live, ownership.IsFromCluster(c.old):
+		return clusterBase
+	case mgmt.BaseIsComplete, len(mgmt.Base.List(c.object().GroupKind(), "")) > 0:
+		return completeBase
+	}
+	return partialBase
+}

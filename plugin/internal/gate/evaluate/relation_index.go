@@ -1,0 +1,123 @@
+package evaluate
+
+import (
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// relations finds out why an object is machine-related although its kind does not say so. A ConfigMap,
+// for example, is usually of no interest. But a NodePool may list it in spec.config, a HelmRelease that
+// was not rendered may take values from it, or its data may be the manifest of a pool.
+//
+// The function fields compute their results when first needed.
+type relations struct {
+	machineKinds []kinds.Link
+	// nodeContent are the ConfigMaps and Secrets that HyperShift puts on nodes.
+	nodeContent map[model.Reference]bool
+	// mayHidePools is true if something that could not be rendered may contain pools.
+	mayHidePools bool
+	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
+	unitKeys map[string]bool
+	// unrenderedInputs are the objects that unrendered parts of units read, and renderedInputs those
+	// that units refer to.
+	unrenderedInputs []releaseInput
+	renderedInputs   func() []releaseInput
+	// clusterInputs are the objects that existing pools and clusters read indirectly.
+	clusterInputs func() *kinds.IndirectInputs
+	// referencedParts are the objects that pools and Clusters refer to, before or after the change.
+	referencedParts func() *kinds.Required
+	poolNamespaces  func() []string
+	// baseIsPlain is true if the base may be a cluster or a dump.
+	baseIsPlain bool
+}
+
+// releaseInput is a pattern for the objects that a HelmRelease or other unit reads, with the name of that unit.
+type releaseInput struct {
+	kinds.Link
+	unit string
+}
+
+func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds []kinds.Link) *relations {
+	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
+	for _, evaluated := range mgmtResults {
+		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.SyncPlan))
+	}
+
+	units := headAndBaseUnits(change)
+	for _, u := range units {
+		if isControllerManaged(u) {
+			r.unitKeys[u.Key()] = true
+		}
+		for _, gap := range u.Gaps { // what could not be rendered
+			if gap.Excluded {
+				continue
+			}
+			outputIsUnknown := !rendersDespite(gap) && gap.Extent != render.OnlyListed
+			if outputIsUnknown {
+				r.mayHidePools = true
+			}
+			if inBothRevisions(u) { // a new or removed unit fails the gate itself
+				r.unrenderedInputs = append(r.unrenderedInputs, inputsOf(u, gap.MayRead.Objects)...)
+			}
+		}
+	}
+
+	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
+	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
+	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })
+	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(mgmtResults) })
+	r.baseIsPlain = change.BaseIsPlain()
+	return r
+}
+
+func existingObjects(mgmtResults []mgmtResult) []*model.Object {
+	var out []*model.Object
+	for _, evaluated := range mgmtResults {
+		out = append(out, evaluated.mgmt.Existing().All()...)
+		out = append(out, evaluated.mgmt.SyncPlan.Deleted()...)
+	}
+	return out
+}
+
+func inputsOf(u *target.Unit, links []kinds.Link) []releaseInput {
+	return lists.Map(links, func(l kinds.Link) releaseInput { return releaseInput{l, u.String()} })
+}
+
+func inputsOfDefinitions(units []*target.Unit) []releaseInput {
+	var out []releaseInput
+	for _, u := range units {
+		if isControllerManaged(u) {
+			out = append(out, inputsOf(u, kinds.Links(u.Definition.Find("spec")))...)
+		}
+	}
+	return out
+}
+
+// nodeContent lists the ConfigMaps and Secrets of a management cluster whose content reaches nodes.
+func nodeContent(s *pipeline.Scope) map[model.Reference]bool {
+	out := map[model.Reference]bool{}
+	for _, side := range []*model.Snapshot{s.Desired, s.Base} {
+		if side == nil {
+			continue
+		}
+		for _, o := range slices.Concat(side.List(manifest.NodePool, ""), side.List(manifest.HostedCluster, "")) {
+			for _, ref := range kinds.NodeContent(o) {
+				out[ref] = true
+			}
+		}
+	}
+	return out
+}
+
+func (r *relations) definesUnit(o *model.Object) bool {
+	return manifest.DefinesUnit(o.GroupKind()) && r.unitKeys[o.Kind+"/"+o.Namespace+"/"+o.Name]
+}

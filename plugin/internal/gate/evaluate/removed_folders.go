@@ -1,0 +1,30 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+)
+
+// losesAddOnFolder reports whether the change removes the folder of a unit that stays, and that
+// delivered nothing machine-related. Objects that pools or units refer to are accounted for one by one.
+func (f *gapFinder) losesAddOnFolder(g Gap) bool {
+	if g.Kind != render.FolderRemoved || !inBothRevisions(g.Unit) {
+		return false
+	}
+	return !f.mayHaveDeliveredMachines(g.Unit.OtherSide)
+}
+
+// mayHaveDeliveredMachines looks at a unit of the base, and at all units that it defines.
+func (f *gapFinder) mayHaveDeliveredMachines(old *target.Unit) bool {
+	if old.Pending || target.MayHidePools(old.Unit) {
+		return true // its output is not fully known
+	}
+	for _, o := range old.Objects {
+		if f.affectsMachines(o.Object) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(old.Children, f.mayHaveDeliveredMachines)
+}

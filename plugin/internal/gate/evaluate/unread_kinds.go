@@ -1,0 +1,56 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// UnreadKinds lists the kinds with which the caller must read the input again. The parser skips kinds that it
+// does not know to matter. But a pool may name a template in its provider's own API group, and a tool whose
+// output cannot be rendered may read objects of any kind.
+func UnreadKinds(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
+	out := unreadParts(change, wasRead)
+	for _, u := range headAndBaseUnits(change) {
+		for _, gap := range u.Gaps {
+			if gap.Excluded {
+				continue
+			}
+			for _, link := range gap.MayRead.Objects {
+				if link.Group != "" && !wasRead(model.GroupKind{Group: link.Group, Kind: link.Kind}) {
+					out = append(out, kinds.Link{Group: link.Group, Kind: link.Kind})
+				}
+			}
+		}
+	}
+	return lists.Distinct(out)
+}
+
+// unreadParts lists the skipped kinds that pools and Clusters refer to outside Cluster API's groups.
+func unreadParts(change *pipeline.Change, wasRead func(model.GroupKind) bool) []kinds.Link {
+	var out []kinds.Link
+	seen := map[model.GroupKind]bool{}
+	for _, s := range change.Scopes {
+		for _, o := range kinds.ObjectsWithParts(s.Desired, s.Base) {
+			for _, part := range kinds.Parts(o) {
+				if seen[part.GroupKind] {
+					continue
+				}
+
+				seen[part.GroupKind] = true
+				if part.HasForeignGroup() && !wasRead(part.GroupKind) {
+					out = append(out, linkToKind(part))
+				}
+			}
+		}
+	}
+	return out
+}
+
+func linkToKind(part kinds.Part) kinds.Link {
+	if part.Role == kinds.ControlPlane {
+		return kinds.Link{Group: part.Group} // the whole group, as the kind of its machine template is not yet known
+	}
+	return kinds.Link{Group: part.Group, Kind: part.Kind}
+}

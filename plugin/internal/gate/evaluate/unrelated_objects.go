@@ -1,0 +1,94 @@
+package evaluate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// poolsDependOn reports whether pools need an object that may be in g, a remote base or chart which was not
+// rendered. The object is known only by a kind and perhaps a name, such as the target of a kustomize patch.
+func (f *gapFinder) poolsDependOn(g Gap, link kinds.Link) bool {
+	switch {
+	case link.Kind == manifest.CRD.Kind:
+		return f.poolsNeedCRD(g, link.Name)
+	case link == render.ClusterSecretsLink: // An ApplicationSet may generate pools for each Argo CD cluster.
+		return f.isReadForPools(g.Unit, func(ref model.Reference) bool { return ref == render.ClusterSecrets })
+	case link.Name == "": // The patch may match any object of its kind.
+		return f.isKindOfMachines(link) || f.poolsNeedUnrenderedObjectOfKind(g, link.Kind)
+	case f.mayContainDependency(g.Unit, []kinds.Link{link}):
+		return true
+	case link.Kind == manifest.ConfigMap.Kind, link.Kind == manifest.Secret.Kind:
+		// A unit may also read the values that it delivers, and pass them on to pools.
+		return slices.ContainsFunc(f.valueSources(), func(v valueSource) bool {
+			return v.feedsMachines && v.kind == link.Kind && v.name == link.Name
+		})
+	}
+	return f.isReadForPools(g.Unit, link.Names)
+}
+
+// poolsNeedUnrenderedObjectOfKind reports whether pools need an object of some kind that no unit renders. Only
+// such an object can be in a gap.
+func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
+	var needed []kinds.Link
+	for _, ref := range f.poolDependencies() {
+		needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
+	}
+	for _, v := range f.valueSources() {
+		needed = append(needed, kinds.Link{Kind: v.kind, Name: v.name})
+	}
+	for _, u := range headAndBaseUnits(f.change) {
+		for _, ref := range u.LookedUpObjects {
+			needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
+		}
+	}
+
+	rendered := map[kinds.Link]bool{}
+	for _, u := range target.DeliveredUnits(f.change.Units.Head) {
+		for _, o := range u.Objects {
+			rendered[o.Link()] = true
+		}
+	}
+
+	for _, link := range needed {
+		if link.Kind == kind && link.Name != "" && !rendered[link] && f.poolsDependOn(g, link) {
+			return true
+		}
+	}
+	return false
+}
+
+// poolsNeedCRD reports whether a CRD defines pools, or the units that deliver them. An empty name
+// stands for any CRD of the gap.
+func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
+	if name == "" {
+		return len(g.Unit.ControllersIn(g.Gap)) > 0
+	}
+
+	_, group, _ := strings.Cut(name, ".")
+	if kinds.IsMachineAPIGroup(group) {
+		return true
+	}
+	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
+		return isControllerManaged(u) && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
+	})
+}
+
+// isReadForPools reports whether another unit that may deliver pools reads a matching object, such as
+// its Flux source.
+func (f *gapFinder) isReadForPools(owner *target.Unit, matches func(model.Reference) bool) bool {
+	for _, u := range headAndBaseUnits(f.change) {
+		if isVersionOf(u, owner) || !slices.ContainsFunc(u.LookedUpObjects, matches) {
+			continue
+		}
+		if target.MayDeliverPools(u, target.ShapesMachines(f.machineKinds)) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,85 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// This file keeps the stored approvals of charts valid. Suppose that no HelmRelease installs the chart shop,
+// and a change edits envs/prod.yaml, which looks like its values:
+//
+//	Earlier releases  rendered shop only with its defaults. They listed the file as not evaluated (a gap),
+//	                  and the user approved the chart with the digest of that gap.
+//	This release      also renders shop with envs/prod.yaml (a variant), and gates each of its pools.
+//
+// The approval of the chart must then count for those pools.
+
+// chartDigestsCoveringPool returns the digests with which a stored approval of a chart also approves a pool
+// that only a variant renders. The approval may have been stored for any changed gap of the chart.
+func chartDigestsCoveringPool(plan *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
+	variant := variantDelivering(plan, pool)
+	if variant == nil {
+		return nil
+	}
+	withDefaults := digests.find(plan.Folder, variant.Chart).unit
+	if withDefaults == nil || !inBothRevisions(withDefaults) {
+		return nil
+	}
+
+	changedGaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasEqualGap(baseVersionOf(withDefaults), gap) })
+	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
+	if !variant.Edited { // its values file is unchanged
+		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(baseVersionOf(withDefaults)))
+	}
+
+	// The values file is edited too, so only an approval of the chart's unused values files counts.
+	changedGaps = lists.Filter(changedGaps, func(gap render.Gap) bool { return gap.Kind == render.UnusedValues })
+	if !slices.ContainsFunc(changedGaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
+		return nil
+	}
+	return lists.Map(changedGaps, digestOf)
+}
+
+// digestsBeforeVariants returns the other digests under which the chart of g may have been approved. A chart
+// is approved with the digest of its first failing gap. That is now g, but for an earlier release it may have
+// been a gap before g, which a variant now evaluates.
+func digestsBeforeVariants(g Gap) []string {
+	head := g.Unit
+	if g.InBase {
+		head = headVersionOf(g.Unit)
+	}
+	isChart := head != nil && head.Kind == string(discover.Chart)
+	if !isChart || len(g.classEdits) > 0 {
+		return nil
+	}
+
+	var digests []string
+	for _, gap := range head.Gaps {
+		if gap.Equal(g.Gap) {
+			break
+		}
+		variantsMayShow := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
+		if variantsMayShow && !hasEqualGap(baseVersionOf(head), gap) {
+			digests = append(digests, gapApprovalDigest(head, gap))
+		}
+	}
+	return digests
+}
+
+// variantDelivering returns the variant that renders an object, or nil.
+func variantDelivering(plan *pipeline.Scope, ref model.Reference) *render.Variant {
+	o := plan.Outcome(ref)
+	if o == nil {
+		return nil
+	}
+	rendered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
+	if len(rendered) == 0 {
+		return nil
+	}
+	return rendered[0].Unit.Variant()
+}
