@@ -59,7 +59,7 @@ func (a approver) Unit(request approvalRequest) gate.Approval {
 		return direct
 	}
 
-	for _, digest := range needed.formerDigests { // as earlier releases of this program stored them
+	for _, digest := range needed.formerDigests { // as earlier versions of this program stored them
 		former := request
 		former.Digest = digest
 		if answer := a.matcher.Unit(former); isApproved(answer) {
@@ -80,7 +80,7 @@ func (a approver) Unit(request approvalRequest) gate.Approval {
 //   - the releases in coveredBy, such as the HelmRelease that renders the changed object;
 //   - the ApplicationSets that generate those;
 //   - the repair of a broken kustomization that delivers the object;
-//   - a kustomization that earlier releases of this program could not build.
+//   - a kustomization that earlier versions of this program could not build.
 func (a approver) coveringApproval(request approvalRequest, coveredBy []approvalRequest) gate.Approval {
 	if answer := approvalOfAll(coveredBy, a.matcher.Unit); isApproved(answer) {
 		return answer

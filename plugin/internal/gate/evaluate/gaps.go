@@ -10,8 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // This file finds the gaps: the parts of a Kustomization, HelmRelease or other unit that could not be
@@ -101,87 +99,6 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 		return false
 	}
 	return isRemovedUnit(u) && !isControllerManaged(u)
-}
-
-// addHeadGap adds a gap of the head, unless its unit still renders and it hides no change of machines.
-func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
-	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if rendersDespite(gap) && (!g.Changed || !f.hidesMachineChange(u, gap)) {
-		return
-	}
-
-	if f.isFatal(g) {
-		f.recordError(f.errorFor(u, gap))
-	}
-	whyItMatters := "" // for a part that the change does not edit
-	if !u.DeletionRisk.IsZero() && !g.Changed {
-		g.Changed = true
-		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
-	}
-
-	// The gap may contain Clusters of an edited ClusterClass.
-	for _, edit := range f.classEdits {
-		if mayBeSameTarget(edit.Target, u.Target) {
-			g.classEdits = append(g.classEdits, edit)
-		}
-	}
-	if len(g.classEdits) > 0 { // another edit of the class needs another approval
-		g.approvalDigest = manifest.Hash(append(classDigests(g.classEdits), g.approvalDigest)...)
-	}
-	if len(g.classEdits) > 0 && !g.Changed {
-		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
-	}
-	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
-}
-
-func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
-	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
-		return false
-	}
-	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
-}
-
-// isUnchangedBrokenFolder reports whether a folder that nothing delivers is built for the first time,
-// only because the unit around it is removed.
-func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
-	if isControllerManaged(u) || u.Changed() {
-		return false
-	}
-	return baseVersionOf(u).NotApplied && gap.Cause.FailsForReal()
-}
-
-// addBaseGaps adds the gaps that only the base has: their objects may be deleted or changed.
-func (f *gapFinder) addBaseGaps(u *target.Unit) {
-	for _, gap := range u.Gaps {
-		if hasEqualGap(headVersionOf(u), gap) {
-			continue
-		}
-		if rendersDespite(gap) && !f.baseHidesMachineChange(u, gap) {
-			continue
-		}
-		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
-		switch {
-		case isRemovedUnit(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
-			describe = func(gap render.Gap) string {
-				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
-			}
-		case f.removesTemplate(u, gap):
-			gap.Kind = render.OrdinaryGap // the rules for an edited template do not apply to a removed one
-			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
-			gap.Advice.SetText(u.ReviewAdvice())
-			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
-		}
-		f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
-	}
-}
-
-// removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
-func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
-	if gap.Kind != render.TemplateNotReached && u.Kind != string(discover.Template) {
-		return false
-	}
-	file, changed := f.change.Files[f.change.WithoutRevision(gap.File)]
-	return changed && !file.InHead()
 }
 
 // add decides whether a gap passes, and records it. The user may have excluded it with --unrelated.

@@ -13,7 +13,7 @@ import (
 
 // prepare brings the base and the desired state into the form in which the controllers see them.
 func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
-	// Either state may be a file that the snapshot command saved, which holds only a part of each object.
+	// The input may be a file that the snapshot command saved, which holds only a part of each object.
 	opened, err := snapshot.Open(plan.Desired, plan.Base)
 	if err != nil {
 		return mgmtInput{}, err

@@ -14,9 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// relations finds out why an object is machine-related although its kind does not say so. A ConfigMap,
-// for example, is usually of no interest. But a NodePool may list it in spec.config, a HelmRelease that
-// was not rendered may take values from it, or its data may be the manifest of a pool.
+// relations is an index of what pools, clusters and releases read. It shows that an object of an ordinary kind
+// affects machines, such as a ConfigMap that a NodePool lists in spec.config.
 //
 // The function fields compute their results when first needed.
 type relations struct {

@@ -8,6 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
+// The kind of a MachineDeployment shows that it affects machines, so it has a role. A ConfigMap has none, and
+// its edit normally passes. But a NodePool may list it in spec.config, a HelmRelease that could not be rendered
+// may take values from it, or its data may be the manifest of a pool. This file finds such relations.
+
 // relation says why an object of a kind that the rules do not read still affects machines.
 type relation int
 
@@ -19,7 +23,7 @@ const (
 	configuresNodes
 	// hostsMachines is for a server.
 	hostsMachines
-	// indirectInput is read by a product, an operator or a unit that is not rendered.
+	// indirectInput is read by such a product, an operator, or a release that is not rendered.
 	indirectInput
 	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
 	embedsManifests

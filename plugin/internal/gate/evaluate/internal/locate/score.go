@@ -54,7 +54,7 @@ func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 	if e.File == cause.File {
 		score += inFileOfCause
 	}
-	if path.Base(e.File) != discover.ChartFile { // A version in Chart.yaml is raised along with any edit.
+	if path.Base(e.File) != discover.ChartFile { // A version in Chart.yaml is often raised along with the real edit.
 		score += outsideChartFile
 	}
 	return score

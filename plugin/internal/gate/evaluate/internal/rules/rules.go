@@ -45,7 +45,7 @@ type Admission struct {
 	IsFalseRefusal func(model.Finding) bool
 }
 
-// Input is what the rules are told. Only Sides and Config are required.
+// Input is what the rules are told. Only Mgmt and Config are required.
 type Input struct {
 	Mgmt management.Cluster
 	Config

@@ -1,0 +1,43 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+)
+
+// addBaseGaps records what could not be rendered in the old revision of u, and is gone or different in the
+// new one. If a HelmRelease with a remote chart is removed, for example, its unknown objects may be pruned.
+func (f *gapFinder) addBaseGaps(u *target.Unit) {
+	for _, gap := range u.Gaps {
+		if hasEqualGap(headVersionOf(u), gap) {
+			continue
+		}
+		if rendersDespite(gap) && !f.baseHidesMachineChange(u, gap) {
+			continue
+		}
+		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
+		switch {
+		case isRemovedUnit(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
+			describe = func(gap render.Gap) string {
+				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
+			}
+		case f.removesTemplate(u, gap):
+			gap.Kind = render.OrdinaryGap // the rules for an edited template do not apply to a removed one
+			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
+			gap.Advice.SetText(u.ReviewAdvice())
+			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
+		}
+		f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
+	}
+}
+
+// removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.
+func (f *gapFinder) removesTemplate(u *target.Unit, gap render.Gap) bool {
+	if gap.Kind != render.TemplateNotReached && u.Kind != string(discover.Template) {
+		return false
+	}
+	file, changed := f.change.Files[f.change.WithoutRevision(gap.File)]
+	return changed && !file.InHead()
+}

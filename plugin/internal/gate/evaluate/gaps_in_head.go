@@ -1,0 +1,59 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// addHeadGap records something that could not be rendered in the new revision of u, such as the remote chart
+// of a HelmRelease. It can fail the gate for three reasons:
+//
+//   - The change edits it, as with a new chart version.
+//   - It is unchanged, but its unknown objects may be deleted.
+//   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
+func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
+	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
+	if rendersDespite(gap) && (!g.Changed || !f.hidesMachineChange(u, gap)) {
+		return // The unit has usable output, which shows all that the change does to machines.
+	}
+
+	if f.isFatal(g) {
+		f.recordError(f.errorFor(u, gap))
+	}
+	whyItMatters := "" // for a part that the change does not edit
+	if !u.DeletionRisk.IsZero() && !g.Changed {
+		g.Changed = true
+		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
+	}
+
+	for _, edit := range f.classEdits {
+		if mayBeSameTarget(edit.Target, u.Target) {
+			g.classEdits = append(g.classEdits, edit)
+		}
+	}
+	if len(g.classEdits) > 0 { // another edit of the class needs another approval
+		g.approvalDigest = manifest.Hash(append(classDigests(g.classEdits), g.approvalDigest)...)
+	}
+	if len(g.classEdits) > 0 && !g.Changed {
+		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
+	}
+	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
+}
+
+func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
+	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
+		return false
+	}
+	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
+}
+
+// isUnchangedBrokenFolder reports whether a folder that nothing delivers is built for the first time,
+// only because the unit around it is removed.
+func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
+	if isControllerManaged(u) || u.Changed() {
+		return false
+	}
+	return baseVersionOf(u).NotApplied && gap.Cause.FailsForReal()
+}
