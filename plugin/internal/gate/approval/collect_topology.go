@@ -10,45 +10,46 @@ import (
 )
 
 // includeTopologyPool adds to an approval's digest the parts of the Cluster and its ClusterClass that
-// apply to one pool. Other pools are left out, so they can be added, edited and reordered.
-func (s *excerptCollector) includeTopologyPool(ref model.Reference, r rollout.Rollout) {
+// apply to one pool. Other pools are left out, so they can be added, edited and reordered. For the same
+// reason, the pool's entry is hashed under the fixed path "pool", and not under its index in the list.
+func (s *manifestCollector) includeTopologyPool(ref model.Reference, pool rollout.Rollout) {
 	cluster := s.find(ref)
 	if cluster == nil {
 		return
 	}
-	entry, classRef := r.TopologyEntry(cluster), model.ClassOf(cluster)
+	entry, classRef := pool.TopologyEntry(cluster), model.ClassOf(cluster)
 	patchesRead := builtinsRead(s.find(classRef))
 	countsInDigest := func(key string) bool {
-		return isHoldAnnotation(key) || patchesRead.metadata && !deliveryMetadata.MatchString(key)
+		return isHoldAnnotation(key) || patchesRead.metadata && !gitOpsToolMetadata.MatchString(key)
 	}
 	s.include(ref, func(e *excerpt) {
-		e.addExcept("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
+		e.addFieldsExcept("spec", cluster.Get("spec"), "topology.workers", "topology.controlPlane", "controlPlaneRef", "infrastructureRef")
 		e.addMetadata("metadata", cluster.Value, countsInDigest)
-		e.addExcept("pool", entry, poolInPlace...)
+		e.addFieldsExcept("pool", entry, poolInPlaceFields...)
 		e.addMetadata("pool.metadata", entry, countsInDigest)
 		if patchesRead.replicas {
-			e.addExcept("pool.replicas", entry.Get("replicas"))
+			e.addFieldsExcept("pool.replicas", entry.Get("replicas"))
 		}
 	})
 	s.include(classRef, func(e *excerpt) {
 		spec := e.object.Get("spec")
-		e.addExcept("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
-		part := spec.Get("controlPlane")
-		if r.Pool != "" {
-			part = workerEntry(spec, r, "class", entry.Get("class").Text())
+		e.addFieldsExcept("spec", spec, "workers", "controlPlane", "infrastructure", "kubernetesVersions")
+		classEntry := spec.Get("controlPlane")
+		if isWorker := pool.Pool != ""; isWorker {
+			classEntry = workerEntry(spec, pool, "class", entry.Get("class").Text())
 		}
-		e.addExcept("pool", part, poolInPlace...)
-		e.addMetadata("pool.metadata", part, countsInDigest)
-		if r.Kind == "MachinePool" {
-			e.addExcept("spec.infrastructure", spec.Get("infrastructure"))
+		e.addFieldsExcept("pool", classEntry, poolInPlaceFields...)
+		e.addMetadata("pool.metadata", classEntry, countsInDigest)
+		if pool.Kind == "MachinePool" { // it inherits settings from the Cluster's infrastructure
+			e.addFieldsExcept("spec.infrastructure", spec.Get("infrastructure"))
 		}
 	})
 }
 
 // workerEntry finds an entry under "workers" of a topology or a class.
-func workerEntry(parent model.Value, r rollout.Rollout, key, name string) model.Value {
+func workerEntry(parent model.Value, pool rollout.Rollout, key, name string) model.Value {
 	list := "machineDeployments"
-	if r.Kind == "MachinePool" {
+	if pool.Kind == "MachinePool" {
 		list = "machinePools"
 	}
 	items := parent.Get("workers", list).Items()

@@ -1,33 +1,10 @@
-// Package approval records and matches approvals of rollouts. An approval names one pool
-// and holds a digest of its desired state, so it stops matching with the next edit that
-// would roll the pool. The package does no I/O and reads no clock.
-//
-// # What an approval covers
-//
-// If you approve a release that CI cannot render, the preflight accepts its pools too. That does not
-// hold if the change also edits a ClusterClass: approve such a change with --fetch. The approval of a
-// chart that no unit installs covers the pools of its values files, but not those of its defaults. With
-// --base-ref, an ApplicationSet's approval covers the pools of its Applications, while the files that
-// they read are unchanged.
-//
-// The entry's sources list further inputs: the files and cluster Secret metadata that an ApplicationSet
-// reads, an OCIRepository's semverFilter and layerSelector, and unsupported fields. "check --base-ref"
-// compares those that the change edits; a preflight ignores them.
-//
-// A digest covers the reference to a secret or hidden value, not the value, so it reveals nothing. If a
-// chart hashes or cuts a secret, the result goes into the digest.
-//
-// # Reuse
-//
-// To prevent reuse, an approval's generation must be higher than that of the pool's entry in the base
-// revision. If that entry was removed, it is read from git history, which a shallow clone may lack. An
-// approval in the old format, without a generation, is valid only in the change that adds it.
 package approval
 
 import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -117,14 +94,16 @@ func (e Entry) Validate() error {
 	return nil
 }
 
-// allows reports whether the entry's action covers the given one. An approval to delete a pool that
-// stays in the repository also covers its rollout, which is all that the preflight of its new unit sees.
+// allows reports whether the entry's action covers the given one.
 func (e Entry) allows(action Action) bool {
 	if action == ScaleDown {
-		return true // The recorded size decides: see scaleDownMismatch.
+		return true // The recorded size decides: see sizeMismatch.
 	}
 	if e.Action == Delete && action == Replace {
-		return len(e.Sources) > 0
+		// A pool that moves to another Kustomization may be pruned, so it is approved as a deletion. The
+		// preflight of the new Kustomization sees only a rollout.
+		poolKeepsManifests := len(e.Sources) > 0
+		return poolKeepsManifests
 	}
 	return e.Action == "" || e.Action == action
 }
@@ -139,4 +118,20 @@ func (e Entry) Overlaps(other Entry) bool {
 
 func (e Entry) appliesTo(target string) bool {
 	return e.Target == "" || target == "" || e.Target == target
+}
+
+// hasOldFormat recognizes the entries that were written before entries were numbered.
+func (e Entry) hasOldFormat() bool { return e.Generation == 0 }
+
+func (e Entry) hasSource(want Source) bool {
+	return slices.ContainsFunc(e.Sources, func(source Source) bool { return source.Object == want.Object && source.Digest == want.Digest })
+}
+
+func (e Entry) sourceNamed(object string) (_ Source, found bool) {
+	for _, source := range e.Sources {
+		if source.Object == object {
+			return source, true
+		}
+	}
+	return Source{}, false
 }

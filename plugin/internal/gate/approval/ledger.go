@@ -6,7 +6,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Ledger has the approvals of a change, and those that its base revision already had, by subject.
+// Ledger has the approvals in a change and those in its base revision, by the pool that they are for. It
+// keeps an approval from being used twice, by numbering the approvals of each pool:
+//
+//	Pull request 1  rolls a pool, and adds an approval with generation 1.
+//	Pull request 2  rolls it again, and replaces that approval by one with generation 2.
+//	git revert      brings back the first state with generation 1. The base has 2, so it is used up.
 type Ledger struct {
 	current, base map[string][]Entry
 

@@ -1,17 +1,15 @@
 package approval
 
 import (
-	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Matcher looks up the approvals for the change of one target (management cluster). A unit is a chart,
-// Kustomization or the like; one that cannot be rendered is approved as a whole.
+// Matcher finds the stored approval for each pool that a change rolls in one management cluster. It also
+// finds those for units, such as a HelmRelease, which users approve as a whole if CI cannot render them.
 type Matcher struct {
 	Ledger *Ledger
 	Change *gate.Input
@@ -24,10 +22,11 @@ type Matcher struct {
 	// GeneratingSet returns the ApplicationSet whose approval covers an Application, or "". Both are
 	// named as "Kind/namespace/name". It may be nil.
 	GeneratingSet func(unit string) string
-	// Supplements returns the extra inputs of a unit that its digest omits. It may be nil.
+	// Supplements returns the inputs of a unit that an approval lists separately, such as a values file.
+	// It may be nil.
 	Supplements func(target, unit string) []Supplement
-	// ChartDigests returns more digests that a unit's approval may have stored, if the pool comes from
-	// a chart that was tried with one of several values files. It may be nil.
+	// ChartDigests returns further digests under which a pool's chart may have been approved, if the
+	// chart has several values files. It may be nil.
 	ChartDigests func(pool model.Reference) []string
 	Now          time.Time
 	// Live is true when the base is a cluster. Secret references may be resolved there, and the
@@ -42,9 +41,9 @@ type Matcher struct {
 type Written struct {
 	// Object is nil when the snapshot has the object as it is written.
 	Object *model.Object
-	// Tokens identify, by field, the ciphertext or source of variables without a value.
+	// Tokens have, for each field whose variable has no value, a digest of that variable's ciphertext or source.
 	Tokens map[string]string
-	// HiddenInputs identify the branches of the object's template that unreadable values may select.
+	// HiddenInputs have digests of the parts of a chart's template that unreadable values may enable.
 	HiddenInputs []Supplement
 }
 
@@ -59,42 +58,10 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 	if matched || r.Upgrade != "" {
 		return poolApproval
 	}
-	for _, unit := range m.deliveringUnits(r, subject) {
-		if answer, matched := m.matchCoveringUnit(unit, r); matched && !m.causedOutsideUnit(unit, r, subject) {
-			return answer
-		}
+	if unitApproval, matched := m.matchDeliveringUnit(r, subject); matched {
+		return unitApproval
 	}
 	return poolApproval
-}
-
-// matchCoveringUnit looks for an approval of the pool's whole unit. Users record one where the unit
-// cannot be rendered, as in CI, and it must still count where the unit's pools are visible.
-func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate.Approval, matched bool) {
-	if m.Change.UnitDigest == nil {
-		return answer, false
-	}
-	candidates := []string{unit}
-	if m.GeneratingSet != nil {
-		candidates = append(candidates, m.GeneratingSet(unit))
-	}
-
-	for _, id := range candidates {
-		if len(m.Ledger.current[id]) == 0 {
-			continue
-		}
-		digests := []string{m.Change.UnitDigest(id)}
-		if m.ChartDigests != nil {
-			digests = append(digests, m.ChartDigests(definitionOf(r))...)
-		}
-
-		for _, digest := range digests {
-			covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, inputsDigest: digest, excerpts: noExcerpts}
-			if answer, matched = m.match(m.withSupplements(covering)); matched {
-				return answer, true
-			}
-		}
-	}
-	return answer, false
 }
 
 // Unit implements gate.Approver.
@@ -111,7 +78,7 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 //	All are used up, or for another state.      false    has a Problem that says so of the last
 //	There is no entry.                          false    is empty
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
-	if s.Action == Apply && s.inputsDigest == "" {
+	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" { // its state cannot be identified
 		return answer, false
 	}
 	if m.Live {
@@ -122,12 +89,15 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 		if !m.Ledger.IsUsedUp(e) {
 			mismatch = s.Mismatch(e, m.Live)
 		}
-		if mismatch == "" {
-			answer, matched = m.checkWindow(e), true
-		} else if !matched {
-			answer = gate.Approval{Problem: mismatch}
+		if mismatch != "" {
+			if !matched {
+				answer = gate.Approval{Problem: mismatch}
+			}
+			continue
 		}
-		if answer.Reason != "" { // only a valid approval has a reason
+
+		answer, matched = m.checkWindow(e), true
+		if isValidNow := answer.Reason != ""; isValidNow {
 			break
 		}
 	}
@@ -157,66 +127,4 @@ func (m *Matcher) checkWindow(e Entry) gate.Approval {
 		return gate.Approval{Problem: "the approval window opens at " + e.NotBefore.UTC().Format(time.RFC3339), Opens: e.NotBefore}
 	}
 	return gate.Approval{Reason: e.Reason, Opens: e.NotBefore}
-}
-
-// DefiningUnits lists the unit that delivers the object which defines a pool, and then the one that
-// did so before the change.
-func (m *Matcher) DefiningUnits(r rollout.Rollout) []string {
-	var units []string
-	for _, side := range []*model.Snapshot{m.Change.New, m.Change.Base} {
-		if o := getObject(side, definitionOf(r)); o != nil {
-			units = append(units, o.Origin.Unit)
-		}
-	}
-	for _, o := range m.Change.Removed {
-		if o.Reference() == definitionOf(r) {
-			units = append(units, o.Origin.Unit)
-		}
-	}
-	return units
-}
-
-// deliveringUnits lists the units that deliver a pool's manifests, or did so.
-func (m *Matcher) deliveringUnits(r rollout.Rollout, s Subject) []string {
-	units := m.DefiningUnits(r)
-	for _, e := range s.excerpts() {
-		units = append(units, e.object.Origin.Unit)
-	}
-	slices.Sort(units)
-	return slices.Compact(units)
-}
-
-// causedOutsideUnit reports whether a manifest of another unit contributes to a rollout. For example,
-// the approval of a chart does not cover an edit of the ClusterClass that its Clusters use.
-func (m *Matcher) causedOutsideUnit(unit string, r rollout.Rollout, s Subject) bool {
-	return slices.ContainsFunc(s.excerpts(), func(e *excerpt) bool {
-		return e.object.Origin.Unit != unit && m.contributesToRollout(e.object, r, s)
-	})
-}
-
-// contributesToRollout reports whether the edit of one manifest is a reason why a pool needs an approval.
-func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Subject) bool {
-	old := getObject(m.Change.Base, o.Reference())
-	switch {
-	case old == o:
-		return false
-	case s.scaleDown != nil && s.scaleDown.Holder == o.Reference():
-		return true // It sets the lower size.
-	case s.Action == ScaleDown:
-		return false // The lower size is the only cause.
-	}
-
-	differs := func(path string) bool {
-		return old == nil || canonical(old.Follow(path)) != canonical(o.Follow(path))
-	}
-	// The list of causes has only the first of the reasons for which a NodePool rolls.
-	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind {
-		return differs("spec") || differs("data")
-	}
-	// Only the causes are compared, since a live object has defaults that a manifest lacks.
-	return slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return differs(c.Path) })
-}
-
-func canonical(v model.Value) string {
-	return v.Canonical(func(string, model.Value) bool { return false })
 }

@@ -13,48 +13,61 @@ import (
 //	  digest: 5b1e...
 //	  scaleDownTo: 3
 
-// withScaleDown adds the subject's lower size, if it has one, to its entry. The size also goes into the
-// main digest, which is all that `approve POOL@DIGEST` records.
+// withScaleDown adds the pool's lower size, if it has one, to a new approval. The size also goes into
+// Digest, because `approve POOL@DIGEST` stores nothing else.
 func (s Subject) withScaleDown(e Entry) Entry {
-	switch {
-	case s.scaleDown == nil:
-	case s.scaleDown.To == nil:
-		e.Sources = append(e.Sources, s.hiddenSizeSource())
-		e.Digest = hash(e.Digest, s.hiddenSizeSource().Digest)
-	default:
-		e.ScaleDownTo = s.scaleDown.To
-		e.Digest = hash(e.Digest, strconv.Itoa(*e.ScaleDownTo))
+	if s.scaleDown == nil {
+		return e
 	}
+	if size, readable := s.lowerSize(); readable {
+		e.ScaleDownTo = &size
+		e.Digest = hash(e.Digest, strconv.Itoa(size))
+		return e
+	}
+	source := s.unreadableSizeSource()
+	e.Sources = append(e.Sources, source)
+	e.Digest = hash(e.Digest, source.Digest)
 	return e
 }
 
-// hiddenSizeSource stands for a size that cannot be read, such as an encrypted one.
-func (s Subject) hiddenSizeSource() Source {
+// lowerSize returns the size to which the pool shrinks, if it does and the size can be read.
+func (s Subject) lowerSize() (size int, readable bool) {
+	if s.scaleDown == nil || s.scaleDown.To == nil {
+		return 0, false
+	}
+	return *s.scaleDown.To, true
+}
+
+// unreadableSizeSource is stored in place of scaleDownTo if the size cannot be read, as when it is encrypted.
+func (s Subject) unreadableSizeSource() Source {
 	return Source{Object: "hidden size", Digest: hash(s.scaleDown.HiddenDigest)}
 }
 
-// scaleDownMismatch says why an entry does not approve the subject's lower size, or returns "".
-func (s Subject) scaleDownMismatch(e Entry, sameDigest bool) string {
-	switch {
-	case s.scaleDown == nil:
-		return ""
-	case e.ScaleDownTo != nil && s.scaleDown.To != nil:
-		if *e.ScaleDownTo != *s.scaleDown.To {
-			return fmt.Sprintf("the approval is for a scale-down to %d, not to %d", *e.ScaleDownTo, *s.scaleDown.To)
-		}
-		return ""
-	case sameDigest, s.scaleDown.To == nil && e.hasSource(s.hiddenSizeSource()):
+// sizeMismatch returns a message if the approval names another size than the change does, or else "".
+func (s Subject) sizeMismatch(stored Entry) string {
+	size, readable := s.lowerSize()
+	if !readable || stored.ScaleDownTo == nil || *stored.ScaleDownTo == size {
 		return ""
 	}
-	return "the recorded approval does not cover this scale-down"
+	return fmt.Sprintf("the approval is for a scale-down to %d, not to %d", *stored.ScaleDownTo, size)
 }
 
-// IsObsolete reports whether an entry is for another state of the subject, and can be removed. The
-// approval of a scale-down stays while the manifests match, even if this change does not shrink the
-// pool: the scale-down may be merged, and still wait for its window in a preflight.
-func IsObsolete(e Entry, s Subject) bool {
-	if e.Action == ScaleDown && s.Action == Replace {
-		s.Action = ScaleDown
+// isScaleDownRecordedIn reports whether the approval has what withScaleDown stores for a shrinking pool.
+func (s Subject) isScaleDownRecordedIn(stored Entry) bool {
+	if size, readable := s.lowerSize(); readable {
+		return stored.ScaleDownTo != nil && *stored.ScaleDownTo == size
 	}
-	return s.Mismatch(e, false) != ""
+	return stored.hasSource(s.unreadableSizeSource())
+}
+
+// IsObsolete reports whether a stored approval is for another state of the pool, and can be removed from git.
+func IsObsolete(stored Entry, current Subject) bool {
+	// Once a scale-down is merged, later changes no longer shrink the pool, so its action is the default,
+	// Replace. But the cluster may still wait for the approval's time window. Ignore that difference, so
+	// that the approval stays until the pool's manifests are edited.
+	if stored.Action == ScaleDown && current.Action == Replace {
+		current.Action = ScaleDown
+	}
+	const insideCluster = false
+	return current.Mismatch(stored, insideCluster) != ""
 }

@@ -1,0 +1,92 @@
+package approval
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// source returns what an approval stores about one manifest: one digest of all ordinary fields, and a
+// Reference for each secret field. Secret fields are kept apart because they look different inside the
+// cluster, where SOPS values are decrypted and ${VARIABLES} are substituted. The digest of the ordinary
+// fields still matches there.
+func (e *excerpt) source() Source {
+	s := Source{Object: e.id()}
+	for _, path := range slices.Sorted(maps.Keys(e.fields)) {
+		f := e.fields[path]
+		if !f.isSecret() {
+			continue
+		}
+		r := Reference{Field: path, Digest: hash(f.redacted)}
+		if f.beforeSubstitution != "" {
+			r.Template = hash(f.beforeSubstitution)
+		}
+		s.References = append(s.References, r)
+	}
+	s.Digest = e.digestWithout(s.References)
+	return s
+}
+
+func (e *excerpt) digestWithout(secretFields []Reference) string {
+	var parts []string
+	for _, path := range slices.Sorted(maps.Keys(e.fields)) {
+		if !slices.ContainsFunc(secretFields, func(r Reference) bool { return r.covers(path) }) {
+			parts = append(parts, path, e.fields[path].value)
+		}
+	}
+	return hash(parts...)
+}
+
+// covers reports whether path is the reference's field or below it, since a variable may expand to a
+// list or a map.
+func (r Reference) covers(path string) bool {
+	rest, found := strings.CutPrefix(path, r.Field)
+	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
+}
+
+// matches reports whether the manifest is as it was when an approval stored s.
+func (e *excerpt) matches(s Source, insideCluster bool) bool {
+	for _, r := range s.References {
+		if !e.matchesSecretField(r, insideCluster) {
+			return false
+		}
+	}
+	return e.digestWithout(s.References) == s.Digest
+}
+
+func (e *excerpt) matchesSecretField(stored Reference, insideCluster bool) bool {
+	f := e.fields[stored.Field]
+	if hash(f.redacted) == stored.Digest {
+		return true
+	}
+	if !insideCluster {
+		return false
+	}
+
+	// Template is the digest of the text with its variables. A secret field without any was encrypted.
+	wasEncrypted := stored.Template == ""
+	isDecrypted := wasEncrypted && !f.isSecret()
+	sameBeforeSubstitution := hash(f.beforeSubstitution) == stored.Template
+	return isDecrypted || sameBeforeSubstitution || e.expandsToCollection(stored)
+}
+
+// expandsToCollection reports whether the variable of a reference expanded to a list or a map.
+func (e *excerpt) expandsToCollection(r Reference) bool {
+	_, scalar := e.fields[r.Field]
+	return !scalar && slices.ContainsFunc(e.object.Placeholders, func(p model.Placeholder) bool { return hash(p.Text) == r.Template })
+}
+
+// hash is the first 128 bits of a SHA-256 over an unambiguous encoding of the parts.
+func hash(parts ...string) string {
+	var b []byte
+	for _, p := range parts {
+		b = append(append(strconv.AppendInt(b, int64(len(p)), 10), ':'), p...)
+	}
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:16])
+}
