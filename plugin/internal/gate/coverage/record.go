@@ -49,11 +49,11 @@ type GapExtent int
 
 // The extents.
 const (
-	// Subject is for a subject that the check could not see.
+	// Subject means that one of the things to examine, such as a module, could not be seen.
 	Subject GapExtent = iota
-	// Part is for a part of the input that could not be read. The answer holds for the rest.
+	// Part means that some input, such as one file, could not be read. The answer holds for the rest.
 	Part
-	// Whole is for missing evidence that any part of the answer may depend on.
+	// Whole means that evidence is missing on which any part of the answer may depend.
 	Whole
 )
 
@@ -67,8 +67,9 @@ func Missed(notes ...model.NotEvaluated) Result { return Result{Gaps: NewGaps(Su
 
 // FoundNoSubject reports whether the check has neither examined a subject nor said why it could not.
 func (r Result) FoundNoSubject() bool {
-	saysWhy := func(g Gap) bool { return g.extent != Part }
-	return r.state() == notExamined && !slices.ContainsFunc(r.Gaps, saysWhy)
+	// One unreadable file does not explain why the rest of the input had nothing to examine.
+	explainsAbsence := func(g Gap) bool { return g.extent == Subject || g.extent == Whole }
+	return r.state() == notExamined && !slices.ContainsFunc(r.Gaps, explainsAbsence)
 }
 
 // state says how much a check examined.
@@ -116,14 +117,6 @@ func (r Record) Notes() []model.NotEvaluated {
 	return lists.Map(lists.FlatMap(r, Entry.gaps), func(g Gap) model.NotEvaluated { return g.note })
 }
 
-// AddTo stores the record in a report, and adds its notes to result, which belongs to that report. The
-// exit code and a stored report then reflect everything that the verdict does.
-func (r Record) AddTo(report Report, result *model.Result) {
-	result.NotEvaluated = append(result.NotEvaluated, r.Notes()...)
-	stored := report.record()
-	*stored = append(*stored, r...)
-}
-
 func (r Record) find(check Check) (entry Entry, requested bool) {
 	for _, e := range r {
 		if e.Check == check {
@@ -154,7 +147,8 @@ func (r Record) Without(check Check) Record {
 	return lists.Filter(r, func(e Entry) bool { return e.Check != check })
 }
 
-// Caveat is the part of a verdict that names the checks which are not complete. It quotes no input.
+// Caveat returns a clause for the report's summary line, such as "drains were not evaluated; some manifests
+// were not evaluated". It is empty if all checks are complete, and quotes no input.
 func (r Record) Caveat() string {
 	var parts []string
 	if names := r.names(notExamined); names != "" {
@@ -180,14 +174,3 @@ func (r Record) names(wanted state) string {
 	}
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
-
-// Holder is embedded in a report to store its Record. It exports nothing, since reports are public API.
-type Holder struct{ held Record }
-
-func (h *Holder) record() *Record { return &h.held }
-
-// Report is a document that embeds a Holder.
-type Report interface{ record() *Record }
-
-// Of returns the entries that were added to a report.
-func Of(report Report) Record { return *report.record() }

@@ -24,7 +24,8 @@ func (r Routine) NeedCluster() int {
 	return count
 }
 
-// Fold separates the routine notes from those to show in full.
+// Fold separates the notes that a report shows in full from the routine ones, which it only counts. That the
+// running version of a control plane is unknown, for example, is routine in a check without a cluster.
 func Fold(notes []model.NotEvaluated, pools []predict.Change) (shown []model.NotEvaluated, routine Routine) {
 	// Any note about a NodePool with an unknown verdict may explain that verdict, so it is shown.
 	unknown := map[model.ObjectRef]bool{}
@@ -61,8 +62,8 @@ func urgencyOf(n model.NotEvaluated) urgency {
 
 func diagnosesNodePool(rule string) bool { return strings.HasPrefix(rule, "nodepool/") }
 
-// NotInFindings drops the notes that a finding of the gate repeats. A note has no position, so one about
-// a file begins with the formatted position.
+// NotInFindings drops the notes whose text a finding has too, in its RepeatedNote, so that a report does not say
+// it twice. Such a note names the finding's object, or no object, or begins with the finding's file and line.
 func NotInFindings(notes []model.NotEvaluated, findings []*model.Finding, formatPosition func(model.Position) string) []model.NotEvaluated {
 	type noteKey struct {
 		object  model.ObjectRef

@@ -17,7 +17,7 @@ import (
 //
 //	When writing  WithArguments copies just those flags, an excerpt, into an annotation.
 //	When reading  An unchanged patch has the checksum of the base's, and is restored from there.
-//	              For a new or edited one, restoreArguments puts the excerpt in its place.
+//	              For a new or edited one, restoreComponentFlags puts the excerpt in its place.
 //	              Without an excerpt, the report says that the flags were not checked.
 
 // WithArguments annotates an object with the excerpts of its patches, unless they hold a secret.
@@ -42,9 +42,9 @@ func fieldsOf(o *model.Object) func(path ...string) any {
 
 func isChecksum(text string) bool { return strings.HasPrefix(text, format.ChecksumPrefix) }
 
-// restoreArguments replaces the checksums that restoreChecksums has left by their excerpts. It reads
+// restoreComponentFlags replaces the checksums that restoreChecksums has left by their excerpts. It reads
 // those from input, which still has the snapshot's annotations.
-func (s *Opened) restoreArguments(input, base *model.Snapshot) {
+func (s *Opened) restoreComponentFlags(input, base *model.Snapshot) {
 	var restored []*model.Object
 	for _, o := range s.Objects.All() {
 		if !o.Mentions(format.ChecksumPrefix) {
@@ -52,7 +52,7 @@ func (s *Opened) restoreArguments(input, base *model.Snapshot) {
 		}
 		if stored, found := input.Get(o.GroupKind(), o.Namespace, o.Name); found {
 			excerpts, _ := stored.Annotation(format.ArgumentsAnnotation)
-			o = withExcerpts(o, excerpts, checksumsInBase(o, base))
+			o = withStoredFlags(o, excerpts, checksumsInBase(o, base))
 			restored = append(restored, o)
 		}
 
@@ -86,7 +86,7 @@ func checksumsInBase(o *model.Object, base *model.Snapshot) map[string]string {
 	return checksums
 }
 
-func withExcerpts(o *model.Object, annotation string, inBase map[string]string) *model.Object {
+func withStoredFlags(o *model.Object, annotation string, inBase map[string]string) *model.Object {
 	var excerpts map[string][]json.RawMessage
 	if json.Unmarshal([]byte(annotation), &excerpts) != nil {
 		return o

@@ -24,59 +24,93 @@ type Opened struct {
 	// Unproven are the assumptions that a gate must not accept.
 	Unproven []model.Problem
 
-	// lacksFields is set if an object lacks fields that the base could not supply.
-	lacksFields bool
+	// hasPartialObjects is set if an object lacks fields that the base could not supply.
+	hasPartialObjects bool
 }
 
 // snapshotFileName ends the file name of a snapshot ConfigMap's data, mounted or not.
 var snapshotFileName = regexp.MustCompile(`(^|[/\\:])desired-\d+\.yaml$`)
 
-// Open prepares an input for a comparison with the base, which may be nil. Ordinary
+// Open prepares the desired objects for a comparison with the base, which may be nil. A snapshot has a
+// checksum where the base has a script, so without this, every script would look edited. Ordinary
 // manifests pass through unchanged.
 func Open(input, base *model.Snapshot) (*Opened, error) {
 	out := &Opened{Base: base}
 	if base == nil {
 		base = model.NewBuilder().Snapshot()
 	}
+	// A large snapshot is split over several ConfigMaps.
 	if err := format.RequireAllParts(input.Every()); err != nil {
 		return nil, err
 	}
-	var stripped, unversioned []*model.Object
+
+	var withoutAnnotations, undeclared []*model.Object
 	for _, o := range input.All() {
-		version, hasVersionAnnotation := o.Annotation(format.VersionAnnotation)
-		if hasVersionAnnotation && version != format.Version && version != format.Unversioned {
-			return nil, fmt.Errorf("%s: snapshot format %q is not supported: upgrade rollout-pin, or run snapshot again with this version", o.Origin.File, version)
+		stored, err := storedFormatOf(o)
+		if err != nil {
+			return nil, err
 		}
-		if hasVersionAnnotation {
-			o = format.WithoutMarkers(o)
-			stripped = append(stripped, o)
+		if hasFormatVersion(o) {
+			o = format.WithoutMarkers(o) // the snapshot's own annotations would look like edits
+			withoutAnnotations = append(withoutAnnotations, o)
 		}
-		if version == format.Unversioned || !hasVersionAnnotation && isInSnapshotFile(o) {
-			unversioned = append(unversioned, o)
+		if stored == undeclaredFormat {
+			undeclared = append(undeclared, o)
 		}
 	}
-	out.Objects = input.With(stripped...)
-	if len(unversioned) > 0 && format.IsV1(unversioned) {
-		out.fillFormat1(unversioned, base)
+	out.Objects = input.With(withoutAnnotations...)
+
+	if len(undeclared) > 0 && format.IsV1(undeclared) {
+		out.fillOldFormatFromBase(undeclared, base)
 	}
 	out.restoreChecksums(base)
-	out.restoreArguments(input, base)
+	// The remaining checksums are of new or edited text. The kubelet and control plane flags in that text
+	// are stored in an annotation, which only input still has.
+	out.restoreComponentFlags(input, base)
 	return out, nil
+}
+
+// storedFormat says how an object was stored.
+type storedFormat int
+
+const (
+	plainManifest storedFormat = iota
+	// currentFormat has whole specs, and declares its version in an annotation.
+	currentFormat
+	// undeclaredFormat is a snapshot of a release that wrote no version. Only its content shows whether it
+	// is in format 1, which kept just a few fields of each spec.
+	undeclaredFormat
+)
+
+func storedFormatOf(o *model.Object) (storedFormat, error) {
+	version, annotated := o.Annotation(format.VersionAnnotation)
+	switch {
+	case !annotated && isInSnapshotFile(o):
+		return undeclaredFormat, nil
+	case !annotated:
+		return plainManifest, nil
+	case version == format.Unversioned: // our parser gives this to the items of a List without a version
+		return undeclaredFormat, nil
+	case version == format.Version:
+		return currentFormat, nil
+	}
+	return plainManifest, fmt.Errorf("%s: snapshot format %q is not supported: upgrade rollout-pin, or run snapshot again with this version", o.Origin.File, version)
 }
 
 // IsFalseRefusal reports whether a finding may be caused only by the fields that a snapshot lacks.
 // Admission validates whole objects, and a Cluster together with its class.
 func (s *Opened) IsFalseRefusal(f model.Finding) bool {
-	return s.lacksFields && strings.HasPrefix(f.Rule, "admission/")
+	return s.hasPartialObjects && strings.HasPrefix(f.Rule, "admission/")
 }
 
-// fillFormat1 completes the objects of a snapshot in the oldest format with the fields of the base.
-func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
+// fillOldFormatFromBase takes the fields that format 1 dropped from the base, so that they do not look
+// removed. An edit of those fields is then invisible, which the result reports.
+func (s *Opened) fillOldFormatFromBase(objects []*model.Object, base *model.Snapshot) {
 	filledFromBase := false
 	for i, o := range objects {
 		old, ok := base.Get(o.GroupKind(), o.Namespace, o.Name)
 		if !ok || old.APIVersion != o.APIVersion {
-			s.lacksFields = s.lacksFields || !format.WholeInV1(o)
+			s.hasPartialObjects = s.hasPartialObjects || !format.WholeInV1(o)
 			continue
 		}
 		whole, filled := format.FillV1(o, old)
@@ -90,7 +124,7 @@ func (s *Opened) fillFormat1(objects []*model.Object, base *model.Snapshot) {
 		How:     "run snapshot again with this version",
 	}
 	s.NotEvaluated = append(s.NotEvaluated, note)
-	if filledFromBase || s.lacksFields {
+	if filledFromBase || s.hasPartialObjects {
 		s.Unproven = append(s.Unproven, model.Problem{Position: objects[0].Origin.At(1, 1), Evidence: note.ID, Message: note.Because, How: note.How})
 	}
 }
@@ -107,7 +141,8 @@ func hasFormatVersion(o *model.Object) bool {
 	return marked
 }
 
-// restoreChecksums replaces each checksum by the value of the other side that matches it.
+// restoreChecksums replaces each checksum by the base's text of that field, if the text has this checksum.
+// If the base is a snapshot too, it is restored from the input in the same way.
 func (s *Opened) restoreChecksums(base *model.Snapshot) {
 	var matched []*model.ObjectRef
 	s.Objects, matched = desired.RestoreMatching(s.Objects, base)

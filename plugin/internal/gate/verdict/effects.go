@@ -9,16 +9,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A pool of Cluster API lists only the edits that roll it, in Because. A NodePool lists the effect of
-// every edit, and its Because has the edits of the one effect that decides the verdict.
+// A change may do several things to a HyperShift NodePool, such as give it a new release, which replaces its
+// nodes, and scale it, which does not. The verdict publishes that in four fields, which this file keeps in step:
+//
+//	Effects  one for each such thing, with the edited fields; IsCause marks the one that decides the verdict
+//	Reasons  the sentence of each effect, in the same order
+//	Cause    the sentence of the deciding effect
+//	Because  the edited fields of the deciding effect; a pool of Cluster API has only these
 
-// effectsOf returns an effect for each reason of a NodePool. A program that builds its own report sets
-// only the reasons.
-func effectsOf(n predict.Change) []wording.Effect {
-	if len(n.Effects) == len(n.Reasons) {
-		return n.Effects
+// effectsOf returns the Effects of a NodePool. A user of the Go API may have set only Reasons, from which
+// they are then derived.
+func effectsOf(nodePool predict.Change) []wording.Effect {
+	if len(nodePool.Effects) == len(nodePool.Reasons) {
+		return nodePool.Effects
 	}
-	return lists.Map(n.Reasons, func(reason string) wording.Effect { return wording.Effect{Text: reason, IsCause: reason == n.Cause} })
+	return lists.Map(nodePool.Reasons, func(reason string) wording.Effect {
+		return wording.Effect{Text: reason, IsCause: reason == nodePool.Cause}
+	})
 }
 
 func decidingEdits(effects []wording.Effect) []rollout.Cause {
@@ -38,30 +45,33 @@ func toEdit(c rollout.Cause) wording.Edit {
 	return wording.Edit{Path: c.Path, From: c.From, To: c.To, Position: c.Position}
 }
 
-// recordReason adds the reason of a revision to the effects of a NodePool.
-func (p Pool) recordReason(to Revision) {
-	n := p.nodePool
-	added := wording.Effect{Text: to.Reason.String(), Edits: lists.Map(to.Edits, toEdit), IsCause: !to.Additional || p.Rolls == rollout.No}
-	effects := slices.Clone(n.Effects)
+// recordReason adds an effect for a later correction of the verdict. A reason that overrides the earlier ones
+// comes first, and decides. An Additional one, such as an upgrade of the operator, comes last, and decides
+// only if the pool would not roll otherwise.
+func (p Pool) recordReason(revision Revision) {
+	nodePool := p.nodePool
+	added := wording.Effect{Text: revision.Reason.String(), Edits: lists.Map(revision.Edits, toEdit), IsCause: !revision.Additional || p.Rolls == rollout.No}
+	effects := slices.Clone(nodePool.Effects)
 	if added.IsCause {
-		n.Cause, n.CauseKey = to.Reason.String(), to.Reason.Key()
+		nodePool.Cause, nodePool.CauseKey = revision.Reason.String(), revision.Reason.Key()
 		for i := range effects {
 			effects[i].IsCause = false
 		}
 	}
 
-	if to.Additional {
+	if revision.Additional {
 		effects = append(effects, added)
-		n.Forecast = nil // the forecast covers only the reasons of the rules
+		nodePool.Forecast = nil // it was computed without this reason
 	} else {
 		effects = slices.Insert(effects, 0, added)
-		n.Field = ""
+		nodePool.Field = "" // it was the field of the overridden cause
 	}
-	n.Effects = effects
-	n.Reasons = lists.Map(effects, wording.Effect.String)
+	nodePool.Effects = effects
+	nodePool.Reasons = lists.Map(effects, wording.Effect.String)
 }
 
-// Locate gives the pool's edits better positions. locate returns the Because of a verdict with those positions.
+// Locate corrects the file and line of each edited field. locate returns a corrected copy of Because, so for
+// a NodePool it is called once for each effect.
 func (p Pool) Locate(locate func(*rollout.Rollout) []rollout.Cause) {
 	if !p.IsNodePool() {
 		p.Because = locate(p.Rollout)
@@ -70,9 +80,9 @@ func (p Pool) Locate(locate func(*rollout.Rollout) []rollout.Cause) {
 
 	effects := slices.Clone(p.nodePool.Effects)
 	for i, e := range effects {
-		alone := *p.Rollout
-		alone.Because = lists.Map(e.Edits, toCause)
-		effects[i].Edits = lists.Map(locate(&alone), toEdit)
+		withOneEffect := *p.Rollout
+		withOneEffect.Because = lists.Map(e.Edits, toCause)
+		effects[i].Edits = lists.Map(locate(&withOneEffect), toEdit)
 	}
 	p.nodePool.Effects = effects
 	p.Because = decidingEdits(effects)
@@ -80,14 +90,14 @@ func (p Pool) Locate(locate func(*rollout.Rollout) []rollout.Cause) {
 
 // RewriteReasons writes those sentences of a NodePool again that show values. A report calls it once it
 // has hidden the secrets among the values.
-func RewriteReasons(n *predict.Change) {
-	for i, e := range effectsOf(*n) {
+func RewriteReasons(nodePool *predict.Change) {
+	for i, e := range effectsOf(*nodePool) {
 		if !e.ListsEdits {
 			continue
 		}
-		n.Reasons[i] = e.String()
+		nodePool.Reasons[i] = e.String()
 		if e.IsCause {
-			n.Cause = n.Reasons[i]
+			nodePool.Cause = nodePool.Reasons[i]
 		}
 	}
 }

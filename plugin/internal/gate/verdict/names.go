@@ -25,7 +25,7 @@ func DefinitionOf(r *rollout.Rollout) model.Reference {
 	switch {
 	case r.Kind == manifest.NodePool.Kind:
 		return model.Reference{GroupKind: manifest.NodePool, Namespace: r.Namespace, Name: r.Name}
-	case r.Group == "":
+	case isInTopology(r):
 		return ClusterOf(r)
 	}
 	return model.Reference{GroupKind: model.GroupKind{Group: r.Group, Kind: r.Kind}, Namespace: r.Namespace, Name: r.Name}
@@ -64,4 +64,6 @@ func ShortName(r *rollout.Rollout) string {
 	return r.Namespace + "/" + r.Name
 }
 
+// isInTopology reports whether a pool is written as an entry of a Cluster's spec.topology. Its verdict then
+// has no API group, and Pool is the entry's name. That of a NodePool has no group either.
 func isInTopology(r *rollout.Rollout) bool { return r.Group == "" && r.Kind != manifest.NodePool.Kind }

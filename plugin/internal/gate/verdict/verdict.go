@@ -17,7 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Pool is the verdict about one control plane, pool or NodePool.
+// Pool says whether a change replaces the machines of one pool. The rules and the JSON report have two types
+// for that: rollout.Rollout for Cluster API, and predict.Change for HyperShift. Join converts both to a Pool,
+// so that the gate handles them alike, and Split converts them back.
 type Pool struct {
 	*rollout.Rollout
 	// nodePool has what only the report of a NodePool shows. It is nil for other pools.
@@ -27,20 +29,20 @@ type Pool struct {
 // Of wraps the verdict about a pool of Cluster API, which Revise then changes in place.
 func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 
-// OfNodePool converts the verdict about a NodePool. The first side that has the NodePool
-// supplies its HostedCluster and its autoscaling maximum; a side may be nil.
-func OfNodePool(n predict.Change, sides ...*model.Snapshot) Pool {
+// OfNodePool converts the verdict about a NodePool. It reads the name of the HostedCluster and the
+// autoscaling maximum from the first snapshot that has the NodePool. A snapshot may be nil.
+func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 	n.Effects = effectsOf(n)
 	r := &rollout.Rollout{
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}
-	for _, side := range sides {
-		if side == nil {
+	for _, snapshot := range snapshots {
+		if snapshot == nil {
 			continue
 		}
-		if o, ok := side.Get(manifest.NodePool, n.Namespace, n.Name); ok {
+		if o, ok := snapshot.Get(manifest.NodePool, n.Namespace, n.Name); ok {
 			r.Cluster = o.Find("spec", "clusterName").Text()
 			r.Most = poolspec.SizeOf(o).AutoscalerMaximum()
 			break
@@ -81,32 +83,37 @@ type Revision struct {
 
 // Revise changes the answer. It ignores a revision that would let a known rollout pass: only
 // an unknown answer can become "no".
-func (p Pool) Revise(to Revision) {
-	if to.Rolls == rollout.No && p.Rolls != rollout.Unknown {
+func (p Pool) Revise(revision Revision) {
+	if revision.Rolls == rollout.No && p.Rolls != rollout.Unknown {
 		return
 	}
-	if p.nodePool != nil && to.Rolls != rollout.No {
-		p.recordReason(to)
+	if p.nodePool != nil && revision.Rolls != rollout.No {
+		p.recordReason(revision)
 	}
-	p.Rolls = to.Rolls
-	p.How = to.How
-	if to.Rolls == rollout.Yes && to.How == rollout.Deleted {
-		p.Why, p.WhyKey = to.Reason.String(), to.Reason.Key()
-		p.Field = ""
-		p.UnderWay = false
-		p.Due = time.Time{}
-		p.Stuck = false
+	p.Rolls = revision.Rolls
+	p.How = revision.How
+	if revision.Rolls == rollout.Yes && revision.How == rollout.Deleted {
+		p.explainAsDeletion(revision.Reason)
 	}
 }
 
+// explainAsDeletion replaces the cause of a rollout, and clears its progress, which a deleted pool does not have.
+func (p Pool) explainAsDeletion(reason wording.Reason) {
+	p.Why, p.WhyKey = reason.String(), reason.Key()
+	p.Field = ""
+	p.UnderWay = false
+	p.Due = time.Time{}
+	p.Stuck = false
+}
+
 // Join lists the verdicts of the rules in one form, NodePools last.
-func Join(rollouts []rollout.Rollout, nodePools []predict.Change, sides ...*model.Snapshot) []Pool {
+func Join(rollouts []rollout.Rollout, nodePools []predict.Change, snapshots ...*model.Snapshot) []Pool {
 	out := make([]Pool, 0, len(rollouts)+len(nodePools))
 	for i := range rollouts {
 		out = append(out, Of(&rollouts[i]))
 	}
 	for _, n := range nodePools {
-		out = append(out, OfNodePool(n, sides...))
+		out = append(out, OfNodePool(n, snapshots...))
 	}
 	return out
 }
