@@ -34,16 +34,16 @@ func TestFieldStates(t *testing.T) {
 	}{
 		"the old value":                   {"a: 1", "a: 2", "a: 1", "f:a: {}", hasOldValue},
 		"the new value":                   {"a: 1", "a: 2", "a: 2, b: default", "f:a: {}", hasNewValue},
-		"a third value":                   {"a: 1", "a: 2", "a: 3", "f:a: {}", hasOtherValue},
+		"a third value":                   {"a: 1", "a: 2", "a: 3", "f:a: {}", hasThirdValue},
 		"a version that a webhook spells": {"a: 1.31.1", "a: 1.31.2", "a: v1.31.1", "f:a: {}", hasOldValue},
 		"a duration that Go spells":       {"a: 10m", "a: 20m", "a: 10m0s", "f:a: {}", hasOldValue},
 		"a quantity":                      {"a: 2048Mi", "a: 4096Mi", "a: 4Gi", "f:a: {}", hasNewValue},
 		"versions that look like numbers": {`a: "1.3"`, `a: "1.30"`, `a: "1.3"`, "f:a: {}", hasOldValue},
 		"an added field is absent":        {"b: 1", "b: 1, a: 0", "b: 1", "f:b: {}", hasOldValue},
 		"it has its default":              {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:b: {}", hasOldValue},
-		"it has a later value":            {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:a: {}", hasOtherValue},
+		"it has a later value":            {"b: 1", "b: 1, a: 2", "b: 1, a: 7", "f:a: {}", hasThirdValue},
 		"a removed field is still there":  {"b: 1, a: 2", "b: 1", "b: 1, a: 2", "f:a: {}", hasOldValue},
-		"it has an earlier value":         {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:a: {}", hasOtherValue},
+		"it has an earlier value":         {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:a: {}", hasThirdValue},
 		"it has its default again":        {"b: 1, a: 2", "b: 1", "b: 1, a: 7", "f:b: {}", hasNewValue},
 		"either, in an atomic list":       {"v: [{name: a, b: 2}]", "v: [{name: a}]", "v: [{name: a, b: 7}]", "f:v: {}", maybeDefault},
 		"it is gone":                      {"b: 1, a: 2", "b: 1", "b: 1", "f:b: {}", hasNewValue},
@@ -104,7 +104,7 @@ func TestFieldsThatCount(t *testing.T) {
 
 func TestAHiddenChangeToWhichNoPoolReacts(t *testing.T) {
 	pool := object(t, `{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: web, namespace: prod}}`)
-	f := NewFollower(&Plan{Pools: []*Pool{{Definition: pool.Reference(), Kind: pool.Kind, notComparable: true}}}, History{})
+	f := NewFollower(&Plan{Pools: []*Pool{{Definition: pool.Reference(), Kind: pool.Kind, arrivalUnobservable: true}}}, History{})
 	in := Input{Snapshot: model.NewBuilder().Snapshot().With(pool), Now: time.Unix(0, 0), Pools: []propagation.Pool{{Object: pool}}}
 	in.Fetch = func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
 		return model.NewBuilder().Snapshot(), nil

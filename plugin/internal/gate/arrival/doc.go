@@ -11,7 +11,7 @@
 //
 // # Behind or ahead
 //
-// A field has its old value, its new one, or neither (compare.go). An edit has arrived when all
+// A field has its old value, its new one, or neither (field_state.go). An edit has arrived when all
 // have the new one. An added object has arrived once it exists, as webhooks rewrite its fields.
 // If it is older than the commit, it needs the new values or another write of the delivery tool.
 //
@@ -26,7 +26,7 @@
 // push only where kubectl also applies the object.
 //
 // A tool that lags applies earlier commits after the date of the change, so each sign is checked
-// against the history (history.go). It does not count:
+// against the history (backlog.go). It does not count:
 //
 //   - if an earlier commit has the values. That is overruled if a later commit restores them and the
 //     tool wrote them clockSkew after its date, or at any time after it once the cluster is past

@@ -18,7 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// edit is what a change does to one object, limited to the fields that can be compared with the cluster.
+// edit is what a commit does to one object, such as giving a MachineDeployment another version. The wait
+// command polls the live object until these fields have their new values.
 type edit struct {
 	ref model.Reference
 	// version is the API version in which the object is best read.
@@ -30,7 +31,8 @@ type edit struct {
 	refused bool
 }
 
-// newEdit returns the edit for what a sync does to one object, or nil if nothing of it can be compared.
+// newEdit compares an object's manifest before the commit (Old) with that after it (Desired). It returns nil
+// if the cluster could show none of the differences.
 func newEdit(o *apply.Outcome, schemas *crd.Catalog) *edit {
 	if o == nil || !o.Changes() || len(o.Desired) == 0 {
 		return nil
@@ -58,16 +60,16 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	}
 
 	var fields []field
-	ignoresSize := o.IgnoresSize()
+	toolIgnoresReplicas := o.IgnoresSize()
 	for _, f := range changedFields(old, changed) {
-		newIsHidden := isHiddenValue(o.RenderedInHead, o.Desired[0], f.new)
-		if newIsHidden || isHiddenValue(o.RenderedInHead, o.Desired[0], f.old) && isUnset(f.new) {
+		newUnreadable := isUnreadableValue(o.RenderedInHead, o.Desired[0], f.new)
+		// In the new manifest, an unreadable value may supply the field that seems to be removed.
+		mayNotBeRemoved := isUnset(f.new) && isUnreadableValue(o.RenderedInHead, o.Desired[0], f.old)
+		replicasMayDrift := f.isReplicas() && (toolIgnoresReplicas || f.isAutoscaledIn(changed))
+		if newUnreadable || mayNotBeRemoved || replicasMayDrift {
 			continue
 		}
-		if f.isReplicas() && (ignoresSize || f.isAutoscaledIn(changed)) {
-			continue
-		}
-		f.oldHidden = f.old.Exists() && isHiddenValue(o.RenderedInBase, o.Old[0], f.old)
+		f.oldUnreadable = f.old.Exists() && isUnreadableValue(o.RenderedInBase, o.Old[0], f.old)
 		fields = append(fields, f)
 	}
 	return fields
@@ -131,16 +133,17 @@ func toV1Beta2(o *model.Object) *model.Object {
 	return model.NewObject(&node, o.Origin)
 }
 
-// isHiddenValue reports whether v is, or contains, a placeholder for a value that cannot be read.
-func isHiddenValue(members []target.DeliveredObject, o *model.Object, v model.Value) bool {
+// isUnreadableValue reports whether git does not show all of the value at v's path, as when a chart computes
+// it from encrypted values. rendered has the object as each chart or Kustomization produced it.
+func isUnreadableValue(rendered []target.DeliveredObject, o *model.Object, v model.Value) bool {
 	if !v.Exists() {
 		return false
 	}
-	keys := manifest.SplitPath(v.Path())
-	for _, m := range members {
-		for _, opaque := range m.Opaque {
-			other := manifest.SplitPath(opaque.Field)
-			if n := min(len(keys), len(other)); !opaque.Guard && slices.Equal(keys[:n], other[:n]) {
+	path := manifest.SplitPath(v.Path())
+	for _, object := range rendered {
+		for _, unreadable := range object.Opaque {
+			isFieldValue := !unreadable.Guard // a guard only decides whether the object exists
+			if isFieldValue && pathsOverlap(path, manifest.SplitPath(unreadable.Field)) {
 				return true
 			}
 		}
@@ -148,57 +151,8 @@ func isHiddenValue(members []target.DeliveredObject, o *model.Object, v model.Va
 	return crd.HasUnknownValue(o, v.Path()) || poolspec.IsUnknownText(v.Text())
 }
 
-func (f field) name() string { return f.path[len(f.path)-1].Name }
-
-// splitAtTopologyEntry splits the field's path into that of its pool's entry in a topology, and the
-// rest. Outside of such an entry, entryPath is nil, and rest is relative to spec.
-func (f field) splitAtTopologyEntry() (entryPath diff.Path, rest string) {
-	text := f.path.String()
-	for _, prefix := range []struct {
-		text  string
-		steps int // up to the entry, as in spec.topology.workers.machineDeployments[0]
-	}{{"spec.topology.workers.", 5}, {"spec.topology.controlPlane.", 3}} {
-		if strings.HasPrefix(text, prefix.text) && len(f.path) > prefix.steps {
-			return f.path[:prefix.steps], f.path[prefix.steps:].String()
-		}
-	}
-	return nil, strings.TrimPrefix(text, "spec.")
-}
-
-func (f field) isReplicas() bool {
-	_, rest := f.splitAtTopologyEntry()
-	return rest == "replicas"
-}
-
-func (f field) isAutoscaledIn(o *model.Object) bool {
-	entryPath, _ := f.splitAtTopologyEntry()
-	return poolspec.SizeIn(entryPath.In(o.Value)).Autoscaled()
-}
-
-// scalesOrUpgrades reports whether the edit sets the size or the version of a pool. That is worth
-// waiting for even if it is no rollout, as for a deferred or empty pool, or a hosted control plane.
-func (e *edit) scalesOrUpgrades(p *Pool) bool {
-	if e == nil {
-		return false
-	}
-	for _, f := range e.fields {
-		entryPath, rest := f.splitAtTopologyEntry()
-		switch {
-		case entryPath != nil && !p.hasEntryAt(entryPath): // a field of another pool
-		case rest == "replicas", strings.HasPrefix(rest, "autoScaling."):
-			return true
-		case rest == "version", rest == "topology.version", rest == "template.spec.version":
-			return true
-		}
-	}
-	return false
-}
-
-func (p *Pool) hasEntryAt(entryPath diff.Path) bool {
-	last := entryPath[len(entryPath)-1]
-	if p.Entry == "" {
-		return last.Name == "controlPlane"
-	}
-	list := entryPath[len(entryPath)-2].Name
-	return strings.EqualFold(list, p.Kind+"s") && (last.Kind == diff.ByIndex || last.Value == p.Entry)
+// pathsOverlap reports whether one path begins with the other.
+func pathsOverlap(a, b []string) bool {
+	n := min(len(a), len(b))
+	return slices.Equal(a[:n], b[:n])
 }

@@ -9,8 +9,8 @@ type editStatus int
 const (
 	awaited editStatus = iota
 	applied
-	// overtakenUnseen edits were never seen, because a later change had already been applied.
-	overtakenUnseen
+	// supersededBeforeSeen edits were never seen, because a later change had already been applied.
+	supersededBeforeSeen
 	// appliedThenChanged edits were applied, and have lost a new value since.
 	appliedThenChanged
 	// rolledBack edits were applied, and undone without a commit.

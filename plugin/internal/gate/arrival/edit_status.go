@@ -10,49 +10,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// needsComparing reports whether an edit is still compared with the cluster. An applied edit may yet be
-// undone. For a created object, that is checked only where it costs no extra request.
-func (p *poll) needsComparing(e *edit) bool {
-	progress := p.follower.progressOf(e)
-	if e.created {
-		return progress.status == awaited || isListedInSnapshot(e.ref.GroupKind) || p.differsFromFiles(e)
-	}
-	return progress.status != overtakenUnseen
-}
-
-// compareEdits fetches the edited objects, and updates the status and delay of each edit.
+// compareEdits compares each object that the commit edits with the cluster. It records in p.delays why an
+// edit is still waited for, and moves its status on:
+//
+//	awaited -> applied               Every edited field has its new value.
+//	awaited -> supersededBeforeSeen  The object already has the values of a later commit.
+//	applied -> appliedThenChanged    A later commit, a person or an autoscaler has replaced a new value.
+//	applied -> rolledBack            Earlier values are back, although no commit restores them.
 func (p *poll) compareEdits(ctx context.Context) error {
-	var toCompare []*edit
-	var refs []model.Reference
-	versions := map[model.GroupKind]string{}
-	for _, e := range p.follower.plan.edits() {
-		if !p.needsComparing(e) {
-			continue
-		}
-		toCompare = append(toCompare, e)
-		if !isListedInSnapshot(e.ref.GroupKind) {
-			refs = append(refs, e.ref)
-			versions[e.ref.GroupKind] = e.version
-		}
-	}
-	for _, pool := range p.follower.plan.Pools {
-		if pool.isNodeConfig() && p.follower.started.IsZero() {
-			refs = append(refs, pool.Definition) // its presence shows that this is the right cluster
-		}
-	}
-
+	edits := lists.Filter(p.follower.plan.edits(), p.needsComparing)
 	var err error
-	if p.fetched, err = p.input.Fetch(ctx, lists.Distinct(refs), versions); err != nil {
+	if p.fetched, err = p.fetchEditedObjects(ctx, edits); err != nil {
 		return err
 	}
-	if refused := p.fetched.Problems(); len(refused) > 0 {
-		return fmt.Errorf("%s: grant the role in gitops/rbac/wait.yaml", refused[0].Message)
-	}
 
-	for _, e := range toCompare {
+	for _, e := range edits {
 		err := p.compareEdit(ctx, e)
 		switch {
-		case errors.Is(err, errStatusPending):
+		case errors.Is(err, errStatusPending): // the next poll decides
 			p.delays[e] = notArrived(e.ref, "NotApplied", err.Error())
 		case errors.Is(err, ErrOutOfTime):
 			p.delays[e] = notArrived(e.ref, "NotApplied", "the change is not applied yet, as far as wait can tell: "+err.Error())
@@ -60,32 +35,14 @@ func (p *poll) compareEdits(ctx context.Context) error {
 			return err
 		}
 
-		if p.follower.progressOf(e).status == rolledBack {
+		progress := p.follower.progressOf(e)
+		if progress.status == rolledBack {
 			p.delays[e] = notArrived(e.ref, "RolledBack", "the change was rolled back")
-			p.result.RolledBack = append(p.result.RolledBack, displayName(e.ref)+": "+p.follower.progressOf(e).rollbackReason)
+			p.result.RolledBack = append(p.result.RolledBack, displayName(e.ref)+": "+progress.rollbackReason)
 		}
-		if p.differsFromFiles(e) {
-			p.result.Differences = append(p.result.Differences, displayName(e.ref)+" differs from its manifest in "+p.follower.progressOf(e).lastSeen.describeFields(hasOldValue, hasOtherValue))
+		if p.hasDriftToReport(e) {
+			p.result.Differences = append(p.result.Differences, displayName(e.ref)+" differs from its manifest in "+progress.lastSeen.describeFields(hasOldValue, hasThirdValue))
 		}
-	}
-	return nil
-}
-
-// differsFromFiles reports whether an object lacks values of its manifest. That is reported only for a
-// plan without a base, in which an object has arrived once it exists.
-func (p *poll) differsFromFiles(e *edit) bool {
-	return p.follower.plan.withoutBase && !p.follower.progressOf(e).lastSeen.allFields(hasNewValue)
-}
-
-func (p *poll) compareAbsent(ctx context.Context, e *edit) error {
-	progress := p.follower.progressOf(e)
-	if e.created && progress.status == applied {
-		if err := p.compareVanished(ctx, e); err != nil {
-			return err
-		}
-	}
-	if progress.status == awaited {
-		p.delays[e] = notArrived(e.ref, "NotCreated", "it does not exist yet")
 	}
 	return nil
 }
@@ -93,10 +50,10 @@ func (p *poll) compareAbsent(ctx context.Context, e *edit) error {
 func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 	live := p.find(e.ref)
 	if live == nil {
-		return p.compareAbsent(ctx, e)
+		return p.handleAbsentObject(ctx, e)
 	}
-	if e.created && p.follower.progressOf(e).status == applied && !p.follower.plan.withoutBase {
-		return nil
+	if e.created && p.follower.progressOf(e).status == applied && !p.follower.plan.lacksBaseRevision {
+		return nil // controllers may rewrite a new object, so it only has to go on existing
 	}
 
 	if converted := normalized(live, p.follower.schemas); converted != nil {
@@ -109,21 +66,76 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 
 	progress := p.follower.progressOf(e)
 	seenBefore := progress.seen
-	progress.observe(current, p.follower.history.Head.Time)
+	progress.observe(current, p.commitTime()) // sets the status applied, if all values are new
 
 	switch {
 	case current.allFields(hasNewValue):
-		if !seenBefore && current.unchangedSince(p.follower.history.Head.Time.Add(-clockSkew)) {
+		if !seenBefore && current.hadValuesBefore(p.commitTime()) {
 			p.note("%s already had the new value of %s before the commit, so wait cannot see the sync and waits only for healthy pools", displayName(e.ref), current.describeFields(hasNewValue))
 		}
 	case e.created:
-		p.compareCreated(current)
-	case progress.status != awaited:
-		return p.compareLostValues(ctx, current)
+		p.handleCreatedObject(current)
+	case progress.status != awaited: // an earlier poll saw all new values
+		return p.handleLostValues(ctx, current)
 	case current.allFields(hasOldValue):
-		return p.compareWithOldValues(ctx, current)
+		return p.handleOldValues(ctx, current)
 	default:
-		return p.compareMixedValues(ctx, current)
+		return p.handleMixedValues(ctx, current)
+	}
+	return nil
+}
+
+// needsComparing reports whether an edit is still compared with the cluster. An applied edit may yet be
+// undone. For a created object, that is checked only where it costs no extra request.
+func (p *poll) needsComparing(e *edit) bool {
+	progress := p.follower.progressOf(e)
+	if e.created {
+		return progress.status == awaited || isListedInSnapshot(e.ref.GroupKind) || p.hasDriftToReport(e)
+	}
+	return progress.status != supersededBeforeSeen
+}
+
+// fetchEditedObjects reads the objects that the poll has not listed already, such as templates and ConfigMaps.
+func (p *poll) fetchEditedObjects(ctx context.Context, edits []*edit) (*model.Snapshot, error) {
+	var refs []model.Reference
+	versions := map[model.GroupKind]string{}
+	for _, e := range edits {
+		if !isListedInSnapshot(e.ref.GroupKind) {
+			refs = append(refs, e.ref)
+			versions[e.ref.GroupKind] = e.version
+		}
+	}
+	for _, pool := range p.follower.plan.Pools {
+		if pool.standsForConfigMapUsers() && p.isFirst() {
+			refs = append(refs, pool.Definition) // the ConfigMap's presence shows that this is the right cluster
+		}
+	}
+
+	fetched, err := p.input.Fetch(ctx, lists.Distinct(refs), versions)
+	if err != nil {
+		return nil, err
+	}
+	if refused := fetched.Problems(); len(refused) > 0 {
+		return nil, fmt.Errorf("%s: grant the role in gitops/rbac/wait.yaml", refused[0].Message)
+	}
+	return fetched, nil
+}
+
+// hasDriftToReport is for a user who gave manifests, but no earlier revision of them. Every object then counts
+// as created, and has arrived once it exists. Values that differ are reported instead of awaited.
+func (p *poll) hasDriftToReport(e *edit) bool {
+	return p.follower.plan.lacksBaseRevision && !p.follower.progressOf(e).lastSeen.allFields(hasNewValue)
+}
+
+func (p *poll) handleAbsentObject(ctx context.Context, e *edit) error {
+	progress := p.follower.progressOf(e)
+	if e.created && progress.status == applied {
+		if err := p.handleVanishedObject(ctx, e); err != nil {
+			return err
+		}
+	}
+	if progress.status == awaited {
+		p.delays[e] = notArrived(e.ref, "NotCreated", "it does not exist yet")
 	}
 	return nil
 }
@@ -132,20 +144,20 @@ func (p *poll) note(format string, args ...any) {
 	p.result.Notes = append(p.result.Notes, fmt.Sprintf(format, args...))
 }
 
-// compareCreated handles a created object that lacks some of its values. Controllers and webhooks
+// handleCreatedObject handles a created object that lacks some of its values. Controllers and webhooks
 // rewrite fields of new objects, so it is awaited only if it existed before the commit.
-func (p *poll) compareCreated(current observation) {
+func (p *poll) handleCreatedObject(current observation) {
 	e := current.edit
 	progress := p.follower.progressOf(e)
-	if current.predates(p.follower.history.Head.Time) {
-		p.delays[e] = notArrived(e.ref, "NotApplied", "the object existed before the commit that adds its manifest, and still lacks the new value of "+current.describeFields(hasOldValue, hasOtherValue))
+	if current.notAppliedSince(p.commitTime()) {
+		p.delays[e] = notArrived(e.ref, "NotApplied", "the object existed before the commit that adds its manifest, and still lacks the new value of "+current.describeFields(hasOldValue, hasThirdValue))
 		return
 	}
 	progress.status = applied
 	progress.lastSeen = current
 }
 
-func (p *poll) compareWithOldValues(ctx context.Context, current observation) error {
+func (p *poll) handleOldValues(ctx context.Context, current observation) error {
 	revert, found, err := p.follower.revertOf(ctx, current)
 	if err != nil {
 		return err
@@ -159,8 +171,8 @@ func (p *poll) compareWithOldValues(ctx context.Context, current observation) er
 	return nil
 }
 
-// compareMixedValues handles an object that has neither all old nor all new values.
-func (p *poll) compareMixedValues(ctx context.Context, current observation) error {
+// handleMixedValues handles an object that has neither all old nor all new values.
+func (p *poll) handleMixedValues(ctx context.Context, current observation) error {
 	e := current.edit
 	progress := p.follower.progressOf(e)
 	position, err := p.follower.locate(ctx, current, progress.firstSeen)
@@ -168,9 +180,9 @@ func (p *poll) compareMixedValues(ctx context.Context, current observation) erro
 	case err != nil:
 		return err
 	case position.direction == ahead:
-		progress.status = overtakenUnseen
+		progress.status = supersededBeforeSeen
 		p.note("%s has %s, because a later change has overtaken this change (%s); wait now waits only for healthy pools", displayName(e.ref), current.describeDifference(), position.why)
-	case position.direction == undecided, current.anyField(hasOtherValue):
+	case position.direction == undecided, current.anyField(hasThirdValue):
 		p.delays[e] = notArrived(e.ref, "NotApplied", fmt.Sprintf("the change is not applied yet, as far as wait can tell: the object has %s, and %s", current.describeDifference(), position.why))
 	default:
 		p.delays[e] = notApplied(current)

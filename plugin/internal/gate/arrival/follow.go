@@ -3,7 +3,6 @@ package arrival
 import (
 	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -12,6 +11,82 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
+
+// Follower tracks over successive polls whether a commit has reached the cluster. Right after a push, Flux
+// or Argo CD has not synced yet, and every pool still looks healthy. So the wait command trusts a pool's
+// health only once the Follower reports no Delay for it.
+type Follower struct {
+	// plan has the pools that the commit concerns, each with the edited fields of its objects.
+	plan    *Plan
+	history History
+	schemas *crd.Catalog
+	// started is the time of the first poll, and zero during it.
+	started time.Time
+	// manifestsByCommit caches other commits, which are rendered to explain unexpected live values.
+	manifestsByCommit map[string]commitObjects
+
+	// edits and livePools have what earlier polls showed.
+	edits     map[*edit]*editProgress
+	livePools map[model.Reference]*poolProgress
+	// everSeen has the planned pools that existed in any poll.
+	everSeen map[*Pool]bool
+	// notAwaited has those that were absent in the first poll, and are not expected to appear.
+	notAwaited map[*Pool]bool
+}
+
+// NewFollower starts to follow a plan.
+func NewFollower(plan *Plan, history History) *Follower {
+	return &Follower{
+		plan:              plan,
+		history:           history,
+		schemas:           crd.NewCatalog(nil),
+		manifestsByCommit: map[string]commitObjects{},
+		edits:             map[*edit]*editProgress{},
+		everSeen:          map[*Pool]bool{},
+		notAwaited:        map[*Pool]bool{},
+		livePools:         map[model.Reference]*poolProgress{},
+	}
+}
+
+// Follow compares one poll of the cluster with the plan. The first poll also checks that this is the
+// right cluster, and whether the edits that `check` expected to be refused were refused.
+func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
+	p := &poll{follower: f, input: in, delays: map[*edit]propagation.Delay{}}
+	p.result = Result{Pools: map[model.Reference]PoolArrival{}, Absent: map[model.Reference]propagation.Delay{}}
+
+	if err := p.compareEdits(ctx); err != nil {
+		return Result{}, err
+	}
+
+	live := p.matchLivePools()
+	pausedByDesign := p.pausedByDesign(ctx, live)
+	if p.isFirst() {
+		if err := p.verifyCluster(ctx, live); err != nil {
+			return Result{}, err
+		}
+		p.confirmRefusals()
+		f.started = in.Now
+	}
+
+	for _, pool := range f.plan.Pools {
+		for _, livePool := range live[pool] {
+			f.everSeen[pool] = true
+			ref := livePool.Reference()
+			p.result.Pools[ref] = p.result.Pools[ref].combinedWith(PoolArrival{
+				Delay:             p.delayOfLivePool(pool, livePool),
+				RolloutDelay:      p.awaitRollout(pool, livePool),
+				OnlyUnblocked:     pool.isOnlyUnblocked(),
+				ExistsOnBothSides: pool.Effect == Changed || pool.Effect == Unblocked,
+				PausedByDesign:    pausedByDesign[ref],
+			})
+		}
+		if len(live[pool]) == 0 && !f.notAwaited[pool] {
+			p.reportAbsentPool(pool)
+		}
+	}
+	p.result.ClustersLackingPools = lists.Distinct(p.result.ClustersLackingPools)
+	return p.result, nil
+}
 
 // Input is one poll of a management cluster.
 type Input struct {
@@ -75,42 +150,13 @@ type MismatchError struct{ message string }
 
 func (e MismatchError) Error() string { return e.message }
 
-// Follower tracks over successive polls whether the edits of a plan have arrived in the cluster. The
-// plan lists the pools that a git change concerns, each with the edits of its objects. A Delay says why
-// a pool is still waited for; the zero Delay has the stage Arrived.
-type Follower struct {
-	plan    *Plan
-	history History
-	schemas *crd.Catalog
-	// started is the time of the first poll, and zero during it.
-	started           time.Time
-	manifestsByCommit map[string]commitObjects
-
-	// These record what earlier polls showed of each edit, planned pool and live pool.
-	edits                map[*edit]*editProgress
-	everSeen, notAwaited map[*Pool]bool
-	livePools            map[model.Reference]*poolProgress
-}
-
 // poolProgress is what earlier polls showed of a live pool.
 type poolProgress struct {
 	pausedInEveryPoll bool
-	reaction          reaction
-	rollout           rolloutStart
-}
-
-// NewFollower starts to follow a plan.
-func NewFollower(plan *Plan, history History) *Follower {
-	return &Follower{
-		plan:              plan,
-		history:           history,
-		schemas:           crd.NewCatalog(nil),
-		manifestsByCommit: map[string]commitObjects{},
-		edits:             map[*edit]*editProgress{},
-		everSeen:          map[*Pool]bool{},
-		notAwaited:        map[*Pool]bool{},
-		livePools:         map[model.Reference]*poolProgress{},
-	}
+	// reaction is used if the edit itself cannot be seen, as for a Secret.
+	reaction reaction
+	// rollout is used for a NodePool that must roll although its own spec does not change.
+	rollout rolloutStart
 }
 
 func (f *Follower) progressOf(e *edit) *editProgress {
@@ -137,46 +183,6 @@ type poll struct {
 	fetched *model.Snapshot
 	// delays say why each edit that has not arrived is still waited for.
 	delays map[*edit]propagation.Delay
-}
-
-// Follow compares one poll of the cluster with the plan. The first poll also checks that this is the
-// right cluster, and whether the edits that `check` expected to be refused were refused.
-func (f *Follower) Follow(ctx context.Context, in Input) (Result, error) {
-	p := &poll{follower: f, input: in, delays: map[*edit]propagation.Delay{}}
-	p.result = Result{Pools: map[model.Reference]PoolArrival{}, Absent: map[model.Reference]propagation.Delay{}}
-
-	if err := p.compareEdits(ctx); err != nil {
-		return Result{}, err
-	}
-
-	live := p.matchLivePools()
-	pausedByDesign := p.pausedByDesign(ctx, live)
-	if f.started.IsZero() {
-		if err := p.verifyCluster(ctx, live); err != nil {
-			return Result{}, err
-		}
-		p.confirmRefusals()
-		f.started = in.Now
-	}
-
-	for _, pool := range f.plan.Pools {
-		for _, livePool := range live[pool] {
-			f.everSeen[pool] = true
-			ref := livePool.Reference()
-			p.result.Pools[ref] = p.result.Pools[ref].combinedWith(PoolArrival{
-				Delay:             p.delayOfLivePool(pool, livePool),
-				RolloutDelay:      p.awaitRollout(pool, livePool),
-				OnlyUnblocked:     pool.isOnlyUnblocked(),
-				ExistsOnBothSides: pool.Effect == Changed || pool.Effect == Unblocked,
-				PausedByDesign:    pausedByDesign[ref],
-			})
-		}
-		if len(live[pool]) == 0 && !f.notAwaited[pool] {
-			p.reportAbsentPool(pool)
-		}
-	}
-	p.result.ClustersLackingPools = lists.Distinct(p.result.ClustersLackingPools)
-	return p.result, nil
 }
 
 // isListedInSnapshot reports whether each poll lists the objects of a kind. RBAC allows no get on those.
@@ -210,72 +216,7 @@ func (p *poll) matchLivePools() map[*Pool][]propagation.Pool {
 	return out
 }
 
-func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
-	laterChangeApplied := p.hasEditWithStatus(pool, overtakenUnseen)
-	for _, e := range pool.edits {
-		d, delayed := p.delays[e]
-		exists := p.find(e.ref) != nil
-		switch {
-		case !delayed: // it has arrived
-		case laterChangeApplied && !exists: // the later change may have removed what this one created
-		case pool.Effect == Unblocked && e.refused && exists: // the edit of an existing template will never be accepted
-		default:
-			return d
-		}
-	}
-	return propagation.Delay{}
-}
+func (p *poll) isFirst() bool { return p.follower.started.IsZero() }
 
-func (p *poll) hasEditWithStatus(pool *Pool, wanted ...editStatus) bool {
-	return slices.ContainsFunc(pool.edits, func(e *edit) bool { return slices.Contains(wanted, p.follower.progressOf(e).status) })
-}
-
-// delayOfLivePool returns why an existing pool is still waited for, or the zero Delay if the change has
-// arrived.
-func (p *poll) delayOfLivePool(pool *Pool, live propagation.Pool) propagation.Delay {
-	switch {
-	case pool.notComparable:
-		return p.awaitReaction(live)
-	case pool.Effect != Deleted:
-		return p.delayOfEdits(pool)
-	case isDeleting(live.Object), isDeleting(p.find(pool.Cluster)):
-		return propagation.Delay{}
-	case pool.inTopology() && len(pool.edits) > 0 && pool.edits[0].ref == pool.Definition:
-		return p.delayOfEdits(pool) // once the Cluster is edited, the topology controller deletes the pool
-	}
-	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
-}
-
-func isDeleting(o *model.Object) bool {
-	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
-}
-
-// reportAbsentPool adds to the result a planned pool that has no live counterpart. If isNodeConfig is
-// true, the planned pool is a ConfigMap that stands for the NodePools which use it.
-func (p *poll) reportAbsentPool(pool *Pool) {
-	definition := p.find(pool.Definition)
-	d := p.delayOfEdits(pool)
-	switch {
-	case pool.isNodeConfig() && definition == nil && d.Stage != propagation.Arrived:
-		p.result.Absent[pool.Definition] = d
-	case pool.isNodeConfig():
-		p.result.Notes = append(p.result.Notes, "no NodePool of this cluster uses "+displayName(pool.Definition)+", so there is nothing to wait for")
-	case pool.Effect == Deleted && pool.isCluster() && definition != nil:
-		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotDeleted", "it is not gone yet")
-	case pool.Effect == Deleted && !p.follower.everSeen[pool]:
-		p.result.AlreadyDeleted = append(p.result.AlreadyDeleted, pool)
-	case pool.Effect == Deleted, pool.Effect != Created && p.follower.everSeen[pool]:
-		// It has been deleted since the first poll.
-	case d.Stage != propagation.Arrived:
-		p.result.Absent[pool.Definition] = d
-	case definition == nil:
-		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotCreated", "it does not exist yet")
-	case pool.lacksEntry(definition) && !p.hasEditWithStatus(pool, overtakenUnseen, appliedThenChanged):
-		// An edit that only removes fields of a topology entry seems to have arrived if the entry is missing.
-		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotApplied", "its topology has no pool "+pool.Entry+" yet")
-	case pool.inTopology():
-		p.result.ClustersLackingPools = append(p.result.ClustersLackingPools, definition)
-	default: // it was created after the pools were listed
-		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotRead", "the pool was just created, and has not been read yet")
-	}
-}
+// commitTime returns the date of the awaited commit, or zero if there is none.
+func (p *poll) commitTime() time.Time { return p.follower.history.Head.Time }

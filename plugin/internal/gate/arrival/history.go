@@ -8,17 +8,19 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
-
-// longestLag is how long after a commit Flux or Argo CD may still be applying the previous one.
-const longestLag = time.Hour
 
 // ErrOutOfTime is what History.Compare returns once no time is left for the search.
 var ErrOutOfTime = errors.New("the time ran out during the search of the git history")
 
-// History has the git commits around a change, with which to tell whether a cluster is behind or ahead
-// of it. The zero value has none.
+// History has the git commits around the change that the user waits for. If a live object has values that the
+// change does not explain, they show whether the cluster is behind or ahead. The zero value has no commits.
+//
+//	A --- B --- C --- D --- E
+//	      base        Head
+//
+// The change is everything after the base, up to Head. Earlier is C, B, A, and C is AfterBase. Later is E.
 type History struct {
 	// Head is the commit that is checked out.
 	Head Commit
@@ -30,7 +32,7 @@ type History struct {
 	// SameFiles are the last commits up to the base that touch the files of the change. However old
 	// they are, the changed fields most likely had other values there.
 	SameFiles []Commit
-	// BeforeInput is the commit before the earlier ones, if the repository had none of the input then.
+	// BeforeInput is the commit before the earlier ones, if none of the user's manifests existed then.
 	BeforeInput Commit
 	// Shallow is true if the clone lacks commits that would be among the earlier ones.
 	Shallow bool
@@ -50,24 +52,6 @@ type Commit struct {
 	Time time.Time
 	// AfterBase is true for an earlier commit that is a part of the change.
 	AfterBase bool
-}
-
-// isOlderThanLag reports whether an earlier commit is so old that no tool still applies those before
-// it. The commits of the change are pushed together, whatever their dates.
-func (h History) isOlderThanLag(c Commit) bool {
-	return !c.AfterBase && c.Time.Add(longestLag).Before(h.Head.Time)
-}
-
-// commitObjects are the followed objects as one commit has them. An object that could not be rendered
-// has no entry.
-type commitObjects map[model.Reference]manifestsAtCommit
-
-// manifestsAtCommit is an object as a commit defines it. The zero value means that it is the same as in
-// the work tree.
-type manifestsAtCommit struct {
-	// objects are normalized. There is one for each management cluster.
-	objects []*model.Object
-	absent  bool
 }
 
 // historyOf returns the history that applies to an edit. An uncommitted edit has no date and no later commits.
@@ -104,70 +88,22 @@ func (f *Follower) firstCommitMatching(ctx context.Context, commits []Commit, ob
 	return Commit{}, false, nil
 }
 
-// backlog has the earlier commits that a lagging delivery tool may have applied after the change was
-// committed, or since the first poll:
-//
-//	10:00  Commit A is pushed, and Flux fetches it.
-//	10:01  The awaited commit B is pushed.
-//	10:03  Flux applies A.
-//
-// That write is newer than B, and has other values. Without the backlog, it would look like a later push.
-type backlog struct {
-	commits []Commit
-	// whyIncomplete is set if there may be more such commits, or one cannot be rendered.
-	whyIncomplete string
-}
-
-// backlogOf goes back through the history to a commit that the cluster is known to have reached: one
-// that matches the first observation, or that is older than any lag.
-func (f *Follower) backlogOf(ctx context.Context, h History, first observation) (backlog, error) {
-	var b backlog
-	wasAtBase := first.allFields(hasOldValue)
-	for _, commit := range h.Earlier {
-		if wasAtBase && !commit.AfterBase {
-			return b, nil
-		}
-		objects, err := f.manifestsAt(ctx, commit)
-		if err != nil {
-			return backlog{}, err
-		}
-
-		b.commits = append(b.commits, commit)
-		atCommit, readable := objects[first.edit.ref]
-		if !readable && b.whyIncomplete == "" {
-			b.whyIncomplete = "the earlier commit " + shortID(commit) + " cannot be rendered to tell whether these values come from that commit"
-		}
-		clusterWasHere := !commit.AfterBase && slices.ContainsFunc(atCommit.objects, first.matchesManifest)
-		if clusterWasHere || h.isOlderThanLag(commit) {
-			return b, nil
-		}
-	}
-
-	switch {
-	case wasAtBase, b.whyIncomplete != "": // the list is complete, or already has a reason
-	case h.Truncated:
-		b.whyIncomplete = "there are too many recent commits to tell whether these values come from an earlier commit; if a later push has overtaken this change, run wait for that push"
-	case h.Shallow:
-		b.whyIncomplete = "the clone is too shallow to tell whether these values come from an earlier commit; fetch the full history"
-	}
-	return b, nil
-}
-
 // revertOf finds the later commit that reverts an edit, unless the last commit has changed the fields again.
-func (f *Follower) revertOf(ctx context.Context, atBase observation) (_ Commit, found bool, err error) {
+func (f *Follower) revertOf(ctx context.Context, withOldValues observation) (_ Commit, found bool, err error) {
 	if len(f.history.Later) == 0 {
 		return Commit{}, false, nil
 	}
-	h, err := f.historyOf(ctx, atBase.edit)
+	h, err := f.historyOf(ctx, withOldValues.edit)
 	if err != nil || len(h.Later) == 0 {
 		return Commit{}, false, err
 	}
 
 	later := h.Later
-	if _, found, err := f.firstCommitMatching(ctx, later[len(later)-1:], atBase); !found {
+	newest := later[len(later)-1:]
+	if _, stillReverted, err := f.firstCommitMatching(ctx, newest, withOldValues); !stillReverted {
 		return Commit{}, false, err
 	}
-	return f.firstCommitMatching(ctx, later, atBase)
+	return f.firstCommitMatching(ctx, later, withOldValues)
 }
 
 func (f *Follower) firstCommitWithout(ctx context.Context, commits []Commit, ref model.Reference) (_ Commit, found bool, err error) {
@@ -183,65 +119,22 @@ func (f *Follower) firstCommitWithout(ctx context.Context, commits []Commit, ref
 	return Commit{}, false, nil
 }
 
-// manifestsAt renders a commit by comparing the work tree with it as the base, and caches the result. A
-// commit that fails to render is no error, since the delivery tool may still have applied it.
-func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObjects, error) {
-	if objects, known := f.manifestsByCommit[commit.ID]; known {
-		return objects, nil
-	}
-	change, err := f.history.Compare(ctx, commit.ID)
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
-	}
-	if errors.Is(err, ErrOutOfTime) {
-		return nil, err
+// resolveDefaults decides the fields in state maybeDefault, which the change removes but which still
+// have a value. That is either the default, so the change has arrived, or a value from an earlier
+// commit.
+func (f *Follower) resolveDefaults(ctx context.Context, current observation) (observation, error) {
+	if !current.anyField(maybeDefault) {
+		return current, nil
 	}
 
-	objects := commitObjects{}
-	if err == nil {
-		for _, ref := range f.plan.references() {
-			inBase := f.manifestsInBase(change, ref)
-			if len(inBase.objects) > 0 || !hiddenInBase(change, ref) {
-				objects[ref] = inBase
-			}
-		}
+	candidates := slices.Concat(f.history.Earlier, f.history.SameFiles)
+	if progress := f.progressOf(current.edit); progress.seen && progress.firstSeen.allFields(hasOldValue) {
+		// The cluster was seen at the base revision, so older commits cannot explain the value.
+		candidates = lists.Filter(candidates, func(c Commit) bool { return c.AfterBase })
 	}
-	f.manifestsByCommit[commit.ID] = objects
-	return objects, nil
-}
-
-// hiddenInBase reports whether the base could not fully render the unit that now delivers an object.
-func hiddenInBase(change *pipeline.Change, ref model.Reference) bool {
-	for _, scope := range change.Scopes {
-		outcome := scope.Outcome(ref)
-		if outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, baseMayHidePools) {
-			return true
-		}
+	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
+	if inEarlier {
+		return current.withPossibleDefaultsAs(hasThirdValue), nil
 	}
-	return false
-}
-
-func baseMayHidePools(m target.DeliveredObject) bool {
-	return m.Unit.OtherSide != nil && target.MayHidePools(m.Unit.OtherSide.Unit)
-}
-
-func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference) manifestsAtCommit {
-	var inBase manifestsAtCommit
-	for _, scope := range change.Scopes {
-		outcome := scope.Outcome(ref)
-		if outcome == nil {
-			continue
-		}
-		if len(outcome.Old) == 0 {
-			inBase.absent = inBase.absent || slices.ContainsFunc(outcome.Desired, scope.Reports)
-			continue
-		}
-		if !scope.Reports(outcome.Old[0]) {
-			continue
-		}
-		if o := normalized(outcome.Old[0], f.schemas); o != nil {
-			inBase.objects = append(inBase.objects, o)
-		}
-	}
-	return inBase
+	return current.withPossibleDefaultsAs(hasNewValue), err
 }

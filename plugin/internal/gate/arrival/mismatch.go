@@ -14,15 +14,18 @@ import (
 
 const chooseClusterAdvice = "check --context and --namespace; with several management clusters, name the folder of one with --filename"
 
-// verifyCluster fails if the absent pools suggest that the change is for another management cluster, in
-// which every deletion would look done.
+// verifyCluster fails if the first poll suggests that the kubeconfig points at the wrong management cluster.
+// There, a pool that the commit deletes is absent from the start, and wait would report success at once.
+//
+// live has the live pools that match each pool of the commit. A pool's Definition is its own object, or the
+// Cluster whose topology lists it.
 func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
 	var deletedWithCluster []*Pool
 	for _, pool := range p.follower.plan.Pools {
 		switch {
 		case len(live[pool]) > 0, pool.Effect == Created, p.find(pool.Definition) != nil:
 			// The pool exists, or is expected to be absent.
-		case pool.ofEarlierCommit: // its absence does not show that the cluster is wrong
+		case pool.ofEarlierCommit: // the awaited commit does not concern it, so its absence proves nothing
 			p.follower.notAwaited[pool] = true
 		case pool.Effect != Deleted:
 			if err := p.verifyAbsent(ctx, pool); err != nil {
@@ -40,21 +43,18 @@ func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.P
 	return p.verifyNamespaces(ctx, deletedWithCluster)
 }
 
-// verifyAbsent fails if a changed pool that does not exist suggests the wrong cluster. It does not if
-// an earlier commit lacks the pool, or may: the commit that adds it may be unapplied or refused,
-// however old it is.
+// verifyAbsent handles a pool that the commit only edits, and that should therefore exist, but does not. The
+// innocent explanation is that the earlier commit which adds the pool is not applied yet, or was refused.
 func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	hasCluster := p.find(pool.Cluster) != nil
-	if hasCluster && (p.follower.history.Truncated || p.follower.history.Shallow) {
-		return nil
+	historyIncomplete := p.follower.history.Truncated || p.follower.history.Shallow
+	if hasCluster && historyIncomplete {
+		return nil // the commit that adds the pool may be among the missing ones
 	}
 
-	commit, addedInHistory, err := p.follower.firstCommitWithout(ctx, p.follower.history.Earlier, pool.Definition)
-	if !addedInHistory && p.follower.history.BeforeInput.ID != "" {
-		commit = p.follower.history.BeforeInput
-		addedInHistory = true
-	}
-
+	commit, addedInHistory, err := p.follower.commitBeforeCreation(ctx, pool.Definition)
+	// Later polls do not read a ConfigMap without comparable fields, and would never see it appear.
+	canBeAwaited := !pool.standsForConfigMapUsers() || !pool.arrivalUnobservable
 	switch {
 	case errors.Is(err, ErrOutOfTime):
 		return nil // the pool is reported as absent
@@ -62,21 +62,24 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 		return err
 	case addedInHistory && hasCluster:
 		return nil
-	case pool.isNodeConfig() && pool.notComparable: // it cannot be awaited, as only the first poll reads it
-	case addedInHistory:
+	case canBeAwaited && addedInHistory:
 		p.note("%s does not exist yet, perhaps because the cluster is still at commit %s; if this is the wrong cluster, %s", displayName(pool.Definition), shortID(commit), chooseClusterAdvice)
 		return nil
-	case pool.hasOnlyRefusedEdits():
+	case canBeAwaited && pool.hasOnlyRefusedEdits():
 		p.follower.notAwaited[pool] = true
 		return nil
 	}
 	return wrongClusterError("%s is not in this cluster, although its manifest existed before the change", displayName(pool.Definition))
 }
 
-// hasOnlyRefusedEdits reports whether every cluster is expected to refuse all edits of the pool.
-func (p *Pool) hasOnlyRefusedEdits() bool {
-	accepted := func(e *edit) bool { return !e.refused }
-	return p.Effect == Unblocked && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
+// commitBeforeCreation finds the latest earlier commit that has no manifest of an object.
+func (f *Follower) commitBeforeCreation(ctx context.Context, ref model.Reference) (_ Commit, found bool, err error) {
+	commit, found, err := f.firstCommitWithout(ctx, f.history.Earlier, ref)
+	if found || err != nil {
+		return commit, found, err
+	}
+	beforeAnyManifest := f.history.BeforeInput
+	return beforeAnyManifest, beforeAnyManifest.ID != "", nil
 }
 
 // verifyNamespaces fails unless the namespace of each pool exists. That is the only remaining trace of

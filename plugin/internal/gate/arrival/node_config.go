@@ -11,14 +11,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// addNodeConfigs adds a plan entry for each edited ConfigMap with a MachineConfig or the like that no
-// NodePool of the input uses. The entry stands for the live NodePools that use it.
-func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) bool) {
-	for _, o := range s.Outcomes() {
-		if !editsNodeConfig(o) || p.isPoolInput[o] {
+// addNodeConfigs handles a repository that has a ConfigMap with a MachineConfig or the like, but not the NodePools
+// that use it. Editing the ConfigMap rolls those, and only the cluster can say which they are. So the plan gets
+// one Pool whose Definition is the ConfigMap, and that matches every live NodePool which refers to it.
+func (p *planner) addNodeConfigs(managementCluster *pipeline.Scope, selects func(*model.Object) bool) {
+	for _, o := range managementCluster.Outcomes() {
+		if !editsNodeConfig(o) || p.usedByPool[o] {
 			continue
 		}
-		if !s.Reports(o.Desired[0]) || selects != nil && !selects(o.Desired[0]) {
+		configMap := o.Desired[0]
+		handledForAnotherCluster := !managementCluster.Reports(configMap)
+		if handledForAnotherCluster || selects != nil && !selects(configMap) {
 			continue
 		}
 
@@ -26,8 +29,8 @@ func (p *planner) addNodeConfigs(s *pipeline.Scope, selects func(*model.Object) 
 		if e := p.editOf(o); e != nil {
 			pool.edits = []*edit{e}
 		}
-		pool.notComparable = len(pool.edits) == 0
-		delete(p.unknownOutsidePools, displayName(o.Reference))
+		pool.arrivalUnobservable = len(pool.edits) == 0
+		delete(p.unattributedChanges, displayName(o.Reference))
 		p.Pools = append(p.Pools, pool)
 	}
 }
@@ -39,11 +42,12 @@ func editsNodeConfig(o *apply.Outcome) bool {
 	if !kinds.IsNodeConfig(o.Old[0]) && !kinds.IsNodeConfig(o.Desired[0]) {
 		return false
 	}
-	return !o.WhyMayChange.IsZero() || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
+	mayChangeInvisibly := !o.WhyMayChange.IsZero()
+	return mayChangeInvisibly || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
 }
 
-// isNodeConfig reports whether p stands for all NodePools that use a ConfigMap.
-func (p *Pool) isNodeConfig() bool { return p.Definition.GroupKind == manifest.ConfigMap }
+// standsForConfigMapUsers reports whether p stands for all NodePools that use a ConfigMap.
+func (p *Pool) standsForConfigMapUsers() bool { return p.Definition.GroupKind == manifest.ConfigMap }
 
 // configsOf lists the ConfigMaps that a NodePool puts on its nodes. Other pools have none.
 func configsOf(live propagation.Pool) []model.Reference {

@@ -12,7 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// observation is the state of an edited object in one poll of the cluster.
+// observation is what one poll shows of an object that the awaited commit edits: for each edited field, whether
+// it has the old value, the new one or a third. Its methods date those values by metadata.managedFields, in which
+// the applier is the field manager that syncs the manifests, such as Flux.
 type observation struct {
 	edit *edit
 	live *model.Object
@@ -71,24 +73,25 @@ func (obs observation) withPossibleDefaultsAs(state fieldState) observation {
 }
 
 func (obs observation) describeDifference() string {
-	if obs.anyField(hasOtherValue) {
-		return "neither the old nor the new value of " + obs.describeFields(hasOtherValue)
+	if obs.anyField(hasThirdValue) {
+		return "neither the old nor the new value of " + obs.describeFields(hasThirdValue)
 	}
 	return fmt.Sprintf("the new value of %s, but the old value of %s", obs.describeFields(hasNewValue), obs.describeFields(hasOldValue))
 }
 
-// matchesManifest reports whether a manifest gives every changed field its observed value.
+// matchesManifest reports whether applying the manifest of some commit explains the live value of every edited field.
 func (obs observation) matchesManifest(o *model.Object) bool {
 	for _, f := range obs.fields {
 		want := f.path.In(o.Value)
 		agrees := satisfies(f.path.In(obs.live.Value), want)
-		// A manifest also matches if it equals the side that the field is at, which may leave it to a default.
+		// A field that a manifest omits has a default in the cluster, so the two look different. But if the
+		// live value is known to come from the old or the new manifest, it is enough to agree with that one.
 		switch f.state {
 		case hasOldValue:
 			agrees = agrees || diff.Equal(f.old, want, manifestDiffRules{})
 		case hasNewValue:
 			agrees = agrees || diff.Equal(f.new, want, manifestDiffRules{})
-		case hasOtherValue, maybeDefault:
+		case hasThirdValue, maybeDefault:
 		}
 		if !agrees {
 			return false
@@ -97,23 +100,23 @@ func (obs observation) matchesManifest(o *model.Object) bool {
 	return true
 }
 
-// deliveredSince reports whether the delivery tool has given a field a value other than the old one
-// since the first observation.
-func (obs observation) deliveredSince(first observation) bool {
+// changedByApplierSince reports whether a sync has changed a field between the first poll and this one, other
+// than to its old value. It needs no date of a commit.
+func (obs observation) changedByApplierSince(first observation) bool {
 	for i, f := range obs.fields {
 		if f.state == hasOldValue || f.liveValue == first.fields[i].liveValue {
 			continue
 		}
-		if f.writtenByDelivery(obs.live, first.live) {
+		if f.writtenByApplier(obs.live, first.live) {
 			return true
 		}
 	}
 	return false
 }
 
-// appliedSince reports whether managedFields show that the delivery tool wrote a value other than the
-// old one at least margin after a commit.
-func (obs observation) appliedSince(committed time.Time, margin time.Duration) bool {
+// hasApplyTimeAfter reports whether managedFields date the sync of a new or third value at least margin after
+// a commit. This also finds a sync from before the first poll.
+func (obs observation) hasApplyTimeAfter(committed time.Time, margin time.Duration) bool {
 	if committed.IsZero() {
 		return false
 	}
@@ -122,7 +125,7 @@ func (obs observation) appliedSince(committed time.Time, margin time.Duration) b
 		if !found || written.Before(committed.Add(margin)) {
 			continue
 		}
-		if f.state == hasOtherValue {
+		if f.state == hasThirdValue {
 			return true
 		}
 		// An added or removed field may have had the same value all along, as a default.
@@ -134,8 +137,8 @@ func (obs observation) appliedSince(committed time.Time, margin time.Duration) b
 	return false
 }
 
-// predates reports whether an object was there before a commit, and the delivery tool has not written it since.
-func (obs observation) predates(committed time.Time) bool {
+// notAppliedSince reports whether an object existed before a commit, and no sync has written its edited fields since.
+func (obs observation) notAppliedSince(committed time.Time) bool {
 	if !obs.live.Get("metadata", "creationTimestamp").Time().Before(committed) {
 		return false
 	}
@@ -147,10 +150,12 @@ func (obs observation) predates(committed time.Time) bool {
 	return true
 }
 
-// unchangedSince reports whether every changed field is known to have had its value before a time.
-func (obs observation) unchangedSince(at time.Time) bool {
+// hadValuesBefore reports whether every edited field is known to have had its live value before a commit was
+// made. The values then say nothing about whether that commit was synced.
+func (obs observation) hadValuesBefore(committed time.Time) bool {
+	limit := committed.Add(-clockSkew)
 	for _, f := range obs.fields {
-		if written := f.lastWritten(obs.live); written.IsZero() || !written.Before(at) {
+		if written := f.lastWritten(obs.live); written.IsZero() || !written.Before(limit) {
 			return false
 		}
 	}

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Suppose that the awaited commit changes a pool's image from B to C, and the cluster shows D:
@@ -20,25 +18,6 @@ import (
 
 // clockSkew is how far the clock that dates a commit may be behind that of the API server.
 const clockSkew = time.Minute
-
-// resolveDefaults decides the fields in state maybeDefault, which the change removes but which still
-// have a value. That is either the default, so the change has arrived, or a value from an earlier
-// commit.
-func (f *Follower) resolveDefaults(ctx context.Context, current observation) (observation, error) {
-	if !current.anyField(maybeDefault) {
-		return current, nil
-	}
-
-	candidates := slices.Concat(f.history.Earlier, f.history.SameFiles)
-	if progress := f.progressOf(current.edit); progress.seen && progress.firstSeen.allFields(hasOldValue) {
-		candidates = lists.Filter(candidates, func(c Commit) bool { return c.AfterBase })
-	}
-	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
-	if inEarlier {
-		return current.withPossibleDefaultsAs(hasOtherValue), nil
-	}
-	return current.withPossibleDefaultsAs(hasNewValue), err
-}
 
 // direction says on which side of a change an object is.
 type direction int
@@ -57,6 +36,7 @@ type relativePosition struct {
 }
 
 // locate decides whether an object with neither all old nor all new values is behind or ahead of the change.
+// first is the object as the first poll saw it.
 func (f *Follower) locate(ctx context.Context, current, first observation) (relativePosition, error) {
 	history, err := f.historyOf(ctx, current.edit)
 	if err != nil {
@@ -67,46 +47,53 @@ func (f *Follower) locate(ctx context.Context, current, first observation) (rela
 		return relativePosition{}, err
 	}
 
+	if !inLater { // the clone may lack the later commit
+		evidence := signOfRecentWrite(current, first, history.Head.Time)
+		if evidence == "" {
+			return relativePosition{behind, "nothing shows that a later change wrote these values"}, nil
+		}
+		return f.aheadUnlessEarlierMatches(ctx, history, current, first, evidence)
+	}
+
 	evidence := "commit " + shortID(later) + " has these values"
-	if !inLater {
-		evidence = signOfRecentWrite(current, first, history.Head.Time)
+	if current.hasApplyTimeAfter(later.Time, clockSkew) {
+		return relativePosition{ahead, evidence}, nil // Flux and Argo CD apply the newest commit
 	}
-	if evidence == "" {
-		return relativePosition{behind, "nothing shows that a later change wrote these values"}, nil
-	}
-
-	// Flux and Argo CD apply the newest commit, so this write is not that of an earlier one.
-	if inLater && current.appliedSince(later.Time, clockSkew) {
-		return relativePosition{ahead, evidence}, nil
+	if !current.hasApplyTimeAfter(later.Time, 0) {
+		return f.aheadUnlessEarlierMatches(ctx, history, current, first, evidence)
 	}
 
-	// A lagging tool may apply earlier commits after the date of this one, and shortly after that of a
-	// later one. So check whether the values come from the backlog: the earlier commits that the
-	// cluster may not have had yet.
-	backlog, err := f.backlogOf(ctx, history, first)
+	// The write came so soon after the later commit that the tool may still have been applying an earlier one.
+	unapplied, err := f.backlogOf(ctx, history, first)
 	if err != nil {
 		return relativePosition{}, err
 	}
-
-	// Older commits that touched the same files (SameFiles) may explain the values too. They do not
-	// count if a later commit has the values, and the values were written after it.
-	laterApplied := inLater && current.appliedSince(later.Time, 0)
-	candidates := backlog.commits
-	if !laterApplied {
-		candidates = slices.Concat(backlog.commits, history.SameFiles)
-	}
-
-	earlier, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
+	earlier, inEarlier, err := f.firstCommitMatching(ctx, unapplied.commits, current)
 	switch {
 	case err != nil:
 		return relativePosition{}, err
-	case inEarlier && laterApplied:
+	case inEarlier:
 		why := fmt.Sprintf("both the earlier commit %s and the later commit %s have these values; run wait for the later push instead", shortID(earlier), shortID(later))
 		return relativePosition{undecided, why}, nil
+	}
+	return relativePosition{ahead, evidence}, nil
+}
+
+// aheadUnlessEarlierMatches accepts weak evidence only if no earlier commit explains the live values too. It
+// tries the commits that a lagging tool may still have had to apply, and older ones that edited the same files.
+func (f *Follower) aheadUnlessEarlierMatches(ctx context.Context, history History, current, first observation, evidence string) (relativePosition, error) {
+	unapplied, err := f.backlogOf(ctx, history, first)
+	if err != nil {
+		return relativePosition{}, err
+	}
+	earlier, inEarlier, err := f.firstCommitMatching(ctx, slices.Concat(unapplied.commits, history.SameFiles), current)
+	switch {
+	case err != nil:
+		return relativePosition{}, err
 	case inEarlier:
 		return relativePosition{behind, "the earlier commit " + shortID(earlier) + " has these values"}, nil
-	case backlog.whyIncomplete != "" && !laterApplied:
-		return relativePosition{undecided, backlog.whyIncomplete}, nil
+	case unapplied.whyIncomplete != "":
+		return relativePosition{undecided, unapplied.whyIncomplete}, nil
 	}
 	return relativePosition{ahead, evidence}, nil
 }
@@ -115,14 +102,14 @@ func (f *Follower) locate(ctx context.Context, current, first observation) (rela
 func signOfRecentWrite(current, first observation, committed time.Time) string {
 	// If some fields have the new value and none has a third, that confirms the date, so no margin is needed.
 	margin := clockSkew
-	if !current.anyField(hasOtherValue) {
+	if !current.anyField(hasThirdValue) {
 		margin = 0
 	}
 
 	switch {
-	case current.deliveredSince(first):
+	case current.changedByApplierSince(first):
 		return "the object was written while wait was running"
-	case current.appliedSince(committed, margin):
+	case current.hasApplyTimeAfter(committed, margin):
 		return "the object was applied after the commit"
 	}
 	return ""

@@ -22,21 +22,24 @@ func (p *poll) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.
 		for _, livePool := range live[pool] {
 			ref := livePool.Reference()
 			paused := pool.isPausedBy(p.input.Now, livePool.Object, p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster)))
-			if p.follower.started.IsZero() || !paused {
-				p.follower.progressOfPool(livePool).pausedInEveryPoll = paused
-			}
+			progress := p.follower.progressOfPool(livePool)
+			progress.pausedInEveryPoll = paused && (p.isFirst() || progress.pausedInEveryPoll)
 
-			switch {
-			case !paused, byDesign[ref]: // nothing to decide
-			case p.follower.progressOfPool(livePool).pausedInEveryPoll, pool.isPausedBy(p.input.Now, pool.manifests...):
-				byDesign[ref] = true
-			default:
-				pushed := slices.Concat(latest()[pool.Definition].objects, latest()[pool.Cluster].objects)
-				byDesign[ref] = pool.isPausedBy(p.input.Now, pushed...)
+			if paused && !byDesign[ref] {
+				byDesign[ref] = progress.pausedInEveryPoll || pool.isPausedInGit(p.input.Now, latest)
 			}
 		}
 	}
 	return byDesign
+}
+
+// isPausedInGit reports whether the awaited commit pauses the pool, or the latest one does. That is rendered
+// only if needed.
+func (p *Pool) isPausedInGit(now time.Time, latest func() commitObjects) bool {
+	if p.isPausedBy(now, p.manifests...) {
+		return true
+	}
+	return p.isPausedBy(now, slices.Concat(latest()[p.Definition].objects, latest()[p.Cluster].objects)...)
 }
 
 // latestManifests returns the objects of the last commit after the change, if the clone has one.

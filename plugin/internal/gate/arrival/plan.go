@@ -1,6 +1,8 @@
 package arrival
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -18,8 +20,8 @@ const (
 	// Created pools may be absent at first. That includes those which are deleted and created again.
 	Created
 	Deleted
-	// Unblocked pools do not roll according to their verdict, but the change may start or unblock an
-	// earlier rollout.
+	// Unblocked pools are not rolled by the change itself. But it may let an earlier rollout go on, as by
+	// adding a template that was missing.
 	Unblocked
 )
 
@@ -40,24 +42,27 @@ type Pool struct {
 	Entry   string
 	Effect  Effect
 
+	// edits are the changed fields of the Definition, and then those of the objects that it depends on.
 	edits []*edit
 	// rolls is true if `check` is certain that the change starts a rollout.
 	rolls bool
 	// manifests are those of the definition and of the Cluster after the change.
 	manifests []*model.Object
-	// notComparable is true if nothing that changes the pool can be compared with the cluster, as for a Secret.
-	notComparable bool
+	// arrivalUnobservable is true if nothing that changes the pool can be compared with the cluster, as for a Secret.
+	arrivalUnobservable bool
 	// clusterDeleted is true if the change deletes the pool's Cluster or HostedCluster.
 	clusterDeleted bool
-	// ofEarlierCommit is true if only commits before the base concern the pool.
+	// ofEarlierCommit is true if the pool is changed only by an earlier commit, which comes with the same sync.
 	ofEarlierCommit bool
 }
 
-func (p *Pool) isCluster() bool {
+func (p *Pool) standsForWholeCluster() bool {
 	return p.Kind == manifest.Cluster.Kind || p.Kind == manifest.HostedCluster.Kind
 }
 
-func (p *Pool) inTopology() bool { return p.Definition.GroupKind == manifest.Cluster && !p.isCluster() }
+func (p *Pool) inTopology() bool {
+	return p.Definition.GroupKind == manifest.Cluster && !p.standsForWholeCluster()
+}
 
 // lacksEntry reports whether the pool is a worker of a topology that does not list it.
 func (p *Pool) lacksEntry(cluster *model.Object) bool {
@@ -67,20 +72,19 @@ func (p *Pool) lacksEntry(cluster *model.Object) bool {
 
 // matches reports whether a live pool is the one that p describes.
 func (p *Pool) matches(live propagation.Pool) bool {
-	if p.isNodeConfig() {
+	inDefiningCluster := clusterOf(live.Kind, live.Namespace, live.Cluster) == p.Definition
+	entry, isWorker := propagation.EntryOf(live.Object)
+	switch {
+	case p.standsForConfigMapUsers():
 		return p.isConfigOf(live)
-	}
-	if !p.isCluster() && !p.inTopology() {
+	case !p.standsForWholeCluster() && !p.inTopology(): // a pool with its own manifest
 		return live.Reference() == p.Definition
+	case p.Entry != "": // a worker of a topology
+		return inDefiningCluster && live.Kind == p.Kind && entry == p.Entry
+	case p.standsForWholeCluster():
+		return inDefiningCluster
 	}
-	if clusterOf(live.Kind, live.Namespace, live.Cluster) != p.Definition {
-		return false
-	}
-	entry, worker := propagation.EntryOf(live.Object)
-	if p.Entry == "" {
-		return p.isCluster() || !worker
-	}
-	return live.Kind == p.Kind && entry == p.Entry
+	return inDefiningCluster && !isWorker // the control plane of a topology
 }
 
 func (p *Pool) String() string {
@@ -115,8 +119,8 @@ type Plan struct {
 	// refusals are the objects whose change `check` expects the cluster to refuse. The finished plan
 	// keeps only those that the first poll can confirm or refute.
 	refusals []model.Reference
-	// withoutBase is true if the plan is for all pools of the input.
-	withoutBase bool
+	// lacksBaseRevision is true if there is no earlier revision to compare with. The plan then has all pools.
+	lacksBaseRevision bool
 }
 
 func (p *Plan) edits() []*edit {
@@ -139,7 +143,7 @@ func (p *Plan) references() []model.Reference {
 // reference without a name means all pools of its kind in the namespace.
 func (p *Plan) Clusters() []model.Reference {
 	return lists.Distinct(lists.Map(p.Pools, func(pool *Pool) model.Reference {
-		if pool.isNodeConfig() {
+		if pool.standsForConfigMapUsers() {
 			return model.Reference{GroupKind: manifest.NodePool, Namespace: pool.Definition.Namespace}
 		}
 		if pool.Cluster.Name == "" {
@@ -147,4 +151,18 @@ func (p *Plan) Clusters() []model.Reference {
 		}
 		return pool.Cluster
 	}))
+}
+
+// hasOnlyRefusedEdits reports whether the commit does not roll the pool, and an API server would refuse all its
+// edits. There is then nothing to wait for in any cluster.
+func (p *Pool) hasOnlyRefusedEdits() bool {
+	accepted := func(e *edit) bool { return !e.refused }
+	return p.Effect == Unblocked && len(p.edits) > 0 && !slices.ContainsFunc(p.edits, accepted)
+}
+
+// isOnlyUnblocked reports whether the change can only unblock an earlier rollout of the pool. That
+// includes a pool whose only edits create objects, such as a template that it lacked.
+func (p *Pool) isOnlyUnblocked() bool {
+	isEdited := func(e *edit) bool { return !e.created }
+	return p.Effect == Unblocked || p.Effect == Changed && !slices.ContainsFunc(p.edits, isEdited)
 }

@@ -15,9 +15,9 @@ const statusLag = 5 * time.Second
 // errStatusPending postpones a decision until the next poll.
 var errStatusPending = errors.New("the object has its earlier values again, and Flux does not report a later revision yet")
 
-// toolRolledBack reports whether the delivery tool rolled back an object to which it has given earlier
-// values. It did unless it shows a later revision, such as a revert that the clone lacks.
-func (p *poll) toolRolledBack(ctx context.Context, e *edit, live *model.Object) (bool, error) {
+// showsNoLaterRevision is for an object to which the delivery tool has given earlier values. That is a
+// rollback unless Flux reports a later revision, such as a revert that the clone lacks.
+func (p *poll) showsNoLaterRevision(ctx context.Context, e *edit, live *model.Object) (bool, error) {
 	progress := p.follower.progressOf(e)
 	namespaces := synced.Namespaces([]*model.Object{live})
 	if len(namespaces) == 0 || p.follower.history.Precedes == nil {

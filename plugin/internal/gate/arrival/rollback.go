@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
@@ -19,8 +18,8 @@ import (
 // rolled the release back. The cluster then differs from git, so a healthy pool is no success. This file
 // tells the two apart. "The tool" is what delivers the object, such as Flux, Argo CD or Helm.
 
-// compareLostValues handles an object that had all of its new values, and no longer has.
-func (p *poll) compareLostValues(ctx context.Context, current observation) error {
+// handleLostValues handles an object that had all of its new values, and no longer has.
+func (p *poll) handleLostValues(ctx context.Context, current observation) error {
 	e := current.edit
 	progress := p.follower.progressOf(e)
 	last := progress.lastSeen
@@ -34,14 +33,14 @@ func (p *poll) compareLostValues(ctx context.Context, current observation) error
 	}
 	progress.lastSeen = current
 
-	lost := current.describeFields(hasOldValue, hasOtherValue)
+	lost := current.describeFields(hasOldValue, hasThirdValue)
 	switch {
 	case wasRolledBack:
 		p.markRolledBack(e, fmt.Sprintf("the object no longer has the new value of %s, and its current values match no later commit in this clone", lost))
 	case current.scaledByAutoscaler():
 		progress.status = appliedThenChanged
 		p.note("%s no longer has the new value of %s, because it was scaled after the sync; wait now waits only for healthy pools", displayName(e.ref), lost)
-	case current.lostByHand():
+	case current.overwrittenByHand():
 		progress.status = appliedThenChanged
 		p.note("%s no longer has the new value of %s, because it was edited by hand after the sync; wait now waits only for healthy pools", displayName(e.ref), lost)
 	default:
@@ -73,12 +72,12 @@ func (p *poll) isRollback(ctx context.Context, current observation) (bool, error
 		return false, err
 	}
 
-	// Helm or a person can undo a change without a commit. For other tools, their status must show the
-	// rollback.
-	if toolCanRollBack(current.live) || current.lostWithoutTool(p.follower.progressOf(current.edit).lastSeen) {
+	// Helm or a person can undo a change without a commit. Any other tool may have applied a revert that this
+	// clone lacks, so its status is checked for a later revision.
+	if toolKeepsReleases(current.live) || current.overwrittenOutsideSync(p.follower.progressOf(current.edit).lastSeen) {
 		return true, nil
 	}
-	return p.toolRolledBack(ctx, current.edit, current.live)
+	return p.showsNoLaterRevision(ctx, current.edit, current.live)
 }
 
 // hasEarlierValues reports whether an object has gone back, instead of on to values that may come from
@@ -89,55 +88,51 @@ func (p *poll) hasEarlierValues(ctx context.Context, current observation) (bool,
 		return false, nil
 	case current.allFields(hasOldValue):
 		return true, nil
-	case current.lostOnlyReplicas(): // any pool may be scaled to an earlier size at any time
+	case current.differsOnlyInReplicas(): // any pool may be scaled to an earlier size at any time
 		return false, nil
-	case current.restoredWithoutTool(p.follower.progressOf(current.edit).lastSeen):
+	case current.revertedOutsideSync(p.follower.progressOf(current.edit).lastSeen):
 		return true, nil
 	}
 	_, inEarlier, err := p.follower.firstCommitMatching(ctx, slices.Concat(p.follower.history.Earlier, p.follower.history.SameFiles), current)
 	return inEarlier, err
 }
 
-// compareVanished handles a created object that had arrived, and is gone again.
-func (p *poll) compareVanished(ctx context.Context, e *edit) error {
-	progress := p.follower.progressOf(e)
-	last := progress.lastSeen
-
-	// An object that existed before the commit may have been deleted by an earlier commit.
-	if last.predates(p.follower.history.Head.Time) {
-		progress.status = awaited
-		return nil
+// handleVanishedObject handles an object that the commit adds, that a poll has seen, and that is gone again.
+// Unless that is a rollback, the object is awaited once more.
+func (p *poll) handleVanishedObject(ctx context.Context, e *edit) error {
+	wasRolledBack, err := p.isCreationRolledBack(ctx, e)
+	switch {
+	case err != nil:
+		return err
+	case wasRolledBack:
+		p.markRolledBack(e, "the object was created and then deleted, although no later commit in this clone deletes it")
+	default:
+		p.follower.progressOf(e).status = awaited
 	}
+	return nil
+}
 
-	// Without a base every object counts as created, so any later push that prunes one would look like
-	// a rollback.
-	if p.follower.plan.withoutBase && !toolCanRollBack(last.live) {
-		progress.status = awaited
-		return nil
+func (p *poll) isCreationRolledBack(ctx context.Context, e *edit) (bool, error) {
+	last := p.follower.progressOf(e).lastSeen
+	if last.notAppliedSince(p.commitTime()) {
+		return false, nil // the poll saw an older object of that name, which an earlier commit may have deleted
+	}
+	if p.follower.plan.lacksBaseRevision && !toolKeepsReleases(last.live) {
+		return false, nil // every object then counts as added, so any later pruning would look like a rollback
 	}
 
 	later, err := p.follower.laterCommits(ctx, e)
 	if err != nil {
-		return err
+		return false, err
 	}
 	_, deletedByLaterCommit, err := p.follower.firstCommitWithout(ctx, later, e.ref)
-	if err != nil {
-		return err
+	if err != nil || deletedByLaterCommit {
+		return false, err
 	}
-
-	undone := !deletedByLaterCommit
-	if undone && !toolCanRollBack(last.live) {
-		undone, err = p.toolRolledBack(ctx, e, last.live)
+	if toolKeepsReleases(last.live) {
+		return true, nil
 	}
-	switch {
-	case err != nil:
-		return err
-	case !undone:
-		progress.status = awaited
-	default:
-		p.markRolledBack(e, "the object was created and then deleted, although no later commit in this clone deletes it")
-	}
-	return nil
+	return p.showsNoLaterRevision(ctx, e, last.live)
 }
 
 // laterCommits lists the commits after an edit anew, since the clone may have been fetched meanwhile.
@@ -153,82 +148,9 @@ func (f *Follower) laterCommits(ctx context.Context, e *edit) ([]Commit, error) 
 	return h.Later, err
 }
 
-// toolCanRollBack reports whether the object's delivery tool keeps earlier releases, as Helm does.
-func toolCanRollBack(live *model.Object) bool {
+// toolKeepsReleases reports whether the object's delivery tool keeps earlier releases, as Helm does.
+func toolKeepsReleases(live *model.Object) bool {
 	return slices.ContainsFunc(ownership.Managers(live), func(m ownership.Manager) bool {
 		return m.Role == ownership.Applier && m.CanRollBack()
 	})
-}
-
-// lostByHand reports whether a person wrote a field that lacks its new value.
-func (obs observation) lostByHand() bool {
-	for _, f := range obs.fields {
-		if f.state != hasNewValue && f.setByHand(obs.live) {
-			return true
-		}
-	}
-	return false
-}
-
-// lostWithoutTool reports whether somebody other than the delivery tool has removed a new value since
-// the last observation.
-func (obs observation) lostWithoutTool(last observation) bool {
-	for _, f := range obs.fields {
-		if f.state != hasNewValue && !f.writtenByDelivery(obs.live, last.live) {
-			return true
-		}
-	}
-	return false
-}
-
-// restoredWithoutTool reports whether somebody other than the delivery tool gave a field its old value.
-// Replicas do not count.
-func (obs observation) restoredWithoutTool(last observation) bool {
-	for _, f := range obs.fields {
-		if f.state == hasOldValue && !f.isReplicas() && !f.writtenByDelivery(obs.live, last.live) {
-			return true
-		}
-	}
-	return false
-}
-
-// scaledByAutoscaler reports whether only replicas lack their new value, and a program other than the
-// delivery tool wrote them. The manifests need not mention an autoscaler.
-func (obs observation) scaledByAutoscaler() bool {
-	if !obs.lostOnlyReplicas() {
-		return false
-	}
-
-	for _, manager := range ownership.Managers(obs.live) {
-		if manager.Role == ownership.Applier || manager.CanRollBack() {
-			continue
-		}
-		for _, f := range obs.fields {
-			owned, _ := f.ownershipIn(manager.Fields, obs.live)
-			if f.state != hasNewValue && owned.Owned() {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-func (obs observation) lostOnlyReplicas() bool {
-	for _, f := range obs.fields {
-		if f.state != hasNewValue && !f.isReplicas() {
-			return false
-		}
-	}
-	return true
-}
-
-// arrivedWithoutSync reports whether the new values did not come from a sync of the commit: a person
-// wrote them, or they are older than the commit.
-func (obs observation) arrivedWithoutSync(committed time.Time) bool {
-	return obs.arrivedByHand() || obs.unchangedSince(committed.Add(-clockSkew))
-}
-
-// arrivedByHand reports whether a person wrote one of the new values.
-func (obs observation) arrivedByHand() bool {
-	return obs.allFields(hasNewValue) && slices.ContainsFunc(obs.edit.fields, func(f field) bool { return f.setByHand(obs.live) })
 }

@@ -37,7 +37,8 @@ type rolloutStart struct {
 
 // rolloutRecord is what the operator has recorded in a NodePool about rollouts.
 type rolloutRecord struct {
-	completedPayload string
+	// completedConfigHash identifies the node configuration of the last finished rollout.
+	completedConfigHash string
 	// changedAt is the time of the latest record, or zero if there is none.
 	changedAt time.Time
 }
@@ -47,7 +48,7 @@ var updatingTypes = []string{nodepool.UpdatingConfig, nodepool.UpdatingVersion, 
 func rolloutRecordOf(pool *model.Object) rolloutRecord {
 	// Some rollouts, such as that for a new proxy, change this annotation but no condition.
 	record := rolloutRecord{changedAt: conditions.FieldEditedAt(pool, "metadata", "annotations", nodepool.AnnotationCompleted)}
-	record.completedPayload, _ = pool.Annotation(nodepool.AnnotationCompleted)
+	record.completedConfigHash, _ = pool.Annotation(nodepool.AnnotationCompleted)
 
 	for _, c := range conditions.Of(pool) {
 		// Reverting an edit that the operator rejected rolls nothing, and only repairs a condition.
@@ -60,7 +61,7 @@ func rolloutRecordOf(pool *model.Object) rolloutRecord {
 }
 
 func (r rolloutRecord) differsFrom(earlier rolloutRecord) bool {
-	return r.completedPayload != earlier.completedPayload || r.changedAt.After(earlier.changedAt)
+	return r.completedConfigHash != earlier.completedConfigHash || r.changedAt.After(earlier.changedAt)
 }
 
 func isUpdating(pool *model.Object) bool {
@@ -79,7 +80,7 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 	start := &p.follower.progressOfPool(live).rollout
 	record := rolloutRecordOf(live.Object)
 	switch {
-	case !p.hasEditWithStatus(pool, applied):
+	case !p.hasEditWithStatus(pool, applied): // the sync is still to come, so keep this record to compare with
 		*start = rolloutStart{state: rolloutAwaited, before: record}
 		return propagation.Delay{}
 	case isUpdating(live.Object), start.state == rolloutAwaited && record.differsFrom(start.before):
@@ -120,16 +121,14 @@ func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
 	for _, e := range pool.edits {
 		// A later change may have undone this one, or this one reverts a commit that was never applied.
 		progress := p.follower.progressOf(e)
-		if progress.status != applied || progress.lastSeen.unchangedSince(p.follower.history.Head.Time.Add(-clockSkew)) {
+		if progress.status != applied || progress.lastSeen.hadValuesBefore(p.commitTime()) {
 			return false
 		}
 	}
 	return true
 }
 
-// earliestArrival returns when the first of a pool's edits was applied. managedFields dates only a tool's
-// latest write of an object, and no removal of a field, so the time of the commit stands in if a later
-// commit may have been applied, or if a field has no time.
+// earliestArrival returns the earliest time at which one of a pool's edits can have been applied.
 func (p *poll) earliestArrival(pool *Pool) time.Time {
 	times := []time.Time{p.input.Now}
 	for _, e := range pool.edits {
@@ -142,8 +141,9 @@ func (p *poll) earliestArrival(pool *Pool) time.Time {
 			if !written.IsZero() {
 				times = append(times, written)
 			}
+			// managedFields has no time for a removed field, and the sync of a later commit overwrites the time.
 			if written.IsZero() || len(p.follower.history.Later) > 0 {
-				times = append(times, p.follower.history.Head.Time)
+				times = append(times, p.commitTime())
 			}
 		}
 	}

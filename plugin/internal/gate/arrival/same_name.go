@@ -10,18 +10,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// verifySameChangeEverywhere checks a pool that several management clusters (scopes) define. It fails
-// unless the change does the same in all, as when a bootstrap cluster and its successor share their
-// manifests. Then it does not matter which one is polled.
-func (p *planner) verifySameChangeEverywhere(r *rollout.Rollout, pool *Pool, s *pipeline.Scope) error {
-	folder := s.Folder
+// verifySameChangeEverywhere checks a pool whose name occurs in several management clusters of one repository.
+// wait polls a single cluster, and cannot tell which of them that is. So it fails unless the change does the
+// same in all, as when a bootstrap cluster and its successor share their manifests.
+func (p *planner) verifySameChangeEverywhere(predicted *rollout.Rollout, pool *Pool, mgmt *pipeline.Scope) error {
+	folder := mgmt.Folder
 	alike := true
 	for _, other := range p.change.Scopes {
-		if o := other.Outcome(pool.Definition); o == nil || !definesPool(other, o, r) {
+		if o := other.Outcome(pool.Definition); o == nil || !definesPool(other, o, predicted) {
 			continue
 		}
 		folder = cmp.Or(folder, other.Folder)
-		if !p.changesAlike(r, pool, s, other) {
+		if !p.changesAlike(predicted, pool, mgmt, other) {
 			alike = false
 		}
 	}
@@ -37,19 +37,19 @@ func (p *planner) verifySameChangeEverywhere(r *rollout.Rollout, pool *Pool, s *
 }
 
 // changesAlike reports whether the change does the same to a pool in two management clusters.
-func (p *planner) changesAlike(r *rollout.Rollout, pool *Pool, s, other *pipeline.Scope) bool {
-	if s.IsAffected(pool.Definition) != other.IsAffected(pool.Definition) {
+func (p *planner) changesAlike(predicted *rollout.Rollout, pool *Pool, mgmt, other *pipeline.Scope) bool {
+	if mgmt.IsAffected(pool.Definition) != other.IsAffected(pool.Definition) {
 		return false
 	}
-	effectIn := func(s *pipeline.Scope) Effect {
-		return p.effectOn(r, s.Outcome(pool.Definition), s.Outcome(pool.Cluster))
+	effectIn := func(mgmt *pipeline.Scope) Effect {
+		return p.effectOn(predicted, mgmt.Outcome(pool.Definition), mgmt.Outcome(pool.Cluster))
 	}
-	if effectIn(s) != effectIn(other) {
+	if effectIn(mgmt) != effectIn(other) {
 		return false
 	}
 
-	for _, ref := range slices.Concat(inputsOf(r, pool, s), inputsOf(r, pool, other)) {
-		if !p.editOf(s.Outcome(ref)).equal(p.editOf(other.Outcome(ref))) {
+	for _, ref := range slices.Concat(dependenciesOf(predicted, pool, mgmt), dependenciesOf(predicted, pool, other)) {
+		if !p.editOf(mgmt.Outcome(ref)).equal(p.editOf(other.Outcome(ref))) {
 			return false
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // goes back through the history until every edited object has matched a commit. It finds none if the
 // objects are at the base or beyond, or if no commit has their values.
 func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
-	editsWithoutCommit := lists.Filter(f.plan.edits(), f.isBeforeBase)
+	editsWithoutCommit := lists.Filter(f.plan.edits(), f.wasBehindBase)
 	for _, commit := range f.history.Earlier {
 		if len(editsWithoutCommit) == 0 {
 			return at, found
@@ -31,22 +31,23 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 		}
 
 		stillWithoutCommit := lists.Filter(editsWithoutCommit, func(e *edit) bool { return !f.firstPollMatches(e, objects[e.ref]) })
-		if len(stillWithoutCommit) < len(editsWithoutCommit) && !commit.AfterBase {
+		explainsAnObject := len(stillWithoutCommit) < len(editsWithoutCommit)
+		if explainsAnObject && !commit.AfterBase {
 			at = commit
 			found = true
 		}
 		editsWithoutCommit = stillWithoutCommit
 	}
 
-	if f.history.BeforeInput.ID != "" && slices.ContainsFunc(editsWithoutCommit, f.wasAbsent) { // it predates the files
+	if f.history.BeforeInput.ID != "" && slices.ContainsFunc(editsWithoutCommit, f.wasAbsent) { // the cluster is at a commit without any of the manifests
 		return f.history.BeforeInput, true
 	}
 	return at, found
 }
 
-// isBeforeBase reports whether, in the first poll, an object lacked what the base gives it. Manual
-// edits do not count.
-func (f *Follower) isBeforeBase(e *edit) bool {
+// wasBehindBase reports whether the first poll suggests that an object never got the base's manifest: it was
+// absent, or had neither the old nor the new value of a field. Manual edits do not count.
+func (f *Follower) wasBehindBase(e *edit) bool {
 	if e.created || f.progressOf(e).status != awaited {
 		return false
 	}
@@ -54,7 +55,7 @@ func (f *Follower) isBeforeBase(e *edit) bool {
 		return true
 	}
 	first := f.progressOf(e).firstSeen
-	return first.anyField(hasOtherValue) && !first.lostByHand()
+	return first.anyField(hasThirdValue) && !first.overwrittenByHand()
 }
 
 func (f *Follower) wasAbsent(e *edit) bool {

@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// A verdict assumes that the base is applied and rolled out. If the base was refused, or its rollout
+// `check` assumes that the previous revision is applied and rolled out. If it was refused, or its rollout
 // hangs, an edit that rolls nothing can start or unblock a rollout:
 //
 //	Monday   A pool refers to a new machine template, which was not committed.
@@ -26,24 +26,27 @@ import (
 type nonRollingPool struct {
 	pool    *Pool
 	verdict *rollout.Rollout
-	scope   *pipeline.Scope
-	inputs  []model.Reference
+	// scope has the objects of the pool's management cluster.
+	scope *pipeline.Scope
+	// inputs are the pool's own object and those that its machines depend on, such as templates.
+	inputs []model.Reference
 }
 
 // addUnblockedPools adds the non-rolling pools whose rollout the change may start or unblock.
 func (p *planner) addUnblockedPools() error {
-	inPlan := map[*edit]bool{}
+	awaitedForAnotherPool := map[*edit]bool{}
 	for _, e := range p.Plan.edits() {
-		inPlan[e] = true
+		awaitedForAnotherPool[e] = true
 	}
-	changedByScope := map[*pipeline.Scope]prerequisites{}
-	for _, s := range p.change.Scopes {
-		changedByScope[s] = changedPrerequisites(s)
+	changedByCluster := map[*pipeline.Scope]prerequisites{}
+	for _, mgmt := range p.change.Scopes {
+		changedByCluster[mgmt] = changedPrerequisites(mgmt)
 	}
 
 	for _, candidate := range p.nonRolling {
-		edited := slices.ContainsFunc(candidate.pool.edits, func(e *edit) bool { return e.mayUnblock(candidate.pool, inPlan[e]) })
-		getsPrerequisite := candidate.readsAnyOf(changedByScope[candidate.scope].secretsAndConfigMaps) || candidate.claimsFromAnyOf(changedByScope[candidate.scope].hostsAndIPPools)
+		edited := slices.ContainsFunc(candidate.pool.edits, func(e *edit) bool { return e.mayUnblock(candidate.pool, awaitedForAnotherPool[e]) })
+		changed := changedByCluster[candidate.scope]
+		getsPrerequisite := candidate.readsAnyOf(changed.secretsAndConfigMaps) || candidate.claimsFromAnyOf(changed.hostsAndIPPools)
 		if !edited && !getsPrerequisite {
 			continue
 		}
@@ -56,44 +59,38 @@ func (p *planner) addUnblockedPools() error {
 	return nil
 }
 
-// isOnlyUnblocked reports whether the change can only unblock an earlier rollout of the pool. That
-// includes a pool whose only edits create objects, such as a template that it lacked.
-func (p *Pool) isOnlyUnblocked() bool {
-	isEdited := func(e *edit) bool { return !e.created }
-	return p.Effect == Unblocked || p.Effect == Changed && !slices.ContainsFunc(p.edits, isEdited)
-}
-
-// mayUnblock reports whether an edit of one of a pool's inputs can matter to it. inPlan is true if the
-// edit already belongs to a pool that rolls or scales. An edit of a shared object, such as a
-// ClusterClass or a control plane, is then assumed to be meant for that other pool.
-func (e *edit) mayUnblock(pool *Pool, inPlan bool) bool {
+// mayUnblock reports whether the edit of an object that a pool depends on can matter to that pool. If the object
+// is shared, as a ClusterClass is, and its edit rolls or scales another pool, it is assumed to be meant for that one.
+func (e *edit) mayUnblock(pool *Pool, awaitedForAnotherPool bool) bool {
 	shared := pool.inTopology() || kinds.RoleOf(e.ref.GroupKind) == kinds.ControlPlane && e.ref != pool.Definition
-	meantForOthers := shared && inPlan
+	meantForOthers := shared && awaitedForAnotherPool
 	if e.created {
 		return !meantForOthers
 	}
 
 	for _, f := range e.fields {
 		entryPath, _ := f.splitAtTopologyEntry()
+		concernsAllPools := entryPath == nil // the field is outside of any one pool's entry in a topology
 		switch {
-		case f.isDescriptive(): // it cannot matter
-		case entryPath != nil && pool.inTopology() && pool.hasEntryAt(entryPath):
+		case f.isInformational():
+			continue
+		case !concernsAllPools && pool.inTopology() && pool.hasEntryAt(entryPath):
 			return true
-		case entryPath == nil && !meantForOthers:
+		case concernsAllPools && !meantForOthers:
 			return true
 		}
 	}
 	return false
 }
 
-// isDescriptive is true for a description, and for a label or annotation that no controller of machines acts on.
-func (f field) isDescriptive() bool {
+// isInformational is true for a description, and for a label or annotation that no controller of machines acts on.
+func (f field) isInformational() bool {
 	keys := f.path.Keys()
 	if len(keys) < 3 {
 		return false
 	}
 
-	switch strings.Join(keys[len(keys)-3:len(keys)-1], ".") {
+	switch enclosingMap := strings.Join(keys[len(keys)-3:len(keys)-1], "."); enclosingMap {
 	case "metadata.labels", "metadata.annotations":
 		domain, _, _ := strings.Cut(f.name(), "/")
 		isForNodes := strings.HasSuffix("."+domain, ".node."+wellknown.ClusterAPIGroup)
@@ -111,21 +108,21 @@ type prerequisites struct {
 	hostsAndIPPools      []model.Reference
 }
 
-func changedPrerequisites(s *pipeline.Scope) prerequisites {
-	written := prerequisites{secretsAndConfigMaps: map[model.Reference]bool{}}
-	for _, o := range s.Outcomes() {
+func changedPrerequisites(mgmt *pipeline.Scope) prerequisites {
+	changed := prerequisites{secretsAndConfigMaps: map[model.Reference]bool{}}
+	for _, o := range mgmt.Outcomes() {
 		switch {
 		case len(o.Desired) == 0, !o.Changes():
 		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):
-			written.secretsAndConfigMaps[kinds.SecretOf(o.Desired[0])] = true
+			changed.secretsAndConfigMaps[kinds.SecretOf(o.Desired[0])] = true
 		case isHostOrIPPool(o.GroupKind):
-			written.hostsAndIPPools = append(written.hostsAndIPPools, o.Reference)
+			changed.hostsAndIPPools = append(changed.hostsAndIPPools, o.Reference)
 		}
 	}
-	return written
+	return changed
 }
 
-// isHostOrIPPool also accepts the kinds that no capacity rule counts, as they can unblock a rollout too.
+// isHostOrIPPool reports whether new machines may wait for an object of this kind: a bare-metal host, or a pool of addresses.
 func isHostOrIPPool(gk model.GroupKind) bool {
 	if capacity.IsCountedKind(gk) {
 		return true
@@ -147,8 +144,8 @@ func (n nonRollingPool) readsAnyOf(secretsAndConfigMaps map[model.Reference]bool
 		if !found {
 			continue
 		}
-		isWritten := func(ref provider.ContentReference) bool { return secretsAndConfigMaps[ref.Holder(o.Namespace)] }
-		if slices.ContainsFunc(provider.ContentReferencesOf(o), isWritten) {
+		isChanged := func(ref provider.ContentReference) bool { return secretsAndConfigMaps[ref.Holder(o.Namespace)] }
+		if slices.ContainsFunc(provider.ContentReferencesOf(o), isChanged) {
 			return true
 		}
 	}

@@ -17,28 +17,28 @@ import (
 const (
 	// topologyGracePeriod is how long the topology controller gets for an edit whose result cannot be computed.
 	topologyGracePeriod = time.Minute
-	// backlogTimeout is how long after an edit a pool may differ from what its class generates. A
+	// reconcileTimeout is how long after an edit a pool may differ from what its class generates. A
 	// difference that lasts longer comes from the running release or from a webhook.
-	backlogTimeout = 10 * time.Minute
+	reconcileTimeout = 10 * time.Minute
 )
 
-// class is a ClusterClass with its templates.
+// class is a live ClusterClass with its templates. The topology controller does not record which version of
+// them it has applied. So after an edit, wait computes what the controller will write, to compare the pools with.
 type class struct {
-	// object is nil if it cannot be read.
+	// object is nil if the ClusterClass cannot be read.
 	object *model.Object
 	// editedAt is the latest time at which the class or a template can have been edited.
 	editedAt time.Time
-	// version changes with every edit.
-	version   string
+	// version changes with every edit of the class or a template.
+	version string
+	// blueprint is the input of Cluster API's topology generator. It is loaded when first needed.
 	blueprint *engine.Blueprint
-	// whyNotComputable is set if the objects that the class generates cannot be computed.
+	// whyNotComputable is set if that generator cannot be run here.
 	whyNotComputable string
 }
 
-func (c *class) unobservedDelay() Delay { return unobservedDelay(c.object) }
-
 // readClasses fetches the ClusterClasses of the pools' Clusters, and their templates.
-func (t *trace) readClasses(ctx context.Context, topologyPools []topologyPool) (map[model.Reference]*class, error) {
+func (t *poll) readClasses(ctx context.Context, topologyPools []topologyPool) (map[model.Reference]*class, error) {
 	refs := lists.Distinct(lists.Map(topologyPools, func(m topologyPool) model.Reference { return model.ClassOf(m.cluster) }))
 	if err := t.fetch(ctx, refs); err != nil {
 		return nil, err
@@ -62,7 +62,7 @@ func (t *trace) readClasses(ctx context.Context, topologyPools []topologyPool) (
 }
 
 // templatesIn lists the template references in a class's spec, and records their API versions for the fetch.
-func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
+func (t *poll) templatesIn(v model.Value, namespace string) []model.Reference {
 	var out []model.Reference
 	for key, field := range v.Fields() {
 		switch key {
@@ -81,7 +81,8 @@ func (t *trace) templatesIn(v model.Value, namespace string) []model.Reference {
 	return out
 }
 
-func (t *trace) newClass(name model.Reference, templates []model.Reference) *class {
+// newClass dates the last edit of a class and its templates. If one cannot be read, it adds a note to the result.
+func (t *poll) newClass(name model.Reference, templates []model.Reference) *class {
 	c := &class{object: t.fetched[name]}
 	for _, ref := range append([]model.Reference{name}, templates...) {
 		editedAt := t.unreadSince(ref)
@@ -100,34 +101,41 @@ func (t *trace) newClass(name model.Reference, templates []model.Reference) *cla
 }
 
 // unreadSince returns when an unreadable object was first requested. It may have been edited just before.
-func (t *trace) unreadSince(ref model.Reference) time.Time {
+func (t *poll) unreadSince(ref model.Reference) time.Time {
 	if _, known := t.tracer.firstSeen[ref]; !known {
 		t.tracer.firstSeen[ref] = firstRead{at: t.input.Now}
 	}
 	return t.tracer.firstSeen[ref].at
 }
 
-// generate computes the objects that the topology controller generates for a Cluster, or says why
-// it cannot. Call it inside engine.With.
-func (t *trace) generate(c *class, cluster *model.Object, versions map[string]string) (_ *engine.Desired, whyNot string) {
-	const cannotEvaluate = "its ClusterClass cannot be evaluated here"
+const cannotEvaluate = "its ClusterClass cannot be evaluated here"
+
+// loadBlueprint combines a ClusterClass with its fetched templates, or says why the result would be unusable.
+func (t *poll) loadBlueprint(clusterClass *model.Object) (_ *engine.Blueprint, whyNot string) {
+	blueprint, err := engine.NewBlueprint(toEngineObject(clusterClass), func(kind schema.GroupKind, name string) engine.Object {
+		return toEngineObject(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: clusterClass.Namespace, Name: name}])
+	})
+	switch {
+	case err != nil || len(blueprint.Missing) > 0:
+		return nil, cannotEvaluate
+	case blueprint.External:
+		return nil, "its ClusterClass has external patches"
+	}
+	return blueprint, ""
+}
+
+// generate computes the objects that the topology controller generates for a Cluster, or says why it cannot.
+// The pools in workerVersions keep that Kubernetes version. Call it inside engine.With, which sets Cluster
+// API's global feature gates.
+func (t *poll) generate(c *class, cluster *model.Object, workerVersions map[string]string) (_ *engine.Desired, whyNot string) {
 	if c.whyNotComputable == "" && c.blueprint == nil {
-		var err error
-		c.blueprint, err = engine.NewBlueprint(toEngineObject(c.object), func(kind schema.GroupKind, name string) engine.Object {
-			return toEngineObject(t.fetched[model.Reference{GroupKind: model.GroupKind(kind), Namespace: c.object.Namespace, Name: name}])
-		})
-		switch {
-		case err != nil || len(c.blueprint.Missing) > 0:
-			c.whyNotComputable = cannotEvaluate
-		case c.blueprint.External:
-			c.whyNotComputable = "its ClusterClass has external patches"
-		}
+		c.blueprint, c.whyNotComputable = t.loadBlueprint(c.object)
 	}
 	if c.whyNotComputable != "" {
 		return nil, c.whyNotComputable
 	}
 	// The error is dropped, as it can quote variables. The controller reports its own in TopologyReconciled.
-	desired, _, err := c.blueprint.Desired(toEngineObject(cluster), versions)
+	desired, _, err := c.blueprint.Desired(toEngineObject(cluster), workerVersions)
 	if err != nil || desired == nil {
 		return nil, cannotEvaluate
 	}

@@ -27,9 +27,11 @@ import (
 // comparison is the result of comparing a live pool with what its ClusterClass and Cluster generate.
 type comparison struct {
 	// inputsVersion changes with every edit of the class, its templates or the Cluster.
-	inputsVersion  string
+	inputsVersion string
+	// differingField is the first field that the controller has yet to write, if there is one.
 	differingField string
-	whyIncomplete  string
+	// whyIncomplete is set if some objects could not be compared.
+	whyIncomplete string
 }
 
 func (c comparison) equal() bool { return c.differingField == "" && c.whyIncomplete == "" }
@@ -44,7 +46,7 @@ type candidate struct {
 
 // compareWithClasses finds the pools that the topology controller has yet to write. It generates their
 // objects with Cluster API's own code (package engine), and compares those with the live ones.
-func (t *trace) compareWithClasses(ctx context.Context, topologyPools []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
+func (t *poll) compareWithClasses(ctx context.Context, topologyPools []topologyPool, classes map[model.Reference]*class) (map[model.Reference]Delay, error) {
 	candidates := t.candidates(topologyPools, classes)
 	if err := t.fetch(ctx, lists.FlatMap(candidates, func(c candidate) []model.Reference { return templatesOf(c.Object) })); err != nil {
 		return nil, err
@@ -69,20 +71,20 @@ func (t *trace) compareWithClasses(ctx context.Context, topologyPools []topology
 
 // candidates selects the pools to compare: those whose inputs were edited recently or whose topology is
 // paused, unless they already compared as equal.
-func (t *trace) candidates(topologyPools []topologyPool, classes map[model.Reference]*class) []candidate {
+func (t *poll) candidates(topologyPools []topologyPool, classes map[model.Reference]*class) []candidate {
 	var out []candidate
-	for _, m := range topologyPools {
-		c := candidate{topologyPool: m, class: classes[model.ClassOf(m.cluster)]}
+	for _, pool := range topologyPools {
+		c := candidate{topologyPool: pool, class: classes[model.ClassOf(pool.cluster)]}
 		c.editedAt = c.class.editedAt
-		c.inputsVersion = fmt.Sprint(c.class.version, generation(m.cluster))
+		c.inputsVersion = fmt.Sprint(c.class.version, generation(pool.cluster))
 		// Before Cluster API 1.9 the condition does not say which generation it is about.
-		if condition, _ := topologyCondition(m.cluster); condition.ObservedGeneration == 0 {
-			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(m.cluster)}, time.Time.Compare)
+		if condition, _ := topologyCondition(pool.cluster); condition.ObservedGeneration == 0 {
+			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(pool.cluster)}, time.Time.Compare)
 		}
-		lastComparison := t.tracer.compared[m.Reference()]
+		lastComparison := t.tracer.compared[pool.Reference()]
 		switch {
 		case lastComparison.inputsVersion == c.inputsVersion && lastComparison.equal(): // already equal
-		case t.input.Now.Sub(c.editedAt) < backlogTimeout, poolspec.TopologyPause(m.cluster).Active():
+		case t.input.Now.Sub(c.editedAt) < reconcileTimeout, poolspec.TopologyPause(pool.cluster).Active():
 			out = append(out, c)
 		case lastComparison.differingField != "":
 			t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s still differs from its ClusterClass in %s, but wait has stopped waiting for that field", c.Kind, c.Namespace, c.Name, lastComparison.differingField))
@@ -91,7 +93,9 @@ func (t *trace) candidates(topologyPools []topologyPool, classes map[model.Refer
 	return out
 }
 
-func (t *trace) delayOf(c candidate, result comparison) Delay {
+// delayOf says whether to keep waiting for a pool. If the comparison was incomplete, the controller gets a
+// fixed time instead. That is of no use in a paused Cluster, so the user gets a note.
+func (t *poll) delayOf(c candidate, result comparison) Delay {
 	justEdited := t.input.Now.Sub(c.editedAt) < topologyGracePeriod
 	switch {
 	case poolspec.TopologyPause(c.cluster).Active() && result.differingField != "":
@@ -101,7 +105,7 @@ func (t *trace) delayOf(c candidate, result comparison) Delay {
 	case result.differingField != "":
 		return newDelay(Unseen, c.cluster, "ClassNotApplied", "the topology controller has not written %s yet", result.differingField)
 	case result.whyIncomplete != "" && justEdited:
-		return timedDelay(topologyGracePeriod, c.cluster, "%s; waiting up to %s for the topology controller to apply an edit", result.whyIncomplete, topologyGracePeriod)
+		return newGracePeriodDelay(topologyGracePeriod, c.cluster, "%s; waiting up to %s for the topology controller to apply an edit", result.whyIncomplete, topologyGracePeriod)
 	}
 	return Delay{}
 }
@@ -132,23 +136,24 @@ func templatesOf(o *model.Object) []model.Reference {
 	return lists.Map(templatePaths, func(path string) model.Reference { return referenceIn(o.Namespace, o.Follow(path)) })
 }
 
-func (t *trace) comparePool(m topologyPool, desired *engine.Desired) comparison {
-	entry, _ := EntryOf(m.Object)
+// comparePool compares a pool and its templates with those that were generated for it.
+func (t *poll) comparePool(pool topologyPool, desired *engine.Desired) comparison {
+	entry, _ := EntryOf(pool.Object)
 	generated := desired.ControlPlane
-	switch m.GroupKind() {
+	switch pool.GroupKind() {
 	case pools.MachineDeploymentKind:
 		generated = desired.MachineDeployments[entry]
 	case pools.MachinePoolKind:
 		generated = desired.MachinePools[entry]
 	}
-	if m.versionDelay().Stage != Arrived {
+	if pool.versionDelay().Stage != Arrived {
 		return comparison{} // the controller does not update a pool until it is its turn to upgrade
 	}
 	// Generated names end in random letters, and patches can copy them into templates.
-	generatedNames := map[string]string{m.Name: nameOf(generated.Object)}
-	pairs := []objectPair{{m.Object, generated.Object}}
+	generatedNames := map[string]string{pool.Name: nameOf(generated.Object)}
+	pairs := []objectPair{{pool.Object, generated.Object}}
 	for _, path := range slices.Sorted(maps.Keys(generated.Templates)) {
-		ref := referenceIn(m.Namespace, m.Follow(path))
+		ref := referenceIn(pool.Namespace, pool.Follow(path))
 		generatedNames[ref.Name] = nameOf(generated.Templates[path])
 		pairs = append(pairs, objectPair{t.fetched[ref], generated.Templates[path]})
 	}

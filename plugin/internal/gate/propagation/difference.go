@@ -64,6 +64,7 @@ type applyRules struct {
 	atomic atomicRules
 }
 
+// Split implements diff.Rules. It descends into maps, and leaves lists and scalars to Same.
 func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	if !p.Old.IsMap() && !p.New.IsMap() {
 		return nil, false
@@ -72,26 +73,33 @@ func (r applyRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	for _, step := range p.Path {
 		owned = owned.Get("f:" + step.Name)
 	}
+	keys := slices.DeleteFunc(keysWrittenByApply(p, owned), func(key string) bool { return slices.Contains(ignoredFields, key) })
+	return p.Fields(lists.SortedUnique(keys)), true
+}
 
+// keysWrittenByApply returns the keys of a map that an apply sets or removes. owned is the map's node in
+// managedFields, in which {"f:version": {}} means that the last apply set version, and {} the whole map.
+func keysWrittenByApply(p diff.Pair, owned model.Value) []string {
 	keys := diff.Keys(p.New)
-	entries := diff.Keys(owned)
-	atomic := owned.Present() && len(entries) == 0
-	if atomic && len(keys) > 0 {
-		keys = diff.Keys(p.New, p.Old)
+	ownedKeys := diff.Keys(owned)
+	if ownsWholeMap := owned.Present() && len(ownedKeys) == 0; ownsWholeMap && len(keys) > 0 {
+		return diff.Keys(p.New, p.Old)
 	}
-	for _, entry := range entries {
-		if name, ok := strings.CutPrefix(entry, "f:"); ok {
+	for _, key := range ownedKeys {
+		if name, isField := strings.CutPrefix(key, "f:"); isField {
 			keys = append(keys, name)
 		}
 	}
-	keys = slices.DeleteFunc(keys, func(key string) bool { return slices.Contains(ignoredFields, key) })
-	return p.Fields(lists.SortedUnique(keys)), true
+	return keys
 }
 
 func (r applyRules) Same(p diff.Pair) bool { return diff.Equal(p.Old, p.New, r.atomic) }
 
 // atomicRules compare two values completely. An empty value equals an absent one, since typed clients omit it.
-type atomicRules struct{ rename *strings.Replacer }
+type atomicRules struct {
+	// rename replaces the names of live objects by those of the desired ones, which have other random suffixes.
+	rename *strings.Replacer
+}
 
 func (atomicRules) Split(p diff.Pair) ([]diff.Part, bool) {
 	switch {
@@ -104,7 +112,7 @@ func (atomicRules) Split(p diff.Pair) ([]diff.Part, bool) {
 }
 
 func (r atomicRules) Same(p diff.Pair) bool {
-	if p.Old.IsList() || p.New.IsList() {
+	if p.Old.IsList() || p.New.IsList() { // Split could not pair the items
 		return false
 	}
 	have := scalarText(p.Old)

@@ -18,20 +18,28 @@ var validationConditions = []string{"ValidConfiguration", "SupportedHostedCluste
 
 // hostedClusterDelay says why an edit of a NodePool's HostedCluster has not reached the pool. The edit
 // also passes through the HostedControlPlane, whose operator writes part of the nodes' configuration.
-func (t *trace) hostedClusterDelay(p Pool) Delay {
+func (t *poll) hostedClusterDelay(p Pool) Delay {
 	hc, ok := t.input.Snapshot.Get(nodepool.HostedClusterKind, p.Namespace, p.Cluster)
 	if !ok || isDeleting(hc) {
 		return Delay{}
 	}
 	controlPlane, _ := t.input.Snapshot.Get(hostedControlPlaneKind, nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)
-	if d := firstDelay(unobservedDelay(hc), refusalDelay(hc), hostedReconcileDelay(hc), unobservedDelay(controlPlane), upgradeDelay(hc)); d.Stage != Arrived {
+	d := firstDelay( // in the order in which an edit travels
+		observedGenerationDelay(hc),
+		refusalDelay(hc),
+		hostedReconcileDelay(hc),
+		observedGenerationDelay(controlPlane),
+		upgradeDelay(hc),
+	)
+	if d.Stage != Arrived {
 		t.tracer.lastBusy[hc.Reference()] = t.input.Now
 		return d
 	}
-	if generation(hc) <= 1 {
+	if wasNeverEdited(hc) {
 		return Delay{}
 	}
-	// The grace period starts only when the operator has finished with the HostedCluster, however long that took.
+	// A NodePool does not record which version of its HostedCluster it has seen, so the operator gets a fixed
+	// time to start a rollout. That time begins when it was last busy with the HostedCluster.
 	since := t.editedAt(hc)
 	if busy := t.tracer.lastBusy[hc.Reference()]; busy.After(since) {
 		since = busy
@@ -39,8 +47,9 @@ func (t *trace) hostedClusterDelay(p Pool) Delay {
 	return t.operatorGraceDelay(hc, since)
 }
 
+// refusalDelay returns a failure if a condition shows that the operator rejects the latest edit.
 func refusalDelay(hc *model.Object) Delay {
-	if generation(hc) <= 1 {
+	if wasNeverEdited(hc) {
 		return Delay{}
 	}
 	for _, c := range conditions.Of(hc) {
@@ -60,7 +69,7 @@ func blocksEdit(hc *model.Object, c conditions.Condition) bool {
 	case "ReconciliationSucceeded":
 		// Any step of a reconcile can fail, so only a failure that began with the edit counts.
 		after := c.Changed.Sub(conditions.FieldEditedAt(hc, "spec"))
-		return after >= -time.Second && after < backlogTimeout
+		return after >= -time.Second && after < reconcileTimeout
 	}
 	return slices.Contains(validationConditions, c.Type)
 }
@@ -75,6 +84,7 @@ func hostedReconcileDelay(hc *model.Object) Delay {
 	return newDelay(Unseen, hc, "NotReconciled", "the HyperShift operator has not finished reconciling generation %d", generation(hc))
 }
 
+// versionHistory lists the releases of the control plane, the newest first. The oldest is its installation.
 func versionHistory(hc *model.Object) []model.Value {
 	if history := hc.Get("status", "controlPlaneVersion", "history").Items(); len(history) > 0 {
 		return history
@@ -88,10 +98,11 @@ func releasePending(hc *model.Object) bool {
 	version := hc.Get("status", "version")
 	want := hc.Get("spec", "release", "image").Text()
 	have := cmp.Or(version.Get("desired", "image").Text(), version.Follow("history[0].image").Text())
+	tagWasResolved := strings.Contains(have, "@") && !strings.Contains(want, "@")
 	switch {
 	case have == "" || have == want:
 		return false
-	case !strings.Contains(have, "@") || strings.Contains(want, "@"):
+	case !tagWasResolved:
 		return true
 	}
 	c := conditions.Of(hc).Get("Progressing")
@@ -110,3 +121,5 @@ func upgradeDelay(hc *model.Object) Delay {
 	}
 	return newDelay(Underway, hc, "Upgrading", "its control plane is being upgraded, which can roll the pool")
 }
+
+func wasNeverEdited(o *model.Object) bool { return generation(o) <= 1 }

@@ -28,20 +28,72 @@ const (
 	minInstanceTimeout = 10 * time.Second
 )
 
+// instanceGroupDelay says why an edit of a pool's instance group is not finished.
+func (t *poll) instanceGroupDelay(p Pool) Delay {
+	group := t.find(instanceGroupOf(p))
+	switch {
+	case group == nil:
+		return Delay{}
+	case reportsGeneration(group):
+		return observedGenerationDelay(group)
+	case wasNeverEdited(group):
+		return Delay{}
+	}
+	instances := lists.SortedUnique(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
+	r := t.tracer.refreshes[group.Reference()]
+	switch {
+	case r == nil:
+		r = t.refreshAtFirstPoll(group, instances)
+	case !r.serverEditTime.Equal(groupEditedAt(group)): // it was edited again
+		r = newRefresh(group, r.latest, t.input.Now)
+	}
+	t.tracer.refreshes[group.Reference()] = r
+	r.observe(instances, t.input.Now)
+	return t.refreshDelay(group, r)
+}
+
 // instanceRefresh tracks the replacement of a group's instances since an edit.
 type instanceRefresh struct {
 	// serverEditTime is the API server's time of the edit. editedAt is the same, but not after our own clock.
 	serverEditTime, editedAt time.Time
 	// original are the instances at the first poll, and latest those at the latest.
 	original, latest []string
-	// joinedLate is true if the instances changed between the edit and the first poll. Then any of the
+	// beganBeforeFirstPoll is true if the instances changed between the edit and the first poll. Then any of the
 	// original ones may be new already.
-	joinedLate bool
+	beganBeforeFirstPoll bool
 	// changedAt is when the list of instances last changed, zero if it has not since the edit.
 	changedAt time.Time
 	// addedAt is when a new instance last appeared, and longestInterval the longest time between two.
 	addedAt         time.Time
 	longestInterval time.Duration
+}
+
+// refreshDelay returns a delay while the provider may still replace an instance, and otherwise the zero Delay.
+func (t *poll) refreshDelay(group *model.Object, r *instanceRefresh) Delay {
+	remaining := countIn(r.latest, r.original)
+	lostOriginal, gainedNew := remaining < len(r.original), remaining < len(r.latest)
+	replacing := lostOriginal && gainedNew // One without the other is only scaling.
+	if replacing && remaining == 0 {
+		return Delay{}
+	}
+	if !replacing && t.input.Now.Sub(r.editedAt) < providerGracePeriod {
+		return newGracePeriodDelay(providerGracePeriod, group, "it was just edited; waiting up to %s for the provider to start replacing instances", providerGracePeriod)
+	}
+
+	timeout := r.nextInstanceTimeout(remaining)
+	neverBegan := !replacing && !r.beganBeforeFirstPoll
+	hasStopped := t.input.Now.Sub(r.changedAt) >= timeout
+	if neverBegan || hasStopped {
+		return Delay{}
+	}
+	d := newGracePeriodDelay(timeout, group, "%d of %d instances are from before the edit; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
+	if r.beganBeforeFirstPoll {
+		d.Message = fmt.Sprintf("up to %d of %d instances may still be replaced; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
+		t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s: it is unknown which instances are older than the edit, because the instances changed between the edit and the start of this command",
+			group.Kind, group.Namespace, group.Name))
+	}
+	d.Stage = Underway
+	return d
 }
 
 func newRefresh(group *model.Object, instances []string, now time.Time) *instanceRefresh {
@@ -50,16 +102,17 @@ func newRefresh(group *model.Object, instances []string, now time.Time) *instanc
 	return r
 }
 
-// joinRefresh starts to track a group whose last edit was before the first poll.
-func (t *trace) joinRefresh(group *model.Object, instances []string) *instanceRefresh {
+// refreshAtFirstPoll starts to track a group whose last edit was before the first poll.
+func (t *poll) refreshAtFirstPoll(group *model.Object, instances []string) *instanceRefresh {
 	r := newRefresh(group, instances, t.input.Now)
 
 	// A change after the longest possible refresh comes from an autoscaler or a repair.
-	listed := instancesListedAt(group)
-	longest := providerGracePeriod + time.Duration(len(instances))*instanceTimeout
-	if !listed.IsZero() && !listed.Before(r.serverEditTime) && listed.Sub(r.serverEditTime) < longest {
-		r.joinedLate = true
-		r.changedAt = earlier(listed, t.input.Now)
+	listChangedAt := instancesListedAt(group)
+	longestRefresh := providerGracePeriod + time.Duration(len(instances))*instanceTimeout
+	changedSinceEdit := !listChangedAt.IsZero() && !listChangedAt.Before(r.serverEditTime)
+	if changedSinceEdit && listChangedAt.Sub(r.serverEditTime) < longestRefresh {
+		r.beganBeforeFirstPoll = true
+		r.changedAt = earlier(listChangedAt, t.input.Now)
 		return r
 	}
 
@@ -78,6 +131,7 @@ func earlier(a, b time.Time) time.Time {
 	return a
 }
 
+// observe records the instances of one poll, and measures how fast the provider adds new ones.
 func (r *instanceRefresh) observe(instances []string, now time.Time) {
 	previous := r.latest
 	r.latest = instances
@@ -103,8 +157,8 @@ func countIn(instances, others []string) int {
 
 // nextInstanceTimeout is how long the provider gets to replace the next of the remaining original instances.
 func (r *instanceRefresh) nextInstanceTimeout(remaining int) time.Duration {
-	// If we joined late, the last one was most likely new already, so do not wait long for it.
-	if r.joinedLate && remaining == 1 && r.longestInterval > 0 {
+	// One instance of the first poll was most likely new already, and will stay. So wait only briefly for the last.
+	if r.beganBeforeFirstPoll && remaining == 1 && r.longestInterval > 0 {
 		return min(max(2*r.longestInterval, minInstanceTimeout), instanceTimeout).Round(time.Second)
 	}
 	return instanceTimeout
@@ -116,57 +170,6 @@ func instanceGroupOf(p Pool) model.Reference {
 		return model.Reference{}
 	}
 	return referenceIn(p.Namespace, p.Get("spec", "template", "spec", "infrastructureRef"))
-}
-
-// instanceGroupDelay says why an edit of a pool's instance group is not finished.
-func (t *trace) instanceGroupDelay(p Pool) Delay {
-	group := t.find(instanceGroupOf(p))
-	switch {
-	case group == nil:
-		return Delay{}
-	case reportsGeneration(group):
-		return unobservedDelay(group)
-	case generation(group) <= 1:
-		return Delay{}
-	}
-	instances := lists.SortedUnique(lists.Map(group.Get("spec", "providerIDList").Items(), model.Value.Text))
-	r := t.tracer.refreshes[group.Reference()]
-	switch {
-	case r == nil:
-		r = t.joinRefresh(group, instances)
-	case !r.serverEditTime.Equal(groupEditedAt(group)):
-		r = newRefresh(group, r.latest, t.input.Now)
-	}
-	t.tracer.refreshes[group.Reference()] = r
-	r.observe(instances, t.input.Now)
-	return t.refreshDelay(group, r)
-}
-
-func (t *trace) refreshDelay(group *model.Object, r *instanceRefresh) Delay {
-	remaining := countIn(r.latest, r.original)
-	lostOriginal, gainedNew := remaining < len(r.original), remaining < len(r.latest)
-	replacing := lostOriginal && gainedNew // One without the other is only scaling.
-	if replacing && remaining == 0 {
-		return Delay{}
-	}
-	if !replacing && t.input.Now.Sub(r.editedAt) < providerGracePeriod {
-		return timedDelay(providerGracePeriod, group, "it was just edited; waiting up to %s for the provider to start replacing instances", providerGracePeriod)
-	}
-
-	timeout := r.nextInstanceTimeout(remaining)
-	neverBegan := !replacing && !r.joinedLate
-	hasStopped := t.input.Now.Sub(r.changedAt) >= timeout
-	if neverBegan || hasStopped {
-		return Delay{}
-	}
-	d := timedDelay(timeout, group, "%d of %d instances are from before the edit; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
-	if r.joinedLate {
-		d.Message = fmt.Sprintf("up to %d of %d instances may still be replaced; waiting up to %s for the provider to replace the next instance", remaining, len(r.latest), timeout)
-		t.result.Notes = append(t.result.Notes, fmt.Sprintf("%s %s/%s: it is unknown which instances are older than the edit, because the instances changed between the edit and the start of this command",
-			group.Kind, group.Namespace, group.Name))
-	}
-	d.Stage = Underway
-	return d
 }
 
 // instancesListedAt is when the provider last wrote the ids of the instances, zero if that is not recorded.

@@ -16,7 +16,7 @@ import (
 const operatorGracePeriod = 30 * time.Second
 
 // traceNodePools records, for each NodePool, the first reason why an edit has not reached it.
-func (t *trace) traceNodePools(ctx context.Context, list []Pool) error {
+func (t *poll) traceNodePools(ctx context.Context, list []Pool) error {
 	if err := t.fetch(ctx, lists.FlatMap(list, configMapsOf)); err != nil {
 		return err
 	}
@@ -24,9 +24,9 @@ func (t *trace) traceNodePools(ctx context.Context, list []Pool) error {
 		switch {
 		case isDeleting(p.Object):
 		case poolspec.PauseOf(p.Object, nil, t.input.Now).Active(): // the reconcile of a paused pool never finishes
-			t.record(p, whilePaused(firstDelay(unobservedDelay(p.Object), updateDelay(p), t.hostedClusterDelay(p), t.configMapDelay(p))))
+			t.record(p, markPaused(firstDelay(observedGenerationDelay(p.Object), updateDelay(p), t.hostedClusterDelay(p), t.configMapDelay(p))))
 		default:
-			t.record(p, unobservedDelay(p.Object), t.hostedClusterDelay(p), t.configMapDelay(p), reconcileDelay(p))
+			t.record(p, observedGenerationDelay(p.Object), t.hostedClusterDelay(p), t.configMapDelay(p), reconcileDelay(p))
 		}
 	}
 	return nil
@@ -42,7 +42,7 @@ func configMapsOf(p Pool) []model.Reference {
 	return out
 }
 
-func (t *trace) configMapDelay(p Pool) Delay {
+func (t *poll) configMapDelay(p Pool) Delay {
 	for _, ref := range configMapsOf(p) {
 		if o := t.fetched[ref]; o != nil {
 			if d := t.operatorGraceDelay(o, t.editedAt(o)); d.Stage != Arrived {
@@ -54,11 +54,11 @@ func (t *trace) configMapDelay(p Pool) Delay {
 }
 
 // operatorGraceDelay returns a delay until operatorGracePeriod has passed since the edit of an object.
-func (t *trace) operatorGraceDelay(o *model.Object, editedAt time.Time) Delay {
+func (t *poll) operatorGraceDelay(o *model.Object, editedAt time.Time) Delay {
 	if t.input.Now.Sub(editedAt) >= operatorGracePeriod {
 		return Delay{}
 	}
-	return timedDelay(operatorGracePeriod, o, "it was just edited; waiting up to %s for the HyperShift operator to start a rollout", operatorGracePeriod)
+	return newGracePeriodDelay(operatorGracePeriod, o, "it was just edited; waiting up to %s for the HyperShift operator to start a rollout", operatorGracePeriod)
 }
 
 // updateTypes are the conditions in which the operator compares the machines with the spec.

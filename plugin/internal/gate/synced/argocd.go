@@ -23,8 +23,8 @@ func argoResources(o *model.Object) []model.Reference {
 	})
 }
 
-func argoUnits(s *model.Snapshot) []*unit {
-	return lists.Map(s.List(applicationKind, ""), newApplicationUnit)
+func argoAppliers(s *model.Snapshot) []*applier {
+	return lists.Map(s.List(applicationKind, ""), readApplication)
 }
 
 // oneOrMany reads a field such as source, or its plural list if the Application has several sources.
@@ -35,60 +35,90 @@ func oneOrMany(v model.Value, field string) []model.Value {
 	return []model.Value{v.Get(field)}
 }
 
-// newApplicationUnit reads from an Application's status which revisions it has applied, and whether it is busy.
-func newApplicationUnit(o *model.Object) *unit {
-	u := &unit{Object: o}
-	sync := o.Get("status", "sync")
-	operation := o.Get("status", "operationState")
-	synced := sync.Get("status").Text() == "Synced"
-	phase := operation.Get("phase").Text()
-
-	// sync.revision is what was compared. It was applied only if nothing differs.
-	var results []model.Value
-	if synced {
-		results = append(results, sync)
-	}
-	// The history has only complete syncs. A selective one applies only some resources, and is not recorded.
-	history := o.Get("status", "history").Items()
-	slices.Reverse(history)
-	results = append(results, history...)
-
-	sources := oneOrMany(o.Get("spec"), "source")
-	for i, spec := range sources {
-		target := spec.Get("targetRevision").Text()
-		s := source{repository: repositoryOf(spec.Get("repoURL").Text()), ref: refOf(target), pinned: fixedRef.MatchString(target)}
-		s.lacksCommitID = spec.Get("chart").Exists() || strings.HasPrefix(spec.Get("repoURL").Text(), "oci://")
-		for _, result := range results {
-			if list := oneOrMany(result, "revision"); i < len(list) {
-				s.applied = append(s.applied, nonEmpty(list[i].Text())...)
-			}
-		}
-		u.sources = append(u.sources, s)
+// readApplication reads from an Application's status which revisions it has applied, and what it has yet to do.
+func readApplication(o *model.Object) *applier {
+	status := syncStatusOf(o)
+	specs := oneOrMany(o.Get("spec"), "source")
+	a := &applier{Object: o, whyPending: status.whyPending(specs)}
+	for i, spec := range specs {
+		url, target := spec.Get("repoURL").Text(), spec.Get("targetRevision").Text()
+		a.sources = append(a.sources, source{
+			repository:    repositoryOf(url),
+			ref:           refOf(target),
+			pinned:        fixedRef.MatchString(target),
+			lacksCommitID: spec.Get("chart").Exists() || strings.HasPrefix(url, "oci://"),
+			applied:       status.appliedRevisions(i),
+		})
 	}
 	for _, owner := range o.Get("metadata", "ownerReferences").Items() {
 		if owner.Get("kind").Text() == applicationSetKind.Kind {
 			set := model.Reference{GroupKind: applicationSetKind, Namespace: o.Namespace, Name: owner.Get("name").Text()}
-			u.upstreamObjects = append(u.upstreamObjects, set)
-			u.whyUnverifiable = "comes from ApplicationSet " + set.Name + ", which records no commit"
+			a.upstreamObjects = append(a.upstreamObjects, set)
+			a.whyUnverifiable = "comes from ApplicationSet " + set.Name + ", which records no commit"
 		}
 	}
 
-	if phase == "Failed" || phase == "Error" {
-		u.failed = true
-		u.problem = mask.Message(operation.Get("message").Text())
-	}
-	switch {
-	case !sameSources(sources, oneOrMany(sync.Get("comparedTo"), "source")):
-		u.whyBusy = "has not been refreshed since its spec changed"
-	case !synced && (len(history) == 0 || !sameSources(sources, oneOrMany(history[0], "source"))):
-		u.whyBusy = "has not synced its latest spec"
-	case !synced && phase == "Running":
-		u.whyBusy = "is syncing"
+	if status.phase == "Failed" || status.phase == "Error" {
+		a.failed = true
+		a.problem = mask.Message(o.Get("status", "operationState", "message").Text())
 	}
 	automated := o.Get("spec", "syncPolicy", "automated").Exists()
-	u.neverApplied = automated && !synced && len(history) == 0
-	u.awaitsFirstAttempt = u.neverApplied && !u.failed
-	return u
+	a.neverApplied = automated && !status.synced && len(status.history) == 0
+	a.awaitsFirstAttempt = a.neverApplied && !a.failed
+	return a
+}
+
+// syncStatus is what an Application's status says about its syncs.
+type syncStatus struct {
+	// comparison is status.sync. Its revision was compared with the cluster, and counts as applied only if synced.
+	comparison model.Value
+	synced     bool
+	// phase is that of the latest sync operation.
+	phase string
+	// history has the complete syncs, the latest first. Argo CD does not record a sync of selected resources.
+	history []model.Value
+}
+
+func syncStatusOf(application *model.Object) syncStatus {
+	status := application.Get("status")
+	history := status.Get("history").Items()
+	slices.Reverse(history)
+	return syncStatus{
+		comparison: status.Get("sync"),
+		synced:     status.Get("sync", "status").Text() == "Synced",
+		phase:      status.Get("operationState", "phase").Text(),
+		history:    history,
+	}
+}
+
+// appliedRevisions lists what was applied from one of the Application's sources, the latest first.
+func (s syncStatus) appliedRevisions(sourceIndex int) []string {
+	syncs := s.history
+	if s.synced {
+		syncs = slices.Concat([]model.Value{s.comparison}, s.history)
+	}
+	var applied []string
+	for _, sync := range syncs {
+		if revisions := oneOrMany(sync, "revision"); sourceIndex < len(revisions) {
+			applied = append(applied, nonEmpty(revisions[sourceIndex].Text())...)
+		}
+	}
+	return applied
+}
+
+// whyPending says why the sources in the Application's spec are not applied yet, or returns "".
+func (s syncStatus) whyPending(specs []model.Value) string {
+	switch {
+	case !sameSources(specs, oneOrMany(s.comparison.Get("comparedTo"), "source")):
+		return "has not been refreshed since its spec changed"
+	case s.synced:
+		return ""
+	case len(s.history) == 0 || !sameSources(specs, oneOrMany(s.history[0], "source")):
+		return "has not synced its latest spec"
+	case s.phase == "Running":
+		return "is syncing"
+	}
+	return ""
 }
 
 // sameSources ignores empty fields, which Argo CD drops when it copies a source.

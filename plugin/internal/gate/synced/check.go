@@ -6,23 +6,30 @@ import (
 	"strings"
 )
 
-// check decides for each Flux or Argo CD object, in one poll, whether the commit has yet to pass through it.
+// check decides, in one poll, whether Flux or Argo CD has applied the commit that the user waits for. The commit
+// may pass through a chain of appliers, such as a Kustomization and then the HelmRelease that it applies. Each
+// applier gets one of these answers:
+//
+//	Applied     It has applied the commit, or is not concerned by it.
+//	Doubtful    It seems done, but something that records no commit may still follow.
+//	Unprovable  Its status may never show the commit.
+//	Pending     It still has work to do.
 type check struct {
 	follower *Follower
 	input    Input
 	graph    *graph
-	// unitsWithCommit have applied the commit, from sourcesWithCommit.
-	unitsWithCommit   []*unit
-	sourcesWithCommit []source
+	// appliersWithCommit have applied the commit, from sourcesWithCommit.
+	appliersWithCommit []*applier
+	sourcesWithCommit  []source
 }
 
-// newCheck looks for the commit among the searched units. That shows which repository and branch it is from.
-func newCheck(f *Follower, in Input, g *graph, searched []*unit) *check {
+// newCheck looks for the commit among the searched appliers. That shows which repository and branch it is from.
+func newCheck(f *Follower, in Input, g *graph, searched []*applier) *check {
 	c := &check{follower: f, input: in, graph: g}
-	for _, u := range searched {
-		for _, s := range u.sources {
+	for _, a := range searched {
+		for _, s := range a.sources {
 			if c.follower.hasApplied(s) {
-				c.unitsWithCommit = append(c.unitsWithCommit, u)
+				c.appliersWithCommit = append(c.appliersWithCommit, a)
 				c.sourcesWithCommit = append(c.sourcesWithCommit, s)
 			}
 		}
@@ -30,18 +37,19 @@ func newCheck(f *Follower, in Input, g *graph, searched []*unit) *check {
 	return c
 }
 
-// answerWithoutCommit is the answer while no unit has applied the commit.
-func (c *check) answerWithoutCommit(delivering []*unit) Answer {
-	var unfetched, withoutCommitID *unit
-	for _, u := range delivering {
-		for _, s := range u.sources {
+// answerWithoutCommit is the answer while no applier shows the commit. It is Pending as long as any source can
+// still be expected to show it.
+func (c *check) answerWithoutCommit(chain []*applier) Answer {
+	var unfetched, withoutCommitID *applier
+	for _, a := range chain {
+		for _, s := range a.sources {
 			switch {
 			case s.lacksCommitID:
-				withoutCommitID = u
+				withoutCommitID = a
 			case len(s.applied) > 0 && c.follower.relate(s.applied[0]) == Unfetched:
-				unfetched = u
+				unfetched = a
 			default:
-				return Answer{Pending, c.notAppliedMessage(u)}
+				return Answer{Pending, c.notAppliedMessage(a)}
 			}
 		}
 	}
@@ -51,14 +59,14 @@ func (c *check) answerWithoutCommit(delivering []*unit) Answer {
 	case withoutCommitID != nil:
 		return Answer{Unprovable, withoutCommitID.String() + " applies an artifact that names no commit"}
 	}
-	return Answer{Pending, c.notAppliedMessage(delivering[0])}
+	return Answer{Pending, c.notAppliedMessage(chain[0])}
 }
 
-// checkDeliveringUnit returns the state of a unit that lies between some source and the objects.
-func (c *check) checkDeliveringUnit(u *unit) Answer {
+// checkInChain answers for an applier through which the pools are delivered.
+func (c *check) checkInChain(a *applier) Answer {
 	out := Answer{State: Applied}
-	for _, s := range u.sources {
-		answer := c.checkSource(u, s)
+	for _, s := range a.sources {
+		answer := c.checkSource(a, s)
 		if answer.State == Pending {
 			return answer
 		}
@@ -67,57 +75,71 @@ func (c *check) checkDeliveringUnit(u *unit) Answer {
 		}
 	}
 	switch {
-	case u.whyBusy != "":
-		return Answer{Pending, u.String() + " " + u.whyBusy}
-	case out.State == Applied && u.whyUnverifiable != "":
-		return Answer{Doubtful, u.String() + " " + u.whyUnverifiable}
+	case a.whyPending != "":
+		return Answer{Pending, a.String() + " " + a.whyPending}
+	case out.State == Applied && a.whyUnverifiable != "":
+		return Answer{Doubtful, a.String() + " " + a.whyUnverifiable}
 	}
 	return out
 }
 
-// checkSource returns the state of one source of a delivering unit. A source that will never show the
-// commit still matters, because the commit may edit it, for example to give a GitRepository another tag.
-func (c *check) checkSource(u *unit, s source) Answer {
+// checkSource answers for one source of such an applier.
+func (c *check) checkSource(a *applier, s source) Answer {
 	switch {
-	case c.tracksCommit(s) && !c.follower.hasApplied(s):
-		return Answer{Pending, c.notAppliedMessage(u)}
+	case c.awaitsCommit(s):
+		return Answer{Pending, c.notAppliedMessage(a)}
 	case s.specIsNew:
-		return Answer{Pending, s.whyBusy}
+		return Answer{Pending, s.whyStale}
 	case c.follower.hasApplied(s):
 		return Answer{State: Applied}
-	case s.whyBusy != "" && c.commitMayEdit(s):
-		return Answer{Pending, s.whyBusy}
-	case s.unitIsBehind && c.commitMayEdit(s):
-		return Answer{Pending, u.String() + " has not applied " + s.latestRevision + " of " + displayName(s.object) + u.problemSuffix()}
+	}
+	return c.checkUnrelatedSource(a, s)
+}
+
+// checkUnrelatedSource answers for a source that follows another repository or branch. It still matters, because
+// the commit may edit the source itself, for example to give a GitRepository another tag.
+func (c *check) checkUnrelatedSource(a *applier, s source) Answer {
+	followsOtherBranch := c.inCommitRepository(s) && !s.pinned
+	switch {
+	case s.whyStale != "" && c.commitMayEdit(s):
+		return Answer{Pending, s.whyStale}
+	case s.latestNotApplied && c.commitMayEdit(s):
+		return Answer{Pending, a.String() + " has not applied " + s.latestRevision + " of " + displayName(s.object) + a.problemSuffix()}
 	case s.unreadable:
 		return Answer{Unprovable, "the commit may edit " + displayName(s.object) + ", which cannot be read: grant the role in gitops/rbac/wait.yaml"}
-	case c.inCommitRepository(s) && !s.pinned && !c.deliversUnitWithCommit(u):
-		return Answer{Unprovable, fmt.Sprintf("%s follows %s of the same repository, and it is unknown whether that revision includes %.12s", u, s.refName(), c.follower.Commit)}
+	case followsOtherBranch && !c.definesApplierWithCommit(a):
+		return Answer{Unprovable, fmt.Sprintf("%s follows %s of the same repository, and it is unknown whether that revision includes %.12s", a, s.refName(), c.follower.Commit)}
 	}
 	return Answer{State: Applied}
 }
 
-// checkOtherUnit returns the state of a unit that has none of the objects yet, and may bring a new pool.
-func (c *check) checkOtherUnit(u *unit) Answer {
-	behind := slices.ContainsFunc(u.sources, func(s source) bool { return c.tracksCommit(s) && !c.follower.hasApplied(s) })
-	isNew := u.awaitsFirstAttempt || u.neverApplied && c.input.Now.Sub(u.Get("metadata", "creationTimestamp").Time()) < newUnitAge
+// awaitsCommit reports whether a source follows the commit's branch, and the commit is not applied from it yet.
+func (c *check) awaitsCommit(s source) bool { return c.tracksCommit(s) && !c.follower.hasApplied(s) }
+
+// checkOutsideChain answers for an applier that delivers none of the existing pools, but may bring a new one.
+// One that is suspended, or has long been failing, is not waited for.
+func (c *check) checkOutsideChain(a *applier) Answer {
+	behind := slices.ContainsFunc(a.sources, c.awaitsCommit)
+	age := c.input.Now.Sub(a.Get("metadata", "creationTimestamp").Time())
+	isNew := a.awaitsFirstAttempt || a.neverApplied && age < newApplierAge
 	switch {
-	case u.suspended:
+	case a.suspended:
 		return Answer{State: Applied}
-	case isNew && (behind || c.createdFromCommitBranch(u)):
-		return Answer{Pending, u.String() + " is new and not applied yet, and may contain pools" + u.problemSuffix()}
-	case behind && c.input.Scope == WantedPoolMissing && !u.failed:
-		return Answer{Pending, c.notAppliedMessage(u)}
-	case behind && !u.failed:
-		return Answer{Doubtful, c.notAppliedMessage(u) + "; that commit may add its first pool"}
+	case isNew && (behind || c.createdFromCommitBranch(a)):
+		return Answer{Pending, a.String() + " is new and not applied yet, and may contain pools" + a.problemSuffix()}
+	case behind && c.input.Scope == WantedPoolMissing && !a.failed:
+		return Answer{Pending, c.notAppliedMessage(a)}
+	case behind && !a.failed:
+		return Answer{Doubtful, c.notAppliedMessage(a) + "; that commit may add its first pool"}
 	}
 	return Answer{State: Applied}
 }
 
-// commitMayEdit reports whether the commit can have changed what a source points at.
+// commitMayEdit reports whether the commit can have changed what a source points at: only edits move a pinned
+// source, and a source that is itself applied from git can be edited there.
 func (c *check) commitMayEdit(s source) bool {
 	o, _ := c.graph.snapshot.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
-	return s.pinned || len(c.graph.appliers(s.object, o)) > 0
+	return s.pinned || len(c.graph.directAppliers(s.object, o)) > 0
 }
 
 // tracksCommit reports whether a source is a branch or tag that is known to have the commit.
@@ -129,14 +151,14 @@ func (c *check) inCommitRepository(s source) bool {
 	return slices.ContainsFunc(c.sourcesWithCommit, func(other source) bool { return other.repository == s.repository })
 }
 
-// deliversUnitWithCommit reports whether u defines a unit that has the commit. It is then upstream of
+// definesApplierWithCommit reports whether an applier defines another that has the commit. It is then upstream of
 // the commit, and not between it and the objects.
-func (c *check) deliversUnitWithCommit(u *unit) bool {
-	return slices.ContainsFunc(c.unitsWithCommit, func(withCommit *unit) bool { return slices.Contains(c.graph.unitsDelivering(withCommit.Object), u) })
+func (c *check) definesApplierWithCommit(a *applier) bool {
+	return slices.ContainsFunc(c.appliersWithCommit, func(withCommit *applier) bool { return slices.Contains(c.graph.deliveryChain(withCommit.Object), a) })
 }
 
-func (c *check) createdFromCommitBranch(u *unit) bool {
-	for _, parent := range c.graph.unitsDelivering(u.Object) {
+func (c *check) createdFromCommitBranch(a *applier) bool {
+	for _, parent := range c.graph.deliveryChain(a.Object) {
 		if slices.ContainsFunc(parent.sources, c.tracksCommit) {
 			return true
 		}
@@ -144,10 +166,10 @@ func (c *check) createdFromCommitBranch(u *unit) bool {
 	return false
 }
 
-func (c *check) notAppliedMessage(u *unit) string {
-	text := fmt.Sprintf("%s has not applied %.12s", u, c.follower.Commit)
+func (c *check) notAppliedMessage(a *applier) string {
+	text := fmt.Sprintf("%s has not applied %.12s", a, c.follower.Commit)
 	var latest []string
-	for _, s := range u.sources {
+	for _, s := range a.sources {
 		if len(s.applied) > 0 {
 			latest = append(latest, s.applied[0])
 		}
@@ -155,5 +177,5 @@ func (c *check) notAppliedMessage(u *unit) string {
 	if len(latest) > 0 {
 		text += "; it is at " + strings.Join(latest, ", ")
 	}
-	return text + u.problemSuffix()
+	return text + a.problemSuffix()
 }

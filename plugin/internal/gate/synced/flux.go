@@ -54,11 +54,11 @@ func Namespaces(objects []*model.Object) []string {
 }
 
 // AttemptedID returns the commit that an object's Kustomization is applying, or the digest of an
-// artifact that names none. It is "" if the Kustomization is not among the units, or shows neither.
+// artifact that names none. It is "" if the Kustomization is not among fluxObjects, or shows neither.
 // Flux records an attempt before it writes anything.
-func AttemptedID(units *model.Snapshot, o *model.Object) string {
+func AttemptedID(fluxObjects *model.Snapshot, o *model.Object) string {
 	for _, ref := range fluxOwners(o) {
-		owner, found := units.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		owner, found := fluxObjects.Get(ref.GroupKind, ref.Namespace, ref.Name)
 		if !found || ref.GroupKind != kustomizationKind {
 			continue
 		}
@@ -69,14 +69,14 @@ func AttemptedID(units *model.Snapshot, o *model.Object) string {
 		if origin := idOf(status.Get("lastAppliedOriginRevision").Text()); origin != "" && attempted == applied {
 			return origin
 		}
-		return cmp.Or(originOf(units, attempted), idOf(attempted))
+		return cmp.Or(originOf(fluxObjects, attempted), idOf(attempted))
 	}
 	return ""
 }
 
 // originOf is the commit from which an OCI artifact was built, "" if none is known.
-func originOf(units *model.Snapshot, revision string) string {
-	for _, repository := range units.List(ociRepositoryKind, "") {
+func originOf(fluxObjects *model.Snapshot, revision string) string {
+	for _, repository := range fluxObjects.List(ociRepositoryKind, "") {
 		if artifact := repository.Get("status", "artifact"); artifact.Get("revision").Text() == revision {
 			return idOf(artifact.Get("metadata", originRevision).Text())
 		}
@@ -84,16 +84,16 @@ func originOf(units *model.Snapshot, revision string) string {
 	return ""
 }
 
-func fluxUnits(s *model.Snapshot) []*unit {
-	var out []*unit
+func fluxAppliers(s *model.Snapshot) []*applier {
+	var out []*applier
 	for _, o := range s.List(kustomizationKind, "") {
-		out = append(out, newKustomizationUnit(s, o))
+		out = append(out, readKustomization(s, o))
 	}
 	for _, o := range s.List(releaseKind, "") {
-		out = append(out, newReleaseUnit(s, o))
+		out = append(out, readHelmRelease(s, o))
 	}
 	for _, o := range s.List(chartKind, "") {
-		out = append(out, newChartUnit(s, o))
+		out = append(out, readHelmChart(s, o))
 	}
 	return out
 }
@@ -105,102 +105,29 @@ func hasUnobservedSpec(o *model.Object) bool {
 	return observed < generation
 }
 
-// newFluxUnit reads the status fields that all Flux kinds share. A unit is an object that delivers
-// others; whyBusy says why it has yet to apply something, and whyUnverifiable why its status cannot
-// show that.
-func newFluxUnit(o *model.Object) *unit {
-	u := &unit{Object: o}
+// readFluxStatus reads the status fields that Kustomizations, HelmReleases and HelmCharts share.
+func readFluxStatus(o *model.Object) *applier {
+	a := &applier{Object: o}
 	ready := conditions.Of(o).Get("Ready")
-	u.suspended = poolspec.IsTrue(o.Get("spec", "suspend"))
+	a.suspended = poolspec.IsTrue(o.Get("spec", "suspend"))
 	switch {
-	case u.suspended:
-		u.problem = "it is suspended"
+	case a.suspended:
+		a.problem = "it is suspended"
 	case ready.False():
-		u.problem = ready.Summary()
+		a.problem = ready.Summary()
 	}
 	if hasUnobservedSpec(o) {
-		u.whyBusy = "has not applied its latest spec" + u.problemSuffix()
+		a.whyPending = "has not applied its latest spec" + a.problemSuffix()
 	}
 	observed, _ := o.Get("status", "observedGeneration").Int()
-	u.failed = ready.False() && ready.Reason != "DependencyNotReady"
-	u.awaitsFirstAttempt = observed < 1 && !u.failed
-	return u
+	a.failed = ready.False() && ready.Reason != "DependencyNotReady"
+	a.awaitsFirstAttempt = observed < 1 && !a.failed
+	return a
 }
 
-// addSource gives a unit the source that a reference names, and the revisions that it has applied.
-func (u *unit) addSource(all *model.Snapshot, ref model.Value, applied ...string) *source {
-	s := source{applied: nonEmpty(applied...)}
-	s.object.GroupKind = model.GroupKind{Group: wellknown.FluxSourceGroup, Kind: ref.Get("kind").Text()}
-	s.object.Namespace = cmp.Or(ref.Get("namespace").Text(), u.Namespace)
-	s.object.Name = ref.Get("name").Text()
-	s.repository = displayName(s.object)
-	s.lacksCommitID = s.object.Kind == "HelmRepository" || s.object.Kind == "Bucket"
-	if o, found := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name); found {
-		s.readSourceObject(o)
-	} else {
-		s.unreadable = slices.ContainsFunc(all.Problems(), func(p model.Problem) bool { return p.Kind == s.object.GroupKind })
-	}
-	u.sources = append(u.sources, s)
-	u.upstreamObjects = append(u.upstreamObjects, s.object)
-	return &u.sources[len(u.sources)-1]
-}
-
-func (s *source) readSourceObject(o *model.Object) {
-	ref := o.Get("spec", "ref")
-	artifact := o.Get("status", "artifact")
-	s.repository = repositoryOf(o.Get("spec", "url").Text())
-	s.latestRevision = artifact.Get("revision").Text()
-	for _, field := range []string{"commit", "digest", "name", "semver", "tag", "branch"} { // in Flux's order of precedence
-		if text := ref.Get(field).Text(); text != "" {
-			s.ref = refOf(text)
-			s.pinned = isPinnedRef(o.GroupKind(), field, text)
-			break
-		}
-	}
-	if o.GroupKind() == ociRepositoryKind {
-		s.lacksCommitID = !artifact.Get("metadata", originRevision).Exists() && artifact.Exists()
-		if origin := artifact.Get("metadata", "org.opencontainers.image.source").Text(); origin != "" {
-			s.repository, s.ref = repositoryOf(origin), "the artifact "+s.repository+":"+cmp.Or(s.ref, "latest")
-		}
-	}
-	s.unitIsBehind = s.latestRevision != "" && (len(s.applied) == 0 || s.applied[0] != s.latestRevision)
-
-	// source-controller also sets observedGeneration when it gives up, and then keeps the old artifact.
-	ready := conditions.Of(o).Get("Ready")
-	s.specIsNew = o.Get("status").Exists() && hasUnobservedSpec(o)
-	switch {
-	case s.specIsNew:
-		s.whyBusy = strings.TrimSuffix(displayName(s.object)+" has not fetched its latest spec: "+failureSummary(ready), ": ")
-	case ready.False():
-		s.whyBusy = displayName(s.object) + " is not ready: " + ready.Summary()
-	}
-}
-
-// isPinnedRef reports whether a field of a source's spec.ref always gives the same content.
-func isPinnedRef(kind model.GroupKind, field, value string) bool {
-	switch {
-	case field == "commit", field == "digest":
-		return true
-	case field == "branch":
-		return false
-	case field == "tag" && kind == gitRepositoryKind:
-		return true // unlike an OCI tag, a git tag does not move
-	}
-	return fixedRef.MatchString(value)
-}
-
-func failureSummary(c conditions.Condition) string {
-	if !c.False() {
-		return ""
-	}
-	return c.Summary()
-}
-
-// originRevision is the annotation of an OCI artifact that names the commit from which it was built.
-const originRevision = "org.opencontainers.image.revision"
-
-func newKustomizationUnit(s *model.Snapshot, o *model.Object) *unit {
-	u := newFluxUnit(o)
+// readKustomization reads which revisions a Kustomization has applied, and whether its latest spec is still pending.
+func readKustomization(s *model.Snapshot, o *model.Object) *applier {
+	a := readFluxStatus(o)
 	status := o.Get("status")
 	var revisions []string
 	// Health checks run after the apply and before lastAppliedRevision is set. They may be waiting for
@@ -208,8 +135,8 @@ func newKustomizationUnit(s *model.Snapshot, o *model.Object) *unit {
 	if c, checking := ReachedHealthChecks(o); checking {
 		revisions = append(revisions, status.Get("lastAttemptedRevision").Text())
 		if generation, _ := o.Get("metadata", "generation").Int(); c.ObservedGeneration == generation {
-			u.whyBusy = ""
-			u.awaitsFirstAttempt = false
+			a.whyPending = ""
+			a.awaitsFirstAttempt = false
 		}
 	}
 	revisions = append(revisions, status.Get("lastAppliedRevision").Text())
@@ -218,29 +145,19 @@ func newKustomizationUnit(s *model.Snapshot, o *model.Object) *unit {
 			revisions = append(revisions, entry.Get("metadata", "revision").Text(), entry.Get("metadata", "originRevision").Text())
 		}
 	}
-	source := u.addSource(s, o.Get("spec", "sourceRef"), revisions...)
+	source := readSource(s, o.Namespace, o.Get("spec", "sourceRef"), revisions...)
+	// The revision of an OCI artifact is a digest. Its origin is the commit from which it was built.
 	if origin := status.Get("lastAppliedOriginRevision").Text(); origin != "" {
 		source.applied = slices.Insert(source.applied, 0, origin)
 		source.lacksCommitID = false
 	}
-	u.neverApplied = len(source.applied) == 0
+	a.addSource(source)
+	a.neverApplied = len(source.applied) == 0
 	if from := o.Get("spec", "postBuild", "substituteFrom"); len(from.Items()) > 0 {
-		u.upstreamObjects = append(u.upstreamObjects, u.configMapsIn(from)...)
-		u.whyUnverifiable = "takes variables from substituteFrom, and Flux does not record which values were applied"
+		a.upstreamObjects = append(a.upstreamObjects, a.configMapsIn(from)...)
+		a.whyUnverifiable = "takes variables from substituteFrom, and Flux does not record which values were applied"
 	}
-	return u
-}
-
-// newChartUnit reads a HelmChart, which counts as applied once it is built. A failed build records the
-// revision too, and keeps the old artifact.
-func newChartUnit(s *model.Snapshot, o *model.Object) *unit {
-	u := newFluxUnit(o)
-	u.addSource(s, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text())
-	u.neverApplied = !o.Get("status", "artifact").Exists()
-	if ready := conditions.Of(o).Get("Ready"); u.whyBusy == "" && ready.Type != "" && !ready.True() {
-		u.whyBusy = "is not built: " + ready.Summary()
-	}
-	return u
+	return a
 }
 
 // ReachedHealthChecks reports whether the last attempt of a Flux Kustomization got as far as its health
@@ -251,64 +168,4 @@ func ReachedHealthChecks(o *model.Object) (conditions.Condition, bool) {
 	}
 	progress := conditions.Of(o).Get("Reconciling")
 	return progress, strings.HasPrefix(progress.Message, "Running health checks for revision "+o.Get("status", "lastAttemptedRevision").Text())
-}
-
-// newReleaseUnit reads a HelmRelease. It has no revision of its own: its spec comes from a parent, and
-// its chart from a HelmChart or an OCIRepository.
-func newReleaseUnit(s *model.Snapshot, o *model.Object) *unit {
-	u := newFluxUnit(o)
-	status := o.Get("status")
-	ready := conditions.Of(o).Get("Ready")
-	var outdated bool
-	if ref := o.Get("spec", "chartRef"); ref.Get("kind").Text() == ociRepositoryKind.Kind {
-		outdated = u.addArtifact(s, ref)
-	} else {
-		name := helmChartOf(o)
-		built, found := s.Get(chartKind, name.Namespace, name.Name)
-		outdated = found && built.Get("status", "artifact", "revision").Text() != status.Get("lastAttemptedRevision").Text()
-		u.upstreamObjects = append(u.upstreamObjects, name)
-	}
-	switch {
-	case u.whyBusy != "":
-	case outdated:
-		u.whyBusy = "has not installed the latest chart"
-	case !ready.True():
-		u.whyBusy = "is not ready: " + ready.Summary()
-	}
-	u.neverApplied = !ready.True() && !status.Get("history").Exists()
-	u.compareValues(s)
-	return u
-}
-
-// helmChartOf names the HelmChart that a release refers to, or else the one that Flux generated for it.
-func helmChartOf(release *model.Object) model.Reference {
-	if ref := release.Get("spec", "chartRef"); ref.Get("kind").Text() == chartKind.Kind {
-		return model.Reference{GroupKind: chartKind, Namespace: cmp.Or(ref.Get("namespace").Text(), release.Namespace), Name: ref.Get("name").Text()}
-	}
-	namespace, name, _ := strings.Cut(release.Get("status", "helmChart").Text(), "/")
-	return model.Reference{GroupKind: chartKind, Namespace: namespace, Name: name}
-}
-
-// hasAttemptedDigest reports whether the last attempt of a release used an OCI digest. If the status has
-// no digest, its revision is the chart's version plus the first 12 digits of one.
-func hasAttemptedDigest(status model.Value, id string) bool {
-	if idOf(status.Get("lastAttemptedRevisionDigest").Text()) == id {
-		return true
-	}
-	return strings.HasSuffix(status.Get("lastAttemptedRevision").Text(), "+"+id[:min(len(id), 12)])
-}
-
-// addArtifact gives a release its OCIRepository, and reports whether it has installed another digest.
-func (u *unit) addArtifact(all *model.Snapshot, ref model.Value) (outdated bool) {
-	s := u.addSource(all, ref)
-	s.unitIsBehind = false
-	if s.latestRevision == "" {
-		return false
-	}
-	if !hasAttemptedDigest(u.Get("status"), idOf(s.latestRevision)) {
-		return true
-	}
-	o, _ := all.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
-	s.applied = nonEmpty(o.Get("status", "artifact", "metadata", originRevision).Text(), s.latestRevision)
-	return false
 }

@@ -10,6 +10,73 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
+// Check says whether Flux or Argo CD has applied the commit to the pools. It asks every applier (Kustomization,
+// HelmRelease, HelmChart or Application) in the chain that delivers them, and returns the worst answer.
+//
+// The user gives only a commit ID, and the pools can come from several repositories. The commit's repository
+// and branch are therefore unknown until some applier shows the commit in its status.
+func (f *Follower) Check(in Input) (Answer, error) {
+	g := newGraph(in.Snapshot)
+	f.recordLaterRevisions(g.appliers)
+	chain := g.deliveryChain(in.Objects...)
+	if len(chain) == 0 && in.Scope != WantedPoolMissing || len(g.appliers) == 0 {
+		return Answer{}, ErrNotDelivered
+	}
+
+	// If a wanted pool does not exist yet, it is unknown which applier will bring it.
+	searched := chain
+	if in.Scope == WantedPoolMissing {
+		searched = g.appliers
+	}
+	c := newCheck(f, in, g, searched)
+	if len(c.appliersWithCommit) == 0 {
+		if len(chain) == 0 {
+			chain = g.appliers
+		}
+		return c.answerWithoutCommit(chain), nil
+	}
+
+	// The chain comes first, so that it gives the reason if states are equal.
+	worst := Answer{State: Applied}
+	for _, a := range chain {
+		worst = worseOf(worst, c.checkInChain(a))
+	}
+	for _, a := range g.appliers {
+		if in.Scope != AllPoolsExist && !slices.Contains(chain, a) {
+			worst = worseOf(worst, c.checkOutsideChain(a))
+		}
+	}
+	return worst, nil
+}
+
+func worseOf(first, second Answer) Answer {
+	if second.State > first.State {
+		return second
+	}
+	return first
+}
+
+// Follower looks for a commit in successive polls of the cluster.
+type Follower struct {
+	Commit Commit
+	// Relate, if set, asks a local clone about a commit id.
+	Relate func(id string) Relation
+
+	// sourcesAtCommit are the sources that have shown the commit, and laterIDs the IDs seen after it.
+	sourcesAtCommit map[model.Reference]bool
+	laterIDs        map[string]bool
+}
+
+// Input is one poll.
+type Input struct {
+	// Snapshot holds the objects of Flux and Argo CD.
+	Snapshot *model.Snapshot
+	// Objects are the pools and their inputs.
+	Objects []*model.Object
+	Scope   PoolScope
+	Now     time.Time
+}
+
 // Commit is a full or abbreviated commit id, in lower case.
 type Commit string
 
@@ -61,7 +128,7 @@ const (
 	AllPoolsExist PoolScope = iota
 	// MorePoolsMayAppear means that a new pool would be wanted too.
 	MorePoolsMayAppear
-	// WantedPoolMissing means that a wanted pool does not exist, so any unit may deliver it.
+	// WantedPoolMissing means that a wanted pool does not exist, so any applier may deliver it.
 	WantedPoolMissing
 )
 
@@ -70,13 +137,13 @@ type State int
 
 // The states, from the best to the worst.
 const (
-	// Applied means that every unit between the commit and the objects has applied it.
+	// Applied means that every applier between the commit and the objects has applied it.
 	Applied State = iota
 	// Doubtful is like Applied, but something that records no commit may still follow.
 	Doubtful
 	// Unprovable means that the status may never show the commit, whether or not it arrives.
 	Unprovable
-	// Pending means that a unit has yet to apply it.
+	// Pending means that an applier has yet to apply it.
 	Pending
 )
 
@@ -89,83 +156,20 @@ type Answer struct {
 // ErrNotDelivered says that nothing can ever report the commit.
 var ErrNotDelivered = errors.New("no Flux Kustomization, HelmRelease or Argo CD Application in this cluster delivers the pools")
 
-// Follower looks for a commit in successive polls of the cluster.
-type Follower struct {
-	Commit Commit
-	// Relate, if set, asks a local clone about a commit id.
-	Relate func(id string) Relation
-
-	// sourcesAtCommit are the sources that have shown the commit, and laterIDs the IDs seen after it.
-	sourcesAtCommit map[model.Reference]bool
-	laterIDs        map[string]bool
-}
-
-// Input is one poll.
-type Input struct {
-	// Snapshot holds the objects of Flux and Argo CD.
-	Snapshot *model.Snapshot
-	// Objects are the pools and their inputs.
-	Objects []*model.Object
-	Scope   PoolScope
-	Now     time.Time
-}
-
-// newUnitAge is how long a unit that has never applied anything counts as new. An older one was
+// newApplierAge is how long an applier that has never applied anything counts as new. An older one was
 // broken before the commit.
-const newUnitAge = time.Hour
-
-// Check says whether the commit is applied to the objects.
-//
-// The objects can come from several repositories. The commit belongs to the one from which some unit
-// has applied it. A unit of another repository must be up to date with its own source, since the commit
-// may have changed that source's tag.
-func (f *Follower) Check(in Input) (Answer, error) {
-	g := newGraph(in.Snapshot)
-	f.recordLaterRevisions(g.units)
-	delivering := g.unitsDelivering(in.Objects...)
-	if len(delivering) == 0 && in.Scope != WantedPoolMissing || len(g.units) == 0 {
-		return Answer{}, ErrNotDelivered
-	}
-
-	// If a wanted pool does not exist yet, it is unknown which unit will bring it.
-	searched := delivering
-	if in.Scope == WantedPoolMissing {
-		searched = g.units
-	}
-	c := newCheck(f, in, g, searched)
-	if len(c.unitsWithCommit) == 0 {
-		if len(delivering) == 0 {
-			delivering = g.units
-		}
-		return c.answerWithoutCommit(delivering), nil
-	}
-
-	// The delivering units come first, so that one of them gives the reason if states are equal.
-	var worst Answer
-	for _, u := range slices.Concat(delivering, g.units) {
-		var a Answer
-		if slices.Contains(delivering, u) {
-			a = c.checkDeliveringUnit(u)
-		} else if in.Scope != AllPoolsExist {
-			a = c.checkOtherUnit(u)
-		}
-		if a.State > worst.State {
-			worst = a
-		}
-	}
-	return worst, nil
-}
+const newApplierAge = time.Hour
 
 // recordLaterRevisions remembers the revisions that follow the commit. Flux's history keeps only the
 // latest of the revisions that gave a Kustomization the same objects, so the commit itself may vanish from it.
-func (f *Follower) recordLaterRevisions(units []*unit) {
+func (f *Follower) recordLaterRevisions(appliers []*applier) {
 	if f.laterIDs == nil {
 		f.sourcesAtCommit, f.laterIDs = map[model.Reference]bool{}, map[string]bool{}
 	}
-	for _, u := range units {
-		for _, s := range u.sources {
+	for _, a := range appliers {
+		for _, s := range a.sources {
 			if i := slices.IndexFunc(s.applied, f.Commit.matches); i >= 0 {
-				for _, revision := range s.applied[:i] {
+				for _, revision := range s.applied[:i] { // the latest comes first
 					f.laterIDs[idOf(revision)] = true
 				}
 			}

@@ -16,36 +16,36 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ConfigMaps lists the ConfigMaps from which the units (HelmReleases and Kustomizations) that deliver
+// ConfigMaps lists the ConfigMaps from which the HelmReleases and Kustomizations that deliver
 // the objects take values. Check can tell more if its snapshot has them.
-func ConfigMaps(units *model.Snapshot, objects []*model.Object) []model.Reference {
-	upstream := lists.FlatMap(newGraph(units).unitsDelivering(objects...), func(u *unit) []model.Reference { return u.upstreamObjects })
+func ConfigMaps(appliers *model.Snapshot, objects []*model.Object) []model.Reference {
+	upstream := lists.FlatMap(newGraph(appliers).deliveryChain(objects...), func(a *applier) []model.Reference { return a.upstreamObjects })
 	return lists.Distinct(lists.Filter(upstream, func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }))
 }
 
 // configMapsIn reads a valuesFrom or a substituteFrom. Secrets are never read.
-func (u *unit) configMapsIn(from model.Value) []model.Reference {
+func (a *applier) configMapsIn(from model.Value) []model.Reference {
 	return lists.FilterMap(from.Items(), func(item model.Value) (model.Reference, bool) {
-		ref := model.Reference{GroupKind: manifest.ConfigMap, Namespace: u.Namespace, Name: item.Get("name").Text()}
+		ref := model.Reference{GroupKind: manifest.ConfigMap, Namespace: a.Namespace, Name: item.Get("name").Text()}
 		return ref, item.Get("kind").Text() == ref.Kind
 	})
 }
 
-// compareValues marks a release as busy unless it has the values that its valuesFrom gives now. By
+// compareValues marks a release as pending unless it has the values that its valuesFrom gives now. By
 // default, helm-controller notices an edit of them only at the release's next interval.
-func (u *unit) compareValues(all *model.Snapshot) {
-	from := u.Get("spec", "valuesFrom")
+func (a *applier) compareValues(all *model.Snapshot) {
+	from := a.Get("spec", "valuesFrom")
 	if len(from.Items()) == 0 {
 		return
 	}
-	u.upstreamObjects = append(u.upstreamObjects, u.configMapsIn(from)...)
-	installed := digest.Digest(u.Get("status", "lastAttemptedConfigDigest").Text())
-	values, err := mergedValues(all, u.Object)
+	a.upstreamObjects = append(a.upstreamObjects, a.configMapsIn(from)...)
+	installed := digest.Digest(a.Get("status", "lastAttemptedConfigDigest").Text())
+	values, err := mergedValues(all, a.Object)
 	switch {
 	case err != nil || installed == "":
-		u.whyUnverifiable = "uses valuesFrom, and those values cannot be compared with the installed release"
-	case u.whyBusy == "" && !chartutil.VerifyValues(installed, values):
-		u.whyBusy = "has not installed the latest values of its valuesFrom" + u.problemSuffix()
+		a.whyUnverifiable = "uses valuesFrom, and those values cannot be compared with the installed release"
+	case a.whyPending == "" && !chartutil.VerifyValues(installed, values):
+		a.whyPending = "has not installed the latest values of its valuesFrom" + a.problemSuffix()
 	}
 }
 

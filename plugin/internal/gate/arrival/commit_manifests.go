@@ -1,0 +1,93 @@
+package arrival
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+)
+
+// manifestsAt renders a commit, and caches the result. The renderer works on changes, so it is given the change
+// from that commit (the base) to the work tree (the head), and only the base is kept. A commit that fails to
+// render here is no error, since Flux or Argo CD may still have applied it.
+func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObjects, error) {
+	if objects, known := f.manifestsByCommit[commit.ID]; known {
+		return objects, nil
+	}
+	change, err := f.history.Compare(ctx, commit.ID)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	if errors.Is(err, ErrOutOfTime) {
+		return nil, err
+	}
+
+	objects := commitObjects{}
+	if err == nil {
+		for _, ref := range f.plan.references() {
+			inBase := f.manifestsInBase(change, ref)
+			if len(inBase.objects) > 0 || !failedToRenderInBase(change, ref) {
+				objects[ref] = inBase
+			}
+		}
+	}
+	f.manifestsByCommit[commit.ID] = objects
+	return objects, nil
+}
+
+// commitObjects has the objects that wait follows, as another commit defines them:
+//
+//	The commit                     Entry
+//	has the object                 its manifests, or the zero value if it is as in the work tree
+//	lacks the object               absent is true
+//	cannot be rendered far enough  none
+type commitObjects map[model.Reference]manifestsAtCommit
+
+type manifestsAtCommit struct {
+	// objects are normalized. There is one for each management cluster.
+	objects []*model.Object
+	absent  bool
+}
+
+// manifestsInBase collects an object's old manifests from all management clusters. Of several that share a
+// manifest, only the one that Reports it counts.
+func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference) manifestsAtCommit {
+	var inBase manifestsAtCommit
+	for _, cluster := range change.Scopes {
+		outcome := cluster.Outcome(ref)
+		if outcome == nil {
+			continue
+		}
+		if len(outcome.Old) == 0 {
+			inBase.absent = inBase.absent || slices.ContainsFunc(outcome.Desired, cluster.Reports)
+			continue
+		}
+		if !cluster.Reports(outcome.Old[0]) {
+			continue
+		}
+		if o := normalized(outcome.Old[0], f.schemas); o != nil {
+			inBase.objects = append(inBase.objects, o)
+		}
+	}
+	return inBase
+}
+
+// failedToRenderInBase reports whether the chart or Kustomization that now produces an object could not be fully
+// rendered at the base. That the base lacks the object then proves nothing.
+func failedToRenderInBase(change *pipeline.Change, ref model.Reference) bool {
+	for _, cluster := range change.Scopes {
+		outcome := cluster.Outcome(ref)
+		if outcome != nil && slices.ContainsFunc(outcome.RenderedInHead, isBaseOutputIncomplete) {
+			return true
+		}
+	}
+	return false
+}
+
+func isBaseOutputIncomplete(inHead target.DeliveredObject) bool {
+	producerInBase := inHead.Unit.OtherSide
+	return producerInBase != nil && target.MayHidePools(producerInBase.Unit)
+}
