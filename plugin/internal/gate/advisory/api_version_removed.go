@@ -15,6 +15,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
+var apiVersionRemovedRule = model.Rule[Assessment]{Meta: model.Meta{
+	ID: "rollout/api-version-removed", Severity: model.Warning,
+	Title: "Manifests use an API version that Cluster API stops serving",
+	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Existing clusters keep running, but a v1beta1 manifest can no longer be applied, " +
+		"so every sync that contains such a manifest fails. For an object in the cluster, the rule reads the manifest's API version from the last-applied annotation and from managedFields.",
+	Fix:    "Migrate the manifests to v1beta2 before you upgrade Cluster API, and use `check` to confirm that the migration replaces no machines.",
+	Source: "Cluster API book, Version Support; issue 11920",
+	Fails:  example("v1.15.0", "v1.16.0"),
+	Passes: example("v1.14.2", "v1.15.0"),
+}, Check: func(a Assessment, out *model.Sink) {
+	for _, u := range a.upgrades {
+		for _, s := range u.unserved {
+			names := lists.Map(s.objects, func(o *model.Object) string { return o.Kind + " " + o.Name })
+			message := fmt.Sprintf("%s; Cluster API has announced that this release stops serving %s, which is the API version of %s (%s)",
+				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.JoinAtMost(names, maxNamedPools))
+			f := u.finding(message, "migrate these manifests to "+s.Use+" before you upgrade")
+			f.Subject = s.APIVersion
+			out.Report(f)
+		}
+	}
+}}
+
 // unservedGroup is the objects whose manifests use an API version that an upgrade stops serving.
 type unservedGroup struct {
 	*provider.Removal
@@ -56,7 +78,7 @@ func afterChange(in Input) []*model.Object {
 // appliedAs reports whether the manifest of an object has the given API version. The API server returns
 // a stored object in any version, so its last-applied annotation and managed fields are checked.
 func appliedAs(o *model.Object, apiVersion string) bool {
-	if o.Rendered() {
+	if isManifest := o.Rendered(); isManifest {
 		return o.APIVersion == apiVersion
 	}
 	var applied struct {
@@ -92,7 +114,8 @@ func Unserved(base, desired *model.Snapshot) model.Result {
 			continue
 		}
 		for _, removal := range c.Removals {
-			if hasRemoved(running, removal) && (old == nil || hasRemoved(old, removal)) {
+			servedBeforeChange := old != nil && !hasRemoved(old, removal)
+			if hasRemoved(running, removal) && !servedBeforeChange {
 				out.Findings = append(out.Findings, unservedManifests(desired, running, removal)...)
 			}
 		}
@@ -118,25 +141,3 @@ func unservedManifests(desired *model.Snapshot, running *install.Installation, r
 	}
 	return out
 }
-
-var apiVersionRemovedRule = model.Rule[Assessment]{Meta: model.Meta{
-	ID: "rollout/api-version-removed", Severity: model.Warning,
-	Title: "Manifests use an API version that Cluster API stops serving",
-	Why: "Cluster API has announced that v1.16 stops serving v1beta1. Existing clusters keep running, but a v1beta1 manifest can no longer be applied, " +
-		"so every sync that contains such a manifest fails. For an object in the cluster, the rule reads the manifest's API version from the last-applied annotation and from managedFields.",
-	Fix:    "Migrate the manifests to v1beta2 before you upgrade Cluster API, and use `check` to confirm that the migration replaces no machines.",
-	Source: "Cluster API book, Version Support; issue 11920",
-	Fails:  example("v1.15.0", "v1.16.0"),
-	Passes: example("v1.14.2", "v1.15.0"),
-}, Check: func(a Assessment, out *model.Sink) {
-	for _, u := range a.upgrades {
-		for _, s := range u.unserved {
-			names := lists.Map(s.objects, func(o *model.Object) string { return o.Kind + " " + o.Name })
-			message := fmt.Sprintf("%s; Cluster API has announced that this release stops serving %s, which is the API version of %s (%s)",
-				u, s.APIVersion, plural.Count(len(names), "manifest"), lists.JoinAtMost(names, maxNamedPools))
-			f := u.finding(message, "migrate these manifests to "+s.Use+" before you upgrade")
-			f.Subject = s.APIVersion
-			out.Report(f)
-		}
-	}
-}}

@@ -25,16 +25,18 @@ type Change struct {
 	Object *model.Object
 	Field  model.Value
 	// newBuild identifies the new image or version. It is empty if only settings change.
-	newBuild       string
-	settings       map[string]install.Setting
-	editedSettings []string
-	// indirectValues are the new values of the settings that change through a variable, not in their text.
+	newBuild string
+
+	// settings are the controller's flags and environment variables after the change, by name.
+	settings map[string]install.Setting
+	// editedSettings names those that change, and uncompared those whose old or new value is unknown.
+	editedSettings, uncompared []string
+	// indirectValues are the new values of settings whose text stays the same, because it refers to a variable.
 	indirectValues []string
 	// configMaps are those from which Object takes variables, so that their edit may be the cause.
 	configMaps []model.Reference
-	// uncompared names the settings whose old or new value is unknown.
-	uncompared []string
-	// isBundled is true for a provider that changes with a distribution, which has a Change of its own.
+
+	// isBundled is true for a provider that a distribution such as k0rdent upgrades along with itself.
 	isBundled bool
 	// assumesDefaults is true if the base shows no earlier settings, so that Object was compared with the defaults.
 	assumesDefaults bool
@@ -103,20 +105,22 @@ func (c Change) describeSettings(names ...string) string {
 	return c.Controller.Name + " restarts with a change of " + strings.Join(names, " and ")
 }
 
-// identity identifies the upgrade in approvals. It covers the new build, and only those settings that
-// an advisory names.
+// identity returns the text that an approval stores for the upgrade, so that it does not cover another one. It
+// depends on the new build, and on those edited settings that are known to replace machines.
 func (c Change) identity() string {
-	parts := []string{c.newBuild}
+	var settings []string
 	for _, a := range c.Controller.Advisories {
-		if slices.Contains(c.editedSettings, a.Setting) && a.Setting != "" && a.Setting != install.FeatureSet {
-			parts = append(parts, a.Setting, c.settings[a.Setting].Text)
+		if a.Setting != "" && a.Setting != install.FeatureSet && slices.Contains(c.editedSettings, a.Setting) {
+			settings = append(settings, a.Setting, c.settings[a.Setting].Text)
 		}
 	}
-	// Stored approvals of a build or of another setting do not include the feature set.
-	if c.newBuild == "" && len(parts) == 1 && slices.Contains(c.editedSettings, install.FeatureSet) {
-		parts = append(parts, install.FeatureSet, c.settings[install.FeatureSet].Text)
+	// Earlier releases left out HyperShift's feature set. To keep their approvals valid, it counts only if
+	// nothing else changes.
+	nothingElseChanges := c.newBuild == "" && len(settings) == 0
+	if nothingElseChanges && slices.Contains(c.editedSettings, install.FeatureSet) {
+		settings = []string{install.FeatureSet, c.settings[install.FeatureSet].Text}
 	}
-	parts = append(parts, c.indirectValues...)
+	parts := slices.Concat([]string{c.newBuild}, settings, c.indirectValues)
 	return fmt.Sprintf("%s %s %.8x", c.Controller.Name, c.To, sha256.Sum256([]byte(strings.Join(parts, "\x00"))))
 }
 
@@ -125,8 +129,8 @@ type relevance int
 
 const (
 	irrelevant relevance = iota
-	// ifRunningIsOld means that the advisory applies if the unknown running version is in its range.
-	ifRunningIsOld
+	// dependsOnRunningVersion means that the advisory applies if the unknown running version is in its range.
+	dependsOnRunningVersion
 	relevant
 )
 
@@ -143,13 +147,14 @@ func (c Change) relevance(a *provider.Advisory) relevance {
 	case !a.Affects(c.To):
 		return irrelevant
 	case c.From.IsZero():
-		return ifRunningIsOld
+		return dependsOnRunningVersion
 	case a.From.Contains(c.From):
 		return relevant
 	}
 	return irrelevant
 }
 
+// toReviewedRelease reports whether the new version is among those that were searched for advisories.
 func (c Change) toReviewedRelease() bool {
 	reviewed := version.ParseOrZero(c.Controller.Reviewed)
 	return !c.To.IsZero() && !reviewed.IsZero() && !version.Newer(c.To, reviewed, version.CoreOnly)

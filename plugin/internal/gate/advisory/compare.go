@@ -2,7 +2,6 @@ package advisory
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Changes compares the controllers that two sets of objects install. A first installation is no change.
@@ -61,102 +59,6 @@ func WithoutAssumedDefaults(changes []Change) (proven []Change, notes []model.No
 		})
 	}
 	return proven, notes
-}
-
-func (p pair) compare() Change {
-	c := Change{Controller: p.desired.Controller, From: p.old.Version, To: p.desired.Version, Object: p.desired.Object, settings: p.settings}
-	c.configMaps = p.configMaps
-	c.assumesDefaults = p.assumesDefaults
-	switch {
-	case p.old.Object.Kind == p.desired.Object.Kind:
-		p.compareSameKind(&c)
-	case p.old.SetsContainer() && p.desired.SetsContainer():
-		p.compareContainers(&c)
-	case c.To.IsZero() || !version.SameRelease(c.From, c.To): // only their versions can be compared
-		c.recordBuild(p.desired, p.desired.Build[0])
-	}
-
-	if !c.Field.Exists() {
-		c.Field = c.Object.Get("spec")
-	}
-	if !c.Field.Exists() {
-		c.Field = c.Object.Get("metadata", "name")
-	}
-	return c
-}
-
-// compareSameKind compares field by field. Build has the fields that choose the image or version. The
-// Text of a setting is as it is written, and its Value is the same for all spellings.
-func (p pair) compareSameKind(c *Change) {
-	// Operators fill in the version and defaults, so omitting those from a manifest changes nothing.
-	filledIn := !p.old.Object.Rendered() && p.old.Form == install.ProviderObject
-	for i, field := range p.desired.Build {
-		if field.Text != p.old.Build[i].Text && (field.At.Exists() || !filledIn) {
-			c.recordBuild(p.desired, field)
-			break
-		}
-	}
-
-	names := slices.AppendSeq(slices.Collect(maps.Keys(p.old.Settings)), maps.Keys(p.desired.Settings))
-	for _, name := range lists.SortedUnique(names) {
-		was, had := p.old.Settings[name]
-		is, has := p.desired.Settings[name]
-		switch {
-		case !has && filledIn: // the operator fills it in again
-		case was.Value != is.Value:
-			c.recordSetting(name, is)
-			if was.Text == is.Text && c.Controller.HasAdvisoryFor(name) {
-				c.indirectValues = append(c.indirectValues, is.Value)
-			}
-		case had != has && !c.Controller.HasAdvisoryFor(name): // a flag without a value
-			c.recordSetting(name, is)
-		}
-	}
-}
-
-// compareContainers compares objects of different kinds, such as a Job and the Deployment that it
-// generates. They have in common only the image and the settings that advisories name.
-func (p pair) compareContainers(c *Change) {
-	if p.desired.Form != install.InstallFlags {
-		was := p.old.Build[0]
-		is := p.desired.Build[0]
-		switch {
-		case is.Text == "": // the ConfigMap overrides only other images
-		case !was.IsResolved() || !is.IsResolved():
-			c.uncompared = append(c.uncompared, "the image")
-		case was.Value != is.Value:
-			c.recordBuild(p.desired, is)
-		}
-	}
-	if p.desired.Form == install.ImageOverrides {
-		return
-	}
-
-	for _, name := range c.Controller.AdvisorySettings() {
-		was := p.old.Settings[name]
-		is, has := p.desired.Settings[name]
-		mayBeInVariable := !has && p.desired.HasUnresolvedArguments
-		switch {
-		case was.Value == is.Value: // unchanged
-		case !was.IsResolved() || !is.IsResolved() || mayBeInVariable:
-			c.uncompared = append(c.uncompared, name)
-		default:
-			c.recordSetting(name, is)
-		}
-	}
-}
-
-func (c *Change) recordBuild(in *install.Installation, edited install.Setting) {
-	texts := lists.Map(in.Build, func(s install.Setting) string { return s.Text })
-	c.newBuild = in.Object.Kind + " " + strings.Join(texts, " ")
-	c.Field = edited.At
-}
-
-func (c *Change) recordSetting(name string, edited install.Setting) {
-	c.editedSettings = append(c.editedSettings, name)
-	if !c.Field.Exists() {
-		c.Field = edited.At
-	}
 }
 
 // bundledChanges returns the upgrades of the providers that come with the change of a distribution such

@@ -31,7 +31,7 @@ var controllerAdvisoryRule = model.Rule[Assessment]{Meta: model.Meta{
 		for _, group := range lists.GroupBy(u.matches, func(m match) outcome { return outcome{m.Advisory, m.rolls} }) {
 			u.reportMatches(group, out)
 		}
-		for _, advisory := range u.unseen {
+		for _, advisory := range u.withoutVisiblePools {
 			consequence := ", which may roll pools that are not in the input"
 			if advisory.Setting != "" {
 				consequence = ", which may roll " + u.poolsAtRisk(advisory)
@@ -45,6 +45,8 @@ var consequenceText = map[rollout.Answer]string{
 	rollout.Yes: ", which rolls ", rollout.Unknown: ", which may roll ", rollout.No: ", and the HyperShift operator postpones the effect until the next rollout of ",
 }
 
+// reportMatches reports the pools for which one advisory gives the same answer, in a single finding. If that
+// answer is unknown, it adds a note on the evidence that would settle it.
 func (u upgrade) reportMatches(matches []match, out *model.Sink) {
 	m := matches[0]
 	pools := describePools(lists.Map(matches, func(m match) *pool { return m.pool }))
@@ -94,7 +96,8 @@ func (a Assessment) PoolFindings() map[*model.Object][]model.Finding {
 	return out
 }
 
-// AnswerFromFindings returns whether a pool rolls according to its PoolFindings. It is No if there are none.
+// AnswerFromFindings returns whether a pool rolls according to its PoolFindings, which end their Subject with
+// the answer. It is No if there are none.
 func AnswerFromFindings(findings []model.Finding) rollout.Answer {
 	for _, answer := range []rollout.Answer{rollout.Yes, rollout.Unknown} {
 		hasAnswer := func(f model.Finding) bool {

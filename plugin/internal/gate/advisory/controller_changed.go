@@ -45,7 +45,7 @@ var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 		default:
 			f.Message += "; the input contains no pool that this controller manages, so the effect on machines was not checked"
 		}
-		if u.mayRollKnownPools() || len(u.unseen) > 0 {
+		if u.mayRollKnownPools() || len(u.withoutVisiblePools) > 0 {
 			f.Fix = nil // the advisory's finding has more specific advice
 		}
 		if why := u.whyNotCovered(); why != "" && f.Severity != model.Info {
@@ -64,7 +64,7 @@ func (a Assessment) describeEffect(u *upgrade) string {
 	})
 
 	switch {
-	case u.mayRollKnownPools(), len(u.unseen) > 0:
+	case u.mayRollKnownPools(), len(u.withoutVisiblePools) > 0:
 		return "; a known issue with this change can replace machines"
 	case bundledMayRoll, u.whyNotCovered() != "":
 		return ""

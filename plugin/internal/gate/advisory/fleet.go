@@ -14,25 +14,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// pool is a pool of Cluster API or HyperShift, with the facts that advisories (known cases in which the
-// upgrade of a controller replaces machines) match against. Their conditions are evaluated on subject.
+// pool is an existing pool of Cluster API or HyperShift that the upgrade of a controller may roll.
 type pool struct {
-	// verdict identifies the pool, and has its size and strategy.
+	// verdict has the pool's name, size and rollout strategy. Whether it rolls is filled in later.
 	verdict rollout.Rollout
 	// object is the pool, or the Cluster whose topology defines it.
-	object  *model.Object
+	object *model.Object
+	// subject has the facts that decide whether a known problem of an upgrade concerns this pool, such as
+	// whether its spec sets timeoutForControlPlane.
 	subject provider.Subject
-	// operator is the generation of the HyperShift operator, and baseline says how current the rollout hash is
-	// that it recorded on the NodePool.
-	operator nodepool.Operator
-	baseline baselineState
-	// manual is true for a NodePool whose machines the operator does not manage.
-	manual bool
+
+	// The other fields are for a NodePool.
+
+	// operator and rolloutHash say whether the HyperShift operator can postpone a rollout that its upgrade causes.
+	operator    nodepool.Operator
+	rolloutHash rolloutHashState
+	// unmanaged is true if the operator does not manage the pool's machines.
+	unmanaged bool
 }
 
 // existingPools lists the selected pools that have machines.
 func existingPools(in Input) []*pool {
-	all := append(clusterPools(in), nodePools(in)...)
+	all := append(clusterAPIPools(in), nodePools(in)...)
 	if in.AdjustSize != nil {
 		for _, p := range all {
 			in.AdjustSize(&p.verdict)
@@ -43,34 +46,37 @@ func existingPools(in Input) []*pool {
 	})
 }
 
-func clusterPools(in Input) []*pool {
+func clusterAPIPools(in Input) []*pool {
 	outdated := outdatedControlPlanes(in)
 	var out []*pool
-	for _, m := range rollout.Inventory(in.Existing, in.Gates) {
-		if _, owned := nodepool.Owner(m.Source); owned {
+	for _, found := range rollout.Inventory(in.Existing, in.Gates) {
+		if _, owned := nodepool.Owner(found.Source); owned {
 			continue // each hosted control plane runs its own Cluster API
 		}
-		out = append(out, &pool{verdict: m.Rollout, object: m.Source, subject: provider.Subject{
-			Kinds: m.Kinds, Self: m.Object, Infrastructure: m.Infrastructure, Configs: m.Configs, Outdated: outdated[m.Source],
+		out = append(out, &pool{verdict: found.Rollout, object: found.Source, subject: provider.Subject{
+			Kinds: found.Kinds, Self: found.Object, Infrastructure: found.Infrastructure, Configs: found.Configs, Outdated: outdated[found.Source],
 		}})
 	}
 	return out
 }
 
-// outdatedControlPlanes finds the live KubeadmControlPlanes that a newer controller would consider
-// outdated. It runs the rules of `explain`, and looks for the finding rollout/engine-newer.
+// outdatedControlPlanes finds the live KubeadmControlPlanes whose Machines are up to date for the running
+// controller, but outdated for the comparison of a newer Cluster API release. An upgrade may roll
+// them. The explain command already detects this, as the finding rollout/engine-newer.
 func outdatedControlPlanes(in Input) map[*model.Object]bool {
 	out := map[*model.Object]bool{}
 	i := slices.IndexFunc(in.Changes, func(c Change) bool { return c.Controller.Name == "control-plane-kubeadm" })
 	if i < 0 {
 		return out
 	}
-	noneClaimed := func(*model.Object) bool { return false }
-	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: in.Changes[i].From.String(), Claimed: noneClaimed}) {
-		if p.Object.GroupKind() != pools.KubeadmPlaneKind || p.Object.Rendered() {
+	runningVersion := in.Changes[i].From.String()
+	excludeNone := func(*model.Object) bool { return false }
+	for _, p := range pools.Find(pools.Input{Snapshot: in.Existing, Now: in.Parameters.Now, Controllers: runningVersion, Claimed: excludeNone}) {
+		isLive := !p.Object.Rendered()
+		if p.Object.GroupKind() != pools.KubeadmPlaneKind || !isLive {
 			continue
 		}
-		p.Explain()
+		p.Explain() // sets p.Findings
 		out[p.Object] = slices.ContainsFunc(p.Findings, func(f model.Finding) bool { return f.Rule == "rollout/engine-newer" })
 	}
 	return out
@@ -94,7 +100,7 @@ func nodePools(in Input) []*pool {
 		self := manifest.ToMap(o) // if it cannot be read, conditions on it are unknown
 		operator := p.JudgeOperator()
 		out = append(out, &pool{
-			verdict: verdict, object: o, operator: operator, baseline: baselineOf(p, operator), manual: !p.Automated,
+			verdict: verdict, object: o, operator: operator, rolloutHash: rolloutHashStateOf(p, operator), unmanaged: !p.Automated,
 			subject: provider.Subject{
 				Kinds: []string{o.Kind}, Self: self, HAProxy: predict.HAProxySource(o, p.HostedCluster), ProxyRoute: proxyRoute(p.HostedCluster),
 				IPv6: hasIPv6(p.HostedCluster),

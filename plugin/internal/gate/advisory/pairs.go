@@ -30,28 +30,30 @@ type pair struct {
 	assumesDefaults bool
 }
 
-// installationSides has the installations of the base (the old state) and of the desired objects.
-type installationSides struct{ before, after []*install.Installation }
+// installationSets has the installations of the base (the old state) and of the desired objects.
+type installationSets struct{ before, after []*install.Installation }
 
+// pairInstallations finds what each desired installation replaces. A new or deleted ConfigMap of the add-on has
+// no counterpart, so it is compared with the installer's defaults.
 func pairInstallations(base, desired, deleted []*model.Object) []pair {
-	sides := installationSides{before: installations(base), after: installations(desired)}
+	all := installationSets{before: installations(base), after: installations(desired)}
 	var out []pair
-	for _, in := range sides.after {
-		if old := sides.predecessor(in); old != nil {
+	for _, in := range all.after {
+		if old := all.predecessor(in); old != nil {
 			p := pairWithConfigMaps(old, in, base, desired)
-			p.settings = sides.settingsAfter(p.desired)
+			p.settings = all.settingsAfter(p.desired)
 			out = append(out, p)
-		} else if sides.adjustsExistingController(in) {
-			out = append(out, pair{old: in.Defaults(), desired: in, settings: sides.settingsAfter(in), assumesDefaults: true})
+		} else if all.adjustsExistingController(in) {
+			out = append(out, pair{old: in.Defaults(), desired: in, settings: all.settingsAfter(in), assumesDefaults: true})
 		}
 	}
 
 	// Without its ConfigMap, the operator is installed again with the defaults, unless it is removed too.
-	removed := lists.Filter(installations(deleted), sides.isGone)
+	removed := lists.Filter(installations(deleted), all.isAbsentAfterChange)
 	for _, old := range removed {
-		if old.IsAddOnSetting() && !hasFullInstallation(removed, old) {
+		if old.IsAddOnSetting() && !installsControllerOf(removed, old) {
 			defaults := old.Defaults()
-			out = append(out, pair{old: old, desired: defaults, settings: sides.settingsAfter(defaults)})
+			out = append(out, pair{old: old, desired: defaults, settings: all.settingsAfter(defaults)})
 		}
 	}
 	return out
@@ -70,7 +72,7 @@ func pairWithConfigMaps(old, changed *install.Installation, base, desired []*mod
 		case !slices.Contains(oldRefs, ref): // only the new installation reads it
 		case before[ref.Name] != nil && after[ref.Name] != nil:
 			shared = append(shared, ref)
-		default: // its values would look changed if only one side showed them
+		default: // its values would look changed if only one revision had the ConfigMap
 			delete(before, ref.Name)
 			delete(after, ref.Name)
 		}
@@ -103,12 +105,12 @@ func installations(objects []*model.Object) []*install.Installation {
 }
 
 // predecessor returns the installation of the base that another one changes, or nil if the base has none.
-func (s installationSides) predecessor(in *install.Installation) *install.Installation {
+func (s installationSets) predecessor(in *install.Installation) *install.Installation {
 	deployment := s.generatedDeployment(in)
 	if in.Form == install.InstallJob {
-		// A finished Job may be gone, and a failed one has installed nothing. So a Deployment shows best
-		// what runs, unless it is merely another manifest of the repository.
-		if deployment != nil && s.isGone(deployment) {
+		// A finished Job may be gone, and a failed one has installed nothing. So the Deployment shows best what
+		// runs. But if the desired objects have that Deployment too, it is just another manifest in git.
+		if deployment != nil && s.isAbsentAfterChange(deployment) {
 			return deployment
 		}
 		if old := cmp.Or(s.earlierJob(in), deployment); old != nil {
@@ -125,7 +127,7 @@ func (s installationSides) predecessor(in *install.Installation) *install.Instal
 
 	// The controller may move to another kind of object, as a provider does to the Cluster API Operator.
 	for _, old := range s.before {
-		if old.Controller.Name == in.Controller.Name && !old.IsAddOnSetting() && s.isGone(old) {
+		if old.Controller.Name == in.Controller.Name && !old.IsAddOnSetting() && s.isAbsentAfterChange(old) {
 			return old
 		}
 	}
@@ -134,14 +136,14 @@ func (s installationSides) predecessor(in *install.Installation) *install.Instal
 
 // adjustsExistingController reports whether an installation is a ConfigMap with settings for a controller
 // that the same change does not install.
-func (s installationSides) adjustsExistingController(in *install.Installation) bool {
-	isFirstInstallation := hasFullInstallation(s.after, in) && !hasFullInstallation(s.before, in)
+func (s installationSets) adjustsExistingController(in *install.Installation) bool {
+	isFirstInstallation := installsControllerOf(s.after, in) && !installsControllerOf(s.before, in)
 	return in.IsAddOnSetting() && !isFirstInstallation
 }
 
 // earlierJob returns the Job of the base that another one succeeds. A Job cannot be edited, so its
 // successor often has another name, and the earlier ones may stay.
-func (s installationSides) earlierJob(job *install.Installation) *install.Installation {
+func (s installationSets) earlierJob(job *install.Installation) *install.Installation {
 	if old := withReference(s.before, job.Object.Reference()); old != nil {
 		return old
 	}
@@ -153,7 +155,7 @@ func (s installationSides) earlierJob(job *install.Installation) *install.Instal
 		return oldTarget == target
 	})
 	candidates = preferring(candidates, func(old *install.Installation) bool { return old.Object.Namespace == job.Object.Namespace })
-	candidates = preferring(candidates, s.isGone)
+	candidates = preferring(candidates, s.isAbsentAfterChange)
 	if len(candidates) == 0 {
 		return nil
 	}
@@ -169,7 +171,7 @@ func preferring(list []*install.Installation, passes func(*install.Installation)
 }
 
 // generatedDeployment returns the Deployment that a Job or ConfigMap leads to, if the base has it.
-func (s installationSides) generatedDeployment(in *install.Installation) *install.Installation {
+func (s installationSets) generatedDeployment(in *install.Installation) *install.Installation {
 	ref, generates := in.GeneratedDeployment()
 	if !generates {
 		return nil
@@ -179,7 +181,7 @@ func (s installationSides) generatedDeployment(in *install.Installation) *instal
 
 // settingsAfter returns the settings of a controller after the change. The ConfigMap with the image has
 // none itself, so they come from the ConfigMap with the flags, or else from the Deployment.
-func (s installationSides) settingsAfter(in *install.Installation) map[string]install.Setting {
+func (s installationSets) settingsAfter(in *install.Installation) map[string]install.Setting {
 	if in.Form != install.ImageOverrides {
 		return in.Settings
 	}
@@ -194,12 +196,12 @@ func (s installationSides) settingsAfter(in *install.Installation) map[string]in
 	return nil
 }
 
-func (s installationSides) isGone(old *install.Installation) bool {
+func (s installationSets) isAbsentAfterChange(old *install.Installation) bool {
 	return withReference(s.after, old.Object.Reference()) == nil
 }
 
-// hasFullInstallation reports whether a list has an object that installs the controller which a ConfigMap adjusts.
-func hasFullInstallation(list []*install.Installation, configMap *install.Installation) bool {
+// installsControllerOf reports whether a list has an object that installs the controller which a ConfigMap adjusts.
+func installsControllerOf(list []*install.Installation, configMap *install.Installation) bool {
 	return slices.ContainsFunc(list, func(in *install.Installation) bool {
 		return in.Controller == configMap.Controller && !in.IsAddOnSetting()
 	})

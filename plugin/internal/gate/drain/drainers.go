@@ -46,7 +46,7 @@ func (p *pool) infrastructureKind() string {
 	return strings.TrimSuffix(p.setting(infrastructureFields).Find("kind").Text(), "Template")
 }
 
-func (p *pool) updatesInPlace() bool { return p.losesAllMachines() && p.How == rollout.InPlace }
+func (p *pool) updatesInPlace() bool { return p.mayLoseAllMachines() && p.How == rollout.InPlace }
 
 func (p *pool) drainer() drainer {
 	switch {

@@ -104,7 +104,7 @@ func (p *pool) provablyOwns(n *node) (belongs, known bool) {
 	labels := p.machineOf(n).Find("metadata", "labels")
 	if p.inTopology() {
 		entry := labels.Find(clusterv1.ClusterTopologyMachineDeploymentNameLabel)
-		return entry.Text() == p.Rollout.Pool, entry.Exists()
+		return entry.Text() == p.topologyName(), entry.Exists()
 	}
 	deployment := labels.Find(clusterv1.MachineDeploymentNameLabel)
 	return format.MustEqualValue(p.Name, deployment.Text()), deployment.Exists()
@@ -194,7 +194,7 @@ func (p *pool) siblingPatterns() []string {
 	}
 
 	for _, entry := range p.objects.before(verdict.ClusterOf(p.Rollout)).Find("spec", "topology", "workers", p.workerList()).Items() {
-		if entry.Find("name").Text() != p.Rollout.Pool {
+		if entry.Find("name").Text() != p.topologyName() {
 			patterns = append(patterns, p.ownerPattern(p.entryPattern(entry)))
 		}
 	}

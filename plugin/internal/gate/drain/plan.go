@@ -1,8 +1,6 @@
 package drain
 
 import (
-	"maps"
-	"slices"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -12,20 +10,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	forecast "github.com/rollout-pin/kubectl-rollout-pin/internal/model/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
-// plan says how the pool's Nodes are drained: in a scale-down, a deletion or a rollout (How). A plan is
-// tentative if the drain may not happen, or may not respect PodDisruptionBudgets. The drainer is
-// Cluster API itself, or a provider or cloud service that drains like kubectl, without
-// MachineDrainRules.
+// plan says which of a pool's Nodes a change drains, how many at a time, and under which rules. Package forecast
+// simulates that against the pods and PodDisruptionBudgets of the workload cluster.
 func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.Plan {
 	drainedBy := p.drainer()
 	plan := forecast.Plan{Nodes: nodes, Timeout: p.timeout(drainedBy)}
-	plan.Tentative = p.losesAllMachines() && !p.Replaces() // the verdict is unknown
 
+	onlyScalesDown := !p.mayLoseAllMachines()
 	switch {
-	case !p.losesAllMachines():
+	case onlyScalesDown:
 		plan.Outcome = forecast.Removed
 		plan.Nodes, plan.KeptNodes = p.scaleDownCandidates(nodes)
 	case p.How == rollout.Deleted:
@@ -33,20 +28,19 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	case p.How == rollout.InPlace:
 		plan.Outcome = forecast.Updated
 		plan.Unavailable = p.strategy().Unavailable(len(nodes))
-	case p.How == rollout.OnDelete:
-		plan.Tentative = true // nothing is drained until someone deletes a Machine
-	case p.How == rollout.ReplaceUnlessUpdated:
-		plan.Tentative = true
-		p.setRolloutPace(&plan, drainedBy)
+	case p.How == rollout.OnDelete: // whoever deletes the Machines sets the pace
+		plan.Outcome = forecast.Replaced
 	default:
+		plan.Outcome = forecast.Replaced
 		p.setRolloutPace(&plan, drainedBy)
 	}
 
-	// Cloud services are known to respect budgets only during updates, not during deletions.
-	if drainedBy.cloudService != "" && plan.Outcome == forecast.Removed {
-		plan.Tentative = true
-	}
+	// The obstacles of a tentative plan are only warnings. Cloud services are known to respect
+	// PodDisruptionBudgets during updates, but not during deletions.
+	mayIgnoreBudgets := drainedBy.cloudService != "" && plan.Outcome == forecast.Removed
+	plan.Tentative = mayIgnoreBudgets || !onlyScalesDown && p.mayKeepMachines()
 
+	// A provider or cloud service that drains as kubectl does ignores Cluster API's annotations and drain rules.
 	if drainedBy.kind == likeKubectl {
 		plan.Kubectl = true
 		plan.AwaitsEmptyNode = drainedBy.awaitsEmptyNode
@@ -57,6 +51,12 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	plan.KeptNodes = min(plan.KeptNodes, len(plan.Nodes))
 	plan.Drainer = forecast.Drainer{Rules: rules, ClusterLabels: p.clusterLabels(), MachineLabels: p.machineLabels(plan.Nodes)}
 	return plan
+}
+
+// mayKeepMachines reports whether a rollout is uncertain: it could not be predicted, it waits for somebody to
+// delete the Machines, or they may be updated in place instead.
+func (p *pool) mayKeepMachines() bool {
+	return !p.Replaces() || p.How == rollout.OnDelete || p.How == rollout.ReplaceUnlessUpdated
 }
 
 // timeout returns the pool's drain timeout, or 0 if there is none.
@@ -70,6 +70,7 @@ func (p *pool) timeout(drainedBy drainer) time.Duration {
 	return parseTimeout(p.setting(timeoutFields))
 }
 
+// awaitsVolumes reports whether Cluster API waits without a time limit for the volumes of a drained Node to detach.
 func (p *pool) awaitsVolumes(nodes []*node) bool {
 	if _, excluded := p.machineMetadata("annotations")[clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation]; excluded {
 		return false
@@ -80,8 +81,9 @@ func (p *pool) awaitsVolumes(nodes []*node) bool {
 
 // setRolloutPace sets how many Nodes a rolling update adds, and how many it replaces at a time.
 func (p *pool) setRolloutPace(plan *forecast.Plan, drainedBy drainer) {
-	if p.Machines != nil {
-		plan.Growth = max(-p.ScaledDown, *p.Machines-len(plan.Nodes))
+	if replicas := p.Machines; replicas != nil {
+		// The same change may resize the pool. Surplus Nodes count as a loss only as far as it is scaled down.
+		plan.Growth = max(-p.ScaledDown, *replicas-len(plan.Nodes))
 	}
 
 	size := len(plan.Nodes) + plan.Growth
@@ -100,7 +102,8 @@ func (p *pool) infrastructureSetting(field string) model.Value {
 	return firstValue(p.specOf(p.setting(infrastructureFields)), field)
 }
 
-// scaleDownCandidates returns the Nodes that may be deleted, and how many of them stay.
+// scaleDownCandidates returns the Nodes among which Cluster API chooses the p.ScaledDown ones to delete, and how
+// many of them stay. It takes Machines with the delete-machine annotation first.
 func (p *pool) scaleDownCandidates(nodes []*node) (candidates []*node, kept int) {
 	if p.Machines != nil && *p.Machines == 0 {
 		return nodes, 0
@@ -128,111 +131,4 @@ func (p *pool) machineNamespace() string {
 		return nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster)
 	}
 	return p.Namespace
-}
-
-// clusterLabels returns the Cluster's labels after the change, for the selectors of drain rules.
-func (p *pool) clusterLabels() map[string]string {
-	if p.cluster == nil || p.IsNodePool() {
-		return nil
-	}
-
-	labels := map[string]string{}
-	if old := p.objects.before(p.cluster.Reference()); old != nil {
-		for key := range old.Find("metadata", "labels").Fields() {
-			if value := p.objects.retainedValue(p.cluster, "metadata", "labels", key); value.Exists() {
-				labels[key] = value.Text()
-			}
-		}
-	}
-	maps.Copy(labels, stringMap(p.cluster.Find("metadata", "labels")))
-
-	if p.cluster.Find("spec", "topology").Exists() {
-		labels[clusterv1.ClusterNameLabel] = p.Cluster
-		labels[clusterv1.ClusterTopologyOwnedLabel] = ""
-	}
-	return labels
-}
-
-// machineLabels returns, by Node, the labels that drain rules select by: Cluster API's, the Machine's
-// own and the pool's.
-func (p *pool) machineLabels(nodes []*node) map[string]map[string]string {
-	poolLabels := p.machineMetadata("labels")
-	byNode := map[string]map[string]string{}
-	for _, n := range nodes {
-		labels := p.builtInLabels(n)
-		maps.Copy(labels, stringMap(p.machineOf(n).Find("metadata", "labels")))
-		maps.Copy(labels, poolLabels)
-		byNode[n.Name] = labels
-	}
-	return byNode
-}
-
-func (p *pool) builtInLabels(n *node) map[string]string {
-	owner := n.Annotations[clusterv1.OwnerNameAnnotation]
-	labels := map[string]string{clusterv1.ClusterNameLabel: n.Annotations[clusterv1.ClusterNameAnnotation]}
-	entryLabel := clusterv1.ClusterTopologyMachineDeploymentNameLabel
-	switch {
-	case p.isControlPlane():
-		labels[clusterv1.MachineControlPlaneLabel] = ""
-		labels[clusterv1.MachineControlPlaneNameLabel] = owner
-	case p.Kind == machinePool:
-		labels[clusterv1.MachinePoolNameLabel] = owner
-		entryLabel = clusterv1.ClusterTopologyMachinePoolNameLabel
-	case p.Kind == machineSet:
-		labels[clusterv1.MachineSetNameLabel] = owner
-	case p.Kind != machine:
-		labels[clusterv1.MachineSetNameLabel] = owner
-		labels[clusterv1.MachineDeploymentNameLabel] = p.Name
-	}
-
-	if p.inTopology() {
-		labels[clusterv1.ClusterTopologyOwnedLabel] = ""
-	}
-	if p.Rollout.Pool != "" {
-		labels[entryLabel] = p.Rollout.Pool
-	}
-	return labels
-}
-
-// drainRules returns the MachineDrainRules for the pools of one cluster, as they are after the change.
-func drainRules(in Input, pools []*pool) ([]clusterv1.MachineDrainRule, error) {
-	if !slices.ContainsFunc(pools, func(p *pool) bool { return p.drainer().kind == clusterAPI }) {
-		return nil, nil
-	}
-
-	p := pools[0]
-	namespace := p.machineNamespace()
-	existing := p.objects.listBefore(forecast.RuleKind, namespace)
-	if in.ReadRules != nil {
-		var err error
-		if existing, err = in.ReadRules(namespace); err != nil {
-			return nil, err
-		}
-	}
-
-	objects := slices.Clone(p.objects.Desired.List(forecast.RuleKind, namespace))
-	for _, o := range existing {
-		_, replaced := p.objects.Desired.Get(forecast.RuleKind, namespace, o.Name)
-		if !replaced && p.objects.action(o.Reference()) < apply.MayDelete {
-			objects = append(objects, o)
-		}
-	}
-
-	rules, err := forecast.DecodeRules(objects)
-	if err != nil {
-		return nil, &unavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}
-	}
-	if i := slices.IndexFunc(rules, selectsClusters); i >= 0 && p.cluster == nil {
-		return nil, &unavailableError{Because: "MachineDrainRule " + rules[i].Name + " selects Clusters by their labels, but the Cluster is not in the input", How: "add the Cluster with --filename, or use --base live"}
-	}
-	return rules, nil
-}
-
-func selectsClusters(rule clusterv1.MachineDrainRule) bool {
-	for _, machines := range rule.Spec.Machines {
-		if s := machines.ClusterSelector; s != nil && len(s.MatchLabels)+len(s.MatchExpressions) > 0 {
-			return true
-		}
-	}
-	return false
 }

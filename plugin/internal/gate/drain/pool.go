@@ -10,15 +10,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// pool is the verdict about a pool, with the objects that say how its Nodes are drained.
+// pool is a pool whose Nodes a change may drain. The embedded verdict says whether the change Rolls it and How,
+// or by how many machines it is ScaledDown. The objects say how its Nodes are drained.
 type pool struct {
 	verdict.Pool
-	objects scopeObjects
+	objects managementObjects
 	// definition is the pool's object, or the Cluster whose topology has it. Unless the pool is
 	// deleted, it is the version after the change, whose timeout and labels reach the old Machines.
 	definition *model.Object
@@ -28,47 +28,7 @@ type pool struct {
 	clusterPools []*pool
 }
 
-// scopeObjects finds the objects of one management cluster, before and after the change.
-type scopeObjects struct {
-	*pipeline.Scope
-	// onlyBefore makes latest ignore the change.
-	onlyBefore bool
-}
-
-func (s scopeObjects) before(ref model.Reference) *model.Object {
-	if s.Base != nil {
-		if o, found := s.Base.Get(ref.GroupKind, ref.Namespace, ref.Name); found {
-			return o
-		}
-	}
-	if outcome := s.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
-		return outcome.Old[0]
-	}
-	return nil
-}
-
-// latest is the object after the change, or else before it.
-func (s scopeObjects) latest(ref model.Reference) *model.Object {
-	if o, found := s.Desired.Get(ref.GroupKind, ref.Namespace, ref.Name); found && !s.onlyBefore {
-		return o
-	}
-	return s.before(ref)
-}
-
-func (s scopeObjects) listBefore(kind model.GroupKind, namespace string) []*model.Object {
-	if s.Base == nil {
-		return nil
-	}
-	return s.Base.List(kind, namespace)
-}
-
-func (s scopeObjects) action(ref model.Reference) apply.Action {
-	if outcome := s.Outcome(ref); outcome != nil {
-		return outcome.Action
-	}
-	return apply.Unchanged
-}
-
+// poolsLosingMachines returns the pools that the change rolls, deletes or scales down, or may.
 func poolsLosingMachines(in Input) []*pool {
 	var pools []*pool
 	for _, v := range verdict.Join(slices.Clone(in.Rollouts), in.NodePools) {
@@ -85,28 +45,35 @@ func poolsLosingMachines(in Input) []*pool {
 	return slices.DeleteFunc(pools, func(p *pool) bool { return !p.losesMachines() })
 }
 
-// newPool finds the objects of a verdict's pool, preferring the management cluster in which it changes.
-// It returns nil if there are none.
-func newPool(v verdict.Pool, scopes []*pipeline.Scope) *pool {
+// findDefinition looks for a pool's manifest in the management clusters of the repository, each of which has
+// its own folder. If several have one of that name, it prefers that in which the pool changes.
+func findDefinition(v verdict.Pool, managementClusters []*pipeline.Scope) (definition *model.Object, in managementObjects) {
 	ref := verdict.DefinitionOf(v.Rollout)
-	var p *pool
-	for _, scope := range scopes {
-		if v.Folder != "" && v.Folder != scope.Folder {
+	for _, cluster := range managementClusters {
+		if v.Folder != "" && v.Folder != cluster.Folder {
 			continue
 		}
-		definition := scopeObjects{Scope: scope}.latest(ref)
-		if definition == nil {
+		objects := managementObjects{Scope: cluster}
+		found := objects.latest(ref)
+		if found == nil {
 			continue
 		}
-		if changedHere := scope.IsAffected(ref) && scope.Reports(definition); p == nil || changedHere {
-			p = &pool{Pool: v, objects: scopeObjects{Scope: scope}, definition: definition}
+		if changedHere := cluster.IsAffected(ref) && cluster.Reports(found); definition == nil || changedHere {
+			definition, in = found, objects
 		}
 	}
-	if p == nil {
+	return definition, in
+}
+
+// newPool returns nil if the input has no manifest of the pool.
+func newPool(v verdict.Pool, managementClusters []*pipeline.Scope) *pool {
+	definition, objects := findDefinition(v, managementClusters)
+	if definition == nil {
 		return nil
 	}
+	p := &pool{Pool: v, objects: objects, definition: definition}
 
-	if old := p.objects.before(ref); old != nil && p.How == rollout.Deleted {
+	if old := objects.before(verdict.DefinitionOf(v.Rollout)); old != nil && p.How == rollout.Deleted {
 		p.definition = old
 	}
 	if p.IsNodePool() {
@@ -124,19 +91,24 @@ func (p *pool) losesMachines() bool {
 		return false
 	case p.Hosted, p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil: // a hosted control plane, or a new pool
 		return false
-	case p.How == rollout.Deleted && p.objects.action(verdict.ClusterOf(p.Rollout)) >= apply.MayDelete:
+	case p.How == rollout.Deleted && p.objects.mayDelete(verdict.ClusterOf(p.Rollout)):
 		return false // Cluster API drains no Node of a Cluster that is being deleted
 	}
-	return p.losesAllMachines() || p.ScaledDown > 0
+	return p.mayLoseAllMachines() || p.ScaledDown > 0
 }
 
-// losesAllMachines reports whether this change rolls or deletes the pool, or may.
-func (p *pool) losesAllMachines() bool { return gate.NeedsApproval(*p.Rollout) }
+// mayLoseAllMachines reports whether this change rolls or deletes the pool, or may. Those are the changes
+// for which the gate asks for an approval.
+func (p *pool) mayLoseAllMachines() bool { return gate.NeedsApproval(*p.Rollout) }
 
 func (p *pool) title() string { return verdict.Title(p.Rollout) }
 
 func (p *pool) isControlPlane() bool { return strings.HasSuffix(p.Kind, "ControlPlane") }
 
+// topologyName returns the name of a worker pool in its Cluster's spec.topology, or "" for any other pool.
+func (p *pool) topologyName() string { return p.Rollout.Pool }
+
+// inTopology reports whether the pool is written in a Cluster's spec.topology. Its verdict then has no API group.
 func (p *pool) inTopology() bool { return p.Group == "" && !p.IsNodePool() }
 
 func (p *pool) clusterID() workloadcluster.ID {

@@ -80,9 +80,9 @@ func describeOutcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string 
 		return "will " + hang + ", and then stop the pods without an eviction"
 	case o.Outlook == forecast.DependsOnMachine:
 		return "may " + hang + ", depending on which machine is deleted"
-	case p.How == rollout.OnDelete && p.losesAllMachines():
+	case p.How == rollout.OnDelete && p.mayLoseAllMachines():
 		return "may " + hang + " once its Machines are deleted"
-	case p.Rolls == rollout.Unknown && p.losesAllMachines():
+	case p.Rolls == rollout.Unknown && p.mayLoseAllMachines():
 		return "may " + hang + " if its machines are replaced or deleted"
 	}
 	return "may " + hang
@@ -90,7 +90,9 @@ func describeOutcome(p *pool, plan *forecast.Plan, o *forecast.Obstacle) string 
 
 // position returns where the edit that deletes the machines is, or else where the pool is.
 func (p *pool) position() model.Position {
-	if size := p.settingLayers()[0].Find("replicas"); size.Exists() && !p.losesAllMachines() {
+	ownSpec := p.settingLayers()[0]
+	onlyScalesDown := !p.mayLoseAllMachines()
+	if size := ownSpec.Find("replicas"); size.Exists() && onlyScalesDown {
 		return p.definition.At(size)
 	}
 	if edited := p.definition.Find(strings.Split(p.Field, ".")...); edited.Exists() {

@@ -39,7 +39,12 @@ func firstValue(in model.Value, fields ...string) model.Value {
 	return model.Value{}
 }
 
-// settingLayers returns the places that describe the pool. An earlier one overrides a later one.
+// settingLayers returns the places that can hold a setting of the pool, such as its drain timeout. An earlier
+// one overrides a later one:
+//
+//	A pool with its own manifest  its spec
+//	A worker of a topology        its entry in the Cluster, then that in the ClusterClass
+//	A topology's control plane    the same two, then the spec of the class's control plane template
 func (p *pool) settingLayers() []model.Value {
 	if !p.inTopology() {
 		return []model.Value{p.definition.Find("spec")}
@@ -113,7 +118,7 @@ func (p *pool) setting(fields []string) model.Value {
 }
 
 // retainedValue returns a field that someone set in the cluster, if applying the manifest leaves it there.
-func (s scopeObjects) retainedValue(manifest *model.Object, keys ...string) model.Value {
+func (s managementObjects) retainedValue(manifest *model.Object, keys ...string) model.Value {
 	old := s.before(manifest.Reference())
 	if !ownership.IsFromCluster(old) || !old.Find(keys...).Exists() {
 		return model.Value{}

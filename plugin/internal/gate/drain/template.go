@@ -29,13 +29,16 @@ type nodeTemplate struct {
 	// configuration is the text of the bootstrap configuration, whose scripts can set labels too.
 	configuration string
 	// unmodeledInputs is the text of the inputs whose effect on Nodes is unknown, such as ClusterClass patches.
+	// It is never parsed. All that matters is whether it is empty, and whether a change alters it.
 	unmodeledInputs string
 }
 
+// nodeTemplate collects the labels, taints and failure domains that the pool gives new Nodes. They decide
+// whether an evicted pod can be scheduled there.
 func (p *pool) nodeTemplate() nodeTemplate {
 	t := nodeTemplate{labels: map[string]string{}, machineLabels: p.machineMetadata("labels")}
 	domains := p.setting(failureDomainFields)
-	for _, domain := range append(domains.Items(), domains) {
+	for _, domain := range append(domains.Items(), domains) { // a list, or a single name
 		if domain.Text() != "" {
 			t.failureDomains = append(t.failureDomains, domain.Text())
 		}
@@ -47,11 +50,11 @@ func (p *pool) nodeTemplate() nodeTemplate {
 		t.addLabels(p.definition.Find("spec", "nodeLabels"))
 	case p.isPatched():
 		t.unmodeledInputs = p.patchInputs()
-	case p.Kind == machinePool && p.drainer().kind == likeKubectl:
+	case p.Kind == machinePool && p.drainer().kind == likeKubectl: // EKS, AKS or ROSA
 		t.addManagedPool(p.specOf(p.setting(infrastructureFields)))
 	case config.Exists():
 		t.addBootstrap(config)
-	default:
+	default: // the bootstrap configuration is not in the input, so only the reference to it is known
 		t.unmodeledInputs = canonical(p.setting([]string{"template.spec.bootstrap", "class"}))
 	}
 
@@ -107,12 +110,13 @@ func (p *pool) patchInputs() string {
 	return strings.Join(inputs, "\n")
 }
 
+// addManagedPool reads the spec of a pool that a cloud service manages, such as an AWSManagedMachinePool.
 func (t *nodeTemplate) addManagedPool(spec model.Value) {
 	t.configuration = canonical(spec)
 	t.addLabels(firstValue(spec, "nodeLabels", "labels"))
 	t.addTaints(spec.Find("taints"))
 	if !spec.Exists() {
-		t.unmodeledInputs = "infrastructure"
+		t.unmodeledInputs = "infrastructure" // the object is not in the input, and may set any label
 	}
 }
 
