@@ -19,7 +19,7 @@ import (
 type memoryClient struct {
 	client.Client
 	cluster *workloadcluster.Cluster
-	node    *node
+	node    *workloadcluster.Node
 	drainer Drainer
 }
 

@@ -16,17 +16,18 @@ import (
 //	The pool shrinks to two Nodes   One replica is lost, and the drain finishes.
 //	The pool shrinks to one Node    Two would be lost, whichever Node stays, so the drain is blocked.
 type finalState struct {
-	*budgetWorkload
-	// completed has the plans that are assumed to have drained their Nodes.
+	workload *budgetWorkload
+	nodes    *simNodes
+	// completed has the pools, by their Plan, that are assumed to have drained their Nodes.
 	completed map[*Plan]bool
 }
 
 // minPodsLostWith returns the minimum number of the budget's pods that never run again after the change.
 // It is 0 if the plan adds nothing to that number.
 func (w *budgetWorkload) minPodsLostWith(plan *Plan) int {
-	state := finalState{budgetWorkload: w, completed: map[*Plan]bool{}}
-	for i := range w.forecast.Plans {
-		other := &w.forecast.Plans[i]
+	state := finalState{workload: w, nodes: w.forecast.nodes, completed: map[*Plan]bool{}}
+	for i := range w.forecast.change.Plans {
+		other := &w.forecast.change.Plans[i]
 		// A plan with a timeout, or a tentative one, need not complete under the budget.
 		state.completed[other] = other.Timeout == 0 && !other.Tentative
 	}
@@ -40,49 +41,64 @@ func (w *budgetWorkload) minPodsLostWith(plan *Plan) int {
 	return 0
 }
 
-func (s *simNode) hostMayRejoin() bool { return s.successor != nil && s.namedAfterReusableHost }
+// hostMayRejoin reports whether a bare metal Node that is replaced may come back with its name and disks.
+func (node *simNode) hostMayRejoin() bool {
+	return node.successor != nil && node.namedAfterReusableHost
+}
 
 // mayRemain reports whether the Node may still be there in the final state.
-func (state finalState) mayRemain(s *simNode) bool {
-	switch {
-	case s.origin != existingNode, !state.completed[s.plan]:
-		return true
-	case s.plan.Outcome == Updated, s.hostMayRejoin():
-		return true
+func (state finalState) mayRemain(node *simNode) bool {
+	if node.origin != existingNode || !state.completed[node.plan] {
+		return true // it is new, or is not drained
 	}
-	return s.plan.KeptNodes > 0
+	mayReturn := node.plan.Outcome == Updated || node.hostMayRejoin()
+	maySurviveScaleDown := node.plan.KeptNodes > 0
+	return mayReturn || maySurviveScaleDown
 }
 
 // countLostPods counts the pods that fit no remaining Node, plus the replicas for which anti-affinity
 // leaves no domain.
 func (state finalState) countLostPods() int {
+	losable := state.losablePods()
+	lost := 0
+	for plan, pods := range losable.stranded {
+		// At best, a scale-down keeps the Nodes that have the most of these pods.
+		lost += len(pods) - maxPodsOnNodes(pods, plan.KeptNodes)
+	}
+	for group, replicas := range losable.avoidingEachOther {
+		lost += max(0, len(replicas)-state.maxRunning(replicas, group.topologyKey))
+	}
+	return lost
+}
+
+// losablePods are the healthy pods of the budget that may not run again. No pod is listed twice.
+type losablePods struct {
+	// stranded pods cannot move, for example because of a local volume.
+	stranded map[*Plan][]*pod
+	// avoidingEachOther are grouped by their first anti-affinity term that selects themselves.
+	avoidingEachOther map[*podGroup][]*replica
+}
+
+func (state finalState) losablePods() losablePods {
 	stranded := map[*Plan][]*pod{}
 	avoidingEachOther := map[*podGroup][]*replica{}
-	for _, p := range healthyPods(state.budget.Pods) {
-		r := state.byPod[p]
-		currentNode := state.forecast.nodes.byName[p.NodeName]
+	for _, p := range healthyPods(state.workload.budget.Pods) {
+		r := state.workload.byPod[p]
+		currentNode := state.nodes.byName[p.NodeName]
 		switch {
 		case r == nil, currentNode == nil:
 			// The pod or its Node is not simulated.
-		case currentNode.plan != nil && !r.countsInBudget:
+		case currentNode.isInDrainedPool() && !r.countsInBudget:
 			// Its eviction does not use up the budget.
 		case state.completed[currentNode.plan] && state.isStranded(r, currentNode):
 			stranded[currentNode.plan] = append(stranded[currentNode.plan], p)
 		default:
-			if groups := state.forecast.resolver().selfAntiAffinityGroups(p); len(groups) > 0 && !isDaemonOrStatic(p) {
+			if groups := state.workload.forecast.resolver().selfAntiAffinityGroups(p); len(groups) > 0 && !isDaemonOrStatic(p) {
 				avoidingEachOther[groups[0]] = append(avoidingEachOther[groups[0]], r)
 			}
 		}
 	}
-
-	lost := 0
-	for plan, pods := range stranded {
-		lost += len(pods) - maxPodsOnNodes(pods, plan.KeptNodes)
-	}
-	for group, replicas := range avoidingEachOther {
-		lost += max(0, len(replicas)-state.maxRunning(replicas, group.topologyKey))
-	}
-	return lost
+	return losablePods{stranded: stranded, avoidingEachOther: avoidingEachOther}
 }
 
 // isStranded reports whether a pod is lost once its Node is drained.
@@ -94,11 +110,11 @@ func (state finalState) isStranded(r *replica, currentNode *simNode) bool {
 		return false
 	}
 
-	for _, s := range state.forecast.nodes.all {
-		if s == currentNode || !r.fit.canEverRunOn(s) {
+	for _, node := range state.nodes.all {
+		if node == currentNode || !r.fit.canEverRunOn(node) {
 			continue
 		}
-		if state.mayRemain(s) {
+		if state.mayRemain(node) {
 			return false
 		}
 	}
@@ -109,9 +125,9 @@ func (state finalState) isStranded(r *replica, currentNode *simNode) bool {
 func (state finalState) maxRunning(replicas []*replica, topologyKey string) int {
 	candidates := sets.New[*simNode]()
 	occupied := sets.New[string]()
-	distinctFits := sets.New[*nodeFit]()
+	distinctFits := sets.New[*nodeFit]() // replicas with the same node selector, tolerations and volumes share one
 	for _, r := range replicas {
-		currentNode := state.forecast.nodes.byName[r.pod.NodeName]
+		currentNode := state.nodes.byName[r.pod.NodeName]
 		candidates.Insert(currentNode)
 		occupied.Insert(currentNode.object.Labels[topologyKey])
 		distinctFits.Insert(r.fit)
@@ -122,10 +138,10 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 		return len(replicas)
 	}
 
-	for ft := range distinctFits {
-		for _, s := range state.forecast.nodes.all {
-			if ft.canEverRunOn(s) {
-				candidates.Insert(s)
+	for fit := range distinctFits {
+		for _, node := range state.nodes.all {
+			if fit.canEverRunOn(node) {
+				candidates.Insert(node)
 			}
 		}
 	}
@@ -140,29 +156,29 @@ func (state finalState) maxRunning(replicas []*replica, topologyKey string) int 
 // a Node that its pool keeps. There is no limit if a Node is in no domain, or an autoscaler can add more.
 func (state finalState) capacity(candidates sets.Set[*simNode], topologyKey string) (replicas int, limited bool) {
 	domains := sets.New[string]()
-	perPlan := map[*Plan]int{}
-	for s := range candidates {
-		domain, found := s.object.Labels[topologyKey]
-		if !found || s.origin == onDemandNode {
+	nodesByPlan := map[*Plan]int{}
+	for node := range candidates {
+		domain, found := node.object.Labels[topologyKey]
+		if !found || node.origin == onDemandNode {
 			return 0, false
 		}
-		if state.mayRemain(s) {
+		if state.mayRemain(node) {
 			domains.Insert(domain)
-			perPlan[s.plan]++
+			nodesByPlan[node.plan]++
 		}
 	}
 
 	nodes := 0
-	for plan, count := range perPlan {
+	for plan, count := range nodesByPlan {
 		if state.completed[plan] {
-			count = min(count, state.forecast.nodes.finalSize(plan))
+			count = min(count, state.nodes.finalSize(plan))
 		}
 		nodes += count
 	}
 	return min(len(domains), nodes), true
 }
 
-// maxPodsOnNodes returns the most of these pods that so many Nodes hold together.
+// maxPodsOnNodes returns how many of the pods run on the given number of Nodes, if those are the fullest.
 func maxPodsOnNodes(pods []*pod, nodes int) int {
 	perNode := map[string]int{}
 	for _, p := range pods {

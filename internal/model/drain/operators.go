@@ -3,7 +3,6 @@ package drain
 import (
 	_ "embed"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"sync"
@@ -15,6 +14,9 @@ import (
 
 // operator is an entry of operators.yaml: a Kubernetes operator that blocks evictions on purpose, and
 // allows them once it has moved its workload.
+//
+// For example, CloudNativePG's budget allows no eviction of a database's primary. When that pod's Node
+// is drained, the operator switches over to a replica, and the budget no longer selects the pod.
 type operator struct {
 	Name string `json:"name"`
 	// Source cites the operator's code that the entry describes.
@@ -57,6 +59,7 @@ type standbyRule struct {
 }
 
 // helperRule requires that one of Pods runs in any namespace, if the budget can never allow a disruption.
+// Strimzi, for example, then needs its Drain Cleaner.
 type helperRule struct {
 	Name string     `json:"name"`
 	Pods []selector `json:"pods"`
@@ -64,6 +67,7 @@ type helperRule struct {
 }
 
 // rolesRule requires that no role has exactly one pod, if Budget selects several pods.
+// ECK, for example, never lets the only master of an Elasticsearch cluster go.
 type rolesRule struct {
 	Budget budgetPattern       `json:"budget"`
 	Pods   map[string]selector `json:"pods"`
@@ -149,97 +153,4 @@ func operatorOfPod(p *pod) *operator {
 
 func (op *operator) keepsAtZero(b *budget) bool {
 	return b.Status.DisruptionsAllowed <= 0 && operatorOfBudget(b) == op
-}
-
-func (op *operator) subject() string { return "Operator/" + op.Name }
-
-func (op *operator) webhookObstacle(p *pod) Obstacle {
-	return Obstacle{
-		Cause:   HeldByOperator,
-		Outlook: AtRisk,
-		Subject: op.subject(),
-		Reason:  fmt.Sprintf("a webhook can refuse to evict pod %s until %s %s", p, op.Name, op.Until),
-		Fix:     op.Fix,
-		Pods:    []*pod{p},
-	}
-}
-
-// operatorObstacle returns nil unless a known operator keeps the budget at zero allowed disruptions.
-func (f *forecast) operatorObstacle(g budgetPods) *Obstacle {
-	if g.budget.Status.DisruptionsAllowed > 0 {
-		return nil
-	}
-	op := operatorOfBudget(g.budget)
-	if op == nil {
-		return nil
-	}
-	if op.Helper != nil && maxDisruptions(g.budget) > 0 {
-		return nil // it could allow disruptions without the helper, so it is merely used up
-	}
-
-	if missing, fix := f.missingToAllowEviction(op, g); missing != "" {
-		return g.newObstacle(HeldByOperator, Blocked, "allows no eviction, and "+op.Name+" has "+missing, fix)
-	}
-
-	o := g.newObstacle(HeldByOperator, AtRisk, "allows no eviction until "+op.Name+" "+op.Until, op.Fix)
-	if op.OneCause {
-		o.Subject = op.subject()
-	}
-	return o
-}
-
-// missingToAllowEviction returns what the operator lacks to ever allow an eviction, or "" if nothing is
-// known.
-func (f *forecast) missingToAllowEviction(op *operator, g budgetPods) (missing, fix string) {
-	switch {
-	case op.Standby != nil:
-		return f.missingStandby(op.Standby, g.pods[0])
-	case op.Helper != nil && !f.helperExists(op):
-		return "no " + op.Helper.Name, op.Helper.Fix
-	case op.Roles != nil:
-		return op.Roles.missingRoleReplica(g.budget), op.Roles.Fix
-	}
-	return "", ""
-}
-
-func (f *forecast) missingStandby(s *standbyRule, primary *pod) (missing, fix string) {
-	group := primary.Labels[s.GroupBy]
-	missing = "only one instance of " + group + ", so there is no replica to switch over to"
-	fix = s.Fix
-
-	for _, p := range f.pods.Select(primary.Namespace, labels.SelectorFromSet(labels.Set{s.GroupBy: group})) {
-		if p == primary || !s.Pods.matches(p.Labels) {
-			continue
-		}
-
-		n := f.cluster.Node(p.NodeName)
-		schedulable := n != nil && !n.Unschedulable
-		if schedulable && p.Healthy() {
-			return "", ""
-		}
-		missing = "no ready replica of " + group + " on a schedulable Node to switch over to"
-		fix = "get pod " + p.String() + " ready on a schedulable Node"
-	}
-	return missing, fix
-}
-
-func (f *forecast) helperExists(op *operator) bool {
-	exists, known := f.helperExistsCache[op]
-	if !known {
-		exists = slices.ContainsFunc(op.Helper.Pods, func(s selector) bool { return s.count(f.cluster.Pods) > 0 })
-		f.helperExistsCache[op] = exists
-	}
-	return exists
-}
-
-func (r *rolesRule) missingRoleReplica(b *budget) string {
-	if len(b.Pods) < 2 || !r.Budget.matches(b) {
-		return ""
-	}
-	for _, role := range slices.Sorted(maps.Keys(r.Pods)) {
-		if pods := r.Pods[role]; pods.count(b.Pods) == 1 {
-			return "only one " + role + " node, which it does not allow to be evicted"
-		}
-	}
-	return ""
 }

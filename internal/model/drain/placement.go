@@ -2,6 +2,8 @@ package drain
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
@@ -34,14 +36,14 @@ func (f *forecast) simulatePlacement(b *budget) placement {
 	}
 
 	orders := min(mostOrders, max(fewestOrders, simulatedDrainsPerBudget/len(f.cluster.Nodes)))
-	for order := range orders {
+	for order := range drainOrder(orders) {
 		sim := w.newSimulation(order)
 		if sim.disruptionsAllowed <= 0 {
 			// Unhealthy pods may recover, so continue as if they had.
 			result.allowsEviction = false
 			sim.disruptionsAllowed = max(sim.disruptionsAllowed, maxDisruptions(b))
 		}
-		sim.findStalls(result.stalls)
+		maps.Copy(result.stalls, sim.findNewStalls(result.stalls))
 	}
 	return result
 }
@@ -53,68 +55,81 @@ func (w *budgetWorkload) cannotStall() bool {
 		if !r.countsInBudget {
 			continue
 		}
-		if r.pod.NodeName == "" || !r.alwaysFindsNode() {
+		if isUnscheduled(r.pod) || !r.alwaysFindsNode() {
 			return false
 		}
 	}
 	return true
 }
 
-// findStalls runs the simulation, and adds an obstacle for each pool that stalls. A pool with a drain
-// timeout continues.
-func (sim *simulation) findStalls(stalls map[*Plan]*Obstacle) {
-	for timedOut := true; timedOut; {
+// findNewStalls runs the simulation, and explains the first stall of each pool that is not yet known to stall.
+func (sim *simulation) findNewStalls(known map[*Plan]*Obstacle) map[*Plan]*Obstacle {
+	found := map[*Plan]*Obstacle{}
+	for {
 		stalled := sim.runUntilStalled()
 		for _, pool := range stalled {
-			if stalls[pool.plan] != nil {
+			if known[pool.plan] != nil || found[pool.plan] != nil {
 				continue
 			}
 			if o := sim.stallObstacle(pool); o != nil {
-				stalls[pool.plan] = o
+				found[pool.plan] = o
 			}
 		}
-
-		timedOut = false
-		for _, pool := range stalled {
-			if pool.plan.Timeout > 0 {
-				sim.finishDrain(pool, pool.draining[0])
-				timedOut = true
-			}
+		if !sim.expireDrainTimeouts(stalled) {
+			return found
 		}
 	}
 }
 
-// stallObstacle returns why a pool has stalled. It is nil unless a pod of the budget lacks a Node.
-func (sim *simulation) stallObstacle(pool *poolProgress) *Obstacle {
-	var waiting *replica
-	for _, r := range sim.pending {
-		if r.countsInBudget {
-			waiting = r
+// expireDrainTimeouts ends the oldest drain of each stalled pool that has a timeout.
+func (sim *simulation) expireDrainTimeouts(stalled []*poolProgress) (anyExpired bool) {
+	for _, pool := range stalled {
+		if pool.plan.Timeout > 0 {
+			sim.finishDrain(pool, pool.draining[0])
+			anyExpired = true
 		}
 	}
+	return anyExpired
+}
+
+// stallObstacle returns why a pool has stalled. It is nil unless a pod of the budget lacks a Node.
+// The cause is PodsLost if every order of Nodes must stall, and NoRoom if the drain may still finish.
+func (sim *simulation) stallObstacle(pool *poolProgress) *Obstacle {
+	waiting := sim.latestPendingOfBudget()
 	if waiting == nil {
 		return nil
 	}
 
-	evicted := budgetPods{budget: sim.budget}
-	for _, p := range sim.budget.Pods {
-		if sim.forecast.evictedBy[p] == pool.plan && p.Healthy() {
+	evicted := budgetPods{budget: sim.workload.budget}
+	for _, p := range sim.workload.budget.Pods {
+		if sim.workload.forecast.evictedBy[p] == pool.plan && p.Healthy() {
 			evicted.pods = append(evicted.pods, p)
 		}
 	}
 
 	reason, fix := sim.whyPending(waiting, pool.plan)
 	problem := "would block further evictions, because an evicted pod would be unable to start again: " + waiting.pod.Name + " " + reason
-	if operator := operatorOfBudget(sim.budget); operator != nil && operator.Rebalances {
+	if operator := operatorOfBudget(sim.workload.budget); operator != nil && operator.Rebalances {
+		// An operator such as Rook can make up for a pod that never comes back.
 		return evicted.newObstacle(NoRoom, AtRisk, problem, "check that "+operator.Name+" has enough Nodes and disks to replace the pod")
 	}
 
 	// If more pods are left without a Node after all drains than the budget lets be down, no order of
 	// drains can finish.
-	tolerated := maxDisruptions(sim.budget)
-	if lost := sim.minPodsLostWith(pool.plan); lost > tolerated && len(evicted.pods) > 0 {
+	tolerated := maxDisruptions(sim.workload.budget)
+	if lost := sim.workload.minPodsLostWith(pool.plan); lost > tolerated && len(evicted.pods) > 0 {
 		problem = fmt.Sprintf("allows only %s to be unavailable, but %s would be unable to start again after eviction; for example, %s %s", plural.Count(tolerated, "pod"), plural.Count(lost, "pod"), waiting.pod.Name, reason)
 		return evicted.newObstacle(PodsLost, blockedUnlessBatchPods(evicted.pods), problem, fix)
 	}
 	return evicted.newObstacle(NoRoom, AtRisk, problem, fix)
+}
+
+// latestPendingOfBudget returns the Pending pod that the budget has waited for the shortest, or nil.
+func (sim *simulation) latestPendingOfBudget() *replica {
+	for _, r := range slices.Backward(sim.pending) {
+		if r.countsInBudget {
+			return r
+		}
+	}
+	return nil
 }

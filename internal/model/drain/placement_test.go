@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -81,7 +82,7 @@ func randomChange(seed int) *forecast {
 
 	c := s.cluster()
 	change := Change{Additions: s.additions}
-	for _, nodes := range [][]*node{c.Nodes[:3], c.Nodes[3:]} {
+	for _, nodes := range [][]*workloadcluster.Node{c.Nodes[:3], c.Nodes[3:]} {
 		plans := []Plan{
 			{Surge: random.IntN(3), Unavailable: random.IntN(3), Growth: random.IntN(4) - 2},
 			{Surge: 1, Edit: NodeEdit{Zones: []string{"4"}, AbsentLabels: []string{"pool"}}},
@@ -117,13 +118,13 @@ func TestNoOrderFinishesAfterAnError(t *testing.T) {
 	for seed := range 1500 {
 		f := randomChange(seed)
 		w := f.newBudgetWorkload(f.cluster.Budgets[0])
-		if max(w.minPodsLostWith(&f.Plans[0]), w.minPodsLostWith(&f.Plans[1])) <= maxDisruptions(w.budget) {
+		if max(w.minPodsLostWith(&f.change.Plans[0]), w.minPodsLostWith(&f.change.Plans[1])) <= maxDisruptions(w.budget) {
 			continue
 		}
 
 		proven++
 		for order := range 50 {
-			require.NotEmpty(t, w.newSimulation(order).runUntilStalled(), "seed %d, order %d", seed, order)
+			require.NotEmpty(t, w.newSimulation(drainOrder(order)).runUntilStalled(), "seed %d, order %d", seed, order)
 		}
 	}
 	assert.Greater(t, proven, 100)

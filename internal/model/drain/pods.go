@@ -8,13 +8,11 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
-// podObstacles returns what keeps single pods on their Nodes during the drains of one pool (a plan),
-// such as a finalizer. budgetObstacles covers the counts in PodDisruptionBudgets. plan.Kubectl means
-// that the drain works like kubectl's.
+// podObstacles returns what keeps single pods on the Nodes that a plan drains, whatever number of
+// disruptions their PodDisruptionBudgets allow.
 func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 	var obstacles []Obstacle
 	for _, p := range selected.awaitedToComplete {
@@ -30,10 +28,17 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 		}
 	}
 
+	return append(obstacles, f.deletionObstacles(plan, slices.Concat(selected.terminating, selected.evicted))...)
+}
+
+// deletionObstacles returns why a Node may not become empty, although its pods are being deleted.
+func (f *forecast) deletionObstacles(plan *Plan, deleted []*pod) []Obstacle {
+	drainedByClusterAPI := !plan.Kubectl
+	var obstacles []Obstacle
 	var undeletable []*pod
-	for _, p := range slices.Concat(selected.terminating, selected.evicted) {
+	for _, p := range deleted {
 		ready := f.cluster.Node(p.NodeName).Ready().Status
-		if ready == corev1.ConditionUnknown && !plan.Kubectl {
+		if ready == corev1.ConditionUnknown && drainedByClusterAPI {
 			continue // Cluster API does not wait for deletions on an unreachable Node
 		}
 
@@ -56,6 +61,7 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 	return obstacles
 }
 
+// awaitedPodObstacle reports a pod that Cluster API does not evict, but waits for.
 func awaitedPodObstacle(p *pod) Obstacle {
 	source := "a MachineDrainRule with WaitCompleted"
 	fix := "change the rule's behavior to Drain or Skip"
@@ -151,18 +157,8 @@ func finalizerObstacles(p *pod) []Obstacle {
 // terminationOverdueAfter is far more than a working kubelet needs after the grace period.
 const terminationOverdueAfter = 10 * time.Minute
 
-func lastHeartbeat(nodes []*node) time.Time {
-	var last time.Time
-	for _, n := range nodes {
-		if beat := n.Ready().LastHeartbeatTime.Time; beat.After(last) {
-			last = beat
-		}
-	}
-	return last
-}
-
 func (f *forecast) isTerminationOverdue(p *pod) bool {
-	return p.Terminating() && f.Now.Sub(p.GracePeriodEnd) > terminationOverdueAfter
+	return p.Terminating() && f.change.Now.Sub(p.GracePeriodEnd) > terminationOverdueAfter
 }
 
 func overdueTerminationObstacle(p *pod) Obstacle {
@@ -176,94 +172,9 @@ func overdueTerminationObstacle(p *pod) Obstacle {
 	}
 }
 
-// returningPodObstacles reports a pod that can keep a drain from ending: it tolerates the cordon, so
-// its replacement can land on the drained Node again, which the scheduler prefers as the emptiest.
-func (f *forecast) returningPodObstacles(plan *Plan, p *pod) []Obstacle {
-	switch {
-	case plan.Kubectl && !plan.AwaitsEmptyNode:
-		return nil // it waits only for the pods that it found at first
-	case p.Finished(), !isRecreated(p), !toleratesCordon(p):
-		return nil
-	}
-
-	currentNode := f.nodes.byName[p.NodeName]
-	switch {
-	case !f.fitOf(p).canEverRunOn(currentNode):
-		return nil
-	case !f.fitsElsewhere(p, currentNode):
-		return []Obstacle{newReturningObstacle(plan, p, " and fits only Node "+p.NodeName+", so its pod returns")}
-	case len(f.Plans) == 0:
-		return nil // a running drain is being explained, for which the mere chance of a return is not enough
-	case p.Controller.Kind == "ReplicaSet" && len(f.resolver().selfAntiAffinityGroups(p)) > 0:
-		return nil // the terminating pod repels its replacement
-	}
-	return []Obstacle{newReturningObstacle(plan, p, ", so its pod can return to the emptied Node")}
-}
-
-func (f *forecast) fitsElsewhere(p *pod, currentNode *simNode) bool {
-	excluded := f.domainsExcludedByAntiAffinity(p)
-	for _, s := range f.fitOf(p).fittingNodes {
-		switch {
-		case s == currentNode, s.origin == onDemandNode:
-			// An onDemandNode exists only if an autoscaler adds it.
-		case s.origin == replacementNode && s.plan.Surge == 0:
-			// It joins only after the drain.
-		case s.plan != nil && f.nodes.finalSize(s.plan) == 0:
-			// Its pool is removed.
-		case !excluded.include(s):
-			return true
-		}
-	}
-	return false
-}
-
-// domains is a set of topology domains: label values by topology key.
-type domains map[string]sets.Set[string]
-
-func (d domains) include(s *simNode) bool {
-	for key, values := range d {
-		if value, found := s.object.Labels[key]; found && values.Has(value) {
-			return true
-		}
-	}
-	return false
-}
-
-func (f *forecast) domainsExcludedByAntiAffinity(p *pod) domains {
-	excluded := domains{}
-	for _, group := range f.resolver().antiAffinity[p] {
-		key := group.topologyKey
-		if excluded[key] == nil {
-			excluded[key] = sets.New[string]()
-		}
-		for _, other := range group.pods {
-			if n := f.cluster.Node(other.NodeName); n != nil && other != p {
-				excluded[key].Insert(n.Labels[key])
-			}
-		}
-	}
-	return excluded
-}
-
 // isRecreated reports whether a controller replaces an evicted pod. A DaemonSet's pod is only
 // evicted once the DaemonSet is gone.
 func isRecreated(p *pod) bool { return p.Controller.Kind != "" && !isDaemonOrStatic(p) }
-
-func newReturningObstacle(plan *Plan, p *pod, consequence string) Obstacle {
-	fix := "remove the pods' toleration of the taint " + corev1.TaintNodeUnschedulable
-	if !plan.Kubectl {
-		fix += ", or label the pods " + clusterv1.PodDrainLabel + "=skip"
-	}
-
-	return Obstacle{
-		Cause:   PodReturns,
-		Outlook: AtRisk,
-		Subject: workloadSubject(p),
-		Reason:  workloadName(p) + " tolerates the taint of a cordoned Node" + consequence + " after each eviction",
-		Fix:     fix,
-		Pods:    []*pod{p},
-	}
-}
 
 func notReadyNodesObstacle(pods []*pod) Obstacle {
 	o := Obstacle{

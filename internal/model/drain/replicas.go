@@ -8,45 +8,11 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// replica is a pod in the drain simulation. It keeps its identity when the pod is evicted and recreated.
-type replica struct {
-	pod *pod
-	fit *nodeFit
-	// countsInBudget is true if its eviction uses up an allowed disruption, and its start returns one.
-	countsInBudget bool
-	// isEvictable is false if a drain leaves it on its Node.
-	isEvictable bool
-
-	antiAffinity []*domainCounter
-	affinity     []*domainCounter
-	spreads      []spread
-	// countedBy are the counters of the pod groups that it belongs to.
-	countedBy []*domainCounter
-
-	// node is nil while the replica is pending.
-	node *simNode
-}
-
-// spread is a topology spread constraint with DoNotSchedule.
-type spread struct {
-	*domainCounter
-	maxSkew    int
-	minDomains int
-}
-
-// counterKey selects the pods (group) that a domainCounter counts per topology domain. For a spread
-// constraint, layout has the eligible Nodes.
-type counterKey struct {
-	group        *podGroup
-	layout       *spreadLayout
-	honorsTaints bool
-}
-
-// maxRelatedPods bounds how many pods of other workloads are placed with those of a budget.
-// A constraint that would bring in more is left out.
-const maxRelatedPods = 500
-
 // budgetWorkload is the pods of one PodDisruptionBudget, and the pods on which their placement depends.
+// A drain simulation moves only these.
+//
+// If the budget's pods have anti-affinity by zone to another workload, that workload's pods are included,
+// and a domainCounter tracks how many of them run in each zone.
 type budgetWorkload struct {
 	forecast       *forecast
 	budget         *budget
@@ -60,7 +26,7 @@ func (f *forecast) newBudgetWorkload(b *budget) *budgetWorkload {
 	w := &budgetWorkload{forecast: f, budget: b, byPod: map[*pod]*replica{}, counters: map[counterKey]*domainCounter{}}
 	for _, p := range b.Pods {
 		if isLive(p) {
-			w.replicaOf(p).countsInBudget = f.countsInBudget(p)
+			w.ensureReplica(p).countsInBudget = f.countsInBudget(p)
 		}
 	}
 
@@ -71,30 +37,77 @@ func (f *forecast) newBudgetWorkload(b *budget) *budgetWorkload {
 	return w
 }
 
+// replica is a pod in the drain simulation. It keeps its identity when the pod is evicted and recreated.
+type replica struct {
+	pod *pod
+	// fit has the Nodes that the pod's node selector, tolerations and volumes allow.
+	fit *nodeFit
+	// countsInBudget is true if its eviction uses up an allowed disruption, and its start returns one.
+	countsInBudget bool
+	// isEvictable is false if a drain leaves it on its Node.
+	isEvictable bool
+
+	// The scheduler reads these counters to place the replica. There is one for each constraint.
+	antiAffinity []*domainCounter
+	affinity     []*domainCounter
+	spreads      []spread
+	// countedBy are the counters whose selector matches the replica. They change when it moves.
+	countedBy []*domainCounter
+
+	// node is nil while the replica is pending.
+	node *simNode
+}
+
+// spread is a topology spread constraint with DoNotSchedule.
+type spread struct {
+	counter    *domainCounter
+	maxSkew    int
+	minDomains int
+}
+
+// counterKey says what a domainCounter counts. Equal constraints share a counter.
+type counterKey struct {
+	// group has the pods that the constraint selects, and its topology key.
+	group *podGroup
+	// layout has the Nodes that a spread constraint considers. It is nil for an affinity term.
+	layout       *spreadLayout
+	honorsTaints bool
+}
+
+func (key counterKey) isForSpread() bool { return key.layout != nil }
+
+// maxRelatedPods bounds how many pods of other workloads are placed with those of a budget.
+// A constraint that would bring in more is left out.
+const maxRelatedPods = 500
+
 // countsInBudget reports whether evicting or starting the pod changes the budget's allowed disruptions.
 func (f *forecast) countsInBudget(p *pod) bool {
-	if p.NodeName == "" {
-		return !isDaemonOrStatic(p)
+	if isUnscheduled(p) {
+		return !isDaemonOrStatic(p) // it may start on a new Node
 	}
 
 	plan := f.evictedBy[p]
+	isEvicted := plan != nil
 	switch {
-	case plan == nil, len(p.Budgets) > 1:
+	case !isEvicted:
 		return false
+	case len(p.Budgets) > 1:
+		return false // Kubernetes refuses to evict it, which is reported separately
 	case plan.Kubectl && toleratesCordon(p):
-		return false // it can start again on its Node, and that drain does not evict it twice
+		return false // it can start again on its Node, and a drain like kubectl's does not evict it twice
 	}
 	return p.Healthy()
 }
 
 func isDaemonOrStatic(p *pod) bool { return p.Mirror || p.Controller.Kind == "DaemonSet" }
 
-func (w *budgetWorkload) replicaOf(p *pod) *replica {
+// ensureReplica adds the pod to the workload, unless it is there already.
+func (w *budgetWorkload) ensureReplica(p *pod) *replica {
 	if r, found := w.byPod[p]; found {
 		return r
 	}
 
-	r := &replica{pod: p, fit: &nodeFit{}, isEvictable: p.NodeName == "" || w.forecast.evictedBy[p] != nil}
+	r := &replica{pod: p, fit: &nodeFit{}, isEvictable: isUnscheduled(p) || w.forecast.evictedBy[p] != nil}
 	if !isDaemonOrStatic(p) {
 		r.fit = w.forecast.fitOf(p)
 	}
@@ -108,7 +121,7 @@ func (w *budgetWorkload) replicaOf(p *pod) *replica {
 func (w *budgetWorkload) addConstraints(r *replica) {
 	resolver := w.forecast.resolver()
 	for _, group := range resolver.antiAffinity[r.pod] {
-		if counter := w.counterFor(counterKey{group: group}); counter != nil {
+		if counter := w.ensureCounter(counterKey{group: group}); counter != nil {
 			r.antiAffinity = append(r.antiAffinity, counter)
 		}
 	}
@@ -118,7 +131,7 @@ func (w *budgetWorkload) addConstraints(r *replica) {
 		if slices.ContainsFunc(group.pods, isDaemonOrStatic) {
 			continue // new Nodes get such pods too
 		}
-		if counter := w.counterFor(counterKey{group: group}); counter != nil {
+		if counter := w.ensureCounter(counterKey{group: group}); counter != nil {
 			r.affinity = append(r.affinity, counter)
 		}
 	}
@@ -143,7 +156,7 @@ func (w *budgetWorkload) addSpreadConstraints(r *replica) {
 			topologyKey:    constraint.TopologyKey,
 			topologyKeys:   strings.Join(keys, " "),
 		}
-		counter := w.counterFor(counterKey{
+		counter := w.ensureCounter(counterKey{
 			group:        w.forecast.resolver().countedBySpread(r.pod, constraint),
 			layout:       w.forecast.layoutOf(key, r.pod),
 			honorsTaints: key.honorsTaints,
@@ -151,12 +164,13 @@ func (w *budgetWorkload) addSpreadConstraints(r *replica) {
 		if counter == nil {
 			continue
 		}
-		r.spreads = append(r.spreads, spread{domainCounter: counter, maxSkew: int(constraint.MaxSkew), minDomains: int(ptr.Deref(constraint.MinDomains, 1))})
+		r.spreads = append(r.spreads, spread{counter: counter, maxSkew: int(constraint.MaxSkew), minDomains: int(ptr.Deref(constraint.MinDomains, 1))})
 	}
 }
 
-// counterFor returns the counter for a key, and adds its pods to the set. It is nil if they are too many.
-func (w *budgetWorkload) counterFor(key counterKey) *domainCounter {
+// ensureCounter returns the counter for a key, and adds the pods that it counts to the workload. It
+// returns nil if they exceed maxRelatedPods.
+func (w *budgetWorkload) ensureCounter(key counterKey) *domainCounter {
 	if counter, found := w.counters[key]; found {
 		return counter
 	}
@@ -164,14 +178,16 @@ func (w *budgetWorkload) counterFor(key counterKey) *domainCounter {
 		return nil
 	}
 
-	counter := &domainCounter{counterKey: key}
+	counter := &domainCounter{key: key}
 	for _, p := range key.group.pods {
-		member := w.replicaOf(p)
+		member := w.ensureReplica(p)
 		member.countedBy = append(member.countedBy, counter)
 	}
 	w.counters[key] = counter
-	if key.layout != nil {
+	if key.isForSpread() {
 		w.spreadCounters = append(w.spreadCounters, counter)
 	}
 	return counter
 }
+
+func isUnscheduled(p *pod) bool { return p.NodeName == "" }

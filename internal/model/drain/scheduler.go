@@ -5,125 +5,44 @@ import (
 	"slices"
 )
 
-// domainCounter counts the pods of a group in each topology domain, as kube-scheduler's
-// InterPodAffinity and PodTopologySpread filters do. Those are in k8s.io/kubernetes, which cannot be imported.
-type domainCounter struct {
-	counterKey
-	podsByDomain map[string]int
-	// total is the sum over all known domains.
-	total               int
-	podsInUnknownDomain int
-
-	// nodesByDomain counts the eligible Nodes, for a spread constraint.
-	nodesByDomain map[string]int
-}
-
-func (dc *domainCounter) domain(s *simNode) (name string, found bool) {
-	name, found = s.object.Labels[dc.group.topologyKey]
-	return name, found
-}
-
-func (dc *domainCounter) isEligible(s *simNode, state nodeState) bool {
-	switch {
-	case state == nodeAbsent:
-		return false
-	case state == nodeCordoned && dc.honorsTaints:
-		return false
-	}
-	return dc.layout == nil || dc.layout.eligible[s.index]
-}
-
-func (dc *domainCounter) countPod(s *simNode, state nodeState, delta int) {
-	if !dc.isEligible(s, state) {
-		return
-	}
-	if domain, found := dc.domain(s); found {
-		dc.podsByDomain[domain] += delta
-		dc.total += delta
-	} else if s.isLabelUnknown(dc.group.topologyKey) {
-		dc.podsInUnknownDomain += delta
-	}
-}
-
-func (dc *domainCounter) countNode(s *simNode, state nodeState, delta int) {
-	if !dc.isEligible(s, state) {
-		return
-	}
-	if domain, found := dc.domain(s); found {
-		dc.nodesByDomain[domain] += delta
-		if dc.nodesByDomain[domain] == 0 {
-			delete(dc.nodesByDomain, domain)
-		}
-	}
-}
-
-func (dc *domainCounter) hasPodInDomainOf(s *simNode) bool {
-	domain, found := dc.domain(s)
-	return found && dc.podsByDomain[domain] > 0
-}
-
-func (dc *domainCounter) satisfiesAffinity(p *pod, s *simNode) bool {
-	if _, found := dc.domain(s); !found {
-		return s.isLabelUnknown(dc.group.topologyKey)
-	}
-	if dc.total == 0 && dc.group.members[p] {
-		return true // the first pod of a group with affinity to itself may run anywhere
-	}
-	return dc.podsInUnknownDomain > 0 || dc.hasPodInDomainOf(s)
-}
-
-// maxPodsInDomain returns how many pods a domain may already have and still take p.
-func (c spread) maxPodsInDomain(p *pod) int {
-	limit := c.maxSkew
-	if c.group.members[p] {
-		limit--
-	}
-	if len(c.nodesByDomain) < c.minDomains || len(c.nodesByDomain) > c.total {
-		return limit // too few domains, or an empty one, make the global minimum zero
-	}
-
-	fewest := math.MaxInt32
-	for domain := range c.nodesByDomain {
-		fewest = min(fewest, c.podsByDomain[domain])
-	}
-	return limit + fewest
-}
-
-// filter checks Nodes for a pending replica. It is valid until another replica moves.
+// filter decides which Nodes can take a Pending pod in a simulated drain, like the filter plugins of
+// kube-scheduler. It is valid until another pod moves.
 type filter struct {
-	*replica
+	replica *replica
+	// maxPodsBySpread has the result of maxPodsInDomain for each of the replica's spread constraints.
 	maxPodsBySpread []int
 }
 
 func (r *replica) newFilter() filter {
 	f := filter{replica: r}
-	for _, c := range r.spreads {
-		f.maxPodsBySpread = append(f.maxPodsBySpread, c.maxPodsInDomain(r.pod))
+	for _, constraint := range r.spreads {
+		f.maxPodsBySpread = append(f.maxPodsBySpread, constraint.maxPodsInDomain(r.pod))
 	}
 	return f
 }
 
-// check returns the first scheduling filter that the Node fails, and the counter responsible, if any.
-func (f filter) check(s *simNode) (fitResult, *domainCounter) {
-	if nodeResult := f.fit.results[s.index]; nodeResult != fits {
+// check returns the first constraint that the Node violates, or fits. For an affinity term or a spread
+// constraint, it also returns the counter that has the matching pods of each topology domain.
+func (f filter) check(node *simNode) (fitResult, *domainCounter) {
+	if nodeResult := f.replica.fit.results[node.index]; nodeResult != fits {
 		return nodeResult, nil
 	}
-	for _, counter := range f.antiAffinity {
-		if counter.hasPodInDomainOf(s) {
+	for _, counter := range f.replica.antiAffinity {
+		if counter.hasPodInDomainOf(node) {
 			return violatesAntiAffinity, counter
 		}
 	}
-	for _, counter := range f.affinity {
-		if !counter.satisfiesAffinity(f.pod, s) {
+	for _, counter := range f.replica.affinity {
+		if !counter.satisfiesAffinity(f.replica.pod, node) {
 			return violatesAffinity, counter
 		}
 	}
 
-	for i, c := range f.spreads {
-		domain, found := c.domain(s)
-		withinSkew := found && c.podsByDomain[domain] <= f.maxPodsBySpread[i]
-		if !withinSkew && !s.isLabelUnknown(c.group.topologyKey) {
-			return violatesSpread, c.domainCounter
+	for i, constraint := range f.replica.spreads {
+		domain, found := constraint.counter.domain(node)
+		withinSkew := found && constraint.counter.podsByDomain[domain] <= f.maxPodsBySpread[i]
+		if !withinSkew && !node.isLabelUnknown(constraint.counter.topologyKey()) {
+			return violatesSpread, constraint.counter
 		}
 	}
 	return fits, nil
@@ -136,4 +55,22 @@ func (r *replica) schedulesLike(other *replica) bool {
 	}
 	sameAffinity := slices.Equal(r.antiAffinity, other.antiAffinity) && slices.Equal(r.affinity, other.affinity)
 	return sameAffinity && slices.Equal(r.spreads, other.spreads)
+}
+
+// maxPodsInDomain returns how many pods a domain may already have and still take p.
+// With maxSkew 1 and zones that have 2, 1 and 1 of p's fellow replicas, that is 1.
+func (constraint spread) maxPodsInDomain(p *pod) int {
+	limit := constraint.maxSkew
+	if constraint.counter.selects(p) {
+		limit--
+	}
+	if len(constraint.counter.nodesByDomain) < constraint.minDomains || len(constraint.counter.nodesByDomain) > constraint.counter.podsInKnownDomains {
+		return limit // too few domains, or an empty one, make the global minimum zero
+	}
+
+	fewest := math.MaxInt32
+	for domain := range constraint.counter.nodesByDomain {
+		fewest = min(fewest, constraint.counter.podsByDomain[domain])
+	}
+	return limit + fewest
 }

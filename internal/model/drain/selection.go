@@ -97,7 +97,7 @@ func lacksVolume(c *workloadcluster.Cluster, p *pod) bool {
 }
 
 // add classifies the pods of a Node with Cluster API's own drain code.
-func (s *selection) add(c *workloadcluster.Cluster, n *node, drainer Drainer) error {
+func (s *selection) add(c *workloadcluster.Cluster, n *workloadcluster.Node, drainer Drainer) error {
 	ctx := logr.NewContext(context.Background(), logr.Discard())
 	memory := &memoryClient{cluster: c, node: n, drainer: drainer}
 	helper := upstream.Helper{Client: memory, RemoteClient: memory}

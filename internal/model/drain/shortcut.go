@@ -6,13 +6,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// alwaysFindsNode reports whether an evicted pod is sure to find a schedulable Node, so that its drain
-// needs no simulation. It is true only for a pod with a controller and at most these constraints:
+// alwaysFindsNode reports whether an evicted pod is sure to find a Node, so that its drain needs no
+// simulation. It compares the fewest Nodes that are ever schedulable with the most that other pods can
+// exclude. Three replicas with anti-affinity by host exclude at most three Nodes, so four are enough.
 //
-//   - anti-affinity and spread by host. Each other pod excludes at most one Node, since no spread
-//     refuses a domain without pods.
-//   - one spread by any other key. It never refuses the domain with the fewest pods, so it is enough
-//     that every domain keeps a Node.
+// That argument holds for a pod with a controller and at most these constraints:
+//
+//   - Anti-affinity and topology spread by host. Each pod excludes only its own Node, since no spread
+//     constraint refuses a domain without pods.
+//   - One spread constraint by another key, such as the zone. It never refuses the zone with the fewest
+//     pods. That may be any zone, so each must have enough Nodes.
 func (r *replica) alwaysFindsNode() bool {
 	if !isRecreated(r.pod) || len(r.affinity) > 0 {
 		return false
@@ -20,53 +23,61 @@ func (r *replica) alwaysFindsNode() bool {
 
 	excludedNodes := 0
 	for _, counter := range r.antiAffinity {
-		if counter.group.topologyKey != corev1.LabelHostname {
+		if counter.topologyKey() != corev1.LabelHostname {
 			return false
 		}
-		excludedNodes += len(counter.group.pods)
+		excludedNodes += len(counter.key.group.pods)
 	}
 
 	schedulableNodes := r.fit.minSchedulable
 	nonHostSpreads := 0
-	for _, c := range r.spreads {
+	for _, constraint := range r.spreads {
 		switch {
-		case c.maxSkew < 1:
+		case constraint.maxSkew < 1:
 			return false
-		case c.group.topologyKey == corev1.LabelHostname:
-			excludedNodes += len(c.group.pods)
-			schedulableNodes = min(schedulableNodes, c.layout.minSchedulable)
-		case c.layout.domains < max(1, c.minDomains):
-			return false
+		case constraint.counter.topologyKey() == corev1.LabelHostname:
+			excludedNodes += len(constraint.counter.key.group.pods)
+			schedulableNodes = min(schedulableNodes, constraint.counter.key.layout.minSchedulable)
+		case constraint.counter.key.layout.domains < max(1, constraint.minDomains):
+			return false // with too few domains, even the emptiest may be refused
 		default:
 			nonHostSpreads++
-			schedulableNodes = min(schedulableNodes, c.layout.minSchedulablePerDomain)
+			schedulableNodes = min(schedulableNodes, constraint.counter.key.layout.minSchedulablePerDomain)
 		}
 	}
 	return nonHostSpreads <= 1 && schedulableNodes > excludedNodes
 }
 
-// countAlwaysSchedulable returns how many of the nodes, sorted by index, are schedulable at every
-// moment of the change. A Node that is drained counts only if it returns, or its successor is in the
-// list.
+// countAlwaysSchedulable returns a lower bound for how many of the Nodes are schedulable at any moment
+// of the rollouts. They must be sorted by index. An old Node and its replacement count as one.
 func countAlwaysSchedulable(nodes []*simNode) int {
 	count := 0
 	returningByPlan := map[*Plan]int{}
-	for _, s := range nodes {
+	for _, node := range nodes {
 		switch {
-		case s.origin == onDemandNode:
+		case node.origin == onDemandNode:
 			// It may never exist.
-		case s.plan == nil:
+		case !node.isInDrainedPool():
 			count++
-		case s.plan.Outcome == Updated, s.successor != nil && containsNode(nodes, s.successor):
-			returningByPlan[s.plan]++
+		case node.returnsAmong(nodes):
+			returningByPlan[node.plan]++
 		}
 	}
 
-	// Subtract the Nodes that a pool drains at once, and those by which it shrinks.
 	for plan, returning := range returningByPlan {
-		count += max(0, returning-plan.Surge-plan.effectiveUnavailable()-max(0, -plan.Growth))
+		drainedAtOnce := plan.Surge + plan.effectiveUnavailable()
+		scaledDown := max(0, -plan.Growth)
+		count += max(0, returning-drainedAtOnce-scaledDown)
 	}
 	return count
+}
+
+// returnsAmong reports whether a drained Node is updated in place, or replaced by one of the given Nodes.
+func (node *simNode) returnsAmong(nodes []*simNode) bool {
+	if node.plan.Outcome == Updated {
+		return true
+	}
+	return node.successor != nil && containsNode(nodes, node.successor)
 }
 
 func containsNode(sorted []*simNode, wanted *simNode) bool {

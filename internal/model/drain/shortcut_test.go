@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -60,7 +61,7 @@ func randomSpreadChange(seed int) *forecast {
 	c := s.cluster()
 	change := Change{Additions: s.additions}
 	middle := random.IntN(len(c.Nodes)-1) + 1
-	for _, nodes := range [][]*node{c.Nodes[:middle], c.Nodes[middle:]} {
+	for _, nodes := range [][]*workloadcluster.Node{c.Nodes[:middle], c.Nodes[middle:]} {
 		plans := []Plan{
 			{Surge: 1},
 			{Surge: random.IntN(2), Unavailable: random.IntN(3), Growth: random.IntN(4) - 2},

@@ -2,19 +2,12 @@ package drain
 
 import "math"
 
-// layoutKey identifies which Nodes a topology spread constraint counts, and how it groups them.
-type layoutKey struct {
-	// fit stands for the pod's node affinity and tolerations.
-	fit            *nodeFit
-	honorsAffinity bool
-	honorsTaints   bool
-	topologyKey    string
-	// topologyKeys are those of all the pod's constraints. Only a Node with every key counts.
-	topologyKeys string
-}
-
 // spreadLayout is the part of a topology spread constraint that depends only on Nodes. Workloads share
 // it, so that none has to visit every Node.
+//
+// A Node is eligible if the scheduler includes it when it computes the skew, and fitting if the pod can
+// run there. These differ: by default, a zone with only tainted Nodes counts as a domain without pods,
+// and so limits the pods in every other zone.
 type spreadLayout struct {
 	// eligible marks, by index, the Nodes that the constraint counts.
 	eligible []bool
@@ -26,56 +19,76 @@ type spreadLayout struct {
 	minSchedulablePerDomain int
 }
 
-// layoutOf computes the layout for a key, and caches it.
-func (f *forecast) layoutOf(key layoutKey, p *pod) *spreadLayout {
-	if l, found := f.layoutCache[key]; found {
-		return l
-	}
+// layoutKey identifies which Nodes a topology spread constraint counts, and how it groups them.
+type layoutKey struct {
+	// fit stands for the pod's node affinity and tolerations.
+	fit *nodeFit
+	// honorsAffinity and honorsTaints are the constraint's nodeAffinityPolicy and nodeTaintsPolicy.
+	honorsAffinity bool
+	honorsTaints   bool
+	topologyKey    string
+	// topologyKeys are those of all the pod's constraints. Only a Node with every key counts.
+	topologyKeys string
+}
 
-	l := &spreadLayout{eligible: make([]bool, len(f.nodes.all)), minSchedulablePerDomain: math.MaxInt}
+// layoutOf returns the layout for one of the pod's constraints.
+func (f *forecast) layoutOf(key layoutKey, p *pod) *spreadLayout {
+	layout, found := f.layoutCache[key]
+	if !found {
+		layout = f.computeLayout(key, p)
+		f.layoutCache[key] = layout
+	}
+	return layout
+}
+
+func (f *forecast) computeLayout(key layoutKey, p *pod) *spreadLayout {
+	layout := &spreadLayout{eligible: make([]bool, len(f.nodes.all)), minSchedulablePerDomain: math.MaxInt}
 	var fitting []*simNode
 	inDomain := map[string][]*simNode{}
-	for i, s := range f.nodes.all {
-		l.eligible[i] = key.isEligible(s, p)
-		domain, found := s.object.Labels[key.topologyKey]
-		if !l.eligible[i] || !found || s.origin == onDemandNode {
+	for i, node := range f.nodes.all {
+		layout.eligible[i] = key.isEligible(node, p)
+		domain, found := node.object.Labels[key.topologyKey]
+		if !layout.eligible[i] || !found {
 			continue
+		}
+		if node.origin == onDemandNode {
+			continue // it exists only if an autoscaler adds it
 		}
 
 		fittingInDomain := inDomain[domain]
 		if key.fit.results[i] == fits {
-			fitting = append(fitting, s)
-			fittingInDomain = append(fittingInDomain, s)
+			fitting = append(fitting, node)
+			fittingInDomain = append(fittingInDomain, node)
 		}
 		inDomain[domain] = fittingInDomain // a domain counts even if none of its Nodes fits
 	}
 
-	l.domains = len(inDomain)
-	l.minSchedulable = countAlwaysSchedulable(fitting)
+	layout.domains = len(inDomain)
+	layout.minSchedulable = countAlwaysSchedulable(fitting)
 	for _, nodes := range inDomain {
-		l.minSchedulablePerDomain = min(l.minSchedulablePerDomain, countAlwaysSchedulable(nodes))
+		layout.minSchedulablePerDomain = min(layout.minSchedulablePerDomain, countAlwaysSchedulable(nodes))
 	}
-	f.layoutCache[key] = l
-	return l
+	return layout
 }
 
-func (key layoutKey) isEligible(s *simNode, p *pod) bool {
-	if key.honorsAffinity && key.fit.results[s.index] == selectorMismatch {
+func (key layoutKey) isEligible(node *simNode, p *pod) bool {
+	if key.honorsAffinity && key.fit.results[node.index] == selectorMismatch {
 		return false
 	}
 
-	// A tainted Node with unknown labels may not be selected at all.
-	taintsCount := key.honorsTaints || s.mayHaveOtherLabels
-	if taints, _ := s.checkTaints(p.Tolerations); taintsCount && taints != fits {
+	// A future Node whose labels are partly unknown is only assumed to match the pod's node affinity.
+	// If the pod does not tolerate its taints, it is probably meant for other workloads.
+	taintsCount := key.honorsTaints || node.mayHaveOtherLabels
+	if taints, _ := node.checkTaints(p.Tolerations); taintsCount && taints != fits {
 		return false
 	}
-	return s.hasSpreadKeys(p)
+	return node.hasSpreadKeys(p)
 }
 
-func (s *simNode) hasSpreadKeys(p *pod) bool {
+func (node *simNode) hasSpreadKeys(p *pod) bool {
 	for i := range p.Spread {
 		key := p.Spread[i].TopologyKey
-		if _, found := s.object.Labels[key]; !found && !s.isLabelUnknown(key) {
+		if _, found := node.object.Labels[key]; !found && !node.isLabelUnknown(key) {
 			return false
 		}
 	}

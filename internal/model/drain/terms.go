@@ -49,16 +49,22 @@ type termResolver struct {
 }
 
 func newTermResolver(c *workloadcluster.Cluster, index *workloadcluster.PodIndex) *termResolver {
-	t := &termResolver{cluster: c, index: index, groups: map[string]*podGroup{}, antiAffinity: map[*pod][]*podGroup{}}
+	t := &termResolver{cluster: c, index: index, groups: map[string]*podGroup{}}
 	for _, p := range c.Pods {
 		t.namespaces = append(t.namespaces, p.Namespace)
 	}
-	t.namespaces = slices.Compact(t.namespaces)
+	t.namespaces = slices.Compact(t.namespaces) // the pods are sorted by namespace
+	t.antiAffinity = t.resolveAntiAffinity()
+	return t
+}
 
-	// Anti-affinity is symmetric: a pod must also stay away from the pods that avoid it.
+// resolveAntiAffinity applies each term in both directions, as the scheduler does. If a term of pod A
+// selects pod B, then B must stay away from A too, even if B has no term of its own.
+func (t *termResolver) resolveAntiAffinity() map[*pod][]*podGroup {
+	byPod := map[*pod][]*podGroup{}
 	var avoided []*podGroup
-	avoiders := map[*podGroup]*podGroup{}
-	for _, p := range c.Pods {
+	avoiders := map[*podGroup]*podGroup{} // for each avoided group, the pods whose term selects it
+	for _, p := range t.cluster.Pods {
 		for _, term := range p.AntiAffinity {
 			group := t.selectedBy(p, term)
 			if avoiders[group] == nil {
@@ -66,19 +72,19 @@ func newTermResolver(c *workloadcluster.Cluster, index *workloadcluster.PodIndex
 				avoiders[group] = newPodGroup(term.TopologyKey)
 			}
 			avoiders[group].add(p)
-			t.antiAffinity[p] = append(t.antiAffinity[p], group)
+			byPod[p] = append(byPod[p], group)
 		}
 	}
 
 	for _, group := range avoided {
 		if slices.Equal(group.pods, avoiders[group].pods) {
-			continue // replicas that avoid each other
+			continue // replicas that avoid each other already have the term in both directions
 		}
 		for _, p := range group.pods {
-			t.antiAffinity[p] = append(t.antiAffinity[p], avoiders[group])
+			byPod[p] = append(byPod[p], avoiders[group])
 		}
 	}
-	return t
+	return byPod
 }
 
 // selectedBy returns the pods that a term of p selects. The API server has already merged
@@ -139,7 +145,8 @@ func (t *termResolver) countedBySpread(p *pod, constraint *corev1.TopologySpread
 // selfAntiAffinityGroups returns the groups that the pod avoids and also belongs to, such as its own replicas.
 func (t *termResolver) selfAntiAffinityGroups(p *pod) []*podGroup {
 	var groups []*podGroup
-	for _, group := range t.antiAffinity[p][:len(p.AntiAffinity)] {
+	ofOwnTerms := t.antiAffinity[p][:len(p.AntiAffinity)]
+	for _, group := range ofOwnTerms {
 		if group.members[p] {
 			groups = append(groups, group)
 		}
