@@ -60,17 +60,21 @@ func (r *replica) schedulesLike(other *replica) bool {
 // maxPodsInDomain returns how many pods a domain may already have and still take p.
 // With maxSkew 1 and zones that have 2, 1 and 1 of p's fellow replicas, that is 1.
 func (constraint spread) maxPodsInDomain(p *pod) int {
+	counter := constraint.counter
 	limit := constraint.maxSkew
-	if constraint.counter.selects(p) {
+	if counter.selects(p) {
 		limit--
 	}
-	if len(constraint.counter.nodesByDomain) < constraint.minDomains || len(constraint.counter.nodesByDomain) > constraint.counter.podsInKnownDomains {
-		return limit // too few domains, or an empty one, make the global minimum zero
+
+	domainCount := len(counter.nodesByDomain)
+	mustHaveEmptyDomain := domainCount > counter.podsInKnownDomains
+	if domainCount < constraint.minDomains || mustHaveEmptyDomain {
+		return limit // the global minimum is zero
 	}
 
-	fewest := math.MaxInt32
-	for domain := range constraint.counter.nodesByDomain {
-		fewest = min(fewest, constraint.counter.podsByDomain[domain])
+	globalMinimum := math.MaxInt32
+	for domain := range counter.nodesByDomain {
+		globalMinimum = min(globalMinimum, counter.podsByDomain[domain])
 	}
-	return limit + fewest
+	return limit + globalMinimum
 }

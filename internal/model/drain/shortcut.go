@@ -32,17 +32,18 @@ func (r *replica) alwaysFindsNode() bool {
 	schedulableNodes := r.fit.minSchedulable
 	nonHostSpreads := 0
 	for _, constraint := range r.spreads {
+		eligibleNodes := constraint.counter.key.layout
 		switch {
 		case constraint.maxSkew < 1:
 			return false
 		case constraint.counter.topologyKey() == corev1.LabelHostname:
 			excludedNodes += len(constraint.counter.key.group.pods)
-			schedulableNodes = min(schedulableNodes, constraint.counter.key.layout.minSchedulable)
-		case constraint.counter.key.layout.domains < max(1, constraint.minDomains):
+			schedulableNodes = min(schedulableNodes, eligibleNodes.minSchedulable)
+		case eligibleNodes.domains < max(1, constraint.minDomains):
 			return false // with too few domains, even the emptiest may be refused
 		default:
 			nonHostSpreads++
-			schedulableNodes = min(schedulableNodes, constraint.counter.key.layout.minSchedulablePerDomain)
+			schedulableNodes = min(schedulableNodes, eligibleNodes.minSchedulablePerDomain)
 		}
 	}
 	return nonHostSpreads <= 1 && schedulableNodes > excludedNodes

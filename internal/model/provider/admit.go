@@ -16,37 +16,49 @@ type Admission struct {
 // Admit returns what the provider's admission says about an object of kind k. old is nil on create.
 func (k *Kind) Admit(old, changed Object) Admission { return k.admit(old, changed, k.RefusalChecks) }
 
-// AdmitGenerated validates an object that a topology generates; old is nil on create.
+// AdmitGenerated is Admit for an object that Cluster API generates from a ClusterClass.
 func (k *Kind) AdmitGenerated(old, changed Object) Admission {
 	return k.admit(old, changed, slices.DeleteFunc(slices.Clone(k.RefusalChecks), func(c Check) bool { return c.ManifestOnly }))
 }
 
-// admit checks the kind's immutable fields, and then the given checks, which are CEL conditions. self
-// and oldSelf are the new and the old spec, with defaults and in one spelling.
+// admit checks the kind's immutable fields, and then the checks, which restate the provider's other
+// validations in CEL.
 func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	var out Admission
-	self := k.normalize(State{Object: changed})
-	oldSelf := self
-	if old != nil {
-		oldSelf = k.normalize(State{Object: old})
-		out = k.admitUpdate(oldSelf, self, k.enforcesImmutability(old, changed))
+	isUpdate := old != nil
+	newSpec := k.normalize(State{Object: changed})
+	oldSpec := newSpec
+	if isUpdate {
+		oldSpec = k.normalize(State{Object: old})
+		out = k.admitUpdate(oldSpec, newSpec)
+		if !k.enforcesImmutability(old, changed) {
+			out = out.withRefusalsInDoubt()
+		}
 	}
 
 	// Nothing is refused for an API version that the description does not cover.
-	if k.predates(changed) || k.Role == RoleCluster && old != nil && !k.canConvert(old, changed) {
-		return Admission{Uncertain: out.Uncertain || len(out.Refusals) > 0}
+	clusterCannotBeConverted := isUpdate && k.Role == RoleCluster && !k.canConvert(old, changed)
+	if k.hasTooOldAPIVersion(changed) || clusterCannotBeConverted {
+		return out.withRefusalsInDoubt()
 	}
 
 	name := stringAt(changed, "metadata.name")
+	ofChange := variables{self: newSpec, oldSelf: oldSpec, cluster: old, name: name} // checks read the whole old object as cluster
+	ofOldObject := variables{self: oldSpec, oldSelf: oldSpec, name: name}
 	for _, c := range checks {
-		// If the old object fails the same check, the installed release of the provider evidently lacks
-		// that check.
-		failsNow := c.applies(variables{self: self, oldSelf: oldSelf, cluster: old, name: name}) // here, cluster is the whole old object
-		if failsNow && (old == nil || !c.applies(variables{self: oldSelf, oldSelf: oldSelf, name: name})) {
-			out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
+		if !c.applies(ofChange) {
+			continue
 		}
+		if isUpdate && c.applies(ofOldObject) {
+			continue // the old object was admitted, so the installed release lacks this check
+		}
+		out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
 	}
 	return out
+}
+
+func (a Admission) withRefusalsInDoubt() Admission {
+	return Admission{Uncertain: a.Uncertain || len(a.Refusals) > 0}
 }
 
 // enforcesImmutability reports whether a difference in an immutable field is sure to be refused. Between
@@ -61,14 +73,12 @@ func (k *Kind) enforcesImmutability(old, changed Object) bool {
 	return k.Role != RoleTemplate && k.canConvert(old, changed)
 }
 
-// admitUpdate refuses edits of immutable fields. If enforced is false, such edits only make the result
-// uncertain.
-func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) {
-	for _, d := range k.diff(nil, oldSelf, self) {
-		maybeDefault := (d.from == nil || d.to == nil) && d.path.within(k.Immutable.Defaulted...)
+// admitUpdate refuses edits of immutable fields.
+func (k *Kind) admitUpdate(oldSpec, newSpec Object) (out Admission) {
+	for _, d := range k.diff(nil, oldSpec, newSpec) {
 		switch {
 		case !k.Immutable.forbidsEdit(d): // the field is mutable
-		case !enforced || d.absentVersusEmpty || maybeDefault || d.path.within(k.Immutable.MutableFields...): // some releases or defaults accept it
+		case k.Immutable.mayStillAccept(d):
 			out.Uncertain = true
 		case k.Role == RoleTemplate:
 			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
@@ -77,6 +87,13 @@ func (k *Kind) admitUpdate(oldSelf, self Object, enforced bool) (out Admission) 
 		}
 	}
 	return out
+}
+
+// mayStillAccept reports whether the provider may see no edit of an immutable field, or may allow it.
+func (i Immutable) mayStillAccept(d difference) bool {
+	mayEqualDefault := d.addsOrRemovesField() && d.path.within(i.Defaulted...)
+	mutableInSomeReleases := d.path.within(i.MutableFields...)
+	return d.absentVersusEmpty || mayEqualDefault || mutableInSomeReleases
 }
 
 func (i Immutable) forbidsEdit(d difference) bool {

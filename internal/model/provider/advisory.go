@@ -1,18 +1,17 @@
 package provider
 
-import (
-	"encoding/json"
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
-	goversion "github.com/hashicorp/go-version"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
-)
-
-// Advisory is a known change in a controller that replaces machines, as upstream has confirmed.
+// Advisory is a known case in which upgrading or reconfiguring a controller replaces machines, although
+// no pool was edited. For example, v1.1.0 of the kubeadm control plane provider added a default that
+// existing Machines lacked:
 //
-// It applies to an upgrade from a version in From to a version in To, or else to a new value of
-// Setting. With neither, it applies to every new build.
+//	id: kubeadm-format
+//	from: < 1.1.0
+//	to: [= 1.1.0]
+//
+// An advisory applies to an upgrade from a version in From to a version in To, or else to a new value of
+// Setting. With neither, it applies to every new image of the controller.
 type Advisory struct {
 	ID string `json:"id"`
 	// Summary says what happens, as a clause.
@@ -30,43 +29,14 @@ type Advisory struct {
 	Note string `json:"note"`
 	// Effect is Replace or Unknown.
 	Effect Effect `json:"effect"`
-	// ManagementSide is true for a change that comes from the management cluster instead of the
-	// NodePool's spec. Newer HyperShift operators, which keep a rollout hash, defer such changes.
+	// ManagementSide is true if HyperShift changes the nodes' configuration by itself, without an edit of
+	// the NodePool's spec. Newer operators defer such a change instead of starting a rollout.
 	ManagementSide bool `json:"managementSide"`
 	// Fixed are the first good releases of each branch, in ascending order. Without any,
 	// Workaround says what to do.
 	Fixed      []string `json:"fixed"`
 	Workaround string   `json:"workaround"`
 	Source     string   `json:"source"`
-}
-
-// Range is a set of versions, such as ">= 1.11.0, < 1.11.4". A pre-release counts as its release.
-type Range struct{ goversion.Constraints }
-
-// UnmarshalJSON reads the range from a string.
-func (r *Range) UnmarshalJSON(data []byte) error {
-	var text string
-	err := json.Unmarshal(data, &text)
-	if err == nil {
-		r.Constraints, err = goversion.NewConstraint(text)
-	}
-	return err
-}
-
-// Contains reports whether v is in the range. It is false for an unknown version.
-func (r Range) Contains(v version.Version) bool {
-	if v.IsZero() {
-		return false
-	}
-	core := parsedVersions.Get(v.Core(), parseCore)
-	return core != nil && r.Check(core)
-}
-
-var parsedVersions memo.Cache[*goversion.Version]
-
-func parseCore(text string) *goversion.Version {
-	core, _ := goversion.NewVersion(text) // nil if text is not a version
-	return core
 }
 
 // Affects reports whether a version is in one of the ranges of To.
@@ -100,11 +70,11 @@ type Subject struct {
 	// Outdated is true if the Cluster API release that is compiled into this program would replace
 	// Machines that the running release keeps.
 	Outdated bool
-	// LeftoverBaseline is true if the rollout hash that is stored on a NodePool may be compared with a
-	// hash from a different formula.
+	// LeftoverBaseline is true if a NodePool has an annotation with the hash of its configuration, which
+	// the new operator may compute differently, and so take for an edit.
 	LeftoverBaseline bool
-	// Unreviewed is false only if the advisories were checked against the new release. Advisories whose
-	// first affected release is unknown use it.
+	// Unreviewed is false only if the new release is among those whose changes were searched for
+	// advisories. An advisory whose first affected release is unknown depends on it.
 	Unreviewed bool
 	// IPv6 tells whether the HostedCluster of a NodePool has an IPv6 network.
 	IPv6 *bool
@@ -117,6 +87,10 @@ func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 	if len(a.Kinds) > 0 && !matchesAny(a.Kinds, s.Kinds...) {
 		return false, nil
 	}
+	return a.When.evaluateWith(s.celVariables())
+}
+
+func (s Subject) celVariables() Object {
 	vars := Object{"outdated": s.Outdated, "leftoverBaseline": s.LeftoverBaseline, "settings": s.Settings, "unreviewed": s.Unreviewed}
 	if s.IPv6 != nil {
 		vars["ipv6"] = *s.IPv6
@@ -136,5 +110,5 @@ func (a *Advisory) AppliesTo(s Subject) (bool, error) {
 	if s.ProxyRoute != "" {
 		vars["proxyRoute"] = s.ProxyRoute
 	}
-	return a.When.evaluateWith(vars)
+	return vars
 }

@@ -11,6 +11,8 @@ import (
 )
 
 // writeDocs writes the section of docs/providers.md that says where some kinds keep their arguments.
+// Its table has a row for each component, such as the kubelet. Flags may also be in a document: a
+// configuration file that is built from patches, like the drop-ins of k3s. Those are introduced first.
 func (c *Configuration) writeDocs(b *bytes.Buffer) {
 	fmt.Fprintf(b, "\n### Arguments of %s\n\n", strings.Join(c.Kinds, " and "))
 
@@ -19,11 +21,11 @@ func (c *Configuration) writeDocs(b *bytes.Buffer) {
 		intro = append(intro, "The paths in this table start below "+codeSpans(c.Root)+".")
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.Documents)) {
-		var layers []string
-		for _, layer := range c.Documents[name] {
-			layers = append(layers, layer.String())
+		var sources []string
+		for _, source := range c.Documents[name] {
+			sources = append(sources, source.String())
 		}
-		intro = append(intro, fmt.Sprintf("To get the *%s*, `check` reads %s.", name, strings.Join(layers, ", then ")))
+		intro = append(intro, fmt.Sprintf("To get the *%s*, `check` reads %s.", name, strings.Join(sources, ", then ")))
 	}
 	if len(c.YAML) > 0 {
 		intro = append(intro, "`check` [reports invalid YAML](rules/rollout/invalid-patch.md) in these places: "+strings.Join(lists.Map(c.YAML, YAMLTexts.String), "; ")+".")
@@ -38,16 +40,16 @@ func (c *Configuration) writeDocs(b *bytes.Buffer) {
 	}
 }
 
-func (l Layer) String() string {
+func (s PatchSource) String() string {
 	switch {
-	case len(l.Files) == 0:
-		return codeSpans(l.Field)
-	case l.PlusAppends:
-		return "the files " + codeSpans(l.Files...) + ", in which `KEY` replaces a list and `KEY+` appends to it"
-	case l.Directory == "":
-		return "the files " + codeSpans(l.Files...)
+	case s.isInline():
+		return codeSpans(s.Field)
+	case s.PlusAppends:
+		return "the files " + codeSpans(s.Files...) + ", in which `KEY` replaces a list and `KEY+` appends to it"
+	case s.Directory == "":
+		return "the files " + codeSpans(s.Files...)
 	}
-	return "the files " + codeSpans(l.Files...) + " in " + codeSpans(l.Directory)
+	return "the files " + codeSpans(s.Files...) + " in " + codeSpans(s.Directory)
 }
 
 // describePlaces lists the fields of the object, then those of each document.
@@ -84,7 +86,7 @@ func (c Component) notes() string {
 		notes = append(notes, "only `kubeadm init` uses these fields")
 	}
 	for _, p := range c.From {
-		if len(p.Ignores) > 0 && p.Document == "" {
+		if len(p.Ignores) > 0 && p.isInObject() {
 			notes = append(notes, "the provider drops these flags from "+codeSpans(p.Field)+": "+codeSpans(p.Ignores...))
 		}
 	}

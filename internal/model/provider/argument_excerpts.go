@@ -2,7 +2,6 @@ package provider
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,18 +13,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A bootstrap configuration, such as a KubeadmConfig, can contain patches for the configuration files
-// of a machine. A patch may hold secrets anywhere, so a stored copy of the object must not contain it.
-// This file reduces a patch to an excerpt with only what the checks of command-line arguments need: the
-// names of flags, the few values that are checked, and the versions of images.
+// PatchExcerpts makes the patches in a bootstrap configuration safe to store. A patch may hold secrets
+// anywhere, but its flags must still be checked. So an excerpt has only the names of flags, the few values
+// that are checked, and the versions of images. In a TalosConfig, for example:
 //
-// The catalog describes each kind by layers and places. A Layer is a field with patches for one file. A
-// Place is a field that holds a component's arguments (Component.From) or image (Component.Version). It
-// is in the file that Place.Document names, or else in the object itself.
-
-// PatchExcerpts returns, by field path, an excerpt of each patch that may set arguments. An excerpt is
-// a list of YAML documents. A patch that does not parse has no excerpt. read returns the object's value
-// at a path.
+//	patch    machine: {token: hunter, kubelet: {extraArgs: {cloud-config: hunter, feature-gates: KMSv2=true}}}
+//	excerpt  machine: {kubelet: {extraArgs: {cloud-config: "", feature-gates: KMSv2=true}}}
+//
+// The result has the YAML documents of each patch, by the path of its field. A patch that does not parse
+// is left out. read returns the object's value at a path.
 func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any {
 	r := newReaderForKindOrTemplate(kind, read)
 	if r == nil {
@@ -33,41 +29,16 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	}
 
 	excerpts := map[string][]any{}
-	for name, layers := range r.Documents {
-		for _, layer := range layers {
-			for field, content := range r.plainTextPatches(layer) {
-				if documents, ok := r.placesIn(name).excerpt(content, layer); ok {
-					excerpts[joinFields(r.spec, field)] = documents
+	for name, sources := range r.config.Documents {
+		for _, source := range sources {
+			for field, content := range r.plainTextPatches(source) {
+				if documents, ok := r.keptFieldsIn(name).excerpt(content, source); ok {
+					excerpts[joinFields(r.specPath, field)] = documents
 				}
 			}
 		}
 	}
 	return excerpts
-}
-
-// HidesArguments reports whether a value that cannot be read (isHidden), such as an encrypted one, is
-// in a patch or an argument of the object, so that its arguments cannot be checked.
-func HidesArguments(kind string, read func(path ...string) any, isHidden func(text string) bool) bool {
-	r := newReaderForKindOrTemplate(kind, read)
-	if r == nil {
-		return false
-	}
-
-	for _, layers := range r.Documents {
-		for _, layer := range layers {
-			if anyString(r.layerContent(layer, isHidden), isHidden) {
-				return true
-			}
-		}
-	}
-	for _, c := range r.Components {
-		for _, place := range slices.Concat(c.From, c.Version) {
-			if place.Document == "" && place.hasHiddenArgument(r.value(place.Field), isHidden) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // newReaderForKindOrTemplate returns nil for a kind whose arguments are not described. It accepts the
@@ -80,83 +51,21 @@ func newReaderForKindOrTemplate(kind string, read func(path ...string) any) *arg
 	if config == nil {
 		return nil
 	}
-	return &argumentReader{Configuration: config, spec: SpecOf(kind), read: read}
+	return newArgumentReader(config, kind, read)
 }
 
-// plainTextPatches returns the unencoded patches of a layer by field.
-func (r *argumentReader) plainTextPatches(layer Layer) map[string]string {
-	texts := map[string]string{}
-	field := joinFields(r.Root, layer.Field)
-	if content, isText := r.value(layer.Field).(string); isText {
-		texts[field] = content
-	}
-
-	items, _ := r.value(layer.Field).([]any)
-	for i, item := range items {
-		itemField := fmt.Sprintf("%s[%d]", field, i)
-		if content, isText := item.(string); isText {
-			texts[itemField] = content
-		}
-		if r.isLayerFile(layer, item) && stringAt(item, "encoding") == "" {
-			texts[itemField+".content"] = stringAt(item, "content")
-		}
-	}
-	return texts
+// keptFields lists the fields of one configuration file that an excerpt keeps.
+type keptFields struct {
+	// arguments hold flags, like machine.kubelet.extraArgs.
+	arguments []Place
+	// versions hold images, like machine.kubelet.image.
+	versions []Place
 }
 
-// layerContent returns the patches or files of a layer. It includes files with a hidden path, which may
-// belong to the layer.
-func (r *argumentReader) layerContent(layer Layer, isHidden func(string) bool) any {
-	if len(layer.Files) == 0 {
-		return r.value(layer.Field)
-	}
-	if layer.Directory != "" && isHidden(scalarString(r.value(layer.Directory))) {
-		return r.value(layer.Directory)
-	}
-
-	files, _ := r.value(layer.Field).([]any)
-	return lists.Filter(files, func(file any) bool { return r.isLayerFile(layer, file) || isHidden(stringAt(file, "path")) })
-}
-
-func (p Place) hasHiddenArgument(content any, isHidden func(string) bool) bool {
-	if !anyString(content, isHidden) {
-		return false
-	}
-	if p.Option != "" || p.Flag != "" || p.KubeletConfiguration { // the place holds values, not a list of flags
-		return true
-	}
-
-	return slices.ContainsFunc(flagsIn(content), func(a kubeflags.Argument) bool {
-		if a.Name == maskedWord || isHidden(a.Name) { // maskedWord stands for a name that may be secret
-			return true
-		}
-		return kubeflags.ReadsValue(a.Name) && isHidden(a.Value)
-	})
-}
-
-func anyString(v any, matches func(string) bool) bool {
-	switch v := v.(type) {
-	case string:
-		return matches(v)
-	case []any:
-		return slices.ContainsFunc(v, func(item any) bool { return anyString(item, matches) })
-	case Object:
-		for _, field := range v {
-			if anyString(field, matches) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// documentPlaces are the places of one configuration file.
-type documentPlaces struct{ arguments, versions []Place }
-
-func (r *argumentReader) placesIn(document string) documentPlaces {
+func (r *argumentReader) keptFieldsIn(document string) keptFields {
 	inDocument := func(p Place) bool { return p.Document == document }
-	var places documentPlaces
-	for _, c := range r.Components {
+	var places keptFields
+	for _, c := range r.config.Components {
 		for _, p := range lists.Filter(c.From, inDocument) {
 			places.arguments = append(places.arguments, p.expandFields()...)
 		}
@@ -165,10 +74,9 @@ func (r *argumentReader) placesIn(document string) documentPlaces {
 	return places
 }
 
-// expandFields returns one place for each field that is read: KEY and KEY+ of a k3s drop-in, or each
-// field of a KubeletConfiguration.
+// expandFields returns a source for each single field that p stands for.
 func (p Place) expandFields() []Place {
-	if len(p.ReplacedFields) > 0 { // in a drop-in, KEY replaces earlier arguments and KEY+ appends to them
+	if p.isDropInKey() { // k3s and RKE2 read both kubelet-arg and kubelet-arg+
 		appending := p
 		appending.Field += "+"
 		return []Place{p, appending}
@@ -185,8 +93,8 @@ func (p Place) expandFields() []Place {
 }
 
 // excerpt parses a patch and reduces each of its YAML documents. ok is false if the patch does not parse.
-func (d documentPlaces) excerpt(content string, layer Layer) (documents []any, ok bool) {
-	patches, ok := layer.parse(content)
+func (keep keptFields) excerpt(content string, source PatchSource) (documents []any, ok bool) {
+	patches, ok := source.parse(content)
 	if !ok {
 		return nil, false
 	}
@@ -195,31 +103,31 @@ func (d documentPlaces) excerpt(content string, layer Layer) (documents []any, o
 	for _, patch := range patches {
 		switch patch := patch.(type) {
 		case Object:
-			documents = append(documents, d.reduceFields(nil, patch))
+			documents = append(documents, keep.reduceFields(nil, patch))
 		case []any:
-			documents = append(documents, d.reduceOperations(patch))
+			documents = append(documents, keep.reduceOperations(patch))
 		}
 	}
 	return documents, true
 }
 
 // reduceOperations returns the relevant operations of a JSON patch, with reduced values.
-func (d documentPlaces) reduceOperations(operations []any) []any {
+func (keep keptFields) reduceOperations(operations []any) []any {
 	kept := []any{}
 	for _, operation := range operations {
 		op := stringAt(operation, "op")
 		pointer := stringAt(operation, "path")
 		keys := lists.Map(strings.Split(strings.TrimPrefix(pointer, "/"), "/"), jsonpointer.Unescape)
-		if slices.Contains([]string{"add", "replace", "remove"}, op) && d.isRelevant(keys) {
-			kept = append(kept, Object{"op": op, "path": pointer, "value": d.reduce(keys, valueAt(operation, "value"))})
+		if slices.Contains([]string{"add", "replace", "remove"}, op) && keep.isRelevant(keys) {
+			kept = append(kept, Object{"op": op, "path": pointer, "value": keep.reduce(keys, valueAt(operation, "value"))})
 		}
 	}
 	return kept
 }
 
-// isRelevant reports whether the path keys is a place, a parent of a place, or a flag in a place.
-func (d documentPlaces) isRelevant(keys []string) bool {
-	return slices.ContainsFunc(slices.Concat(d.arguments, d.versions), func(p Place) bool {
+// isRelevant reports whether the path leads to a kept field, to one of its parents, or to a flag in it.
+func (keep keptFields) isRelevant(keys []string) bool {
+	return slices.ContainsFunc(slices.Concat(keep.arguments, keep.versions), func(p Place) bool {
 		field := splitField(p.Field)
 		shared := min(len(field), len(keys))
 		return len(keys) <= len(field)+1 && slices.Equal(field[:shared], keys[:shared])
@@ -227,30 +135,30 @@ func (d documentPlaces) isRelevant(keys []string) bool {
 }
 
 // reduce returns the part of v, the value at the path keys, that belongs in an excerpt.
-func (d documentPlaces) reduce(keys []string, v any) any {
+func (keep keptFields) reduce(keys []string, v any) any {
 	if fields, isMap := v.(Object); isMap {
-		return d.reduceFields(keys, fields)
+		return keep.reduceFields(keys, fields)
 	}
 	if v == nil {
 		return nil
 	}
 
 	last := len(keys) - 1
-	for _, p := range d.arguments {
+	for _, p := range keep.arguments {
 		switch field := splitField(p.Field); {
-		case slices.Equal(field, keys): // v is the whole place
+		case slices.Equal(field, keys): // v is the whole field
 			return p.reduceList(v)
-		case slices.Equal(field, keys[:last]): // v is one flag in the place
+		case slices.Equal(field, keys[:last]): // v is one flag in the field
 			return reduceValue(cmp.Or(p.Flag, keys[last]), v)
 		}
 	}
-	if slices.ContainsFunc(d.versions, func(p Place) bool { return slices.Equal(splitField(p.Field), keys) }) {
+	if slices.ContainsFunc(keep.versions, func(p Place) bool { return slices.Equal(splitField(p.Field), keys) }) {
 		return reduceImage(scalarString(v))
 	}
 	return nil
 }
 
-func (d documentPlaces) reduceFields(keys []string, fields Object) Object {
+func (keep keptFields) reduceFields(keys []string, fields Object) Object {
 	kept := Object{}
 	for key, field := range fields {
 		below := append(slices.Clip(keys), key)
@@ -259,14 +167,14 @@ func (d documentPlaces) reduceFields(keys []string, fields Object) Object {
 			if field == "delete" || field == "replace" {
 				kept[key] = field
 			}
-		case d.isRelevant(below):
-			kept[reduceName(key)] = d.reduce(below, field)
+		case keep.isRelevant(below):
+			kept[reduceName(key)] = keep.reduce(below, field)
 		}
 	}
 	return kept
 }
 
-// reduceList reduces a place that holds a list or a scalar instead of a map.
+// reduceList reduces a field that has its flags in a list or a scalar instead of a map.
 func (p Place) reduceList(v any) any {
 	if p.Flag != "" {
 		return reduceValue(p.Flag, v)

@@ -10,8 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// decode returns a component's arguments from the content of a Place, which is a field that holds
-// arguments. Providers write them as maps, lists or command lines.
+// decode converts the content of a provider's field to the flags that a component gets. For example:
+//
+//	Setting of p                Content                                            Flags
+//	none                        {v: "2"}, [{name: v, value: "2"}] or [--v=2]       --v=2
+//	option: kubelet-extra-args  ['--kubelet-extra-args="--v=2 --cloud-config=a"']  --v=2 --cloud-config=a
+//	flag: feature-gates         {KMSv2: true}                                      --feature-gates=KMSv2=true
 func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Argument {
 	if content == nil {
 		return nil
@@ -24,7 +28,7 @@ func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Ar
 		content = optionWords(content, p.Option)
 	}
 
-	if p.Flag == "" { // the field holds many flags; otherwise it holds the value of p.Flag
+	if p.Flag == "" {
 		return slices.DeleteFunc(flagsIn(content), func(a kubeflags.Argument) bool {
 			return slices.Contains(p.Ignores, a.Flag())
 		})
@@ -57,25 +61,32 @@ func scalarString(v any) string {
 
 // flagsIn parses flags from a map, a list of name and value objects, or a list of words.
 func flagsIn(content any) []kubeflags.Argument {
-	var out []kubeflags.Argument
-	if byName, isMap := content.(Object); isMap {
-		for _, name := range slices.Sorted(maps.Keys(byName)) {
-			for _, value := range itemsOf(byName[name]) {
-				out = append(out, kubeflags.Argument{Name: name, Value: scalarString(value)})
-			}
-		}
-		return out
+	byName, isMap := content.(Object)
+	if !isMap {
+		return flagsInList(itemsOf(content))
 	}
 
+	var out []kubeflags.Argument
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		for _, value := range itemsOf(byName[name]) {
+			out = append(out, kubeflags.Argument{Name: name, Value: scalarString(value)})
+		}
+	}
+	return out
+}
+
+// flagsInList also accepts a value as an item of its own, as in [--cloud-config, hunter]. Findings quote
+// the names of flags, so a value, which may be secret, must never be taken for a name.
+func flagsInList(items []any) []kubeflags.Argument {
+	var out []kubeflags.Argument
 	// flagWithoutValue is the previous word, if the next word may be its value.
 	flagWithoutValue := ""
-	for _, item := range itemsOf(content) {
+	for _, item := range items {
 		word, isText := item.(string)
 		switch {
 		case !isText:
 			out = append(out, kubeflags.Argument{Name: stringAt(item, "name"), Value: scalarString(valueAt(item, "value"))})
 		case isValueOf(flagWithoutValue, word):
-			// It may be a secret, so it must not be taken for the name of a flag.
 			out[len(out)-1].Value = word
 			flagWithoutValue = ""
 		case mayBeSecret(word):
@@ -132,16 +143,18 @@ func valuesIn(content any, component kubeflags.Component) []string {
 	}
 
 	for _, item := range itemsOf(content) {
-		gate, isGate := item.(Object)
-		limitedTo, _ := gate["components"].([]any)
-		switch {
-		case !isGate:
+		if gate, isGate := item.(Object); !isGate {
 			out = append(out, scalarString(item))
-		case len(limitedTo) == 0 || slices.Contains(limitedTo, any(string(component))):
+		} else if k0sGateAppliesTo(gate, component) {
 			out = append(out, fmt.Sprintf("%s=%t", scalarString(gate["name"]), gate["enabled"] == true))
 		}
 	}
 	return slices.DeleteFunc(out, func(value string) bool { return value == "" })
+}
+
+func k0sGateAppliesTo(gate Object, component kubeflags.Component) bool {
+	limitedTo, _ := gate["components"].([]any)
+	return len(limitedTo) == 0 || slices.Contains(limitedTo, any(string(component)))
 }
 
 // optionWords finds an option in a command line, and splits its value into words.

@@ -1,16 +1,26 @@
 package provider
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Configuration is the part of a provider's YAML description that says where some kinds, such as
 // KubeadmConfig, keep the command-line arguments of Kubernetes' components.
+// For example, this is a part of the entry for k3s:
+//
+//	kinds: [KThreesControlPlane]
+//	root: kthreesConfigSpec
+//	components:
+//	- name: kube-scheduler
+//	  from:
+//	  - {field: serverConfig.kubeSchedulerArgs}
+//	  - {document: drop-ins, field: kube-scheduler-arg, replaces: [serverConfig.kubeSchedulerArgs]}
+//
+// The scheduler gets flags from a field of the object, and from files that the object puts into
+// /etc/rancher/k3s/config.yaml.d. If those set kube-scheduler-arg, the object's field has no effect.
 type Configuration struct {
 	// Kinds are the kinds that this applies to. They need no [Kind] entry.
 	Kinds []string `json:"kinds"`
@@ -18,8 +28,8 @@ type Configuration struct {
 	// spec.template.spec in a template.
 	Root string `json:"root"`
 	// Documents are configuration files of a machine, by a name of our choice. Each is built by
-	// applying its layers (fields with patches) in order.
-	Documents map[string][]Layer `json:"documents"`
+	// applying the patches of its sources in order.
+	Documents map[string][]PatchSource `json:"documents"`
 	// Components lists the programs that get arguments.
 	Components []Component `json:"components"`
 	// YAML lists the patches and other texts that must parse for a machine to start.
@@ -58,6 +68,16 @@ type Place struct {
 	ReplacedFields []string `json:"replaces"`
 }
 
+// isInObject reports whether Field is in the manifest itself, rather than in a patched file.
+func (p Place) isInObject() bool { return p.Document == "" }
+
+func (p Place) isPlainFlagList() bool {
+	return p.Option == "" && p.Flag == "" && !p.KubeletConfiguration
+}
+
+// isDropInKey reports whether Field is a key in the drop-in files of k3s or RKE2.
+func (p Place) isDropInKey() bool { return len(p.ReplacedFields) > 0 }
+
 // Process is a component with the arguments that it gets.
 type Process struct {
 	Component *Component
@@ -87,106 +107,3 @@ func SpecOf(kind string) string {
 
 // DescribesArguments reports whether it is known where a kind keeps its arguments.
 func DescribesArguments(kind string) bool { return builtinCatalog().configurations[kind] != nil }
-
-// ReadArguments returns the arguments that an object gives to the components of a machine. read returns
-// the object's value at a path.
-func ReadArguments(kind string, read func(path ...string) any, poolVersion version.Version) Arguments {
-	config := builtinCatalog().configurations[kind]
-	if config == nil {
-		return Arguments{}
-	}
-
-	r := &argumentReader{Configuration: config, spec: SpecOf(kind), read: read}
-	var processes []Process
-	for i := range config.Components {
-		c := &config.Components[i]
-		p := Process{Component: c}
-		for _, place := range c.From {
-			if !r.isReplaced(place, c) {
-				p.Arguments = append(p.Arguments, r.argumentsAt(place, c.Name)...)
-			}
-		}
-		if len(p.Arguments) == 0 || !r.isEnabled(c) {
-			continue
-		}
-
-		if i := slices.IndexFunc(p.Arguments, kubeflags.Argument.HasUnresolvedName); i >= 0 {
-			r.unreadable = append(r.unreadable, p.Arguments[i].Field+" has a value that is filled in later")
-		}
-		p.Version = r.versionOf(c, poolVersion)
-		if p.Version.Major() == 1 {
-			p.Conflicts = kubeflags.Conflicts(c.Name, p.Arguments, p.Version.Minor())
-		}
-		processes = append(processes, p)
-	}
-	return Arguments{Processes: processes, Unreadable: lists.Distinct(r.unreadable)}
-}
-
-// argumentReader reads the arguments of one object.
-type argumentReader struct {
-	*Configuration
-	spec string
-	read func(path ...string) any
-	// documents caches the configuration files that were built.
-	documents  map[string]*configFile
-	unreadable []string
-}
-
-func joinFields(parent, child string) string { return strings.Trim(parent+"."+child, ".") }
-
-// value reads a field below the root.
-func (r *argumentReader) value(field string) any {
-	return r.read(splitField(joinFields(r.spec, joinFields(r.Root, field)))...)
-}
-
-func (r *argumentReader) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
-	if place.Document != "" {
-		return r.document(place.Document).argumentsAt(place, component)
-	}
-
-	found := place.decode(r.value(place.Field), component)
-	for i := range found {
-		found[i].Field = joinFields(r.Root, place.Field)
-	}
-	return found
-}
-
-// isReplaced reports whether a drop-in file discards the arguments at a place of the object.
-func (r *argumentReader) isReplaced(place Place, c *Component) bool {
-	return slices.ContainsFunc(c.From, func(dropIn Place) bool {
-		return slices.Contains(dropIn.ReplacedFields, place.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
-	})
-}
-
-func (r *argumentReader) isEnabled(c *Component) bool {
-	if c.When == nil {
-		return true
-	}
-	root, _ := r.value("").(Object)
-	holds, err := c.When.evaluate(variables{self: root})
-	return err == nil && holds
-}
-
-// versionOf returns the version of a component: the pool's, unless an image overrides it. It is zero if
-// that image's tag is not a version.
-func (r *argumentReader) versionOf(c *Component, poolVersion version.Version) version.Version {
-	for _, place := range slices.Backward(c.Version) {
-		var reference string
-		if place.Document == "" {
-			reference, _ = r.value(place.Field).(string)
-		} else {
-			reference = stringAt(r.document(place.Document).content, place.Field)
-		}
-		if reference == "" {
-			continue
-		}
-
-		imageTag := imageVersion(reference)
-		if imageTag.Major() != 1 {
-			r.unreadable = append(r.unreadable, place.Field+" does not show the version of "+string(c.Name))
-			return version.Version{}
-		}
-		return imageTag
-	}
-	return poolVersion
-}

@@ -20,14 +20,20 @@ var dataFiles embed.FS
 
 type groupKind struct{ group, kind string }
 
-// catalog holds the embedded descriptions (YAML files) of all providers. A contract is the description
-// that applies to every kind of a role, because Cluster API requires it.
+// catalog indexes the embedded YAML files that describe how each provider reacts to edits of its kinds.
 type catalog struct {
-	contract       Provider
-	providers      []Provider
-	contracts      map[Role]*Kind
-	kinds          map[groupKind]*Kind
-	templateRefs   [][]string
+	providers []Provider
+	kinds     map[groupKind]*Kind
+
+	// contract describes what Cluster API requires of all providers. contracts has its entries, such as
+	// "Any control plane", which apply where a kind's own description is missing or silent.
+	contract  Provider
+	contracts map[Role]*Kind
+
+	// templateRefs are the paths at which the various control planes name their machine template.
+	templateRefs [][]string
+
+	// These merge the ImageNames, FixedImages and Arguments of all providers, by the name of the kind.
 	imageNames     map[string][]string
 	fixedImages    map[string][]string
 	configurations map[string]*Configuration
@@ -42,10 +48,14 @@ var builtinCatalog = sync.OnceValue(func() *catalog {
 })
 
 func loadCatalog(fsys fs.FS) (*catalog, error) {
-	c := &catalog{contracts: map[Role]*Kind{}, kinds: map[groupKind]*Kind{}, templateRefs: [][]string{splitField("spec." + templateRefField)}}
-	c.imageNames = map[string][]string{}
-	c.fixedImages = map[string][]string{}
-	c.configurations = map[string]*Configuration{}
+	c := &catalog{
+		kinds:          map[groupKind]*Kind{},
+		contracts:      map[Role]*Kind{},
+		templateRefs:   [][]string{splitField("spec." + templateRefField)},
+		imageNames:     map[string][]string{},
+		fixedImages:    map[string][]string{},
+		configurations: map[string]*Configuration{},
+	}
 
 	names, err := fs.Glob(fsys, "data/*.yaml")
 	if err != nil {
@@ -159,6 +169,7 @@ func IsManaged(kind string) bool {
 func TemplateRefs() [][]string { return builtinCatalog().templateRefs }
 
 // Described reports whether more than the Cluster API contract is known about the kind.
+// An undescribed kind is represented by the contract itself, which has no further fallback.
 func (k *Kind) Described() bool { return k.contract != nil }
 
 // HasMachines is false for hosted and managed control planes.

@@ -16,6 +16,36 @@ type ClusterChange struct {
 	Unclassified []string
 }
 
+// CompareCluster says which edits of an infrastructure cluster or hosted control plane may roll the
+// Cluster's MachinePools. In an AWSCluster, for example, additionalTags reaches every AWSMachinePool,
+// whereas bastion concerns no pool and is left out.
+func CompareCluster(old, changed Object) ClusterChange {
+	var out ClusterChange
+	k := clusterLevelKind(GroupKind(changed))
+	if k == nil || old == nil || reflect.DeepEqual(old["spec"], changed["spec"]) {
+		return out
+	}
+	for _, d := range k.diff(nil, k.normalize(State{Object: old}), k.normalize(State{Object: changed})) {
+		switch {
+		case d.absentVersusEmpty: // no real edit
+		case d.path.within(k.ReachesPools...):
+			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
+		case k.replacesNoMachine(d.path): // not reported
+		case !k.canConvert(old, changed): // in an unknown API version, it may be an inherited field's new name
+			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
+		default:
+			out.Unclassified = append(out.Unclassified, d.path.format(k.root()))
+		}
+	}
+	return out
+}
+
+func (k *Kind) replacesNoMachine(p path) bool {
+	return slices.ContainsFunc(k.ownAndContract(), func(description *Kind) bool {
+		return p.within(description.Harmless...) || p.within(description.NewMachinesOnly...) || p.within(description.Immutable.fields()...)
+	})
+}
+
 // IsClusterLevel reports whether a kind is an infrastructure cluster or a hosted control plane.
 func IsClusterLevel(group, kind string) bool { return clusterLevelKind(group, kind) != nil }
 
@@ -36,45 +66,20 @@ func clusterLevelKind(group, kind string) *Kind {
 	return nil
 }
 
-// CompareCluster classifies the changed fields of a cluster-level object.
-func CompareCluster(old, changed Object) ClusterChange {
-	var out ClusterChange
-	k := clusterLevelKind(GroupKind(changed))
-	if k == nil || old == nil || reflect.DeepEqual(old["spec"], changed["spec"]) {
-		return out
-	}
-	for _, d := range k.diff(nil, k.normalize(State{Object: old}), k.normalize(State{Object: changed})) {
-		switch {
-		case d.absentVersusEmpty: // no real edit
-		case d.path.within(k.ReachesPools...):
-			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
-		case k.replacesNoMachine(d.path): // not reported
-		case !k.canConvert(old, changed): // it may only have been renamed
-			out.ReachesPools = append(out.ReachesPools, d.path.format(k.root()))
-		default:
-			out.Unclassified = append(out.Unclassified, d.path.format(k.root()))
-		}
-	}
-	return out
-}
-
-func (k *Kind) replacesNoMachine(p path) bool {
-	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
-		return p.within(layer.Harmless...) || p.within(layer.NewMachinesOnly...) || p.within(layer.Immutable.fields()...)
-	})
-}
-
-// unknownClusterChanges returns the edits of a pool's cluster whose effect on the pool is unknown.
-// Inherited fields count too if the pool's kind has no description, or if the cluster's API version changes.
+// unknownClusterChanges returns the edits of a cluster whose effect on a pool of kind k is unknown.
 func (k *Kind) unknownClusterChanges(old, changed State) []Change {
 	c := CompareCluster(old.Cluster, changed.Cluster)
 	fields := c.Unclassified
-	if !k.Described() || apiVersion(old.Cluster) != apiVersion(changed.Cluster) {
+
+	// Compare copies inherited fields into the pool's spec, and judges them there. That needs a description
+	// of the pool's kind, and the same field names before and after.
+	judgedWithPool := k.Described() && apiVersion(old.Cluster) == apiVersion(changed.Cluster)
+	if !judgedWithPool {
 		fields = append(fields, c.ReachesPools...)
 	}
 	var out []Change
 	for _, field := range fields {
-		out = append(out, Change{Path: field, Effect: Unknown, Topic: Bootstrap})
+		out = append(out, Change{Path: field, Effect: Unknown, Topic: Bootstrap}) // the topic of any other configuration
 	}
 	return out
 }

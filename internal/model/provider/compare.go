@@ -1,9 +1,7 @@
 package provider
 
 import (
-	"reflect"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -13,64 +11,12 @@ const (
 	poolVersionField = "MachinePool.version"
 )
 
-// Change is a changed field that affects machines, or may.
-type Change struct {
-	Path string
-	// From and To are nil where the field is absent. They may be secret.
-	From, To any
-	Effect   Effect
-	Topic    Topic
-}
-
-// IgnoredEdit is a changed field that the provider accepts, but does not apply to existing machines.
-type IgnoredEdit struct {
-	Path  string
-	Until Occasion
-	// Note says why, as a clause.
-	Note string
-}
-
-// Topic is the part of a machine that a change concerns.
-type Topic string
-
-// The topics. Bootstrap stands for all other configuration.
-const (
-	Version   Topic = "version"
-	Template  Topic = "template"
-	Schedule  Topic = "schedule"
-	Bootstrap Topic = "bootstrap"
-)
-
-// Verdict is what a change does to existing machines.
-type Verdict struct {
-	// Effect is the strongest effect of any field, in the order Replace, InPlace, Unknown, None.
-	Effect Effect
-	// Changes are the changed fields that decide Effect and Due.
-	Changes []Change
-	// Due is the future time of a rollout that the change schedules.
-	Due time.Time
-	// OnDelete is true if machines are replaced only when someone deletes them.
-	OnDelete bool
-	// ManualReason says why the controller does not start a rollout by itself, if it does not.
-	ManualReason string
-	// Ignored are the edits that no machine gets, not even by the rollout that Effect describes.
-	Ignored []IgnoredEdit
-}
-
-// Rolls reports whether machines are replaced or disrupted.
-func (v Verdict) Rolls() bool { return v.Effect == Replace || v.Effect == InPlace }
-
-// Covers reports whether v has every change that other has.
-func (v Verdict) Covers(other Verdict) bool {
-	return !slices.ContainsFunc(other.Changes, func(want Change) bool {
-		return !slices.ContainsFunc(v.Changes, func(c Change) bool { return c.Path == want.Path && reflect.DeepEqual(c.To, want.To) })
-	})
-}
-
-// Compare returns what a change of a provider's object does to machines that match the old state. It
-// looks up each changed field in k, which describes the provider's controller as data.
+// Compare predicts what an edit of a control plane or MachinePool does to its existing machines. It looks
+// up each changed field in k, which describes the provider's controller. For a KThreesControlPlane, an
+// edit of version gives Replace, one of remediationStrategy None, and one of an unlisted field Unknown.
 func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
-	if k.predates(changed.Object) { // the API version is older than the description
+	if k.hasTooOldAPIVersion(changed.Object) {
+		// Only what Cluster API requires of every provider is known.
 		return k.contract.Compare(old, changed, now)
 	}
 	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
@@ -99,8 +45,9 @@ func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time)
 	for _, d := range k.diff(nil, vars.oldSelf, vars.self) {
 		rule := k.ruleFor(d, vars)
 		c := Change{Path: d.path.format(k.root()), From: d.from, To: d.to, Effect: rule.Effect, Topic: topicOf(d.path)}
-		// A webhook may have filled in a field that only the cluster's object has.
-		mayBeDefault := d.to == nil && valueAt(old, "metadata.resourceVersion") != nil
+		// A field that a live object has and the manifest lacks may be a webhook's default, and no edit.
+		oldIsLive := valueAt(old, "metadata.resourceVersion") != nil
+		mayBeDefault := oldIsLive && d.to == nil
 		switch {
 		case rule.IgnoredUntil != "" && !mayBeDefault:
 			verdict.Ignored = append(verdict.Ignored, IgnoredEdit{Path: c.Path, Until: rule.IgnoredUntil, Note: rule.Note})
@@ -108,8 +55,8 @@ func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time)
 		case c.Effect == Scheduled:
 			c.Topic = Schedule
 			c.Effect, verdict.Due = effectOfRolloutTime(d, parseTime(valueAt(old, "metadata.creationTimestamp")), now)
-		case (d.from == nil || d.to == nil) && !k.canConvert(old, changed):
-			c.Effect = Unknown // the field may only have been renamed
+		case d.addsOrRemovesField() && !k.canConvert(old, changed):
+			c.Effect = Unknown // the other API version may only have renamed the field
 		}
 		if c.Effect != None {
 			verdict.Changes = append(verdict.Changes, c)
@@ -117,6 +64,17 @@ func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time)
 	}
 	return verdict
 }
+
+// Topic is the part of a machine that a change concerns.
+type Topic string
+
+// The topics. Bootstrap stands for all other configuration.
+const (
+	Version   Topic = "version"
+	Template  Topic = "template"
+	Schedule  Topic = "schedule"
+	Bootstrap Topic = "bootstrap"
+)
 
 func strongestEffect(changes []Change) Effect {
 	for _, effect := range []Effect{Replace, InPlace, Unknown} {
@@ -141,8 +99,8 @@ func (k *Kind) manualReplacementReason(vars variables) string {
 // The kind's own rules come before those of the generic Cluster API contract. A known field that only
 // goes between absent and empty has no effect.
 func (k *Kind) ruleFor(d difference, vars variables) Rule {
-	for _, layer := range k.ownAndContract() {
-		for _, rule := range layer.Effects {
+	for _, description := range k.ownAndContract() {
+		for _, rule := range description.Effects {
 			if !d.path.within(rule.Fields...) {
 				continue
 			}
@@ -164,22 +122,6 @@ func (k *Kind) ruleFor(d difference, vars variables) Rule {
 	return Rule{Effect: Unknown}
 }
 
-// Fields lists the fields below a prefix that have the given effect, including their names in other API
-// versions.
-func (k *Kind) Fields(effect Effect, prefix string) []string {
-	var out []string
-	for _, rule := range k.Effects {
-		for _, field := range rule.Fields {
-			for _, alias := range k.aliases(field) {
-				if name, ok := strings.CutPrefix(alias, prefix); ok && rule.Effect == effect {
-					out = append(out, name)
-				}
-			}
-		}
-	}
-	return out
-}
-
 // canConvert reports whether the API versions of two objects can be compared.
 func (k *Kind) canConvert(a, b Object) bool {
 	from, to := apiVersion(a), apiVersion(b)
@@ -196,11 +138,13 @@ func topicOf(p path) Topic {
 	return Bootstrap
 }
 
-// effectOfRolloutTime returns what an edit of a field such as rolloutAfter does, and the time of a
-// future rollout. Machines are assumed to date from created, or from the old rollout time if that has passed.
+// effectOfRolloutTime judges an edit of a field such as rolloutAfter, which replaces the machines that are
+// older than its time. For a future time, it also returns that time.
 func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Time) {
 	from, to := parseTime(d.from), parseTime(d.to)
-	machinesAreOlder := to.After(created) && (to.After(from) || from.After(now))
+	// The machines date from the object's creation, or from the old rollout time if that has passed.
+	alreadyRolledSince := !from.After(now) && !to.After(from)
+	machinesAreOlder := to.After(created) && !alreadyRolledSince
 	switch {
 	case to.IsZero() && !isZero(d.to): // not a timestamp
 		return Unknown, time.Time{}
@@ -217,34 +161,4 @@ func parseTime(value any) time.Time {
 	s, _ := value.(string)
 	t, _ := time.Parse(time.RFC3339, s)
 	return t
-}
-
-// OnDelete reports whether a control plane keeps its machines until someone deletes them.
-func (k *Kind) OnDelete(controlPlane Object) bool {
-	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
-		return layer.Strategy != "" && stringAt(controlPlane, "spec."+layer.Strategy) == "OnDelete"
-	})
-}
-
-// FixedImage returns the field that names a pool's image both before and after a change. It is empty if
-// the provider looks the image up by version.
-func (k *Kind) FixedImage(old, changed Object) string {
-	field := "spec." + k.ImageField
-	if k.ImageField == "" || valueAt(old, field) == nil || valueAt(changed, field) == nil {
-		return ""
-	}
-	return field
-}
-
-// FollowsBootstrapConfig reports whether editing a pool's bootstrap configuration
-// replaces its instances.
-func (k *Kind) FollowsBootstrapConfig(pool Object) bool {
-	spec := k.normalize(State{Object: pool})
-	return k.ruleFor(difference{path: path{{name: "BootstrapConfig"}}}, variables{self: spec, oldSelf: spec}).Effect == Replace
-}
-
-// Sensitive reports whether a field of a kind, or of that kind's template, may hold a secret.
-func Sensitive(group, kind, field string) bool {
-	k, ok := Lookup(group, strings.TrimSuffix(kind, "Template"))
-	return ok && slices.ContainsFunc(k.Sensitive, func(name string) bool { return strings.Contains(field, "."+name) })
 }

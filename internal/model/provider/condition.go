@@ -80,13 +80,32 @@ func (c Check) applies(v variables) bool {
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	object := cel.MapType(cel.StringType, cel.DynType)
 	return cel.NewEnv(
-		cel.OptionalTypes(), cel.Variable("self", object), cel.Variable("oldSelf", object), cel.Variable("cluster", object),
-		cel.Variable("name", cel.StringType), cel.Variable("poolAnnotations", object),
-		cel.Variable("infrastructure", object), cel.Variable("configs", cel.ListType(object)), cel.Variable("haproxy", cel.StringType),
-		cel.Variable("proxyRoute", cel.StringType), cel.Variable("outdated", cel.BoolType), cel.Variable("settings", cel.ListType(cel.StringType)),
-		cel.Variable("leftoverBaseline", cel.BoolType), cel.Variable("unreviewed", cel.BoolType), cel.Variable("ipv6", cel.BoolType),
-		cel.Variable("scripts", cel.StringType), cel.Variable("flag", cel.StringType), cel.Variable("value", cel.StringType),
+		cel.OptionalTypes(),
+
+		// These describe an edit; see Condition.
+		cel.Variable("self", object),
+		cel.Variable("oldSelf", object),
+		cel.Variable("cluster", object),
+		cel.Variable("name", cel.StringType),
+		cel.Variable("poolAnnotations", object),
+
+		// These describe a pool whose controller is upgraded; see Subject.
+		cel.Variable("infrastructure", object),
+		cel.Variable("configs", cel.ListType(object)),
+		cel.Variable("haproxy", cel.StringType),
+		cel.Variable("proxyRoute", cel.StringType),
+		cel.Variable("outdated", cel.BoolType),
+		cel.Variable("settings", cel.ListType(cel.StringType)),
+		cel.Variable("leftoverBaseline", cel.BoolType),
+		cel.Variable("unreviewed", cel.BoolType),
+		cel.Variable("ipv6", cel.BoolType),
+
+		// These describe a machine that has to join the cluster; see Obstacle.
+		cel.Variable("scripts", cel.StringType),
+		cel.Variable("flag", cel.StringType),
+		cel.Variable("value", cel.StringType),
 		cel.Variable("flags", cel.MapType(cel.StringType, cel.MapType(cel.StringType, cel.StringType))),
+
 		cel.Function("baseName", cel.Overload("baseName_string", []*cel.Type{cel.StringType}, cel.StringType, cel.UnaryBinding(baseName))),
 		versionFunction("minor", []*cel.Type{cel.StringType}, cel.IntType, func(v []version.Version) ref.Val {
 			return types.Int(v[0].Minor())

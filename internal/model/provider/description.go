@@ -1,15 +1,10 @@
-// Package provider evaluates changes to the objects of Cluster API providers.
-//
-// The providers' controllers and webhooks are not linked into this program. Instead, each
-// provider has a description: one file in data/, in the format of [Provider]. The contract
-// (contract.yaml) describes what Cluster API requires of all providers. The package is pure:
-// it does no I/O and reads no clock.
 package provider
 
 // Object is a Kubernetes object, or a part of one, as decoded JSON.
 type Object = map[string]any
 
-// Provider is one file in data/.
+// Provider is one file in data/. It describes what the controllers and webhooks of a Cluster API provider
+// do with an edit, so that a rollout can be predicted without running them.
 type Provider struct {
 	Name    string   `json:"name"`
 	Sources []Source `json:"sources"`
@@ -50,7 +45,13 @@ const (
 	RoleOther    Role = "other"
 )
 
-// Kind describes one kind of a provider.
+// Kind describes one kind of a provider. For example, KThreesControlPlane has these effects, among others:
+//
+//	effects:
+//	- effect: replace
+//	  fields: [version, kthreesConfigSpec]
+//	- effect: scheduled
+//	  fields: [rolloutAfter]
 //
 // A field is a dotted path and includes everything below it. "*" stands for any key
 // or list item. A machine pool has two more top-level fields: MachinePool is the spec
@@ -97,13 +98,16 @@ type Kind struct {
 	// IgnoresReplicasManagedBy is true if the provider applies a MachinePool's replicas even if the
 	// annotation cluster.x-k8s.io/replicas-managed-by hands them to an autoscaler.
 	IgnoresReplicasManagedBy bool `json:"ignoresReplicasManagedBy"`
-	// Harmless and ReachesPools classify the fields of a cluster or a hosted control plane. Harmless
-	// and immutable fields replace no machine. Pools inherit the fields in ReachesPools, which takes
-	// precedence, so their own Effects decide. Any other field is Unknown.
-	Harmless     []string `json:"harmless"`
+
+	// Harmless are the fields of a cluster or hosted control plane whose edit replaces no machine, such as
+	// an AWSCluster's bastion. Immutable fields count too. An unlisted field has the effect Unknown.
+	Harmless []string `json:"harmless"`
+	// ReachesPools are those that MachinePools inherit, such as additionalTags. The Effects of the pool's
+	// kind then decide, even if Harmless lists a parent field.
 	ReachesPools []string `json:"reachesPools"`
 	// NewMachinesOnly are fields of a cluster that choose the image of future Machines.
 	NewMachinesOnly []string `json:"newMachinesOnly"`
+
 	// UpdateHook is the runtime hook that may turn a replacement into an in-place update.
 	UpdateHook string `json:"updateHook"`
 	// ConfigRecords says where a Machine keeps the configuration that it was created with.
@@ -115,7 +119,8 @@ type Kind struct {
 
 	// contract is the fallback for this role; nil for the contracts themselves.
 	contract *Kind
-	since    string
+	// since is the Since of the kind's Provider.
+	since string
 }
 
 // Move converts a field of another API version. If both fields are set, To wins.

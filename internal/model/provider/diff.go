@@ -12,11 +12,17 @@ import (
 type difference struct {
 	path     path
 	from, to any
-	// absentVersusEmpty is true if the field goes between absent and empty, and is not nullable.
+	// absentVersusEmpty is true if the field goes between absent and "", false, 0 or []. A controller
+	// decodes these alike, unless the field is a pointer or a map entry. Kind.Nullable lists those.
 	absentVersusEmpty bool
 }
 
-// diff lists the differences below a path, in path order. Lists of different lengths count as one difference.
+func (d difference) addsOrRemovesField() bool { return d.from == nil || d.to == nil }
+
+func (d difference) onlyRemovesEmptyField() bool { return d.absentVersusEmpty && d.to == nil }
+
+// diff lists the differences between two specs of a provider's kind, below a path and in path order.
+// Lists of different lengths count as one difference.
 func (k *Kind) diff(at path, from, to any) []difference {
 	if reflect.DeepEqual(from, to) {
 		return nil
@@ -56,7 +62,7 @@ func (k *Kind) Equivalent(a, b Object) bool {
 		return reflect.DeepEqual(from, to)
 	}
 	// Conversion drops empty values, so a manifest of the new API version may drop them too.
-	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.absentVersusEmpty || d.to != nil })
+	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.onlyRemovesEmptyField() })
 }
 
 // SameTemplate reports whether two templates of any provider give the same machines.
@@ -65,6 +71,8 @@ func SameTemplate(old, changed Object) bool {
 	if k, ok := Lookup(group, kind); ok {
 		return k.Equivalent(old, changed)
 	}
+
+	// The defaults of other providers are unknown, so only a move to another API version is recognized.
 	migrated := stringAt(old, "kind") == kind && apiVersion(old) != apiVersion(changed)
 	return migrated && strings.HasSuffix(kind, "MachineTemplate") && builtinCatalog().contracts[RoleTemplate].Equivalent(old, changed)
 }

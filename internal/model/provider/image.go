@@ -122,39 +122,62 @@ var (
 // as a Kubernetes version instead of the image's own version.
 const maxMinorDistance = 4
 
-// versionsIn finds the versions of Kubernetes in an image's name. Those after a word such as
-// "kube" win over all others.
+// versionsIn finds the versions of Kubernetes in an image's name, which often has other numbers too. For a
+// pool at v1.33:
+//
+//	bottlerocket-vmware-k8s-1.33-x86_64-v1.32.0  v1.33    a number after a word such as k8s wins
+//	ubuntu-22.04-1.31.4                          v1.31.4  it is near the pool's version
+//	golden-image-1.12.0                          none     it is probably the image's own version
 func versionsIn(name string, poolMinor int) []namedVersion {
 	name = urlNoise.ReplaceAllString(strings.ToLower(name), "")
 	var afterPrefix, others []namedVersion
-	for _, at := range versionNumber.FindAllStringSubmatchIndex(name, -1) {
-		group := func(n int) string { return name[max(0, at[2*n]):max(0, at[2*n+1])] }
-		before := name[:at[2]]
-		hasV := group(1) != ""
-		separator, minor, patch := group(2), group(3), group(5)
-		if len(minor) != 2 || minor[0] == '0' {
+	for _, offsets := range versionNumber.FindAllStringSubmatchIndex(name, -1) {
+		number, ok := parseNumberInName(name, offsets)
+		if !ok {
 			continue
 		}
-
-		v := namedVersion{patch: noPatch}
-		v.minor, _ = strconv.Atoi(minor)
-		if patchSeparator := group(4); patchSeparator == separator {
-			v.patch = parsePatchNumber(patch)
-		}
-
-		switch {
-		case kubernetesPrefix.MatchString(before):
-			afterPrefix = append(afterPrefix, v)
-		case endsInsideWord(before), osWithSimilarVersions.MatchString(name): // not a version of Kubernetes
-		case v.minor < poolMinor-maxMinorDistance, v.minor > poolMinor+maxMinorDistance: // likely the image's own version
-		case hasV, separator == "." && v.patch != noPatch:
-			others = append(others, v)
+		if kubernetesPrefix.MatchString(number.textBefore) {
+			afterPrefix = append(afterPrefix, number.version)
+		} else if number.looksLikeVersionNear(poolMinor) && !osWithSimilarVersions.MatchString(name) {
+			others = append(others, number.version)
 		}
 	}
 	if len(afterPrefix) > 0 {
 		return afterPrefix
 	}
 	return others
+}
+
+// numberInName is one match of versionNumber.
+type numberInName struct {
+	textBefore string
+	hasV       bool
+	separator  string
+	version    namedVersion
+}
+
+// parseNumberInName takes the start and end offsets of the groups of versionNumber. It fails unless the
+// minor is between 10 and 99.
+func parseNumberInName(name string, offsets []int) (_ numberInName, ok bool) {
+	start := func(n int) int { return max(0, offsets[2*n]) } // an unmatched group has the offsets -1
+	group := func(n int) string { return name[start(n):max(0, offsets[2*n+1])] }
+	letterV, separator, minor, patchSeparator, patch := group(1), group(2), group(3), group(4), group(5)
+	if len(minor) != 2 || minor[0] == '0' {
+		return numberInName{}, false
+	}
+
+	v := namedVersion{patch: noPatch}
+	v.minor, _ = strconv.Atoi(minor)
+	if patchSeparator == separator { // the 2 in kube-v1.31-2 is no patch
+		v.patch = parsePatchNumber(patch)
+	}
+	return numberInName{textBefore: name[:start(1)], hasV: letterV != "", separator: separator, version: v}, true
+}
+
+func (n numberInName) looksLikeVersionNear(poolMinor int) bool {
+	isNear := n.version.minor >= poolMinor-maxMinorDistance && n.version.minor <= poolMinor+maxMinorDistance
+	hasThreeDottedParts := n.separator == "." && n.version.patch != noPatch
+	return isNear && !endsInsideWord(n.textBefore) && (n.hasV || hasThreeDottedParts)
 }
 
 // parsePatchNumber returns noPatch for digits that look like a date or a build number.

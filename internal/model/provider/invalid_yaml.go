@@ -15,9 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 )
 
-// YAMLTexts is a field (a Layer) of a bootstrap configuration whose patches or files must be valid YAML.
+// YAMLTexts locates patches or files in a bootstrap configuration that must be valid YAML.
 type YAMLTexts struct {
-	Layer
+	PatchSource
 	// OnlyForInit is true if only `kubeadm init` reads them.
 	OnlyForInit bool `json:"firstMachine"`
 }
@@ -33,46 +33,47 @@ type InvalidText struct {
 
 // InvalidTexts lists the texts in a bootstrap configuration or control plane that must be YAML but do
 // not parse.
+// Admission accepts them as strings, so a broken kubeadm patch, for example, fails only on the new machine.
 func InvalidTexts(kind string, read Reader) []InvalidText {
 	config := builtinCatalog().configurations[kind]
 	if config == nil {
 		return nil
 	}
 
-	r := &argumentReader{Configuration: config, spec: SpecOf(kind), read: read}
+	r := newArgumentReader(config, kind, read)
 	var out []InvalidText
 	parsed := map[string]bool{}
-	for _, place := range config.YAML {
-		texts := r.standaloneTexts(place.Layer)
+	for _, mustParse := range config.YAML {
+		texts := r.standaloneTexts(mustParse.PatchSource)
 		for _, field := range slices.Sorted(maps.Keys(texts)) {
 			if parsed[field] {
-				continue
+				continue // kubeadm init and join may share a directory of patches
 			}
 			parsed[field] = true
 
 			if problem := yamlProblem(texts[field]); problem != "" {
-				out = append(out, InvalidText{Field: field, Problem: problem, OnlyForInit: place.OnlyForInit})
+				out = append(out, InvalidText{Field: field, Problem: problem, OnlyForInit: mustParse.OnlyForInit})
 			}
 		}
 	}
 	return out
 }
 
-// standaloneTexts returns the texts of a layer by field. It decodes files, and skips those that are
+// standaloneTexts returns the texts of a source by field. It decodes files, and skips those that are
 // appended to another file.
-func (r *argumentReader) standaloneTexts(layer Layer) map[string]string {
-	if len(layer.Files) == 0 {
-		return r.plainTextPatches(layer)
+func (r *argumentReader) standaloneTexts(source PatchSource) map[string]string {
+	if source.isInline() {
+		return r.plainTextPatches(source)
 	}
 
 	texts := map[string]string{}
-	files, _ := r.value(layer.Field).([]any)
+	files, _ := r.value(source.Field).([]any)
 	for i, file := range files {
-		if !r.isLayerFile(layer, file) || !isZero(valueAt(file, "append")) {
+		if !r.isPatchFile(source, file) || !isZero(valueAt(file, "append")) {
 			continue
 		}
 		if content, err := fileContent(file); err == nil {
-			texts[fmt.Sprintf("%s[%d].content", joinFields(r.Root, layer.Field), i)] = content
+			texts[fmt.Sprintf("%s[%d].content", joinFields(r.config.Root, source.Field), i)] = content
 		}
 	}
 	return texts

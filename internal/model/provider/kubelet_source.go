@@ -44,7 +44,7 @@ func (m *NewMachine) KubeletSource() KubeletSource {
 		return KubeletUnknown
 	case !matchesAny(imageBootstrapKinds, m.Bootstrap.Kind):
 		return KubeletInstalled
-	case m.Bootstrap.Read == nil: // the object is missing
+	case !m.Bootstrap.isKnown():
 		return KubeletUnknown
 	}
 

@@ -12,15 +12,18 @@ import (
 // infrastructure machine. Those two are nil if they were not observed.
 type Machine struct{ Machine, Config, Infra Object }
 
-// Outdated lists how a Machine differs from its control plane, whose provider k describes. The values
-// of changed bootstrap fields are left out, as they may be secret. If complete is false, an empty list
-// does not mean that the Machine is up to date.
+// Outdated lists why a control plane of kind k would replace or update one of its Machines. It rebuilds
+// the spec that the Machine was created from, and judges the step to today's spec like any other edit.
+//
+// The values of bootstrap fields are left out, as they may be secret. complete is false if a part of the
+// old spec could not be rebuilt. An empty list then does not mean that the Machine is up to date.
 func (k *Kind) Outdated(controlPlane Object, m Machine, now time.Time) (changes []Change, complete bool) {
 	original, complete := k.specAtCreation(controlPlane, m)
 	// Neither side gets an API version, so that Compare converts the old field names of all versions. A
 	// Machine's recorded configuration keeps the names of the release that wrote it.
 	old := Object{"metadata": m.Machine["metadata"], "spec": original}
-	for _, c := range k.Compare(State{Object: old}, State{Object: Object{"spec": controlPlane["spec"]}}, now).Changes {
+	current := Object{"spec": controlPlane["spec"]}
+	for _, c := range k.Compare(State{Object: old}, State{Object: current}, now).Changes {
 		if c.Effect != Replace && c.Effect != InPlace {
 			continue
 		}
@@ -53,8 +56,9 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 		setField(spec, templateRefField, Object{"apiGroup": group, "kind": kind, "name": name})
 	}
 
+	// A field such as rolloutAfter must look newly set, so that its time is compared with the Machine's age.
 	for _, field := range k.Fields(Scheduled, "") {
-		setField(spec, field, nil) // so that the time is compared with the Machine's age
+		setField(spec, field, nil)
 	}
 
 	complete = k.Described() && hasName && hasKind
@@ -75,17 +79,26 @@ func (k *Kind) machineVersion(m Machine, controlPlaneVersion string) string {
 	return version
 }
 
-// restore writes into spec the bootstrap configuration that a Machine was created with: from an
-// annotation if r names one, else from its config object. It returns false if that is missing, or if
-// the annotation r.MutatedIf shows that a webhook has altered it.
-func (r Record) restore(spec Object, m Machine) bool {
-	recorded, found := m.Config["spec"].(Object)
-	if r.Annotation != "" {
-		data, _ := annotation(m.Machine, r.Annotation)
-		recorded = nil
-		found = json.Unmarshal([]byte(data), &recorded) == nil
+// read returns the Machine's copy of a part of the control plane's spec. RKE2, for example, copies
+// serverConfig to an annotation of the Machine, and agentConfig to its bootstrap configuration.
+func (r Record) read(m Machine) (recorded Object, found bool) {
+	if _, mutated := annotation(m.Config, r.MutatedIf); mutated {
+		return nil, false // a webhook has edited it, so it is no longer a copy
 	}
-	if _, mutated := annotation(m.Config, r.MutatedIf); mutated || !found {
+	if r.Annotation == "" {
+		recorded, found = m.Config["spec"].(Object)
+		return recorded, found
+	}
+
+	data, _ := annotation(m.Machine, r.Annotation)
+	err := json.Unmarshal([]byte(data), &recorded)
+	return recorded, err == nil
+}
+
+// restore writes the Machine's copy back into spec, and reports whether there is one.
+func (r Record) restore(spec Object, m Machine) bool {
+	recorded, found := r.read(m)
+	if !found {
 		return false
 	}
 	if r.Field != "" {
@@ -99,8 +112,8 @@ func (r Record) restore(spec Object, m Machine) bool {
 
 // pathInManifest converts a normalized field path back to the path that the manifest uses.
 func (k *Kind) pathInManifest(o Object, field string) string {
-	for _, layer := range k.ownAndContract() {
-		for _, m := range layer.Moved {
+	for _, description := range k.ownAndContract() {
+		for _, m := range description.Moved {
 			if rest, ok := strings.CutPrefix(field, "spec."+m.To); ok && !isZero(valueAt(o, "spec."+m.From)) {
 				return "spec." + m.From + rest
 			}

@@ -21,9 +21,10 @@ type NewMachine struct {
 	Bootstrap, Infrastructure, Cluster MachinePart
 	Arguments                          Arguments
 
-	configContent Object
-	scriptText    *string
-	vars          Object
+	// These are nil until first use.
+	cachedConfig    Object
+	cachedScripts   *string
+	cachedVariables Object
 }
 
 // MachinePart is an object that a machine is made from.
@@ -34,9 +35,11 @@ type MachinePart struct {
 	Read func(path ...string) any
 }
 
-// specField returns a map below the spec, or nil if the object is not known.
+func (p MachinePart) isKnown() bool { return p.Read != nil }
+
+// specField returns a map below the spec, or the whole spec for "". It is nil if the object is not known.
 func (p MachinePart) specField(field string) Object {
-	if p.Read == nil {
+	if !p.isKnown() {
 		return nil
 	}
 	content, _ := p.Read(splitField(joinFields(SpecOf(p.Kind), field))...).(Object)
@@ -53,10 +56,10 @@ func (m *NewMachine) configRoot() string {
 }
 
 func (m *NewMachine) bootstrapConfig() Object {
-	if m.configContent == nil {
-		m.configContent = m.Bootstrap.specField(m.configRoot())
+	if m.cachedConfig == nil {
+		m.cachedConfig = m.Bootstrap.specField(m.configRoot())
 	}
-	return m.configContent
+	return m.cachedConfig
 }
 
 var scriptFields = []string{
@@ -66,16 +69,16 @@ var scriptFields = []string{
 
 // scripts returns the text of all files and commands.
 func (m *NewMachine) scripts() string {
-	if m.scriptText == nil {
+	if m.cachedScripts == nil {
 		var text strings.Builder
 		for _, field := range scriptFields {
 			if content := m.bootstrapConfig()[field]; !isZero(content) {
 				fmt.Fprintln(&text, content)
 			}
 		}
-		m.scriptText = new(text.String())
+		m.cachedScripts = new(text.String())
 	}
-	return *m.scriptText
+	return *m.cachedScripts
 }
 
 func (m *NewMachine) mentions(words []string) bool {
@@ -87,6 +90,7 @@ func (m *NewMachine) mentions(words []string) bool {
 var sedCommand = regexp.MustCompile(`\bs[/|#@,]([\w.-]{4,})[/|#@,]`)
 
 // SedReplacedWords lists the words that a script replaces with sed.
+// An argument with such a word may get another value at boot.
 func (m *NewMachine) SedReplacedWords() []string {
 	var words []string
 	for _, match := range sedCommand.FindAllStringSubmatch(m.scripts(), -1) {
@@ -101,8 +105,9 @@ var dataExtensions = []string{".json", ".yaml", ".yml", ".toml", ".crt", ".pem",
 // placeholderPrefix begins the placeholder of a masked or hidden value.
 const placeholderPrefix = "rollout-pin.dev/"
 
-// hasUnreadableInput reports whether a script or an argument cannot be read.
-func (m *NewMachine) hasUnreadableInput() bool {
+// hasUnreadableScriptOrArgument reports whether the machine has a script or an argument that cannot be searched, and
+// so may repair a bad setting unnoticed.
+func (m *NewMachine) hasUnreadableScriptOrArgument() bool {
 	if len(m.Arguments.Unreadable) > 0 || strings.Contains(m.scripts(), placeholderPrefix) {
 		return true
 	}
@@ -115,14 +120,15 @@ func (m *NewMachine) hasUnreadableInput() bool {
 }
 
 // celVariables returns the variables for the CEL conditions that find settings which keep a machine
-// from joining (see Obstacle). a is the argument that the condition is about, if any.
+// from joining (see Obstacle). a is the argument that the condition is about, if any. The result is
+// valid until the next call, because the map is reused to avoid copying the objects again.
 func (m *NewMachine) celVariables(a kubeflags.Argument) Object {
-	if m.vars == nil {
+	if m.cachedVariables == nil {
 		cluster := Object{}
-		if m.Cluster.Read != nil {
+		if m.Cluster.isKnown() {
 			cluster["spec"] = clone(m.Cluster.specField(""))
 		}
-		m.vars = Object{
+		m.cachedVariables = Object{
 			"self":           clone(m.bootstrapConfig()),
 			"infrastructure": clone(m.Infrastructure.specField("")),
 			"name":           m.Infrastructure.Name,
@@ -131,9 +137,9 @@ func (m *NewMachine) celVariables(a kubeflags.Argument) Object {
 			"flags":          m.flags(),
 		}
 	}
-	m.vars["flag"] = a.Flag()
-	m.vars["value"] = a.Value
-	return m.vars
+	m.cachedVariables["flag"] = a.Flag()
+	m.cachedVariables["value"] = a.Value
+	return m.cachedVariables
 }
 
 // firstKubelet is the key in flags for the kubelet of `kubeadm init`.

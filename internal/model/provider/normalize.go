@@ -11,14 +11,35 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// State is a provider's object before or after a change, with the objects around it. This file brings a
-// state into one form for comparison, as the description of its kind (Kind, from data/*.yaml) says.
+// State is a provider's object before or after a change, with the objects around it.
 type State struct {
 	// Object is the provider's object. For a pool it is nil when it is not known.
 	Object Object
 	// MachinePool, BootstrapConfig and Cluster surround a pool. Cluster is the managed
 	// control plane if there is one, else the Cluster's infrastructure.
 	MachinePool, BootstrapConfig, Cluster Object
+}
+
+// normalize returns a copy of a state's spec in the form that the controller compares, so that an edit
+// which only changes the notation predicts no rollout. The kind's description in data/ drives each step:
+//
+//	Moved     machineTemplate.infrastructureRef becomes machineTemplate.spec.infrastructureRef.
+//	Inherits  An AWSMachinePool gets the additionalTags of its AWSCluster.
+//	Defaults  An RKE2ControlPlane without agentConfig.format gets cloud-config.
+//	Formats   A MachinePool's version gets its leading "v".
+func (k *Kind) normalize(s State) Object {
+	spec, ok := clone(valueAt(s.Object, k.root())).(Object)
+	if !ok {
+		spec = Object{}
+	}
+	setField(spec, "MachinePool", s.MachinePool["spec"]) // so that a description can name fields of the related objects
+	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
+
+	k.renameMovedFields(spec, s.Object)
+	k.inheritFromCluster(spec, s.Cluster)
+	k.fillDefaults(spec)
+	k.unifyFormats(spec)
+	return spec
 }
 
 // root returns the field that the paths in the kind's description are relative to.
@@ -40,30 +61,14 @@ func apiVersion(o Object) string {
 	return version
 }
 
-// predates reports whether an object's API version is older than any that the kind's description covers.
-func (k *Kind) predates(o Object) bool {
+// hasTooOldAPIVersion reports whether an object's API version is older than any that the kind's description covers.
+func (k *Kind) hasTooOldAPIVersion(o Object) bool {
 	return o != nil && k.since != "" && apiversion.CompareKubeAwareVersionStrings(apiVersion(o), k.since) < 0
 }
 
-// normalize returns a copy of a state's spec in the form that the controller compares.
-func (k *Kind) normalize(s State) Object {
-	spec, ok := clone(valueAt(s.Object, k.root())).(Object)
-	if !ok {
-		spec = Object{}
-	}
-	setField(spec, "MachinePool", s.MachinePool["spec"]) // so that a description can name fields of the related objects
-	setField(spec, "BootstrapConfig", s.BootstrapConfig["spec"])
-
-	k.renameMovedFields(spec, s.Object)
-	k.inheritFromCluster(spec, s.Cluster)
-	k.fillDefaults(spec)
-	k.unifyFormats(spec)
-	return spec
-}
-
 func (k *Kind) renameMovedFields(spec, original Object) {
-	for _, layer := range k.ownAndContract() {
-		for _, m := range layer.Moved {
+	for _, description := range k.ownAndContract() {
+		for _, m := range description.Moved {
 			m.apply(spec, apiVersion(original))
 		}
 	}
@@ -78,7 +83,8 @@ func (k *Kind) inheritFromCluster(spec, cluster Object) {
 func (k *Kind) fillDefaults(spec Object) {
 	for _, field := range slices.Sorted(maps.Keys(k.Defaults)) {
 		updateField(spec, splitField(field), func(current any) any {
-			if current == nil || current == "" && !slices.Contains(k.Nullable, field) { // in a Nullable field, "" is a value
+			emptyMeansUnset := !slices.Contains(k.Nullable, field)
+			if current == nil || (current == "" && emptyMeansUnset) {
 				return clone(k.Defaults[field])
 			}
 			return current
@@ -87,27 +93,28 @@ func (k *Kind) fillDefaults(spec Object) {
 }
 
 func (k *Kind) unifyFormats(spec Object) {
-	for _, layer := range k.ownAndContract() {
-		for field, format := range layer.Formats {
+	for _, description := range k.ownAndContract() {
+		for field, format := range description.Formats {
 			updateField(spec, splitField(field), normalizers[format])
 		}
 	}
 	if version := stringAt(spec, "version"); version != "" && !strings.Contains(version, "+") {
-		spec["version"] = version + k.VersionSuffix
+		spec["version"] = version + k.VersionSuffix // such as +k0s.0
 	}
 }
 
 // apply moves the field in a spec of the given API version. An empty version matches every move.
 func (m Move) apply(spec Object, version string) {
 	value := valueAt(spec, m.From)
-	if value == nil || version != "" && len(m.In) > 0 && !slices.Contains(m.In, version) {
+	versionHasOldField := version == "" || len(m.In) == 0 || slices.Contains(m.In, version)
+	if value == nil || !versionHasOldField {
 		return
 	}
 	setField(spec, m.From, nil)
 	if isZero(valueAt(spec, m.To)) {
 		setField(spec, m.To, value)
 	}
-	if !isZero(value) {
+	if !isZero(value) { // the provider's conversion then sets other fields too
 		for field, implied := range m.Implies {
 			setField(spec, field, implied)
 		}
@@ -117,8 +124,8 @@ func (m Move) apply(spec Object, version string) {
 // aliases lists a field and its names in other API versions, by precedence.
 func (k *Kind) aliases(field string) []string {
 	out := []string{field}
-	for _, layer := range k.ownAndContract() {
-		for _, m := range layer.Moved {
+	for _, description := range k.ownAndContract() {
+		for _, m := range description.Moved {
 			if m.To == field {
 				out = append(out, m.From)
 			}

@@ -2,14 +2,12 @@ package provider
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // CannotJoin is the id of the rule that reports the rows of obstacles.yaml.
@@ -17,6 +15,12 @@ const CannotJoin = "rollout/cannot-join"
 
 // Obstacle is a row of obstacles.yaml: a setting that admission accepts, and with which a
 // machine does not become a node. A machine has the obstacle if all fields that are set match.
+//
+// For example, this row finds a MachineDeployment that refers to a KubeadmConfig instead of a template:
+//
+//	name: configRef
+//	owner: [MachineDeployment]
+//	bootstrap: ["*Config"]
 //
 // When, Before and Certain are CEL expressions with optional fields (self.?a.orValue(b)) and:
 //
@@ -105,150 +109,12 @@ type Match struct {
 	// SettingField is the path of the setting relative to [SpecOf], if it has one.
 	SettingField string
 
+	// flag is the entry of Flags that matched, if any.
 	flag string
 }
 
 // FillInFlag puts the name of the flag into Because or Remedy.
 func (m Match) FillInFlag(text string) string { return strings.ReplaceAll(text, "{flag}", m.Setting) }
-
-// Obstacles lists the obstacles that the machine is likely or certain to have.
-func (m *NewMachine) Obstacles() []Match {
-	var out []Match
-	for _, row := range obstaclesOfKinds(m) {
-		if found := row.match(m); found.Likelihood >= Likely {
-			out = append(out, found)
-		}
-	}
-	return out
-}
-
-// rowsByKinds caches obstaclesOfKinds: a fleet has many machines, but few kinds.
-var rowsByKinds sync.Map
-
-func obstaclesOfKinds(m *NewMachine) []*Obstacle {
-	kinds := [3]string{m.Owner, m.Bootstrap.Kind, m.Infrastructure.Kind}
-	rows, cached := rowsByKinds.Load(kinds)
-	if !cached {
-		rows = lists.Filter(Obstacles(), func(row *Obstacle) bool { return row.coversKinds(m) })
-		rowsByKinds.Store(kinds, rows)
-	}
-	return rows.([]*Obstacle)
-}
-
-// LikelihoodFor returns how sure it is that a machine has the obstacle.
-func (row *Obstacle) LikelihoodFor(m *NewMachine) Likelihood {
-	if !row.coversKinds(m) {
-		return Absent
-	}
-	return row.match(m).Likelihood
-}
-
-// match checks a machine whose kinds the row covers.
-func (row *Obstacle) match(m *NewMachine) Match {
-	found := Match{Obstacle: row, Setting: row.Name}
-	if row.lacksInput(m) {
-		found.Likelihood = Undecided
-		return found
-	}
-
-	if row.Field != "" {
-		if isZero(valueAt(m.bootstrapConfig(), row.Field)) {
-			return found
-		}
-		found.SettingField = joinFields(m.configRoot(), row.Field)
-	}
-	if len(row.Flags) == 0 {
-		found.Likelihood = row.likelihood(m, kubeflags.Argument{})
-		return found
-	}
-
-	for _, name := range row.Flags {
-		a, given := m.effectiveArgument(row.Component, name)
-		if !given {
-			continue
-		}
-		found.Likelihood = row.likelihood(m, a)
-		if found.Likelihood != Absent {
-			found.Setting = a.Written()
-			found.SettingField = a.Field
-			found.flag = name
-			break
-		}
-	}
-	return found
-}
-
-func (row *Obstacle) coversKinds(m *NewMachine) bool {
-	covers := func(patterns []string, kind string) bool { return len(patterns) == 0 || matchesAny(patterns, kind) }
-	return covers(row.Bootstrap, m.Bootstrap.Kind) && covers(row.Infrastructure, m.Infrastructure.Kind) && covers(row.Owner, m.Owner)
-}
-
-// lacksInput reports whether the row needs a version or an object that is not known. Read is nil for an
-// unknown object.
-func (row *Obstacle) lacksInput(m *NewMachine) bool {
-	if len(row.Kubernetes) > 0 && m.Version.IsZero() {
-		return true
-	}
-	if row.readsInfrastructure() && m.Infrastructure.Read == nil {
-		return true
-	}
-	return row.readsBootstrap() && m.Bootstrap.Read == nil
-}
-
-func (row *Obstacle) readsInfrastructure() bool {
-	if row.Image != "" {
-		return true
-	}
-	if row.Before != nil {
-		return false // such a row reads only the old and the new bootstrap configuration
-	}
-	return len(row.Infrastructure) > 0 && row.When != nil
-}
-
-func (row *Obstacle) readsBootstrap() bool {
-	if row.When != nil || row.Field != "" {
-		return true
-	}
-	return len(row.Flags) > 0 || len(row.Mentions) > 0
-}
-
-// likelihood evaluates the expensive conditions of the row, for one argument if the row has Flags.
-func (row *Obstacle) likelihood(m *NewMachine, a kubeflags.Argument) Likelihood {
-	switch {
-	case len(row.Mentions) > 0 && !m.mentions(row.Mentions):
-		return Absent
-	case row.Image != "" && !ImageNameHas(m.Infrastructure.Kind, m.Infrastructure.Read, row.Image):
-		return Absent
-	case len(row.Kubernetes) > 0 && !inAny(row.Kubernetes, m.Version):
-		return Absent
-	case len(row.UnlessMentions) > 0 && m.mentions(row.UnlessMentions):
-		return Absent
-	}
-
-	if row.When != nil {
-		holds, err := row.When.evaluateWith(m.celVariables(a))
-		if err != nil {
-			return Undecided // it reads an object that is missing, or a value that is filled in later
-		}
-		if !holds {
-			return Absent
-		}
-	}
-	if len(row.UnlessMentions) > 0 && m.hasUnreadableInput() {
-		return Undecided
-	}
-
-	if row.Certain == nil {
-		return Likely
-	}
-	if len(row.Flags) > 0 && len(m.Arguments.Unreadable) > 0 {
-		return Likely // an unreadable argument may override the setting
-	}
-	if certain, _ := row.Certain.evaluateWith(m.celVariables(a)); !certain {
-		return Likely
-	}
-	return Certain
-}
 
 // MatchesOldMachine evaluates Before for a machine as the pool created it before the change.
 func (m Match) MatchesOldMachine(old *NewMachine) bool {
@@ -257,19 +123,4 @@ func (m Match) MatchesOldMachine(old *NewMachine) bool {
 	}
 	holds, _ := m.Before.evaluateWith(old.celVariables(kubeflags.Argument{Name: m.flag}))
 	return holds
-}
-
-// effectiveArgument returns the last occurrence of a flag on a machine that joins the cluster.
-func (m *NewMachine) effectiveArgument(component kubeflags.Component, name string) (kubeflags.Argument, bool) {
-	for _, process := range m.Arguments.Processes {
-		if process.Component.Name != component || process.Component.OnlyForInit {
-			continue
-		}
-		for _, a := range slices.Backward(process.Arguments) {
-			if a.Flag() == name {
-				return a, true
-			}
-		}
-	}
-	return kubeflags.Argument{}, false
 }

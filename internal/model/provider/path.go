@@ -140,3 +140,5 @@ func isZero(v any) bool {
 	}
 	return v == nil || v == "" || v == false || v == 0.0
 }
+
+func joinFields(parent, child string) string { return strings.Trim(parent+"."+child, ".") }

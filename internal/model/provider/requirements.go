@@ -1,21 +1,12 @@
 package provider
 
 import (
-	"cmp"
 	_ "embed" // for requirements.yaml
-	"maps"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
 	"sigs.k8s.io/yaml"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
-
-// Reader returns a part of an object by its path, nil if it is absent.
-type Reader = func(path ...string) any
 
 // requirementsFile is requirements.yaml: what a new machine needs besides its templates.
 type requirementsFile struct {
@@ -26,6 +17,11 @@ type requirementsFile struct {
 }
 
 // contentSource says which Secrets and ConfigMaps the bootstrap data of some kinds is made from.
+// For example:
+//
+//	kinds: {KubeadmConfig: "", KubeadmControlPlane: kubeadmConfigSpec}
+//	references:
+//	- {field: files.*.contentFrom.secret, kind: Secret}
 type contentSource struct {
 	// Kinds maps each kind to the field at which its references start, if any.
 	Kinds      map[string]string `json:"kinds"`
@@ -45,7 +41,10 @@ type Surge struct {
 	Value  string   `json:"value"`
 }
 
-// Claims says which hosts and IP addresses each machine of a template needs.
+// Claims says which hosts and IP addresses each machine of a template needs. A rollout hangs if none is
+// free for the first new machine. For a VSphereMachineTemplate, it is:
+//
+//	addresses: [network.devices.*.addressesFromPools.*]
 type Claims struct {
 	// HostSelector is the field that selects hosts, which are of HostKind. Without it, a machine needs none.
 	HostSelector string `json:"hostSelector"`
@@ -53,6 +52,7 @@ type Claims struct {
 	// Addresses are references to IP pools. A bare name, or one without a kind, means an IPPool of Metal3.
 	Addresses []string `json:"addresses"`
 	// Via is a field that names another object of the same API group. Addresses are then fields of that object.
+	// A Metal3MachineTemplate, for example, has them in the Metal3DataTemplate that dataTemplate names.
 	Via struct {
 		Field string `json:"field"`
 		Kind  string `json:"kind"`
@@ -82,58 +82,6 @@ var requirements = sync.OnceValue(func() (file requirementsFile) {
 	}
 	return file
 })
-
-// ContentReference is a Secret or ConfigMap, or one of its keys, that bootstrap data is made from.
-type ContentReference struct {
-	// An empty Namespace means the pool's namespace. An empty Key means that any content will do.
-	Kind, Namespace, Name, Key string
-	// Field is the path of the reference.
-	Field string
-}
-
-// ContentReferences lists the Secrets and ConfigMaps that a bootstrap configuration or control plane refers to.
-func ContentReferences(kind string, read Reader) []ContentReference {
-	var out []ContentReference
-	for _, source := range requirements().Content {
-		root, described := source.Kinds[kind]
-		if !described {
-			continue
-		}
-
-		start := joinFields(SpecOf(kind), root)
-		for _, reference := range source.References {
-			for _, found := range valuesAt(read, joinFields(start, reference.Field)) {
-				ref := ContentReference{Kind: reference.Kind, Namespace: stringAt(found.value, "namespace"), Name: found.name(), Field: found.field}
-				if ref.Name == "" {
-					continue
-				}
-
-				keys := reference.Keys
-				if len(keys) == 0 {
-					keys = []string{stringAt(found.value, "key")}
-				}
-				for _, key := range keys {
-					ref.Key = key
-					out = append(out, ref)
-				}
-			}
-		}
-	}
-	return out
-}
-
-// ContentReferencesOf is ContentReferences for a manifest.
-func ContentReferencesOf(o *model.Object) []ContentReference {
-	return ContentReferences(o.Kind, func(path ...string) any {
-		data, _ := o.Find(path...).Plain() // admission reports what cannot be read
-		return data
-	})
-}
-
-// Holder returns a reference to the Secret or ConfigMap, for a pool in the given namespace.
-func (r ContentReference) Holder(namespace string) model.Reference {
-	return model.Reference{GroupKind: model.GroupKind{Kind: r.Kind}, Namespace: cmp.Or(r.Namespace, namespace), Name: r.Name}
-}
 
 // SurgeOf returns the surge setting of a control plane kind.
 func SurgeOf(kind string) (_ Surge, described bool) {
@@ -190,57 +138,6 @@ func (c Claims) PoolReferences(read Reader) []PoolReference {
 			}
 			out = append(out, ref)
 		}
-	}
-	return out
-}
-
-// fieldValue is a value with the path at which it was found.
-type fieldValue struct {
-	field string
-	value any
-}
-
-// name returns the name in a reference, which is either a string or a map with a name.
-func (v fieldValue) name() string {
-	if name, ok := v.value.(string); ok {
-		return name
-	}
-	return stringAt(v.value, "name")
-}
-
-// valuesAt returns all values at a field path in which "*" stands for any key or list item.
-func valuesAt(read Reader, field string) []fieldValue {
-	// Only the part before the first "*" is decoded.
-	fixed, _, _ := strings.Cut(field, ".*")
-	start := splitField(fixed)
-	var at path
-	for _, name := range start {
-		at = append(at, step{name: name})
-	}
-	return descend(read(start...), at, splitField(field)[len(start):])
-}
-
-// descend follows the remaining keys from v, which is the value at the path at.
-func descend(v any, at path, remaining []string) []fieldValue {
-	switch {
-	case v == nil:
-		return nil
-	case len(remaining) == 0:
-		return []fieldValue{{field: at.format(""), value: v}}
-	}
-
-	fields, _ := v.(Object)
-	if remaining[0] != "*" {
-		return descend(fields[remaining[0]], at.with(step{name: remaining[0]}), remaining[1:])
-	}
-
-	var out []fieldValue
-	items, _ := v.([]any)
-	for i, item := range items {
-		out = append(out, descend(item, at.with(step{name: strconv.Itoa(i), isIndex: true}), remaining[1:])...)
-	}
-	for _, key := range slices.Sorted(maps.Keys(fields)) {
-		out = append(out, descend(fields[key], at.with(step{name: key}), remaining[1:])...)
 	}
 	return out
 }

@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 	"sync"
 
 	"sigs.k8s.io/yaml"
@@ -62,7 +60,7 @@ func (p Product) Supports(release version.Version) Support {
 			continue
 		}
 		if release.Minor() > from.Minor() {
-			row.Newest = 0
+			row.Newest = 0 // unknown
 		}
 		return row
 	}
@@ -95,56 +93,6 @@ func (s Support) String() string {
 		return "no minor before " + version.MinorOf(1, s.Oldest)
 	}
 	return version.MinorOf(1, s.Oldest) + " to " + version.MinorOf(1, s.Newest)
-}
-
-// TalosRelease is the minor of Talos that a machine runs.
-type TalosRelease struct {
-	// Version is zero if it is not known.
-	Version version.Version
-	// FoundIn says where the version was found.
-	FoundIn string
-	// IsLowerBound is true if Version comes from talosVersion, which only selects a configuration format
-	// that later releases read too.
-	IsLowerBound bool
-}
-
-// talosInName finds the minor in the name or URL of a disk image. Minors up to 19 cannot be confused
-// with Kubernetes.
-var talosInName = regexp.MustCompile(`talos.*?[^0-9a-z.](?:v1[.-]|1\.)(1?\d)(?:\D|$)`)
-
-// TalosRelease returns the release of Talos that the machine runs. A disk image takes precedence,
-// because a machine that boots from one does not run the installer.
-func (m *NewMachine) TalosRelease() TalosRelease {
-	config := builtinCatalog().configurations[m.Bootstrap.Kind]
-	if !strings.HasPrefix(m.Bootstrap.Kind, "Talos") || config == nil || m.Bootstrap.Read == nil {
-		return TalosRelease{}
-	}
-
-	for _, name := range m.imageNames() {
-		if match := talosInName.FindStringSubmatch(strings.ToLower(name)); match != nil {
-			return TalosRelease{Version: version.ParseOrZero("v1." + match[1] + ".0"), FoundIn: "the name of its image"}
-		}
-	}
-
-	r := &argumentReader{Configuration: config, spec: SpecOf(m.Bootstrap.Kind), read: m.Bootstrap.Read}
-	if installer := stringAt(r.document("machine configuration").content, "machine.install.image"); installer != "" {
-		return TalosRelease{Version: imageVersion(installer), FoundIn: "machine.install.image"}
-	}
-	return TalosRelease{Version: version.ParseOrZero(stringAt(m.bootstrapConfig(), "talosVersion")), FoundIn: "talosVersion", IsLowerBound: true}
-}
-
-func (m *NewMachine) imageNames() []string {
-	if m.Infrastructure.Read == nil {
-		return nil
-	}
-
-	var names []string
-	for _, field := range builtinCatalog().imageNames[m.Infrastructure.Kind] {
-		for _, found := range valuesAt(m.Infrastructure.Read, SpecOf(m.Infrastructure.Kind)+"."+field) {
-			names = append(names, stringsIn(found.value, "")...)
-		}
-	}
-	return names
 }
 
 // writeSupportDocs writes the section of docs/providers.md.

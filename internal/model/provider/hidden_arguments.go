@@ -1,0 +1,80 @@
+package provider
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// HidesArguments reports whether the flags in a bootstrap configuration cannot be checked, because a text
+// that matters is encrypted or masked. isHidden recognizes such texts. Any part of a patch matters. In a
+// field such as kubeletExtraArgs, only the names of flags and the values that some rule reads do.
+func HidesArguments(kind string, read func(path ...string) any, isHidden func(text string) bool) bool {
+	r := newReaderForKindOrTemplate(kind, read)
+	if r == nil {
+		return false
+	}
+
+	for _, sources := range r.config.Documents {
+		for _, source := range sources {
+			if anyString(r.possiblePatches(source, isHidden), isHidden) {
+				return true
+			}
+		}
+	}
+	for _, c := range r.config.Components {
+		for _, place := range slices.Concat(c.From, c.Version) {
+			if place.isInObject() && place.hasHiddenArgument(r.value(place.Field), isHidden) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// possiblePatches returns the patches of a source. If the path or directory of a file is hidden, the file may
+// be a patch, so the result includes that hidden text.
+func (r *argumentReader) possiblePatches(source PatchSource, isHidden func(string) bool) any {
+	if source.isInline() {
+		return r.value(source.Field)
+	}
+	if source.Directory != "" && isHidden(scalarString(r.value(source.Directory))) {
+		return r.value(source.Directory)
+	}
+
+	files, _ := r.value(source.Field).([]any)
+	return lists.Filter(files, func(file any) bool { return r.isPatchFile(source, file) || isHidden(stringAt(file, "path")) })
+}
+
+func (p Place) hasHiddenArgument(content any, isHidden func(string) bool) bool {
+	if !anyString(content, isHidden) {
+		return false
+	}
+	if !p.isPlainFlagList() {
+		return true
+	}
+
+	return slices.ContainsFunc(flagsIn(content), func(a kubeflags.Argument) bool {
+		if a.Name == maskedWord || isHidden(a.Name) { // maskedWord stands for a name that may be secret
+			return true
+		}
+		return kubeflags.ReadsValue(a.Name) && isHidden(a.Value)
+	})
+}
+
+func anyString(v any, matches func(string) bool) bool {
+	switch v := v.(type) {
+	case string:
+		return matches(v)
+	case []any:
+		return slices.ContainsFunc(v, func(item any) bool { return anyString(item, matches) })
+	case Object:
+		for _, field := range v {
+			if anyString(field, matches) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,54 @@
+package provider
+
+import (
+	"slices"
+	"strings"
+)
+
+// Fields lists the fields below a prefix that have the given effect, including their names in other API
+// versions.
+func (k *Kind) Fields(effect Effect, prefix string) []string {
+	var out []string
+	for _, rule := range k.Effects {
+		for _, field := range rule.Fields {
+			for _, alias := range k.aliases(field) {
+				if name, ok := strings.CutPrefix(alias, prefix); ok && rule.Effect == effect {
+					out = append(out, name)
+				}
+			}
+		}
+	}
+	return out
+}
+
+// OnDelete reports whether a control plane keeps its machines until someone deletes them.
+func (k *Kind) OnDelete(controlPlane Object) bool {
+	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
+		return layer.Strategy != "" && stringAt(controlPlane, "spec."+layer.Strategy) == "OnDelete"
+	})
+}
+
+// FixedImage returns the field that names a pool's image both before and after a change. It is empty if
+// the provider looks the image up by version.
+func (k *Kind) FixedImage(old, changed Object) string {
+	field := "spec." + k.ImageField
+	if k.ImageField == "" || valueAt(old, field) == nil || valueAt(changed, field) == nil {
+		return ""
+	}
+	return field
+}
+
+// FollowsBootstrapConfig reports whether editing a pool's bootstrap configuration
+// replaces its instances.
+func (k *Kind) FollowsBootstrapConfig(pool Object) bool {
+	spec := k.normalize(State{Object: pool})
+	// Descriptions treat the bootstrap configuration as a field of the pool.
+	imaginedEdit := difference{path: path{{name: "BootstrapConfig"}}}
+	return k.ruleFor(imaginedEdit, variables{self: spec, oldSelf: spec}).Effect == Replace
+}
+
+// Sensitive reports whether a field of a kind, or of that kind's template, may hold a secret.
+func Sensitive(group, kind, field string) bool {
+	k, ok := Lookup(group, strings.TrimSuffix(kind, "Template"))
+	return ok && slices.ContainsFunc(k.Sensitive, func(name string) bool { return strings.Contains(field, "."+name) })
+}
