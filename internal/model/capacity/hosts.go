@@ -2,10 +2,8 @@ package capacity
 
 import (
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/selection"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
@@ -28,31 +26,41 @@ var (
 	blockingStates      = []string{"unmanaged", "provisioning", "provisioned", "externally provisioned", "powering off before delete", "deleting"}
 )
 
-// ReadHost reads a host as it is after a change. old is the same host before the change, or nil.
+// ReadHost reads a host as it is once the manifest o is applied. old is the same host before that, or nil.
+// usable is false for a free host that the provider would not choose.
+//
+// A manifest does not show that a host is claimed or broken. Controllers write that into the live object,
+// and an apply keeps it. So a live old object is read too.
 func ReadHost(o, old *model.Object) (_ Host, usable bool) {
-	// If old is a live object, applying the manifest keeps what controllers and people wrote into it.
-	versions := []*model.Object{o}
-	if old != nil && old != o && !old.Rendered() {
-		versions = []*model.Object{old, o}
+	host := Host{Labels: labels.Set{}, InUse: hasConsumer(o)}
+	blocked := isBlocked(o)
+	if appliesToLiveObject := old != nil && old != o && !old.Rendered(); appliesToLiveObject {
+		host.Labels = labelsKeptByApply(old, o)
+		host.InUse = host.InUse || hasConsumer(old)
+		blocked = blocked || isBlocked(old)
+	}
+	for key, value := range o.Find("metadata", "labels").Fields() {
+		host.Labels[key] = value.Text()
 	}
 
-	host := Host{Labels: labels.Set{}}
-	blocked := false
-	for _, v := range versions {
-		for key, value := range v.Find("metadata", "labels").Fields() {
-			if v == o || !ownership.Removes(old, o, "metadata", "labels", key) {
-				host.Labels[key] = value.Text()
-			}
-		}
-		host.InUse = host.InUse || v.Find("spec", "consumerRef").Exists()
-		blocked = blocked || isBlocked(v)
-	}
 	if o.GroupKind() == HardwareKind {
 		host.InUse = host.Labels.Has(hardwareOwnerLabel)
 		return host, true // nothing else keeps Tinkerbell from choosing it
 	}
 	return host, host.InUse || !blocked
 }
+
+func labelsKeptByApply(live, manifest *model.Object) labels.Set {
+	kept := labels.Set{}
+	for key, value := range live.Find("metadata", "labels").Fields() {
+		if !ownership.Removes(live, manifest, "metadata", "labels", key) {
+			kept[key] = value.Text()
+		}
+	}
+	return kept
+}
+
+func hasConsumer(o *model.Object) bool { return o.Find("spec", "consumerRef").Exists() }
 
 func isBlocked(o *model.Object) bool {
 	for _, key := range blockingAnnotations {
@@ -67,55 +75,4 @@ func isBlocked(o *model.Object) bool {
 		return true
 	}
 	return slices.Contains(blockingStates, o.Find("status", "provisioning", "state").Text())
-}
-
-// labelSelector parses Metal3's hostSelector or a LabelSelector, whose operators are spelled differently.
-func labelSelector(data any) (_ labels.Selector, valid bool) {
-	fields, _ := data.(map[string]any)
-	var requirements []labels.Requirement
-
-	matchLabels, _ := fields["matchLabels"].(map[string]any)
-	for key, value := range matchLabels {
-		r, ok := requirement(key, string(selection.Equals), []any{value})
-		if !ok {
-			return nil, false
-		}
-		requirements = append(requirements, r)
-	}
-
-	expressions, _ := fields["matchExpressions"].([]any)
-	for _, item := range expressions {
-		expression, _ := item.(map[string]any)
-		key, _ := expression["key"].(string)
-		operator, _ := expression["operator"].(string)
-		values, _ := expression["values"].([]any)
-		r, ok := requirement(key, operator, values)
-		if !ok {
-			return nil, false
-		}
-		requirements = append(requirements, r)
-	}
-	return labels.NewSelector().Add(requirements...), true
-}
-
-func requirement(key, operator string, values []any) (_ labels.Requirement, valid bool) {
-	var texts []string
-	for _, value := range values {
-		text, ok := value.(string)
-		if !ok {
-			return labels.Requirement{}, false
-		}
-		texts = append(texts, text)
-	}
-
-	op := selection.Operator(strings.ToLower(operator))
-	if operator == "DoesNotExist" {
-		op = selection.DoesNotExist
-	}
-
-	r, err := labels.NewRequirement(key, op, texts)
-	if err != nil {
-		return labels.Requirement{}, false
-	}
-	return *r, true
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/selection"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -51,3 +52,54 @@ func (s Selector) Matches(host *Host) bool {
 }
 
 func (s Selector) String() string { return strings.Join(lists.Map(s, labels.Selector.String), " or ") }
+
+// labelSelector parses Metal3's hostSelector or a LabelSelector, whose operators are spelled differently.
+func labelSelector(data any) (_ labels.Selector, valid bool) {
+	fields, _ := data.(map[string]any)
+	var requirements []labels.Requirement
+
+	matchLabels, _ := fields["matchLabels"].(map[string]any)
+	for key, value := range matchLabels {
+		r, ok := requirement(key, string(selection.Equals), []any{value})
+		if !ok {
+			return nil, false
+		}
+		requirements = append(requirements, r)
+	}
+
+	expressions, _ := fields["matchExpressions"].([]any)
+	for _, item := range expressions {
+		expression, _ := item.(map[string]any)
+		key, _ := expression["key"].(string)
+		operator, _ := expression["operator"].(string)
+		values, _ := expression["values"].([]any)
+		r, ok := requirement(key, operator, values)
+		if !ok {
+			return nil, false
+		}
+		requirements = append(requirements, r)
+	}
+	return labels.NewSelector().Add(requirements...), true
+}
+
+func requirement(key, operator string, values []any) (_ labels.Requirement, valid bool) {
+	var texts []string
+	for _, value := range values {
+		text, ok := value.(string)
+		if !ok {
+			return labels.Requirement{}, false
+		}
+		texts = append(texts, text)
+	}
+
+	op := selection.Operator(strings.ToLower(operator))
+	if operator == "DoesNotExist" {
+		op = selection.DoesNotExist
+	}
+
+	r, err := labels.NewRequirement(key, op, texts)
+	if err != nil {
+		return labels.Requirement{}, false
+	}
+	return *r, true
+}

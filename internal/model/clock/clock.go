@@ -12,6 +12,9 @@ const Refresh = 30 * time.Second
 
 // Timer holds the time of one evaluation, and records when its result expires. Copies share that
 // record. The zero value records nothing.
+//
+// For example, a rule asks at 10:00 whether a deadline of 10:20 is Reached. The answer is no, and Due
+// then returns 10:20, because the answer changes at that time even if no object does.
 type Timer struct {
 	now        time.Time
 	nextChange *earliestMoment
@@ -33,14 +36,20 @@ func (t Timer) Reached(moment time.Time) bool {
 	if !t.now.Before(moment) {
 		return true
 	}
-	if t.nextChange != nil {
-		t.nextChange.Lock()
-		defer t.nextChange.Unlock()
-		if t.nextChange.at.IsZero() || moment.Before(t.nextChange.at) {
-			t.nextChange.at = moment
-		}
-	}
+	t.expireAt(moment)
 	return false
+}
+
+// expireAt sets Due to the moment, unless it is earlier already.
+func (t Timer) expireAt(moment time.Time) {
+	if t.nextChange == nil {
+		return
+	}
+	t.nextChange.Lock()
+	defer t.nextChange.Unlock()
+	if t.nextChange.at.IsZero() || moment.Before(t.nextChange.at) {
+		t.nextChange.at = moment
+	}
 }
 
 // Passed reports whether a moment is in the past.
@@ -49,9 +58,11 @@ func (t Timer) Passed(moment time.Time) bool { return t.Reached(moment.Add(time.
 // Expect records future moments at which the result can change.
 func (t Timer) Expect(moments ...time.Time) {
 	for _, moment := range moments {
-		if t.Reached(moment) {
-			// If the moment is exactly now, this records the instant after it.
-			t.Passed(moment)
+		switch {
+		case t.now.Before(moment):
+			t.expireAt(moment)
+		case t.now.Equal(moment):
+			t.expireAt(moment.Add(time.Nanosecond)) // it is reached, but has yet to pass
 		}
 	}
 }

@@ -2,11 +2,8 @@ package kubeflags
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // The ids of the rules that report conflicts.
@@ -151,77 +148,4 @@ func (s commandLine) spaceConflict(a Argument) (_ Conflict, refused bool) {
 	c.problem = "gets " + c.setting + " and its value as one word"
 	c.Advice = "write = instead of the space between the flag and its value"
 	return c, true
-}
-
-// nameKind describes one kind of name: flags, feature gates or admission plugins.
-type nameKind struct {
-	table func() table
-	// noun and prefix go before a name in a message.
-	noun, prefix string
-	// removalRule reports a removed name, and removalAdvice applies if its row has none.
-	removalRule, removalAdvice string
-	// sharedByComponents is true if all components but kubeadm accept the same names.
-	sharedByComponents bool
-}
-
-var (
-	flagNames   = nameKind{table: flags, noun: "flag", prefix: "--", removalRule: RemovedFlagRule, removalAdvice: "remove the flag, which has no replacement"}
-	gateNames   = nameKind{table: gates, noun: "feature gate", removalRule: RemovedFlagRule, removalAdvice: "remove it", sharedByComponents: true}
-	pluginNames = nameKind{table: plugins, noun: "admission plugin", removalRule: RefusedValueRule, removalAdvice: "remove it"}
-)
-
-// nameConflict returns a conflict if the component does not know the name in this minor: it was
-// removed, is added later, or never existed.
-func (s commandLine) nameConflict(kind nameKind, a Argument) (_ Conflict, refused bool) {
-	owner := s.component
-	if kind.sharedByComponents {
-		owner = s.component.gateTableKey()
-	}
-	history, listed := kind.table()[tableKey{owner, a.Name}]
-	if listed && history.existsIn(s.minor) {
-		return Conflict{}, false
-	}
-
-	c := Conflict{Component: s.component, Rule: UnknownArgumentRule, Name: a.Name, Field: a.Field, setting: kind.prefix + a.Name}
-	c.problem = "has no " + kind.noun + " " + c.setting
-	switch {
-	case hasHappenedBy(s.minor, history.removed):
-		c.Rule = kind.removalRule
-		c.RefusedSince = history.removed
-		c.problem += fmt.Sprintf(" since v1.%d", history.removed)
-		c.Advice = cmp.Or(history.advice, kind.removalAdvice)
-	case s.minor < Oldest, !plainName.MatchString(withoutTemplates(a.Name)):
-		// The tables are incomplete for this minor, or the name is not literal.
-		return Conflict{}, false
-	case listed:
-		c.problem += fmt.Sprintf(" before v1.%d", history.added)
-		c.Advice = "remove it until you upgrade to that version"
-	default:
-		advice, looksMistaken := s.guessCorrection(kind, owner, a.Name)
-		if s.minor > Newest {
-			if !looksMistaken {
-				return Conflict{}, false
-			}
-			c.problem += fmt.Sprintf(" in v1.%d, the newest version that rollout-pin knows", Newest)
-		}
-		c.Advice = advice
-	}
-	return c, true
-}
-
-// guessCorrection returns advice for an unknown name. found is true if the name looks like a mistake
-// for a known one.
-func (s commandLine) guessCorrection(kind nameKind, owner Component, name string) (advice string, found bool) {
-	if strings.HasPrefix(name, "-") {
-		return "write it without the dashes", true
-	}
-	for _, other := range Components() {
-		if history, listed := kind.table()[tableKey{other, name}]; listed && history.existsIn(s.minor) {
-			return "move it to the arguments of " + string(other), true
-		}
-	}
-	if meant, found := model.ClosestWord(name, kind.table().namesIn(owner, s.minor)); found {
-		return "write " + meant + " if you meant that", true
-	}
-	return "remove it", false
 }

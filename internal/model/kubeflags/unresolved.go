@@ -12,17 +12,25 @@ import (
 // unresolved replaces each such part, so that it is never taken for a real name or value.
 const unresolved = "$"
 
-// Rendering leaves these placeholders for inputs that it cannot read: hiddenName for a name that a
-// chart computes from an encrypted value, and outsideData at the start of an ApplicationSet's external data.
+// When this program renders a repository, it puts placeholders where it lacks the real value.
 const (
-	hiddenName  = "hidden"
-	outsideData = "opaque0"
+	// encryptedNamePlaceholder is a name that a Helm chart computes from an encrypted value.
+	encryptedNamePlaceholder = "hidden"
+	// externalDataPlaceholder begins a value that an Argo CD ApplicationSet takes from outside the repository.
+	externalDataPlaceholder = "opaque0"
 )
 
 var (
-	// expression matches a variable, a command, a Jinja expression, a reference to a secret, or one of
-	// our checksums and placeholders. It may contain commas.
-	expression = regexp.MustCompile(`\$\{[^}]*\}|\$\([^)]*\)|\{\{.*?\}\}|<[^>]*>|ENC\[[^\]]*\]|rollout-pin\.dev/[a-z-]+:[^,]*|` + outsideData)
+	// expression matches a part that is replaced. It may contain commas.
+	expression = regexp.MustCompile(strings.Join([]string{
+		`\$\{[^}]*\}`,                    // ${VARIABLE}
+		`\$\([^)]*\)`,                    // $(command)
+		`\{\{.*?\}\}`,                    // a Jinja expression
+		`<[^>]*>`,                        // a reference to a secret
+		`ENC\[[^\]]*\]`,                  // SOPS ciphertext
+		`rollout-pin\.dev/[a-z-]+:[^,]*`, // a value that this program has masked
+		externalDataPlaceholder,
+	}, "|"))
 	// plainName matches a literal name, which is safe to check and to print.
 	plainName = regexp.MustCompile(`^-{0,2}[A-Za-z][\w.-]{0,79}$`)
 )
@@ -30,11 +38,11 @@ var (
 // withoutTemplates replaces each expression by unresolved. A Jinja statement makes the whole text
 // unresolved, because it can omit any part.
 func withoutTemplates(text string) string {
-	if text == hiddenName || strings.Contains(text, "{%") {
+	if text == encryptedNamePlaceholder || strings.Contains(text, "{%") {
 		return unresolved
 	}
-	if !strings.ContainsAny(text, "${<[:") && !strings.Contains(text, outsideData) {
-		return text
+	if !strings.ContainsAny(text, "${<[:") && !strings.Contains(text, externalDataPlaceholder) {
+		return text // expression cannot match, and is slow
 	}
 	return expression.ReplaceAllLiteralString(text, unresolved)
 }

@@ -1,7 +1,6 @@
 package kubeflags
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 
@@ -76,58 +75,8 @@ func isReserved(label string) bool {
 	return len(validation.IsQualifiedName(label)) == 0 || label == "node-role.kubernetes.io/"+unresolved
 }
 
-// hasInvalidCharacters checks a label value, but not its length. Similar Clusters share one result
-// although their names differ in length, and a patch may copy the name into a label.
+// hasInvalidCharacters checks a label value, but not its length. A ClusterClass patch may copy the
+// Cluster's name into the value, and the result for one Cluster is reused for others that differ in name.
 func hasInvalidCharacters(labelValue string) bool {
 	return strings.ContainsAny(labelValue, "/:@+") && plainText.MatchString(labelValue)
-}
-
-// inTreeProviders has the first minor without each in-tree cloud provider, from the imports of
-// pkg/cloudprovider/providers. Any other name was removed before Oldest, or never existed.
-var inTreeProviders = map[string]int{"openstack": 26, "aws": 27, "azure": 30, "vsphere": 30, "gce": 31}
-
-// firstWithProvidersDisabled is the minor that turns the gate DisableCloudProviders on by default. It
-// is also the first in which kube-apiserver validates --cloud-provider.
-const firstWithProvidersDisabled = 29
-
-var providerName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,29}$`)
-
-func (s commandLine) cloudConflicts() []Conflict {
-	flag, given := s.lastArgument("cloud-provider")
-	if !given || flag.Value == "external" || !providerName.MatchString(withoutTemplates(flag.Value)) {
-		return nil
-	}
-	if r, listed := flags()[tableKey{s.component, flag.Name}]; !listed || !r.existsIn(s.minor) {
-		return nil // The flag itself is refused.
-	}
-	since := s.firstToRefuse(flag.Value)
-	if s.minor < since {
-		return nil
-	}
-
-	c := Conflict{Component: s.component, Rule: RefusedValueRule, Name: flag.Name, Field: flag.Field, RefusedSince: since, setting: "--cloud-provider=" + flag.Value}
-	c.problem = "refuses " + c.setting
-	if _, existed := inTreeProviders[flag.Value]; existed {
-		c.problem += fmt.Sprintf(" since v1.%d", since)
-	}
-	c.Advice = "set the flag to external, and run your cloud's cloud-controller-manager"
-	if s.component == APIServer {
-		c.Advice = "remove the flag, and run your cloud's cloud-controller-manager"
-	}
-	return []Conflict{c}
-}
-
-// firstToRefuse returns the first minor in which the component exits on an in-tree cloud provider.
-func (s commandLine) firstToRefuse(provider string) int {
-	removed := max(inTreeProviders[provider], Oldest)
-	keptByGates := s.mayDisable("DisableCloudProviders") // with that gate off, a provider works until its code is removed
-	if s.component == APIServer {
-		removed = max(removed, firstWithProvidersDisabled)
-		keptByGates = keptByGates && s.mayDisable("DisableKubeletCloudCredentialProviders")
-	}
-
-	if keptByGates {
-		return removed
-	}
-	return min(removed, firstWithProvidersDisabled)
 }

@@ -2,7 +2,6 @@ package ownership
 
 import (
 	"encoding/json"
-	"slices"
 	"strings"
 	"time"
 
@@ -16,17 +15,23 @@ import (
 type Applied struct {
 	// Manifest is in the shape of model.Value.Plain.
 	Manifest any
-	// Doubtful has the paths of fields that differ from the next manifest (see AppliedTo), but may be
-	// defaults or somebody else's edits. In Manifest, these fields have the next manifest's values.
+	// Doubtful has the paths of fields whose applied value cannot be told: the stored one may be a default
+	// or somebody else's edit. Manifest assumes that the next apply does not change them.
 	Doubtful []string
 }
 
-// AppliedTo reconstructs the manifest that was last applied to a stored object, from kubectl's
-// last-applied annotation or else from managedFields. The applier is the field manager that owns the
-// given annotation.
+// AppliedTo reconstructs the manifest that was last applied to a stored object, so that it can be compared
+// with next, the manifest about to be applied. The stored object itself would differ in every default.
 //
-// next is the manifest that will be applied, and may be absent. Where the API server has only
-// normalized one of its values, the result has next's spelling, so that it shows no change.
+// It uses kubectl's last-applied annotation, or else managedFields. There, the applier is the manager that
+// owns the given annotation. With server-side apply:
+//
+//	Stored      Applier owns  next    Result
+//	a: 1, b: 2  a             a: 1    a: 1        b is a default
+//	a: 1, b: 2  a, b          a: 1    a: 1, b: 2  next removes b
+//	a: 500m     a             a: 0.5  a: 0.5      the API server has only normalized a
+//
+// next may be absent.
 func AppliedTo(stored *model.Object, annotation string, next model.Value) Applied {
 	var owners fieldOwners
 	serverSide := false
@@ -52,50 +57,6 @@ func AppliedTo(stored *model.Object, annotation string, next model.Value) Applie
 	manifest := r.recoverMap(stored.Value, next, owners)
 	return Applied{Manifest: manifest, Doubtful: r.doubtful}
 }
-
-// fieldOwners has the parts of the managedFields sets (fieldsV1) that describe one field of an object,
-// split into the applier's and those of other managers.
-type fieldOwners struct {
-	applier, others []model.Value
-	// unknown is true if the sets do not show single fields: without managedFields, and inside an
-	// atomic list or map.
-	unknown bool
-}
-
-// descend returns the owners of a child, whose key in the sets (such as "f:spec") matches. If a set of
-// the applier is empty, the applier owns the value as a whole, and the child's owners are unknown.
-func (o fieldOwners) descend(matches func(member string) bool) fieldOwners {
-	if o.unknown {
-		return o
-	}
-	if slices.ContainsFunc(o.applier, model.Value.Blank) {
-		return fieldOwners{unknown: true}
-	}
-	return fieldOwners{applier: matchingMembers(o.applier, matches), others: matchingMembers(o.others, matches)}
-}
-
-func matchingMembers(sets []model.Value, matches func(string) bool) []model.Value {
-	var out []model.Value
-	for _, set := range sets {
-		for member, below := range set.Fields() {
-			if matches(member) {
-				out = append(out, below)
-			}
-		}
-	}
-	return out
-}
-
-func (o fieldOwners) field(key string) fieldOwners {
-	want := "f:" + key
-	return o.descend(func(member string) bool { return member == want })
-}
-
-func (o fieldOwners) item(stored model.Value) fieldOwners {
-	return o.descend(func(member string) bool { return member == "v:"+asJSON(stored) || keyNamesItem(member, stored) })
-}
-
-func (o fieldOwners) notOwnedByApplier() bool { return !o.unknown && len(o.applier) == 0 }
 
 // recovery rebuilds the applied manifest by walking the stored object and the next manifest together.
 type recovery struct {
@@ -134,14 +95,22 @@ func (r *recovery) recoverMap(stored, next model.Value, owners fieldOwners) map[
 	}
 
 	for key, storedField := range stored.Fields() {
-		if !next.Get(key).Present() && r.wasApplied(storedField, owners.field(key)) {
+		if next.Get(key).Present() {
+			continue
+		}
+		switch r.originOf(storedField, owners.field(key)) {
+		case setByManifest:
 			out[key] = plain(storedField)
+		case setByManifestOrDefault:
+			r.doubtful = append(r.doubtful, storedField.Path())
+		case setByOthers: // left out
 		}
 	}
 	return out
 }
 
-// recoverList leaves out the items that other managers have added.
+// recoverList leaves out the items that other managers have added, and pairs the rest with those of
+// next by position.
 func (r *recovery) recoverList(stored, next model.Value, owners fieldOwners) []any {
 	desired := next.Items()
 	out := []any{}
@@ -174,21 +143,29 @@ func (r *recovery) mayHaveBeenOmitted(desired model.Value, owners fieldOwners) b
 	return false
 }
 
-// wasApplied reports whether a stored field that the next manifest lacks was certainly in the last
-// manifest. It records the field as doubtful if that cannot be told.
-func (r *recovery) wasApplied(storedField model.Value, owners fieldOwners) bool {
+// fieldOrigin says where a stored field comes from.
+type fieldOrigin int
+
+const (
+	setByOthers fieldOrigin = iota
+	setByManifest
+	setByManifestOrDefault
+)
+
+func (r *recovery) originOf(storedField model.Value, owners fieldOwners) fieldOrigin {
 	path := storedField.Path()
+	isMetadata := strings.HasPrefix(path, "metadata.")
 	switch {
 	case owners.notOwnedByApplier(), path == "status":
-		return false
-	case strings.HasPrefix(path, "metadata."):
-		// Metadata has no defaults, but any controller may add to it.
-		return !owners.unknown
-	case r.storedVerbatim, r.serverSide && !owners.unknown:
-		return true
+		return setByOthers
+	case isMetadata && owners.unknown:
+		return setByOthers // any controller may add labels and annotations
+	case isMetadata, r.storedVerbatim:
+		return setByManifest // these have no defaults
+	case r.serverSide && !owners.unknown:
+		return setByManifest
 	}
-	r.doubtful = append(r.doubtful, path)
-	return false
+	return setByManifestOrDefault
 }
 
 // sameValue reports whether stored equals next, or is its canonical form as a quantity or duration.

@@ -3,8 +3,6 @@
 package ownership
 
 import (
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -16,30 +14,41 @@ import (
 )
 
 // Fields says which fields at and below one path of an object are owned by its applier, the tool that
-// applies its manifests.
+// applies its manifests. If a manifest omits spec.replicas, for example, an apply removes the field if the
+// applier had set it, but keeps it if an autoscaler had.
 type Fields struct {
-	// ownershipRecords say what the applier wrote at this path: parts of the last-applied annotation,
-	// and of managedFields. Without any record, the ownership is unknown, and every field counts as owned.
+	// ownershipRecords say what the applier wrote at this path. A record is absent if it wrote nothing, and
+	// otherwise has one of two forms:
+	//
+	//	{replicas: 3}       a part of kubectl's last-applied annotation
+	//	{"f:replicas": {}}  a part of an entry of managedFields
 	ownershipRecords []model.Value
 	// Certain is false if the object does not show who applies it. Then whatever any manager wrote
-	// counts as owned, and everything does if no manager is recorded.
+	// counts as owned.
 	Certain bool
 }
+
+// unknownOwnership is for an object without usable records. Every field then counts as owned.
+func unknownOwnership() Fields { return Fields{} }
+
+func (f Fields) isUnknown() bool { return len(f.ownershipRecords) == 0 }
 
 // patchingAppliers compute a three-way patch themselves, so the server records their
 // applies as updates.
 var patchingAppliers = []string{"kubectl-client-side-apply", "argocd-controller", "argocd-application-controller", "helm", "helm-controller", "terraform-provider-helm"}
 
-// Of returns the ownership of an object from a cluster. It is unknown if the records have another API
-// version than the object. convert, which may be nil, can convert the last applied manifest.
+// Of returns the ownership of an object from a cluster. It is unknown if it was recorded for another API
+// version, whose fields may differ. convert, if not nil, converts the last applied manifest to avoid that.
 func Of(stored *model.Object, convert func(applied, like *model.Object) *model.Object) Fields {
 	var f Fields
-	if applied := lastApplied(stored); applied != nil {
+	applied := lastApplied(stored)
+	hasLastApplied := applied != nil
+	if hasLastApplied {
 		if convert != nil {
 			applied = convert(applied, stored)
 		}
 		if applied.APIVersion != stored.APIVersion {
-			return Fields{}
+			return unknownOwnership()
 		}
 		f.ownershipRecords = append(f.ownershipRecords, applied.Value)
 	}
@@ -50,18 +59,18 @@ func Of(stored *model.Object, convert func(applied, like *model.Object) *model.O
 		// The topology controller applies only two references of a Cluster.
 		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "capi-topology" })
 	}
-	if len(f.ownershipRecords) > 0 {
+	if hasLastApplied {
 		// The last-applied annotation is more precise than this manager's entry.
 		owners = lists.Filter(owners, func(m model.Value) bool { return managerName(m) != "kubectl-client-side-apply" })
 	}
 
-	f.Certain = len(owners)+len(f.ownershipRecords) > 0
+	f.Certain = hasLastApplied || len(owners) > 0
 	if !f.Certain {
 		owners = lists.Filter(managers, writesSpec)
 	}
 	for _, m := range owners {
 		if m.Find("apiVersion").Text() != stored.APIVersion {
-			return Fields{}
+			return unknownOwnership()
 		}
 		f.ownershipRecords = append(f.ownershipRecords, m.Find("fieldsV1"))
 	}
@@ -111,84 +120,27 @@ func None() Fields { return Fields{ownershipRecords: []model.Value{{}}} } // one
 // Get returns the ownership of a nested field.
 func (f Fields) Get(keys ...string) Fields {
 	for _, key := range keys {
-		f.ownershipRecords = lists.Map(f.ownershipRecords, func(r model.Value) model.Value {
-			if field := r.Find(key); field.Present() {
-				return field
-			}
-			if r.IsMap() && r.Blank() && strings.Contains(r.Path(), "fieldsV1") {
-				return r // An empty field set means that the whole atomic map is owned.
-			}
-			return r.Find("f:" + key)
-		})
+		f.ownershipRecords = lists.Map(f.ownershipRecords, func(record model.Value) model.Value { return childRecord(record, key) })
 	}
 	return f
 }
 
+func childRecord(record model.Value, key string) model.Value {
+	if inLastApplied := record.Find(key); inLastApplied.Present() {
+		return inLastApplied
+	}
+	if ownsWholeMap(record) {
+		return record
+	}
+	return record.Find("f:" + key)
+}
+
+// ownsWholeMap reports whether the record is an empty set of managedFields, as that of an atomic map is.
+func ownsWholeMap(record model.Value) bool {
+	return record.IsMap() && record.Blank() && strings.Contains(record.Path(), "fieldsV1")
+}
+
 // Owned reports whether an apply that omits the field removes it.
 func (f Fields) Owned() bool {
-	return len(f.ownershipRecords) == 0 || slices.ContainsFunc(f.ownershipRecords, model.Value.Present)
-}
-
-// item returns the ownership of a list item. keyed is true if the API server merges the list by key,
-// and false if an apply replaces the list.
-func (f Fields) item(i int, stored, desired model.Value) (_ Fields, keyed bool) {
-	f.ownershipRecords = lists.FilterMap(f.ownershipRecords, func(r model.Value) (model.Value, bool) {
-		for key, set := range r.Fields() {
-			if keyNamesItem(key, stored) && keyNamesItem(key, desired) {
-				keyed = true
-				return set, true
-			}
-		}
-		entry := r.Follow(fmt.Sprintf("[%d]", i))
-		return entry, entry.Present()
-	})
-	return f, keyed
-}
-
-// keyNamesItem reports whether a fieldsV1 key such as k:{"name":"a"} names the entry.
-func keyNamesItem(key string, entry model.Value) bool {
-	var fields map[string]any
-	if text, ok := strings.CutPrefix(key, "k:"); !ok || json.Unmarshal([]byte(text), &fields) != nil {
-		return false
-	}
-	for name, value := range fields {
-		if entry.Find(name).Text() != fmt.Sprint(value) {
-			return false
-		}
-	}
-	return true
-}
-
-// Field is a stored field that the manifest omits and the applier never set.
-type Field struct {
-	model.Value
-	// InAtomicList is true inside a list that an apply replaces. Such a field survives only if it is a default.
-	InAtomicList bool
-}
-
-// Unowned lists the fields of stored that desired omits and the applier does not own.
-func (f Fields) Unowned(stored, desired model.Value) []Field {
-	if len(f.ownershipRecords) == 0 {
-		return nil
-	}
-	var out []Field
-	for key, v := range stored.Fields() {
-		switch desiredField := desired.Find(key); {
-		case desiredField.IsMap() || desiredField.IsList():
-			out = append(out, f.Get(key).Unowned(v, desiredField)...)
-		case !desiredField.Present() && !f.Get(key).Owned():
-			out = append(out, Field{Value: v})
-		}
-	}
-
-	// Items are compared by index, which is reliable only if the length does not change.
-	storedItems, desiredItems := stored.Items(), desired.Items()
-	for i := 0; i < len(storedItems) && len(storedItems) == len(desiredItems); i++ {
-		entry, keyed := f.item(i, storedItems[i], desiredItems[i])
-		for _, field := range entry.Unowned(storedItems[i], desiredItems[i]) {
-			field.InAtomicList = field.InAtomicList || !keyed
-			out = append(out, field)
-		}
-	}
-	return out
+	return f.isUnknown() || slices.ContainsFunc(f.ownershipRecords, model.Value.Present)
 }

@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // These kinds select several kinds of pool.
@@ -90,47 +92,61 @@ func ParseKinds(text string, otherKinds ...string) (kinds []string, ok bool) {
 	return kinds, !strings.Contains(text, "/")
 }
 
-// Parse parses arguments of the form [KIND/][NAMESPACE/][CLUSTER/]NAME.
+// Parse parses arguments of the form [KIND/][NAMESPACE/][CLUSTER/]NAME. KIND[,KIND...] may also be a
+// separate argument, as in kubectl, or as pasted from a report:
 //
-// KIND[,KIND...] may also be a separate argument. If no name follows, it selects all pools of that
-// kind. As the first argument, it applies to the names after it, as in kubectl. As a later argument, it
-// must have a capital letter, which no name has, and it applies only to the next name.
+//	mp                                                         every MachinePool
+//	md shop-web pay-api                                        a leading kind applies to the names after it
+//	MachineDeployment prod/shop-web NodePool clusters/workers  a later kind applies to one name
 func Parse(args []string, otherKinds ...string) []Ref {
 	words := splitWords(args)
-	isKinds := func(i int) bool {
-		_, ok := ParseKinds(words[i], otherKinds...)
-		return ok && (i == 0 || words[i] != strings.ToLower(words[i]))
-	}
+	isKind := markKinds(words, otherKinds)
+	anyKind := []string{""}
 
 	var out []Ref
-	kinds := []string{""}
+	kinds := anyKind
 	for i, word := range words {
-		if !isKinds(i) {
-			for _, kind := range kinds {
-				out = append(out, parseWithKind(kind, word))
-			}
-			if i > 1 && isKinds(i-1) {
-				kinds = []string{""}
+		if isKind[i] {
+			kinds, _ = ParseKinds(word, otherKinds...)
+			if nameFollows := i+1 < len(words) && !isKind[i+1]; !nameFollows {
+				out = append(out, allPoolsOf(kinds)...)
 			}
 			continue
 		}
 
-		kinds, _ = ParseKinds(word, otherKinds...)
-		if i+1 == len(words) || isKinds(i+1) {
-			for _, kind := range kinds {
-				out = append(out, Ref{Text: kind, Kind: kind})
-			}
+		for _, kind := range kinds {
+			out = append(out, parseWithKind(kind, word))
+		}
+		if followsLaterKind := i > 1 && isKind[i-1]; followsLaterKind {
+			kinds = anyKind
 		}
 	}
 	return out
+}
+
+// markKinds says for each word whether it is a list of kinds. A pool may be called "md", so after the first
+// word a kind needs a capital letter, which no name has.
+func markKinds(words, otherKinds []string) []bool {
+	isKind := make([]bool, len(words))
+	for i, word := range words {
+		_, parses := ParseKinds(word, otherKinds...)
+		isKind[i] = parses && (i == 0 || hasCapital(word))
+	}
+	return isKind
+}
+
+func hasCapital(word string) bool { return word != strings.ToLower(word) }
+
+func allPoolsOf(kinds []string) []Ref {
+	return lists.Map(kinds, func(kind string) Ref { return Ref{Text: kind, Kind: kind} })
 }
 
 // splitWords splits a single argument such as "MachineDeployment prod/web" into its kind and name.
 func splitWords(args []string) []string {
 	var words []string
 	for _, arg := range args {
-		arg = strings.ReplaceAll(arg, "control plane", controlPlaneEntry)
-		if kind, name, found := strings.Cut(arg, " "); found && kind != strings.ToLower(kind) {
+		arg = strings.ReplaceAll(arg, "control plane", controlPlaneEntry) // as in "shop/control plane"
+		if kind, name, found := strings.Cut(arg, " "); found && hasCapital(kind) {
 			words = append(words, kind, name)
 		} else {
 			words = append(words, arg)

@@ -9,8 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// instanceGroup is what the infrastructure of a MachinePool, such as an AWSMachinePool, says about its
-// size. The provider's description (provider.Scaling) names the fields.
+// instanceGroup is what the infrastructure of a MachinePool says about its size. Providers name the fields
+// differently, so a provider.Scaling locates them. For example:
+//
+//	spec:
+//	  scaling:                   # Section
+//	    minCount: 1              # Min
+//	    maxCount: 5              # Max
+//	    enableAutoscaling: true  # Switch
 type instanceGroup struct {
 	limits     Limits
 	autoscaler cloudAutoscaler
@@ -21,9 +27,10 @@ type instanceGroup struct {
 // cloudAutoscaler says whether the cloud's own autoscaler sizes an instance group.
 type cloudAutoscaler int
 
+// The states are in ascending order of likelihood.
 const (
 	cloudAutoscalerOff cloudAutoscaler = iota
-	// The autoscaler may be on if the kind has no description, the switch cannot be read, or a patch writes it.
+	// The autoscaler may be on if the provider is unknown, the switch is no boolean, or a patch writes it.
 	cloudAutoscalerMaybe
 	cloudAutoscalerOn
 )
@@ -70,15 +77,16 @@ func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanc
 			autoscaler := autoscalerIn(section, fields)
 			group.autoscaler = max(group.autoscaler, autoscaler)
 
-			// The limits of an autoscaler that is switched off bound nothing.
+			// The limits of an autoscaler that is switched off bound nothing. Limits that belong to no
+			// autoscaler always bound the replicas. The first maximum wins.
 			limitsApply := autoscaler != cloudAutoscalerOff || fields.Autoscales == provider.AutoscalesNever
 			if limitsApply && !group.limits.Max.Exists() {
 				group.limits = Limits{Min: section.Find(fields.Min), Max: section.Find(fields.Max), Holder: o}
 			}
 		}
 	}
-	if !kind.Described() {
-		group.autoscaler = min(group.autoscaler, cloudAutoscalerMaybe)
+	if !kind.Described() && group.autoscaler == cloudAutoscalerOn {
+		group.autoscaler = cloudAutoscalerMaybe // the fields of an unknown provider are only guessed
 	}
 	return group
 }
@@ -141,7 +149,15 @@ func mayWriteScaling(operation model.Value, fields provider.Scaling, template in
 	}
 
 	// The patch writes the whole section. That changes nothing if neither it nor the template has limits.
+	return mayContainField(operation, fields.Max) || template.limits.Max.Exists()
+}
+
+// mayContainField reports whether the value that a JSON patch writes may have a field of this name.
+func mayContainField(operation model.Value, name string) bool {
+	if operation.Find("valueFrom", "variable").Exists() {
+		return true
+	}
 	omitNothing := func(string, model.Value) bool { return false }
-	mayAddLimits := operation.Find("valueFrom", "variable").Exists() || strings.Contains(operation.Canonical(omitNothing), fields.Max)
-	return mayAddLimits || template.limits.Max.Exists()
+	wholeText := operation.Canonical(omitNothing)
+	return strings.Contains(wholeText, name)
 }

@@ -7,7 +7,7 @@ import (
 
 const machinePool = "MachinePool"
 
-// Finder returns an object of one side of a change, or nil if that side lacks it.
+// Finder returns the referenced object, or nil if it was not read.
 type Finder func(model.Reference) *model.Object
 
 // Scaling says how many machines a pool may have, and who sets that number. Up to three objects decide
@@ -21,8 +21,9 @@ type Scaling struct {
 	Declared Size
 	// maximumHolder is the object that has Declared.Max.
 	maximumHolder *model.Object
-	// group is the zero value unless the pool is a MachinePool.
-	group instanceGroup
+	// infrastructure has the limits and the cloud autoscaler that a MachinePool's infrastructureRef sets.
+	// It is zero for other kinds.
+	infrastructure instanceGroup
 }
 
 // Limits are the bounds of a pool's size. Either may be absent. Read them with Number.
@@ -36,7 +37,7 @@ type Limits struct {
 func ScalingOf(pool *model.Object, find Finder) Scaling {
 	scaling := Scaling{Declared: SizeOf(pool), maximumHolder: pool}
 	if pool.Kind == machinePool {
-		scaling.group = groupOfPool(pool, find)
+		scaling.infrastructure = groupOfPool(pool, find)
 	}
 	return scaling
 }
@@ -44,7 +45,8 @@ func ScalingOf(pool *model.Object, find Finder) Scaling {
 // ScalingOfEntry reads an entry of a Cluster's topology, from which a pool of the given kind is generated.
 func ScalingOfEntry(cluster *model.Object, kind string, entry model.Value, find Finder) Scaling {
 	scaling := Scaling{Declared: SizeIn(entry), maximumHolder: cluster}
-	scaling.group.honorsManagedBy = kind == machinePool // The contract applies until the class names the provider.
+	// While the provider is unknown, assume that it honors replicas-managed-by, as Cluster API requires.
+	scaling.infrastructure.honorsManagedBy = kind == machinePool
 
 	className := entry.Find("class").Text()
 	if className == "" { // A control plane has no worker class.
@@ -67,7 +69,7 @@ func ScalingOfEntry(cluster *model.Object, kind string, entry model.Value, find 
 		scaling.Declared.ManagedBy = annotation(worker, ReplicasManagedBy)
 	}
 	if kind == machinePool {
-		scaling.group = groupOfWorkerClass(class, worker, find)
+		scaling.infrastructure = groupOfWorkerClass(class, worker, find)
 	}
 	return scaling
 }
@@ -92,22 +94,24 @@ func workerClass(class *model.Object, kind, name string) model.Value {
 
 // Autoscaled reports whether any autoscaler may set the size, so that a manifest does not show the real one.
 func (s Scaling) Autoscaled() bool {
-	return s.Declared.Autoscaled() || s.group.autoscaler != cloudAutoscalerOff
+	return s.Declared.Autoscaled() || s.infrastructure.autoscaler != cloudAutoscalerOff
 }
 
 // IgnoresReplicas reports whether the provider is known to disregard a MachinePool's replicas. That is
 // not so with the limits of the cluster autoscaler, which scales a pool by writing its replicas.
 func (s Scaling) IgnoresReplicas() bool {
-	return s.isHandedOverByAnnotation() || s.group.autoscaler == cloudAutoscalerOn
+	return s.isHandedOverByAnnotation() || s.infrastructure.autoscaler == cloudAutoscalerOn
 }
 
 func (s Scaling) isHandedOverByAnnotation() bool {
-	return s.group.honorsManagedBy && s.Declared.isManagedExternally()
+	return s.infrastructure.honorsManagedBy && s.Declared.isManagedExternally()
 }
 
-// IgnoresEditOfReplicas reports whether the provider disregards the replicas that a change writes. An
-// annotation arrives together with them. The cloud's autoscaler is in another object, which may be
-// applied later, so it must already be on.
+// IgnoresEditOfReplicas reports whether the provider disregards the replicas that a change writes.
+//
+// Suppose that one change sets replicas: 0 and hands the pool to an autoscaler. With the annotation
+// replicas-managed-by, both edits arrive in one object. The cloud's autoscaler is switched on in another
+// object, which may be applied after the pool has shrunk. So replicas must have been ignored before, too.
 func IgnoresEditOfReplicas(before, after Scaling) bool {
 	return after.isHandedOverByAnnotation() || before.IgnoresReplicas() && after.IgnoresReplicas()
 }
@@ -115,13 +119,19 @@ func IgnoresEditOfReplicas(before, after Scaling) bool {
 // Limits returns the bounds that apply. If both the pool and its infrastructure have a maximum, that of
 // the cloud's autoscaler applies, or else the lower one.
 func (s Scaling) Limits() Limits {
-	declaredMax, groupMax := Number(s.Declared.Max), Number(s.group.limits.Max)
-	switch {
-	case !s.group.limits.Max.Exists():
-	case !s.Declared.Max.Exists(), s.group.autoscaler == cloudAutoscalerOn:
-		return s.group.limits
-	case declaredMax != nil && groupMax != nil && *groupMax < *declaredMax:
-		return s.group.limits
+	if s.infrastructureLimitsApply() {
+		return s.infrastructure.limits
 	}
 	return Limits{Min: s.Declared.Min, Max: s.Declared.Max, Holder: s.maximumHolder}
+}
+
+func (s Scaling) infrastructureLimitsApply() bool {
+	if !s.infrastructure.limits.Max.Exists() {
+		return false
+	}
+	if !s.Declared.Max.Exists() || s.infrastructure.autoscaler == cloudAutoscalerOn {
+		return true
+	}
+	declaredMax, infrastructureMax := Number(s.Declared.Max), Number(s.infrastructure.limits.Max)
+	return declaredMax != nil && infrastructureMax != nil && *infrastructureMax < *declaredMax
 }

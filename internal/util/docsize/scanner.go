@@ -4,16 +4,28 @@ import "bytes"
 
 // scanner counts keys and list items without parsing them. It knows enough YAML to skip scalars and
 // comments, and leaves syntax errors to the parser.
+//
+// The counts are compared with a limit for one Kubernetes object. A List may hold many objects, so the
+// scanner also notes a document's top-level "kind", and where each element of its "items" begins.
 type scanner struct {
 	text []byte
 	pos  int
 }
 
+// style says whether the scanner is inside brackets, where commas and brackets end a plain scalar.
+type style int
+
+const (
+	blockStyle style = iota
+	flowStyle
+)
+
 // scanDocument reads up to the end of the next document, and returns its counts.
 func (s *scanner) scanDocument() *document {
 	d := &document{}
-	rootIndent := -1
-	itemIndent := -1
+	const notSeen = -1
+	rootIndent := notSeen // of the top-level keys
+	itemIndent := notSeen // of the dashes directly below "items"
 	for s.pos < len(s.text) {
 		lineStart := s.pos
 		s.skipSpaces()
@@ -26,16 +38,16 @@ func (s *scanner) scanDocument() *document {
 		case indent == 0 && s.atSeparator():
 			s.pos += len("---")
 			return d
-		case rootIndent < 0:
+		case rootIndent == notSeen:
 			rootIndent = indent
 			d.whole.start = s.pos
-			if s.atCollection() {
-				s.scanFlowCollection(d, true)
+			if s.atOpeningBracket() {
+				s.scanFlowCollection(d, outsideDocument)
 				return d // JSON values may follow each other without a separator
 			}
 		}
 
-		startsItem := s.atDash() && d.isInItems() && (itemIndent < 0 || indent == itemIndent)
+		startsItem := s.atDash() && d.isInItems() && (itemIndent == notSeen || indent == itemIndent)
 		if startsItem {
 			itemIndent = indent
 			d.currentItem = extent{start: s.pos}
@@ -56,11 +68,11 @@ func (s *scanner) scanBlockLine(d *document, lineStart int, topLevel bool) {
 		s.skipSpaces()
 	}
 
-	s.skipProperties()
+	s.skipAnchorsAndTags()
 	column := s.pos - lineStart
-	if !s.atCollection() && !s.atBlockScalar() {
-		key := s.scanScalar(false)
-		if !s.skipColon() {
+	if !s.atOpeningBracket() && !s.atBlockScalar() {
+		key := s.scanScalar(blockStyle)
+		if !s.skipColon() { // It was a value, and no key.
 			s.skipScalarLines(parentColumn)
 			return
 		}
@@ -69,17 +81,17 @@ func (s *scanner) scanBlockLine(d *document, lineStart int, topLevel bool) {
 		}
 		d.countEntry()
 		parentColumn = column
-		s.skipProperties()
+		s.skipAnchorsAndTags()
 	}
 
 	switch {
 	case s.atLineEnd():
 		s.skipLine()
-	case s.atCollection():
-		s.scanFlowCollection(d, false)
+	case s.atOpeningBracket():
+		s.scanFlowCollection(d, amongTopLevelKeys)
 		s.skipLine()
 	default:
-		value := s.scanScalar(false)
+		value := s.scanScalar(blockStyle)
 		if topLevel && string(d.currentTopLevelKey) == "kind" {
 			d.kind = value
 		}
@@ -87,19 +99,19 @@ func (s *scanner) scanBlockLine(d *document, lineStart int, topLevel bool) {
 	}
 }
 
-// maxParsedDepth is the nesting at which the YAML parser gives up.
-const maxParsedDepth = 10_000
+// These are depths of nesting in a document such as {"kind": "List", "items": [{...}, {...}]}.
+const (
+	outsideDocument   = 0
+	amongTopLevelKeys = 1
+	amongItems        = 2
+	// maxParsedDepth is where the YAML parser gives up.
+	maxParsedDepth = 10_000
+)
 
 // scanFlowCollection counts the entries of a map or list in brackets. An entry starts after an opening
 // bracket or a comma. Its first token is a key or a list item.
-func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
-	// The depth is 1 among the top-level keys, and 2 among the entries of their values.
-	depth := 1
-	if isWholeDocument {
-		depth = 0
-	}
-
-	startDepth := depth
+func (s *scanner) scanFlowCollection(d *document, startDepth int) {
+	depth := startDepth
 	expectsEntry := false
 	for s.pos < len(s.text) {
 		switch s.text[s.pos] {
@@ -129,58 +141,59 @@ func (s *scanner) scanFlowCollection(d *document, isWholeDocument bool) {
 			return
 		}
 
-		isEntry := expectsEntry
-		if isEntry && depth == 2 && s.atCollection() {
-			d.currentItem = extent{start: s.pos}
-		}
-		expectsEntry = s.atCollection()
+		opensCollection := s.atOpeningBracket()
 		switch {
-		case expectsEntry:
+		case opensCollection:
+			if expectsEntry && depth == amongItems {
+				d.currentItem = extent{start: s.pos}
+			}
 			s.pos++
 			depth++
-		case depth > 1: // Only top-level scalars matter: a key, or the value of "kind".
-			s.scanScalar(true)
-		case isEntry:
-			d.currentTopLevelKey = s.scanScalar(true)
+		case depth > amongTopLevelKeys:
+			s.scanScalar(flowStyle)
+		case expectsEntry:
+			d.currentTopLevelKey = s.scanScalar(flowStyle)
 		case string(d.currentTopLevelKey) == "kind":
-			d.kind = s.scanScalar(true)
+			d.kind = s.scanScalar(flowStyle)
 		default:
-			s.scanScalar(true)
+			s.scanScalar(flowStyle)
 		}
-		if isEntry {
+		if expectsEntry {
 			d.countEntry()
 		}
+		expectsEntry = opensCollection
 	}
 }
 
 // scanScalar reads a quoted scalar, or the part of a plain scalar that is on this line.
-func (s *scanner) scanScalar(inFlow bool) []byte {
+func (s *scanner) scanScalar(in style) []byte {
 	start := s.pos
 	if s.at('"') || s.at('\'') {
 		return s.scanQuotedScalar()
 	}
-	for ; s.pos < len(s.text); s.pos++ {
-		// A case that does not continue has found the end of the scalar.
+	s.skipPlainScalar(in)
+	return bytes.TrimSpace(s.text[start:s.pos])
+}
+
+func (s *scanner) skipPlainScalar(in style) {
+	for start := s.pos; s.pos < len(s.text); s.pos++ {
 		switch s.text[s.pos] {
-		case '\n': // A line break always ends it.
+		case '\n':
+			return
 		case ':':
-			if !s.isSpaceOrEnd(s.pos + 1) {
-				continue
+			if s.isSpaceOrEnd(s.pos + 1) {
+				return
 			}
 		case '#':
-			if s.pos > start && !s.isSpaceOrEnd(s.pos-1) {
-				continue
+			if s.pos == start || s.isSpaceOrEnd(s.pos-1) {
+				return
 			}
 		case ',', '[', ']', '{', '}':
-			if !inFlow {
-				continue
+			if in == flowStyle {
+				return
 			}
-		default:
-			continue
 		}
-		break
 	}
-	return bytes.TrimSpace(s.text[start:s.pos])
 }
 
 func (s *scanner) scanQuotedScalar() []byte {
@@ -212,7 +225,7 @@ func (s *scanner) skipScalarLines(column int) {
 	}
 }
 
-func (s *scanner) skipProperties() {
+func (s *scanner) skipAnchorsAndTags() {
 	for s.at('&') || s.at('!') {
 		for !s.isSpaceOrEnd(s.pos) {
 			s.pos++
@@ -249,7 +262,7 @@ func (s *scanner) at(b byte) bool { return s.pos < len(s.text) && s.text[s.pos] 
 
 func (s *scanner) atDash() bool { return s.at('-') && s.isSpaceOrEnd(s.pos+1) }
 
-func (s *scanner) atCollection() bool { return s.at('{') || s.at('[') }
+func (s *scanner) atOpeningBracket() bool { return s.at('{') || s.at('[') }
 
 func (s *scanner) atBlockScalar() bool { return s.at('|') || s.at('>') }
 

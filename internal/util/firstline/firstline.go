@@ -18,6 +18,10 @@ var (
 //
 // The result also shows anything before them that makes cloud-init ignore them: a byte order mark, a
 // document marker, or white space before "## template:", which must be the very first line.
+//
+//	"## template: jinja\na: b\n"    "## template: jinja"
+//	"---\n#cloud-config\n"          "---\n#cloud-config"
+//	"# a comment\n#cloud-config\n"  ""
 func Of(text []byte) string {
 	if bytes.IndexByte(text, '#') < 0 {
 		return ""
@@ -25,29 +29,23 @@ func Of(text []byte) string {
 
 	text, hasByteOrderMark := bytes.CutPrefix(text, []byte("\xEF\xBB\xBF"))
 	precedingText := ""
-	var headers []string
-	for line := range bytes.Lines(text) {
-		line = bytes.TrimSpace(line)
-		if len(line) == 0 {
-			continue
-		}
-		if len(headers) == 0 && string(line) == "---" {
-			precedingText = "---\n"
-			continue
-		}
-		if match := templateHeader.Find(line); match != nil && len(headers) == 0 {
-			if precedingText == "" && !templateHeader.Match(text) {
-				precedingText = "\n"
-			}
-			headers = append(headers, string(match))
-			continue
-		}
-		if match := directive.Find(line); match != nil {
-			headers = append(headers, string(match))
-		}
-		break
+	line, rest := nextNonBlankLine(text)
+	for string(line) == "---" {
+		precedingText = "---\n"
+		line, rest = nextNonBlankLine(rest)
 	}
 
+	var headers []string
+	if match := templateHeader.Find(line); match != nil {
+		if precedingText == "" && !templateHeader.Match(text) {
+			precedingText = "\n" // stands for any leading white space
+		}
+		headers = append(headers, string(match))
+		line, _ = nextNonBlankLine(rest)
+	}
+	if match := directive.Find(line); match != nil {
+		headers = append(headers, string(match))
+	}
 	if len(headers) == 0 {
 		return ""
 	}
@@ -56,4 +54,14 @@ func Of(text []byte) string {
 		precedingText = "<byte order mark>" + precedingText
 	}
 	return precedingText + strings.Join(headers, "\n")
+}
+
+// nextNonBlankLine returns the trimmed line, which is empty at the end of the text.
+func nextNonBlankLine(text []byte) (line, rest []byte) {
+	rest = text
+	for len(line) == 0 && len(rest) > 0 {
+		line, rest, _ = bytes.Cut(rest, []byte("\n"))
+		line = bytes.TrimSpace(line)
+	}
+	return line, rest
 }

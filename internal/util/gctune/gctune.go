@@ -1,5 +1,12 @@
 // Package gctune sets up the garbage collector for a short-lived command, unless GOGC or
 // GOMEMLIMIT is set. It does nothing unless the main package imports gctune/auto.
+//
+// The collector stays off until the process reaches a first memory limit. After that, GOGC is set anew
+// after each collection, by one of three policies:
+//
+//	default        The heap target rises with the number of collections.
+//	ExpectLongRun  The heap target stays at its minimum.
+//	ExpectGarbage  For rendering Helm charts and the like: much headroom, below a soft memory limit.
 package gctune
 
 import (
@@ -23,7 +30,11 @@ const (
 	// the heap target by heapTargetStep, up to maxHeapTarget.
 	heapTargetStep = 5 << 20
 	maxHeapTarget  = 140 << 20
-	// renderingHeadroom is the garbage that may build up between collections after ExpectGarbage.
+)
+
+// These apply after ExpectGarbage.
+const (
+	// renderingHeadroom is the garbage that may build up between collections.
 	renderingHeadroom = 120 << 20
 	// firstRenderingLimit replaces firstCollectionLimit after ExpectGarbage. Most of what such a run
 	// reads first stays alive, so an earlier collection would free little.
@@ -35,6 +46,9 @@ const (
 	garbagePercent  = 30
 	runtimeOverhead = 50 << 20
 )
+
+// gcOff is the percentage that means GOGC=off.
+const gcOff = -1
 
 var expectsGarbage, expectsLongRun atomic.Bool
 
@@ -69,7 +83,7 @@ func Start() {
 	}
 
 	// With GOGC off, only the memory limit can start the first collection.
-	debug.SetGCPercent(-1)
+	debug.SetGCPercent(gcOff)
 	originalLimit := debug.SetMemoryLimit(firstCollectionLimit)
 	firstCollection.pending = true
 	afterCollection(func() {
@@ -78,7 +92,7 @@ func Start() {
 
 		firstCollection.pending = false
 		debug.SetMemoryLimit(originalLimit)
-		adjustAfterEachCollection(1, -1) // This is the first cycle, and GOGC was last set to off (-1).
+		adjustAfterEachCollection(1, gcOff)
 	})
 }
 
@@ -90,17 +104,17 @@ func afterCollection(f func()) {
 // adjustAfterEachCollection sets GOGC, and repeats that after every collection. It stops when GOGC
 // differs from lastSetPercent, which means that a command has set its own value.
 func adjustAfterEachCollection(cycle, lastSetPercent int) {
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(live)
+	live := liveHeapBytes()
 	if expectsLongRun.Load() {
-		cycle = 1
+		cycle = 1 // so that the heap target does not rise
 	}
 
-	next := gcPercent(cycle, live[0].Value.Uint64())
+	next := gcPercent(cycle, live)
 	if expectsGarbage.Load() {
-		next = renderingPercent(live[0].Value.Uint64())
+		next = renderingPercent(live)
 	}
 
+	// SetGCPercent returns the previous value, which is put back if somebody else chose it.
 	if current := debug.SetGCPercent(next); current != lastSetPercent {
 		debug.SetGCPercent(current)
 		// Remove the limit, since nothing would raise it any more.
@@ -108,7 +122,7 @@ func adjustAfterEachCollection(cycle, lastSetPercent int) {
 		return
 	}
 	if expectsGarbage.Load() {
-		debug.SetMemoryLimit(renderingLimit(live[0].Value.Uint64()))
+		debug.SetMemoryLimit(renderingLimit(live))
 	}
 	afterCollection(func() { adjustAfterEachCollection(cycle+1, next) })
 }
@@ -133,4 +147,10 @@ func renderingLimit(live uint64) int64 {
 func percentForHeapTarget(heap, live uint64) int {
 	// The runtime scales its minimum heap of 4 MB and the roots by GOGC, too.
 	return int(100*heap/(live+4<<20)) - 100
+}
+
+func liveHeapBytes() uint64 {
+	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(samples)
+	return samples[0].Value.Uint64()
 }

@@ -7,7 +7,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Endpoint is the API server's addresses, which some builds of HyperShift's operator add to the rollout hash.
+// Endpoint has the addresses of a HostedCluster's API server.
+//
+// HyperShift's operator records a hash of a NodePool's configuration, and rolls the nodes when it changes.
+// Some builds include these addresses, in a form that the objects do not show. To reproduce a recorded
+// hash, callers try every EndpointForm.
 type Endpoint struct {
 	// Address and Port are where nodes reach the API server locally.
 	Address, Port string
@@ -21,12 +25,13 @@ func EndpointOf(hc model.Value) Endpoint {
 	return Endpoint{Address: APIAddress(hc), Port: APIPort(hc), PublicHost: host, PublicPort: port}
 }
 
-// serverForm is how the hashed text names the public server. With the zero value, it has none.
+// serverForm is how the hashed text names the public server.
 type serverForm int
 
 const (
+	noServer serverForm = iota
 	// kubeconfigServer is the URL in the cluster's kubeconfig.
-	kubeconfigServer serverForm = iota + 1
+	kubeconfigServer
 	// sharedIngressServer is the address of the shared ingress's load balancer. It can be reproduced
 	// only if the cluster publishes that same address.
 	sharedIngressServer
@@ -43,12 +48,12 @@ type EndpointForm struct {
 	server                         serverForm
 }
 
-// EndpointForms lists all possible forms. Operator builds differ in which clusters they call private,
-// so the caller picks the form that reproduces a recorded hash.
+// EndpointForms lists all possible forms. Even private varies, because operator builds differ in which
+// clusters they call private.
 func EndpointForms() []EndpointForm {
 	var forms []EndpointForm
 	for _, withAddress := range []bool{false, true} {
-		for _, form := range []EndpointForm{{private: true}, {}, {server: kubeconfigServer}, {server: sharedIngressServer}} {
+		for _, form := range []EndpointForm{{private: true, server: noServer}, {server: noServer}, {server: kubeconfigServer}, {server: sharedIngressServer}} {
 			form.withAddress = withAddress
 			forms = append(forms, form)
 
@@ -70,6 +75,7 @@ func (f EndpointForm) Text(e Endpoint) string {
 	}
 
 	switch f.server {
+	case noServer:
 	case kubeconfigServer:
 		text += ",server=https://" + net.JoinHostPort(e.PublicHost, e.PublicPort)
 	case sharedIngressServer:

@@ -8,13 +8,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// reference is a Secret or ConfigMap that a step of the NodePool operator's reconcile reads.
-type reference struct {
+// referenceStops reports each Secret, ConfigMap or key that HyperShift's operator needs for the NodePool,
+// but would not find. The API server accepts such a NodePool, and every reconcile then fails at that step.
+func (in Input) referenceStops() []Stop {
+	var stops []Stop
+	for _, ref := range in.references() {
+		if problem := in.problemOf(ref); problem != "" {
+			stops = append(stops, Stop{Step: ref.required.step, At: ref.at, Message: fmt.Sprintf("%s %s of %s %s", ref.required.kind, ref.name, ref.fieldName, problem)})
+		}
+	}
+	return stops
+}
+
+// requirement says which step of the reconcile reads an object, and what it expects.
+type requirement struct {
 	step Step
 	kind string
-	name string
-	// key is the entry that it must have, if any.
+	// key is the entry that the object must have, if any.
 	key string
+}
+
+// reference is a Secret or ConfigMap that a NodePool or its HostedCluster names.
+type reference struct {
+	required requirement
+	name     string
 	// fieldName names the referring field in messages, and at is the NodePool's field that leads to it.
 	fieldName string
 	at        model.Value
@@ -30,42 +47,32 @@ func TunesNodes(cluster *model.Object) bool {
 	return !slices.ContainsFunc(disabled, func(v model.Value) bool { return v.Text() == "NodeTuning" })
 }
 
-// referenceStops returns a Stop (an error that ends every reconcile) for each missing object or key.
-func (in Input) referenceStops() []Stop {
-	refs := in.poolReferences(Config, "config", "")
+func (in Input) references() []reference {
+	refs := in.namedByPool("config", requirement{step: Config, kind: "ConfigMap"})
 	if TunesNodes(in.Cluster) {
-		refs = append(refs, in.poolReferences(Tuning, "tuningConfig", "tuning")...)
+		refs = append(refs, in.namedByPool("tuningConfig", requirement{step: Tuning, kind: "ConfigMap", key: "tuning"})...)
 	}
 	if in.Cluster != nil {
 		refs = append(refs,
-			in.clusterReference(Release, "pullSecret", "Secret", ".dockerconfigjson"),
-			in.clusterReference(TrustBundle, "additionalTrustBundle", "ConfigMap", "ca-bundle.crt"))
-	}
-
-	var stops []Stop
-	for _, ref := range refs {
-		if problem := in.problemOf(ref); problem != "" {
-			stops = append(stops, Stop{ref.step, ref.at, fmt.Sprintf("%s %s of %s %s", ref.kind, ref.name, ref.fieldName, problem)})
-		}
-	}
-	return stops
-}
-
-func (in Input) poolReferences(step Step, field, key string) []reference {
-	var refs []reference
-	for _, item := range in.Pool.Get("spec", field).Items() {
-		name := item.Get("name")
-		refs = append(refs, reference{step: step, kind: "ConfigMap", name: name.Text(), key: key, fieldName: "spec." + field, at: name})
+			in.namedByCluster("pullSecret", requirement{step: Release, kind: "Secret", key: ".dockerconfigjson"}),
+			in.namedByCluster("additionalTrustBundle", requirement{step: TrustBundle, kind: "ConfigMap", key: "ca-bundle.crt"}))
 	}
 	return refs
 }
 
-func (in Input) clusterReference(step Step, field, kind, key string) reference {
+func (in Input) namedByPool(field string, required requirement) []reference {
+	var refs []reference
+	for _, item := range in.Pool.Get("spec", field).Items() {
+		name := item.Get("name")
+		refs = append(refs, reference{required: required, name: name.Text(), fieldName: "spec." + field, at: name})
+	}
+	return refs
+}
+
+func (in Input) namedByCluster(field string, required requirement) reference {
 	return reference{
-		step:      step,
-		kind:      kind,
+		required:  required,
 		name:      in.Cluster.Find("spec", field, "name").Text(),
-		key:       key,
 		fieldName: "the HostedCluster's spec." + field,
 		at:        in.Pool.Get("spec", "clusterName"),
 	}
@@ -77,13 +84,15 @@ func NotFound(ref model.Reference) *model.Object {
 	return &model.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
-// problemOf returns what is wrong with the referenced object, or "" if the input shows no problem.
+// problemOf returns what is wrong with the referenced object, or "" if no problem is known. A snapshot is
+// a set of objects from manifests or a cluster. The first that has the object decides. If none does, the
+// object counts as missing only if some snapshot is known to have all objects of that kind.
 func (in Input) problemOf(ref reference) string {
 	if ref.name == "" || poolspec.IsUnknownText(ref.name) {
 		return ""
 	}
 
-	kind := model.GroupKind{Kind: ref.kind}
+	kind := model.GroupKind{Kind: ref.required.kind}
 	problem := ""
 	for _, snapshot := range in.Snapshots {
 		if snapshot == nil {
@@ -94,8 +103,8 @@ func (in Input) problemOf(ref reference) string {
 		switch {
 		case found && !o.Exists(): // a placeholder from NotFound
 			return "does not exist"
-		case found && lacksKey(o, ref.key):
-			return "has no key " + ref.key
+		case found && lacksKey(o, ref.required.key):
+			return "has no key " + ref.required.key
 		case found:
 			return ""
 		case snapshot.Complete(kind, in.Pool.Namespace):

@@ -9,8 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// fieldSet lists the dotted paths that format 1 of the snapshot command stored for a kind. That format
-// dropped all other fields.
+// fieldSet lists the dotted paths that format 1 stored for a kind. A snapshot is a saved copy of manifests
+// that a later check reads. Its first format dropped all other fields, and such files must still work.
 type fieldSet []string
 
 // v1Kinds has the fields that format 1 stored. It must never change.
@@ -51,8 +51,8 @@ func (f fieldSet) stores(path string) bool {
 		slices.ContainsFunc(f, func(field string) bool { return strings.HasPrefix(path+".", field+".") })
 }
 
-// leadsTo reports whether a stored field lies below a path.
-func (f fieldSet) leadsTo(path string) bool {
+// storesPartOf reports whether a stored field lies below a path.
+func (f fieldSet) storesPartOf(path string) bool {
 	return slices.ContainsFunc(f, func(field string) bool { return strings.HasPrefix(field, path+".") })
 }
 
@@ -63,7 +63,12 @@ func (f fieldSet) storesAllOf(path string, v model.Value) bool {
 			return false
 		}
 	}
-	return (f.stores(path) || f.leadsTo(path)) && !slices.ContainsFunc(v.Items(), func(item model.Value) bool { return !f.storesAllOf(path, item) })
+	for _, item := range v.Items() {
+		if !f.storesAllOf(path, item) { // paths have no list indexes
+			return false
+		}
+	}
+	return f.stores(path) || f.storesPartOf(path)
 }
 
 // IsV1 reports whether format 1 could have written all of these objects. That is the only way to
@@ -77,26 +82,38 @@ func WholeInV1(o *model.Object) bool { return v1Fields(o).stores("spec") }
 
 // FillV1 completes an object from a snapshot of format 1. It takes the dropped fields from base, the
 // object that it is compared with, so that they do not look removed. It reports whether any were added.
+//
+// Of a control plane, for example, the snapshot has spec.version but not spec.kubeadmConfigSpec. The result
+// keeps the snapshot's version, and has the kubeadmConfigSpec of base.
 func FillV1(o, base *model.Object) (whole *model.Object, filled bool) {
 	whole = editedCopy(o, func(n *yaml.Node) { filled = v1Fields(o).fill(n, "spec", "spec", base.Get("spec")) })
 	return whole, filled
 }
 
-// fill copies the dropped parts of base's field into parent[key], and reports whether there were any.
+// fill copies the dropped parts of base into parent[key], and reports whether there were any. path is the
+// full path of that field.
 func (f fieldSet) fill(parent *yaml.Node, key, path string, base model.Value) bool {
-	n := nodeAt(parent, key)
-	switch {
-	case !base.Exists():
-		return false
-	case f.stores(path):
-		return !n.IsZero() && f.fillBelow(n, path, base)
-	case !f.leadsTo(path):
-		n = base.Node()
-	case !f.fillBelow(n, path, base):
+	if !base.Exists() {
 		return false
 	}
-	setNodeAt(parent, n, key)
-	return true
+
+	field := nodeAt(parent, key) // a new, zero node if it is absent
+	switch {
+	case f.stores(path):
+		if field.IsZero() {
+			return false // it would have been stored, so it really is absent
+		}
+		return f.fillBelow(field, path, base) // it may lack variables or patches
+	case f.storesPartOf(path):
+		filled := f.fillBelow(field, path, base)
+		if filled {
+			setNodeAt(parent, field, key)
+		}
+		return filled
+	default: // the whole field was dropped
+		setNodeAt(parent, base.Node(), key)
+		return true
+	}
 }
 
 // fillBelow calls fill for each child of base. List items are matched by name.
