@@ -36,7 +36,7 @@ func (c *Configuration) writeDocs(b *bytes.Buffer) {
 
 	b.WriteString("| Component | Fields | Notes |\n|---|---|---|\n")
 	for _, component := range c.Components {
-		fmt.Fprintf(b, "| %s | %s | %s |\n", component.Name, describePlaces(component.From), component.notes())
+		fmt.Fprintf(b, "| %s | %s | %s |\n", component.Name, describeSources(component.From), component.notes())
 	}
 }
 
@@ -52,18 +52,18 @@ func (s PatchSource) String() string {
 	return "the files " + codeSpans(s.Files...) + " in " + codeSpans(s.Directory)
 }
 
-// describePlaces lists the fields of the object, then those of each document.
-func describePlaces(places []Place) string {
+// describeSources lists the fields of the object, then those of each document.
+func describeSources(sources []ArgumentSource) string {
 	byDocument := map[string][]string{}
-	for _, p := range places {
-		field := codeSpans(p.Field)
-		if p.Field == "" {
+	for _, s := range sources {
+		field := codeSpans(s.Field)
+		if s.Field == "" {
 			field = "the KubeletConfiguration"
 		}
-		if p.Option != "" {
-			field = codeSpans("--"+p.Option) + " in " + field
+		if s.Option != "" {
+			field = codeSpans("--"+s.Option) + " in " + field
 		}
-		byDocument[p.Document] = append(byDocument[p.Document], field)
+		byDocument[s.Document] = append(byDocument[s.Document], field)
 	}
 
 	var groups []string
@@ -85,13 +85,13 @@ func (c Component) notes() string {
 	if c.OnlyForInit {
 		notes = append(notes, "only `kubeadm init` uses these fields")
 	}
-	for _, p := range c.From {
-		if len(p.Ignores) > 0 && p.isInObject() {
-			notes = append(notes, "the provider drops these flags from "+codeSpans(p.Field)+": "+codeSpans(p.Ignores...))
+	for _, s := range c.From {
+		if len(s.Ignores) > 0 && s.isInObject() {
+			notes = append(notes, "the provider drops these flags from "+codeSpans(s.Field)+": "+codeSpans(s.Ignores...))
 		}
 	}
-	for _, p := range c.Version {
-		notes = append(notes, codeSpans(p.Field)+" overrides the component's version")
+	for _, s := range c.Version {
+		notes = append(notes, codeSpans(s.Field)+" overrides the component's version")
 	}
 	return strings.Join(notes, "; ")
 }

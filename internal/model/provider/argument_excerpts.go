@@ -57,39 +57,39 @@ func newReaderForKindOrTemplate(kind string, read func(path ...string) any) *arg
 // keptFields lists the fields of one configuration file that an excerpt keeps.
 type keptFields struct {
 	// arguments hold flags, like machine.kubelet.extraArgs.
-	arguments []Place
+	arguments []ArgumentSource
 	// versions hold images, like machine.kubelet.image.
-	versions []Place
+	versions []ArgumentSource
 }
 
 func (r *argumentReader) keptFieldsIn(document string) keptFields {
-	inDocument := func(p Place) bool { return p.Document == document }
-	var places keptFields
+	inDocument := func(s ArgumentSource) bool { return s.Document == document }
+	var sources keptFields
 	for _, c := range r.config.Components {
-		for _, p := range lists.Filter(c.From, inDocument) {
-			places.arguments = append(places.arguments, p.expandFields()...)
+		for _, s := range lists.Filter(c.From, inDocument) {
+			sources.arguments = append(sources.arguments, s.expandFields()...)
 		}
-		places.versions = append(places.versions, lists.Filter(c.Version, inDocument)...)
+		sources.versions = append(sources.versions, lists.Filter(c.Version, inDocument)...)
 	}
-	return places
+	return sources
 }
 
-// expandFields returns a source for each single field that p stands for.
-func (p Place) expandFields() []Place {
-	if p.isDropInKey() { // k3s and RKE2 read both kubelet-arg and kubelet-arg+
-		appending := p
+// expandFields returns a source for each single field that s stands for.
+func (s ArgumentSource) expandFields() []ArgumentSource {
+	if s.isDropInKey() { // k3s and RKE2 read both kubelet-arg and kubelet-arg+
+		appending := s
 		appending.Field += "+"
-		return []Place{p, appending}
+		return []ArgumentSource{s, appending}
 	}
-	if !p.KubeletConfiguration {
-		return []Place{p}
+	if !s.KubeletConfiguration {
+		return []ArgumentSource{s}
 	}
 
-	var places []Place
+	var sources []ArgumentSource
 	for field, flag := range kubeflags.KubeletFields() {
-		places = append(places, Place{Document: p.Document, Field: joinFields(p.Field, field), Flag: flag})
+		sources = append(sources, ArgumentSource{Document: s.Document, Field: joinFields(s.Field, field), Flag: flag})
 	}
-	return places
+	return sources
 }
 
 // excerpt parses a patch and reduces each of its YAML documents. ok is false if the patch does not parse.
@@ -127,8 +127,8 @@ func (keep keptFields) reduceOperations(operations []any) []any {
 
 // isRelevant reports whether the path leads to a kept field, to one of its parents, or to a flag in it.
 func (keep keptFields) isRelevant(keys []string) bool {
-	return slices.ContainsFunc(slices.Concat(keep.arguments, keep.versions), func(p Place) bool {
-		field := splitField(p.Field)
+	return slices.ContainsFunc(slices.Concat(keep.arguments, keep.versions), func(s ArgumentSource) bool {
+		field := splitField(s.Field)
 		shared := min(len(field), len(keys))
 		return len(keys) <= len(field)+1 && slices.Equal(field[:shared], keys[:shared])
 	})
@@ -144,15 +144,15 @@ func (keep keptFields) reduce(keys []string, v any) any {
 	}
 
 	last := len(keys) - 1
-	for _, p := range keep.arguments {
-		switch field := splitField(p.Field); {
+	for _, s := range keep.arguments {
+		switch field := splitField(s.Field); {
 		case slices.Equal(field, keys): // v is the whole field
-			return p.reduceList(v)
+			return s.reduceList(v)
 		case slices.Equal(field, keys[:last]): // v is one flag in the field
-			return reduceValue(cmp.Or(p.Flag, keys[last]), v)
+			return reduceValue(cmp.Or(s.Flag, keys[last]), v)
 		}
 	}
-	if slices.ContainsFunc(keep.versions, func(p Place) bool { return slices.Equal(splitField(p.Field), keys) }) {
+	if slices.ContainsFunc(keep.versions, func(s ArgumentSource) bool { return slices.Equal(splitField(s.Field), keys) }) {
 		return reduceImage(scalarString(v))
 	}
 	return nil
@@ -175,9 +175,9 @@ func (keep keptFields) reduceFields(keys []string, fields Object) Object {
 }
 
 // reduceList reduces a field that has its flags in a list or a scalar instead of a map.
-func (p Place) reduceList(v any) any {
-	if p.Flag != "" {
-		return reduceValue(p.Flag, v)
+func (s ArgumentSource) reduceList(v any) any {
+	if s.Flag != "" {
+		return reduceValue(s.Flag, v)
 	}
 	return lists.Map(flagsIn(v), func(a kubeflags.Argument) any {
 		return Object{"name": reduceName(a.Name), "value": reduceValue(a.Name, a.Value)}

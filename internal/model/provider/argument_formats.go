@@ -12,32 +12,32 @@ import (
 
 // decode converts the content of a provider's field to the flags that a component gets. For example:
 //
-//	Setting of p                Content                                            Flags
+//	Setting of s                Content                                            Flags
 //	none                        {v: "2"}, [{name: v, value: "2"}] or [--v=2]       --v=2
 //	option: kubelet-extra-args  ['--kubelet-extra-args="--v=2 --cloud-config=a"']  --v=2 --cloud-config=a
 //	flag: feature-gates         {KMSv2: true}                                      --feature-gates=KMSv2=true
-func (p Place) decode(content any, component kubeflags.Component) []kubeflags.Argument {
+func (s ArgumentSource) decode(content any, component kubeflags.Component) []kubeflags.Argument {
 	if content == nil {
 		return nil
 	}
-	if p.KubeletConfiguration {
+	if s.KubeletConfiguration {
 		config, _ := content.(Object)
 		return kubeflags.OfKubeletConfiguration(config)
 	}
-	if p.Option != "" {
-		content = optionWords(content, p.Option)
+	if s.Option != "" {
+		content = optionWords(content, s.Option)
 	}
 
-	if p.Flag == "" {
+	if s.Flag == "" {
 		return slices.DeleteFunc(flagsIn(content), func(a kubeflags.Argument) bool {
-			return slices.Contains(p.Ignores, a.Flag())
+			return slices.Contains(s.Ignores, a.Flag())
 		})
 	}
 
 	var out []kubeflags.Argument
 	for _, value := range valuesIn(content, component) {
-		if !slices.Contains(p.Ignores, value) {
-			out = append(out, kubeflags.Argument{Name: p.Flag, Value: value})
+		if !slices.Contains(s.Ignores, value) {
+			out = append(out, kubeflags.Argument{Name: s.Flag, Value: value})
 		}
 	}
 	return out

@@ -61,31 +61,31 @@ func (r *argumentReader) value(field string) any {
 
 func (r *argumentReader) argumentsOf(c *Component) []kubeflags.Argument {
 	var arguments []kubeflags.Argument
-	for _, place := range c.From {
-		if !r.isReplaced(place, c) {
-			arguments = append(arguments, r.argumentsAt(place, c.Name)...)
+	for _, source := range c.From {
+		if !r.isReplaced(source, c) {
+			arguments = append(arguments, r.argumentsAt(source, c.Name)...)
 		}
 	}
 	return arguments
 }
 
-func (r *argumentReader) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
-	if !place.isInObject() {
-		return r.document(place.Document).argumentsAt(place, component)
+func (r *argumentReader) argumentsAt(source ArgumentSource, component kubeflags.Component) []kubeflags.Argument {
+	if !source.isInObject() {
+		return r.document(source.Document).argumentsAt(source, component)
 	}
 
-	found := place.decode(r.value(place.Field), component)
+	found := source.decode(r.value(source.Field), component)
 	for i := range found {
-		found[i].Field = joinFields(r.config.Root, place.Field)
+		found[i].Field = joinFields(r.config.Root, source.Field)
 	}
 	return found
 }
 
 // isReplaced reports whether a field of the object has no effect. The providers for k3s and RKE2 copy it
 // to a key of their configuration file, such as kubelet-arg, which the user's drop-in file may overwrite.
-func (r *argumentReader) isReplaced(place Place, c *Component) bool {
-	return slices.ContainsFunc(c.From, func(dropIn Place) bool {
-		return slices.Contains(dropIn.ReplacedFields, place.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
+func (r *argumentReader) isReplaced(source ArgumentSource, c *Component) bool {
+	return slices.ContainsFunc(c.From, func(dropIn ArgumentSource) bool {
+		return slices.Contains(dropIn.ReplacedFields, source.Field) && r.document(dropIn.Document).replacedKeys[dropIn.Field]
 	})
 }
 
@@ -101,12 +101,12 @@ func (r *argumentReader) isEnabled(c *Component) bool {
 // versionOf returns the version of a component: the pool's, unless an image overrides it. It is zero if
 // that image's tag is not a version.
 func (r *argumentReader) versionOf(c *Component, poolVersion version.Version) version.Version {
-	for _, place := range slices.Backward(c.Version) {
+	for _, source := range slices.Backward(c.Version) {
 		var reference string
-		if place.isInObject() {
-			reference, _ = r.value(place.Field).(string)
+		if source.isInObject() {
+			reference, _ = r.value(source.Field).(string)
 		} else {
-			reference = stringAt(r.document(place.Document).content, place.Field)
+			reference = stringAt(r.document(source.Document).content, source.Field)
 		}
 		if reference == "" {
 			continue
@@ -114,7 +114,7 @@ func (r *argumentReader) versionOf(c *Component, poolVersion version.Version) ve
 
 		imageTag := imageVersion(reference)
 		if imageTag.Major() != 1 {
-			r.unreadable = append(r.unreadable, place.Field+" does not show the version of "+string(c.Name))
+			r.unreadable = append(r.unreadable, source.Field+" does not show the version of "+string(c.Name))
 			return version.Version{}
 		}
 		return imageTag

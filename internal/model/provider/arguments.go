@@ -39,10 +39,10 @@ type Configuration struct {
 // Component is one program of Kubernetes on a machine.
 type Component struct {
 	Name kubeflags.Component `json:"name"`
-	// From lists the places of its arguments. For a repeated flag or gate, the last one wins.
-	From []Place `json:"from"`
-	// Version lists places that override the pool's version, with a version or an image.
-	Version []Place `json:"version"`
+	// From lists the sources of its arguments. For a repeated flag or gate, the last one wins.
+	From []ArgumentSource `json:"from"`
+	// Version lists sources that override the pool's version, with a version or an image.
+	Version []ArgumentSource `json:"version"`
 	// OnlyForInit is true if only `kubeadm init` reads these arguments. All later machines join.
 	OnlyForInit bool `json:"firstMachine"`
 	// When is the condition under which the component runs, with the Root field as self. Note says it in words.
@@ -50,8 +50,8 @@ type Component struct {
 	Note string     `json:"note"`
 }
 
-// Place is a field with arguments: a map, a list of names and values, or a list of NAME=VALUE texts.
-type Place struct {
+// ArgumentSource is a field with arguments: a map, a list of names and values, or a list of NAME=VALUE texts.
+type ArgumentSource struct {
 	// Document names the configuration file that has Field. If it is empty, the object itself has Field.
 	Document string `json:"document"`
 	Field    string `json:"field"`
@@ -69,14 +69,14 @@ type Place struct {
 }
 
 // isInObject reports whether Field is in the manifest itself, rather than in a patched file.
-func (p Place) isInObject() bool { return p.Document == "" }
+func (s ArgumentSource) isInObject() bool { return s.Document == "" }
 
-func (p Place) isPlainFlagList() bool {
-	return p.Option == "" && p.Flag == "" && !p.KubeletConfiguration
+func (s ArgumentSource) isPlainFlagList() bool {
+	return s.Option == "" && s.Flag == "" && !s.KubeletConfiguration
 }
 
 // isDropInKey reports whether Field is a key in the drop-in files of k3s or RKE2.
-func (p Place) isDropInKey() bool { return len(p.ReplacedFields) > 0 }
+func (s ArgumentSource) isDropInKey() bool { return len(s.ReplacedFields) > 0 }
 
 // Process is a component with the arguments that it gets.
 type Process struct {

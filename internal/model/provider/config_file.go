@@ -29,15 +29,15 @@ type appliedPatch struct {
 
 // argumentsAt returns the flags in one field of the file. So that a finding points at the right part of
 // the manifest, each is attributed to the last patch that sets it.
-func (patched *configFile) argumentsAt(place Place, component kubeflags.Component) []kubeflags.Argument {
-	found := place.decode(place.contentIn(patched.content), component)
+func (patched *configFile) argumentsAt(source ArgumentSource, component kubeflags.Component) []kubeflags.Argument {
+	found := source.decode(source.contentIn(patched.content), component)
 	if len(found) == 0 {
 		return nil
 	}
 
 	origins := map[kubeflags.Argument]string{}
 	for _, patch := range patched.patches {
-		for _, a := range place.decode(place.contentIn(patch.content), component) {
+		for _, a := range source.decode(source.contentIn(patch.content), component) {
 			origins[a] = patch.field
 		}
 	}
@@ -47,11 +47,11 @@ func (patched *configFile) argumentsAt(place Place, component kubeflags.Componen
 	return found
 }
 
-func (p Place) contentIn(document Object) any {
-	if p.Field == "" {
+func (s ArgumentSource) contentIn(document Object) any {
+	if s.Field == "" {
 		return document
 	}
-	return valueAt(document, p.Field)
+	return valueAt(document, s.Field)
 }
 
 // add applies a map as a merge patch, and a list as a JSON patch.

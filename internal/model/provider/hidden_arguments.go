@@ -24,8 +24,8 @@ func HidesArguments(kind string, read func(path ...string) any, isHidden func(te
 		}
 	}
 	for _, c := range r.config.Components {
-		for _, place := range slices.Concat(c.From, c.Version) {
-			if place.isInObject() && place.hasHiddenArgument(r.value(place.Field), isHidden) {
+		for _, source := range slices.Concat(c.From, c.Version) {
+			if source.isInObject() && source.hasHiddenArgument(r.value(source.Field), isHidden) {
 				return true
 			}
 		}
@@ -47,11 +47,11 @@ func (r *argumentReader) possiblePatches(source PatchSource, isHidden func(strin
 	return lists.Filter(files, func(file any) bool { return r.isPatchFile(source, file) || isHidden(stringAt(file, "path")) })
 }
 
-func (p Place) hasHiddenArgument(content any, isHidden func(string) bool) bool {
+func (s ArgumentSource) hasHiddenArgument(content any, isHidden func(string) bool) bool {
 	if !anyString(content, isHidden) {
 		return false
 	}
-	if !p.isPlainFlagList() {
+	if !s.isPlainFlagList() {
 		return true
 	}
 

@@ -23,8 +23,8 @@ func (k *Kind) Fields(effect Effect, prefix string) []string {
 
 // OnDelete reports whether a control plane keeps its machines until someone deletes them.
 func (k *Kind) OnDelete(controlPlane Object) bool {
-	return slices.ContainsFunc(k.ownAndContract(), func(layer *Kind) bool {
-		return layer.Strategy != "" && stringAt(controlPlane, "spec."+layer.Strategy) == "OnDelete"
+	return slices.ContainsFunc(k.ownAndContract(), func(description *Kind) bool {
+		return description.Strategy != "" && stringAt(controlPlane, "spec."+description.Strategy) == "OnDelete"
 	})
 }
 
