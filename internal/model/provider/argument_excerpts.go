@@ -29,10 +29,10 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	}
 
 	excerpts := map[string][]any{}
-	for name, sources := range r.config.Documents {
-		for _, source := range sources {
-			for field, content := range r.plainTextPatches(source) {
-				if documents, ok := r.keptFieldsIn(name).excerpt(content, source); ok {
+	for name, patchSources := range r.config.Documents {
+		for _, patchSource := range patchSources {
+			for field, content := range r.plainTextPatches(patchSource) {
+				if documents, ok := r.keptFieldsIn(name).excerpt(content, patchSource); ok {
 					excerpts[joinFields(r.specPath, field)] = documents
 				}
 			}
@@ -64,14 +64,14 @@ type keptFields struct {
 
 func (r *argumentReader) keptFieldsIn(document string) keptFields {
 	inDocument := func(s ArgumentSource) bool { return s.Document == document }
-	var sources keptFields
+	var keep keptFields
 	for _, c := range r.config.Components {
 		for _, s := range lists.Filter(c.From, inDocument) {
-			sources.arguments = append(sources.arguments, s.expandFields()...)
+			keep.arguments = append(keep.arguments, s.expandFields()...)
 		}
-		sources.versions = append(sources.versions, lists.Filter(c.Version, inDocument)...)
+		keep.versions = append(keep.versions, lists.Filter(c.Version, inDocument)...)
 	}
-	return sources
+	return keep
 }
 
 // expandFields returns a source for each single field that s stands for.

@@ -63,7 +63,7 @@ func (patched *configFile) add(field string, patch any) {
 	applyPatch(patched.content, patch)
 }
 
-// addDropIn merges a file of config.yaml.patched as pkg/configfilearg of k3s does: kubelet-arg replaces the
+// addDropIn merges a file of config.yaml.d as pkg/configfilearg of k3s does: kubelet-arg replaces the
 // earlier list, and kubelet-arg+ appends to it. If a file has both, they are assumed to be in that order.
 func (patched *configFile) addDropIn(field string, dropIn Object) {
 	patchAlone := Object{}

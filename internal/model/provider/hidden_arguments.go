@@ -16,9 +16,9 @@ func HidesArguments(kind string, read func(path ...string) any, isHidden func(te
 		return false
 	}
 
-	for _, sources := range r.config.Documents {
-		for _, source := range sources {
-			if anyString(r.possiblePatches(source, isHidden), isHidden) {
+	for _, patchSources := range r.config.Documents {
+		for _, patchSource := range patchSources {
+			if anyString(r.possiblePatches(patchSource, isHidden), isHidden) {
 				return true
 			}
 		}
