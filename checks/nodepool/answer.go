@@ -49,3 +49,23 @@ func (f Fact) Absent() bool { return f.Known && f.Value == "" }
 
 // Set reports whether the fact is known and not empty.
 func (f Fact) Set() bool { return f.Known && f.Value != "" }
+
+func (a Answer) possibleValues() []bool {
+	switch a {
+	case Yes:
+		return []bool{true}
+	case No:
+		return []bool{false}
+	}
+	return []bool{true, false}
+}
+
+func negate(answer Answer) Answer {
+	switch answer {
+	case Yes:
+		return No
+	case No:
+		return Yes
+	}
+	return answer
+}

@@ -5,7 +5,11 @@ import (
 	"strings"
 )
 
-// Block is a NodePool condition whose failure stops the operator's reconcile.
+// Block is a NodePool condition whose failure stops the HyperShift operator's reconcile:
+//
+//	Ahead    A user has set a release that is too old, and the operator has not seen it yet.
+//	neither  The operator has set ValidReleaseImage to False.
+//	Over     The user has edited the pool again, and the condition is from before that edit.
 type Block struct {
 	Condition
 	// Over is true if the last reconcile stopped at the condition, but the pool was edited since.
@@ -21,16 +25,17 @@ func (p *Pool) Blocked() (Block, bool) {
 	if p.Deleting() || hasDuplicateKeys(p.Object) {
 		return Block{}, false
 	}
-	if text := p.predictRefusal(); text != "" {
+	if refusal := p.predictRefusal(); refusal != "" {
 		at := p.Object.Get("spec", "release", "image")
-		return Block{Condition: Condition{Type: validRelease, Reason: "ValidationFailed", Message: text, Value: at}, Ahead: true}, true
+		return Block{Condition: Condition{Type: validRelease, Reason: "ValidationFailed", Message: refusal, Value: at}, Ahead: true}, true
 	}
 
-	list := p.Conditions.Blocking()
-	if len(list) == 0 {
+	failing := p.Conditions.Blocking()
+	if len(failing) == 0 {
 		return Block{}, false
 	}
-	return Block{Condition: list[0], Over: !p.Fresh(list[0])}, true
+	editedSince := !p.Fresh(failing[0])
+	return Block{Condition: failing[0], Over: editedSince}, true
 }
 
 // activeBlock returns the condition at which the next reconcile is expected to stop.
@@ -43,10 +48,10 @@ func (p *Pool) activeBlock() (Block, bool) {
 func (b Block) Holds() bool { return b.Type != "" && !b.Over }
 
 // String says which reconcile stops at which condition, and quotes the condition's message. The verdicts of
-// check include this text, and stored approvals and baselines may depend on its words.
+// the check command include this text, and stored approvals and baselines may depend on its words.
 func (b Block) String() string { return b.describe("the operator") }
 
-// explainedOperator names the operator in the texts of explain, which are read without a verdict around them.
+// explainedOperator names the operator in the texts of the explain command, which give no other context.
 const explainedOperator = "the HyperShift operator"
 
 func (b Block) describe(operator string) string {

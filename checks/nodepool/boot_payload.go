@@ -3,7 +3,6 @@ package nodepool
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
@@ -13,8 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
-// payloadFaults returns a fault if the ignition server has not generated the payload that new machines
-// boot with.
+// payloadFaults returns a fault if HyperShift's ignition server has not generated the payload, the
+// configuration that new machines download when they boot. It reports that in the payload's token Secret:
+//
+//	data:
+//	  reason: InvalidConfig  # decoded; AsExpected after a success
+//	  message: ...
 func payloadFaults(p *Pool) []health.Fault {
 	const rule = "nodepool/payload-not-generated"
 
@@ -27,7 +30,7 @@ func payloadFaults(p *Pool) []health.Fault {
 	}
 
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
-	// Prefer the pool's own condition if it shows a problem.
+	// Quote the NodePool's own condition if it shows a problem. Otherwise take only its lastTransitionTime.
 	if condition := conditions.Of(p.Object).Get(ValidPayload); condition.Open() { // Open means abnormal
 		fault.Condition = condition
 	} else {
@@ -39,7 +42,7 @@ func payloadFaults(p *Pool) []health.Fault {
 		fault.Finding.Fix = &model.Fix{Description: fault.Remedy}
 	}
 
-	// Waiting does not repair an invalid configuration.
+	// Give the server time before the pool counts as stuck. Waiting does not repair an invalid configuration.
 	if failure.reason != "InvalidConfig" {
 		fault.Limit = health.PayloadLimit
 	}
@@ -60,12 +63,14 @@ type payloadFailure struct {
 	object *model.Object
 	at     model.Value
 	// secretName names the token Secret. It is empty if the hash is not certain.
-	hash, secretName string
-	reason, detail   string
+	secretName string
+	// label follows "the payload" in the message. It is the hash, if that is certain.
+	label          string
+	reason, detail string
 }
 
 func (f payloadFailure) message() string {
-	return fmt.Sprintf("the ignition server has not generated the payload %s (%s: %s), so new machines cannot boot", f.hash, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
+	return fmt.Sprintf("the ignition server has not generated the payload %s (%s: %s), so new machines cannot boot", f.label, cmp.Or(f.reason, "no reason yet"), Quoted(f.detail))
 }
 
 // checkPayloadGeneration checks the effective payload, whose Secrets the operator maintains. The ignition
@@ -85,7 +90,7 @@ func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 			detail, _ := payload.Text(token.Object, "message")
 			return payloadFailed, payloadFailure{
 				object: token.Object, at: token.Object.Get("data", "reason"),
-				hash: p.EffectiveHash, secretName: token.Name,
+				label: p.EffectiveHash, secretName: token.Name,
 				reason: reason, detail: mask.Message(detail),
 			}
 		case "AsExpected":
@@ -104,9 +109,9 @@ func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 
 // checkPayloadCondition reads ValidGeneratedPayload, once that is known to be about the effective payload.
 func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFailure) {
-	condition, isCurrent := p.Current(ValidPayload)
-	if !isCurrent {
-		if _, isStale := p.Conditions.Get(ValidPayload); isStale || len(p.Conditions) == 0 {
+	condition, upToDate := p.upToDateCondition(ValidPayload)
+	if !upToDate {
+		if _, hasStaleCondition := p.Conditions.Get(ValidPayload); hasStaleCondition || len(p.Conditions) == 0 {
 			return payloadUnverifiable, payloadFailure{}
 		}
 		return noPayloadFailure, payloadFailure{}
@@ -122,7 +127,7 @@ func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFai
 	}
 	return payloadFailed, payloadFailure{
 		object: p.Object, at: condition.Value,
-		hash: p.EffectiveHash, secretName: SecretName(TokenSecret, p.Name, p.EffectiveHash),
+		label: p.EffectiveHash, secretName: SecretName(TokenSecret, p.Name, p.EffectiveHash),
 		reason: condition.Reason, detail: condition.Message,
 	}
 }
@@ -135,34 +140,7 @@ func checkOnlyForInvalidConfig(p *Pool) (payloadStatus, payloadFailure) {
 	}
 	return payloadFailed, payloadFailure{
 		object: p.Object, at: condition.Value,
-		hash:   "for the NodePool's current spec",
+		label:  "for the NodePool's current spec",
 		reason: condition.Reason, detail: condition.Message,
 	}
-}
-
-// anyNodeHasEffectivePayload reports whether a node proves that the ignition server has served the
-// effective payload. During a rollout, the ready nodes may all have the previous one.
-func anyNodeHasEffectivePayload(p *Pool) bool {
-	rollout := p.Rollout
-	if completed := p.Hashes.Completed; !completed.Set() || completed.Is(p.EffectiveHash) {
-		return conditions.HasReadyNodes(p.Object, rollout.Desired, rollout.Available)
-	}
-
-	userData := SecretName(UserDataSecret, p.Name, p.EffectiveHash)
-	switch {
-	case slices.ContainsFunc(p.Machines, func(m *Machine) bool { return m.Node != "" && m.Reference == userData }):
-		return true
-	case p.Hashes.Deployed.Set() && !p.Hashes.Deployed.Is(p.EffectiveHash):
-		return false // the counters below describe the rollout of another payload
-	case rollout.Complete == Yes:
-		return true
-	case p.UpgradeType == "InPlace":
-		_, updated, _ := p.inPlaceProgress()
-		return updated > 0
-	case rollout.Available == nil || !bothCounted(rollout.Total, rollout.Updated):
-		return false
-	}
-	// If 3 machines are available and only 2 are outdated, an updated one has booted.
-	outdated := *rollout.Total - *rollout.Updated
-	return *rollout.Available > outdated
 }

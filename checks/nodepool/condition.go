@@ -1,9 +1,12 @@
 package nodepool
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -22,8 +25,8 @@ const (
 // not because it finished.
 const InPlaceFailed = "InplaceUpgradeFailed"
 
-// conditionsSkippedByPause are the conditions that no operator writes while the pool is paused.
-var conditionsSkippedByPause = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
+// conditionsWrittenLast are the conditions that no operator writes while the pool is paused.
+var conditionsWrittenLast = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.
 type Condition health.Condition
@@ -62,4 +65,37 @@ func (cs Conditions) Blocking() []Condition {
 		c, found := cs.Get(typ)
 		return c, found && health.Condition(c).EndsPass() // its status ends the reconcile
 	})
+}
+
+// Fresh reports whether a condition was written for the present generation of
+// the pool.
+func (p *Pool) Fresh(c Condition) bool {
+	generation, ok := p.Object.Find("metadata", "generation").Int()
+	return !ok || c.ObservedGeneration >= generation
+}
+
+// Current returns the condition of the given type if it is up to date. It must be for the pool's
+// present generation, and no failure or pause may keep the operator from writing it. No other input of
+// the payload may have been edited since, except for UpdatingVersion, which depends on the NodePool
+// alone.
+func (p *Pool) Current(typ string) (Condition, bool) { return p.upToDateCondition(typ) }
+
+func (p *Pool) upToDateCondition(typ string) (Condition, bool) {
+	c, ok := p.Conditions.Get(typ)
+	failedStep := p.stepOfLastFailure()
+
+	switch {
+	case !ok, !p.Fresh(c), !failedStep.ReportsUpdates(): // missing, stale, or no reconcile gets far enough
+		return Condition{}, false
+	case failedStep != reconcile.None && slices.Contains(conditionsWrittenLast, typ): // the failure comes first
+		return Condition{}, false
+	case typ != UpdatingVersion && p.Pass.InputEdited != "":
+		return Condition{}, false
+	}
+	return c, !p.Suspended(typ)
+}
+
+// Suspended reports whether a pause keeps a condition from being written.
+func (p *Pool) Suspended(typ string) bool {
+	return p.Paused() && slices.Contains(conditionsWrittenLast, typ)
 }

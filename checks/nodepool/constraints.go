@@ -1,11 +1,15 @@
 package nodepool
 
-// poolConstraints returns what the objects imply about the hashes and versions that the HyperShift
-// operator computes but does not record, strongest first. A World is one guess at those values, and
-// each constraint rules out some Worlds.
+// poolConstraints returns what a NodePool's objects imply about the values that the HyperShift operator
+// computes but does not record, strongest first. During an upgrade, the objects may show:
 //
-// For example, no object has the current hash: that of the payload which the operator would generate
-// now. But if the spec asks for 4.18.6, and the deployed payload is for 4.18.5, the two hashes differ.
+//	ignition payload                             hash     release
+//	completed: it last reached all nodes         aaaa     4.18.5
+//	deployed: the MachineDeployment has it       aaaa     4.18.5
+//	current: the operator would generate it now  unknown  4.18.6, as the spec requests
+//
+// A World fills in each unknown value with a guess, and a constraint rejects the guesses that cannot be
+// right. Here the current hash cannot be aaaa, because that is a payload of another release.
 func poolConstraints(p *Pool) []constraint {
 	out := []constraint{completedPayloadHasCompletedVersion(), currentPayloadHasRequestedVersion(p)}
 	out = append(out, updatingVersionConstraints(p)...)
@@ -21,8 +25,8 @@ func poolConstraints(p *Pool) []constraint {
 // completed release.
 func completedPayloadHasCompletedVersion() constraint {
 	return constraint{
-		source:     "the MachineDeployment or MachineSet has the payload of the last completed rollout, but another release",
-		determines: []operatorInput{inputDeployedVersion, inputCompletedVersion}, kind: byDesign,
+		observation: "the MachineDeployment or MachineSet has the payload of the last completed rollout, but another release",
+		citedFor:    []operatorInput{inputDeployedVersion, inputCompletedVersion}, kind: operatorInvariant,
 		allows: func(w *World) bool {
 			bothRecorded := w.deployedVersion() != "" && w.completedVersion() != ""
 			if w.deployedIsCompleted() && bothRecorded {
@@ -48,22 +52,23 @@ func currentPayloadHasRequestedVersion(p *Pool) constraint {
 	}
 
 	return constraint{
-		source:     "the newest payload belongs to a different release",
-		determines: []operatorInput{inputCurrentHash, inputRequestedVersion}, kind: byDesign,
+		observation: "the newest payload belongs to a different release",
+		citedFor:    []operatorInput{inputCurrentHash, inputRequestedVersion}, kind: operatorInvariant,
 		allows: func(w *World) bool {
-			switch {
-			case w.isOtherRelease(releaseByHash[w.currentHash()]):
-				return false
-			case w.Generation == GenerationB:
-				// This operator can write a new version to the workload and keep the old payload, so the
-				// recorded versions prove nothing.
-				return true
-			case w.currentIsDeployed() && w.isOtherRelease(w.deployedVersion()):
-				return false
-			}
-			return !w.currentIsCompleted() || !w.isOtherRelease(w.completedVersion())
+			return !w.isOtherRelease(releaseByHash[w.currentHash()]) && !currentHashIsRecordedWithOtherRelease(w)
 		},
 	}
+}
+
+func currentHashIsRecordedWithOtherRelease(w *World) bool {
+	if w.Generation == GenerationB {
+		// This design of the operator can write a new version to the MachineDeployment and keep the old
+		// payload, so the recorded versions prove nothing.
+		return false
+	}
+	onWorkload := w.currentIsDeployed() && w.isOtherRelease(w.deployedVersion())
+	onNodePool := w.currentIsCompleted() && w.isOtherRelease(w.completedVersion())
+	return onWorkload || onNodePool
 }
 
 // isOtherRelease reports whether version is known and differs from the requested one.
@@ -71,14 +76,15 @@ func (w *World) isOtherRelease(version string) bool {
 	return version != "" && version != w.requestedVersion()
 }
 
-// idleWorkloadHasCurrentTarget concludes that a pool on which nothing is updating still requests what
-// its last rollout was started for. The workload records that rollout hash as its target.
+// idleWorkloadHasCurrentTarget infers the rollout hash, which newer operators compute from the release
+// and configuration that the user requests. When they start a rollout, they copy it to the
+// MachineDeployment (Target). If nothing is updating, the user still requests the same, so the two are equal.
 func idleWorkloadHasCurrentTarget() constraint {
 	return constraint{
-		source:     "the deployed and completed hashes are equal, and neither the release nor the rollout baseline has changed",
-		determines: []operatorInput{inputRolloutHash, inputWorkloadTarget}, kind: circumstantial,
+		observation: "the deployed and completed hashes are equal, and neither the release nor the rollout baseline has changed",
+		citedFor:    []operatorInput{inputRolloutHash, inputWorkloadTarget}, kind: heuristic,
 		allows: func(w *World) bool {
-			if w.Baseline == "" || w.Target == "" {
+			if hashesAreRecorded := w.Baseline != "" && w.Target != ""; !hashesAreRecorded {
 				return true
 			}
 

@@ -6,15 +6,18 @@ package nodepool
 //	UpdatingVersion      the requested version is not status.version
 //	UpdatingConfig       the requested configuration is not that of the last completed rollout
 //	ConfigUpdatePending  nothing is updating, but the operator would now generate another payload
+//
+// An ignition payload is current if the operator would generate it now, deployed once the
+// MachineDeployment references it, and completed once all nodes have it.
 
 func updatingVersionConstraints(p *Pool) []constraint {
-	c := constraint{determines: []operatorInput{inputRequestedVersion, inputCompletedVersion}, kind: fromConditions}
+	c := constraint{citedFor: []operatorInput{inputRequestedVersion, inputCompletedVersion}, kind: fromConditions}
 	switch conditionShowsUpdate(p, UpdatingVersion) {
 	case Yes:
-		c.source = "condition UpdatingVersion is True"
+		c.observation = "condition UpdatingVersion is True"
 		c.allows = (*World).versionNotCompleted
 	case No:
-		c.source = "condition UpdatingVersion is False"
+		c.observation = "condition UpdatingVersion is False"
 		c.allows = func(w *World) bool { return !w.versionNotCompleted() }
 	default:
 		return nil
@@ -22,58 +25,66 @@ func updatingVersionConstraints(p *Pool) []constraint {
 	return []constraint{c}
 }
 
-// updatingConfigConstraints interprets UpdatingConfig. Newer operators compare a rollout hash, which
-// covers only what users request, with its baseline from the last completion. Older ones compare a hash
-// that omits the HostedCluster's global configuration, so their payload can change while it stays False.
+// updatingConfigConstraints interprets UpdatingConfig. Newer operators compare a rollout hash, which covers
+// only what users request, with its value at the last completion, the baseline. Older ones have no such hash.
 func updatingConfigConstraints(p *Pool) []constraint {
-	c := constraint{determines: []operatorInput{inputRolloutConfig, inputCurrentHash}, kind: fromConditions}
+	c := constraint{citedFor: []operatorInput{inputRequestedConfigHash, inputCurrentHash}, kind: fromConditions}
 	switch conditionShowsUpdate(p, UpdatingConfig) {
 	case Yes:
-		c.source = "condition UpdatingConfig is True"
-		c.allows = func(w *World) bool {
-			if !w.hasRolloutHash() {
-				return !w.currentIsCompleted()
-			}
-			return w.awaitsFirstBaseline() || w.rolloutConfigChanged()
-		}
+		c.observation = "condition UpdatingConfig is True"
+		c.allows = fitsUpdatingConfig
 	case No:
-		c.source = "condition UpdatingConfig is False"
-		c.allows = func(w *World) bool {
-			return !w.hasRolloutHash() || !w.rolloutConfigChanged()
-		}
+		c.observation = "condition UpdatingConfig is False"
+		c.allows = fitsNotUpdatingConfig
 	default:
 		return nil
 	}
 	return []constraint{c}
 }
 
-// updateNeedsNewPayloadConstraints concludes that if an update runs while the completed payload is
-// deployed, the current payload is a different one. The one exception cannot be detected: a change that
-// became part of the pool's first baseline and was then reverted.
+func fitsUpdatingConfig(w *World) bool {
+	if w.operatorHasRolloutHash() {
+		return w.awaitsFirstBaseline() || w.configChangedSinceCompletion()
+	}
+	return !w.currentIsCompleted()
+}
+
+func fitsNotUpdatingConfig(w *World) bool {
+	if w.operatorHasRolloutHash() {
+		return !w.configChangedSinceCompletion()
+	}
+	// An older operator ignores the HostedCluster's global configuration here. A new proxy changes the
+	// payload while the condition stays False, so nothing is ruled out.
+	return true
+}
+
+// updateNeedsNewPayloadConstraints handles an update that has not reached the MachineDeployment yet: the
+// conditions report it, but the payload of the old nodes is still deployed. The operator must then want
+// another payload. That is wrong only if the update reverts an edit that became part of the pool's first
+// baseline, which no object shows.
 func updateNeedsNewPayloadConstraints(p *Pool) []constraint {
 	if !conditionsShowAnyUpdate(p) {
 		return nil
 	}
 	return []constraint{{
-		source:     "an update was requested while the pool still uses the payload of the last completed rollout",
-		determines: []operatorInput{inputCurrentHash}, kind: fromConditions,
-		allows: func(w *World) bool { return !w.deployedIsCompleted() || w.deployedDiffers() },
+		observation: "an update was requested while the pool still uses the payload of the last completed rollout",
+		citedFor:    []operatorInput{inputCurrentHash}, kind: fromConditions,
+		allows: func(w *World) bool { return !w.deployedIsCompleted() || w.deployedDiffersFromCurrent() },
 	}}
 }
 
-// updatePendingConstraints interprets ConfigUpdatePending. Only operators with a rollout hash write it,
-// and it is True only while nothing updates. Generation B compares the current hash with the completed
-// one. Generation C's code is not public and may use the deployed one, so only conclusions that are valid
-// for both are drawn.
+// updatePendingConstraints interprets ConfigUpdatePending, with which newer operators report a change of
+// their own that they postpone, such as a new HAProxy image. The public code compares the current payload
+// with the completed one. Later builds may compare it with the deployed one, so both readings are allowed.
 func updatePendingConstraints(p *Pool) []constraint {
-	c, ok := p.Current(configUpdatePending)
+	c, ok := p.upToDateCondition(configUpdatePending)
 	if !ok {
 		return nil
 	}
 	if c.True() {
 		return []constraint{{
-			source:     "condition ConfigUpdatePending is True",
-			determines: []operatorInput{inputCurrentHash, inputRequestedVersion, inputRolloutConfig}, kind: fromConditions, allows: fitsUpdatePending,
+			observation: "condition ConfigUpdatePending is True",
+			citedFor:    []operatorInput{inputCurrentHash, inputRequestedVersion, inputRequestedConfigHash}, kind: fromConditions, allows: fitsUpdatePending,
 		}}
 	}
 
@@ -82,23 +93,23 @@ func updatePendingConstraints(p *Pool) []constraint {
 	}
 
 	return []constraint{{
-		source:     "nothing is updating and condition ConfigUpdatePending is False",
-		determines: []operatorInput{inputCurrentHash}, kind: fromConditions, allows: fitsNoUpdatePending,
+		observation: "nothing is updating and condition ConfigUpdatePending is False",
+		citedFor:    []operatorInput{inputCurrentHash}, kind: fromConditions, allows: fitsNoUpdatePending,
 	}}
 }
 
 func fitsUpdatePending(w *World) bool {
-	if !w.hasRolloutHash() {
+	if !w.operatorHasRolloutHash() {
 		return true
 	}
 
-	currentPayloadDiffers := w.deployedDiffers() || !w.currentIsCompleted()
+	currentPayloadDiffers := w.deployedDiffersFromCurrent() || !w.currentIsCompleted()
 	return currentPayloadDiffers && !w.isUpdating()
 }
 
 func fitsNoUpdatePending(w *World) bool {
-	if !w.hasRolloutHash() {
+	if !w.operatorHasRolloutHash() {
 		return true
 	}
-	return !w.completedDiffers() || w.currentIsDeployed()
+	return !w.completedDiffersFromCurrent() || w.currentIsDeployed()
 }

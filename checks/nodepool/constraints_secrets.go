@@ -24,37 +24,41 @@ func secretConstraints(p *Pool) []constraint {
 	if !ok || !p.hasAllTokens() {
 		return partialSecretConstraints(p)
 	}
-	return []constraint{newestTokenBelongsToEffectivePayload(newest, JanitorWorks(p) == Yes)}
+	return []constraint{operatorSelectsNewestToken(newest, JanitorWorks(p) == Yes)}
 }
 
-// newestTokenBelongsToEffectivePayload allows the worlds in which the operator would select the payload
-// of the newest token. The selected payload is called the effective one.
-func newestTokenBelongsToEffectivePayload(newest *Secret, cleansUpSecrets bool) constraint {
+// operatorSelectsNewestToken allows the Worlds in which the operator selects the newest token's payload.
+func operatorSelectsNewestToken(newest *Secret, cleansUpSecrets bool) constraint {
 	return constraint{
-		source:     "token secret " + newest.Name + " is the newest one without an expiry annotation",
-		determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
+		observation: "token secret " + newest.Name + " is the newest one without an expiry annotation",
+		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
 		allows: func(w *World) bool {
-			if !w.hasRolloutHash() || !w.deployedAhead() {
-				return true // it applies only during a rollout, to operators with a rollout hash
-			}
-
-			effective := decideWithoutPath(w).Effective
-			if !cleansUpSecrets && effective == w.deployedHash() {
-				// Nothing expires the token of an abandoned payload, so it may stay the newest forever.
+			if !w.mayKeepOrSupersedeRollout() {
 				return true
 			}
 
-			if effective != newest.Hash {
-				return false
+			switch selected := w.selectedPayload(); selected {
+			case w.deployedHash():
+				// The rollout continues. Without cleanup, the token of an abandoned payload may be newer.
+				return selected == newest.Hash || !cleansUpSecrets
+			case w.currentHash():
+				// The payload that the operator would generate now supersedes the rollout.
+				return selected == newest.Hash
 			}
-			return effective == w.deployedHash() || effective == w.currentHash()
+			return false
 		},
 	}
 }
 
+// mayKeepOrSupersedeRollout reports whether a rollout is unfinished, and the operator has a choice of
+// payloads. An older one, without a rollout hash, always selects the one that it would generate now.
+func (w *World) mayKeepOrSupersedeRollout() bool {
+	return w.operatorHasRolloutHash() && w.deployedNotCompleted()
+}
+
 // newestToken returns the unexpiring token Secret whose payload the operator selected last. It returns
-// false for a tie, and if the workload has since moved on from that payload, which means that an
-// earlier payload was requested again.
+// false for a tie, and after a revert: if the pool went from bbbb to cccc and back, the token of cccc is
+// the newest, but the operator no longer wants it.
 func (p *Pool) newestToken() (*Secret, bool) {
 	var newest *Secret
 	var newestAt time.Time
@@ -75,7 +79,7 @@ func (p *Pool) newestToken() (*Secret, bool) {
 	return newest, unique && !p.workloadMovedOnFrom(newest.Hash, newestAt)
 }
 
-// workloadMovedOnFrom reports whether the workload got the payload after selectedAt, and has another
+// workloadMovedOnFrom reports whether the pool got the payload after selectedAt, and has another
 // one now. An in-place pool shows only which payload its nodes have reached.
 func (p *Pool) workloadMovedOnFrom(hash string, selectedAt time.Time) bool {
 	w := p.Workload
@@ -84,18 +88,18 @@ func (p *Pool) workloadMovedOnFrom(hash string, selectedAt time.Time) bool {
 	}
 
 	hashReachedByNodes, _ := w.Object.Annotation(AnnotationCompleted)
-	if hashReachedByNodes == hash && !p.Hashes.Completed.Is(hash) {
+	if reachedSinceLastCompletion := hashReachedByNodes == hash && !p.Hashes.Completed.Is(hash); reachedSinceLastCompletion {
 		return true
 	}
 
-	return slices.ContainsFunc(p.Revisions, func(r *Workload) bool {
-		return r.Hash == hash && !r.Object.Get("metadata", "creationTimestamp").Time().Before(selectedAt)
+	return slices.ContainsFunc(p.Revisions, func(machineSet *Workload) bool {
+		return machineSet.Hash == hash && !machineSet.Object.Get("metadata", "creationTimestamp").Time().Before(selectedAt)
 	})
 }
 
 // payloadSelectedAt returns when the operator selected a token's payload: when it created the token or,
 // if the payload was requested again, when it recreated the user-data. It cannot detect a return to an
-// abandoned payload whose user-data the janitor had not yet deleted.
+// abandoned payload whose user-data the operator had not yet deleted.
 func (p *Pool) payloadSelectedAt(token *Secret) time.Time {
 	u, ok := p.Secret(UserDataSecret, token.Hash)
 	if ok && u.Created.After(token.Created) {

@@ -4,21 +4,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // currentHashConstraints works out the current hash: that of the ignition payload which the HyperShift
 // operator wanted in its last reconcile. The objects record only the deployed hash (on the
-// MachineDeployment) and the completed one (on the NodePool). But an operator without a separate rollout
-// hash leaves these traces, best first:
+// MachineDeployment) and the completed one (on the NodePool). But an older operator, which rolls out
+// every new payload at once, leaves these traces, best first:
 //
 //  1. ValidGeneratedPayload says that the Secret "token-workers-c3481e6f" is missing.
 //  2. UpdatingConfig names a related hash, and the token Secrets show which payloads are not retired.
 //     If the two disagree, both are possible: the reconcile may have stopped between writing them.
 //  3. The conditions report no update, so the deployed hash is still the current one.
 func currentHashConstraints(p *Pool) []constraint {
-	if _, current := p.Current(UpdatingConfig); !current {
+	if _, upToDate := p.upToDateCondition(UpdatingConfig); !upToDate {
 		return nil
 	}
 	if hash := p.hashOfMissingToken(); hash != "" {
@@ -37,7 +36,7 @@ func currentHashConstraints(p *Pool) []constraint {
 	}
 	if len(fromTokens) > 0 {
 		sources = append(sources, "token secrets without an expiry annotation")
-	} else if len(fromCondition) > 0 && p.Hashes.deployedAhead() {
+	} else if len(fromCondition) > 0 && p.Hashes.deployedNotCompleted() {
 		// Without tokens, the deployed payload of an unfinished rollout remains possible.
 		fromCondition = append(fromCondition, p.Hashes.Deployed.Value)
 	}
@@ -53,7 +52,7 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 	if !p.Hashes.deployedIsCompleted() || !conditionsRuleOutUpdate(p) {
 		return false
 	}
-	if c, ok := p.Current(ValidPayload); ok && !c.True() {
+	if c, ok := p.upToDateCondition(ValidPayload); ok && !c.True() {
 		return false
 	}
 
@@ -70,13 +69,15 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 	return !slices.ContainsFunc(p.Secrets, contradicts)
 }
 
+// currentHashIsOneOf rejects each World, or guess at the operator's hashes, that has another current hash.
+// Newer operators may postpone the current payload, so their traces rule out nothing.
 func currentHashIsOneOf(source string, hashes ...string) []constraint {
 	if len(hashes) == 0 {
 		return nil
 	}
 	return []constraint{{
-		source: source, determines: []operatorInput{inputCurrentHash}, kind: circumstantial,
-		allows: func(w *World) bool { return w.hasRolloutHash() || slices.Contains(hashes, w.currentHash()) },
+		observation: source, citedFor: []operatorInput{inputCurrentHash}, kind: heuristic,
+		allows: func(w *World) bool { return w.operatorHasRolloutHash() || slices.Contains(hashes, w.currentHash()) },
 	}}
 }
 
@@ -84,7 +85,7 @@ func currentHashIsOneOf(source string, hashes ...string) []constraint {
 // missing, or "". The operator looks for the current payload's token before it creates it, and before
 // it checks for a pause.
 func (p *Pool) hashOfMissingToken() string {
-	c, _ := p.Current(ValidPayload)
+	c, _ := p.upToDateCondition(ValidPayload)
 	if !c.False() {
 		return ""
 	}
@@ -105,7 +106,7 @@ func (p *Pool) currentHashesFromTokens() []string {
 	// A paused or blocked operator expires no token. ValidGeneratedPayload shows that the current
 	// payload's token exists, but it can be any of them.
 	if p.isPausedOrBlocked() {
-		if _, found := p.Current(ValidPayload); !found {
+		if _, found := p.upToDateCondition(ValidPayload); !found {
 			return nil
 		}
 		return lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isToken() })
@@ -113,49 +114,15 @@ func (p *Pool) currentHashesFromTokens() []string {
 
 	unexpiring := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.isUnexpiringToken() })
 	// The operator expires the completed token as soon as it wants another payload.
-	if c := p.Hashes.Completed.Value; slices.Contains(unexpiring, c) {
-		return []string{c}
+	if completed := p.Hashes.Completed.Value; slices.Contains(unexpiring, completed) {
+		return []string{completed}
 	}
 
 	// If a reconcile stopped before it wrote the workload, the newest token is not yet the deployed
 	// one.
 	newest, ok := p.newestToken()
-	if d := p.Hashes.Deployed.Value; ok && slices.Contains(unexpiring, d) {
-		return slices.Compact([]string{d, newest.Hash})
+	if deployed := p.Hashes.Deployed.Value; ok && slices.Contains(unexpiring, deployed) {
+		return slices.Compact([]string{deployed, newest.Hash})
 	}
 	return unexpiring
-}
-
-// currentHashFromUpdatingConfig computes the full hash from the hash without version, which UpdatingConfig
-// reveals. Both are FNV hashes of the machine configuration followed by a known suffix. FNV can be run
-// backwards, so one suffix can be swapped for the other. The operator may use another formula, so a
-// result counts only if some object has that hash.
-func (p *Pool) currentHashFromUpdatingConfig() []string {
-	withoutVersion, ok := payload.ParseHash(p.currentHashWithoutVersion())
-	version := p.RequestedVersion()
-	hasInputs := version.Known && p.HostedCluster != nil
-	if !ok || !hasInputs {
-		return nil
-	}
-
-	observedHashes := append(lists.Map(p.Secrets, func(s *Secret) string { return s.Hash }), p.Hashes.Deployed.Value, p.Hashes.Completed.Value)
-	for _, formula := range p.Formulas(version.Value) {
-		machineConfigHash := formula.Suffix.ConfigOfWithoutVersion(withoutVersion)
-		if fullHash := formula.Suffix.Full(machineConfigHash).String(); slices.Contains(observedHashes, fullHash) {
-			return []string{fullHash}
-		}
-	}
-	return nil
-}
-
-// currentHashWithoutVersion returns the hash in the message of UpdatingConfig or, if that condition
-// shows no update, the completed hash without version.
-func (p *Pool) currentHashWithoutVersion() string {
-	switch c, _ := p.Current(UpdatingConfig); {
-	case c.True():
-		return lastWord(c.Message)
-	case c.False() && c.Reason != InPlaceFailed:
-		return p.Hashes.CompletedConfig.Value
-	}
-	return ""
 }

@@ -62,3 +62,6 @@ func decideWithoutPath(w *World) Decision {
 	state := secretState(w, outdated, func(_ Question, yes bool) bool { return yes })
 	return Decision{State: state, Effective: w.effectiveHash(state), Outdated: outdated}
 }
+
+// selectedPayload returns Decision.Effective: the hash of the payload whose Secrets the operator maintains.
+func (w *World) selectedPayload() string { return decideWithoutPath(w).Effective }

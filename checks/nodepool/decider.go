@@ -55,7 +55,7 @@ func askForMissingObjects(p *Pool) *Decider {
 		if _, present := p.Conditions.Get(typ); !present {
 			return &Decider{Fact: "the condition " + typ, How: p.getPoolCommand()}
 		}
-		if _, current := p.Current(typ); !current {
+		if _, current := p.upToDateCondition(typ); !current {
 			return &Decider{Fact: "conditions that are newer than the NodePool's last edit", How: p.getPoolCommand() + " after the operator's next reconcile"}
 		}
 	}
@@ -64,7 +64,7 @@ func askForMissingObjects(p *Pool) *Decider {
 
 // stateDecidingConditionTypes returns the condition types that can still rule out a state.
 func stateDecidingConditionTypes(p *Pool) []string {
-	pending, current := p.Current(configUpdatePending)
+	pending, current := p.upToDateCondition(configUpdatePending)
 	switch {
 	case current && pending.True():
 		return nil // it is True only while the others are False

@@ -1,16 +1,14 @@
 package nodepool
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-)
+import "fmt"
 
 // decisionSteps explains for the report how the operator decides the pool's rollout state. That
 // decision is a tree of yes-or-no questions. Unknown inputs allow several routes through the tree, so
-// the answers of all routes are merged: an answer is Unknown where they disagree.
+// the answers of all routes are merged: an answer is Unknown where they disagree. A step looks like this:
+//
+//	Question  deployedDiffers
+//	Answer    yes
+//	Because   deployed aaaa differs from current bbbb
 func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 	answers := map[Question]Answer{}
 	timesAsked := map[Question]int{}
@@ -24,7 +22,7 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 	out := []Step{}
 	for _, q := range Questions() {
 		answer := answers[q]
-		if answer == "" {
+		if timesAsked[q] == 0 {
 			continue
 		}
 		because := p.explainAnswer(q, answer, possible)
@@ -61,9 +59,9 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 		}
 		return describeComparison("deployed version", versions.Deployed, "requested version", versions.Requested, answer)
 	case AskRolloutInProgress:
-		text := describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, Unknown) + "; " +
-			describeComparison("requested version", versions.Requested, "completed version", versions.Completed, Unknown)
-		if p.Operator.Value == GenerationA {
+		text := compareFacts("deployed", hashes.Deployed, "completed", hashes.Completed) + "; " +
+			compareFacts("requested version", versions.Requested, "completed version", versions.Completed)
+		if p.Operator.Value == GenerationA { // the oldest design, whose state also depends on the machines
 			text += "; machines are being " + updateVerb(p) + ": " + string(p.Rollout.Active)
 		}
 		return text
@@ -75,21 +73,11 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 		return describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, answer)
 	}
 
-	// The remaining question is AskTargetDeployed.
+	// The remaining question is AskTargetDeployed: does the MachineDeployment need no write?
 	if p.Gates.PlatformTemplate == Yes {
 		return "the machine template is about to be switched"
 	}
 	return describeComparison("deployed", hashes.Deployed, "current", hashes.Current, negate(answer))
-}
-
-func negate(answer Answer) Answer {
-	switch answer {
-	case Yes:
-		return No
-	case No:
-		return Yes
-	}
-	return answer
 }
 
 // describeComparison returns text such as "deployed X differs from current Y". If differs is
@@ -102,6 +90,11 @@ func describeComparison(leftName string, left Fact, rightName string, right Fact
 	return fmt.Sprintf("%s %s %s %s %s", leftName, factText(left), verb, rightName, factText(right))
 }
 
+// compareFacts is describeComparison for when only the values can show whether they differ.
+func compareFacts(leftName string, left Fact, rightName string, right Fact) string {
+	return describeComparison(leftName, left, rightName, right, Unknown)
+}
+
 func factText(f Fact) string {
 	switch {
 	case !f.Known:
@@ -112,8 +105,8 @@ func factText(f Fact) string {
 	return f.Value
 }
 
-// recordedRequest returns the rollout hash for which the last rollout was started. The workload's
-// annotation takes precedence over the pool's, except for operator generation B.
+// recordedRequest returns the rollout hash for which the last rollout was started. The operator copies it
+// to the NodePool and, unless it has the earlier design B, to the workload, whose copy it prefers.
 func (p *Pool) recordedRequest() Fact {
 	target := p.Hashes.WorkloadTarget
 	inProgress := p.Hashes.InProgress
@@ -132,74 +125,4 @@ func describeRecordedRequest(p *Pool) string {
 		return "neither " + p.WorkloadName() + " nor the NodePool records a requested rollout"
 	}
 	return "request " + f.Value + " is recorded (" + f.Basis + ")"
-}
-
-// explainOutdated describes the comparisons that make the pool outdated (in need of new Secrets). It
-// prefers those that are true for all possible values of the unknown inputs.
-func (p *Pool) explainOutdated(answer Answer, possible []*possibleWorld) string {
-	if answer == No {
-		return p.notOutdatedText()
-	}
-	certain, uncertain := outdatedCauses(possible)
-	causes, differs := certain, Yes
-	if len(certain) == 0 {
-		causes, differs = uncertain, Unknown
-	}
-	return strings.Join(lists.Map(causes, func(cause string) string { return p.describeCause(cause, differs) }), "; ")
-}
-
-// outdatedCauses returns the names of the causes that apply in all possible worlds (guesses at the
-// operator's unknown inputs), and of those that apply only in some.
-func outdatedCauses(possible []*possibleWorld) (inAllWorlds, inSomeWorlds []string) {
-	counts := map[string]int{}
-	var order []string
-	for _, w := range possible {
-		for _, c := range w.outdatedChecks() {
-			if c.name != "" && !slices.Contains(order, c.name) {
-				order = append(order, c.name)
-			}
-			if c.applies {
-				counts[c.name]++
-			}
-		}
-	}
-
-	for _, name := range order {
-		switch {
-		case counts[name] == len(possible):
-			inAllWorlds = append(inAllWorlds, name)
-		case counts[name] > 0:
-			inSomeWorlds = append(inSomeWorlds, name)
-		}
-	}
-	return inAllWorlds, inSomeWorlds
-}
-
-func (p *Pool) describeCause(name string, differs Answer) string {
-	hashes := p.Hashes
-	versions := p.Versions
-	switch name {
-	case causeHash:
-		return describeComparison("current", hashes.Current, "completed", hashes.Completed, differs)
-	case causeNew:
-		return "no rollout has ever completed"
-	case causeVersion:
-		return describeComparison("requested version", versions.Requested, "completed version", versions.Completed, differs)
-	case causeBaseline:
-		return describeComparison("rollout hash without version", hashes.RolloutWithoutVersion, "baseline", hashes.RolloutBaseline, differs)
-	case causeRequest:
-		return describeComparison("rollout hash", hashes.Rollout, "recorded request", p.recordedRequest(), differs)
-	}
-	return describeComparison("deployed version", versions.Deployed, "requested version", versions.Requested, differs)
-}
-
-func (p *Pool) notOutdatedText() string {
-	if p.Operator.Value == GenerationA {
-		return p.describeCause(causeHash, No)
-	}
-	text := "no new release, configuration or target was requested"
-	if p.Hashes.RolloutBaseline.Absent() {
-		text += "; without a rollout baseline only the release is compared, and configuration changes do not roll"
-	}
-	return text
 }

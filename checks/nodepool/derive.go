@@ -13,7 +13,7 @@ func (e *Evidence) fillInDerivedFacts(n narrowing) {
 	e.Hashes.Deployed = n.derive(inputDeployedHash, e.Hashes.Deployed)
 	e.Hashes.Completed = n.derive(inputCompletedHash, e.Hashes.Completed)
 	e.Hashes.Rollout = n.derive(inputRolloutHash, e.Hashes.Rollout)
-	e.Hashes.RolloutWithoutVersion = n.derive(inputRolloutConfig, e.Hashes.RolloutWithoutVersion)
+	e.Hashes.RolloutWithoutVersion = n.derive(inputRequestedConfigHash, e.Hashes.RolloutWithoutVersion)
 	e.Versions.Requested = n.derive(inputRequestedVersion, e.Versions.Requested)
 	e.Versions.Deployed = n.derive(inputDeployedVersion, e.Versions.Deployed)
 	e.Versions.Completed = n.derive(inputCompletedVersion, e.Versions.Completed)
@@ -37,10 +37,10 @@ func (n narrowing) derive(input operatorInput, observed Fact) Fact {
 func constraintSources(used []constraint, input operatorInput) []string {
 	var relevant, all []string
 	for _, c := range used {
-		if slices.Contains(c.determines, input) {
-			relevant = append(relevant, c.source)
+		if slices.Contains(c.citedFor, input) {
+			relevant = append(relevant, c.observation)
 		}
-		all = append(all, c.source)
+		all = append(all, c.observation)
 	}
 
 	if len(relevant) == 0 {

@@ -2,68 +2,18 @@ package nodepool
 
 import "slices"
 
-// The objects do not show every hash and version that the HyperShift operator compares. This file lists
-// the Worlds: all ways to fill in the unknown ones. The operator only tests for equality, so few values
-// need to be tried. If the deployed hash is aaaa and the completed hash is bbbb, the unknown current
-// hash is aaaa, bbbb, or a placeholder that stands for any other value.
-
-// observedInput is what the objects show about one input.
-type observedInput struct {
-	input operatorInput
-	fact  Fact
-	// mayBeAbsent adds "" to the values that are tried if the fact is unknown.
-	mayBeAbsent bool
-}
-
-// unknownChoice is an unknown input with the values to try for it.
-type unknownChoice struct {
-	input  operatorInput
-	values []string
-}
-
-// assignKnownAndListUnknown takes inputs that the operator compares with each other. It sets the known
-// ones in w, and returns the others. An unknown input may equal a known one, one of extraValues, an
-// earlier unknown one, or none of these.
-func assignKnownAndListUnknown(w *World, extraValues []string, inputs ...observedInput) []unknownChoice {
-	var knownChoices, placeholders []string
-	if slices.ContainsFunc(inputs, func(in observedInput) bool { return !in.fact.Known }) {
-		knownChoices = knownValues(extraValues, inputs)
-	}
-
-	var out []unknownChoice
-	for _, in := range inputs {
-		if in.fact.Known {
-			w.set(in.input, in.fact.Value)
-			continue
-		}
-
-		placeholders = append(placeholders, placeholder(string(in.input)))
-		values := slices.Concat(knownChoices, placeholders)
-		if in.mayBeAbsent {
-			values = append(values, "")
-		}
-		out = append(out, unknownChoice{input: in.input, values: values})
-	}
-	return out
-}
-
-func knownValues(extra []string, inputs []observedInput) []string {
-	constants := slices.Clone(extra)
-	for _, in := range inputs {
-		if in.fact.Set() {
-			constants = append(constants, in.fact.Value)
-		}
-	}
-	slices.Sort(constants)
-	return slices.Compact(constants)
-}
-
-// forEachWorld calls visit for every World that fits the evidence, before constraints are applied. It
-// reuses the World between calls.
+// forEachWorld visits every World: each way to fill in the inputs of the HyperShift operator's rollout
+// decision that the objects do not show. The operator only tests for equality, so few values need to be tried:
+//
+//	deployed hash, on the MachineDeployment  aaaa
+//	completed hash, on the NodePool          bbbb
+//	current hash, which nothing records      aaaa, bbbb, one of secretHashes, or a placeholder for any other
+//
+// The operator's design (Generation) may be unknown too. The World is reused between calls of visit.
 func forEachWorld(e *Evidence, secretCleanupRuns Answer, secretHashes []string, visit func(*World)) {
 	for _, g := range e.Operator.possibleGenerations() {
-		for _, exists := range e.WorkloadExists.possibleValues() {
-			w := World{Generation: g, Workload: exists}
+		for _, workloadExists := range e.WorkloadExists.possibleValues() {
+			w := World{Generation: g, Workload: workloadExists}
 			choices := e.unknownChoices(&w, secretHashes)
 			for _, runs := range secretCleanupRuns.possibleValues() {
 				w.Janitor = runs
@@ -71,16 +21,6 @@ func forEachWorld(e *Evidence, secretCleanupRuns Answer, secretHashes []string, 
 			}
 		}
 	}
-}
-
-func (a Answer) possibleValues() []bool {
-	switch a {
-	case Yes:
-		return []bool{true}
-	case No:
-		return []bool{false}
-	}
-	return []bool{true, false}
 }
 
 // unknownChoices sets the known inputs in w, whose Generation and Workload are already set, and
@@ -106,10 +46,12 @@ func (e *Evidence) unknownChoices(w *World, secretHashes []string) []unknownChoi
 		observedInput{input: inputRequestedVersion, fact: versions.Requested},
 		observedInput{input: inputCompletedVersion, fact: versions.Completed, mayBeAbsent: true},
 		observedInput{input: inputDeployedVersion, fact: deployedVersion})
-	if !w.hasRolloutHash() {
+	if !w.operatorHasRolloutHash() {
 		return append(payloadHashes, releases...)
 	}
 
+	// Newer operators also hash what the user requests. They compare that with its recorded value at the
+	// start of a rollout (target, in progress) and, without the version, at its end (baseline).
 	if w.Generation == GenerationB {
 		target = knownFact("", "this operator records no target")
 	}
@@ -118,9 +60,64 @@ func (e *Evidence) unknownChoices(w *World, secretHashes []string) []unknownChoi
 		observedInput{input: inputWorkloadTarget, fact: target, mayBeAbsent: true},
 		observedInput{input: inputInProgress, fact: hashes.InProgress, mayBeAbsent: true})
 	rolloutConfigs := assignKnownAndListUnknown(w, nil,
-		observedInput{input: inputRolloutConfig, fact: hashes.RolloutWithoutVersion},
+		observedInput{input: inputRequestedConfigHash, fact: hashes.RolloutWithoutVersion},
 		observedInput{input: inputBaseline, fact: hashes.RolloutBaseline, mayBeAbsent: true})
 	return slices.Concat(payloadHashes, releases, rolloutHashes, rolloutConfigs)
+}
+
+// observedInput is what the objects show about one input.
+type observedInput struct {
+	input operatorInput
+	fact  Fact
+	// mayBeAbsent adds "" to the values that are tried if the fact is unknown.
+	mayBeAbsent bool
+}
+
+// unknownChoice is an unknown input with the values to try for it.
+type unknownChoice struct {
+	input  operatorInput
+	values []string
+}
+
+// assignKnownAndListUnknown takes inputs that the operator compares with each other. It sets the known
+// ones in w, and returns the others with the values to try. Two unknown inputs may equal each other, so
+// each also gets the placeholders of those before it:
+//
+//	first input   known    aaaa
+//	second input  unknown  aaaa, ?second
+//	third input   unknown  aaaa, ?second, ?third
+func assignKnownAndListUnknown(w *World, extraValues []string, inputs ...observedInput) []unknownChoice {
+	var knownChoices, placeholders []string
+	if slices.ContainsFunc(inputs, func(in observedInput) bool { return !in.fact.Known }) {
+		knownChoices = knownValues(extraValues, inputs)
+	}
+
+	var out []unknownChoice
+	for _, in := range inputs {
+		if in.fact.Known {
+			w.set(in.input, in.fact.Value)
+			continue
+		}
+
+		placeholders = append(placeholders, placeholder(string(in.input)))
+		values := slices.Concat(knownChoices, placeholders)
+		if in.mayBeAbsent {
+			values = append(values, "")
+		}
+		out = append(out, unknownChoice{input: in.input, values: values})
+	}
+	return out
+}
+
+func knownValues(extra []string, inputs []observedInput) []string {
+	values := slices.Clone(extra)
+	for _, in := range inputs {
+		if in.fact.Set() {
+			values = append(values, in.fact.Value)
+		}
+	}
+	slices.Sort(values)
+	return slices.Compact(values)
 }
 
 // forEachCombination calls visit for every combination of the choices' values.
@@ -133,20 +130,26 @@ func (e *Evidence) forEachCombination(w *World, choices []unknownChoice, visit f
 		return
 	}
 
-	// The operator writes the completed hash and version together.
-	bothUnknown := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
-	onlyOnePresent := (w.completedHash() == "") != (w.completedVersion() == "")
-	if bothUnknown && onlyOnePresent {
+	if e.guessesHalfACompletion(w) {
 		return
 	}
-
-	switch e.CompletedKey { // whether the completed hash's annotation exists, even if empty
-	case Yes:
-		w.CompletedKey = true
-	case No:
-		w.CompletedKey = false
-	default:
-		w.CompletedKey = w.completedHash() != ""
-	}
+	w.CompletedKey = e.completedAnnotationExistsIn(w)
 	visit(w)
+}
+
+// guessesHalfACompletion reports whether w guesses that the NodePool records the hash of its last rollout
+// but not the version, or the reverse. The operator writes the two together.
+func (e *Evidence) guessesHalfACompletion(w *World) bool {
+	bothGuessed := !e.Hashes.Completed.Known && !e.Versions.Completed.Known
+	onlyOnePresent := (w.completedHash() == "") != (w.completedVersion() == "")
+	return bothGuessed && onlyOnePresent
+}
+
+// completedAnnotationExistsIn reports whether the NodePool has the annotation for the completed hash, even
+// an empty one. If the objects do not show that, it follows from the hash that w guesses.
+func (e *Evidence) completedAnnotationExistsIn(w *World) bool {
+	if e.CompletedKey == Yes || e.CompletedKey == No {
+		return e.CompletedKey == Yes
+	}
+	return w.completedHash() != ""
 }

@@ -65,7 +65,7 @@ func bruteForce(e Evidence, constraints []constraint) map[State]bool {
 		{inputRolloutHash, wideDomain(h.Rollout, "r", false)},
 		{inputWorkloadTarget, wideDomain(h.WorkloadTarget, "r", true)},
 		{inputInProgress, wideDomain(h.InProgress, "r", true)},
-		{inputRolloutConfig, wideDomain(h.RolloutWithoutVersion, "w", false)},
+		{inputRequestedConfigHash, wideDomain(h.RolloutWithoutVersion, "w", false)},
 		{inputBaseline, wideDomain(h.RolloutBaseline, "w", true)},
 	}
 	states := map[State]bool{}

@@ -43,8 +43,8 @@ func (h Hashes) deployedIsCompleted() bool {
 	return h.Deployed.Set() && h.Completed.Is(h.Deployed.Value)
 }
 
-// deployedAhead reports whether a payload is deployed that is not known to have completed.
-func (h Hashes) deployedAhead() bool { return h.Deployed.Set() && !h.deployedIsCompleted() }
+// deployedNotCompleted reports whether a payload is deployed that is not known to have completed.
+func (h Hashes) deployedNotCompleted() bool { return h.Deployed.Set() && !h.deployedIsCompleted() }
 
 // Versions are the release versions of a pool: in its spec, on its workload and in its status.
 type Versions struct {
@@ -124,13 +124,13 @@ func (p *Pool) completedVersion() Fact {
 // if the input proves that none exists.
 func (p *Pool) workloadFact(fieldName string, read func(*Workload) string) Fact {
 	switch {
-	case !p.Automated:
+	case !p.managesMachines():
 		return knownFact("", "platform "+p.Platform+" has no MachineDeployment or MachineSet")
 	case p.Workload != nil && read(p.Workload) == "":
 		return knownFact("", fmt.Sprintf("%s has no usable %s", p.WorkloadName(), fieldName))
 	case p.Workload != nil:
 		return knownFact(read(p.Workload), p.WorkloadName()+" "+fieldName)
-	case p.Has.Workload: // the input has all workloads
+	case p.inputHasAllWorkloads():
 		return knownFact("", p.WorkloadName()+" does not exist")
 	}
 	return unknownFact(p.WorkloadName() + " is not in the input")
@@ -148,7 +148,7 @@ func (p *Pool) workloadExists() Answer {
 	switch {
 	case p.Workload != nil:
 		return Yes
-	case !p.Automated || p.Has.Workload:
+	case !p.managesMachines() || p.inputHasAllWorkloads():
 		return No
 	}
 	return Unknown
@@ -162,7 +162,7 @@ func rolloutWithoutVersion(p *Pool, op Operator) Fact {
 		return f
 	}
 
-	c, _ := p.Current(UpdatingConfig)
+	c, _ := p.upToDateCondition(UpdatingConfig)
 	if !c.True() || p.UpgradeType == "InPlace" {
 		return f
 	}

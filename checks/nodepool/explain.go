@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Explain determines the pool's rollout state and health from its linked objects. Package hazards adds
@@ -16,7 +15,7 @@ func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
 // hazards uses it to add the edits that caused a rollout.
 func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
-	if !p.Hashes.Rollout.Known {
+	if !p.Hashes.Rollout.Known { // no object records it, so only --assume can have given it
 		if hash, ok := computeRolloutHash(p); ok {
 			p.Hashes.Rollout = hash
 		}
@@ -58,101 +57,43 @@ func (p *Pool) explainState() {
 	p.usesLastReconcile = p.dependsOnLastReconcile(narrowed)
 
 	p.Candidates = candidateStates(p, narrowed.possible)
-	p.State = p.Candidates[0]
+	p.State = onlyState(p.Candidates)
 	p.EffectiveHash = commonEffectiveHash(narrowed.possible)
 	unknowns := sync.OnceValue(func() []unknownInput { return unknownInputs(p) })
-	if len(p.Candidates) > 1 {
-		p.State = Undetermined
-	}
 	// Before the first Secrets exist, all states mean the same, and no input could tell them apart.
 	if p.State == Undetermined && !p.hasNoSecretsYet {
 		p.Decider = findDecider(p, unknowns, narrowed.possible)
 	}
 
+	// Has a requested change yet to complete? The answer is Unknown if the worlds disagree.
 	for _, w := range narrowed.possible {
 		p.Outdated = p.Outdated.merge(AnswerOf(w.Decision.Outdated))
 	}
 
-	p.Gates = commonGates(p, narrowed.possible) // what the next reconcile writes to the workload
+	p.Gates = predictWorkloadWrites(p, narrowed.possible)
 	p.Verdicts = secretVerdicts(p, narrowed.possible)
 	p.inferRolloutFromConditions()
-	if !p.Brief {
+	if !p.Brief { // show the reader how the state machine arrives at the state
 		p.Routes = distinctRoutes(narrowed.possible)
 		p.Decision = decisionSteps(p, narrowed.possible)
 	}
 	p.NotEvaluated = append(p.NotEvaluated, unknownInputNotes(p, unknowns, narrowed.possible)...)
 }
 
+func onlyState(candidates []State) State {
+	if len(candidates) > 1 {
+		return Undetermined
+	}
+	return candidates[0]
+}
+
 // dependsOnLastReconcile reports whether the explanation uses conditions or Secrets that the operator's
 // last reconcile wrote, and not only constraints that follow from the operator's design.
 func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
-	if _, current := p.Current(UpdatingVersion); !current {
+	if _, current := p.upToDateCondition(UpdatingVersion); !current {
 		return false
 	}
-	return conditionsShowAnyUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != byDesign })
-}
-
-// narrowWorlds enumerates the worlds that fit the evidence and drops those that the pool's constraints
-// rule out.
-func (p *Pool) narrowWorlds(e Evidence) narrowing {
-	secretHashes := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
-	if hash := p.hashOfMissingToken(); hash != "" {
-		secretHashes = append(secretHashes, hash)
-	}
-	janitor := JanitorWorks(p)
-	return narrow(func(visit func(*World)) {
-		forEachWorld(&e, janitor, secretHashes, p.withMachineStates(visit))
-	}, poolConstraints(p))
-}
-
-// withMachineStates wraps visit so that it is called both with and without machines being replaced
-// (Moving), if that is unknown. Only the oldest operator design, generation A, depends on it.
-func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
-	rewrites := p.rewritesWorkload()
-	moving := p.Rollout.Active.possibleValues()
-	return func(w *World) {
-		if w.Generation != GenerationA {
-			visit(w)
-			return
-		}
-		w.None = !p.Automated // the platform has no machines
-		w.Rewrite = rewrites
-		for _, isMoving := range moving {
-			w.Moving = isMoving
-			visit(w)
-		}
-	}
-}
-
-// rewritesWorkload reports whether the next reconcile of generation A writes the workload even if it
-// has the current hash.
-func (p *Pool) rewritesWorkload() bool {
-	w := p.Workload
-	if w == nil {
-		return false
-	}
-
-	hasCustomSecretName := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
-	return hasCustomSecretName || willSwitchTemplate(p) == Yes
-}
-
-// findContradictions describes the observations that exclude each other. The user's assumptions
-// override conditions, so they are reported only if no operator could produce their values.
-func findContradictions(p *Pool, n narrowing) []string {
-	conflicts := n.conflicts
-	if len(p.Params.Assume) > 0 {
-		impossible := lists.Filter(conflicts, func(c constraint) bool { return c.kind == byDesign })
-		conflicts = slices.Concat(p.conflictsWithoutAssumptions(), impossible)
-	}
-	return lists.Distinct(lists.Map(conflicts, func(c constraint) string { return c.source }))
-}
-
-// conflictsWithoutAssumptions repeats the narrowing on a copy of the pool, as if --assume were not given.
-func (p *Pool) conflictsWithoutAssumptions() []constraint {
-	observed := *p
-	observed.Params.Assume = nil
-	observed.Evidence = readEvidence(&observed)
-	return observed.narrowWorlds(observed.Evidence).conflicts
+	return conditionsShowAnyUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != operatorInvariant })
 }
 
 // commonEffectiveHash returns the hash of the payload whose Secrets the operator maintains, if it is

@@ -7,9 +7,10 @@ import "slices"
 // MachineSets or Machines either, so the input does not lack them.
 func (p *Pool) HasNoSecretsYet() bool { return p.hasNoSecretsYet }
 
-// recordIfNoSecretsYet decides HasNoSecretsYet. If so, the absence of the pool's objects is certain.
+// recordIfNoSecretsYet decides HasNoSecretsYet.
 func (p *Pool) recordIfNoSecretsYet() {
-	if len(p.Unread) > 0 || !p.conditionsShowEarlyStop() {
+	hasUnreadableObjects := len(p.Unread) > 0
+	if hasUnreadableObjects || !p.conditionsShowEarlyStop() {
 		return
 	}
 	if p.hasChildren() || p.recordsCompleteReconcile() {
@@ -17,6 +18,8 @@ func (p *Pool) recordIfNoSecretsYet() {
 	}
 
 	p.hasNoSecretsYet = true
+
+	// No such objects exist, so the input has all of them.
 	p.Has.Workload = true
 	p.Has.Revisions = true
 	p.Has.Machines = true
@@ -32,9 +35,10 @@ func (p *Pool) recordIfNoSecretsYet() {
 //  4. writes the Secrets.
 func (p *Pool) conditionsShowEarlyStop() bool {
 	failedStep := p.stepOfLastFailure()
-	if failedValidation := len(p.Conditions.Blocking()) > 0 && !failedStep.ReportsUpdates(); failedValidation {
-		_, gotFurther := p.Conditions.Get(UpdatingConfig)
-		return !gotFurther
+	reachesUpdatingConfig := failedStep.ReportsUpdates()
+	if failedValidation := len(p.Conditions.Blocking()) > 0 && !reachesUpdatingConfig; failedValidation {
+		_, earlierOneGotFurther := p.Conditions.Get(UpdatingConfig)
+		return !earlierOneGotFurther
 	}
 
 	// A reconcile that stops later has already looked for the token Secret.
@@ -62,7 +66,7 @@ func (p *Pool) recordsCompleteReconcile() bool {
 	}
 
 	return slices.ContainsFunc(p.Conditions, func(c Condition) bool {
-		isWrittenAfterSecrets := slices.Contains(conditionsSkippedByPause, c.Type)
+		isWrittenAfterSecrets := slices.Contains(conditionsWrittenLast, c.Type)
 		needsToken := c.Type == ValidPayload || c.Type == ReachedIgnition
 		return isWrittenAfterSecrets || (needsToken && c.True())
 	})

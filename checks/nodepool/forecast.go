@@ -34,10 +34,10 @@ type ForecastPass struct {
 // the operator's unknown inputs), and returns the reconciles on which all agree. It returns nil if the
 // edit is empty or nothing can be predicted.
 func (p *Pool) Forecast(e Edit) *Forecast {
-	if p.Ended() || !p.Automated {
+	if p.isDeletingOrUnsupported() || !p.managesMachines() {
 		return nil
 	}
-	if p.Object.Rendered() || e == (Edit{}) {
+	if p.Object.Rendered() || e == (Edit{}) { // a rendered manifest has no status to start from
 		return nil
 	}
 
@@ -61,61 +61,65 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 //   - It returns to X, but the operator's own content has changed since, so the payload is still new.
 //   - It returns to X, and to the payload that the nodes had.
 func (w World) afterEdit(e Edit) []World {
-	newHash := placeholder("new")
-	userRequested := e.Version != "" || e.Config
-	edited := w
-	if e.Version != "" {
-		edited.set(inputRequestedVersion, e.Version)
-	}
-	if userRequested || e.Management {
-		edited.set(inputCurrentHash, newHash)
-	}
-	if userRequested {
-		edited.set(inputRolloutHash, newHash)
-	}
-	if e.Config {
-		edited.set(inputRolloutConfig, newHash)
-	}
+	edited := w.withNewHashes(e)
 
-	rolloutUnderWay := w.rolloutInProgress() || w.rolloutConfigChanged()
+	rolloutUnderWay := w.rolloutInProgress() || w.configChangedSinceCompletion()
 	asksForCompletedRelease := edited.completedHash() != "" && !edited.versionNotCompleted()
-	if mayRevert := rolloutUnderWay && userRequested && asksForCompletedRelease; !mayRevert {
+	if mayRevert := rolloutUnderWay && e.isUserRequest() && asksForCompletedRelease; !mayRevert {
 		return []World{edited}
 	}
 	reverted := edited
 	if e.Config {
-		reverted.set(inputRolloutConfig, cmp.Or(w.Baseline, w.rolloutConfig()))
+		reverted.set(inputRequestedConfigHash, cmp.Or(w.Baseline, w.requestedConfigHash())) // Baseline is the hash of X
 	}
 	revertedToCompletedPayload := reverted
 	revertedToCompletedPayload.set(inputCurrentHash, w.completedHash())
 	return []World{edited, reverted, revertedToCompletedPayload}
 }
 
+// withNewHashes returns a copy of w in which each hash that covers the edit has a new value.
+func (w World) withNewHashes(e Edit) World {
+	newHash := placeholder("new")
+	if e.Version != "" {
+		w.set(inputRequestedVersion, e.Version)
+	}
+	if e.isUserRequest() || e.Management {
+		w.set(inputCurrentHash, newHash) // covers the whole ignition payload
+	}
+	if e.isUserRequest() {
+		w.set(inputRolloutHash, newHash) // covers the release and the user's configuration
+	}
+	if e.Config {
+		w.set(inputRequestedConfigHash, newHash) // covers only the user's configuration
+	}
+	return w
+}
+
+func (e Edit) isUserRequest() bool { return e.Version != "" || e.Config }
+
 // commonForecast returns the reconciles and actions that all forecasts share. At the first disagreement
 // it ends with an Undetermined pass that names the possible states. It returns nil if they disagree
 // from the start.
 func commonForecast(all []*Forecast) *Forecast {
-	out := &Forecast{From: all[0].From, NextEdit: all[0].NextEdit}
-	for i := range all[0].Passes {
-		common := all[0].Passes[i]
-		var states []State
-		states, common.Does = comparePasses(all, i)
-		if len(states) > 1 || len(common.Does) == 0 {
-			slices.Sort(states)
-			common = ForecastPass{State: Undetermined, Does: []string{"the objects before the change do not show what happens; the possible states of the pool's Secrets are " + JoinStates(states)}}
-			out.NextEdit = ""
+	first := all[0]
+	var agreed []ForecastPass
+	for i, pass := range first.Passes {
+		states, sharedActions := comparePasses(all, i)
+		if len(states) == 1 && len(sharedActions) > 0 {
+			agreed = append(agreed, ForecastPass{State: pass.State, Does: sharedActions})
+			continue
 		}
-
-		out.Passes = append(out.Passes, common)
-		if common.State == Undetermined {
-			break
+		if len(agreed) == 0 {
+			return nil
 		}
+		return &Forecast{From: first.From, Passes: append(agreed, undeterminedPass(states))}
 	}
+	return &Forecast{From: first.From, Passes: agreed, NextEdit: first.NextEdit}
+}
 
-	if out.Passes[0].State == Undetermined {
-		return nil
-	}
-	return out
+func undeterminedPass(states []State) ForecastPass {
+	slices.Sort(states)
+	return ForecastPass{State: Undetermined, Does: []string{"the objects before the change do not show what happens; the possible states of the pool's Secrets are " + JoinStates(states)}}
 }
 
 // comparePasses returns the states that the forecasts have in pass i, and the actions that they all take.

@@ -1,7 +1,6 @@
 package nodepool
 
 import (
-	"fmt"
 	"slices"
 	"time"
 )
@@ -52,7 +51,7 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	sim.world.Rewrite = sim.templatePending // a new template makes the operator write the workload
 	d := Decide(sim.world)
 	out = ForecastPass{State: d.State, Does: sim.createSecrets(d)}
-	retirements := sim.retireOldSecrets(d)
+	retirements := sim.retireOldSecrets(d) // listed last, but depends on the hashes before the write
 	writesPayloadOrVersion := sim.updatesWorkload(d)
 	switch {
 	case writesPayloadOrVersion || sim.templatePending:
@@ -65,8 +64,9 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	}
 
 	out.Does = append(out.Does, retirements...)
+	// An operator that finds no recorded configuration hash takes the present one as already rolled out.
 	if sim.world.awaitsFirstBaseline() {
-		sim.world.Baseline = sim.world.rolloutConfig()
+		sim.world.Baseline = sim.world.requestedConfigHash()
 	}
 	return out, done
 }
@@ -86,10 +86,11 @@ func (sim *simulator) awaitsCompletion() bool {
 	switch {
 	case sim.world.versionNotCompleted():
 		return true
-	case sim.world.deployedHash() != "" && sim.world.deployedAhead():
+	case sim.world.deployedHash() != "" && sim.world.deployedNotCompleted():
 		return true
 	}
-	return sim.world.hasRolloutHash() && sim.world.InProgress != ""
+	hasInProgressAnnotation := sim.world.InProgress != ""
+	return sim.world.operatorHasRolloutHash() && hasInProgressAnnotation
 }
 
 // createSecrets describes the creation of a new payload's Secrets, at most once.
@@ -117,8 +118,7 @@ func (sim *simulator) retireOldSecrets(d Decision) []string {
 
 	when := "two hours after that reconcile"
 	s, ok := sim.pool.Secret(TokenSecret, sim.world.completedHash())
-	hasExpiry := ok && s.Marked
-	if hasExpiry && !s.Expires.IsZero() {
+	if ok && s.hasExpiry() && !s.Expires.IsZero() {
 		when = "at " + s.Expires.UTC().Format(time.RFC3339)
 	}
 
@@ -135,12 +135,7 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 	onlyTemplate := sim.templatePending && !writesPayloadOrVersion
 	cleanupNote := ""
 	if writesPayloadOrVersion {
-		abandoned := sim.world.deployedAhead() && sim.world.deployedHash() != d.Effective
-		secretsGetCleanedUp := abandoned && sim.world.Janitor
-		if secretsGetCleanedUp && isKnownValue(sim.world.deployedHash()) {
-			cleanupNote = "; the operator cleans up the Secrets of the abandoned payload " + sim.world.deployedHash()
-		}
-
+		cleanupNote = sim.abandonedPayloadNote(d)
 		sim.world.deploy(d.Effective)
 	}
 
@@ -158,64 +153,20 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 	return text
 }
 
+// abandonedPayloadNote mentions the cleanup after an unfinished rollout that the edit supersedes, or is "".
+func (sim *simulator) abandonedPayloadNote(d Decision) string {
+	deployed := sim.world.deployedHash()
+	abandoned := sim.world.deployedNotCompleted() && deployed != d.Effective
+	platformCleansUp := sim.world.Janitor
+	if abandoned && platformCleansUp && isKnownValue(deployed) {
+		return "; the operator cleans up the Secrets of the abandoned payload " + deployed
+	}
+	return ""
+}
+
 // recordCompletion records the deployed payload and version as completed, as the operator does once all
 // nodes have them.
 func (sim *simulator) recordCompletion() string {
 	sim.world.completeRollout()
 	return "when " + sim.nodesHaveChangeText() + ", the operator records the rollout as complete"
-}
-
-func (sim *simulator) strategyText() string {
-	switch {
-	case sim.pool.UpgradeType == "InPlace":
-		return ", in place"
-	case sim.pool.Workload != nil && sim.pool.Workload.OnDelete:
-		return " as you delete each Machine (strategy OnDelete)"
-	}
-	return " (upgrade type Replace)"
-}
-
-// desiredNodes returns the size of the pool, or nil if it is unknown.
-func (sim *simulator) desiredNodes() *int {
-	if sim.pool.Workload == nil {
-		return nil
-	}
-	return sim.pool.Workload.Counters.Desired
-}
-
-func (sim *simulator) nodesRollText() string {
-	switch n := sim.desiredNodes(); {
-	case n == nil:
-		return "all nodes roll"
-	case *n == 1:
-		return "1 node rolls"
-	default:
-		return fmt.Sprintf("%d nodes roll", *n)
-	}
-}
-
-func (sim *simulator) nodesHaveChangeText() string {
-	switch n := sim.desiredNodes(); {
-	case n == nil:
-		return "all nodes have the change"
-	case *n == 1:
-		return "the node has the change"
-	default:
-		return fmt.Sprintf("all %d nodes have the change", *n)
-	}
-}
-
-func idleText(s State) string {
-	switch s {
-	case ManagementDrift, CompletedDrift:
-		return "no node rolls: the operator postpones HyperShift's own change of the payload until the next rollout"
-	}
-	return "nothing is left to do"
-}
-
-func (sim *simulator) nextEditAdvice() string {
-	if !sim.nodesRolled {
-		return "at any time"
-	}
-	return "after the NodePool has recorded this rollout as complete; if you roll the pool again before that, the nodes that were just updated roll a second time"
 }

@@ -1,5 +1,7 @@
 package nodepool
 
+import "slices"
+
 // workloadWrites says for which reasons the next reconcile writes the pool's MachineDeployment or
 // MachineSet (its workload), given one guess w at the operator's hashes. Each reason is called a gate:
 //
@@ -7,29 +9,30 @@ package nodepool
 //	Config   the requested configuration is not that of the last completed rollout
 //	Revert   the spec is no longer the one for which the last rollout was started
 //
-// reference is the workload's bootstrap.dataSecretName. Like the operator's propagateVersionAndTemplate,
+// dataSecretName names the workload's bootstrap Secret. Like the operator's propagateVersionAndTemplate,
 // it skips a write that would change nothing: all gates are then No.
-func (w *possibleWorld) workloadWrites(reference, pool string) Gates {
-	if !w.hasRolloutHash() {
-		return w.singleHashWorkloadWrites(reference, pool)
+func (w *possibleWorld) workloadWrites(dataSecretName, pool string) Gates {
+	if !w.operatorHasRolloutHash() {
+		return w.singleHashWorkloadWrites(dataSecretName, pool)
 	}
 
-	hasPayload := w.Workload && reference == SecretName(UserDataSecret, pool, w.Effective)
-	if hasPayload && !w.workloadLacksRequestedVersion() {
+	workloadExists, wantedHash := w.Workload, w.Effective
+	hasWantedSecret := workloadExists && dataSecretName == SecretName(UserDataSecret, pool, wantedHash)
+	if hasWantedSecret && !w.workloadLacksRequestedVersion() {
 		return Gates{Version: No, Config: No, Revert: No}
 	}
 
 	return Gates{
 		Version: AnswerOf(w.workloadLacksRequestedVersion()),
-		Config:  AnswerOf(w.rolloutConfigChanged()),
-		Revert:  AnswerOf(w.requestChanged()),
+		Config:  AnswerOf(w.configChangedSinceCompletion()),
+		Revert:  AnswerOf(w.specChangedSinceRolloutStart()),
 	}
 }
 
 // singleHashWorkloadWrites returns the gates of an older operator, which writes the workload exactly
 // when it does not reference the current payload. The payload's hash includes the version.
-func (w *possibleWorld) singleHashWorkloadWrites(reference, pool string) Gates {
-	writes := reference != SecretName(UserDataSecret, pool, w.currentHash())
+func (w *possibleWorld) singleHashWorkloadWrites(dataSecretName, pool string) Gates {
+	writes := dataSecretName != SecretName(UserDataSecret, pool, w.currentHash())
 	return Gates{Version: AnswerOf(writes && w.workloadLacksRequestedVersion()), Config: AnswerOf(writes), Revert: No}
 }
 
@@ -45,9 +48,9 @@ func (g Gates) merge(o Gates) Gates {
 	}
 }
 
-// commonGates returns the gates on which all possible worlds agree.
-func commonGates(p *Pool, possible []*possibleWorld) Gates {
-	if !p.Automated {
+// predictWorkloadWrites returns the gates on which all guesses agree. The others are Unknown.
+func predictWorkloadWrites(p *Pool, possible []*possibleWorld) Gates {
+	if !p.managesMachines() {
 		return uniformGates(No)
 	}
 	var out Gates
@@ -58,7 +61,8 @@ func commonGates(p *Pool, possible []*possibleWorld) Gates {
 	return out
 }
 
-// bootstrapReference returns the workload's bootstrap.dataSecretName in a world.
+// bootstrapReference returns the workload's bootstrap.dataSecretName. If the input lacks the workload, the
+// name follows from the hash that w guesses for it.
 func bootstrapReference(p *Pool, w *possibleWorld) string {
 	if p.Workload != nil {
 		return p.Workload.Reference
@@ -72,9 +76,10 @@ func bootstrapReference(p *Pool, w *possibleWorld) string {
 // willSwitchTemplate returns whether the machine template is about to be switched. The template's name
 // has a hash that cannot be computed from outside, so the target is read from the condition's message.
 func willSwitchTemplate(p *Pool) Answer {
-	c, ok := p.Current(UpdatingTemplate)
+	c, ok := p.upToDateCondition(UpdatingTemplate)
 	if !ok {
-		if _, current := p.Current(UpdatingConfig); current && !p.isPausedOrBlocked() { // the last reconcile reported no change
+		// A reconcile that saw the present spec and ran to its end would have reported a new template.
+		if _, sawSpec := p.upToDateCondition(UpdatingConfig); sawSpec && !p.isPausedOrBlocked() {
 			return No
 		}
 		return Unknown
@@ -104,4 +109,17 @@ func (p *Pool) Rolls() Answer {
 		return No
 	}
 	return Unknown
+}
+
+// WillWrite returns whether the next reconcile points the workload (the pool's MachineDeployment or
+// MachineSet) to another payload or version.
+func (p *Pool) WillWrite() Answer {
+	writesField := []Answer{p.Gates.Version, p.Gates.Config, p.Gates.Revert}
+	switch {
+	case slices.Contains(writesField, Yes):
+		return Yes
+	case slices.Contains(writesField, Unknown):
+		return Unknown
+	}
+	return No
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -40,7 +39,7 @@ func (p *Pool) healthInput() health.Input {
 		Faults:      slices.Concat(p.operatorFaults(), bootFaults(p), completionFaults(p)),
 		Owed:        p.awaitedOperatorStep(), // a fault only if it takes too long
 	}
-	if p.Automated { // the operator manages machines on this platform
+	if p.managesMachines() {
 		in.Manager = health.MachineSets
 		in.Counts = p.machineCounts()
 	}
@@ -60,106 +59,38 @@ func (p *Pool) healthInput() health.Input {
 	return in
 }
 
-// addMachines adds the MachineSets and Machines to in. It marks as current those that match the
-// template of the workload (the pool's MachineDeployment, or the MachineSet of an InPlace pool).
+// addMachines adds the MachineSets and Machines to in, and records in in.Current which are up to date.
+// Without the MachineDeployment there is no template to compare with, so all count as up to date.
 func (p *Pool) addMachines(in *health.Input) {
-	w := p.Workload
-	sets := p.Revisions
-	if w != nil && p.UpgradeType == "InPlace" {
-		sets = []*Workload{w}
+	workload := p.Workload
+	inPlace := p.UpgradeType == "InPlace"
+	machineSets := p.Revisions
+	if workload != nil && inPlace {
+		machineSets = []*Workload{workload} // such a pool has one MachineSet, and no MachineDeployment
 	}
-	in.Current = map[*model.Object]bool{}
-	index := map[string]int{}
-	for i, set := range sets {
-		index[set.Object.Name] = i
+
+	upToDate := map[*model.Object]bool{}
+	indexByName := map[string]int{}
+	for i, set := range machineSets {
+		indexByName[set.Object.Name] = i
 		in.Sets = append(in.Sets, health.Set{Object: set.Object})
-		if n := set.Counters.Total; n != nil {
-			in.Sets[i].Counted = *n
+		if replicas := set.Counters.Total; replicas != nil {
+			in.Sets[i].Counted = *replicas
 		}
-		in.Current[set.Object] = w == nil || set.hasSameTemplate(w)
+		upToDate[set.Object] = workload == nil || set.hasSameTemplate(workload)
 	}
 
 	for _, m := range p.Machines {
 		in.Machines = append(in.Machines, m.Object)
-		name, _ := ownerName(m.Object, "MachineSet")
-		if i, ok := index[name]; ok {
+		owner, _ := ownerName(m.Object, "MachineSet")
+		if i, ownerInInput := indexByName[owner]; ownerInInput {
 			in.Sets[i].Machines = append(in.Sets[i].Machines, m.Object)
-			in.Current[m.Object] = in.Current[sets[i].Object]
+			upToDate[m.Object] = upToDate[machineSets[i].Object]
 		} else {
-			allAreCurrent := w == nil || p.UpgradeType == "InPlace"
-			in.Current[m.Object] = allAreCurrent || m.Reference == w.Reference
+			upToDate[m.Object] = workload == nil || inPlace || m.Reference == workload.Reference // same bootstrap Secret
 		}
 	}
-}
-
-func (w *Workload) hasSameTemplate(other *Workload) bool {
-	return w.Reference == other.Reference && w.Template == other.Template
-}
-
-// conditionsWithOwnRules returns the condition types that the generic assessment must ignore.
-// Their meaning depends on the state of the payloads, so rules of package hazards report them.
-func (p *Pool) conditionsWithOwnRules() []string {
-	out := append(slices.Clone(conditions.ReconcileStoppingTypes), ReachedIgnition)
-	if p.payloadConditionHasOwnRule() {
-		out = append(out, ValidPayload)
-	}
-	return out
-}
-
-// payloadConditionHasOwnRule is false if bootFaults cannot interpret ValidGeneratedPayload. The generic
-// assessment then reads it like any other condition, so that a failure is not lost.
-func (p *Pool) payloadConditionHasOwnRule() bool {
-	c, _ := p.Conditions.Get(ValidPayload)
-	// An operator that defers a payload still looks for its token Secret, and reports NotFound.
-	mayBeDeferred := c.Reason == "NotFound" && p.Operator.Value != GenerationA
-	_, invalid := p.InvalidPayload()
-	if invalid || mayBeDeferred {
-		return true
-	}
-	return p.Paused() || p.isPayloadCertain()
-}
-
-// isPayloadCertain reports whether it is certain which payload ValidGeneratedPayload is about.
-func (p *Pool) isPayloadCertain() bool { return p.EffectiveHash != "" && p.State != Undetermined }
-
-// isNew reports whether the pool is getting its first machines, which the operator also
-// reports as an update.
-func (p *Pool) isNew() bool { return p.Hashes.Completed.Absent() && conditionsShowAnyUpdate(p) }
-
-// InvalidPayload returns the ValidGeneratedPayload condition if it is current and reports an invalid
-// configuration. The rejected payload has a token Secret, so the operator needs it in every state.
-func (p *Pool) InvalidPayload() (Condition, bool) {
-	c, ok := p.Current(ValidPayload)
-	invalid := !c.True() && c.Reason == "InvalidConfig"
-	return c, ok && invalid
-}
-
-// onlyScales reports whether all machines are up to date and no change is requested. Rolls may still
-// return Yes then, if a machine is unavailable.
-func (p *Pool) onlyScales() bool {
-	changeRequested := p.WillWrite() == Yes || p.Outdated == Yes
-	return p.Rollout.allUpdated() && !changeRequested
-}
-
-// pendingWork tells a rollout from scaling. A MachineDeployment is incomplete during both, so it is a
-// rollout only if the conditions report an update, or machines are replaced.
-func (p *Pool) pendingWork() health.Work {
-	rollout := p.Rollout
-	switch {
-	case !p.Automated:
-		return health.NoWork
-	case p.isNew() && rollout.Complete != Yes: // first machines replace nothing
-		return health.Scaling
-	case conditionsShowAnyUpdate(p), p.Rolls() == Yes && !p.onlyScales():
-		return health.Rollout
-	case rollout.Complete == No:
-		return health.Scaling
-	case bothCounted(rollout.Available, rollout.Desired) && *rollout.Available < *rollout.Desired:
-		return health.Scaling // an in-place pool is complete whatever its counters say
-	case bothCounted(rollout.Total, rollout.Desired) && *rollout.Total != *rollout.Desired:
-		return health.Scaling
-	}
-	return health.NoWork
+	in.Current = upToDate
 }
 
 // waitsByDesign returns the pool's holds: a pause, and outdated machines under the OnDelete strategy.

@@ -22,8 +22,8 @@ const (
 	inputInProgress     operatorInput = "InProgress" // of the running rollout, on the NodePool
 
 	// Rollout hashes without the version.
-	inputRolloutConfig operatorInput = "Rw"       // of the present spec
-	inputBaseline      operatorInput = "Baseline" // of the last completed rollout
+	inputRequestedConfigHash operatorInput = "Rw"       // of the present spec
+	inputBaseline            operatorInput = "Baseline" // of the last completed rollout
 )
 
 func (w *World) get(input operatorInput) string { return *w.field(input) }
@@ -50,7 +50,7 @@ func (w *World) field(input operatorInput) *string {
 		return &w.Target
 	case inputInProgress:
 		return &w.InProgress
-	case inputRolloutConfig:
+	case inputRequestedConfigHash:
 		return &w.Rw
 	case inputBaseline:
 		return &w.Baseline

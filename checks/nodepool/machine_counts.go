@@ -12,29 +12,16 @@ import (
 // MachineSet. Users often pass only the NodePool, so missing counters are taken from its status where
 // possible. A count that stays nil is unknown.
 func (p *Pool) machineCounts() health.Counts {
-	rollout := p.Rollout
-	c := health.Counts{Desired: rollout.Desired, Total: rollout.Total, UpToDate: rollout.Updated, Available: rollout.Available}
-	if p.Workload == nil && p.Has.Workload { // it is known not to exist
-		c.Total = new(0)
-	}
-	if c.Total != nil {
-		c.Total = new(max(*c.Total, len(p.Machines))) // the counter lags behind them
-	}
-	// The operator copies the number of available machines to status.replicas, and omits a zero.
-	if c.Available == nil {
-		nodes := p.Object.Find("status", "replicas")
-		c.Available = nodes.Count()
-		if !nodes.Exists() && len(p.Conditions) > 0 {
-			c.Available = new(0)
-		}
-	}
+	c := health.Counts{Total: p.totalMachines(), UpToDate: p.Rollout.Updated, Available: p.availableMachines()}
+	c.Desired = p.desiredReplicas(c.Available)
 
-	c.Desired = p.desiredReplicas(c)
+	// Without a total, a pool that scales to zero would not show its remaining machines.
 	scalesToZero := c.Desired != nil && *c.Desired == 0
 	if scalesToZero && c.Total == nil {
 		c.Total = new(p.machinesSeen())
 	}
 
+	// A MachineSet does not count the nodes that are updated in place.
 	if total, updated, found := p.inPlaceProgress(); found {
 		c.Total = cmp.Or(c.Total, &total)
 		c.UpToDate = &updated
@@ -42,22 +29,45 @@ func (p *Pool) machineCounts() health.Counts {
 	return c
 }
 
+func (p *Pool) totalMachines() *int {
+	if workloadDoesNotExist := p.Workload == nil && p.inputHasAllWorkloads(); workloadDoesNotExist {
+		return new(len(p.Machines))
+	}
+	if p.Rollout.Total == nil {
+		return nil
+	}
+	return new(max(*p.Rollout.Total, len(p.Machines))) // the counter lags behind the Machines
+}
+
+func (p *Pool) availableMachines() *int {
+	if p.Rollout.Available != nil {
+		return p.Rollout.Available
+	}
+	// The operator copies the number to the NodePool's status.replicas, and omits a zero.
+	replicas := p.Object.Find("status", "replicas")
+	if hasStatus := len(p.Conditions) > 0; hasStatus && !replicas.Exists() {
+		return new(0)
+	}
+	return replicas.Count()
+}
+
 // desiredReplicas returns the size that the pool should have. An autoscaler's choice is recorded only
 // on the workload, so without the workload it is estimated from the existing machines.
-func (p *Pool) desiredReplicas(c health.Counts) *int {
+func (p *Pool) desiredReplicas(available *int) *int {
+	onWorkload := p.Rollout.Desired
 	size := poolspec.SizeOf(p.Object)
-	if !size.HasLimits() {
-		return cmp.Or(size.Replicas.Count(), c.Desired)
+	if autoscaled := size.HasLimits(); !autoscaled {
+		return cmp.Or(size.Replicas.Count(), onWorkload)
+	}
+	if onWorkload != nil {
+		return onWorkload
 	}
 
 	minSize := size.Min.Count()
-	if c.Desired != nil || minSize == nil {
-		return c.Desired
-	}
-	if c.Available == nil {
+	if minSize == nil || available == nil {
 		return nil
 	}
-	return new(max(*minSize, *c.Available, p.machinesSeen()))
+	return new(max(*minSize, *available, p.machinesSeen()))
 }
 
 // machinesSeen returns the number of Machines in the input, or the number in the messages of the pool's

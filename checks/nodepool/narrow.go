@@ -12,12 +12,13 @@ type possibleWorld struct {
 // constraint is a conclusion from the evidence that rules out some worlds. For example, the condition
 // UpdatingVersion=False allows only the worlds in which the requested version is the completed one.
 type constraint struct {
-	// source names the evidence in a sentence, for example "condition
+	// observation names the evidence in a sentence, for example "condition
 	// UpdatingVersion is False".
-	source string
-	// determines lists the inputs for whose derived values the report cites source.
-	determines []operatorInput
-	allows     func(*World) bool
+	observation string
+	// citedFor lists unknown inputs. If only one value remains for such an input, the report shows it with
+	// "follows from: " and the observation.
+	citedFor []operatorInput
+	allows   func(*World) bool
 	// kind determines what happens if the constraint conflicts with other evidence.
 	kind constraintKind
 }
@@ -25,13 +26,13 @@ type constraint struct {
 type constraintKind int
 
 const (
-	// byDesign constraints follow from how the operator works.
-	byDesign constraintKind = iota
+	// operatorInvariant constraints follow from how the operator works.
+	operatorInvariant constraintKind = iota
 	// fromConditions constraints follow from what the pool's conditions say about the last reconcile.
 	fromConditions
-	// circumstantial constraints are weaker conclusions, mostly from Secrets. They are dropped silently
+	// heuristic constraints are weaker conclusions, mostly from Secrets. They are dropped silently
 	// in a conflict.
-	circumstantial
+	heuristic
 )
 
 // narrowing is the result of applying constraints.
@@ -39,7 +40,7 @@ type narrowing struct {
 	possible []*possibleWorld
 	// used are the constraints that excluded something.
 	used []constraint
-	// conflicts are the constraints that contradict the facts or each other, except for circumstantial
+	// conflicts are the constraints that contradict the facts or each other, except for heuristic
 	// ones.
 	conflicts []constraint
 }
@@ -48,19 +49,26 @@ type narrowing struct {
 type worldIterator func(visit func(*World))
 
 // narrow keeps the worlds that satisfy the constraints, which are ordered from strongest to weakest.
-// Objects are not read at the same instant, so they can disagree. A constraint that would leave no
-// world is ignored. If that is a condition which is possible by itself, no condition is trusted.
+// Objects are not read at the same instant, so a constraint may leave no world. It is then dropped.
+//
+// A dropped condition can cast doubt on the other conditions:
+//
+//   - UpdatingVersion is False, but spec and status have different versions. This condition fits no
+//     world even by itself, so it is the wrong one, and the others still count.
+//   - UpdatingConfig and ConfigUpdatePending are both True. Each is possible by itself, so either may be
+//     wrong, and the worlds are narrowed again without any condition.
 func narrow(all worldIterator, constraints []constraint) narrowing {
-	first := applyDroppingConflicts(all, constraints)
-	isFromConditions := func(c constraint) bool { return c.kind == fromConditions }
-	contradictsOthers := func(c constraint) bool { return isFromConditions(c) && satisfiable(all, c) }
-	if !slices.ContainsFunc(first.conflicts, contradictsOthers) {
-		return first
+	withConditions := applyDroppingConflicts(all, constraints)
+	castsDoubt := func(dropped constraint) bool { return dropped.isFromConditions() && satisfiable(all, dropped) }
+	if !slices.ContainsFunc(withConditions.conflicts, castsDoubt) {
+		return withConditions
 	}
-	second := applyDroppingConflicts(all, slices.DeleteFunc(slices.Clone(constraints), isFromConditions))
-	second.conflicts = slices.Concat(first.conflicts, second.conflicts)
-	return second
+	withoutConditions := applyDroppingConflicts(all, slices.DeleteFunc(slices.Clone(constraints), constraint.isFromConditions))
+	withoutConditions.conflicts = slices.Concat(withConditions.conflicts, withoutConditions.conflicts)
+	return withoutConditions
 }
+
+func (c constraint) isFromConditions() bool { return c.kind == fromConditions }
 
 // applyDroppingConflicts filters the worlds, and drops conflicting constraints until at least one world
 // remains.
@@ -79,7 +87,7 @@ func applyDroppingConflicts(all worldIterator, constraints []constraint) narrowi
 			return n
 		}
 
-		if c := constraints[conflict]; c.kind != circumstantial {
+		if c := constraints[conflict]; c.kind != heuristic {
 			n.conflicts = append(n.conflicts, c)
 		}
 		constraints = slices.Concat(constraints[:conflict], constraints[conflict+1:])

@@ -3,13 +3,19 @@ package nodepool
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // nextActions describes in sentences what the HyperShift operator does next with an explained pool,
-// in order. It begins with whatever must end before the operator acts.
+// in order. It begins with whatever must end before the operator acts:
+//
+//	Nothing happens until the pause ends (spec.pausedUntil); then:
+//	The next reconcile creates the Secrets of payload bbbb and points MachineDeployment/workers to them.
+//	Then machines are replaced.
+//
+// A payload is the ignition configuration of the nodes. Here, bbbb is the pool's EffectiveHash. It becomes
+// Hashes.Deployed with that reconcile, and Hashes.Completed once all nodes have it.
 func nextActions(p *Pool) []string {
 	out := []string{}
 	if p.Paused() && !p.Deleting() {
@@ -27,20 +33,20 @@ func nextActions(p *Pool) []string {
 }
 
 func stateActions(p *Pool) []string {
-	if p.hasNoSecretsYet && !p.Ended() {
+	if p.hasNoSecretsYet && !p.isDeletingOrUnsupported() {
 		return []string{"The operator creates the pool's first Secrets, from which its machines boot."}
 	}
 
 	switch p.State {
-	case Undetermined:
+	case Undetermined: // the objects fit several states
 		return undeterminedActions(p)
 	case Deleting:
 		return deletingActions(p)
 	case Unsupported:
 		return []string{"No prediction is possible: rollout-pin does not support the design of this HyperShift operator."}
-	case Steady, Settled:
+	case Steady, Settled: // no change is pending, under a newer or an older operator
 		return steadyActions(p)
-	case ManagementDrift, CompletedDrift:
+	case ManagementDrift, CompletedDrift: // the payload has changed, but no user asked for that
 		return driftActions(p)
 	}
 	return rolloutActions(p)
@@ -110,7 +116,7 @@ func steadyActions(p *Pool) []string {
 		}
 	}
 
-	if p.WorkloadExists == No && p.Automated {
+	if p.WorkloadExists == No && p.managesMachines() {
 		return []string{"The next reconcile recreates " + p.WorkloadName() + " with payload " + hashText(p.EffectiveHash) + "."}
 	}
 	if p.hasWorkLeft() {
@@ -137,7 +143,7 @@ func driftActions(p *Pool) []string {
 	}
 
 	out := []string{"No node is replaced, because only HyperShift itself changed the payload. New machines still get payload " + hashText(p.EffectiveHash) + "."}
-	if p.WorkloadExists == No && p.Automated {
+	if p.WorkloadExists == No && p.managesMachines() {
 		out = append(out, "The next reconcile recreates "+p.WorkloadName()+" with that payload.")
 	}
 	return append(out, "The postponed change rolls out with the next change to the pool's configuration or release.")
@@ -145,7 +151,7 @@ func driftActions(p *Pool) []string {
 
 // rolloutActions describes the next steps for the states in which a change was requested.
 func rolloutActions(p *Pool) []string {
-	if !p.Automated {
+	if !p.managesMachines() {
 		return []string{"HyperShift manages no machines on this platform, so the next reconcile records the new version and hashes at once."}
 	}
 
@@ -165,19 +171,6 @@ func rolloutActions(p *Pool) []string {
 		out = append(out, "The rollout keeps its payload; a newer change that HyperShift itself made waits for the next rollout.")
 	}
 	return append(out, "On completion, the version and hashes are recorded on the NodePool.")
-}
-
-// WillWrite returns whether the next reconcile points the workload (the pool's MachineDeployment or
-// MachineSet) to another payload or version.
-func (p *Pool) WillWrite() Answer {
-	writesField := []Answer{p.Gates.Version, p.Gates.Config, p.Gates.Revert}
-	switch {
-	case slices.Contains(writesField, Yes):
-		return Yes
-	case slices.Contains(writesField, Unknown):
-		return Unknown
-	}
-	return No
 }
 
 func workloadUpdateActions(p *Pool) []string {

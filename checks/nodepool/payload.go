@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -47,7 +46,9 @@ func examinePayloads(p *Pool) Payload {
 	return out
 }
 
-// oldAndNewPayload returns the hashes of the payload that nodes run, and of the one that they will get.
+// oldAndNewPayload returns the hashes of the payload that nodes run, and of the one that they will get. The
+// new one is EffectiveHash. The old one is on the MachineDeployment (Deployed) until the rollout starts, and
+// after that only in the NodePool's record of its last rollout (Completed).
 func (p *Pool) oldAndNewPayload() (from, to string) {
 	if rolloutStarted := p.Hashes.Deployed.Value == p.EffectiveHash; rolloutStarted {
 		return p.Hashes.Completed.Value, p.EffectiveHash
@@ -128,65 +129,6 @@ func (e *Examined) verify(hashInName, configHash payload.Hash, variants []payloa
 		e.Verified = Yes
 		e.Why = "the payload in " + e.Secret.Name + " matches the hash in its name with " + variant.Notes()
 	}
-}
-
-// suffixInputs collects the values that the operator hashes after the machine configuration, such as
-// the release and the pull secret's name. runc is whether the payload selects that container runtime.
-// If a value is not available, missing says why.
-func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, missing string) {
-	if p.HostedCluster == nil {
-		return in, "the hash includes names from HostedCluster " + p.ClusterName + ", which is not in the input"
-	}
-	if ContentCounts(p.Object) { // its hashes also cover the contents of trust bundles
-		return in, "the NodePool's hash version is not v1, and its formula is unknown"
-	}
-
-	versions := p.payloadVersions(s)
-	if len(versions) == 0 {
-		return in, "the release of the payload is unknown"
-	}
-
-	return payload.Inputs{
-		Cluster: payload.NewCluster(p.HostedCluster), Version: versions[0], OtherVersions: versions[1:],
-		Stream: p.Object.Get("spec", "osImageStream", "name").Text(), Runc: runc,
-		OtherPullSecrets: p.otherPullSecrets(), OtherTrustBundles: p.otherTrustBundles(),
-	}, ""
-}
-
-// payloadVersions returns the releases for which a payload may have been generated, the most likely
-// first.
-func (p *Pool) payloadVersions(s *Secret) []string {
-	versionInSecret := ""
-	if s != nil {
-		if text, ok := payload.Text(s.Object, "release-version"); ok && versionPattern.MatchString(text) {
-			versionInSecret = text
-		}
-	}
-
-	v := p.Versions
-	list := []string{versionInSecret, v.Requested.Value, v.Deployed.Value, v.Completed.Value}
-	if s != nil && s.Hash == p.Hashes.Deployed.Value {
-		list = []string{versionInSecret, v.Deployed.Value, v.Requested.Value, v.Completed.Value}
-	}
-	return distinctNonEmpty(list...)
-}
-
-// maxNames bounds the names that are tried for pull secret and trust bundle.
-const maxNames = 16
-
-// otherPullSecrets returns the names that the cluster's pull secret may have had earlier.
-func (p *Pool) otherPullSecrets() []string {
-	return p.otherNames(SecretKind, payload.Cluster.PullSecret, func(o *model.Object) bool { return o.Get("type").Text() == "kubernetes.io/dockerconfigjson" })
-}
-
-func (p *Pool) otherTrustBundles() []string {
-	return p.otherNames(ConfigMapKind, payload.Cluster.TrustBundle, func(o *model.Object) bool { return o.Get("data", "ca-bundle.crt").Present() })
-}
-
-func (p *Pool) otherNames(gk model.GroupKind, currentName func(payload.Cluster) string, isCandidate func(*model.Object) bool) []string {
-	current := currentName(payload.NewCluster(p.HostedCluster))
-	out := lists.FilterMap(p.Snapshot.List(gk, p.Namespace), func(o *model.Object) (string, bool) { return o.Name, o.Name != current && isCandidate(o) })
-	return out[:min(len(out), maxNames)]
 }
 
 // InUse reports whether a Secret belongs to the payload that the workload references or that the

@@ -17,7 +17,7 @@ import (
 // the old nodes' payload (completed) and the MachineDeployment's (deployed), only the release changes.
 // Operator builds differ in the suffix: each payload.Variant is one known formula for it, the latest first.
 func hashNotes(p *Pool) []string {
-	if p.HostedCluster == nil || p.Ended() {
+	if p.HostedCluster == nil || p.isDeletingOrUnsupported() {
 		return nil
 	}
 
@@ -43,7 +43,7 @@ func hashNotes(p *Pool) []string {
 // Formulas returns the possible hash suffixes for a release and the HostedCluster's current
 // configuration. It returns nil if the pool's hash scheme is not known.
 func (p *Pool) Formulas(version string) []payload.Variant {
-	if ContentCounts(p.Object) { // its hashes also cover the contents of trust bundles
+	if p.hashesTrustBundleContents() {
 		return nil
 	}
 

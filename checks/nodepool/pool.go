@@ -1,7 +1,6 @@
 package nodepool
 
 import (
-	"slices"
 	"sync"
 	"time"
 
@@ -92,6 +91,13 @@ type Completeness struct {
 // inputHasAllSecrets reports whether a Secret that the input lacks is known not to exist.
 func (p *Pool) inputHasAllSecrets() bool { return p.Has.Secrets }
 
+// inputHasAllWorkloads reports the same for the pool's MachineDeployment or MachineSet.
+func (p *Pool) inputHasAllWorkloads() bool { return p.Has.Workload }
+
+func (p *Pool) managesMachines() bool { return p.Automated }
+
+func (p *Pool) hashesTrustBundleContents() bool { return ContentCounts(p.Object) }
+
 // ID returns "namespace/name", the value of AnnotationNodePool on the pool's objects.
 func (p *Pool) ID() string { return p.Namespace + "/" + p.Name }
 
@@ -149,37 +155,6 @@ func (p *Pool) pause() poolspec.Pause {
 	return specified
 }
 
-// Fresh reports whether a condition was written for the present generation of
-// the pool.
-func (p *Pool) Fresh(c Condition) bool {
-	generation, ok := p.Object.Find("metadata", "generation").Int()
-	return !ok || c.ObservedGeneration >= generation
-}
-
-// Current returns the condition of the given type if it is up to date. It must be for the pool's
-// present generation, and no failure or pause may keep the operator from writing it. No other input of
-// the payload may have been edited since, except for UpdatingVersion, which depends on the NodePool
-// alone.
-func (p *Pool) Current(typ string) (Condition, bool) {
-	c, ok := p.Conditions.Get(typ)
-	failedStep := p.stepOfLastFailure()
-
-	switch {
-	case !ok, !p.Fresh(c), !failedStep.ReportsUpdates(): // missing, stale, or no reconcile gets far enough
-		return Condition{}, false
-	case failedStep != reconcile.None && slices.Contains(conditionsSkippedByPause, typ):
-		return Condition{}, false
-	case typ != UpdatingVersion && p.Pass.InputEdited != "":
-		return Condition{}, false
-	}
-	return c, !p.Suspended(typ)
-}
-
-// Suspended reports whether a pause keeps a condition from being written.
-func (p *Pool) Suspended(typ string) bool {
-	return p.Paused() && slices.Contains(conditionsSkippedByPause, typ)
-}
-
 // ReleaseImage is spec.release.image.
 func (p *Pool) ReleaseImage() string { return p.Object.Find("spec", "release", "image").Text() }
 
@@ -196,4 +171,6 @@ func (p *Pool) workloadKind() model.GroupKind {
 
 // Ended reports whether the pool has no rollout state, because it is being deleted or its operator is
 // unsupported.
-func (p *Pool) Ended() bool { return p.Deleting() || p.State == Unsupported }
+func (p *Pool) Ended() bool { return p.isDeletingOrUnsupported() }
+
+func (p *Pool) isDeletingOrUnsupported() bool { return p.Deleting() || p.State == Unsupported }

@@ -4,26 +4,19 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// tokenPayload is a readable ignition payload with the name of the token Secret that holds it.
-type tokenPayload struct {
-	secretName string
-	content    *payload.Payload
-}
-
 // computeRolloutHash computes the rollout hash of the NodePool's present spec, which no object records.
-// That hash covers the payload without the API server proxy, which the operator adds by itself.
+// Newer operators roll nodes when it changes. It covers the nodes' ignition payload, except for the API
+// server proxy, which the operator adds by itself.
 //
 // Builds of the HyperShift operator differ in their formula, so it is found from a known pair:
 //
 //	payload of the last completed rollout  -- which formula? -->  the hash recorded then (the baseline)
 //	payload of the present spec            -- that formula   -->  the result
 func computeRolloutHash(p *Pool) (Fact, bool) {
-	hashesTrustBundles := ContentCounts(p.Object) // no formula is known for such a pool
-	if !p.Versions.Requested.Set() || p.HostedCluster == nil || hashesTrustBundles {
+	formulaUnknown := p.hashesTrustBundleContents()
+	if !p.Versions.Requested.Set() || p.HostedCluster == nil || formulaUnknown {
 		return Fact{}, false
 	}
 	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
@@ -53,6 +46,12 @@ func computeRolloutHash(p *Pool) (Fact, bool) {
 	return knownFact(hash.String(), basis), true
 }
 
+// tokenPayload is a readable ignition payload with the name of the token Secret that holds it.
+type tokenPayload struct {
+	secretName string
+	content    *payload.Payload
+}
+
 func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 	s, ok := p.Secret(TokenSecret, hash)
 	if !ok {
@@ -65,9 +64,9 @@ func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 // findRequestedPayload returns a payload that has the currently requested configuration. That is the
 // completed payload while UpdatingConfig is False, or else one whose hash ends the condition's message.
 func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.RolloutInputs, completed tokenPayload) (tokenPayload, bool) {
-	updating, ok := p.Current(UpdatingConfig)
+	updating, ok := p.upToDateCondition(UpdatingConfig)
 	switch {
-	case !ok, updating.False() && updating.Reason == InPlaceFailed:
+	case !ok, updating.False() && updating.Reason == InPlaceFailed: // False then means failed, not finished
 		return tokenPayload{}, false
 	case updating.False():
 		return completed, true
@@ -87,28 +86,4 @@ func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.Rol
 func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
 	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
 	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)
-}
-
-// AppendedEndpoint detects an operator upgrade that added the API endpoint to the hash formula, without
-// any change of configuration. It returns the endpoint that, when appended to the hashed text, turns
-// the rollout hash of the last completion (the baseline) into the current one.
-func (p *Pool) AppendedEndpoint() (string, bool) {
-	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
-	wanted, hasWanted := payload.ParseHash(p.Hashes.RolloutWithoutVersion.Value)
-	hasBoth := hasBaseline && hasWanted
-	if !hasBoth || baseline == wanted {
-		return "", false
-	}
-
-	var cluster model.Value // without a HostedCluster, the defaults
-	if p.HostedCluster != nil {
-		cluster = p.HostedCluster.Value
-	}
-
-	for _, endpoint := range hosted.HashedEndpoints(hosted.EndpointOf(cluster)) {
-		if baseline.Append(endpoint) == wanted {
-			return endpoint, true
-		}
-	}
-	return "", false
 }

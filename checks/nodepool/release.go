@@ -22,7 +22,7 @@ func requestedVersion(p *Pool) Fact {
 }
 
 func versionFromCondition(p *Pool) (Fact, bool) {
-	c, ok := p.Current(UpdatingVersion)
+	c, ok := p.upToDateCondition(UpdatingVersion)
 	if !ok || !c.True() {
 		return Fact{}, false
 	}
@@ -99,7 +99,7 @@ func (p *Pool) RequestedVersion() Fact {
 		return f
 	}
 
-	c, current := p.Current(UpdatingVersion)
+	c, current := p.upToDateCondition(UpdatingVersion)
 	if !current || c.Reason == InPlaceFailed {
 		return f
 	}

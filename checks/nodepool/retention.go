@@ -1,12 +1,5 @@
 package nodepool
 
-import (
-	"slices"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/references"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
-
 // outcomeWithoutJanitor predicts what happens to a Secret on a platform where the operator's secret
 // cleanup (janitor) does not run. w has one possible set of payload hashes: current (which the operator
 // would generate now), deployed (on the workload) and completed (on all nodes).
@@ -58,58 +51,5 @@ func isKeptByJanitor(s secretRef, w *possibleWorld) bool {
 	}
 
 	recorded := s.hasHash(w.completedHash()) || s.hasHash(w.deployedHash())
-	return recorded && w.hasRolloutHash()
-}
-
-// secretUse is what the input shows about the machines that use a Secret.
-type secretUse struct {
-	// needed says whether a machine needs the Secret, now or when it is created.
-	needed Answer
-	// referrers reference the Secret's payload, whether or not they still need the Secret.
-	referrers []*model.Object
-}
-
-// useOf searches the input for the users of a Secret. The result is the same in all possible worlds, so
-// it is cached.
-func (sp secretPredictor) useOf(s secretRef) secretUse {
-	if use, cached := sp.useByName[s.name]; cached {
-		return use
-	}
-
-	// A machine names the user data, which holds the token.
-	search := references.Find(sp.pool.Snapshot, sp.pool.ControlPlaneNamespace, s.name, SecretName(UserDataSecret, sp.pool.Name, s.hash))
-	needsSecret := func(referrer *model.Object) bool { return sp.referrerNeeds(referrer, s.role) }
-
-	use := secretUse{needed: No, referrers: search.Referrers}
-	switch {
-	case slices.ContainsFunc(search.Referrers, needsSecret):
-		use.needed = Yes
-	case search.HasDuplicateKeys, !sp.pool.showsAllMachines():
-		use.needed = Unknown
-	}
-	sp.useByName[s.name] = use
-	return use
-}
-
-// referrerNeeds reports whether an object that references a payload needs the Secret with the given
-// role. A Machine needs the token only until it has joined, and an empty MachineSet needs neither.
-func (sp secretPredictor) referrerNeeds(referrer *model.Object, role SecretRole) bool {
-	if referrer.GroupKind() == machineKind {
-		return role == UserDataSecret || newMachine(referrer).Node == ""
-	}
-	return newWorkload(referrer, sp.pool.Object).hasReplicas()
-}
-
-// showsAllMachines reports whether the input has every Machine of the pool, and every MachineSet that
-// may create one. Once the workload has completed its rollout, older MachineSets have no replicas.
-func (p *Pool) showsAllMachines() bool {
-	hasMachines := p.Has.Machines || p.hasAllMachines()
-	hasActiveSets := p.Has.Revisions || p.Rollout.Complete == Yes
-	return hasMachines && hasActiveSets
-}
-
-// hasReplicas reports whether a MachineSet has or wants replicas.
-func (w *Workload) hasReplicas() bool {
-	positive := func(n *int) bool { return n != nil && *n > 0 }
-	return positive(w.Counters.Desired) || positive(w.Counters.Total)
+	return recorded && w.operatorHasRolloutHash()
 }

@@ -2,7 +2,6 @@ package nodepool
 
 import (
 	"cmp"
-	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
@@ -10,9 +9,8 @@ import (
 // readRollout returns the progress of the pool's workload (its MachineDeployment, or the MachineSet of
 // an InPlace pool).
 func readRollout(p *Pool) Rollout {
-	r := Rollout{Active: Unknown, Complete: Unknown}
 	if p.Workload == nil {
-		return rolloutWithoutWorkload(p, r)
+		return rolloutWithoutWorkload(p)
 	}
 
 	c := p.Workload.Counters
@@ -21,10 +19,7 @@ func readRollout(p *Pool) Rollout {
 		c.NativeUpdated = c.Updated
 	}
 
-	r.Desired = c.Desired
-	r.Total = c.Total
-	r.Updated = c.Updated
-	r.Available = c.Available
+	r := Rollout{Desired: c.Desired, Total: c.Total, Updated: c.Updated, Available: c.Available}
 	// The native counters are those in status.v1beta2 of a v1beta1 object.
 	if c.HasNative && c.NativeUpdated != nil {
 		r.Updated = c.NativeUpdated
@@ -65,20 +60,14 @@ func (p *Pool) countUpdatedByTemplate() *int {
 	return cmp.Or(status.Get("deprecated", "v1beta1", "updatedReplicas").Count(), status.Get("updatedReplicas").Count())
 }
 
-func rolloutWithoutWorkload(p *Pool, r Rollout) Rollout {
+func rolloutWithoutWorkload(p *Pool) Rollout {
 	switch {
-	case !p.Automated:
-		r.Active = No
-		r.Complete = Yes
-		r.Because = "platform " + p.Platform + " has no machines to replace"
-	case p.Has.Workload: // the input has all workloads, so this one does not exist
-		r.Active = No
-		r.Complete = No
-		r.Because = p.WorkloadName() + " does not exist"
-	default:
-		r.Because = p.WorkloadName() + " is not in the input"
+	case !p.managesMachines():
+		return Rollout{Active: No, Complete: Yes, Because: "platform " + p.Platform + " has no machines to replace"}
+	case p.inputHasAllWorkloads():
+		return Rollout{Active: No, Complete: No, Because: p.WorkloadName() + " does not exist"}
 	}
-	return r
+	return Rollout{Active: Unknown, Complete: Unknown, Because: p.WorkloadName() + " is not in the input"}
 }
 
 // isRolloutActive returns whether machines are being replaced or updated. A workload that only scales
@@ -91,6 +80,8 @@ func isRolloutActive(p *Pool, r Rollout) Answer {
 		return Unknown
 	}
 
+	// While the ignition payload changes, the NodePool records another hash than the workload, or has an
+	// in-progress annotation. Otherwise only outdated machines show a rollout, as for a new machine template.
 	hashes := p.Hashes
 	deployedPayloadHasCompleted := hashes.deployedIsCompleted() && hashes.InProgress.Absent()
 	if p.UpgradeType == "InPlace" || !deployedPayloadHasCompleted {
@@ -117,66 +108,12 @@ func (p *Pool) inferRolloutFromConditions() {
 	if !p.Hashes.Completed.Set() {
 		return // a new pool's first machines are not a rollout
 	}
-	if c, _ := p.Current(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {
+	if c, _ := p.upToDateCondition(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {
 		p.Rollout.Active = Yes
 	}
 
 	// Without conditions, a deployed payload that has not completed shows the update.
-	if p.Hashes.deployedAhead() && len(p.Conditions) == 0 {
+	if p.Hashes.deployedNotCompleted() && len(p.Conditions) == 0 {
 		p.Rollout.Active = Yes
 	}
-}
-
-// replaceComplete is the operator's completion test for a MachineDeployment: its status is current, and
-// every replica counter equals spec.replicas. That includes the native counters (status.v1beta2) of a
-// v1beta1 object. It also returns the reason.
-func replaceComplete(c Counters) (Answer, string) {
-	if c.Observed < c.Generation {
-		return No, fmt.Sprintf("its status is for generation %d, but its spec is at %d", c.Observed, c.Generation)
-	}
-	counters := []counter{{"replicas", c.Total}, {"updated", c.Updated}, {"available", c.Available}}
-	if c.HasNative {
-		counters = append(counters, counter{"up-to-date (native)", c.NativeUpdated}, counter{"available (native)", c.NativeAvailable})
-	}
-	return compareCounters(c.Desired, counters)
-}
-
-type counter struct {
-	name  string
-	value *int
-}
-
-func compareCounters(desired *int, counters []counter) (Answer, string) {
-	if desired == nil {
-		return Unknown, "spec.replicas is not set"
-	}
-
-	missing := ""
-	for _, c := range counters {
-		switch {
-		case c.value == nil && missing == "":
-			missing = c.name
-		case c.value != nil && *c.value != *desired:
-			return No, fmt.Sprintf("%d desired, %s %d", *desired, c.name, *c.value)
-		}
-	}
-
-	if missing != "" {
-		return Unknown, "the " + missing + " counter is not reported"
-	}
-	return Yes, fmt.Sprintf("all counters equal the desired %d", *desired)
-}
-
-// inPlaceComplete compares the target and the reached hash of an in-place MachineSet. If both are
-// absent, it is complete.
-func inPlaceComplete(w *Workload) (Answer, string) {
-	target, _ := w.Object.Annotation(AnnotationInPlaceTarget)
-	current, _ := w.Object.Annotation(AnnotationCompleted)
-	switch {
-	case target == "" && current == "":
-		return Yes, "no in-place upgrade is recorded on the MachineSet"
-	case target == current:
-		return Yes, "all nodes have reached " + target
-	}
-	return No, fmt.Sprintf("nodes are at %s, target is %s", cmp.Or(current, "(none)"), cmp.Or(target, "(none)"))
 }

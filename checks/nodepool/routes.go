@@ -45,32 +45,3 @@ func routeKey(w *possibleWorld, questions []Question) uint32 {
 	secretState(&w.World, w.Decision.Outdated, record)
 	return key
 }
-
-// statesByLikelihood returns all states, the most likely first. A pool whose deployed payload has
-// completed is usually idle; any other is usually rolling.
-func statesByLikelihood(p *Pool) []State {
-	hashes := p.Hashes
-	rolling := hashes.Completed.Known && hashes.deployedAhead()
-	if !hashes.Deployed.Known {
-		rolling = conditionsShowAnyUpdate(p)
-	}
-
-	if rolling {
-		return []State{
-			NewRollout, Rolling, ContinuedRollout, SupersededRollout, WillRoll, ManagementDrift, AdoptedRollout,
-			CompletedDrift, Steady, Settled,
-		}
-	}
-
-	return []State{
-		Steady, Settled, ManagementDrift, NewRollout, WillRoll, Rolling, CompletedDrift, ContinuedRollout,
-		SupersededRollout, AdoptedRollout,
-	}
-}
-
-// candidateStates lists the states of all worlds, most likely first.
-func candidateStates(p *Pool, possible []*possibleWorld) []State {
-	return lists.Filter(statesByLikelihood(p), func(s State) bool {
-		return slices.ContainsFunc(possible, func(w *possibleWorld) bool { return w.State == s })
-	})
-}

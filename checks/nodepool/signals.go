@@ -1,7 +1,16 @@
 package nodepool
 
-// This file names the comparisons by which the HyperShift operator decides what to roll out, using the
-// operator's own names where it has any. A World holds the compared values, and "" means absent.
+// This file names the comparisons by which the HyperShift operator decides what to roll out. A World holds
+// the compared values, and "" means absent. Each value moves from left to right during a rollout:
+//
+//	                           wanted now           rollout started  rollout finished
+//	whole ignition payload     currentHash          deployedHash     completedHash
+//	release                    requestedVersion     deployedVersion  completedVersion
+//	release and user's config  rolloutHash          recordedRequest
+//	user's config alone        requestedConfigHash                   Baseline
+//
+// The oldest design of the operator, generation A, has only the first two rows. B and C use the others
+// to tell a user's edit from a change of their own, such as a new HAProxy image.
 
 // currentHash is the operator's Hash(): the hash of the ignition payload that it would generate now.
 func (w *World) currentHash() string { return w.H }
@@ -20,19 +29,19 @@ func (w *World) completedVersion() string { return w.S }
 // rolloutHash is the operator's RolloutHash(): the hash of the release and configuration that users request.
 func (w *World) rolloutHash() string { return w.R }
 
-// rolloutConfig is the operator's RolloutHashWithoutVersion().
-func (w *World) rolloutConfig() string { return w.Rw }
+// requestedConfigHash is the operator's RolloutHashWithoutVersion().
+func (w *World) requestedConfigHash() string { return w.Rw }
 
-// hasRolloutHash reports whether the operator keeps a second hash that covers only what users request.
-func (w *World) hasRolloutHash() bool { return w.Generation != GenerationA }
+// operatorHasRolloutHash reports whether the operator keeps a second hash that covers only what users request.
+func (w *World) operatorHasRolloutHash() bool { return w.Generation != GenerationA }
 
-// deployedDiffers reports whether a payload other than the current one is deployed.
-func (w *World) deployedDiffers() bool {
+// deployedDiffersFromCurrent reports whether a payload other than the current one is deployed.
+func (w *World) deployedDiffersFromCurrent() bool {
 	return w.deployedHash() != "" && w.deployedHash() != w.currentHash()
 }
 
-// completedDiffers reports whether a payload other than the current one has completed.
-func (w *World) completedDiffers() bool {
+// completedDiffersFromCurrent reports whether a payload other than the current one has completed.
+func (w *World) completedDiffersFromCurrent() bool {
 	return w.completedHash() != "" && !w.currentIsCompleted()
 }
 
@@ -40,11 +49,13 @@ func (w *World) currentIsCompleted() bool { return w.currentHash() == w.complete
 
 func (w *World) currentIsDeployed() bool { return w.currentHash() == w.deployedHash() }
 
-// deployedAhead reports whether the deployed payload is not the completed one.
-func (w *World) deployedAhead() bool { return w.deployedHash() != w.completedHash() }
+// deployedNotCompleted is the operator's test whether the deployed payload is not the completed one.
+func (w *World) deployedNotCompleted() bool { return w.deployedHash() != w.completedHash() }
 
 // deployedIsCompleted reports whether a payload is deployed, and has completed.
-func (w *World) deployedIsCompleted() bool { return w.deployedHash() != "" && !w.deployedAhead() }
+func (w *World) deployedIsCompleted() bool {
+	return w.deployedHash() != "" && !w.deployedNotCompleted()
+}
 
 // versionNotCompleted reports whether the requested release is not the one in status.version.
 func (w *World) versionNotCompleted() bool { return w.requestedVersion() != w.completedVersion() }
@@ -59,18 +70,18 @@ func (w *World) workloadHasOtherVersion() bool {
 	return w.deployedVersion() != "" && w.workloadLacksRequestedVersion()
 }
 
-func (w *World) rolloutInProgress() bool { return w.deployedAhead() || w.versionNotCompleted() }
+func (w *World) rolloutInProgress() bool { return w.deployedNotCompleted() || w.versionNotCompleted() }
 
-// awaitsFirstBaseline reports whether the pool has no baseline (the rolloutConfig of its last completion) yet.
-func (w *World) awaitsFirstBaseline() bool { return w.hasRolloutHash() && w.Baseline == "" }
+// awaitsFirstBaseline reports whether the pool has no baseline yet.
+func (w *World) awaitsFirstBaseline() bool { return w.operatorHasRolloutHash() && w.Baseline == "" }
 
-// rolloutConfigChanged reports whether the requested configuration differs from the baseline.
-func (w *World) rolloutConfigChanged() bool {
-	return w.Baseline != "" && w.rolloutConfig() != w.Baseline
+// configChangedSinceCompletion reports whether the requested configuration differs from the baseline.
+func (w *World) configChangedSinceCompletion() bool {
+	return w.Baseline != "" && w.requestedConfigHash() != w.Baseline
 }
 
 // isUpdating reports whether UpdatingVersion or UpdatingConfig is True.
-func (w *World) isUpdating() bool { return w.versionNotCompleted() || w.rolloutConfigChanged() }
+func (w *World) isUpdating() bool { return w.versionNotCompleted() || w.configChangedSinceCompletion() }
 
 // recordedRequest is the operator's inProgress: the rollout hash for which the last rollout was started.
 // Generation C trusts the workload first, so that a lost patch of the pool does not matter.
@@ -83,8 +94,8 @@ func (w *World) recordedRequest() string {
 
 func (w *World) requestRecorded() bool { return w.recordedRequest() != "" }
 
-// requestChanged is the operator's revertPending: the spec no longer gives the recorded rollout hash.
-func (w *World) requestChanged() bool {
+// specChangedSinceRolloutStart is the operator's revertPending: the spec no longer gives the recorded rollout hash.
+func (w *World) specChangedSinceRolloutStart() bool {
 	return w.requestRecorded() && w.rolloutHash() != w.recordedRequest()
 }
 
@@ -94,5 +105,5 @@ func (w *World) retiresCompletedSecrets(outdated bool) bool {
 	if !outdated || w.completedHash() == "" {
 		return false
 	}
-	return !w.awaitsFirstBaseline() || w.deployedAhead()
+	return !w.awaitsFirstBaseline() || w.deployedNotCompleted()
 }

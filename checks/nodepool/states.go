@@ -59,7 +59,7 @@ type recorder func(q Question, yes bool) bool
 // secretState mirrors the operator's resolveEffectiveHash. outdated is true if a requested change has
 // not completed.
 func secretState(w *World, outdated bool, ask recorder) State {
-	if !w.hasRolloutHash() {
+	if !w.operatorHasRolloutHash() {
 		return singleHashState(w, outdated, ask)
 	}
 	if ask(AskOutdated, outdated) {
@@ -82,10 +82,10 @@ func (w *World) effectiveHash(state State) string {
 
 // driftState is the state while no change is requested.
 func driftState(w *World, ask recorder) State {
-	if ask(AskDeployedDiffers, w.deployedDiffers()) {
+	if ask(AskDeployedDiffers, w.deployedDiffersFromCurrent()) {
 		return ManagementDrift
 	}
-	if ask(AskCompletedDiffers, w.completedDiffers()) {
+	if ask(AskCompletedDiffers, w.completedDiffersFromCurrent()) {
 		return CompletedDrift
 	}
 	return Steady
@@ -94,13 +94,13 @@ func driftState(w *World, ask recorder) State {
 // rolloutState is the state while a change is requested.
 func rolloutState(w *World, ask recorder) State {
 	// No other payload is deployed, so there is none to keep or to supersede.
-	if !ask(AskDeployedDiffers, w.deployedDiffers()) {
+	if !ask(AskDeployedDiffers, w.deployedDiffersFromCurrent()) {
 		return NewRollout
 	}
 
 	// A payload of another release is never kept. Generation B lacks this step.
 	if w.Generation != GenerationB && ask(AskVersionDiffers, w.workloadHasOtherVersion()) {
-		if ask(AskDeployedAhead, w.deployedAhead()) {
+		if ask(AskDeployedAhead, w.deployedNotCompleted()) {
 			return SupersededRollout
 		}
 		return NewRollout
@@ -112,14 +112,14 @@ func rolloutState(w *World, ask recorder) State {
 
 	// A rollout is under way to another payload than the current one. Its recorded request shows why.
 	if !ask(AskRequestRecorded, w.requestRecorded()) {
-		if ask(AskDeployedAhead, w.deployedAhead()) {
+		if ask(AskDeployedAhead, w.deployedNotCompleted()) {
 			return AdoptedRollout
 		}
 		return NewRollout
 	}
 
 	// The rollout hash leaves out management-side content. If it still matches, only that has changed.
-	if ask(AskRequestMatches, !w.requestChanged()) {
+	if ask(AskRequestMatches, !w.specChangedSinceRolloutStart()) {
 		return ContinuedRollout
 	}
 	return SupersededRollout

@@ -6,8 +6,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 )
 
-// findSilentStop returns the first stop that no condition reports, or the zero Stop. A reconcile is a
-// fixed sequence of steps, and a stop is a mistake that fails every reconcile at one of them.
+// findSilentStop returns the first error that fails every reconcile without setting a condition, or the
+// zero Stop. The HyperShift operator reconciles a NodePool in ordered steps, and can end early in three ways:
+//
+//	a failing condition  ValidReleaseImage is False                       activeBlock
+//	an unreported error  the trust bundle ConfigMap has no ca-bundle.crt  p.silentStop
+//	a pause              spec.pausedUntil is set                          Paused
+//
+// A reconcile.Stop gives the step and the reason for any of them.
 func (p *Pool) findSilentStop() reconcile.Stop {
 	if p.Deleting() || hasDuplicateKeys(p.Object) {
 		return reconcile.Stop{}
@@ -33,8 +39,7 @@ func (p *Pool) stepOfLastFailure() reconcile.Step {
 	return step
 }
 
-// whereNextReconcileStops returns the earliest step at which the next reconcile stops, and why: a mistake
-// that sets no condition (silentStop), a failing condition, or a pause.
+// whereNextReconcileStops returns the earliest of the three, or the zero Stop if there is none.
 func (p *Pool) whereNextReconcileStops() reconcile.Stop {
 	stops := []reconcile.Stop{p.silentStop}
 	if block, ok := p.activeBlock(); ok {

@@ -8,8 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// unknownInputNotes returns not-evaluated notes for the unknown inputs that could change the pool's
-// state, its next write or what happens to a Secret.
+// unknownInputNotes tells the user what to fetch if the explanation of a NodePool is uncertain:
+//
+//	Because  the result depends on values that the input does not show: the version of the HostedCluster
+//	How      kubectl get hostedcluster -n clusters demo -o yaml
+//
+// possible has every remaining guess at the unknown values. A value on which all guesses agree has been
+// inferred, and needs no note. Values with the same ID and command share a note.
 func unknownInputNotes(p *Pool, unknowns func() []unknownInput, possible []*possibleWorld) []model.NotEvaluated {
 	if p.isCertain() || p.hasNoSecretsYet {
 		return nil
@@ -38,8 +43,8 @@ func unknownInputNotes(p *Pool, unknowns func() []unknownInput, possible []*poss
 
 // isCertain reports whether nothing in the explanation is unknown.
 func (p *Pool) isCertain() bool {
-	gates := []Answer{p.Outdated, p.Gates.Version, p.Gates.Config, p.Gates.Revert}
-	if p.State == Undetermined || slices.Contains(gates, Unknown) {
+	answers := []Answer{p.Outdated, p.Gates.Version, p.Gates.Config, p.Gates.Revert}
+	if p.State == Undetermined || slices.Contains(answers, Unknown) {
 		return false
 	}
 	return !slices.ContainsFunc(p.Verdicts, func(v Verdict) bool { return v.Fate == UnknownFate })
@@ -53,6 +58,7 @@ func variesAcrossWorlds(input unknownInput, possible []*possibleWorld) bool {
 // unknownInput is an input of the operator's rollout decision that the objects may not show, with a way
 // for the user to get it. valueIn reads it from a World, which is one guess at all such inputs.
 type unknownInput struct {
+	// missing is true if this pool's objects do not show the value.
 	missing bool
 	// id is the ID of the not-evaluated note about the input.
 	id          string
@@ -146,7 +152,7 @@ func unknownInputs(p *Pool) []unknownInput {
 			description: "the hash of the pool's settings without the version",
 			id:          rolloutHashID,
 			missing:     !hashes.RolloutWithoutVersion.Known,
-			valueIn:     (*World).rolloutConfig,
+			valueIn:     (*World).requestedConfigHash,
 			howToGet:    howToGetHash,
 		},
 		{

@@ -4,14 +4,16 @@ import "slices"
 
 // This file reads the NodePool conditions UpdatingConfig and UpdatingVersion. While one is True, its
 // message ends with the target of the update: a hash or a version. An in-place upgrade may report
-// its progress instead. Pool.Current returns a condition only if the operator has written it since the
-// last edit.
+// its progress instead.
 
-// conditionShowsUpdate returns whether a current Updating* condition shows an update. A failed in-place
-// upgrade counts, although its status is False. True proves nothing if the condition's target is
-// already recorded as completed, because a reconcile writes the conditions first.
+// conditionShowsUpdate returns whether an up-to-date Updating* condition shows an update. Its status can
+// mislead in two ways:
+//
+//   - The reconcile that finishes an upgrade to 4.18.6 first writes UpdatingVersion=True, and then sets
+//     status.version to 4.18.6. So True proves nothing if its target is already recorded as completed.
+//   - A failed in-place upgrade is False, although it is unfinished.
 func conditionShowsUpdate(p *Pool, typ string) Answer {
-	c, ok := p.Current(typ)
+	c, ok := p.upToDateCondition(typ)
 	switch {
 	case !ok:
 		return Unknown
@@ -47,7 +49,7 @@ func conditionsShowVersionUpdate(p *Pool) bool {
 	if _, present := p.Conditions.Get(UpdatingVersion); present {
 		return conditionShowsUpdate(p, UpdatingVersion) == Yes
 	}
-	if _, seen := p.Current(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
+	if _, seen := p.upToDateCondition(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
 		return false
 	}
 

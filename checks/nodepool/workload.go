@@ -94,3 +94,7 @@ func isRevision(o *model.Object) bool {
 	_, ok := ownerName(o, "MachineDeployment")
 	return ok
 }
+
+func (w *Workload) hasSameTemplate(other *Workload) bool {
+	return w.Reference == other.Reference && w.Template == other.Template
+}

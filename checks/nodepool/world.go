@@ -2,9 +2,17 @@ package nodepool
 
 import "strings"
 
-// World is one set of values for all inputs of the operator's rollout decision: the known ones, and one
-// possible value for each unknown one. "" means absent. The decision only compares values for equality,
-// so a placeholder stands for any value that differs from all known ones.
+// World has one value for each input of the HyperShift operator's decision whether a NodePool rolls. The
+// objects do not show all inputs, so the others are guessed, and a pool has one World for each guess.
+//
+// An edit of spec.config changes the hash of the nodes' ignition payload from aaaa to bbbb:
+//
+//	                       H (current)  D (deployed)  C (completed)
+//	after the edit         bbbb         aaaa          aaaa
+//	after deploy           bbbb         bbbb          aaaa
+//	after completeRollout  bbbb         bbbb          bbbb
+//
+// "" means absent. The short field names are released API, so the code uses accessors such as currentHash.
 type World struct {
 	// Generation is the operator's design. A has only the full hashes, B adds the rollout hashes, and
 	// C adds Target.
@@ -60,8 +68,8 @@ func (w *World) workloadNeedsNoWrite() bool {
 // deploy does what the operator does to start a rollout: it points the workload to a payload, and
 // records which request that payload serves.
 func (w *World) deploy(hash string) {
-	w.D = hash
-	w.DV = w.requestedVersion()
+	w.set(inputDeployedHash, hash)
+	w.set(inputDeployedVersion, w.requestedVersion())
 	w.InProgress = w.rolloutHash()
 	if w.Generation == GenerationC {
 		w.Target = w.rolloutHash()
@@ -70,72 +78,21 @@ func (w *World) deploy(hash string) {
 
 // completeRollout does what the operator does once all nodes have the deployed payload.
 func (w *World) completeRollout() {
-	w.S = w.requestedVersion()
+	w.set(inputCompletedVersion, w.requestedVersion())
 	w.InProgress = ""
 	w.Moving = false
 	w.CompletedKey = true
-	if w.hasRolloutHash() {
-		w.C = w.deployedHash()
-		w.Baseline = w.rolloutConfig()
+	if w.operatorHasRolloutHash() {
+		w.set(inputCompletedHash, w.deployedHash())
+		w.Baseline = w.requestedConfigHash()
 	} else {
-		w.C = w.currentHash()
+		w.set(inputCompletedHash, w.currentHash())
 	}
 }
 
-// placeholder returns a stand-in for an unknown value. No hash or version starts with "?".
+// placeholder returns a stand-in for any value other than the known ones, which is enough because the
+// operator only tests for equality. No hash or version starts with "?".
 func placeholder(variable string) string { return "?" + variable }
 
 // isKnownValue reports whether value is neither empty nor a placeholder.
 func isKnownValue(value string) bool { return value != "" && !strings.HasPrefix(value, "?") }
-
-// isOutdated mirrors the operator's isOutdated. It reports whether a requested change needs new
-// Secrets.
-func (w *World) isOutdated() bool {
-	for _, c := range w.outdatedChecks() {
-		if c.applies {
-			return true
-		}
-	}
-	return false
-}
-
-// outdatedCause is one reason for which a pool can be outdated.
-type outdatedCause struct {
-	name    string
-	applies bool
-}
-
-// The names of the causes.
-const (
-	causeHash     = "hash"
-	causeNew      = "new"
-	causeVersion  = "version"
-	causeBaseline = "baseline"
-	causeRequest  = "request"
-	causeDeployed = "deployed"
-)
-
-// outdatedChecks returns the comparisons of the operator's isOutdated in order. It runs for every
-// World, so it returns an array, which needs no allocation; unused elements are zero.
-//
-// A pool that an older operator managed has no baseline at first. Configuration changes are then
-// ignored and only the version counts, unless the pool has never completed.
-func (w *World) outdatedChecks() [5]outdatedCause {
-	if !w.hasRolloutHash() {
-		return [5]outdatedCause{{causeHash, !w.currentIsCompleted()}}
-	}
-
-	version := outdatedCause{causeVersion, w.versionNotCompleted()}
-	request := outdatedCause{causeRequest, w.requestChanged()}
-	newPool := outdatedCause{causeNew, w.awaitsFirstBaseline() && !w.CompletedKey}
-	baseline := outdatedCause{causeBaseline, w.rolloutConfigChanged()}
-	switch {
-	case w.Generation == GenerationB && w.awaitsFirstBaseline():
-		return [5]outdatedCause{newPool, version}
-	case w.Generation == GenerationB:
-		return [5]outdatedCause{version, baseline, request}
-	}
-
-	deployed := outdatedCause{causeDeployed, w.Workload && w.workloadHasOtherVersion()}
-	return [5]outdatedCause{deployed, request, newPool, version, baseline}
-}

@@ -6,8 +6,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
 )
 
-// RolloutInputs are the inputs of a rollout hash other than the MachineConfig text. Newer operators
-// roll nodes only when that hash changes; it leaves out the content that the operator adds.
+// Calibrate finds out how a NodePool's HyperShift operator computes its rollout hash. Newer operators roll
+// nodes only when that hash changes:
+//
+//	FNV(MachineConfig text + version + pull secret name + trust bundle name + cluster config + RHEL stream + endpoint)
+//
+// Builds differ in whether and how they write the API server's endpoint, and no object says which build runs.
+// So Calibrate tries each formula on an idle pool, and keeps those that reproduce the pool's annotations:
+// baseline is the recorded hash without the version, and target, if not nil, the one with it.
+//
+// config is the hash of the MachineConfig text. An FNV hash can be continued, so the rest is appended to it.
+func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calibration {
+	var out Calibration
+	for _, f := range RolloutFormulas() {
+		if f.HashWithoutVersion(config, in) != baseline {
+			continue
+		}
+		if target == nil || f.Hash(config, in) == *target {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
+// RolloutInputs are the values that are hashed after the MachineConfig text.
 type RolloutInputs struct {
 	// Suffix holds version, names, stream and the user-set part of the global
 	// configuration.
@@ -53,6 +75,7 @@ type RolloutFormula struct {
 func RolloutFormulas() []RolloutFormula {
 	out := []RolloutFormula{{ID: "1-none", endpoint: func(RolloutInputs) string { return "" }}}
 
+	// An ID shows the form of the endpoint, with these words in place of the values.
 	placeholders := hosted.Endpoint{Address: "ADDRESS", Port: "PORT", PublicHost: "HOST", PublicPort: "PORT"}
 	for _, form := range hosted.EndpointForms() {
 		text := func(in RolloutInputs) string {
@@ -64,38 +87,18 @@ func RolloutFormulas() []RolloutFormula {
 }
 
 // Hash returns the operator's RolloutHash. config is the result of Payload.HashWithoutProxy.
-func (f RolloutFormula) Hash(config Hash, in RolloutInputs) Hash { return f.sum(config, in, true) }
+func (f RolloutFormula) Hash(config Hash, in RolloutInputs) Hash {
+	return f.HashWithoutVersion(config.Append(in.Suffix.Version), in) // the version comes first
+}
 
 // HashWithoutVersion returns the operator's RolloutHashWithoutVersion.
 func (f RolloutFormula) HashWithoutVersion(config Hash, in RolloutInputs) Hash {
-	return f.sum(config, in, false)
-}
-
-func (f RolloutFormula) sum(config Hash, in RolloutInputs, withVersion bool) Hash {
 	s := in.Suffix
-	if withVersion {
-		config = config.Append(s.Version)
-	}
 	return config.Append(s.PullSecret + s.TrustBundle + s.GlobalConfig + s.Stream + f.endpoint(in))
 }
 
 // Calibration is the set of formulas that reproduce the hashes which a pool has recorded.
 type Calibration []RolloutFormula
-
-// Calibrate returns the formulas that turn the payload of an idle pool into its recorded baseline (the
-// rollout hash without version) and, if given, its target (the hash with version).
-func Calibrate(config Hash, in RolloutInputs, baseline Hash, target *Hash) Calibration {
-	var out Calibration
-	for _, f := range RolloutFormulas() {
-		if f.HashWithoutVersion(config, in) != baseline {
-			continue
-		}
-		if target == nil || f.Hash(config, in) == *target {
-			out = append(out, f)
-		}
-	}
-	return out
-}
 
 // Hash returns the rollout hash, or false unless all formulas agree on it.
 func (c Calibration) Hash(config Hash, in RolloutInputs) (Hash, bool) {

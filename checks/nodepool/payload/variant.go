@@ -6,41 +6,19 @@ import (
 	"strings"
 )
 
-// Inputs are the values from which hash suffixes (the text after the machine configuration) are built:
-// the current ones, and those that may have applied when a payload was generated.
-type Inputs struct {
-	Cluster Cluster
-	// Version is the expected release; OtherVersions are tried after it.
-	Version       string
-	OtherVersions []string
-	// Stream is the RHEL stream that the pool asks for.
-	Stream string
-	// Runc says that the payload selects runc.
-	Runc bool
-	// OtherPullSecrets and OtherTrustBundles are names the cluster may have
-	// used before.
-	OtherPullSecrets, OtherTrustBundles []string
-}
-
-// Variant is a guess at the suffix with which a payload was hashed. A Secret can be months old, so its
-// hash may not follow from today's values: the pull secret may have been renamed since (Inputs), or an
-// older build of the operator may have left out the TLS profile (Formula).
-type Variant struct {
-	Suffix Suffix
-	// Formula says what another operator build would do differently.
-	Formula []string
-	// Inputs says which fields would have had another value.
-	Inputs []string
-}
-
-// Present reports whether the variant has the current values and the latest formula.
-func (v Variant) Present() bool { return len(v.Formula)+len(v.Inputs) == 0 }
-
-// Notes describes all differences in one line.
-func (v Variant) Notes() string { return strings.Join(slices.Concat(v.Formula, v.Inputs), "; ") }
-
-// Variants returns the suffixes worth trying, those with the fewest differences first. An error names a
-// cluster field that cannot be read.
+// Variants lists the ways in which the HyperShift operator may have computed the hash in the name of a
+// NodePool's Secret, such as token-workers-c3481e6f. It hashes the nodes' MachineConfigs and a Suffix:
+//
+//	FNV(MachineConfig text + version + pull secret name + trust bundle name + cluster config + RHEL stream)
+//
+// A Secret can be months old, so today's suffix may not reproduce its hash. Each Variant is a guess at the
+// suffix of that time, with notes on how it differs from today's:
+//
+//	(no notes)                  today's values, and the latest operator
+//	pull secret old-pull        a value has changed since
+//	no TLS profile in the hash  an older operator had another formula
+//
+// Those with the fewest notes come first. An error names a field of the HostedCluster that cannot be read.
 func Variants(in Inputs) ([]Variant, error) {
 	var out []Variant
 	for _, version := range slices.Concat([]string{in.Version}, in.OtherVersions) {
@@ -51,7 +29,7 @@ func Variants(in Inputs) ([]Variant, error) {
 
 		start := Variant{Suffix: Suffix{Version: version, Stream: Stream(in.Stream, version, in.Runc)}}
 		if version != in.Version {
-			start.Inputs = append(start.Inputs, "version "+version)
+			start = start.withValueNote("version " + version)
 		}
 
 		for _, withGlobal := range withGlobalConfigs(start, forms) {
@@ -60,10 +38,42 @@ func Variants(in Inputs) ([]Variant, error) {
 	}
 
 	slices.SortStableFunc(out, func(a, b Variant) int {
-		return cmp.Compare(len(a.Formula)+len(a.Inputs), len(b.Formula)+len(b.Inputs))
+		return cmp.Compare(a.noteCount(), b.noteCount())
 	})
 	return out, nil
 }
+
+// Inputs are today's values for the suffix, and the values that they may have had before.
+type Inputs struct {
+	Cluster Cluster
+	// Version is the expected release; OtherVersions are tried after it.
+	Version       string
+	OtherVersions []string
+	// Stream is the RHEL stream that the pool asks for.
+	Stream string
+	// Runc says that the nodes use that container runtime, which changes the default stream.
+	Runc bool
+	// OtherPullSecrets and OtherTrustBundles are names the cluster may have
+	// used before.
+	OtherPullSecrets, OtherTrustBundles []string
+}
+
+// Variant is one guess at the suffix.
+type Variant struct {
+	Suffix Suffix
+	// Formula has the notes on what an older operator hashed differently.
+	Formula []string
+	// Inputs has the notes on values that have changed since.
+	Inputs []string
+}
+
+func (v Variant) noteCount() int { return len(v.Formula) + len(v.Inputs) }
+
+// Present reports whether the variant has the current values and the latest formula.
+func (v Variant) Present() bool { return v.noteCount() == 0 }
+
+// Notes describes all differences in one line.
+func (v Variant) Notes() string { return strings.Join(slices.Concat(v.Formula, v.Inputs), "; ") }
 
 // FormulaVariants returns the variants that have the current values, and so differ only in their
 // formula.
@@ -75,69 +85,11 @@ func FormulaVariants(in Inputs) ([]Variant, error) {
 	return slices.DeleteFunc(all, func(v Variant) bool { return len(v.Inputs) > 0 }), err
 }
 
-// globalConfigForm is one way in which the cluster configuration may have been hashed. The notes say
-// how it differs from the current way.
-type globalConfigForm struct {
-	text                   string
-	formulaNote, inputNote string
-}
-
-// globalConfigForms returns the form of the latest operator, those of older ones, and that of a cluster
-// without proxy and image configuration.
-func globalConfigForms(c Cluster, version string) ([]globalConfigForm, error) {
-	elements := ElementsOf(version)
-	currentForm, err := c.GlobalConfig(elements)
-	if err != nil {
-		return nil, err
-	}
-
-	list := []globalConfigForm{{text: currentForm}}
-	if elements.TLSProfile {
-		without, err := c.GlobalConfig(Elements{ProxyStatus: true})
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, globalConfigForm{text: without, formulaNote: "no TLS profile in the hash"})
-	}
-
-	if withImportMode := withEmptyImportMode(currentForm); withImportMode != currentForm {
-		list = append(list, globalConfigForm{text: withImportMode, formulaNote: "an empty imageStreamImportMode in the hash"})
-	}
-
-	unconfiguredForm, err := Cluster{}.GlobalConfig(elements)
-	if err != nil {
-		return nil, err
-	}
-	if unconfiguredForm != currentForm {
-		list = append(list, globalConfigForm{text: unconfiguredForm, inputNote: "no proxy, image or TLS configuration"})
-	}
-	return list, nil
-}
-
-// withEmptyImportMode adds an empty imageStreamImportMode, which operators of early 2025 hashed:
-//
-//	..."registrySources":{}},"status":{}}
-//	..."registrySources":{},"imageStreamImportMode":""},"status":{}}
-func withEmptyImportMode(global string) string {
-	const field = `"imageStreamImportMode"`
-	end := `},"status":{}}` + "\n"
-	i := strings.Index(global, `"registrySources"`)
-	if i < 0 || strings.Contains(global, field) {
-		return global
-	}
-
-	j := strings.Index(global[i:], end)
-	if j < 0 {
-		return global
-	}
-	return global[:i+j] + "," + field + `:""` + global[i+j:]
-}
-
 // withGlobalConfigs returns a variant of v for each form, with and without its RHEL stream.
 func withGlobalConfigs(v Variant, forms []globalConfigForm) []Variant {
 	var out []Variant
 	for _, form := range forms {
-		next := v.withFormulaNote(form.formulaNote).withInputNote(form.inputNote)
+		next := v.withFormulaNote(form.formulaNote).withValueNote(form.valueNote)
 		next.Suffix.GlobalConfig = form.text
 		out = append(out, next)
 		if next.Suffix.Stream != "" {
@@ -155,7 +107,7 @@ func withNames(v Variant, in Inputs) []Variant {
 	trust := in.Cluster.TrustBundle()
 	bundles := slices.Concat([]string{trust}, in.OtherTrustBundles)
 	if trust != "" {
-		bundles = append(bundles, "")
+		bundles = append(bundles, "") // the cluster may have had none
 	}
 
 	var out []Variant
@@ -165,10 +117,10 @@ func withNames(v Variant, in Inputs) []Variant {
 			next.Formula, next.Inputs = slices.Clone(v.Formula), slices.Clone(v.Inputs)
 			next.Suffix.PullSecret, next.Suffix.TrustBundle = pullSecret, bundle
 			if pullSecret != pull {
-				next.Inputs = append(next.Inputs, "pull secret "+pullSecret)
+				next = next.withValueNote("pull secret " + pullSecret)
 			}
 			if bundle != trust {
-				next.Inputs = append(next.Inputs, "trust bundle "+cmp.Or(bundle, "(none)"))
+				next = next.withValueNote("trust bundle " + cmp.Or(bundle, "(none)"))
 			}
 			out = append(out, next)
 		}
@@ -176,14 +128,14 @@ func withNames(v Variant, in Inputs) []Variant {
 	return out
 }
 
-// withFormulaNote returns a copy of v with another difference in its formula. It ignores an empty note.
+// withFormulaNote returns a copy of v with a note on an older formula. It ignores an empty note.
 func (v Variant) withFormulaNote(note string) Variant {
 	v.Formula = cloneWithNote(v.Formula, note)
 	return v
 }
 
-// withInputNote returns a copy of v with another difference in its inputs. It ignores an empty note.
-func (v Variant) withInputNote(note string) Variant {
+// withValueNote returns a copy of v with a note on a changed value. It ignores an empty note.
+func (v Variant) withValueNote(note string) Variant {
 	v.Inputs = cloneWithNote(v.Inputs, note)
 	return v
 }
@@ -195,7 +147,8 @@ func cloneWithNote(notes []string, note string) []string {
 	return append(slices.Clone(notes), note)
 }
 
-// Fit returns the first variant that turns the hash of the MachineConfig text into the full hash.
+// Fit returns the first variant that reproduces full, the hash in a Secret's name. config is the hash of the
+// MachineConfig text alone. An FNV hash can be continued with more text, so the text itself is not needed.
 func Fit(full, config Hash, variants []Variant) (Variant, bool) {
 	i := slices.IndexFunc(variants, func(v Variant) bool { return v.Suffix.Full(config) == full })
 	if i < 0 {
@@ -204,8 +157,9 @@ func Fit(full, config Hash, variants []Variant) (Variant, bool) {
 	return variants[i], true
 }
 
-// FormulaOnly reports whether two full hashes can come from the same MachineConfig text and inputs
-// under different formulas. It returns the variant of the older hash.
+// FormulaOnly reports whether a hash changed only because an operator upgrade changed the formula, and
+// returns the variant of the older hash. FNV can also be run backwards: if stripping a different suffix from
+// each hash leaves the same value, the MachineConfig text is the same. variants come from FormulaVariants.
 func FormulaOnly(older, newer Hash, variants []Variant) (Variant, bool) {
 	for _, newerVariant := range variants {
 		for _, olderVariant := range variants {

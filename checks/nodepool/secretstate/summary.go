@@ -21,12 +21,13 @@ type Outcome int
 const (
 	// Unknown means that the possible states disagree.
 	Unknown Outcome = iota
-	// Kept, Created and Missing are about the effective payload, which every reconcile maintains.
-	// Created without a payload means that the pool has no Secrets yet.
+	// Kept means that the Secrets exist, and that every reconcile maintains them.
 	Kept
+	// Created means that the next reconcile creates them or, without a Payload, that the pool has none yet.
 	Created
+	// Missing means that they are needed, but that no reconcile creates them, as during a pause.
 	Missing
-	// KeptForNow is about the deployed payload, which may not be the effective one.
+	// KeptForNow means that new machines boot with them, but that a newer payload may be about to replace them.
 	KeptForNow
 	// Requested means that the current payload is the effective one, but the input does not show
 	// whether its Secrets exist yet. Its hash may be unknown too.
@@ -48,7 +49,10 @@ type Summary struct {
 	Alike bool
 }
 
-// Of summarizes an explained pool.
+// Of summarizes an explained pool. Suppose that it rolls from payload 6e02b7c4 to d19f3a58, and that its
+// objects fit two states. If the operator maintains the Secrets of d19f3a58 in both, the result is:
+//
+//	Outcome: Kept, Payload: d19f3a58, Expiring: [6e02b7c4], States: [NewRollout, ContinuedRollout], Alike: true
 func Of(p *nodepool.Pool) Summary {
 	s := Summary{States: p.Candidates}
 	s.Outcome, s.Payload = outcomeOf(p)
@@ -94,7 +98,7 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 	case allAmong(secretFatesOfPayload(p, deployed), nodepool.Kept), rollsToUnexpiringPayload(p):
 		// Machines boot from the deployed payload, but an edit that the input does not show may replace it.
 		return KeptForNow, deployed
-	case allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll):
+	case rollsUnderOlderOperator(p):
 		return Requested, ""
 	}
 	return Unknown, ""
@@ -103,12 +107,19 @@ func outcomeOf(p *nodepool.Pool) (outcome Outcome, payload string) {
 // replacingStates are the states in which the current payload can take the place of the deployed one.
 var replacingStates = []nodepool.State{nodepool.NewRollout, nodepool.SupersededRollout, nodepool.WillRoll}
 
+// rollsUnderOlderOperator reports whether a rollout runs or is about to start under an operator that
+// never postpones a change, and so always maintains the current payload.
+func rollsUnderOlderOperator(p *nodepool.Pool) bool {
+	return allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll)
+}
+
+// effectiveOutcome combines the fates of the effective payload's two Secrets.
 func effectiveOutcome(p *nodepool.Pool) Outcome {
 	fates := secretFatesOfPayload(p, p.EffectiveHash)
 	switch {
 	case slices.Contains(fates, nodepool.Missing):
 		return Missing
-	case p.Has.Secrets && slices.Contains(fates, nodepool.Created):
+	case p.Has.Secrets && slices.Contains(fates, nodepool.Created): // only a complete list proves them absent
 		return Created
 	case allAmong(fates, nodepool.Kept):
 		return Kept
@@ -116,11 +127,11 @@ func effectiveOutcome(p *nodepool.Pool) Outcome {
 	return Requested
 }
 
-// rollsToUnexpiringPayload reports whether an operator without a rollout hash is rolling, and both
+// rollsToUnexpiringPayload reports whether an older operator is rolling, and both
 // Secrets of the deployed payload exist without an expiry. That operator removes them if the payload is
 // superseded, so they have no certain verdict.
 func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
-	if !allAmong(p.Candidates, nodepool.Rolling, nodepool.WillRoll) {
+	if !rollsUnderOlderOperator(p) {
 		return false
 	}
 

@@ -1,0 +1,30 @@
+package nodepool
+
+// outcomeWhileStopped applies while reconciles stop before they write Secrets. Only the janitor and the
+// ignition server still act.
+func (sp secretPredictor) outcomeWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
+	assumedToExist := s.hasHash(w.deployedHash()) && !sp.pool.inputHasAllSecrets()
+	switch {
+	case !s.isInInput() && !assumedToExist:
+		return sp.outcomeIfAbsentWhileStopped(s, w)
+	case s.hasExpiry():
+		return sp.outcomeOfExpiringToken(s)
+	case sp.stop.Step.StopsJanitor():
+		return secretOutcome{Fate: Kept, because: "this Secret is neither refreshed nor cleaned up while " + sp.stop.Message}
+	case sp.pool.silentStop.Step.StopsJanitor(): // the janitor fails at a later error, such as a missing trust bundle
+		return secretOutcome{Fate: Kept, because: "this Secret is neither refreshed nor cleaned up while " + sp.pool.silentStop.Message}
+	case !w.Janitor:
+		return sp.outcomeWithoutJanitor(s, w)
+	}
+	return sp.outcomeWithJanitor(s, w)
+}
+
+// outcomeIfAbsentWhileStopped handles a Secret that the input lacks, and that no reconcile will create.
+func (sp secretPredictor) outcomeIfAbsentWhileStopped(s secretRef, w *possibleWorld) secretOutcome {
+	needed := s.hasHash(w.deployedHash()) || s.hasHash(w.Effective)
+	mayExistUnseen := s.hasHash(w.completedHash()) && !sp.pool.inputHasAllSecrets()
+	if needed && !mayExistUnseen {
+		return secretOutcome{Fate: Missing, because: "this Secret is needed, but is not created while " + sp.stop.Message}
+	}
+	return sp.outcomeIfAbsent(s, w)
+}
