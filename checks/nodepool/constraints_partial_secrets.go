@@ -27,7 +27,7 @@ func completedIsRetired(token *Secret) constraint {
 		observation: "token secret " + token.Name + " has an expiry annotation",
 		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
 		allows: func(w *World) bool {
-			return !w.deployedNotCompleted() || w.selectedPayload() != token.Hash
+			return !w.deployedDiffersFromCompleted() || w.selectedPayload() != token.Hash
 		},
 	}
 }

@@ -53,7 +53,7 @@ func operatorSelectsNewestToken(newest *Secret, cleansUpSecrets bool) constraint
 // mayKeepOrSupersedeRollout reports whether a rollout is unfinished, and the operator has a choice of
 // payloads. An older one, without a rollout hash, always selects the one that it would generate now.
 func (w *World) mayKeepOrSupersedeRollout() bool {
-	return w.operatorHasRolloutHash() && w.deployedNotCompleted()
+	return w.operatorHasRolloutHash() && w.deployedDiffersFromCompleted()
 }
 
 // newestToken returns the unexpiring token Secret whose payload the operator selected last. It returns

@@ -86,7 +86,7 @@ func (sim *simulator) awaitsCompletion() bool {
 	switch {
 	case sim.world.versionNotCompleted():
 		return true
-	case sim.world.deployedHash() != "" && sim.world.deployedNotCompleted():
+	case sim.world.deployedHash() != "" && sim.world.deployedDiffersFromCompleted():
 		return true
 	}
 	hasInProgressAnnotation := sim.world.InProgress != ""
@@ -156,7 +156,7 @@ func (sim *simulator) updateWorkload(d Decision, writesPayloadOrVersion bool) st
 // abandonedPayloadNote mentions the cleanup after an unfinished rollout that the edit supersedes, or is "".
 func (sim *simulator) abandonedPayloadNote(d Decision) string {
 	deployed := sim.world.deployedHash()
-	abandoned := sim.world.deployedNotCompleted() && deployed != d.Effective
+	abandoned := sim.world.deployedDiffersFromCompleted() && deployed != d.Effective
 	platformCleansUp := sim.world.Janitor
 	if abandoned && platformCleansUp && isKnownValue(deployed) {
 		return "; the operator cleans up the Secrets of the abandoned payload " + deployed

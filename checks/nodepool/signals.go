@@ -49,12 +49,12 @@ func (w *World) currentIsCompleted() bool { return w.currentHash() == w.complete
 
 func (w *World) currentIsDeployed() bool { return w.currentHash() == w.deployedHash() }
 
-// deployedNotCompleted is the operator's test whether the deployed payload is not the completed one.
-func (w *World) deployedNotCompleted() bool { return w.deployedHash() != w.completedHash() }
+// deployedDiffersFromCompleted is true from the start of a rollout to a new payload until its end.
+func (w *World) deployedDiffersFromCompleted() bool { return w.deployedHash() != w.completedHash() }
 
 // deployedIsCompleted reports whether a payload is deployed, and has completed.
 func (w *World) deployedIsCompleted() bool {
-	return w.deployedHash() != "" && !w.deployedNotCompleted()
+	return w.deployedHash() != "" && !w.deployedDiffersFromCompleted()
 }
 
 // versionNotCompleted reports whether the requested release is not the one in status.version.
@@ -70,7 +70,9 @@ func (w *World) workloadHasOtherVersion() bool {
 	return w.deployedVersion() != "" && w.workloadLacksRequestedVersion()
 }
 
-func (w *World) rolloutInProgress() bool { return w.deployedNotCompleted() || w.versionNotCompleted() }
+func (w *World) rolloutInProgress() bool {
+	return w.deployedDiffersFromCompleted() || w.versionNotCompleted()
+}
 
 // awaitsFirstBaseline reports whether the pool has no baseline yet.
 func (w *World) awaitsFirstBaseline() bool { return w.operatorHasRolloutHash() && w.Baseline == "" }
@@ -105,5 +107,5 @@ func (w *World) retiresCompletedSecrets(outdated bool) bool {
 	if !outdated || w.completedHash() == "" {
 		return false
 	}
-	return !w.awaitsFirstBaseline() || w.deployedNotCompleted()
+	return !w.awaitsFirstBaseline() || w.deployedDiffersFromCompleted()
 }

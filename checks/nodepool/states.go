@@ -100,7 +100,7 @@ func rolloutState(w *World, ask recorder) State {
 
 	// A payload of another release is never kept. Generation B lacks this step.
 	if w.Generation != GenerationB && ask(AskVersionDiffers, w.workloadHasOtherVersion()) {
-		if ask(AskDeployedAhead, w.deployedNotCompleted()) {
+		if ask(AskDeployedAhead, w.deployedDiffersFromCompleted()) {
 			return SupersededRollout
 		}
 		return NewRollout
@@ -112,7 +112,7 @@ func rolloutState(w *World, ask recorder) State {
 
 	// A rollout is under way to another payload than the current one. Its recorded request shows why.
 	if !ask(AskRequestRecorded, w.requestRecorded()) {
-		if ask(AskDeployedAhead, w.deployedNotCompleted()) {
+		if ask(AskDeployedAhead, w.deployedDiffersFromCompleted()) {
 			return AdoptedRollout
 		}
 		return NewRollout

@@ -11,31 +11,76 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
+// annotationEffects returns what changed HyperShift annotations on a NodePool or HostedCluster do to
+// the nodes. Many annotations reach the nodes, so an unrecognized one has an unknown effect.
+func annotationEffects(before, after *model.Object) []effect {
+	var out []effect
+	oldAnnotations := before.Get("metadata", "annotations")
+	newAnnotations := after.Get("metadata", "annotations")
+	for _, key := range sortedKeyUnion(oldAnnotations, newAnnotations) {
+		if !strings.HasPrefix(key, annotationPrefix) || isHandledElsewhere(key) {
+			continue
+		}
+		if !annotationChanges(before, after, key) {
+			continue
+		}
+
+		what := annotationChanged.With(after.Kind, after.Name, key)
+		edits := editAt(after, newAnnotations.Get(key))
+		annotation, known := templateAnnotations[key]
+		platform := after.Find("spec", "platform", "type").Text()
+		mayBeItsPlatform := platform == annotation.platform || model.ContainsVariable(platform) // such as ${PLATFORM}
+		switch {
+		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
+			out = append(out, noRollout(what.String()+", which affects only the control plane"))
+		case !known:
+			out = append(out, effect{rolls: nodepool.Unknown, edits: edits, reason: hasUnknownEffect.With(what)})
+		case !annotation.isReadFrom(after.Kind):
+			out = append(out, noRollout(what.String()+", but the HyperShift operator reads this annotation only from the "+annotation.kind))
+		case mayBeItsPlatform && annotation.hashedValue(oldAnnotations.Get(key)) != annotation.hashedValue(newAnnotations.Get(key)):
+			out = append(out, effect{rolls: nodepool.Yes, kind: templateEdit, edits: edits, reason: alsoChangesTemplate.With(what)})
+		}
+	}
+	return out
+}
+
 const annotationPrefix = "hypershift.openshift.io/"
 
 const (
-	enableSpotAnnotation = annotationPrefix + "enable-spot"
-	httpTokensAnnotation = annotationPrefix + "ec2-instance-metadata-http-tokens"
-	publicIPsAnnotation  = annotationPrefix + "aws-machine-public-ips"
+	enableSpotAnnotation     = annotationPrefix + "enable-spot"
+	httpTokensAnnotation     = annotationPrefix + "ec2-instance-metadata-http-tokens"
+	publicIPsAnnotation      = annotationPrefix + "aws-machine-public-ips"
+	vmPatchAnnotation        = annotationPrefix + "kubevirt-vm-jsonpatch"
+	topologySpreadAnnotation = annotationPrefix + "nodepool-supports-kubevirt-topology-spread-constraints"
 )
 
 // templateAnnotation is an annotation that enters the machine template of one platform.
 type templateAnnotation struct {
 	platform string
-	// kind is the kind from which the operator reads it. "" means both NodePool and HostedCluster.
+	// kind is the kind from which the operator reads it: NodePool, HostedCluster or eitherKind.
 	kind string
-	// normalize reduces a value to what affects the template's hash.
-	normalize func(model.Value) string
+	// hashedValue reduces a value to what affects the template's hash.
+	hashedValue func(model.Value) string
 }
 
 var templateAnnotations = map[string]templateAnnotation{
-	httpTokensAnnotation:                       {"AWS", "NodePool", switchedOnBy("required")},
-	publicIPsAnnotation:                        {"AWS", "HostedCluster", switchedOnBy("true")},
-	annotationPrefix + "kubevirt-vm-jsonpatch": {"KubeVirt", "", canonicalJSONPatch},
-	annotationPrefix + "nodepool-supports-kubevirt-topology-spread-constraints": {"KubeVirt", "NodePool", func(v model.Value) string { return strconv.FormatBool(v.Exists()) }},
+	httpTokensAnnotation:     {platform: "AWS", kind: "NodePool", hashedValue: switchedOnBy("required")},
+	publicIPsAnnotation:      {platform: "AWS", kind: "HostedCluster", hashedValue: switchedOnBy("true")},
+	vmPatchAnnotation:        {platform: "KubeVirt", kind: eitherKind, hashedValue: canonicalJSONPatch},
+	topologySpreadAnnotation: {platform: "KubeVirt", kind: "NodePool", hashedValue: switchedOnByPresence},
 	// It sets only tags and labels, which are updated in place.
-	enableSpotAnnotation: {"AWS", "NodePool", func(model.Value) string { return "" }},
+	enableSpotAnnotation: {platform: "AWS", kind: "NodePool", hashedValue: notHashed},
 }
+
+const eitherKind = ""
+
+func (a templateAnnotation) isReadFrom(kind string) bool {
+	return a.kind == eitherKind || a.kind == kind
+}
+
+func switchedOnByPresence(v model.Value) string { return strconv.FormatBool(v.Exists()) }
+
+func notHashed(model.Value) string { return "" }
 
 func switchedOnBy(value string) func(model.Value) string {
 	return func(v model.Value) string { return strconv.FormatBool(v.Text() == value) }
@@ -65,39 +110,6 @@ var controlPlaneOnlyAnnotations = []string{
 	"topology", "cluster-scheduled", "request-serving-node-additional-selector", "aws-load-balancer-subnets", "private-ingress-controller", "ingress-controller-load-balancer-scope",
 }
 
-// annotationEffects returns what changed HyperShift annotations on a NodePool or HostedCluster do to
-// the nodes. Many annotations reach the nodes, so an unrecognized one has an unknown effect.
-func annotationEffects(before, after *model.Object) []effect {
-	var out []effect
-	oldAnnotations := before.Get("metadata", "annotations")
-	newAnnotations := after.Get("metadata", "annotations")
-	for _, key := range sortedKeyUnion(oldAnnotations, newAnnotations) {
-		if !strings.HasPrefix(key, annotationPrefix) || isHandledElsewhere(key) {
-			continue
-		}
-		if !annotationChanges(before, after, key) {
-			continue
-		}
-
-		what := annotationChanged.With(after.Kind, after.Name, key)
-		edits := editAt(after, newAnnotations.Get(key))
-		annotation, known := templateAnnotations[key]
-		platform := after.Find("spec", "platform", "type").Text()
-		mayBeItsPlatform := platform == annotation.platform || model.ContainsVariable(platform)
-		switch {
-		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
-			out = append(out, noRollout(what.String()+", which affects only the control plane"))
-		case !known:
-			out = append(out, effect{rolls: nodepool.Unknown, edits: edits, reason: hasUnknownEffect.With(what)})
-		case annotation.kind != "" && annotation.kind != after.Kind:
-			out = append(out, noRollout(what.String()+", but the HyperShift operator reads this annotation only from the "+annotation.kind))
-		case mayBeItsPlatform && annotation.normalize(oldAnnotations.Get(key)) != annotation.normalize(newAnnotations.Get(key)):
-			out = append(out, effect{rolls: nodepool.Yes, kind: templateEdit, edits: edits, reason: alsoChangesTemplate.With(what)})
-		}
-	}
-	return out
-}
-
 // annotationChanges reports whether applying a manifest changes an annotation. One that the
 // manifest omits is removed only if an earlier apply set it.
 func annotationChanges(before, after *model.Object, key string) bool {
@@ -106,7 +118,7 @@ func annotationChanges(before, after *model.Object, key string) bool {
 	if equalValues(oldValue, newValue) {
 		return false
 	}
-	if newValue.Present() || before.Rendered() {
+	if newValue.Present() || before.Rendered() { // an earlier manifest has only annotations that were applied
 		return true
 	}
 

@@ -17,17 +17,20 @@ const (
 	howNone         = "none"
 )
 
-// change combines the effects of the pool's edits into its verdict: whether nodes roll, how and why.
+// change combines the effects of a NodePool's edits into its verdict: whether nodes roll, how and why. Each
+// edit has one effect, and the first that rolls nodes is the cause:
+//
+//	spec.release.image: version 4.18.5 -> 4.18.6       Yes, the cause
+//	spec.replicas changes, which does not roll nodes   No
 func (p *pool) change() Change {
 	effects := p.effects()
 	out := Change{
-		Namespace: p.object.Namespace, Name: p.object.Name, Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone,
-		Machines: p.machineCount(), Inputs: p.inputs(), Forecast: p.forecast(effects), Reasons: []string{},
+		Namespace: p.after.Namespace, Name: p.after.Name, Change: p.kindOfChange(), Rolls: nodepool.No, How: howNone,
+		Machines: p.machineCount(), Inputs: p.referencedObjects(), Forecast: p.forecast(effects), Reasons: []string{},
 	}
 
 	if mayRoll(effects) {
-		reachesPayload := slices.ContainsFunc(effects, func(e effect) bool { return e.rolls != nodepool.No && e.kind != templateEdit })
-		out.How = p.rolloutMethod(!reachesPayload)
+		out.How = p.rolloutMethod(effects)
 		effects = append(effects, p.delays()...)
 	}
 	if p.scalesToZeroByOmission() {
@@ -48,7 +51,7 @@ func (p *pool) change() Change {
 		out.Rolls = effects[i].rolls
 		out.Field = effects[i].field
 		out.Cause = out.Reasons[i]
-		out.CauseKey = effects[i].key()
+		out.CauseKey = effects[i].key() // stays the same if the sentence is reworded
 	}
 	return out
 }
@@ -69,7 +72,7 @@ func (p *pool) delays() []effect {
 	if p.paused() {
 		out = append(out, noRollout("the pool is paused: the rollout starts when the pause ends"))
 	}
-	if b, ok := p.blockingCondition(); ok && !p.removesAllMistakes() {
+	if b, ok := p.blockingCondition(); ok && !p.fixesAllReconcileErrors() {
 		out = append(out, noRollout(b.String()+": the rollout waits until this is resolved"))
 	}
 	return out
@@ -77,16 +80,19 @@ func (p *pool) delays() []effect {
 
 func (p *pool) kindOfChange() string {
 	switch {
-	case p.old == nil:
+	case p.before == nil:
 		return "create"
-	case equalValues(p.old.Get("spec"), p.object.Get("spec")) && !annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage):
+	case equalValues(p.before.Get("spec"), p.after.Get("spec")) && !annotationChanges(p.before, p.after, nodepool.AnnotationProxyImage):
 		return "unchanged"
 	}
 	return "update"
 }
 
-func (p *pool) rolloutMethod(onlyTemplate bool) string {
-	strategy := poolspec.OwnStrategy(p.object)
+// rolloutMethod says how the effects reach the nodes. An in-place pool keeps its machines, so a new machine
+// template applies only to those that are created later.
+func (p *pool) rolloutMethod(effects []effect) string {
+	onlyTemplate := !slices.ContainsFunc(effects, mayRollThroughPayload)
+	strategy := poolspec.OwnStrategy(p.after)
 	switch {
 	case strategy.InPlace() && onlyTemplate:
 		return howNewNodesOnly
@@ -98,47 +104,19 @@ func (p *pool) rolloutMethod(onlyTemplate bool) string {
 	return howReplace
 }
 
-// forecast simulates the operator's reconciles. It returns nil unless the base (the existing state) has
-// the pool's status and every effect is known.
-func (p *pool) forecast(effects []effect) *nodepool.Forecast {
-	var edit nodepool.Edit
-	for _, e := range effects {
-		switch {
-		case e.rolls == nodepool.Unknown:
-			return nil
-		case e.kind == operatorImageEdit:
-			edit.Management = true
-		case e.rolls == nodepool.No: // nothing to simulate
-		case e.kind == releaseEdit:
-			edit.Version = p.newVersion.Value
-		case e.kind == templateEdit:
-			edit.Template = true
-		case e.kind == resumingEdit:
-			edit.Resume = true
-		default:
-			edit.Config = true
-		}
-	}
-
-	if edit == (nodepool.Edit{}) || p.existing == nil {
-		return nil
-	}
-	return p.explainedBase().Forecast(edit)
-}
-
 // machineCount returns the pool's requested size or, with an autoscaler, its current size. It returns
 // nil if neither is known.
 func (p *pool) machineCount() *int {
-	n, known := poolspec.SizeOf(p.object).Replicas.Int()
-	if !known && p.old != nil {
-		n, known = p.old.Get("status", "replicas").Int()
+	n, known := poolspec.SizeOf(p.after).Replicas.Int()
+	if !known && p.before != nil {
+		n, known = p.before.Get("status", "replicas").Int()
 	}
 
 	switch {
 	case known:
 		return &n
-	case p.existing != nil && p.existing.Workload != nil:
-		return p.existing.Workload.Counters.Desired
+	case p.basePool != nil && p.basePool.Workload != nil:
+		return p.basePool.Workload.Counters.Desired
 	}
 	return nil
 }
@@ -146,10 +124,10 @@ func (p *pool) machineCount() *int {
 // blockingCondition returns the condition that stops the operator in the base. It ignores a refused
 // release, which is evaluated again for the change.
 func (p *pool) blockingCondition() (nodepool.Block, bool) {
-	if p.existing == nil {
+	if p.basePool == nil {
 		return nodepool.Block{}, false
 	}
-	b, ok := p.existing.Blocked()
-	holds := ok && b.Holds()
-	return b, holds && b.Type != "ValidReleaseImage"
+	b, ok := p.basePool.Blocked()
+	stillBlocks := ok && b.Holds()
+	return b, stillBlocks && b.Type != "ValidReleaseImage"
 }

@@ -10,14 +10,14 @@ func (p *pool) clusterPauseEffects() []effect {
 		return nil
 	}
 
-	edits := editAt(p.cluster.object, p.cluster.object.Get("spec", "pausedUntil"))
-	ends := clusterPauseEnds.With(p.cluster.object.Name)
-	if p.existing == nil || p.old.Rendered() {
+	edits := editAt(p.cluster.after, p.cluster.after.Get("spec", "pausedUntil"))
+	ends := clusterPauseEnds.With(p.cluster.after.Name)
+	if p.basePool == nil || p.before.Rendered() {
 		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: changeMayBePending.With(ends)}}
 	}
 
 	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
-		if c, _ := p.existing.Conditions.Get(name); c.True() {
+		if c, _ := p.basePool.Conditions.Get(name); c.True() {
 			return []effect{{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}}
 		}
 	}
@@ -25,10 +25,10 @@ func (p *pool) clusterPauseEffects() []effect {
 }
 
 func (p *pool) clusterResumes() bool {
-	if p.cluster.old == nil || p.cluster.object == nil {
+	if p.cluster.before == nil || p.cluster.after == nil {
 		return false
 	}
 	// The field means the same in both kinds.
-	was := &nodepool.Pool{Object: p.cluster.old, Params: p.parameters}
-	return pauseEndsSooner(was, &nodepool.Pool{Object: p.cluster.object, Params: p.parameters})
+	was := &nodepool.Pool{Object: p.cluster.before, Params: p.parameters}
+	return pauseEndsSooner(was, &nodepool.Pool{Object: p.cluster.after, Params: p.parameters})
 }

@@ -35,7 +35,7 @@ func sortedKeyUnion(a, b model.Value) []string {
 	return lists.SortedUnique(out)
 }
 
-// fieldEdit is a field that differs between two sides.
+// fieldEdit is a field that differs between the base and the manifests.
 type fieldEdit struct {
 	path        string
 	before, now model.Value

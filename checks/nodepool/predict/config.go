@@ -1,11 +1,9 @@
 package predict
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -27,64 +25,69 @@ func (p *pool) configEffects() []effect {
 func (p *pool) configListEffects(list configList, listRolls func() nodepool.Answer, whyNoRollout string) []effect {
 	edits := p.findConfigEdits(list)
 	if len(edits.edited) == 0 {
-		if field := "spec." + list.field; !equalValues(p.old.Follow(field), p.object.Follow(field)) {
-			return append([]effect{noRollout(field + " is only reordered")}, edits.incomparable...)
+		if field := "spec." + list.field; !equalValues(p.before.Follow(field), p.after.Follow(field)) {
+			return append([]effect{noRollout(field + " is only reordered")}, edits.possiblyEdited...)
 		}
-		return edits.incomparable
+		return edits.possiblyEdited
 	}
 
-	rolls := listRolls()
-	var note wording.Reason
-	switch {
-	case edits.unreadable && list.field == machineConfigs.field:
-		rolls = nodepool.Yes // every manifest is hashed, whatever it contains
-	case edits.unreadable:
-		rolls = nodepool.Unknown
-		note = tuningUnreadable
-	case rolls == nodepool.Unknown:
-		note = mayChangeKernelArguments
-	case rolls == nodepool.No:
-		note = wording.Unstored(", but " + whyNoRollout)
-	}
-	decided := lists.Map(edits.edited, func(e effect) effect { return e.revised(rolls, note) })
-	return append(decided, edits.incomparable...)
+	rolls, note := edits.verdict(list, listRolls(), whyNoRollout)
+	decided := lists.Map(edits.edited, func(e effect) effect { return e.withAnswer(rolls, note) })
+	return append(decided, edits.possiblyEdited...)
 }
 
 // configEdits is how a list of ConfigMaps changes.
 type configEdits struct {
 	// edited describes the new names and the new contents. Whether they roll nodes is not decided yet.
 	edited []effect
-	// incomparable describes the ConfigMaps that are encrypted, or whose old content is missing.
-	incomparable []effect
-	// unreadable is true if the input lacks the content of an added or removed ConfigMap.
-	unreadable bool
+	// possiblyEdited describes the ConfigMaps that are encrypted, or whose old content is missing.
+	possiblyEdited []effect
+	// addsOrRemovesUnseen is true if the input lacks the content of an added or removed ConfigMap.
+	addsOrRemovesUnseen bool
+}
+
+// verdict returns whether the edits roll nodes, and a clause to append to their sentences. fromContents is
+// the answer from comparing the ConfigMaps that the input has.
+func (edits configEdits) verdict(list configList, fromContents nodepool.Answer, whyNoRollout string) (nodepool.Answer, wording.Reason) {
+	var noClause wording.Reason
+	switch {
+	case edits.addsOrRemovesUnseen && list.field == machineConfigs.field:
+		return nodepool.Yes, noClause // every manifest is hashed, whatever it contains
+	case edits.addsOrRemovesUnseen: // most of spec.tuningConfig is applied to running nodes
+		return nodepool.Unknown, tuningUnreadable
+	case fromContents == nodepool.Unknown: // only spec.tuningConfig has this answer
+		return nodepool.Unknown, mayChangeKernelArguments
+	case fromContents == nodepool.No:
+		return nodepool.No, wording.Unstored(", but " + whyNoRollout)
+	}
+	return fromContents, noClause
 }
 
 func (p *pool) findConfigEdits(list configList) configEdits {
 	field := "spec." + list.field
-	before := slices.Sorted(slices.Values(referenceNames(p.old.Follow(field))))
-	now := slices.Sorted(slices.Values(referenceNames(p.object.Follow(field))))
+	before := slices.Sorted(slices.Values(referenceNames(p.before.Follow(field))))
+	now := slices.Sorted(slices.Values(referenceNames(p.after.Follow(field))))
 	var edits configEdits
 	if !slices.Equal(before, now) {
-		edits.edited = []effect{{field: field, edits: listedNames(p.object, field, before, now)}}
+		edits.edited = []effect{{field: field, edits: editOfNameList(p.after, field, before, now)}}
 	}
 
 	for _, name := range lists.SortedUnique(slices.Concat(before, now)) {
-		oldContent, inBase := p.stateBefore().content(list, name)
-		newContent, found := p.stateAfter().content(list, name)
+		oldContent, hasOldContent := p.stateBefore().content(list, name)
+		newContent, hasNewContent := p.stateAfter().content(list, name)
 		contentEffect := func(phrase wording.Phrase) effect {
-			return effect{rolls: nodepool.Unknown, field: field, edits: p.sides.editOfData(nodepool.ConfigMapKind, p.object.Namespace, name, list.key), reason: phrase.With(field, name)}
+			return effect{rolls: nodepool.Unknown, field: field, edits: p.snapshots.editOfData(nodepool.ConfigMapKind, p.after.Namespace, name, list.key), reason: phrase.With(field, name)}
 		}
 		switch {
 		case !slices.Contains(before, name): // added
-			edits.unreadable = edits.unreadable || !found
+			edits.addsOrRemovesUnseen = edits.addsOrRemovesUnseen || !hasNewContent
 		case !slices.Contains(now, name): // removed
-			edits.unreadable = edits.unreadable || !inBase
-		case found && !inBase:
-			edits.incomparable = append(edits.incomparable, contentEffect(configMapNotInBase))
+			edits.addsOrRemovesUnseen = edits.addsOrRemovesUnseen || !hasOldContent
+		case hasNewContent && !hasOldContent:
+			edits.possiblyEdited = append(edits.possiblyEdited, contentEffect(configMapNotInBase))
 		case oldContent == newContent: // not edited
 		case poolspec.Encrypted(oldContent) || poolspec.Encrypted(newContent):
-			edits.incomparable = append(edits.incomparable, contentEffect(configMapEncrypted))
+			edits.possiblyEdited = append(edits.possiblyEdited, contentEffect(configMapEncrypted))
 		default:
 			edits.edited = append(edits.edited, contentEffect(configMapEdited))
 		}
@@ -101,35 +104,4 @@ func (p *pool) machineConfigsRoll() nodepool.Answer {
 		return nodepool.No
 	}
 	return nodepool.Yes
-}
-
-// noteMissingConfigMaps adds a note for each newly referenced ConfigMap that neither side has. If its
-// name is misspelled, the predicted rollout never happens.
-func (p *pool) noteMissingConfigMaps() {
-	if base := p.sides.base; base != nil && base.Complete(nodepool.ConfigMapKind, p.object.Namespace) {
-		return // a missing ConfigMap is then reported as an error
-	}
-
-	for _, ref := range configLists {
-		var before []string
-		if p.old != nil {
-			before = referenceNames(p.old.Get("spec", ref.field))
-		}
-
-		for _, name := range referenceNames(p.object.Get("spec", ref.field)) {
-			now, old := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-			if now != nil || old != nil {
-				continue
-			}
-			if slices.Contains(before, name) || model.ContainsVariable(name) {
-				continue
-			}
-
-			p.notEvaluated = append(p.notEvaluated, model.NotEvaluated{
-				ID: "reference", Object: p.object.Ref(),
-				Because: fmt.Sprintf("ConfigMap %s of spec.%s is in neither the input nor the base; if the ConfigMap does not exist, the HyperShift operator stops reconciling the pool", name, ref.field),
-				How:     "correct the name, add the ConfigMap's file with --filename, or use --base live",
-			})
-		}
-	}
 }

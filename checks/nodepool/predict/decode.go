@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// validate returns a reconcile.Stop (a mistake that fails the operator's reconcile) for each manifest
+// validate returns a reconcile.Stop (an error that fails the operator's reconcile) for each manifest
 // in the pool's ConfigMaps that the operator cannot decode. It quotes no values, as they may be secret.
 func (l configList) validate(docs []document) []reconcile.Stop {
 	var stops []reconcile.Stop

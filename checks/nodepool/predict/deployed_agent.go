@@ -14,7 +14,7 @@ import (
 // o requests. The template's name ends in a hash of its spec, which can be computed for the Agent
 // platform, where the spec is only a selector.
 func (p *pool) deployedAgentTemplateNameMatches(o *model.Object) bool {
-	w := p.existing.Workload
+	w := p.basePool.Workload
 	if w == nil || p.platformType() != "Agent" {
 		return false
 	}

@@ -20,8 +20,8 @@ var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-s
 //
 // It compares the base, which has Monday's edit, with the ignition payload that the nodes were given.
 func (p *pool) mayHaveUndeployedConfig() bool {
-	stream := p.old.Find("spec", "osImageStream", "name").Text()
-	if stream != "" && stream != p.old.Find("status", "osImageStream", "name").Text() {
+	stream := p.before.Find("spec", "osImageStream", "name").Text()
+	if stream != "" && stream != p.before.Find("status", "osImageStream", "name").Text() {
 		return true
 	}
 
@@ -32,10 +32,10 @@ func (p *pool) mayHaveUndeployedConfig() bool {
 		if p.baseIsFromCluster() {
 			return true
 		}
-		return p.writtenWhileStopped(p.old, "spec", machineConfigs.field) || p.namesNewerConfigMap()
+		return p.writtenWhileStopped(p.before, "spec", machineConfigs.field) || p.namesNewerConfigMap()
 	}
 
-	if !p.old.Find("spec", tuningConfigs.field).Blank() {
+	if !p.before.Find("spec", tuningConfigs.field).Blank() {
 		return true // the payload has only what the Node Tuning Operator generates from it, so it cannot be compared
 	}
 
@@ -45,12 +45,12 @@ func (p *pool) mayHaveUndeployedConfig() bool {
 
 // deployedConfig returns the manifests of the deployed payload, from its token Secret.
 func (p *pool) deployedConfig() (docs []document, readable bool) {
-	w := p.existing.Workload
+	w := p.basePool.Workload
 	if w == nil {
 		return nil, false
 	}
 
-	for _, s := range p.existing.Secrets {
+	for _, s := range p.basePool.Secrets {
 		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
 			continue
 		}
@@ -82,14 +82,14 @@ func userManifests(docs []document) []string {
 // namesNewerConfigMap reports whether the base names a ConfigMap that was created after the
 // pool's last update of its configuration.
 func (p *pool) namesNewerConfigMap() bool {
-	updated, _ := p.existing.Conditions.Get(nodepool.UpdatingConfig)
+	updated, _ := p.basePool.Conditions.Get(nodepool.UpdatingConfig)
 	if updated.Changed.IsZero() {
 		return false
 	}
 
 	for _, list := range configLists {
-		for _, name := range referenceNames(p.old.Get("spec", list.field)) {
-			o := getObject(p.sides.base, nodepool.ConfigMapKind, p.old.Namespace, name)
+		for _, name := range referenceNames(p.before.Get("spec", list.field)) {
+			o := getObject(p.snapshots.base, nodepool.ConfigMapKind, p.before.Namespace, name)
 			if o != nil && o.Find("metadata", "creationTimestamp").Time().After(updated.Changed) {
 				return true
 			}

@@ -1,10 +1,7 @@
 package predict
 
 import (
-	"fmt"
-	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -40,16 +37,17 @@ var copiedFields = map[string]map[string]string{
 // deployedTemplate returns the spec of the machine template that the pool's machines use. It is absent
 // if the base (the existing objects) lacks the template.
 func (p *pool) deployedTemplate() model.Value {
-	w := p.existing.Workload
+	w := p.basePool.Workload
 	if w == nil {
 		return model.Value{}
 	}
 
-	for _, gk := range p.sides.base.Kinds() {
-		if gk.Kind != w.Infra {
+	templateKind, templateName := w.Infra, w.Template
+	for _, gk := range p.snapshots.base.Kinds() {
+		if gk.Kind != templateKind {
 			continue
 		}
-		if o := getObject(p.sides.base, gk, w.Object.Namespace, w.Template); o != nil {
+		if o := getObject(p.snapshots.base, gk, w.Object.Namespace, templateName); o != nil {
 			return o.Find("spec", "template", "spec")
 		}
 	}
@@ -66,11 +64,10 @@ func (p *pool) differsFromDeployedTemplate(state poolState, template model.Value
 	wanted.drop("spec") // the HostedCluster's settings, whose paths begin with spec, are not compared
 
 	deployed := templateSettings{}
-	for from, to := range copiedFields[name] {
-		deployed.add(from, template.Follow(to))
+	for poolField, templateField := range copiedFields[name] {
+		deployed.add(poolField, template.Follow(templateField))
 	}
 
-	differs = nodepool.No
 	switch name {
 	case "agent":
 		normalizeAgent(deployed, template, hc)
@@ -79,74 +76,37 @@ func (p *pool) differsFromDeployedTemplate(state poolState, template model.Value
 			return nodepool.Yes, "annotation " + key
 		}
 		p.readAWSTemplate(deployed, wanted, template)
-	default:
-		differs = nodepool.Unknown // copiedFields is incomplete here, so a removed field would be missed
 	}
 
-	// A field with unknown effect may make a difference too.
-	for key := range state.Follow(root).Fields() {
-		if !slices.Contains(platforms[name].fields, key) {
-			differs = nodepool.Unknown
-		}
-	}
-
-	copied := slices.Collect(maps.Keys(copiedFields[name]))
-	for _, path := range deployed.differingPaths(wanted) {
-		isCopiedField := slices.ContainsFunc(copied, func(parent string) bool { return isAtOrBelow(path, parent) })
-		// The operator may fill in an omitted field with the deployed value.
+	differing := deployed.differingPaths(wanted)
+	for _, path := range differing {
+		// An omitted field proves nothing, because the operator may fill it in with the deployed value.
 		isExplicit := wanted[path] != "" && !poolspec.IsUnknownText(wanted[path])
-		if isCopiedField && isExplicit {
+		if isExplicit && isCopiedField(name, path) {
 			return nodepool.Yes, root + "." + path
 		}
-		differs = nodepool.Unknown
 	}
-	return differs, root
+	if len(differing) == 0 && isFullyTranslated(name, state.Follow(root)) {
+		return nodepool.No, root
+	}
+	return nodepool.Unknown, root
 }
 
-// readAWSTemplate adds the AWS settings that copiedFields does not cover to deployed, and drops those
-// that the operator filled in by default.
-func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model.Value) {
-	cluster := p.existing.Workload.Object.Find("spec", "clusterName").Text()
-	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
-		deployed.drop("instanceProfile")
-	}
-
-	// This condition quotes the image that the operator last found for a pool that names none.
-	found, _ := p.existing.Conditions.Get("ValidPlatformImage")
-	if wanted["ami"] == "" && strings.Contains(found.Message, strconv.Quote(deployed["ami"])) {
-		deployed.drop("ami")
-		if strings.HasPrefix(found.Message, "Bootstrap Windows") {
-			deployed["imageType"] = "Windows"
+func isCopiedField(platformName, path string) bool {
+	for field := range copiedFields[platformName] {
+		if isAtOrBelow(path, field) {
+			return true
 		}
 	}
-
-	groups := template.Find("additionalSecurityGroups").Items()
-	for i := range len(groups) - 1 { // the last is the cluster's default group
-		deployed.addEntry(fmt.Sprintf("securityGroups[%d]", i), groups[i])
-	}
-
-	market := template.Find("marketType").Text()
-	if template.Find("spotMarketOptions").Exists() {
-		market = "Spot"
-	}
-	deployed["placement.marketType"] = market
-	deployed["placement.capacityReservation.marketType"] = market
+	return false
 }
 
-// differingAWSAnnotation returns an annotation whose setting differs from the template's, or "".
-func (p *pool) differingAWSAnnotation(state poolState, template model.Value) string {
-	wantsTokens := appliedAnnotation(p.old, state.Object, httpTokensAnnotation) == "required"
-	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
-	if wantsTokens != hasTokens {
-		return httpTokensAnnotation
+// isFullyTranslated reports whether the comparison covers every field of block, which is spec.platform.NAME.
+func isFullyTranslated(platformName string, block model.Value) bool {
+	for key := range block.Fields() {
+		if !slices.Contains(platforms[platformName].fields, key) {
+			return false
+		}
 	}
-	if p.cluster.old == nil {
-		return ""
-	}
-
-	wantsAddress := appliedAnnotation(p.cluster.old, state.cluster, publicIPsAnnotation) == "true"
-	if wantsAddress != poolspec.IsTrue(template.Find("publicIP")) {
-		return publicIPsAnnotation
-	}
-	return ""
+	return platformName == "agent" || platformName == "aws"
 }

@@ -1,7 +1,7 @@
 // Package predict evaluates changes of HyperShift NodePool and HostedCluster manifests: whether
 // nodes roll, how and why, what the API refuses, and how far a pool is behind its HostedCluster.
 //
-// The base is the existing state, with which the manifests are compared. reader.go pairs each NodePool
+// The base is the existing state, with which the manifests are compared. pair.go pairs each NodePool
 // and HostedCluster with its object in the base. Each edit then gets an effect, which says whether it rolls
 // the pool's nodes and why, and change.go combines the effects into the pool's verdict.
 //
@@ -12,10 +12,10 @@
 //
 // It writes both into the pool's workload, which is a MachineDeployment or MachineSet.
 //
-// A mistake (reconcile.Stop) is something that the API server accepts, but that fails the operator's
+// A reconcile error (reconcile.Stop) is something that the API server accepts, but that fails the operator's
 // reconcile. While a pool has one or is paused, the base is not what its nodes run: see deployed.go.
 //
-// The operator validates in these steps, and stops at the first mistake:
+// The operator validates in these steps, and stops at the first error:
 //
 //   - Management: check finds replace without a strategy or its rollingUpdate.
 //   - Release: check finds a refused version; no pull secret, or no .dockerconfigjson in it. It does
@@ -125,8 +125,8 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
-		if p.object != p.old { // Only pools in the manifests are for the user to correct.
-			result.Findings = append(result.Findings, ambiguousScalarFindings(p.object)...)
+		if p.after != p.before { // Only pools in the manifests are for the user to correct.
+			result.Findings = append(result.Findings, ambiguousScalarFindings(p.after)...)
 		}
 	}
 

@@ -12,110 +12,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 )
 
-// configList describes spec.config or spec.tuningConfig, a NodePool's lists of ConfigMaps.
-type configList struct {
-	// field is the name in the spec, and key the entry of each ConfigMap that the operator reads.
-	field, key string
-	// kinds are the accepted kinds of manifests, and step is the step of the reconcile that reads them.
-	kinds []string
-	step  reconcile.Step
-}
-
-// decodesStrictly is true where the operator reads one manifest from each ConfigMap, and refuses unknown
-// fields.
-func (l configList) decodesStrictly() bool { return l.step == reconcile.Tuning }
-
-// manifests returns the manifests that the operator reads from one ConfigMap entry.
-func (l configList) manifests(text string) []document {
-	docs := splitManifests(text)
-	if !l.decodesStrictly() {
-		return docs
-	}
-
-	for _, d := range docs {
-		if d.data != nil || d.malformed {
-			return []document{d}
-		}
-	}
-	return docs
-}
-
-var (
-	machineConfigs = configList{
-		field: "config", key: "config", step: reconcile.Config,
-		kinds: strings.Fields("MachineConfig KubeletConfig ContainerRuntimeConfig ImageContentSourcePolicy ImageDigestMirrorSet ClusterImagePolicy"),
-	}
-	tuningConfigs = configList{
-		field: "tuningConfig", key: "tuning", step: reconcile.Tuning,
-		kinds: []string{"Tuned", "PerformanceProfile"},
-	}
-	configLists = []configList{machineConfigs, tuningConfigs}
-)
-
-// poolState is a NodePool before or after the change, with the objects that it references.
-type poolState struct {
-	*model.Object
-	version string
-	// snapshots are searched for ConfigMaps, in order.
-	snapshots []*model.Snapshot
-	// cluster is the HostedCluster or nil, and clusterArch the architecture of its release.
-	cluster     *model.Object
-	clusterArch string
-}
-
-func (p *pool) stateAfter() poolState {
-	return poolState{
-		Object:      p.object,
-		version:     p.newVersion.Value,
-		snapshots:   []*model.Snapshot{p.sides.manifests, p.sides.base},
-		cluster:     p.cluster.object,
-		clusterArch: p.cluster.architecture(p.cluster.object),
-	}
-}
-
-func (p *pool) stateBefore() poolState {
-	return poolState{
-		Object:      p.old,
-		version:     p.oldVersion.Value,
-		snapshots:   []*model.Snapshot{p.sides.base},
-		cluster:     p.cluster.old,
-		clusterArch: p.cluster.architecture(p.cluster.old),
-	}
-}
-
-// content returns the entry of a ConfigMap, or false if the input lacks it.
-func (s poolState) content(list configList, name string) (text string, ok bool) {
-	for _, snapshot := range s.snapshots {
-		if o := getObject(snapshot, nodepool.ConfigMapKind, s.Namespace, name); o != nil {
-			return o.Find("data", list.key).Text(), o.Find("data").Exists()
-		}
-	}
-	return "", false
-}
-
-// documents returns the manifests in a list of ConfigMaps, and whether all could be read.
-func (s poolState) documents(list configList) (docs []document, complete bool) {
-	complete = true
-	for _, ref := range s.Find("spec", list.field).Items() {
-		text, ok := s.content(list, ref.Find("name").Text())
-		complete = complete && ok
-		for _, d := range list.manifests(text) {
-			d.ref = ref.Find("name")
-			complete = complete && d.kind() != ""
-			docs = append(docs, d)
-		}
-	}
-	return docs, complete
-}
-
-// document is one manifest in a ConfigMap.
+// document is one manifest, such as a MachineConfig, in a ConfigMap of a NodePool's spec.config or
+// spec.tuningConfig.
 type document struct {
 	raw  string
 	data map[string]any
@@ -138,7 +41,9 @@ func splitManifests(text string) []document {
 			return []document{{raw: text, malformed: true}}
 		case strings.TrimSpace(string(raw)) != "":
 			var data any
-			d := document{raw: string(raw), malformed: yaml.Unmarshal(raw, &data) != nil && !poolspec.IsUnknownText(text)}
+			// Text that is encrypted or has variables may be valid by the time that it is applied.
+			malformed := yaml.Unmarshal(raw, &data) != nil && !poolspec.IsUnknownText(text)
+			d := document{raw: string(raw), malformed: malformed}
 			d.data, _ = data.(map[string]any)
 			out = append(out, d)
 		}

@@ -15,9 +15,11 @@ import (
 //   - It lists them with their values, as in "spec.osImageStream.name rhel-9 -> rhel-10".
 //   - The effect has its own words, as in "the pause ends", and the edit only gives the file and line.
 type editList struct {
-	shown  []wording.Edit
-	listed bool
-	// key stands for the listed edits in a baseline, the file in which users accept known findings.
+	shown []wording.Edit
+	// showsValues is true for the first way.
+	showsValues bool
+	// key identifies such edits in a baseline, the file in which users accept known findings. For the
+	// example above, it is "spec.osImageStream.name: rhel-9 becomes rhel-10".
 	key string
 }
 
@@ -27,7 +29,7 @@ func editAt(o *model.Object, field model.Value) editList {
 }
 
 // editOfData returns the edit of one entry of a ConfigMap or Secret, if the manifests have that object.
-func (s sides) editOfData(gk model.GroupKind, namespace, name, key string) editList {
+func (s snapshots) editOfData(gk model.GroupKind, namespace, name, key string) editList {
 	o := getObject(s.manifests, gk, namespace, name)
 	switch {
 	case o == nil:
@@ -38,22 +40,22 @@ func (s sides) editOfData(gk model.GroupKind, namespace, name, key string) editL
 	return editAt(o, o.Get("data", key))
 }
 
-// listedEdits returns edits of o, for a sentence that shows their values.
-func listedEdits(o *model.Object, edits ...fieldEdit) editList {
+// editsWithValues returns edits of o, for a sentence that shows their values.
+func editsWithValues(o *model.Object, edits ...fieldEdit) editList {
 	return editList{
-		shown:  lists.Map(edits, func(e fieldEdit) wording.Edit { return e.shown(o) }),
-		listed: true,
-		key:    strings.Join(lists.Map(edits, fieldEdit.key), ", "),
+		shown:       lists.Map(edits, func(e fieldEdit) wording.Edit { return e.shown(o) }),
+		showsValues: true,
+		key:         strings.Join(lists.Map(edits, fieldEdit.key), ", "),
 	}
 }
 
-// listedNames is like listedEdits, for a field of o that is a list of references.
-func listedNames(o *model.Object, path string, before, now []string) editList {
+// editOfNameList is like editsWithValues, for a field of o that is a list of references.
+func editOfNameList(o *model.Object, path string, before, now []string) editList {
 	from, to := strings.Join(before, ", "), strings.Join(now, ", ")
 	return editList{
-		shown:  []wording.Edit{{Path: path, From: from, To: to, Position: positionOf(o, fieldAt(o.Value, path))}},
-		listed: true,
-		key:    valuesKey(path, from, to),
+		shown:       []wording.Edit{{Path: path, From: from, To: to, Position: positionOf(o, fieldAt(o.Value, path))}},
+		showsValues: true,
+		key:         valuesKey(path, from, to),
 	}
 }
 
@@ -88,16 +90,18 @@ func shownValue(path string, v model.Value) string {
 
 // positionOf returns the position of a field of o or, if the field is removed, of its nearest parent.
 func positionOf(o *model.Object, field model.Value) model.Position {
-	path := field.Path()
-	if !field.Present() {
-		path, _, _ = strings.Cut(path, "[") // a key in brackets, such as that of an annotation, may have dots
+	if field.Present() {
+		return o.At(field)
 	}
-	for !field.Present() && path != "" {
+
+	path, _, _ := strings.Cut(field.Path(), "[") // a key in brackets, such as that of an annotation, may have dots
+	for ; path != "" && !field.Present(); path = parentPath(path) {
 		field = o.Follow(path)
-		path = path[:max(0, strings.LastIndexByte(path, '.'))]
 	}
 	return o.At(field)
 }
+
+func parentPath(path string) string { return path[:max(0, strings.LastIndexByte(path, '.'))] }
 
 // key identifies the edit in a baseline, so its result must never change. Reports do not show it.
 func (e fieldEdit) key() string {

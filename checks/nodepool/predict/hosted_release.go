@@ -11,37 +11,43 @@ import (
 
 // releaseChange is a change of a HostedCluster's release. Unknown versions are zero.
 type releaseChange struct {
-	cluster
+	cluster  cluster
 	from, to version.Version
+	// fromIsAssumed is true if from was read from the spec, for lack of a status.
+	fromIsAssumed bool
 }
 
 // releaseChanges lists the HostedClusters whose release changes, with or without pools.
 func (in *Input) releaseChanges() []releaseChange {
 	var out []releaseChange
 	for _, o := range listObjects(in.New, nodepool.HostedClusterKind) {
-		s := releaseChange{cluster: cluster{object: o, old: getObject(in.Base, nodepool.HostedClusterKind, o.Namespace, o.Name)}}
-		if !s.changesRelease() {
+		c := cluster{after: o, before: getObject(in.Base, nodepool.HostedClusterKind, o.Namespace, o.Name)}
+		if !c.changesRelease() {
 			continue
 		}
-
-		// The operator compares with the release that it last accepted, finished or not.
-		desired := s.old.Get("status", "version", "desired")
-		if desired.Get("image").Text() == releaseImage(o) {
-			continue
+		if c.before.Get("status", "version", "desired", "image").Text() == releaseImage(o) {
+			continue // the change returns to the release that the operator has already accepted
 		}
 
-		s.from = nodepool.Version(desired.Get("version").Text())
-		s.to = nodepool.Version(nodepool.TagVersion(releaseImage(o)))
-		if history := s.old.Get("status", "version", "history").Items(); s.from.IsZero() && len(history) > 0 {
-			s.from = nodepool.Version(history[0].Get("version").Text())
-		}
-		if s.from.IsZero() {
-			s.from = nodepool.Version(nodepool.TagVersion(releaseImage(s.old)))
-			s.versionAssumed = true
-		}
-		out = append(out, s)
+		from, assumed := lastAcceptedVersion(c.before)
+		out = append(out, releaseChange{cluster: c, from: from, fromIsAssumed: assumed, to: nodepool.Version(nodepool.TagVersion(releaseImage(o)))})
 	}
 	return out
+}
+
+// lastAcceptedVersion returns the release with which the HyperShift operator compares a new one, whether
+// or not the HostedCluster has finished its upgrade to it.
+func lastAcceptedVersion(hc *model.Object) (v version.Version, assumed bool) {
+	status := hc.Get("status", "version")
+	if desired := nodepool.Version(status.Get("desired", "version").Text()); !desired.IsZero() {
+		return desired, false
+	}
+	if history := status.Get("history").Items(); len(history) > 0 {
+		if newest := nodepool.Version(history[0].Get("version").Text()); !newest.IsZero() {
+			return newest, false
+		}
+	}
+	return nodepool.Version(nodepool.TagVersion(releaseImage(hc))), true
 }
 
 func (s releaseChange) versionsKnown() bool { return !s.from.IsZero() && !s.to.IsZero() }
@@ -50,24 +56,24 @@ func (s releaseChange) minorDistance() int { return nodepool.Minor(s.to) - nodep
 
 // refusal returns why the operator refuses the change, or "".
 func (s releaseChange) refusal() string {
-	_, skipped := s.objectForValidation().Annotation(nodepool.AnnotationSkipValidation)
+	_, skipped := s.cluster.objectForValidation().Annotation(nodepool.AnnotationSkipValidation)
 	switch {
 	case skipped:
 		return ""
 	case s.minorDistance() < 0:
 		return fmt.Sprintf("release %s has an older minor version than the HostedCluster's current release", s.to)
-	case s.minorDistance() > 0 && s.object.Get("spec", "networking", "networkType").Text() == "OpenShiftSDN":
+	case s.minorDistance() > 0 && s.cluster.after.Get("spec", "networking", "networkType").Text() == "OpenShiftSDN":
 		return fmt.Sprintf("release %s is a minor upgrade, which is not allowed with the network type OpenShiftSDN", s.to)
 	}
 	return ""
 }
 
 func (s releaseChange) finding(message string) model.Finding {
-	at := s.object.Get("spec", "release", "image")
-	if s.versionAssumed {
+	at := s.cluster.after.Get("spec", "release", "image")
+	if s.fromIsAssumed {
 		message += " (assuming that the HostedCluster runs the release image that it has in the base)"
 	}
-	return model.Finding{Object: s.object.Ref(), Field: at.Path(), Position: s.object.At(at), Message: message, Assumed: s.versionAssumed}
+	return model.Finding{Object: s.cluster.after.Ref(), Field: at.Path(), Position: s.cluster.after.At(at), Message: message, Assumed: s.fromIsAssumed}
 }
 
 // hostedExample returns an example that changes a HostedCluster from 4.18.10 to release.

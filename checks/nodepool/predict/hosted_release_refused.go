@@ -17,8 +17,8 @@ var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
 	for _, s := range in.releaseChanges() {
 		if !s.versionsKnown() {
 			out.Skip(model.NotEvaluated{
-				ID: "release-version", Object: s.object.Ref(),
-				Because: "a release image of HostedCluster " + s.object.Name + " does not show its version, so a downgrade may be missed",
+				ID: "release-version", Object: s.cluster.after.Ref(),
+				Because: "a release image of HostedCluster " + s.cluster.after.Name + " does not show its version, so a downgrade may be missed",
 				How:     "refer to the release image by its version tag",
 			})
 		} else if why := s.refusal(); why != "" {

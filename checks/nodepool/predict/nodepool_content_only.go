@@ -20,56 +20,34 @@ var contentOnly = model.Rule[*Input]{Meta: model.Meta{
 	Passes: example(samplePool, samplePool+sampleCluster),
 }, Check: eachPool(checkContentOnly)}
 
-// objectsHashedByName are the objects that a HostedCluster references, each with the key that has its
-// content.
-var objectsHashedByName = []struct {
-	field string
-	kind  model.GroupKind
-	key   string
-}{
-	{"pullSecret", nodepool.SecretKind, ".dockerconfigjson"},
-	{"additionalTrustBundle", nodepool.ConfigMapKind, "ca-bundle.crt"},
-}
-
 // checkContentOnly reports objects whose content changes under the same name. It never shows the
 // content.
 func checkContentOnly(p *pool, out *model.Sink) {
-	hc := p.cluster.object
-	if p.old == nil || hc == nil {
+	hc := p.cluster.after
+	if p.before == nil || hc == nil {
 		return
 	}
 
-	sync := hosted.PullSecretSyncOf(p.object.Value, hc.Value, p.cluster.version)
+	// Some releases copy a new pull secret to the existing nodes. For others, that is not known.
+	sync := hosted.PullSecretSyncOf(p.after.Value, hc.Value, p.cluster.version)
+	pullSecretEdited := sync != hosted.PullSecretSynced && p.editsInPlace(pullSecretRef)
+	// An operator that hashes the certificates rolls the nodes instead, which bundleEffects reports.
+	hashesCertificates := nodepool.ContentCounts(p.before)
+	bundleEdited := !hashesCertificates && p.editsInPlace(trustBundleRef)
+
 	var changed []string
-	keepsOldContent := false
-	for _, ref := range objectsHashedByName {
-		if ref.kind == nodepool.ConfigMapKind && nodepool.ContentCounts(p.old) { // the pool's hashes cover the content
-			continue // bundleEffects reports it as a rollout
-		}
-
-		isPullSecret := ref.kind == nodepool.SecretKind
-		if isPullSecret && sync == hosted.PullSecretSynced {
-			continue
-		}
-
-		name := hc.Get("spec", ref.field, "name").Text()
-		if p.cluster.old != nil && p.cluster.old.Get("spec", ref.field, "name").Text() != name {
-			continue
-		}
-
-		now, before := p.sides.object(ref.kind, hc.Namespace, name)
-		if dataDiffers(now, before, ref.key) {
-			changed = append(changed, ref.kind.Kind+" "+name)
-			keepsOldContent = keepsOldContent || !isPullSecret || sync == hosted.PullSecretNotSynced
-		}
+	if pullSecretEdited {
+		changed = append(changed, "Secret "+pullSecretRef.nameIn(hc))
 	}
-
+	if bundleEdited {
+		changed = append(changed, "ConfigMap "+trustBundleRef.nameIn(hc))
+	}
 	if len(changed) == 0 {
 		return
 	}
 
 	f := p.finding(model.Value{}, "the content of %s, used by HostedCluster %s, changes under the same name: ", strings.Join(changed, " and "), hc.Name)
-	if keepsOldContent {
+	if bundleEdited || sync == hosted.PullSecretNotSynced {
 		f.Message += "existing nodes keep the old content"
 	} else {
 		f.Message += "existing nodes may already receive the new content, but with older releases they keep the old content"
@@ -78,31 +56,31 @@ func checkContentOnly(p *pool, out *model.Sink) {
 	out.Report(f)
 }
 
-// bundleEffects returns the effects of new certificates in a ConfigMap of unchanged name. They roll
-// nodes only if the operator hashes contents.
-func (p *pool) bundleEffects() []effect {
-	if !nodepool.ContentCounts(p.old) {
-		return nil
-	}
-
-	var out []effect
-	for _, name := range trustBundleNames(p.cluster.object) {
-		now, before := p.sides.object(nodepool.ConfigMapKind, p.object.Namespace, name)
-		if dataDiffers(now, before, "ca-bundle.crt") {
-			out = append(out, effect{rolls: nodepool.Yes, edits: editAt(now, now.Get("data", "ca-bundle.crt")), reason: trustBundleEdited.With(name)})
-		}
-	}
-	return out
+// clusterReference is a field of a HostedCluster's spec that names a Secret or ConfigMap.
+type clusterReference struct {
+	field string
+	kind  model.GroupKind
+	// key is the entry that has the content.
+	key string
 }
 
-func trustBundleNames(hc *model.Object) []string {
-	var out []string
-	for _, path := range [][]string{{"additionalTrustBundle", "name"}, {"configuration", "proxy", "trustedCA", "name"}} {
-		if hc != nil {
-			out = append(out, hc.Get("spec").Get(path...).Text())
-		}
+var (
+	pullSecretRef  = clusterReference{field: "pullSecret", kind: nodepool.SecretKind, key: ".dockerconfigjson"}
+	trustBundleRef = clusterReference{field: "additionalTrustBundle", kind: nodepool.ConfigMapKind, key: "ca-bundle.crt"}
+)
+
+func (ref clusterReference) nameIn(hc *model.Object) string {
+	return hc.Get("spec", ref.field, "name").Text()
+}
+
+// editsInPlace reports whether the referenced object keeps its name, and gets new content.
+func (p *pool) editsInPlace(ref clusterReference) bool {
+	name := ref.nameIn(p.cluster.after)
+	if p.cluster.before != nil && ref.nameIn(p.cluster.before) != name {
+		return false
 	}
-	return out
+	now, before := p.snapshots.afterAndBefore(ref.kind, p.cluster.after.Namespace, name)
+	return dataDiffers(now, before, ref.key)
 }
 
 // dataDiffers reports whether both objects have a value for key, and the values differ. A Secret that

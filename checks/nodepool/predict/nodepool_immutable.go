@@ -40,14 +40,14 @@ var immutableFields = []struct {
 
 // changedImmutableFields returns the new values of the immutable fields that change.
 func (p *pool) changedImmutableFields() []model.Value {
-	if p.old == nil {
+	if p.before == nil {
 		return nil
 	}
 
 	var out []model.Value
 	for _, f := range immutableFields {
-		before := p.old.Get("spec").Get(f.path...)
-		now := p.object.Get("spec").Get(f.path...)
+		before := p.before.Get("spec").Get(f.path...)
+		now := p.after.Get("spec").Get(f.path...)
 		if poolspec.IsUnknownText(before.Text()) || poolspec.IsUnknownText(now.Text()) {
 			continue
 		}
@@ -61,8 +61,8 @@ func (p *pool) changedImmutableFields() []model.Value {
 func (p *pool) immutableChangeText() string {
 	var out []string
 	for _, now := range p.changedImmutableFields() {
-		before := p.old.Get(strings.Split(now.Path(), ".")...)
-		out = append(out, fieldEdit{now.Path(), before, now}.shown(p.object).String())
+		before := p.before.Get(strings.Split(now.Path(), ".")...)
+		out = append(out, fieldEdit{now.Path(), before, now}.shown(p.after).String())
 	}
 	return strings.Join(out, ", ") + " (immutable)"
 }

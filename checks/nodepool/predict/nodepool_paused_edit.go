@@ -21,15 +21,15 @@ var pausedEdit = model.Rule[*Input]{Meta: model.Meta{
 }, Check: eachPool(checkPausedEdit)}
 
 func checkPausedEdit(p *pool, out *model.Sink) {
-	if p.existing == nil || !p.paused() {
+	if p.basePool == nil || !p.paused() {
 		return
 	}
-	if p.operator().DualHash() || nodepool.JanitorWorks(p.existing) == nodepool.No {
+	if p.operator().DualHash() || nodepool.JanitorWorks(p.basePool) == nodepool.No {
 		return
 	}
 
 	if slices.ContainsFunc(p.effects(), effect.changesPayload) {
-		out.Report(p.finding(p.object.Get("spec", "pausedUntil"),
+		out.Report(p.finding(p.after.Get("spec", "pausedUntil"),
 			"the nodes' configuration or release changes while the pool is paused, so no new machine can boot: the HyperShift operator deletes or expires the current token and user-data Secrets, and creates new ones only after the pause"))
 	}
 }

@@ -17,7 +17,7 @@ var rollingUpdate = model.Rule[*Input]{Meta: model.Meta{
 
 // checkRollingUpdate assumes the defaults maxSurge 1 and maxUnavailable 0.
 func checkRollingUpdate(p *pool, out *model.Sink) {
-	strategy := poolspec.OwnStrategy(p.object)
+	strategy := poolspec.OwnStrategy(p.after)
 	removesNone := strategy.MaxUnavailable.Text == "" || strategy.MaxUnavailable.IsZero()
 	if !strategy.MaxSurge.IsZero() || !removesNone {
 		return

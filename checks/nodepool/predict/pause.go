@@ -7,35 +7,35 @@ import (
 )
 
 func (p *pool) paused() bool {
-	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
+	changed := nodepool.Pool{Object: p.after, Params: p.parameters}
 	return changed.Paused()
 }
 
 func (p *pool) endsPause() bool {
-	return p.baseHasStatus() && pauseEndsSooner(p.existing, &nodepool.Pool{Object: p.object, Params: p.parameters})
+	return p.baseHasStatus() && pauseEndsSooner(p.basePool, &nodepool.Pool{Object: p.after, Params: p.parameters})
 }
 
 // pauseEffect returns the effect of an edit of spec.pausedUntil. If the pause ends, now or earlier than
 // before, pending changes roll out.
 func (p *pool) pauseEffect() effect {
-	changed := nodepool.Pool{Object: p.object, Params: p.parameters}
-	edits := editAt(p.object, p.object.Get("spec", "pausedUntil"))
+	changed := nodepool.Pool{Object: p.after, Params: p.parameters}
+	edits := editAt(p.after, p.after.Get("spec", "pausedUntil"))
 	ends := pauseEnds
 	if at := changed.Resumes(); !at.IsZero() {
 		ends = pauseEndsAt.With(at.UTC().Format(time.RFC3339))
 	}
-	if p.existing != nil && pauseEndsSooner(p.existing, &changed) {
+	if p.basePool != nil && pauseEndsSooner(p.basePool, &changed) {
 		if p.explainedBase().WillWrite() == nodepool.Yes {
 			return effect{rolls: nodepool.Yes, kind: resumingEdit, edits: edits, reason: pendingChangeRolls.With(ends)}
 		}
 
 		for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig} {
-			if c, _ := p.existing.Conditions.Get(name); c.True() {
+			if c, _ := p.basePool.Conditions.Get(name); c.True() {
 				return effect{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}
 			}
 		}
 
-		if p.old.Rendered() { // a manifest that no API server has seen
+		if p.before.Rendered() { // a manifest that no API server has seen
 			return effect{rolls: nodepool.Unknown, edits: edits, reason: changeMayBePending.With(ends)}
 		}
 	}

@@ -10,6 +10,8 @@ import (
 //
 // Suppose that one edit set a refused release, and changed instanceType from m6i.xlarge to m6i.4xlarge.
 // A change that only restores the release replaces the nodes, although it does not edit instanceType.
+// One that restores both replaces none, although it does. effects come from a comparison with the existing
+// NodePool (the base), so they are wrong in both cases.
 func (p *pool) withPendingTemplate(effects []effect) []effect {
 	template := p.deployedTemplate()
 	if !template.Exists() {
@@ -29,6 +31,7 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 		return withTemplateRestored(effects)
 	}
 
+	// The comparison with the deployed template now decides, and no longer that with the base.
 	effects = downgradeToUnknown(effects, editsTemplate)
 	reason := templateDiffers.With(field)
 	if differs == nodepool.Unknown {
@@ -37,32 +40,40 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 	return append(effects, effect{rolls: differs, kind: templateEdit, field: field, reason: reason})
 }
 
-// withPendingTemplateIfUnreadable handles a base that lacks the deployed template. It relies on the
-// template's name and on traces of edits. Dumps often lack templates, so for a dump it assumes that the
-// edit which stopped the pool changed nothing else.
+// withPendingTemplateIfUnreadable handles a base that lacks the deployed template. On the Agent platform,
+// the hash in the template's name still shows which spec it was made from. Elsewhere, only traces of edits do.
 func (p *pool) withPendingTemplateIfUnreadable(effects []effect) []effect {
-	var reason wording.Reason
-	switch {
-	case p.deployedAgentTemplateNameMatches(p.old), !p.platformMayBeEdited():
-		return effects
-	case p.deployedAgentTemplateNameMatches(p.object):
+	if p.deployedAgentTemplateNameMatches(p.before) || !p.platformMayBeEdited() {
+		return effects // no edit is pending
+	}
+	if p.deployedAgentTemplateNameMatches(p.after) {
 		return withTemplateRestored(effects)
-	case p.poolEditedWhileStopped():
-		reason = editedWhileStopped
-	case p.baseIsFromCluster() && p.existing.Workload != nil:
-		w := p.existing.Workload
-		reason = templateUnreadable.With(w.Infra, w.Template)
-	case p.baseIsFromCluster() && !p.existing.Has.Workload:
-		reason = workloadUnreadable
 	}
 
-	if !reason.IsZero() || p.stoppedByPlatformSettings() {
-		effects = downgradeToUnknown(effects, editsTemplate)
+	reason, suspected := p.suspectsPendingTemplate()
+	if suspected || p.stoppedByPlatformSettings() {
+		effects = downgradeToUnknown(effects, editsTemplate) // the new edits may only revert the pending one
 	}
-	if reason.IsZero() || mayRoll(effects) {
-		return effects
+	if suspected && !mayRoll(effects) {
+		return append(effects, effect{rolls: nodepool.Unknown, kind: templateEdit, reason: reason})
 	}
-	return append(effects, effect{rolls: nodepool.Unknown, kind: templateEdit, reason: reason})
+	return effects
+}
+
+// suspectsPendingTemplate says why an edit may be pending. A live cluster should have provided the
+// template, so its absence is reason enough. Dumps often lack templates, so for a dump it assumes that the
+// edit which stopped the pool changed nothing else.
+func (p *pool) suspectsPendingTemplate() (reason wording.Reason, suspected bool) {
+	workload, listedAllWorkloads := p.basePool.Workload, p.basePool.Has.Workload
+	switch {
+	case p.poolEditedWhileStopped():
+		return editedWhileStopped, true
+	case p.baseIsFromCluster() && workload != nil:
+		return templateUnreadable.With(workload.Infra, workload.Template), true
+	case p.baseIsFromCluster() && !listedAllWorkloads:
+		return workloadUnreadable, true
+	}
+	return wording.Reason{}, false
 }
 
 // withTemplateRestored cancels the template rollouts of a change that returns to the deployed template.
@@ -70,7 +81,7 @@ func withTemplateRestored(effects []effect) []effect {
 	for i, e := range effects {
 		if e.kind == templateEdit && e.rolls == nodepool.Yes {
 			e.kind = ordinaryEdit
-			effects[i] = e.revised(nodepool.No, wording.Unstored(", but the result is the machine template that is already deployed"))
+			effects[i] = e.withAnswer(nodepool.No, wording.Unstored(", but the result is the machine template that is already deployed"))
 		}
 	}
 	return effects
@@ -82,5 +93,5 @@ func (p *pool) knowsDeployedTemplate() bool {
 	if p.deployedTemplate().Exists() {
 		return true
 	}
-	return p.deployedAgentTemplateNameMatches(p.old) || p.deployedAgentTemplateNameMatches(p.object)
+	return p.deployedAgentTemplateNameMatches(p.before) || p.deployedAgentTemplateNameMatches(p.after)
 }

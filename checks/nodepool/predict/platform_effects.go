@@ -20,12 +20,12 @@ import (
 //   - ignored, like resourceTags, although an older operator may still hash it;
 //   - or not in the table of platforms, so that the effect of an edit is unknown.
 
-func (p *pool) platformType() string { return p.object.Find("spec", "platform", "type").Text() }
+func (p *pool) platformType() string { return p.after.Find("spec", "platform", "type").Text() }
 
 // platformEffects returns what the edits of spec.platform do to the pool's nodes.
 func (p *pool) platformEffects() []effect {
-	before := p.old.Get("spec", "platform")
-	now := p.object.Get("spec", "platform")
+	before := p.before.Get("spec", "platform")
+	now := p.after.Get("spec", "platform")
 	platformUnknown := p.platformType() == "" || model.ContainsVariable(p.platformType())
 
 	var out []effect
@@ -47,47 +47,66 @@ func (p *pool) platformEffects() []effect {
 // pool's nodes through its machine template.
 func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	pl := platforms[name]
-	root := "spec.platform." + name
+	block := fieldEdit{path: "spec.platform." + name, before: before, now: now}
 	oldCluster, newCluster := p.cluster.beforeAndAfter()
 	oldSettings := pl.hashedSettings(before, oldCluster)
 	newSettings := pl.hashedSettings(now, newCluster)
+	hashChanges := !maps.Equal(oldSettings, newSettings)
+
 	var out []effect
-	if !maps.Equal(oldSettings, newSettings) {
-		// Apply the HostedCluster's edits alone, to attribute each difference to the cluster or to the
-		// pool.
+	if hashChanges {
+		// Apply the HostedCluster's edits first and then the NodePool's, to see which causes each difference.
 		afterClusterEdits := pl.hashedSettings(before, newCluster)
-		if changed := afterClusterEdits.differingPaths(newSettings); len(changed) > 0 {
-			paths := lists.Map(changed, func(path string) string { return root + "." + path })
-			out = append(out, templateEffect(afterClusterEdits.differFrom(newSettings), p.object, fieldEdit{root, before, now}, paths))
-		}
-
-		if changed := oldSettings.differingPaths(afterClusterEdits); len(changed) > 0 {
-			spec := fieldEdit{"spec", oldCluster.Get("spec"), newCluster.Get("spec")}
-			out = append(out, p.cluster.withClusterPrefix(templateEffect(oldSettings.differFrom(afterClusterEdits), p.cluster.object, spec, changed)))
-		}
+		out = append(p.hashedPoolEdits(block, afterClusterEdits, newSettings), p.hashedClusterEdits(oldSettings, afterClusterEdits)...)
 	}
+	return slices.Concat(out, p.ignoredClusterEdits(pl, block.path), p.unhashedPoolEdits(pl, block, hashChanges))
+}
 
-	// The HostedCluster has some of the ignored fields too, and an older operator hashes them there as well.
+func (p *pool) hashedPoolEdits(block fieldEdit, from, to templateSettings) []effect {
+	changed := lists.Map(from.differingPaths(to), func(path string) string { return block.path + "." + path })
+	if len(changed) == 0 {
+		return nil
+	}
+	return []effect{templateEffect(from.differFrom(to), p.after, block, changed)}
+}
+
+func (p *pool) hashedClusterEdits(from, to templateSettings) []effect {
+	changed := from.differingPaths(to)
+	if len(changed) == 0 {
+		return nil
+	}
+	oldCluster, newCluster := p.cluster.beforeAndAfter()
+	spec := fieldEdit{path: "spec", before: oldCluster.Get("spec"), now: newCluster.Get("spec")}
+	return []effect{p.cluster.withClusterPrefix(templateEffect(from.differFrom(to), p.cluster.after, spec, changed))}
+}
+
+// ignoredClusterEdits covers the ignored fields that the HostedCluster has too, such as resourceTags. An
+// older operator hashes them there as well.
+func (p *pool) ignoredClusterEdits(pl platform, blockPath string) []effect {
+	oldCluster, newCluster := p.cluster.beforeAndAfter()
+	var out []effect
 	for _, key := range pl.ignored {
-		path := root + "." + key
-		if equalValues(oldCluster.Follow(path), newCluster.Follow(path)) {
-			continue
-		}
-		if p.operatorIsOlderThan(pl.ignoredSince) {
-			out = append(out, p.cluster.withClusterPrefix(mayChangeTemplate(p.cluster.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince))))
+		path := blockPath + "." + key
+		edited := !equalValues(oldCluster.Follow(path), newCluster.Follow(path))
+		if edited && p.operatorIsOlderThan(pl.ignoredSince) {
+			out = append(out, p.cluster.withClusterPrefix(mayChangeTemplate(p.cluster.after, path, olderOperatorMayRoll.With(path, pl.ignoredSince))))
 		}
 	}
+	return out
+}
 
-	// Explain the pool's edits that the hashed settings do not show.
-	for _, key := range sortedKeyUnion(before, now) {
-		path := root + "." + key
+// unhashedPoolEdits explains the NodePool's edits that the hashed settings do not show.
+func (p *pool) unhashedPoolEdits(pl platform, block fieldEdit, hashChanges bool) []effect {
+	var out []effect
+	for _, key := range sortedKeyUnion(block.before, block.now) {
+		path := block.path + "." + key
 		switch {
-		case equalValues(before.Get(key), now.Get(key)): // not edited
+		case equalValues(block.before.Get(key), block.now.Get(key)): // not edited
 		case !slices.Contains(pl.fields, key):
-			out = append(out, mayChangeTemplate(p.object, path, fieldHasUnknownEffect.With(path)))
+			out = append(out, mayChangeTemplate(p.after, path, fieldHasUnknownEffect.With(path)))
 		case slices.Contains(pl.ignored, key) && p.operatorIsOlderThan(pl.ignoredSince):
-			out = append(out, mayChangeTemplate(p.object, path, olderOperatorMayRoll.With(path, pl.ignoredSince)))
-		case maps.Equal(oldSettings, newSettings):
+			out = append(out, mayChangeTemplate(p.after, path, olderOperatorMayRoll.With(path, pl.ignoredSince)))
+		case !hashChanges:
 			out = append(out, noRollout(path+" changes, but the hash of the machine template does not"))
 		}
 	}
@@ -105,7 +124,7 @@ func (p *pool) operatorIsOlderThan(release string) bool {
 		return false
 	}
 
-	shown := lists.Filter([]*model.Snapshot{p.sides.base, p.sides.manifests}, func(s *model.Snapshot) bool { return s != nil })
+	shown := lists.Filter([]*model.Snapshot{p.snapshots.base, p.snapshots.manifests}, func(s *model.Snapshot) bool { return s != nil })
 	running := install.ReleaseOf(install.HyperShift, shown...).Version
 	return !running.IsZero() && version.Older(running, version.ParseOrZero(release), version.CoreOnly)
 }
@@ -119,5 +138,5 @@ func templateEffect(rolls nodepool.Answer, o *model.Object, block fieldEdit, cha
 	if len(responsible) == 0 {
 		return effect{rolls: rolls, kind: templateEdit, field: block.path, edits: editAt(o, block.now), reason: blockChangesTemplate.With(block.path)}
 	}
-	return effect{rolls: rolls, kind: templateEdit, field: responsible[0].path, edits: listedEdits(o, responsible...), reason: whichChangesTemplate}
+	return effect{rolls: rolls, kind: templateEdit, field: responsible[0].path, edits: editsWithValues(o, responsible...), reason: whichChangesTemplate}
 }

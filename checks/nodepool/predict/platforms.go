@@ -11,7 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// platform describes how the operator builds a machine template from spec.platform.NAME.
+// platform describes how the HyperShift operator builds a machine template from a NodePool's
+// spec.platform.NAME. Machines are replaced when the template's hash changes. To predict that, the block is
+// flattened into templateSettings, a map from path to value, before and after a change. Both maps are
+// normalized, so that they are equal if they give the same template. On AWS:
+//
+//	rootVolume: {size: 120}             ->  rootVolume.size=120, rootVolume.type=gp3
+//	rootVolume: {size: 120, type: gp3}  ->  the same, so adding the type replaces no machine
 type platform struct {
 	// fields are those whose effect is known.
 	fields []string
@@ -66,6 +72,7 @@ func normalizeAgent(s templateSettings, block, _ model.Value) {
 
 func normalizeAWS(s templateSettings, block, hc model.Value) {
 	s.dropUnless("imageType", "Windows")
+	// The image type and the region only select the default AMI.
 	if s["ami"] != "" {
 		s.drop("imageType")
 	} else {
@@ -146,7 +153,9 @@ func normalizeOpenStack(s templateSettings, block, hc model.Value) {
 		return
 	}
 
-	s["spec.platform.openstack.subnets"] = "" // names the cause when the cluster gains subnets
+	// The ports count only while the cluster has no subnets. This key disappears with them, so that the
+	// report names the subnets as the cause.
+	s["spec.platform.openstack.subnets"] = ""
 	for i, port := range ports {
 		// The operator writes its own description and keeps only the last address pair.
 		path := fmt.Sprintf("additionalPorts[%d].", i)

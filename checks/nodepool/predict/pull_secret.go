@@ -29,19 +29,19 @@ func suppliesPullSecret(manifests *model.Snapshot, observed *nodepool.Pool) bool
 // notePullSecret adds a not-evaluated note if the change names a new pull secret whose existence cannot
 // be checked.
 func (p *pool) notePullSecret() {
-	if !p.baseIsFromCluster() || p.cluster.old == nil {
+	if !p.baseIsFromCluster() || p.cluster.before == nil {
 		return
 	}
 
-	hc := p.cluster.object
+	hc := p.cluster.after
 	name := pullSecretName(hc)
-	if name == pullSecretName(p.cluster.old) || getObject(p.sides.manifests, nodepool.SecretKind, hc.Namespace, name) != nil {
+	if name == pullSecretName(p.cluster.before) || getObject(p.snapshots.manifests, nodepool.SecretKind, hc.Namespace, name) != nil {
 		return
 	}
 
 	p.notEvaluated = append(p.notEvaluated, model.NotEvaluated{
 		ID:      "new-pull-secret",
-		Object:  p.object.Ref(),
+		Object:  p.after.Ref(),
 		Because: "the pull secret was not checked, because Secrets are not read from a cluster; if Secret " + name + " does not exist or lacks the key .dockerconfigjson, the HyperShift operator stops reconciling the pool",
 		How:     "look for the key with `kubectl describe secret`, or add the Secret with --filename",
 	})

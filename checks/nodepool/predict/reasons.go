@@ -149,7 +149,7 @@ var (
 	}
 )
 
-// These are about a pool that only one side has.
+// These are about a pool that only the base or only the manifests have.
 var (
 	poolMayExist = wording.New(
 		"whether the pool exists is not known: the base has no NodePool of its HostedCluster",
@@ -165,7 +165,7 @@ var (
 	}
 )
 
-// These are about earlier edits that reach the nodes when a pause ends or a mistake is repaired.
+// These are about earlier edits that reach the nodes when a pause ends or an error is repaired.
 var (
 	pauseEnds = wording.New(
 		"the pause ends",

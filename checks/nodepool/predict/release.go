@@ -25,7 +25,7 @@ func (p *pool) releaseFinding() (model.Finding, bool) {
 	refusal := p.releases().Refusal()
 	clusterCatchesUp := refusal != "" && p.clusterUpgradeAllowsRelease()
 	switch {
-	case clusterCatchesUp && releaseImage(p.old) == releaseImage(p.object):
+	case clusterCatchesUp && releaseImage(p.before) == releaseImage(p.after):
 		return model.Finding{}, false // the release was refused earlier, and this change repairs that
 	case refusal != "":
 		return p.newReleaseFinding(releaseRefused, model.Error, "%s, so the HyperShift operator stops reconciling the pool until the release is reverted%s", refusal, p.clusterUpgradeClause()), true
@@ -63,7 +63,7 @@ func (p *pool) clusterUpgradeClause() string {
 // newReleaseFinding returns a finding about the pool's release image. It marks the finding as assumed
 // if it depends on a version that was read from a spec for lack of a status.
 func (p *pool) newReleaseFinding(rule string, severity model.Severity, format string, args ...any) model.Finding {
-	f := p.finding(p.object.Get("spec", "release", "image"), format, args...)
+	f := p.finding(p.after.Get("spec", "release", "image"), format, args...)
 	f.Rule = rule
 	f.Severity = severity
 	refused := rule == releaseRefused
@@ -71,21 +71,31 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
 	}
 
-	// Leave out each version in turn, to see whether the other one is enough for the refusal.
-	withoutCluster, withoutCompleted := p.releases(), p.releases()
-	withoutCluster.Cluster = version.Version{}
-	withoutCompleted.Completed = version.Version{}
-	refusedByCompleted := refused && withoutCluster.Refusal() != ""
-	dependsOnCluster := !refused || withoutCompleted.Refusal() != ""
 	switch {
-	case p.completedVersionAssumed && refusedByCompleted:
+	case p.completedVersionAssumed && refused && p.isRefusedWithoutClusterVersion():
 		f.Assumed = true
 		f.Message += " (assuming that the NodePool runs the release image that it has in the base)"
-	case p.cluster.versionAssumed && dependsOnCluster:
+	case p.cluster.versionAssumed && (!refused || p.isRefusedWithoutCompletedVersion()): // version skew always depends on it
 		f.Assumed = true
 		f.Message += " (assuming that the HostedCluster runs the version of its release image)"
 	}
 	return f
+}
+
+// isRefusedWithoutClusterVersion is true for a minor downgrade, for example, which depends on the version
+// that the pool runs.
+func (p *pool) isRefusedWithoutClusterVersion() bool {
+	releases := p.releases()
+	releases.Cluster = version.Version{}
+	return releases.Refusal() != ""
+}
+
+// isRefusedWithoutCompletedVersion is true for a higher minor than the HostedCluster's, for example, which
+// depends on the version that the cluster runs.
+func (p *pool) isRefusedWithoutCompletedVersion() bool {
+	releases := p.releases()
+	releases.Completed = version.Version{}
+	return releases.Refusal() != ""
 }
 
 // releaseExample returns an example in which a pool requests release, and its HostedCluster is at

@@ -13,28 +13,30 @@ import (
 // a node reaches the API server. Whether those roll nodes depends on the operator's generation: A, the
 // oldest design, rolls them for any change of the payload, and B and C wait for the next rollout.
 
-// releaseEffects compares the version with the one that the nodes were given.
+// releaseEffects compares the requested version with the deployed one, which the nodes were given. If the
+// operator has stopped, the existing NodePool may request a third. So a change that repairs the pool can roll
+// it without editing the release, and one that returns to the deployed release rolls nothing.
 func (p *pool) releaseEffects() []effect {
 	const field = "spec.release.image"
 
-	before, otherIsPending := p.deployedVersion()
-	known := before.Known && p.newVersion.Known
-	edited := releaseImage(p.old) != releaseImage(p.object)
-	edits := editAt(p.object, fieldAt(p.object.Value, field))
+	deployed, otherIsPending := p.deployedVersion()
+	bothKnown := deployed.Known && p.newVersion.Known
+	edited := releaseImage(p.before) != releaseImage(p.after)
+	edits := editAt(p.after, fieldAt(p.after.Value, field))
 
 	switch {
 	case !edited && !p.mayRepairPool():
 		return nil
-	case known && before.Value != p.newVersion.Value:
-		return []effect{{rolls: nodepool.Yes, kind: releaseEdit, field: field, edits: edits, reason: versionChanges.With(before.Value, p.newVersion.Value)}}
+	case bothKnown && deployed.Value != p.newVersion.Value:
+		return []effect{{rolls: nodepool.Yes, kind: releaseEdit, field: field, edits: edits, reason: versionChanges.With(deployed.Value, p.newVersion.Value)}}
 	case !edited:
 		return nil
-	case !known:
+	case !bothKnown:
 		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: versionMayChange}}
 	case otherIsPending:
-		return []effect{{rolls: nodepool.No, kind: releaseEdit, reason: wording.Unstored("spec.release.image returns to version " + before.Value + ", which is still deployed")}}
+		return []effect{{rolls: nodepool.No, kind: releaseEdit, reason: wording.Unstored("spec.release.image returns to version " + deployed.Value + ", which is still deployed")}}
 	case p.mayChangeHAProxy():
-		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: otherImageOfVersion.With(before.Value)}}
+		return []effect{{rolls: nodepool.Unknown, field: field, edits: edits, reason: otherImageOfVersion.With(deployed.Value)}}
 	}
 	return []effect{noRollout("spec.release.image changes, but the version stays " + p.newVersion.Value)}
 }
@@ -42,35 +44,35 @@ func (p *pool) releaseEffects() []effect {
 // mayChangeHAProxy reports whether another image of the same version can roll the pool.
 // The same tag or digest in another repository is a mirror, with the same content.
 func (p *pool) mayChangeHAProxy() bool {
-	if tagOrDigest(releaseImage(p.old)) == tagOrDigest(releaseImage(p.object)) {
+	if tagOrDigest(releaseImage(p.before)) == tagOrDigest(releaseImage(p.after)) {
 		return false
 	}
 	if g := p.operator().Value; g == nodepool.GenerationB || g == nodepool.GenerationC {
 		return false
 	}
 
-	source := HAProxySource(p.object, p.cluster.object)
-	return source == "release" || source == ""
+	source := HAProxySource(p.after, p.cluster.after)
+	return source == "release" || source == "" // "" is unknown
 }
 
 // operatorImageEffects returns the effects of edits that make the operator choose another image.
 func (p *pool) operatorImageEffects() []effect {
 	var out []effect
-	if annotationChanges(p.old, p.object, nodepool.AnnotationProxyImage) {
-		edits := editAt(p.object, p.object.Get("metadata", "annotations", nodepool.AnnotationProxyImage))
+	if annotationChanges(p.before, p.after, nodepool.AnnotationProxyImage) {
+		edits := editAt(p.after, p.after.Get("metadata", "annotations", nodepool.AnnotationProxyImage))
 		out = append(out, p.operatorImageEffect(proxyImageChanges.With(nodepool.AnnotationProxyImage), edits))
 	}
 
 	before, now := p.cluster.beforeAndAfter()
 	if usesSharedIngress(before) != usesSharedIngress(now) {
-		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.platform.azure.topology", "spec.platform.azure"))
-		out = append(out, p.operatorImageEffect(sharedIngressChanges.With(p.cluster.object.Name), edits))
+		edits := editAt(p.cluster.after, firstEdited(before, now, "spec.platform.azure.topology", "spec.platform.azure"))
+		out = append(out, p.operatorImageEffect(sharedIngressChanges.With(p.cluster.after.Name), edits))
 	}
 
 	behindProxy := hosted.ProxiesAPI(before) && hosted.ProxiesAPI(now)
 	if behindProxy && controlPlaneImage(before) != controlPlaneImage(now) {
-		edits := editAt(p.cluster.object, firstEdited(before, now, "spec.controlPlaneRelease.image", "spec.release.image"))
-		out = append(out, p.operatorImageEffect(releaseReachesPayload.With(p.cluster.object.Name), edits))
+		edits := editAt(p.cluster.after, firstEdited(before, now, "spec.controlPlaneRelease.image", "spec.release.image"))
+		out = append(out, p.operatorImageEffect(releaseReachesPayload.With(p.cluster.after.Name), edits))
 	}
 	return out
 }

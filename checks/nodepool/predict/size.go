@@ -13,14 +13,14 @@ import (
 // scalesToZeroByOmission reports whether the change drops the size of a pool that has machines. With
 // neither replicas nor autoScaling, the operator scales it to zero.
 func (p *pool) scalesToZeroByOmission() bool {
-	if p.old == nil || p.rejection != "" {
+	if p.before == nil || p.apiRejection != "" {
 		return false
 	}
 	if len(p.changedImmutableFields()) > 0 || p.isUserProvisioned() {
 		return false
 	}
 
-	dropsSize := !hasSize(p.object) && hasSize(p.old)
+	dropsSize := !hasSize(p.after) && hasSize(p.before)
 	if !dropsSize || !p.applyRemovesSize() {
 		return false
 	}
@@ -30,12 +30,12 @@ func (p *pool) scalesToZeroByOmission() bool {
 }
 
 func (p *pool) oldSize() *int {
-	return cmp.Or(poolspec.SizeOf(p.old).Replicas.Count(), p.old.Get("spec", "nodeCount").Count(), p.old.Get("status", "replicas").Count())
+	return cmp.Or(poolspec.SizeOf(p.before).Replicas.Count(), p.before.Get("spec", "nodeCount").Count(), p.before.Get("status", "replicas").Count())
 }
 
 // scaleToZeroEffect is the effect of dropping the pool's size, which deletes its machines.
 func (p *pool) scaleToZeroEffect() effect {
-	return effect{rolls: nodepool.Yes, field: "spec.replicas", edits: editAt(p.object, p.object.Get("spec", "replicas")), reason: sizeDropped}
+	return effect{rolls: nodepool.Yes, field: "spec.replicas", edits: editAt(p.after, p.after.Get("spec", "replicas")), reason: sizeDropped}
 }
 
 var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
@@ -50,5 +50,5 @@ func hasSize(o *model.Object) bool {
 // applyRemovesSize reports whether applying the manifest removes the size. It does not if another manager
 // may own the field.
 func (p *pool) applyRemovesSize() bool {
-	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.old, p.object, "spec", field) })
+	return slices.ContainsFunc(sizeFields, func(field string) bool { return ownership.Removes(p.before, p.after, "spec", field) })
 }

@@ -14,33 +14,33 @@ func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "n
 
 // sshEffects returns what a change of the HostedCluster's SSH key does to the nodes of its pools: they
 // roll if the key's content changes. The base is the existing state. The result never shows the key.
-func (r *reader) sshEffects(c *cluster) []effect {
-	oldName := sshSecretName(c.old)
-	newName := sshSecretName(c.object)
-	inManifests, inBase := r.sides.object(nodepool.SecretKind, c.old.Namespace, newName)
+func (r *poolPairer) sshEffects(c *cluster) []effect {
+	oldName := sshSecretName(c.before)
+	newName := sshSecretName(c.after)
+	inManifests, inBase := r.snapshots.afterAndBefore(nodepool.SecretKind, c.before.Namespace, newName)
 	secret := cmp.Or(inManifests, inBase)
 	newKey := sshKeyIn(secret)
 
-	oldKey := sshKeyIn(getObject(r.Base, nodepool.SecretKind, c.old.Namespace, oldName))
+	oldKey := sshKeyIn(getObject(r.snapshots.base, nodepool.SecretKind, c.before.Namespace, oldName))
 	if oldKey == "" && hosted.HasReadableSSHKey(secret) {
-		oldKey = r.deployedSSHKey(c.old)
+		oldKey = r.deployedSSHKey(c.before)
 	}
 
 	if oldName != newName {
 		if oldKey != "" && oldKey == newKey {
-			return []effect{noRollout("HostedCluster " + c.object.Name + ": spec.sshKey names another Secret with the same key")}
+			return []effect{noRollout("HostedCluster " + c.after.Name + ": spec.sshKey names another Secret with the same key")}
 		}
-		return []effect{c.fieldEffect(nodepool.Yes, c.old.Get("spec", "sshKey", "name"), c.object.Get("spec", "sshKey", "name"))}
+		return []effect{c.fieldEffect(nodepool.Yes, c.before.Get("spec", "sshKey", "name"), c.after.Get("spec", "sshKey", "name"))}
 	}
 
-	edits := r.sides.editOfData(nodepool.SecretKind, c.old.Namespace, newName, hosted.SSHKeyEntry)
+	edits := r.snapshots.editOfData(nodepool.SecretKind, c.before.Namespace, newName, hosted.SSHKeyEntry)
 	switch {
 	case newKey == "", newKey == oldKey:
 		return nil
 	case oldKey == "":
-		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: sshKeyNotInBase.With(c.object.Name, newName)}}
+		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: sshKeyNotInBase.With(c.after.Name, newName)}}
 	}
-	return []effect{{rolls: nodepool.Yes, edits: edits, reason: sshKeyChanges.With(c.object.Name, newName)}}
+	return []effect{{rolls: nodepool.Yes, edits: edits, reason: sshKeyChanges.With(c.after.Name, newName)}}
 }
 
 // sshKeyIn is the key of a Secret in base64, or "". The Secret may be nil.
@@ -52,8 +52,8 @@ func sshKeyIn(secret *model.Object) string {
 }
 
 // deployedSSHKey is the control plane's copy of the public key in base64, or "".
-func (r *reader) deployedSSHKey(hc *model.Object) string {
-	o := getObject(r.Base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
+func (r *poolPairer) deployedSSHKey(hc *model.Object) string {
+	o := getObject(r.snapshots.base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
 	if o == nil {
 		return ""
 	}

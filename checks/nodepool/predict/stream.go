@@ -18,15 +18,15 @@ const (
 // streamEffects returns what an edit of spec.osImageStream does to the nodes. The operator hashes the
 // stream only where it differs from the default.
 func (p *pool) streamEffects() []effect {
-	before := p.old.Get("spec", "osImageStream", "name")
-	now := p.object.Get("spec", "osImageStream", "name")
+	before := p.before.Get("spec", "osImageStream", "name")
+	now := p.after.Get("spec", "osImageStream", "name")
 	if before.Text() == now.Text() {
 		return nil
 	}
 
 	const field = "spec.osImageStream.name"
-	out := effect{field: field, edits: listedEdits(p.object, fieldEdit{field, before, now})}
-	running := p.old.Find("status", "osImageStream", "name").Text()
+	out := effect{field: field, edits: editsWithValues(p.after, fieldEdit{field, before, now})}
+	running := p.before.Find("status", "osImageStream", "name").Text()
 	usesDefault := before.Text() == "" || now.Text() == ""
 	// A pool that names no stream may run another one than the default. Naming the default then leaves
 	// the hash alone, but changes the boot image in the machine template.
@@ -73,7 +73,7 @@ func usesRunc(docs []document) bool {
 // bootsReleaseImage reports whether the machine template names the boot image of the release.
 func (p *pool) bootsReleaseImage() bool {
 	name := strings.ToLower(p.platformType())
-	block := p.object.Find("spec", "platform", name)
+	block := p.after.Find("spec", "platform", name)
 	overrides := platforms[name].bootImageFields
 	return len(overrides) > 0 && !slices.ContainsFunc(overrides, func(path string) bool { return block.Follow(path).Exists() })
 }

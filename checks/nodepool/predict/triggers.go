@@ -1,6 +1,7 @@
 package predict
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -12,111 +13,120 @@ import (
 )
 
 // Triggers describes the fields and objects whose change can roll a NodePool, and returns references to
-// those objects. It uses the same tables as Evaluate. hostedCluster may be nil.
+// those objects. hostedCluster may be nil. The descriptions look like this:
+//
+//	spec.platform.agent: agentLabelSelector
+//	the name of Secret pull-secret, not its content
 func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
-	t := triggers{pool: &pool{object: nodePool, cluster: &cluster{object: hostedCluster}}}
-	if t.pool.isUserProvisioned() {
+	p := &pool{after: nodePool, cluster: &cluster{after: hostedCluster}}
+	if p.isUserProvisioned() {
 		return []string{"nothing: the HyperShift operator manages no machines on this platform"}, nil
 	}
 
-	t.addPoolFields()
-	t.addConfigMaps()
-	t.addClusterFields()
-	if hostedCluster != nil {
-		t.addClusterObjects(hostedCluster)
+	configMaps := lists.Filter(p.configMapTriggers(), objectTrigger.isSet)
+	clusterObjects := lists.Filter(p.clusterObjectTriggers(), objectTrigger.isSet)
+	for _, t := range slices.Concat(configMaps, clusterObjects) {
+		objects = append(objects, model.Reference{GroupKind: t.kind, Namespace: nodePool.Namespace, Name: t.name})
 	}
-	return t.changes, t.objects
+	return slices.Concat(
+		p.poolFieldTriggers(),
+		lists.Map(configMaps, objectTrigger.describe),
+		[]string{p.clusterFieldTriggers()},
+		lists.Map(clusterObjects, objectTrigger.describe),
+	), objects
 }
 
-// triggers collects the results of Triggers. Its pool has only a NodePool and a HostedCluster, and no base.
-type triggers struct {
-	pool    *pool
-	changes []string
-	objects []model.Reference
+// objectTrigger is a Secret or ConfigMap whose change can roll the pool.
+type objectTrigger struct {
+	// format says which part of the object counts. Its %s stands for the kind and name.
+	format string
+	kind   model.GroupKind
+	name   string
 }
 
-// addObject adds a referenced object, with text that says which part of it counts. It ignores an empty
-// name.
-func (t *triggers) addObject(textBefore string, gk model.GroupKind, name, textAfter string) {
-	if name != "" {
-		t.changes = append(t.changes, textBefore+" "+gk.Kind+" "+name+textAfter)
-		t.objects = append(t.objects, model.Reference{GroupKind: gk, Namespace: t.pool.object.Namespace, Name: name})
-	}
-}
+func (t objectTrigger) isSet() bool { return t.name != "" }
+
+func (t objectTrigger) describe() string { return fmt.Sprintf(t.format, t.kind.Kind+" "+t.name) }
 
 // replacesMachines is false for an in-place pool, whose machine template applies only to new nodes.
-func (t *triggers) replacesMachines() bool {
-	return !poolspec.OwnStrategy(t.pool.object).InPlace()
+func (p *pool) replacesMachines() bool {
+	return !poolspec.OwnStrategy(p.after).InPlace()
 }
 
-func (t *triggers) addPoolFields() {
+func (p *pool) poolFieldTriggers() []string {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
-	t.changes = append(t.changes, strings.Join(append(fields, t.annotations(nodepool.NodePoolKind)...), ", "))
-	name := strings.ToLower(t.pool.platformType())
-	pl, known := platforms[name]
-	switch {
-	case !t.replacesMachines(): // no platform field rolls it
-	case known:
-		hashed := lists.Filter(pl.fields, func(field string) bool { return !slices.Contains(pl.ignored, field) })
-		t.changes = append(t.changes, "spec.platform."+name+": "+strings.Join(hashed, ", "))
-	default:
-		t.changes = append(t.changes, "the machine fields of spec.platform")
+	general := strings.Join(append(fields, p.annotationTriggers(nodepool.NodePoolKind)...), ", ")
+	if !p.replacesMachines() {
+		return []string{general}
 	}
+
+	name := strings.ToLower(p.platformType())
+	pl, known := platforms[name]
+	if !known {
+		return []string{general, "the machine fields of spec.platform"}
+	}
+	hashed := lists.Filter(pl.fields, func(field string) bool { return !slices.Contains(pl.ignored, field) })
+	return []string{general, "spec.platform." + name + ": " + strings.Join(hashed, ", ")}
 }
 
-// annotations describes the annotations on objects of the kind that affect the pool's machine template.
-func (t *triggers) annotations(gk model.GroupKind) []string {
-	if !t.replacesMachines() {
+// annotationTriggers describes the annotations on objects of the kind that affect the pool's machine template.
+func (p *pool) annotationTriggers(gk model.GroupKind) []string {
+	if !p.replacesMachines() {
 		return nil
 	}
 
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(templateAnnotations)) {
 		a := templateAnnotations[key]
-		isReadFromThisKind := a.kind == "" || a.kind == gk.Kind
-		if !isReadFromThisKind || key == enableSpotAnnotation {
+		if !a.isReadFrom(gk.Kind) || key == enableSpotAnnotation { // that one is applied in place
 			continue
 		}
-		if a.platform == t.pool.platformType() {
+		if a.platform == p.platformType() {
 			out = append(out, "annotation "+key)
 		}
 	}
 	return out
 }
 
-func (t *triggers) addConfigMaps() {
-	for _, name := range referenceNames(t.pool.object.Get("spec", machineConfigs.field)) {
-		t.addObject("the content of", nodepool.ConfigMapKind, name, "")
+func (p *pool) configMapTriggers() []objectTrigger {
+	var out []objectTrigger
+	for _, name := range referenceNames(p.after.Get("spec", machineConfigs.field)) {
+		out = append(out, objectTrigger{"the content of %s", nodepool.ConfigMapKind, name})
 	}
-	if !t.pool.cluster.supportsTuningConfig() {
-		return
+	if p.cluster.supportsTuningConfig() {
+		for _, name := range referenceNames(p.after.Get("spec", tuningConfigs.field)) {
+			out = append(out, objectTrigger{"kernel arguments and PerformanceProfiles in %s", nodepool.ConfigMapKind, name})
+		}
 	}
-	for _, name := range referenceNames(t.pool.object.Get("spec", tuningConfigs.field)) {
-		t.addObject("kernel arguments and PerformanceProfiles in", nodepool.ConfigMapKind, name, "")
-	}
+	return out
 }
 
-func (t *triggers) addClusterFields() {
-	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], t.pool.platformType()) })
+func (p *pool) clusterFieldTriggers() string {
+	// Each path is platform.NAME.FIELD, and says whether the API server is private.
+	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], p.platformType()) })
 	paths := slices.Concat([][]string{{"sshKey"}}, access, fieldsThatRollAllPools, [][]string{apiPortPath, apiAddressPath, {"fips"}})
 	fields := lists.Map(paths, func(path []string) string { return "spec." + strings.Join(path, ".") })
 	fields = append(fields, "spec."+strings.Join(tlsProfilePath, ".")+" (from release 4.23)")
-	fields = append(fields, t.annotations(nodepool.HostedClusterKind)...)
-	t.changes = append(t.changes, "HostedCluster "+clusterName(t.pool.object)+": "+strings.Join(fields, ", "))
+	fields = append(fields, p.annotationTriggers(nodepool.HostedClusterKind)...)
+	return "HostedCluster " + clusterName(p.after) + ": " + strings.Join(fields, ", ")
 }
 
-func (t *triggers) addClusterObjects(hc *model.Object) {
-	t.addObject("the SSH key in", nodepool.SecretKind, sshSecretName(hc), "")
-	hashesTrustBundleContent := nodepool.ContentCounts(t.pool.object)
-	for _, ref := range objectsHashedByName {
-		if ref.kind != nodepool.ConfigMapKind || !hashesTrustBundleContent {
-			t.addObject("the name of", ref.kind, hc.Get("spec", ref.field, "name").Text(), ", not its content")
-		}
+func (p *pool) clusterObjectTriggers() []objectTrigger {
+	hc := p.cluster.after
+	if hc == nil {
+		return nil
 	}
 
-	if hashesTrustBundleContent {
-		for _, name := range lists.Distinct(trustBundleNames(hc)) {
-			t.addObject("the content of", nodepool.ConfigMapKind, name, "")
-		}
+	const onlyName = "the name of %s, not its content"
+	out := []objectTrigger{
+		{"the SSH key in %s", nodepool.SecretKind, sshSecretName(hc)},
+		{onlyName, nodepool.SecretKind, pullSecretRef.nameIn(hc)},
 	}
+	if hashesCertificates := nodepool.ContentCounts(p.after); !hashesCertificates {
+		return append(out, objectTrigger{onlyName, nodepool.ConfigMapKind, trustBundleRef.nameIn(hc)})
+	}
+	for _, name := range lists.Distinct(trustBundleNames(hc)) {
+		out = append(out, objectTrigger{"the content of %s", nodepool.ConfigMapKind, name})
+	}
+	return out
 }

@@ -9,7 +9,8 @@ import (
 )
 
 // tuning is the part of spec.tuningConfig that the Node Tuning Operator turns into a
-// MachineConfig. TuneD applies the rest to running nodes.
+// MachineConfig. TuneD applies the rest to running nodes. The strings are only compared with those of
+// another tuning, so their format does not matter.
 type tuning struct {
 	// bootSettings has kernel arguments and PerformanceProfiles.
 	bootSettings []string
@@ -63,7 +64,7 @@ func readTuning(s poolState) tuning {
 				t.selectionRules = append(t.selectionRules, canonicalJSON(r.data))
 			}
 		default:
-			t.selectionRules = append(t.selectionRules, d.raw)
+			t.selectionRules = append(t.selectionRules, d.raw) // any edit of it may matter
 		}
 	}
 
@@ -84,7 +85,26 @@ func listEntries(list any) []document {
 // readProfile adds the boot settings in the INI text of a TuneD profile to t, and returns the profiles
 // that it includes.
 func (t *tuning) readProfile(name, text string) (includes []string) {
-	sections := map[string][]string{}
+	sections, includes := parseTunedProfile(text)
+	for section, lines := range sections {
+		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
+			t.bootSettings = append(t.bootSettings, strings.Join(lines, "\n"))
+			t.selectionRules = append(t.selectionRules, name+canonicalJSON(lines)) // arguments may move to another profile
+		}
+	}
+
+	t.selectionRules = append(t.selectionRules, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
+	return includes
+}
+
+// parseTunedProfile returns the "key=value" lines of each INI section, and the included profiles:
+//
+//	[main]
+//	include=openshift-node
+//	[bootloader]
+//	cmdline=hugepages=50
+func parseTunedProfile(text string) (sections map[string][]string, includes []string) {
+	sections = map[string][]string{}
 	current := ""
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
@@ -99,14 +119,5 @@ func (t *tuning) readProfile(name, text string) (includes []string) {
 			sections[current] = append(sections[current], strings.TrimSpace(key)+"="+strings.TrimSpace(value))
 		}
 	}
-
-	for section, lines := range sections {
-		if section == "bootloader" || slices.Contains(lines, "type=bootloader") {
-			t.bootSettings = append(t.bootSettings, strings.Join(lines, "\n"))
-			t.selectionRules = append(t.selectionRules, name+canonicalJSON(lines))
-		}
-	}
-
-	t.selectionRules = append(t.selectionRules, name+canonicalJSON(includes)+canonicalJSON(sections["variables"]))
-	return includes
+	return sections, includes
 }

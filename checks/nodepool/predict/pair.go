@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -17,7 +16,7 @@ import (
 func (in *Input) affectedPools() []*pool {
 	in.once.Do(func() {
 		if len(listObjects(in.New, nodepool.NodePoolKind))+len(listObjects(in.Base, nodepool.NodePoolKind)) > 0 {
-			in.pools = newReader(in).readPools()
+			in.pools = newPoolPairer(in).readPools()
 		}
 	})
 	return in.pools
@@ -25,13 +24,13 @@ func (in *Input) affectedPools() []*pool {
 
 type namespacedName struct{ namespace, name string }
 
-// reader finds the pools of an Input and the objects that belong to them.
-type reader struct {
-	*Input
-	sides sides
+// poolPairer pairs each NodePool in the new manifests with the one in the base, which has the existing objects.
+type poolPairer struct {
+	input     *Input
+	snapshots snapshots
 	// basePools are the NodePools of the base with their Secrets and workloads.
 	basePools map[namespacedName]*nodepool.Pool
-	// manifestPools are the NodePools of the manifests, linked to objects of either side. The version of
+	// manifestPools are the NodePools of the manifests, linked to objects from both. The version of
 	// a release image that is given by digest may show only in the base, as in a HostedCluster's history.
 	manifestPools map[namespacedName]*nodepool.Pool
 	// rejected holds the first reason for each object that the API server rejects.
@@ -42,15 +41,15 @@ type reader struct {
 	clusters map[namespacedName]*cluster
 }
 
-func newReader(in *Input) *reader {
-	r := &reader{
-		Input:                 in,
-		sides:                 sides{manifests: in.New, base: in.Base},
+func newPoolPairer(in *Input) *poolPairer {
+	r := &poolPairer{
+		input:                 in,
+		snapshots:             snapshots{manifests: in.New, base: in.Base},
 		rejected:              map[model.Reference]string{},
 		clustersWithBasePools: map[namespacedName]bool{},
 		clusters:              map[namespacedName]*cluster{},
 	}
-	for _, f := range slices.Backward(in.Rejected) {
+	for _, f := range slices.Backward(in.Rejected) { // backwards, so that the first reason stays
 		r.rejected[f.Object.Reference()] = strings.TrimPrefix(f.Field+": "+f.Message, ": ")
 	}
 	for _, o := range listObjects(in.Base, nodepool.NodePoolKind) {
@@ -68,11 +67,11 @@ func newReader(in *Input) *reader {
 
 // readPools returns the NodePools of the manifests, and those of the base that the manifests affect,
 // for example through a ConfigMap.
-func (r *reader) readPools() []*pool {
-	pools := lists.Map(listObjects(r.New, nodepool.NodePoolKind), r.readPool)
-	for _, o := range listObjects(r.Base, nodepool.NodePoolKind) {
-		_, inManifests := r.New.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
-		if inManifests || r.SameFiles { // added above, or deleted from the files that the base was read from
+func (r *poolPairer) readPools() []*pool {
+	pools := lists.Map(listObjects(r.snapshots.manifests, nodepool.NodePoolKind), r.readPool)
+	for _, o := range listObjects(r.snapshots.base, nodepool.NodePoolKind) {
+		_, inManifests := r.snapshots.manifests.Get(nodepool.NodePoolKind, o.Namespace, o.Name)
+		if inManifests || r.input.SameFiles { // added above, or deleted from the files that the base was read from
 			continue
 		}
 		if r.isAffectedByManifests(o) {
@@ -81,41 +80,41 @@ func (r *reader) readPools() []*pool {
 	}
 
 	slices.SortFunc(pools, func(a, b *pool) int {
-		return cmp.Or(cmp.Compare(a.object.Namespace, b.object.Namespace), cmp.Compare(a.object.Name, b.object.Name))
+		return cmp.Or(cmp.Compare(a.after.Namespace, b.after.Namespace), cmp.Compare(a.after.Name, b.after.Name))
 	})
 	return pools
 }
 
 // readPool pairs a NodePool with its object in the base, and reads the versions of both.
-func (r *reader) readPool(o *model.Object) *pool {
+func (r *poolPairer) readPool(o *model.Object) *pool {
 	key := namespacedName{o.Namespace, o.Name}
 	existing := r.basePools[key]
 	wanted := cmp.Or(r.manifestPools[key], existing)
 	p := &pool{
-		object:          o,
-		old:             getObject(r.Base, nodepool.NodePoolKind, o.Namespace, o.Name),
-		existing:        existing,
+		after:           o,
+		before:          getObject(r.snapshots.base, nodepool.NodePoolKind, o.Namespace, o.Name),
+		basePool:        existing,
 		cluster:         r.clusterOf(o),
-		sides:           r.sides,
-		parameters:      r.Parameters,
+		snapshots:       r.snapshots,
+		parameters:      r.input.Parameters,
 		newVersion:      wanted.RequestedVersion(),
 		oldestSupported: r.oldestSupported,
 		newestSupported: r.newestSupported,
 		operator:        func() nodepool.Operator { return cmp.Or(existing, wanted).JudgeOperator() },
-		rejection:       r.rejected[o.Reference()],
+		apiRejection:    r.rejected[o.Reference()],
 	}
-	p.existenceKnown = p.old != nil || r.knowsAllPools(o)
+	p.existenceKnown = p.before != nil || r.knowsAllPools(o)
 	if existing != nil {
 		p.oldVersion = existing.RequestedVersion()
 		if existing.ReleaseImage() == wanted.ReleaseImage() {
 			p.newVersion = p.oldVersion // the existing pool has a status, and may know the version better
 		}
 	}
-	if p.old != nil {
-		p.storedCluster = r.clusterOf(p.old)
+	if p.before != nil {
+		p.storedCluster = r.clusterOf(p.before)
 	}
 
-	p.newMistakes = p.findNewMistakes()
+	p.newReconcileErrors = p.findNewReconcileErrors()
 	p.readCompletedVersion()
 	p.noteMissingInputs()
 	return p
@@ -131,17 +130,17 @@ func poolsByName(s *model.Snapshot, params nodepool.Parameters) map[namespacedNa
 
 // manifestPoolsOverBase returns the base with the NodePools of the manifests instead of its own. It
 // prefers the base's HostedCluster, because a manifest has no version history.
-func (r *reader) manifestPoolsOverBase() *model.Snapshot {
-	b := model.NewBuilder()
-	for _, o := range listObjects(r.New, nodepool.NodePoolKind) {
+func (r *poolPairer) manifestPoolsOverBase() *model.Snapshot {
+	b := model.NewBuilder() // of two copies, it keeps the first, unless the other has a newer resourceVersion
+	for _, o := range listObjects(r.snapshots.manifests, nodepool.NodePoolKind) {
 		b.Add(o)
 	}
 
-	for _, side := range []*model.Snapshot{r.Base, r.New} {
-		if side == nil {
+	for _, snapshot := range []*model.Snapshot{r.snapshots.base, r.snapshots.manifests} {
+		if snapshot == nil {
 			continue
 		}
-		for _, o := range side.All() {
+		for _, o := range snapshot.All() {
 			if nodepool.Relevant(o.GroupKind()) && o.GroupKind() != nodepool.NodePoolKind {
 				b.Add(o)
 			}
@@ -151,48 +150,11 @@ func (r *reader) manifestPoolsOverBase() *model.Snapshot {
 }
 
 // knowsAllPools reports whether a NodePool that the base lacks is known to be new.
-func (r *reader) knowsAllPools(o *model.Object) bool {
-	if r.Base == nil || r.Whole { // Whole means that the base has all existing objects
+func (r *poolPairer) knowsAllPools(o *model.Object) bool {
+	if r.snapshots.base == nil || r.input.Whole { // Whole means that the base has all existing objects
 		return true
 	}
+	// A base with one pool of a HostedCluster is taken to have all of them.
 	hasSiblings := r.clustersWithBasePools[namespacedName{o.Namespace, clusterName(o)}]
-	return hasSiblings || r.Base.Complete(nodepool.NodePoolKind, o.Namespace)
-}
-
-// isAffectedByManifests reports whether the manifests have an object on which a pool of the base
-// depends.
-func (r *reader) isAffectedByManifests(o *model.Object) bool {
-	if getObject(r.New, nodepool.HostedClusterKind, o.Namespace, clusterName(o)) != nil {
-		return true
-	}
-
-	for _, field := range []string{"config", "tuningConfig"} {
-		for _, name := range referenceNames(o.Get("spec", field)) {
-			if getObject(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil {
-				return true
-			}
-		}
-	}
-
-	hc := getObject(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o))
-	if hc != nil && getObject(r.New, nodepool.SecretKind, o.Namespace, sshSecretName(hc)) != nil {
-		return true
-	}
-	if r.changesMistakes(o) || suppliesPullSecret(r.New, r.basePools[namespacedName{o.Namespace, o.Name}]) {
-		return true
-	}
-
-	hashesTrustBundles := nodepool.ContentCounts(o)
-	return hashesTrustBundles && slices.ContainsFunc(trustBundleNames(hc), func(name string) bool {
-		return getObject(r.New, nodepool.ConfigMapKind, o.Namespace, name) != nil
-	})
-}
-
-// changesMistakes reports whether the manifests break or repair the pull secret or trust bundle of a pool
-// of the base.
-func (r *reader) changesMistakes(o *model.Object) bool {
-	before := reconcile.Input{Pool: o, Cluster: getObject(r.Base, nodepool.HostedClusterKind, o.Namespace, clusterName(o)), Snapshots: []*model.Snapshot{r.Base}}
-	after := before
-	after.Snapshots = []*model.Snapshot{r.New, r.Base}
-	return !slices.EqualFunc(reconcile.Stops(before), reconcile.Stops(after), func(a, b reconcile.Stop) bool { return a.Message == b.Message })
+	return hasSiblings || r.snapshots.base.Complete(nodepool.NodePoolKind, o.Namespace)
 }

@@ -1,0 +1,129 @@
+package predict
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// effects returns what each edit of a NodePool, its ConfigMaps and its HostedCluster does to the nodes. The
+// edits count only if the change gets past three checks, in this order:
+//
+//  1. The API server accepts the manifest. It rejects a new spec.clusterName, for example.
+//  2. The HyperShift operator accepts the release. It refuses a minor downgrade.
+//  3. The operator's reconcile succeeds. It fails on a ConfigMap with invalid YAML.
+func (p *pool) effects() []effect {
+	releaseRefusal := p.releases().Refusal()
+	switch {
+	case len(p.changedImmutableFields()) > 0:
+		return p.rejectedEffects(p.immutableChangeText())
+	case p.apiRejection != "":
+		return p.rejectedEffects(p.apiRejection)
+	case releaseRefusal != "" && p.clusterUpgradeAllowsRelease():
+		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(wording.New(p.releases().RefusalKey(), releaseRefusal))}}
+	case releaseRefusal != "":
+		return []effect{noRollout(releaseRefusal + ", so the HyperShift operator stops reconciling the pool")}
+	case len(p.newReconcileErrors) > 0:
+		return []effect{noRollout(p.newReconcileErrors[0].Message + ", so the HyperShift operator stops reconciling the pool")}
+	case p.isUserProvisioned():
+		return []effect{noRollout("the HyperShift operator manages no machines on this platform")}
+	case p.before == nil && p.existenceKnown:
+		return []effect{noRollout("the pool is new: nodes are created, none are replaced")}
+	case p.before == nil:
+		return []effect{{rolls: nodepool.Unknown, reason: poolMayExist}}
+	}
+
+	return p.adjustForDeployedState(slices.Concat(
+		p.releaseEffects(),
+		p.configEffects(),
+		p.streamEffects(),
+		p.platformEffects(),
+		p.otherEffects(),
+		p.operatorImageEffects(),
+		p.bundleEffects(),
+		annotationEffects(p.before, p.after),
+		p.clusterEffects(),
+	))
+}
+
+// rejectedEffects returns the effects for a pool whose own change the API server rejects. Changes to
+// its HostedCluster and ConfigMaps still reach it.
+func (p *pool) rejectedEffects(why string) []effect {
+	out := []effect{noRollout("the API server rejects the change: " + why)}
+	if p.before == nil {
+		return out
+	}
+
+	// Evaluate the pool again as if its manifest were unchanged.
+	stored := *p
+	stored.after = p.before
+	stored.newVersion = p.oldVersion
+	stored.apiRejection = ""
+	stored.cluster = p.storedCluster
+	stored.newReconcileErrors = stored.findNewReconcileErrors()
+	return append(out, lists.Filter(stored.effects(), func(e effect) bool { return e.rolls != nodepool.No })...)
+}
+
+var fieldsThatNeverRoll = []string{"replicas", "nodeCount", "autoScaling", "nodeLabels", "taints", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "management"}
+
+// fieldsAppliedOnJoin reach a Node only when it joins.
+var fieldsAppliedOnJoin = []string{"nodeLabels", "taints"}
+
+// payloadFields reach the nodes through their payload.
+var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
+
+var fieldsEvaluatedElsewhere = slices.Concat(payloadFields, []string{"platform", "clusterName", "arch"})
+
+// otherEffects covers the spec fields that never roll nodes, and unrecognized ones.
+func (p *pool) otherEffects() []effect {
+	before := p.before.Get("spec")
+	now := p.after.Get("spec")
+	var out []effect
+	for _, name := range sortedKeyUnion(before, now) {
+		switch {
+		case slices.Contains(fieldsEvaluatedElsewhere, name) || equalValues(before.Get(name), now.Get(name)):
+			continue
+		case name == "pausedUntil":
+			out = append(out, p.pauseEffect())
+		case slices.Contains(fieldsAppliedOnJoin, name):
+			out = append(out, noRollout("spec."+name+" changes, which does not roll nodes: only new Nodes get the new value"))
+		case slices.Contains(fieldsThatNeverRoll, name):
+			e := noRollout("spec." + name + " changes, which does not roll nodes")
+			if slices.Contains(sizeFields, name) {
+				e.kind = sizeEdit
+			}
+			out = append(out, e)
+		default:
+			out = append(out, unknownFieldEffect(p.after, name))
+		}
+	}
+	return out
+}
+
+// unknownFieldEffect returns the effect of editing an unrecognized field in the spec of o.
+func unknownFieldEffect(o *model.Object, name string) effect {
+	field := "spec." + name
+	return effect{rolls: nodepool.Unknown, field: field, edits: editAt(o, o.Get("spec", name)), reason: fieldHasUnknownEffect.With(field)}
+}
+
+// clusterEffects returns the effects of the HostedCluster's changes on this pool.
+func (p *pool) clusterEffects() []effect {
+	out := slices.Concat(p.cluster.effects, p.clusterPauseEffects())
+	// The API server's TLS profile is part of the payload only from this release on.
+	first := nodepool.Version("4.23.0")
+	for _, e := range p.cluster.effectsSince423 {
+		v := nodepool.Version(p.newVersion.Value)
+		switch {
+		case v.IsZero():
+			e = e.withAnswer(nodepool.Unknown, appliesSince423)
+		case version.Older(v, first, version.CoreOnly):
+			e = e.withAnswer(nodepool.No, wording.Unstored(", which affects only nodes of release 4.23 or later"))
+		}
+		out = append(out, e)
+	}
+	return out
+}
