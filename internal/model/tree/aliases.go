@@ -7,17 +7,34 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// expandedSize is the size of a subtree with its aliases resolved. inProgress is true while the subtree
-// is measured, which detects an alias to its own anchor.
+// expandAliases resolves the aliases (*name) and merge keys (<<) of a document. It measures the result
+// first, because a few lines of nested aliases can expand to gigabytes.
+func (p *Preparer) expandAliases(root *yaml.Node) error {
+	p.sizes = map[*yaml.Node]expandedSize{}
+	size, err := p.measure(root)
+	if err != nil {
+		return err
+	}
+	if size.depth > p.Depth {
+		return faultAt(root, TooDeep(p.Depth))
+	}
+	return p.resolve(root)
+}
+
+// expandedSize is the size that a subtree would have with its aliases resolved.
 type expandedSize struct {
-	weight, depth int
-	inProgress    bool
+	// weight counts the nodes, with extra for long texts.
+	weight int
+	depth  int
+	// inProgress is true while the subtree is measured, which detects an alias to its own anchor.
+	inProgress bool
 }
 
 func isMerge(key *yaml.Node) bool { return key.Tag == "!!merge" }
 
 // measure computes the size of a tree with its aliases resolved, without resolving them. It fails as
 // soon as that size exceeds both AliasFloor and AliasFactor times the unresolved size (p.weight).
+// Anchors precede their aliases, so p.sizes has the size of a target by the time that it is needed.
 func (p *Preparer) measure(n *yaml.Node) (expandedSize, error) {
 	if n.Kind == yaml.AliasNode {
 		return p.measureAlias(n)

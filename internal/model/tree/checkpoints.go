@@ -20,13 +20,13 @@ type checkpoints struct {
 	cursors []cursor
 }
 
-// resetCheckpoints must be called whenever the text or the jumps of a tree are replaced. The
+// resetCheckpoints must be called whenever the text or the positionShifts of a tree are replaced. The
 // checkpoints themselves are computed on first use.
 func (t *Tree) resetCheckpoints() {
 	if t.extra != nil {
 		t.extra.checkpoints = nil
 	}
-	if len(t.text) < minTextForCheckpoints || t.line == 0 {
+	if len(t.text) < minTextForCheckpoints || !t.isInFile() {
 		return
 	}
 
@@ -36,7 +36,8 @@ func (t *Tree) resetCheckpoints() {
 	t.extra.checkpoints = new(checkpoints)
 }
 
-// cursorBefore returns a cursor that is at most one interval before node i.
+// cursorBefore returns the place from which to count lines up to node i: the last checkpoint before the
+// node, or the start of a text that has none.
 func (t *Tree) cursorBefore(i int) cursor {
 	if t.extra == nil || t.extra.checkpoints == nil {
 		return cursor{tree: t}
@@ -44,8 +45,8 @@ func (t *Tree) cursorBefore(i int) cursor {
 
 	index := t.extra.checkpoints
 	index.once.Do(func() { index.cursors = t.cursorsAtIntervals() })
-	c := index.cursors[t.nodes[i].at/checkpointInterval]
-	c.tree = t // The copies that Unfold makes share their checkpoints.
+	c := index.cursors[t.nodes[i].offset/checkpointInterval]
+	c.tree = t // Shallow copies of a tree share their checkpoints, so another copy may have made c.
 	return c
 }
 

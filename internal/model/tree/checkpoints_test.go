@@ -23,7 +23,7 @@ func TestCheckpointsGiveThePositionsThatCountingFromTheStartGives(t *testing.T) 
 			for i := range tree.nodes {
 				fromStart := cursor{tree: tree}
 				require.Equal(t, fromStart.position(i), tree.Position(i))
-				require.Less(t, int(tree.nodes[i].at)-tree.cursorBefore(i).offset, checkpointInterval+len("☃"))
+				require.Less(t, int(tree.nodes[i].offset)-tree.cursorBefore(i).offset, checkpointInterval+len("☃"))
 			}
 		})
 	}

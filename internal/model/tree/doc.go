@@ -9,7 +9,7 @@
 // complicate that text:
 //
 //	cut         Text that no node needs, such as dropped managedFields, is removed.
-//	            A jump records the lines and columns that went with it.
+//	            A positionShift records the lines and columns that went with it.
 //	decoded     A scalar with escapes is no substring of the text, so its value is stored apart.
 //	shared map  Equal fieldsV1 blocks are stored once, as a tree that their documents point to.
 package tree

@@ -1,7 +1,8 @@
 package tree
 
-// scanFlowCollection reads a map in braces, or a list in brackets, that ends on its line. Like all scan
-// methods, it returns false for anything unusual, which the YAML parser then handles.
+// scanFlowCollection adds the nodes of a collection on one line, such as {a: 1} or [x, y], and returns
+// the offset after it. The scanner is only a fast path: ok is false for anything unusual, and the caller
+// then gives the whole document to the YAML parser.
 func (s *Scanner) scanFlowCollection(start int) (end int, ok bool) {
 	s.depth++
 	if s.depth > s.options.Depth {
@@ -49,7 +50,7 @@ func (s *Scanner) scanFlowKey(i, mapNode int) (next int, ok bool) {
 	}
 	start := i
 	i, ok = s.scanFlowValue(i)
-	if !ok || !s.Fresh(mapNode, s.data) || i-start > maxKeyLength || string(s.data[start:i]) == "<<" { // Fresh: no duplicate
+	if !ok || !s.lastKeyIsUnique(mapNode) || i-start > maxKeyLength || string(s.data[start:i]) == mergeKey {
 		return 0, false
 	}
 	if i+1 >= len(s.data) || s.data[i] != ':' || s.data[i+1] != ' ' {
@@ -67,24 +68,33 @@ func (s *Scanner) scanFlowValue(i int) (end int, ok bool) {
 		return s.scanFlowCollection(i)
 	case b == '"' || b == '\'':
 		return s.scanQuoted(i)
-	case byteClass[b] == ordinaryByte || b == '-' && i+1 < len(s.data) && byteClass[s.data[i+1]] == ordinaryByte:
+	case s.isOrdinaryAt(i), b == '-' && s.isOrdinaryAt(i+1):
 		return s.scanFlowPlain(i)
 	}
 	return 0, false
 }
 
-// scanFlowPlain reads an unquoted scalar of ordinary characters. A space or colon belongs to it only
-// before such a character.
+// scanFlowPlain reads an unquoted scalar.
 func (s *Scanner) scanFlowPlain(start int) (end int, ok bool) {
-	i := start
-	for i < len(s.data) {
-		b := s.data[i]
-		wordFollows := i+1 < len(s.data) && byteClass[s.data[i+1]] == ordinaryByte
-		if byteClass[b] != ordinaryByte && b != '-' && b != '@' && b != '%' && !(wordFollows && (b == ' ' || b == ':')) {
-			break
-		}
-		i++
+	end = start
+	for end < len(s.data) && s.continuesFlowPlain(end) {
+		end++
 	}
-	s.Scalar(start, i-start, 0)
-	return i, true
+	s.Scalar(start, end-start, plainStyle)
+	return end, true
+}
+
+func (s *Scanner) continuesFlowPlain(i int) bool {
+	switch s.data[i] {
+	case '-', '@', '%': // These are special only at the start of a scalar.
+		return true
+	case ' ', ':': // These are a part of "two words" and "pause:3.10", but not of "key: ".
+		return s.isOrdinaryAt(i + 1)
+	}
+	return byteClass[s.data[i]] == ordinaryByte
+}
+
+// isOrdinaryAt reports whether there is a byte at i that has no special meaning in YAML.
+func (s *Scanner) isOrdinaryAt(i int) bool {
+	return i < len(s.data) && byteClass[s.data[i]] == ordinaryByte
 }

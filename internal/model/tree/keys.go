@@ -8,27 +8,29 @@ const maxKeys = 1000
 // maxKeyLength stays below the 1,024 characters that YAML allows for an ordinary key.
 const maxKeyLength = 1000
 
-// scanKey reads a key and its colon, and returns the offset after them.
+// mergeKey includes the entries of another map.
+const mergeKey = "<<"
+
+// scanKey adds the node of a key, and returns the offset after its colon. The scanner is only a fast
+// path: ok is false for anything unusual, and the caller then gives the document to the YAML parser.
 func (s *Scanner) scanKey(start int) (after int, ok bool) {
 	if b := s.data[start]; b == '"' || b == '\'' {
 		return s.scanQuotedKey(start)
 	}
-
-	// An unquoted key ends at the first colon before a space or a line end. The merge key "<<",
-	// comments, tabs and non-ASCII characters are left to the YAML parser.
-	if b := s.data[start]; byteClass[b] != ordinaryByte && (b != '-' || s.isSpaceOrEnd(start+1)) {
+	if !s.startsPlainScalar(start) {
 		return 0, false
 	}
+
+	// An unquoted key ends at the first colon before a space or a line end.
 	for i := start; i < len(s.data) && i < start+maxKeyLength; i++ {
-		b := s.data[i]
-		switch {
-		case byteClass[b] == ordinaryByte: // part of the key
-		case b == ':':
-			if s.isSpaceOrEnd(i + 1) {
-				s.Scalar(start, i-start, 0)
-				return i + 1, s.data[i-1] != ' ' && string(s.data[start:i]) != "<<"
-			}
-		case byteClass[b] != indicatorByte, b == '#' && s.data[i-1] == ' ', b == '\t':
+		switch b := s.data[i]; {
+		case byteClass[b] == ordinaryByte:
+			continue
+		case b == ':' && s.isSpaceOrEnd(i+1):
+			s.Scalar(start, i-start, plainStyle)
+			hasTrailingSpace := s.data[i-1] == ' '
+			return i + 1, !hasTrailingSpace && string(s.data[start:i]) != mergeKey
+		case byteClass[b] == controlByte, byteClass[b] == nonASCIIByte, b == '\t', s.startsTrailingComment(i):
 			return 0, false
 		}
 	}
@@ -46,6 +48,8 @@ func (s *Scanner) scanQuotedKey(start int) (after int, ok bool) {
 	return end + 1, true
 }
 
+func (s *Scanner) lastKeyIsUnique(mapNode int) bool { return s.Fresh(mapNode, s.data) }
+
 // Fresh reports whether the key that was added last is unique in its map. It also returns false if the
 // map has more than maxKeys.
 func (b *Builder) Fresh(mapNode int, data []byte) bool {
@@ -53,7 +57,7 @@ func (b *Builder) Fresh(mapNode int, data []byte) bool {
 	text := b.keyText(last, data)
 	n := 0
 	// Node k is a key, and k+1 its value. The next key follows the subtree of that value.
-	for k := mapNode + 1; k < last; k += 1 + int(b.nodes[k+1].size) {
+	for k := mapNode + 1; k < last; k += 1 + int(b.nodes[k+1].subtreeSize) {
 		n++
 		if n > maxKeys || bytes.Equal(b.keyText(k, data), text) {
 			return false
@@ -62,12 +66,13 @@ func (b *Builder) Fresh(mapNode int, data []byte) bool {
 	return true
 }
 
+// keyText returns the value of a node on one line, without its quotes. data is the text being scanned.
 func (b *Builder) keyText(index int, data []byte) []byte {
 	n := &b.nodes[index]
-	from := n.at
+	from := n.offset
 	switch {
-	case n.isDecoded():
-		return []byte(b.decodedTexts[n.length])
+	case n.isDecoded(): // It has escapes, so its value was stored apart.
+		return []byte(b.decodedTexts[n.decodedIndex()])
 	case n.style&(Single|Double) != 0:
 		from++
 	}

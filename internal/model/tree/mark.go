@@ -22,17 +22,17 @@ func (t *Tree) Mark(buffer []byte, ignoredNodes ...int) (mark []byte, ok bool) {
 		}
 	}
 	slices.Sort(ignoredNodes)
-	from, jumps := 0, t.jumps
+	from, shifts := 0, t.positionShifts
 	// Append the text between the ignored nodes. The final -1 stands for the end of the text.
 	for _, i := range append(ignoredNodes, -1) {
 		ignoredStart, ignoredEnd := len(t.text), len(t.text)
 		if i >= 0 {
-			ignoredStart, ignoredEnd = int(t.nodes[i].at), t.textEnd(t.nodes[t.Next(i)-1])
+			ignoredStart, ignoredEnd = int(t.nodes[i].offset), t.textEnd(t.nodes[t.Next(i)-1])
 		}
-		// A jump is the correction of positions for text that was cut out.
-		for ; len(jumps) > 0 && int(jumps[0].at) <= ignoredEnd; jumps = jumps[1:] {
-			j := jumps[0]
-			for _, n := range []int{max(0, min(int(j.at), ignoredStart)-from), int(j.lines), int(j.columns)} {
+		// Text that was cut out still decides the positions after it.
+		for ; len(shifts) > 0 && int(shifts[0].offset) <= ignoredEnd; shifts = shifts[1:] {
+			shift := shifts[0]
+			for _, n := range []int{max(0, min(int(shift.offset), ignoredStart)-from), int(shift.lines), int(shift.columns)} {
 				buffer = binary.AppendVarint(buffer, int64(n))
 			}
 		}

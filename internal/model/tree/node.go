@@ -1,132 +1,73 @@
 package tree
 
-import "go.yaml.in/yaml/v3"
-
-// FromNode converts the result of the YAML parser to a Tree, which stores its nodes in one slice, each
-// followed by its descendants. An unresolved alias becomes the text "*name", and a key that is not a
-// scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys of a map.
-func FromNode(root *yaml.Node, duplicateKeys func(*yaml.Node) []Repeat) *Tree {
-	c := converter{duplicateKeys: duplicateKeys, t: &Tree{extra: &extra{positions: []Place{}}}}
-	c.add(root)
-	return c.t
+// node is a map, list or scalar of a document. There can be millions, so a node holds no pointers, but only
+// a range of the document's source text. What that text cannot supply, such as the value of a string with
+// escapes, is in the tables of Tree.extra. To stay small, the node then reuses a field as the index.
+type node struct {
+	// offset is where the node begins in the text, including an opening quote. See also positionIndex.
+	offset uint32
+	// length is that of a scalar without its quotes. See also decodedIndex and sharedMapIndex.
+	length uint32
+	// subtreeSize counts this node and its descendants.
+	subtreeSize uint32
+	kind        Kind
+	style       Style
 }
 
-type converter struct {
-	t             *Tree
-	duplicateKeys func(*yaml.Node) []Repeat
+// isDecoded reports whether a scalar's value is stored in decodedTexts, and not in the source text.
+func (n *node) isDecoded() bool { return n.style&decoded != 0 }
+
+// decodedIndex returns the index in extra.decodedTexts, for a decoded scalar.
+func (n *node) decodedIndex() uint32 { return n.length }
+
+// sharedMapIndex returns the index in extra.sharedMaps, for a node of kind sharedMap.
+func (n *node) sharedMapIndex() uint32 { return n.length }
+
+func newSharedMapNode(offset, sharedMapIndex int) node {
+	return node{offset: uint32(offset), length: uint32(sharedMapIndex), subtreeSize: 1, kind: sharedMap}
 }
 
-// add appends n and its descendants. What a node cannot take from source text goes to the tables in
-// extra.
-func (c *converter) add(n *yaml.Node) {
-	x := c.t.extra
-	i := len(c.t.nodes)
-	x.positions = append(x.positions, Place{n.Line, n.Column})
-	c.t.nodes = append(c.t.nodes, node{at: uint32(i), kind: kindOf(n.Kind), style: styleOf(n)})
-	text, tag := n.Value, n.ShortTag()
-	if n.Kind == yaml.AliasNode {
-		text, tag = "*"+text, "!alias"
-	}
+// positionIndex returns the index in extra.positions, for a node of a tree without source text.
+func (n *node) positionIndex() uint32 { return n.offset }
 
-	// The tree has no source text, so a scalar's text goes to decodedTexts, and length is its index
-	// there.
-	if c.t.nodes[i].kind == Scalar {
-		c.t.nodes[i].length = uint32(len(x.decodedTexts))
-		c.t.nodes[i].style |= decoded
-		x.decodedTexts = append(x.decodedTexts, text)
-	}
-	// A tag is stored only if it does not follow from the text.
-	if tag != c.t.Tag(i) {
-		if x.tags == nil {
-			x.tags = map[int]string{}
-		}
-		x.tags[i] = tag
-	}
-
-	if c.duplicateKeys != nil {
-		if duplicates := c.duplicateKeys(n); len(duplicates) > 0 {
-			if x.repeats == nil {
-				x.repeats = map[int][]Repeat{}
-			}
-			x.repeats[i] = duplicates
-		}
-	}
-
-	if n.Kind == yaml.MappingNode && len(n.Content) > 2*maxKeys {
-		x.keys = new(keyIndex) // large maps are searched through an index
-	}
-	for k, child := range n.Content {
-		if n.Kind == yaml.MappingNode && k%2 == 0 && len(child.Content) > 0 {
-			child = &yaml.Node{Kind: yaml.ScalarNode, Line: child.Line, Column: child.Column}
-		}
-		c.add(child)
-	}
-	c.t.nodes[i].size = uint32(len(c.t.nodes) - i)
+// storeDecoded makes text the value of a scalar, and appends it to a table of decoded texts.
+func (n *node) storeDecoded(table []string, text string) []string {
+	n.length = uint32(len(table))
+	n.style |= decoded
+	return append(table, text)
 }
 
-func kindOf(k yaml.Kind) Kind {
-	switch k {
-	case yaml.MappingNode:
-		return Map
-	case yaml.SequenceNode:
-		return List
-	}
-	return Scalar
-}
+// Kind is the type of a node.
+type Kind uint8
 
-var styles = []struct {
-	ours   Style
-	theirs yaml.Style
-}{
-	{Single, yaml.SingleQuotedStyle},
-	{Double, yaml.DoubleQuotedStyle},
-	{Literal, yaml.LiteralStyle},
-	{Folded, yaml.FoldedStyle},
-	{Flow, yaml.FlowStyle},
-	{Tagged, yaml.TaggedStyle},
-}
+// The kinds.
+const (
+	Map Kind = iota + 1
+	List
+	Scalar
+	// sharedMap is a link to a map that many documents have in common, and that is stored once as a
+	// separate tree: the fieldsV1 of a managedFields entry. Tree.Unfold follows the link.
+	sharedMap
+)
 
-func styleOf(n *yaml.Node) (out Style) {
-	for _, s := range styles {
-		if n.Style&s.theirs != 0 {
-			out |= s.ours
-		}
-	}
-	if n.Anchor != "" {
-		out |= Anchored
-	}
-	return out
-}
+// Style says how a node is written. Styles can be combined.
+type Style uint8
 
-// Node converts node i and its children to a yaml.Node.
-func (t *Tree) Node(i int) *yaml.Node {
-	c := t.cursorBefore(i)
-	return c.node(i)
-}
+// The styles.
+const (
+	Single Style = 1 << iota
+	Double
+	Literal
+	Folded
+	Flow
+	Tagged
+	Anchored
+	// decoded marks a scalar whose value is not a substring of the text.
+	decoded
+)
 
-func (c *cursor) node(i int) *yaml.Node {
-	t := c.tree
-	if t.nodes[i].kind == sharedMap { // it stands for a map that is stored once and reused
-		return t.Unfold(i).Node(0)
-	}
-	p := c.position(i)
-	n := &yaml.Node{Tag: t.Tag(i), Value: t.Text(i), Line: p.Line, Column: p.Column}
-	for _, s := range styles {
-		if t.nodes[i].style&s.ours != 0 {
-			n.Style |= s.theirs
-		}
-	}
-	switch t.nodes[i].kind {
-	case Scalar:
-		n.Kind = yaml.ScalarNode
-		return n
-	case Map:
-		n.Kind = yaml.MappingNode
-	case List:
-		n.Kind = yaml.SequenceNode
-	}
-	for k, end := i+1, t.Next(i); k < end; k = t.Next(k) {
-		n.Content = append(n.Content, c.node(k))
-	}
-	return n
-}
+// Quoted are the styles in which a scalar is always a string.
+const Quoted = Single | Double | Literal | Folded
+
+// plainStyle is that of an unquoted scalar, and of a map or list without brackets.
+const plainStyle Style = 0

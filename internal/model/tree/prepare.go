@@ -84,19 +84,6 @@ func (p *Preparer) Tree(root *yaml.Node) (*Tree, error) {
 	}), nil
 }
 
-// expandAliases resolves aliases and merge keys, if the result is not too large.
-func (p *Preparer) expandAliases(root *yaml.Node) error {
-	p.sizes = map[*yaml.Node]expandedSize{}
-	size, err := p.measure(root)
-	if err != nil {
-		return err
-	}
-	if size.depth > p.Depth {
-		return faultAt(root, TooDeep(p.Depth))
-	}
-	return p.resolve(root)
-}
-
 // TooDeep returns the error for a document that is nested too deeply.
 func TooDeep(limit int) error {
 	return LimitError(fmt.Sprintf("nested more than %d levels deep", limit))

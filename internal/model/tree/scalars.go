@@ -1,67 +1,10 @@
 package tree
 
-import (
-	"bytes"
-	"unicode/utf8"
-)
+import "bytes"
 
-// byteClass classifies each byte for the scanner.
-var byteClass = func() (t [256]uint8) {
-	for b := range t {
-		switch {
-		case b >= utf8.RuneSelf:
-			t[b] = nonASCIIByte
-		case b < ' ' && b != '\t' || b == 0x7f:
-			t[b] = controlByte
-		case bytes.IndexByte([]byte("\t !\"#%&'*,-:>?@[]`{|}"), byte(b)) >= 0:
-			t[b] = indicatorByte
-		}
-	}
-	return t
-}()
-
-const (
-	// ordinaryByte can begin an unquoted scalar, and has no special meaning in one.
-	ordinaryByte uint8 = iota
-	// indicatorByte can have a meaning in YAML, depending on its place.
-	indicatorByte
-	// controlByte is a line break, or a byte that YAML does not allow.
-	controlByte
-	nonASCIIByte
-)
-
-// isPrintable reports whether the YAML parser accepts the characters of a line.
-func isPrintable(line []byte) bool {
-	for i := 0; i < len(line); {
-		switch byteClass[line[i]] {
-		case controlByte:
-			return false
-		case nonASCIIByte:
-			size := printableRuneSize(line[i:])
-			if size == 0 {
-				return false
-			}
-			i += size
-		default:
-			i++
-		}
-	}
-	return true
-}
-
-// printableRuneSize returns the size of a non-ASCII character, or 0 if YAML forbids it or reads it as a
-// line break.
-func printableRuneSize(text []byte) int {
-	r, size := utf8.DecodeRune(text)
-	switch {
-	case r < 0xa0, r == '\u2028', r == '\u2029', r == '\uFEFF', r == utf8.RuneError, r == '\uFFFE', r == '\uFFFF':
-		return 0
-	}
-	return size
-}
-
-// scanPlain reads an unquoted scalar up to the end of its line or a comment. Like all scan methods, it
-// returns false for anything unusual, which the YAML parser then handles.
+// scanPlain adds the node of an unquoted scalar, which ends with its line or at a comment, and returns
+// the offset after it. The scanner is only a fast path: ok is false for anything unusual, and the caller
+// then gives the document to the YAML parser.
 func (s *Scanner) scanPlain(start int) (end int, ok bool) {
 	i := start
 	for i < len(s.data) {
@@ -70,7 +13,7 @@ func (s *Scanner) scanPlain(start int) (end int, ok bool) {
 			i++
 			continue
 		}
-		if b == '\n' || b == '#' && s.data[i-1] == ' ' {
+		if b == '\n' || s.startsTrailingComment(i) {
 			break
 		}
 		switch {
@@ -89,9 +32,16 @@ func (s *Scanner) scanPlain(start int) (end int, ok bool) {
 	for s.data[i-1] == ' ' {
 		i--
 	}
-	s.Scalar(start, i-start, 0)
+	s.Scalar(start, i-start, plainStyle)
 	return i, true
 }
+
+// startsPlainScalar accepts the dash of "--flag", but not that of a list item.
+func (s *Scanner) startsPlainScalar(i int) bool {
+	return byteClass[s.data[i]] == ordinaryByte || s.data[i] == '-' && !s.isSpaceOrEnd(i+1)
+}
+
+func (s *Scanner) startsTrailingComment(i int) bool { return s.data[i] == '#' && s.data[i-1] == ' ' }
 
 // scanQuoted reads a quoted scalar that ends on its line.
 func (s *Scanner) scanQuoted(start int) (end int, ok bool) {
@@ -102,7 +52,7 @@ func (s *Scanner) scanQuoted(start int) (end int, ok bool) {
 	escaped := false
 	for i := start + 1; i < len(s.data); i++ {
 		switch b := s.data[i]; {
-		case b == quote && quote == '\'' && i+1 < len(s.data) && s.data[i+1] == quote:
+		case b == quote && quote == '\'' && i+1 < len(s.data) && s.data[i+1] == quote: // as in 'it''s'
 			escaped = true
 			i++
 		case b == quote:
@@ -112,7 +62,7 @@ func (s *Scanner) scanQuoted(start int) (end int, ok bool) {
 				return i + 1, isPrintable(text)
 			}
 			if text, ok = unescape(text, style); ok {
-				s.Aside(start, string(text), style)
+				s.Aside(start, string(text), style) // The node cannot point into the source, so store its value.
 			}
 			return i + 1, ok
 		case b == '\\' && quote == '"':
@@ -151,81 +101,4 @@ func unescape(text []byte, style Style) (out []byte, ok bool) {
 		out = append(out, b)
 		text = text[i+2:]
 	}
-}
-
-// scanLiteral reads a literal block scalar, which starts with "|". It cuts the indentation out of the
-// stored text, so that the value is one substring of it.
-func (s *Scanner) scanLiteral(start, parentColumn int) bool {
-	chomping := byte(0)
-	i := start + 1
-	if i < len(s.data) && (s.data[i] == '-' || s.data[i] == '+') {
-		chomping = s.data[i]
-		i++
-	}
-	if i >= len(s.data) || s.data[i] != '\n' {
-		return false
-	}
-	i++
-
-	indent := s.blockIndent(i)
-	if indent <= parentColumn {
-		return false
-	}
-
-	// length counts all lines without their indentation. end leaves out the blank lines at the end.
-	length, end := 0, 0
-	for i < len(s.data) {
-		stop := s.lineEnd(i)
-		line := s.data[i:stop]
-		spaces := leadingSpaces(line)
-		if spaces < len(line) && spaces < indent {
-			if line[spaces] == '\t' {
-				return false
-			}
-			break
-		}
-		if stop == len(s.data) || !isPrintable(line) {
-			return false // A last line without a line break is left to the parser.
-		}
-		s.cuts = append(s.cuts, cut{from: i, to: i + min(spaces, indent), ignoresColumns: true})
-		length += len(line) - min(spaces, indent) + 1
-		if len(line) > indent {
-			end = length
-		}
-		i = stop + 1
-	}
-
-	switch chomping {
-	case '-':
-		end--
-	case '+':
-		end = length
-	}
-	s.Scalar(start, end, Literal)
-	s.pos = i
-	return s.nextContentLine() && s.col <= parentColumn
-}
-
-// blockIndent returns the indentation of a block scalar's first line with content. It returns 0 if a
-// line of only white space, or a tab, makes that unclear.
-func (s *Scanner) blockIndent(i int) int {
-	for i < len(s.data) {
-		end := s.lineEnd(i)
-		if n := leadingSpaces(s.data[i:end]); n < end-i && s.data[i+n] != '\t' {
-			return n
-		}
-		if end > i {
-			return 0
-		}
-		i = end + 1
-	}
-	return 0
-}
-
-func leadingSpaces(line []byte) int {
-	n := 0
-	for n < len(line) && line[n] == ' ' {
-		n++
-	}
-	return n
 }

@@ -56,7 +56,7 @@ func (s *Scanner) Scan(data []byte, o Options) (*Tree, bool) { return s.scanRoot
 func ScanList(s *Scanner, data []byte, o Options) (*Tree, bool) { return s.scanRoot(data, o, List) }
 
 func (s *Scanner) scanRoot(data []byte, o Options, kind Kind) (*Tree, bool) {
-	if len(data) >= 1<<31 {
+	if len(data) >= 1<<31 { // Nodes have 32-bit offsets.
 		return nil, false
 	}
 	data, ok := s.withLFLineEnds(data)
@@ -110,7 +110,8 @@ func (s *Scanner) withLFLineEnds(data []byte) (text []byte, ok bool) {
 	return append(s.withoutCR, data...), true
 }
 
-// nextContentLine moves from the start of a line to the next content, past blank lines and comments.
+// nextContentLine moves from the start of a line to the next content, past blank lines and comments. It
+// returns false if the scanner must give up. Reaching the end of the text is no failure.
 func (s *Scanner) nextContentLine() bool {
 	for i := s.pos; i < len(s.data); {
 		start := i
@@ -126,13 +127,15 @@ func (s *Scanner) nextContentLine() bool {
 			}
 		default:
 			s.pos, s.col = i, i-start
-			return byteClass[s.data[i]] != controlByte && s.data[i] != '\t' && (s.col > 0 || !isDocumentMarker(s.data[i:]))
+			endsDocument := s.col == 0 && isDocumentMarker(s.data[i:])
+			return !endsDocument && byteClass[s.data[i]] != controlByte && s.data[i] != '\t'
 		}
 	}
 	s.pos, s.col = len(s.data), endOfText
 	return true
 }
 
+// isDocumentMarker recognizes "---" and "...".
 func isDocumentMarker(line []byte) bool {
 	return len(line) > 2 && (line[0] == '-' || line[0] == '.') && line[1] == line[0] && line[2] == line[0]
 }
@@ -158,143 +161,6 @@ func (s *Scanner) isSpaceOrEnd(i int) bool {
 // isDash reports whether a list item begins at the offset.
 func (s *Scanner) isDash(i int) bool { return s.data[i] == '-' && s.isSpaceOrEnd(i+1) }
 
-// location says which part of an object is being read, so that managedFields can be recognized.
-type location uint8
-
-const (
-	elsewhere location = iota
-	atRoot
-	inMetadata
-	inManagedFields
-)
-
-// scanBlock reads the map or list that begins at the current line.
-func (s *Scanner) scanBlock(at location) bool {
-	s.depth++
-	if s.depth > s.options.Depth {
-		return false
-	}
-	var ok bool
-	if s.isDash(s.pos) {
-		ok = s.scanList(s.col, at)
-	} else {
-		ok = s.scanMap(s.col, at)
-	}
-	s.depth--
-	return ok
-}
-
-// scanMap reads the entries whose keys are at column col. The content after them must be further left.
-func (s *Scanner) scanMap(col int, at location) bool {
-	mapNode := s.Open(Map, s.pos, 0)
-	for s.col == col {
-		start := s.pos
-		after, ok := s.scanKey(start)
-		if !ok || !s.Fresh(mapNode, s.data) { // Fresh is false for a duplicate key
-			return false
-		}
-		switch name := s.keyText(len(s.nodes)-1, s.data); {
-		case at == inMetadata && string(name) == "managedFields" && !s.keepsManagedFields():
-			s.nodes = s.nodes[:len(s.nodes)-1]
-			ok = s.dropEntry(start-col, after, col)
-			if len(s.nodes) == mapNode+1 {
-				// The dropped entry was the first, so the map begins at the next one.
-				s.nodes[mapNode].at = uint32(s.pos)
-			}
-		case at == inManagedFields && string(name) == "fieldsV1":
-			ok = s.scanSharedMap(after, col)
-		default:
-			ok = s.scanValue(after, col, locationBelow(at, name))
-		}
-		if !ok {
-			return false
-		}
-	}
-	s.Close(mapNode)
-	return s.col < col
-}
-
-// keepsManagedFields reports whether to keep the object's managedFields. They are kept if its kind has
-// not been read yet.
-func (s *Scanner) keepsManagedFields() bool {
-	if s.options.Managers == nil {
-		return true
-	}
-	// Walk the root's finished entries: k is a key, and k+1 its value, whose size is 0 while it is
-	// still open.
-	for k := 1; s.nodes[k+1].size > 0; k += 1 + int(s.nodes[k+1].size) {
-		if string(s.keyText(k, s.data)) == "kind" {
-			return s.options.Managers(string(s.keyText(k+1, s.data)))
-		}
-	}
-	return true
-}
-
-func locationBelow(at location, key []byte) location {
-	switch {
-	case at == atRoot && string(key) == "metadata":
-		return inMetadata
-	case at == inMetadata && string(key) == "managedFields":
-		return inManagedFields
-	}
-	return elsewhere
-}
-
-// scanList reads the items whose dashes are at column col. The next key of the enclosing map may follow
-// in the same column.
-func (s *Scanner) scanList(col int, at location) bool {
-	if at == inMetadata {
-		at = elsewhere // An object's metadata is never a list.
-	}
-	listNode := s.Open(List, s.pos, 0)
-	for s.col == col && s.isDash(s.pos) {
-		i := s.skipSpaces(s.pos + 1)
-		if !s.isSpaceOrEnd(i) && s.startsCollection(i) {
-			s.col += i - s.pos
-			s.pos = i
-			if !s.scanBlock(at) {
-				return false
-			}
-			continue
-		}
-		if !s.scanValue(s.pos+1, col, at) {
-			return false
-		}
-	}
-	s.Close(listNode)
-	return s.col <= col
-}
-
-// startsCollection reports whether a map or list begins after the dash of an item.
-func (s *Scanner) startsCollection(i int) bool {
-	if s.isDash(i) {
-		return true
-	}
-	n := len(s.nodes)
-	_, ok := s.scanKey(i)
-	s.nodes = s.nodes[:n] // this only looks ahead, so discard the key
-	return ok
-}
-
-// scanValue reads what follows a key or dash: a value on the same line, a block below, or null.
-func (s *Scanner) scanValue(after, col int, at location) bool {
-	i := s.skipSpaces(after)
-	if i < len(s.data) && s.data[i] != '\n' && s.data[i] != '#' {
-		return s.scanInlineValue(i, col)
-	}
-	followsDash := s.data[after-1] == '-'
-	if !s.endLine(i) {
-		return false
-	}
-	// The dashes of a list may be in the same column as its key.
-	isUnindentedList := s.col == col && !followsDash && s.isDash(s.pos)
-	if s.col > col || isUnindentedList {
-		return s.scanBlock(at)
-	}
-	s.Scalar(after, 0, 0) // an empty scalar, which is null
-	return true
-}
-
 // endLine accepts spaces and a comment after a value and goes to the next line.
 func (s *Scanner) endLine(i int) bool {
 	start := i
@@ -313,23 +179,4 @@ func (s *Scanner) endLine(i int) bool {
 	}
 	s.pos = i
 	return s.nextContentLine()
-}
-
-// scanInlineValue reads a value on the line of its key. It gives up if the next line is indented
-// further, because that line would continue the value.
-func (s *Scanner) scanInlineValue(i, col int) bool {
-	end, ok := 0, false
-	switch b := s.data[i]; {
-	case b == '|':
-		return s.scanLiteral(i, col)
-	case b == '"' || b == '\'':
-		if end, ok = s.scanQuoted(i); ok && s.nodes[len(s.nodes)-1].isDecoded() {
-			s.cuts = append(s.cuts, cut{from: i + 1, to: end - 1, ignoresColumns: true}) // the decoded text replaces it
-		}
-	case b == '{' || b == '[':
-		end, ok = s.scanFlowCollection(i)
-	case byteClass[b] == ordinaryByte || b == '-' && !s.isSpaceOrEnd(i+1):
-		end, ok = s.scanPlain(i)
-	}
-	return ok && s.endLine(end) && s.col <= col
 }

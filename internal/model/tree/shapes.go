@@ -10,8 +10,8 @@ type Shapes map[uint64][]node
 func (s *Shapes) intern(nodes []node) []node {
 	sum := uint64(len(nodes))
 	for _, n := range nodes {
-		sum = (sum ^ uint64(n.at)<<32 ^ uint64(n.length)) * 0x9e3779b97f4a7c15
-		sum ^= sum>>29 ^ uint64(n.size)<<16 ^ uint64(n.kind)<<8 ^ uint64(n.style)
+		sum = (sum ^ uint64(n.offset)<<32 ^ uint64(n.length)) * 0x9e3779b97f4a7c15
+		sum ^= sum>>29 ^ uint64(n.subtreeSize)<<16 ^ uint64(n.kind)<<8 ^ uint64(n.style)
 	}
 	if same := (*s)[sum]; slices.Equal(same, nodes) {
 		return same

@@ -5,55 +5,62 @@ import (
 	"strings"
 )
 
-// Sub returns node i as a separate tree, which does not keep the original's memory alive. Nodes point
-// into the source text, so it copies their part of the text, and the jumps that correct lines and
-// columns.
+// Sub returns node i and its descendants as a separate tree, such as one object of a long List. The
+// result does not keep the original's text alive, but reports the same lines and columns.
 func (t *Tree) Sub(i int) *Tree {
-	end := t.Next(i)
+	end := t.Next(i) // Nodes are stored depth first, so a subtree is a range of them.
 	sub := &Tree{line: t.line, nodes: append([]node(nil), t.nodes[i:end]...), extra: t.extra.forNodeRange(i, end)}
 	sub.dropUnusedTexts()
 	if t.lacksSourceText() {
-		return sub
+		return sub // All its values and positions are in the tables of extra.
 	}
 
-	from, to := int(sub.nodes[0].at), 0
+	// Copy the part of the source text that the nodes point into.
+	from, to := int(sub.nodes[0].offset), 0
 	for _, n := range sub.nodes {
 		to = max(to, t.textEnd(n))
 	}
 	for k := range sub.nodes {
-		sub.nodes[k].at -= uint32(from)
+		sub.nodes[k].offset -= uint32(from)
 	}
 	sub.text = strings.Clone(t.text[from:to])
-	if t.line == 0 { // the text is in no file, so it has no positions
-		return sub
-	}
 
-	p := t.Position(i)
-	sub.line = p.Line
-	sub.jumps = []jump{{columns: int32(p.Column - 1)}}
-	for _, j := range t.jumps[t.firstJumpAfter(from):t.firstJumpAfter(to)] {
-		sub.jumps = append(sub.jumps, jump{at: j.at - uint32(from), lines: j.lines, columns: j.columns})
+	// Positions are counted in the text, so the copy must know where it starts in the file.
+	if t.isInFile() {
+		start := t.Position(i)
+		sub.line = start.Line
+		sub.positionShifts = t.shiftsForTextRange(from, to, start.Column)
+		sub.resetCheckpoints()
 	}
-	sub.resetCheckpoints()
 	return sub
 }
 
-// firstJumpAfter returns the index of the first jump beyond an offset, or the number of jumps.
-func (t *Tree) firstJumpAfter(offset int) int {
-	return sort.Search(len(t.jumps), func(i int) bool { return int(t.jumps[i].at) > offset })
+// shiftsForTextRange returns the corrections of line and column that a copy of text[from:to] needs: one
+// for the column at which it starts, and those for text that was cut out of the range earlier.
+func (t *Tree) shiftsForTextRange(from, to, startColumn int) []positionShift {
+	shifts := []positionShift{{columns: int32(startColumn - 1)}}
+	for _, shift := range t.positionShifts[t.firstShiftAfter(from):t.firstShiftAfter(to)] {
+		shift.offset -= uint32(from)
+		shifts = append(shifts, shift)
+	}
+	return shifts
 }
 
-// dropUnusedTexts keeps only the separately stored scalars that the tree's nodes use. An item of a long
-// list needs few of them.
+// firstShiftAfter returns the index of the first shift beyond an offset, or the number of shifts.
+func (t *Tree) firstShiftAfter(offset int) int {
+	return sort.Search(len(t.positionShifts), func(i int) bool { return int(t.positionShifts[i].offset) > offset })
+}
+
+// dropUnusedTexts shrinks the table of decoded scalars, such as strings with escapes, to those that the
+// tree's nodes use. An item of a long list needs few of them.
 func (t *Tree) dropUnusedTexts() {
 	if t.extra == nil {
 		return
 	}
 	var used []string
 	for i := range t.nodes {
-		if n := &t.nodes[i]; n.kind == Scalar && n.isDecoded() { // length is an index in decodedTexts
-			used = append(used, t.extra.decodedTexts[n.length])
-			n.length = uint32(len(used) - 1)
+		if n := &t.nodes[i]; n.kind == Scalar && n.isDecoded() {
+			used = n.storeDecoded(used, t.extra.decodedTexts[n.decodedIndex()])
 		}
 	}
 	t.extra.decodedTexts = used
@@ -61,14 +68,14 @@ func (t *Tree) dropUnusedTexts() {
 
 // textEnd returns the offset up to which a node needs the source text.
 func (t *Tree) textEnd(n node) int {
-	from := int(n.at)
+	from := int(n.offset)
 	switch {
 	case n.kind != Scalar || n.isDecoded():
 		return from
 	case n.style&Literal != 0:
-		from += strings.IndexByte(t.text[from:], '\n') + 1
+		from += strings.IndexByte(t.text[from:], '\n') + 1 // the value starts below the "|"
 	case n.style&(Single|Double) != 0:
-		from++
+		from++ // the opening quote
 	}
 	return from + int(n.length)
 }

@@ -3,19 +3,22 @@ package tree
 import (
 	"slices"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
-// Tree is one immutable document, without comments, aliases and merge keys. Its nodes are numbered
-// depth first, and 0 is the root. A map is followed by its keys and values in turn, and a list by its
-// items.
+// Tree is one immutable YAML or JSON document, without comments, aliases and merge keys. It is a flat
+// list of nodes that point into the source text, numbered depth first. For `{a: [x, y], b: z}`:
+//
+//	index  0    1  2     3  4  5  6
+//	node   map  a  list  x  y  b  z
+//	Next   7    2  5     4  5  6  7
+//
+// So the value of the key k is k+1, and the following key is Next(k+1).
 type Tree struct {
-	text  string
-	nodes []node
-	jumps []jump
-	// inlineJumps backs jumps, since most trees have at most one.
-	inlineJumps [1]jump
+	text           string
+	nodes          []node
+	positionShifts []positionShift
+	// inlineShifts backs positionShifts, since most trees have at most one.
+	inlineShifts [1]positionShift
 	// trimmed is true if the nodes that nobody reads were dropped while the tree was built.
 	trimmed bool
 	// line is the line of the first byte of text, counted from 1, or 0 if the text is in no file.
@@ -25,11 +28,14 @@ type Tree struct {
 
 // extra has the data that few documents need.
 type extra struct {
+	// decodedTexts has the scalars that are no substring of the text, such as those with escapes.
 	decodedTexts []string
-	tags         map[int]string
+	// tags has the YAML tags that do not follow from the text, by node index.
+	tags map[int]string
 	// positions is set instead of a source text, for a tree that came from the YAML parser.
 	positions []Place
-	repeats   map[int][]Repeat
+	// repeats has the duplicate keys of each map, by node index.
+	repeats map[int][]Repeat
 	// keys is nil unless a map has too many keys to search one by one.
 	keys *keyIndex
 	// checkpoints is nil unless the text is long.
@@ -45,62 +51,6 @@ func (t *Tree) lacksSourceText() bool { return t.extra != nil && t.extra.positio
 
 // isSharedMap reports whether the tree is a part of a document, as Unfold returns it.
 func (t *Tree) isSharedMap() bool { return t.extra != nil && t.extra.parent != nil }
-
-// node is a map, list or scalar. To keep it small, at and length have several meanings.
-type node struct {
-	// at is the byte offset in the text, including an opening quote. In a tree without source text, it
-	// is an index into positions.
-	at uint32
-	// length is that of a scalar without its quotes. For a decoded scalar it is an index into
-	// decodedTexts, and for a shared map an index into sharedMaps.
-	length uint32
-	// size counts the nodes of the subtree, including this one.
-	size  uint32
-	kind  Kind
-	style Style
-}
-
-// isDecoded reports whether a scalar's value is stored in decodedTexts, and not in the source text.
-func (n *node) isDecoded() bool { return n.style&decoded != 0 }
-
-// jump keeps positions right where source text was cut out to save memory. Nodes from offset at on are
-// lines further down in the file, and those on the same line are columns further right.
-type jump struct {
-	at, lines uint32
-	columns   int32
-}
-
-// Kind is the type of a node.
-type Kind uint8
-
-// The kinds.
-const (
-	Map Kind = iota + 1
-	List
-	Scalar
-	// sharedMap is a map that is stored as a separate tree, which documents share.
-	sharedMap
-)
-
-// Style says how a node is written. Styles can be combined.
-type Style uint8
-
-// The styles.
-const (
-	Single Style = 1 << iota
-	Double
-	Literal
-	Folded
-	Flow
-	Tagged
-	Anchored
-	// decoded marks a scalar whose value is not a substring of the text. Its length is an index into
-	// decodedTexts.
-	decoded
-)
-
-// Quoted are the styles in which a scalar is always a string.
-const Quoted = Single | Double | Literal | Folded
 
 // Place is a line and column, counted from 1. Zero means unknown.
 type Place struct{ Line, Column int }
@@ -132,10 +82,10 @@ func (t *Tree) Kind(i int) Kind {
 func (t *Tree) Style(i int) Style { return t.nodes[i].style &^ decoded }
 
 // Next returns the index of the first node after the subtree of node i.
-func (t *Tree) Next(i int) int { return i + int(t.nodes[i].size) }
+func (t *Tree) Next(i int) int { return i + int(t.nodes[i].subtreeSize) }
 
 // Empty reports whether a map or list has no entries.
-func (t *Tree) Empty(i int) bool { return t.nodes[i].size == 1 && t.nodes[i].kind != sharedMap }
+func (t *Tree) Empty(i int) bool { return t.nodes[i].subtreeSize == 1 && t.nodes[i].kind != sharedMap }
 
 // Root returns the path of a shared map's tree (see Unfold) in its document, or "" for another tree.
 func (t *Tree) Root() string {
@@ -150,12 +100,15 @@ func (t *Tree) Child(i int, key string) (value int, ok bool) {
 	if t.nodes[i].kind != Map {
 		return 0, false
 	}
-	if t.nodes[i].size > 2*maxKeys && t.extra != nil && t.extra.keys != nil {
+	mayHaveManyKeys := t.nodes[i].subtreeSize > 2*maxKeys // an entry has at least two nodes
+	if mayHaveManyKeys && t.extra != nil && t.extra.keys != nil {
 		value, ok = t.extra.keys.forMap(t, i)[key]
 		return value, ok
 	}
 	for k, end := i+1, t.Next(i); k < end; k = t.Next(k + 1) {
-		if n := &t.nodes[k]; (int(n.length) == len(key) || n.isDecoded()) && t.Text(k) == key { // the length is cheaper
+		n := &t.nodes[k]
+		lengthMayMatch := int(n.length) == len(key) || n.isDecoded() // cheaper than comparing the text
+		if lengthMayMatch && t.Text(k) == key {
 			return k + 1, true
 		}
 	}
@@ -165,71 +118,19 @@ func (t *Tree) Child(i int, key string) (value int, ok bool) {
 // Text returns the value of a scalar, or "" for another node.
 func (t *Tree) Text(i int) string {
 	n := &t.nodes[i]
-	from := n.at
+	from := n.offset
 	switch {
 	case n.kind != Scalar:
 		return ""
 	case n.isDecoded():
-		return t.extra.decodedTexts[n.length]
+		return t.extra.decodedTexts[n.decodedIndex()]
 	case n.style&(Single|Double) != 0:
 		from++
 	case n.style&Literal != 0:
 		// The value starts on the line after the "|".
-		from += uint32(strings.IndexByte(t.text[n.at:], '\n')) + 1
+		from += uint32(strings.IndexByte(t.text[n.offset:], '\n')) + 1
 	}
 	return t.text[from : from+n.length]
-}
-
-// Tag returns the short YAML tag of node i, for example "!!int".
-func (t *Tree) Tag(i int) string {
-	if t.extra != nil && t.extra.tags[i] != "" {
-		return t.extra.tags[i]
-	}
-	switch {
-	case t.Kind(i) == Map:
-		return "!!map"
-	case t.Kind(i) == List:
-		return "!!seq"
-	case t.nodes[i].style&Quoted != 0:
-		return "!!str"
-	}
-	return plainTag(t.Text(i))
-}
-
-// plainTag returns the tag of an unquoted scalar. It decides the common cases itself, and asks the slow
-// parser about the rest.
-func plainTag(text string) string {
-	if isNull(text) {
-		return "!!null"
-	}
-	first := text[0]
-	startsNonzeroDigit := '1' <= first && first <= '9'
-	switch {
-	case first > '9' && (len(text) > len("false") || strings.IndexByte("<~tTfFyYnNoO", first) < 0):
-		return "!!str" // This is a word that cannot be a boolean, null or "<<".
-	case startsNonzeroDigit && len(text) < 10 && strings.Trim(text, "0123456789") == "":
-		return "!!int"
-	case startsNonzeroDigit && !strings.ContainsAny(text, "-:") && (strings.Count(text, ".") > 1 || strings.ContainsAny(text, "abcdf")):
-		return "!!str" // This is a version or a hash. A timestamp would have "-" or ":".
-	}
-	return (&yaml.Node{Kind: yaml.ScalarNode, Value: text}).ShortTag()
-}
-
-func isNull(text string) bool {
-	switch text {
-	case "", "~", "null", "Null", "NULL":
-		return true
-	}
-	return false
-}
-
-// Null reports whether node i is null.
-func (t *Tree) Null(i int) bool {
-	n := &t.nodes[i]
-	if t.extra != nil && t.extra.tags[i] != "" {
-		return t.extra.tags[i] == "!!null"
-	}
-	return n.kind == Scalar && n.style&Quoted == 0 && isNull(t.Text(i))
 }
 
 // Repeats returns the duplicate keys of the map i.

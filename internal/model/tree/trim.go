@@ -11,16 +11,19 @@ type Replacement struct {
 	Text  string
 }
 
-// Trim returns a copy of the tree without some map entries, and with some scalars replaced. drop has
-// the node indexes of the entries' values. Both lists must be sorted, and no node may be within
+// Trim returns a copy of the tree without some map entries, such as an object's status, and with some
+// scalars replaced. A tree is a flat list of nodes in depth-first order, which point into its source
+// text, so this deletes ranges of nodes, and cuts the replaced values out of the text.
+//
+// drop has the node indexes of the entries' values. Both lists must be sorted, and no node may be within
 // another. shared, which may be nil, lets trees with equal nodes use the same memory.
 func (t *Tree) Trim(drop []int, replace []Replacement, shared *Shapes) *Tree {
-	out := &Tree{text: t.text, nodes: slices.Clone(t.nodes), jumps: t.jumps, line: t.line, extra: t.extra.clone()}
+	out := &Tree{text: t.text, nodes: slices.Clone(t.nodes), positionShifts: t.positionShifts, line: t.line, extra: t.extra.clone()}
 	if cuts := out.dropAndReplace(drop, replace); len(cuts) > 0 {
 		out.copyTextWithout(cuts, make([]byte, 0, out.lengthWithout(cuts)))
 	} else {
-		// The jumps are copied, because their memory may be part of the original tree.
-		out.jumps = append(out.inlineJumps[:0], t.jumps...)
+		// This slice may point into the struct of t, and would keep it alive.
+		out.positionShifts = append(out.inlineShifts[:0], t.positionShifts...)
 	}
 	if shared != nil {
 		out.nodes = shared.intern(out.nodes)
@@ -36,11 +39,14 @@ func (t *Tree) dropAndReplace(drop []int, replace []Replacement) (cuts []cut) {
 			continue // This also covers an empty scalar at the very end of the text.
 		}
 		n := &t.nodes[r.Place]
-		if end := t.textEnd(*n); end > int(n.at)+1 {
-			cuts = append(cuts, cut{from: int(n.at) + 1, to: end, ignoresColumns: t.endsLine(end)})
+		// The first byte stays, so that the node still has a position in the text.
+		if from, to := int(n.offset)+1, t.textEnd(*n); from < to {
+			cuts = append(cuts, cut{from: from, to: to, ignoresColumns: t.endsLine(to)})
 		}
 		t.replaceScalar(n, r.Text)
 	}
+
+	// Going backwards keeps the remaining indexes valid.
 	for _, i := range slices.Backward(drop) {
 		t.dropEntry(i - 1) // a key is the node before its value
 	}
@@ -53,30 +59,31 @@ func (t *Tree) endsLine(at int) bool {
 	return rest == "" || rest[0] == '\n' || len(rest) > 1 && rest[1] == '\n' && strings.IndexByte(`"'`, rest[0]) >= 0
 }
 
-// replaceScalar gives a scalar another value, which is stored outside the text unless it is empty.
+// replaceScalar makes a scalar a double-quoted string with another value. The source text cannot grow,
+// so the value goes into the table decodedTexts.
 func (t *Tree) replaceScalar(n *node, text string) {
 	switch {
-	case n.isDecoded(): // it is already stored outside the text, at index n.length
-		t.extra.decodedTexts[n.length] = text
-	case text == "":
+	case n.isDecoded(): // It has an entry in the table already.
+		n.style = Double | decoded
+		t.extra.decodedTexts[n.decodedIndex()] = text
+	case text == "": // It needs none.
+		n.style = Double
 		n.length = 0
 	default:
 		if t.extra == nil {
 			t.extra = &extra{}
 		}
-		n.length = uint32(len(t.extra.decodedTexts))
-		n.style = decoded
-		t.extra.decodedTexts = append(t.extra.decodedTexts, text)
+		n.style = Double
+		t.extra.decodedTexts = n.storeDecoded(t.extra.decodedTexts, text)
 	}
-	n.style = n.style&decoded | Double // it now counts as double-quoted, and so as a string
 }
 
 // dropEntry removes a key and its value, and shrinks their ancestors.
 func (t *Tree) dropEntry(key int) {
-	size := int(t.nodes[key+1].size) + 1
+	size := int(t.nodes[key+1].subtreeSize) + 1
 	for i := range key {
-		if t.Next(i) > key {
-			t.nodes[i].size -= uint32(size)
+		if isAncestor := t.Next(i) > key; isAncestor {
+			t.nodes[i].subtreeSize -= uint32(size)
 		}
 	}
 	t.nodes = slices.Delete(t.nodes, key, key+size)
@@ -93,7 +100,7 @@ func (x *extra) clone() *extra {
 	return &out
 }
 
-// afterRemoval renumbers the extra data after size nodes were removed at from.
+// afterRemoval corrects the tables whose keys are node indexes, after size nodes were removed at from.
 func (x *extra) afterRemoval(from, size int) *extra {
 	if x == nil || x.tags == nil && x.repeats == nil {
 		return x
