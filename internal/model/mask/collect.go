@@ -2,27 +2,24 @@ package mask
 
 import (
 	"encoding/base64"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Collect adds the secret values of documents, which are usually Kubernetes objects:
+// Collect adds the secret values of documents, which are usually Kubernetes objects, so that a report can
+// hide them wherever a template has copied them. It finds SECRET in each of these:
 //
-//   - texts whose key, or the name beside them, is that of a credential;
-//   - the credentials of a command that is written as a list;
-//   - topology variables that a ClusterClass patches into a script or a credential;
-//   - in scripts and files, words that their context marks as credentials, or that look generated.
+//	bindpw: SECRET                                    by its key
+//	env: [{name: SSHPASS, value: SECRET}]             by the name beside it
+//	args: [--password, SECRET]                        in a command that is written as a list
+//	commands: ["vault write login secret_id=SECRET"]  in a script or a file
+//
+// It also adds the words of a script that look generated, and the topology variables that a ClusterClass
+// patches into a script or a credential.
 func (s *Secrets) Collect(documents []model.Value) {
-	c := collector{secrets: s, variableUses: map[string]variableUse{}, seenScripts: map[string]bool{}}
-	for _, root := range documents {
-		if root.Find("kind").Text() == "ClusterClass" {
-			c.readPatches(root.Find("spec", "patches"))
-		}
-	}
+	c := collector{secrets: s, variableUses: findVariableUses(documents), seenScripts: map[string]bool{}}
 	for _, root := range documents {
 		c.collectDocument(root)
 	}
@@ -30,25 +27,15 @@ func (s *Secrets) Collect(documents []model.Value) {
 
 type collector struct {
 	secrets *Secrets
-	// variableUses says where patches put each variable, by its dotted path.
+	// variableUses says where ClusterClass patches put each variable, by its dotted path.
 	variableUses map[string]variableUse
-	seenScripts  map[string]bool
-}
-
-type variableUse struct {
-	// inSecretField is true if a patch puts the variable into a script or a credential.
-	inSecretField, inOrdinaryField bool
-}
-
-func (u variableUse) union(other variableUse) variableUse {
-	return variableUse{
-		inSecretField:   u.inSecretField || other.inSecretField,
-		inOrdinaryField: u.inOrdinaryField || other.inOrdinaryField,
-	}
+	// seenScripts spares a second search of a script that many pools share.
+	seenScripts map[string]bool
 }
 
 func (c *collector) collectDocument(root model.Value) {
 	kind := root.Find("kind").Text()
+	// Reports show the names of objects, so these stay visible even if a secret is a part of one.
 	c.secrets.addObjectNames(root.Find("metadata", "name").Text(), root.Find("metadata", "namespace").Text())
 	for key, field := range root.Fields() {
 		switch {
@@ -59,7 +46,8 @@ func (c *collector) collectDocument(root model.Value) {
 		case key == "data" && kind == "Secret":
 			c.collectSecretData(field)
 		default:
-			c.walk(field, fieldRole{schemaless: kind == ""}.child(key))
+			rootRole := fieldRole{schemaless: kind == ""} // such as the values of a chart
+			c.walk(field, rootRole.child(key))
 		}
 	}
 
@@ -95,7 +83,7 @@ func (c *collector) walk(v model.Value, r fieldRole) {
 			c.collectArguments(slices.Concat(itemsOrSelf(command), v.Find("args").Items()))
 		}
 		for key, field := range v.Fields() {
-			if isPairValue(key) {
+			if isValueKey(key) {
 				c.collectPairValue(v, field, r)
 			} else {
 				c.walk(field, r.child(key))
@@ -107,12 +95,19 @@ func (c *collector) walk(v model.Value, r fieldRole) {
 		for _, item := range items {
 			c.walk(item, r)
 		}
+	default:
+		c.collectScalar(v.Text(), r)
+	}
+}
+
+func (c *collector) collectScalar(text string, r fieldRole) {
+	switch {
 	case r.class == passwordName:
-		c.secrets.addKnownCredential(v.Text())
-	case r.holdsCredential(), r.holdsLogin(v.Text()):
-		c.secrets.Add(v.Text())
-	case r.inScript && !r.isReference:
-		c.collectScript(v.Text())
+		c.secrets.addEvenIfNumber(text)
+	case r.holdsCredential(), r.holdsUserAndPassword(text):
+		c.secrets.Add(text)
+	case r.holdsScript():
+		c.collectScript(text)
 	}
 }
 
@@ -125,7 +120,7 @@ func itemsOrSelf(v model.Value) []model.Value {
 
 func (c *collector) collectArguments(items []model.Value) {
 	for _, found := range secretsInCommand(lists.Map(items, model.Value.Text)) {
-		c.secrets.addKnownCredential(found.value)
+		c.secrets.addEvenIfNumber(found.value)
 		c.secrets.Add(found.argument)
 	}
 }
@@ -133,12 +128,12 @@ func (c *collector) collectArguments(items []model.Value) {
 // collectPairValue handles the value of a pair such as {name: DB_PASSWORD, value: x}.
 func (c *collector) collectPairValue(pair, value model.Value, r fieldRole) {
 	valueRole := r.asValue()
-	for _, key := range pairNames {
+	for _, key := range nameKeys {
 		valueRole = valueRole.withName(pair.Find(key).Text())
 	}
-	// The field name "value" does not show that {key: startup-script, value: x} is a script, so hide
-	// all of it.
-	if valueRole.inScript && !valueRole.isReference && !r.inScript {
+	// Reports hide a script by its path. But the path to {key: startup-script, value: x} does not show
+	// that x is a script, so all of x must count as a secret.
+	if valueRole.holdsScript() && !r.inScript {
 		c.secrets.Add(value.Text())
 	}
 	c.walk(value, valueRole)
@@ -150,101 +145,7 @@ func (c *collector) collectScript(text string) {
 	}
 	c.seenScripts[text] = true
 	for _, value := range spansMarkedAsCredential(text) {
-		c.secrets.addKnownCredential(text[value.start:value.end])
+		c.secrets.addEvenIfNumber(text[value.start:value.end])
 	}
 	c.secrets.AddGenerated(text)
-}
-
-var (
-	templateAction   = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
-	templateVariable = regexp.MustCompile(`(?:^|[^\w)])\$?\.([A-Za-z_][\w.]*)|index \$?\. "([^"]+)"`)
-	templateName     = regexp.MustCompile(`[A-Za-z][\w-]*`)
-)
-
-// readPatches notes where the patches of a ClusterClass put its variables.
-func (c *collector) readPatches(patches model.Value) {
-	for _, patch := range patches.Items() {
-		for _, definition := range patch.Find("definitions").Items() {
-			for _, op := range definition.Find("jsonPatches").Items() {
-				c.readPatch(op)
-			}
-		}
-	}
-}
-
-// readPatch records whether a JSON patch puts its variables into a secret field or an ordinary one.
-func (c *collector) readPatch(op model.Value) {
-	isSecret := patchesSecretField(op)
-	use := variableUse{inSecretField: isSecret, inOrdinaryField: !isSecret}
-	for _, variable := range variablesOfPatch(op) {
-		withoutIndex, _, _ := strings.Cut(variable, "[")
-		c.variableUses[withoutIndex] = c.variableUses[withoutIndex].union(use)
-	}
-}
-
-// patchesSecretField reports whether a JSON patch sets a script or a credential, going by its path and
-// by the field names in its template.
-func patchesSecretField(op model.Value) bool {
-	target := fieldRole{}.withName(op.Find("path").Text())
-	if target.inScript || target.holdsCredential() {
-		return true
-	}
-
-	literalText := templateAction.ReplaceAllString(op.Find("valueFrom", "template").Text(), " ")
-	return slices.ContainsFunc(templateName.FindAllString(literalText, -1), func(name string) bool {
-		return roleOf(name).inScript || roleOf(name).holdsCredential()
-	})
-}
-
-// variablesOfPatch returns the paths of the variables that a JSON patch reads, directly or in its template.
-func variablesOfPatch(op model.Value) []string {
-	template := op.Find("valueFrom", "template").Text()
-	variables := []string{op.Find("valueFrom", "variable").Text()}
-	for _, action := range templateAction.FindAllString(template, -1) {
-		for _, match := range templateVariable.FindAllStringSubmatch(action, -1) {
-			variables = append(variables, match[1]+match[2]) // .name, or index . "name"
-		}
-	}
-	return variables
-}
-
-func (c *collector) collectTopology(topology model.Value) {
-	c.collectVariables(topology.Find("variables"))
-	c.collectVariables(topology.Find("controlPlane", "variables", "overrides"))
-	for _, pools := range topology.Find("workers").Fields() {
-		for _, pool := range pools.Items() {
-			c.collectVariables(pool.Find("variables", "overrides"))
-		}
-	}
-}
-
-func (c *collector) collectVariables(list model.Value) {
-	for _, variable := range list.Items() {
-		c.collectVariable(variable.Find("name").Text(), variable.Find("value"), variableUse{})
-	}
-}
-
-// collectDefaults handles the default values in the schema of a variable.
-func (c *collector) collectDefaults(path string, schema model.Value) {
-	c.walk(schema.Find("default"), fieldRole{}.withName(strings.ReplaceAll(path, ".", "/")))
-	top, _, _ := strings.Cut(path, ".")
-	c.collectVariable(path, schema.Find("default"), c.variableUses[top])
-	for name, property := range schema.Find("properties").Fields() {
-		c.collectDefaults(path+"."+name, property)
-	}
-}
-
-// collectVariable adds the parts of a variable that a patch puts into a script or credential. One that
-// also sets an ordinary field, as an instance type may, stays visible unless it looks generated.
-func (c *collector) collectVariable(path string, v model.Value, use variableUse) {
-	use = use.union(c.variableUses[path]) // a patch that uses an object uses all its fields
-	for key, field := range v.Fields() {
-		c.collectVariable(path+"."+key, field, use)
-	}
-	for _, item := range v.Items() {
-		c.collectVariable(path, item, use)
-	}
-	if use.inSecretField && (!use.inOrdinaryField || looksGenerated(v.Text())) {
-		c.secrets.Add(v.Text())
-	}
 }

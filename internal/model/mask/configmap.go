@@ -13,6 +13,12 @@ import (
 const maxScalar = 160
 
 // isFileOfConfigMap reports whether the field is a file's content in a ConfigMap, and not a short setting.
+// A file may hold a credential in any syntax, so reports hide it:
+//
+//	snmpd: rocommunity sunshine          a file: it has a space
+//	.pgpass: db:5432:kine:kine:sunshine  a file: nothing shows that it is a setting
+//	clusterDNS: 10.96.0.10               a setting, by the form of its value
+//	AWS_REGION: eu-west-1                a setting, by its key
 func (f Field) isFileOfConfigMap() bool {
 	if f.Kind != "ConfigMap" || len(f.Path) < 2 {
 		return false
@@ -89,7 +95,7 @@ var settingNouns = []string{
 
 // namesSetting reports whether a key is known as that of a setting, such as maxPods or log.level.
 func namesSetting(key string) bool {
-	if key == "~first-line" { // stands for a directive such as #cloud-config
+	if key == "~first-line" { // A diff gives this key to a file's directive, such as #cloud-config.
 		return true
 	}
 

@@ -12,7 +12,8 @@
 // In free text, a value's context matters more than its appearance. A name has a class (names.go),
 // and some syntax joins a value to it (mention.go). The more certain these two are, the less the
 // appearance counts: password=x is always hidden, "token x" only if x is not a word or name.
-// command.go lists the contexts without a name, and percent.go decodes percent-encoding.
+// command.go and data_patterns.go list the contexts without a name, and percent.go decodes
+// percent-encoding.
 // Prefer a rule about the document's structure (structure.go) to another pattern.
 //
 // # What is recognised

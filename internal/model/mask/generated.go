@@ -2,83 +2,18 @@ package mask
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 )
 
-// No list of programs and options is ever complete, so a word in a command or a script is also hidden
-// if it looks like a password: randomly generated, or chosen by a person.
-
-// commandSigns show that a text quotes a command. None of them names a program.
-var commandSigns = regexp.MustCompile(strings.Join([]string{
-	// Words about running a command.
-	`(?i:\b(?:commands?|commandToExecute|cmd|cmdline|argv|exec|execut(?:e|es|ed|ing|ion)|scripts?|shell|sudo)\b)`,
-	`(?i:\b(?:run|ran|running)\b:?\s*\\*["'\[]|\b(?:to|not|cannot|error|failed|while|when) (?:run|running)\b)`,
-	`(?i:\bexit(?:ed)?(?: with)?(?: a)?(?: non-?zero)? ?(?:code|status)\b|\bexited with\b|\bstd(?:err|out)\b)`,
-	// An option, or a variable of the environment.
-	`\S(?:\s+\\*["']?|["'],\s*\\*["'])--?[A-Za-z]`,
-	`\b[A-Z][A-Z0-9_]{2,}=`,
-	// The syntax of a shell, and the path of a program.
-	"`", `\s(?:\||\|\||&&)\s`, `(?:^|\n)[$+] `, `/s?bin/`, `\.(?:sh|ps1|py|exe)\b`,
-}, "|"))
-
-// shellWord is a word without the punctuation that joins a value to a name, a user or a host.
-var shellWord = regexp.MustCompile("[^\\s\"'`\\\\=:@,;&|()<>{}\\[\\]]+")
-
-// redactGenerated hides the words that look like passwords, from the first line that quotes a command
-// on. Nothing shows where a command ends, and its output may repeat it.
-func redactGenerated(text string) string {
-	words := append(generatedWords(text), humanPasswordWords(text)...)
-	if len(words) == 0 {
-		return text
-	}
-	commandSign := commandSigns.FindStringIndex(text)
-	if commandSign == nil {
-		return text
-	}
-	lineStart := strings.LastIndexByte(text[:commandSign[0]], '\n') + 1
-
-	return redactSpans(text, slices.DeleteFunc(words, func(word span) bool {
-		found := text[word.start:word.end]
-		isObjectName := objectName.MatchString(found) && strings.ContainsAny(found, "./-")
-		return word.start < lineStart || isObjectName && word.end <= commandSign[0] // names the object whose command failed
-	}))
-}
-
-// humanPasswordSymbols occur in passwords that people choose, but not in versions, URLs or patterns.
-const humanPasswordSymbols = "!#^"
-
-// humanPasswordWords finds the words that somebody may have chosen as a password, such as Harbour_2026!.
-func humanPasswordWords(text string) []span {
-	if !strings.ContainsAny(text, humanPasswordSymbols) {
-		return nil
-	}
-
-	var found []span
-	for _, at := range shellWord.FindAllStringIndex(text, -1) {
-		if at[1]-at[0] < minCredentialLength {
-			continue
-		}
-		for _, part := range splitWord(text, span{at[0], at[1]}) {
-			word := text[part.start:part.end]
-			if strings.ContainsAny(word, humanPasswordSymbols) && word != strings.ToLower(word) && looksLikeHumanPassword(word) {
-				found = append(found, part)
-			}
-		}
-	}
-	return found
-}
-
-func hasGeneratedWord(text string) bool { return len(generatedWords(text)) > 0 }
-
-type span struct{ start, end int }
-
-// digestLabel precedes a checksum, such as that of an image.
-var digestLabel = regexp.MustCompile(`(?i)\bsha(?:1|256|384|512)[:=]$`)
-
-// generatedWords finds the words that may be a password or a key, in order.
+// generatedWords finds the words of a command that look like the output of a password generator:
+//
+//	Zq41fa09Xk7be2c6d3a, 3f9a1c07be5d42e8a6  digits between letters
+//	qWxZrTbNmKpLvHgF                         letters in random case
+//
+// It leaves out what only resembles them: image digests, ids such as ami-0123456789abcdef0, and terms such
+// as Metal3Machine.
 func generatedWords(text string) []span {
 	if !mayHaveGeneratedWord(text) {
 		return nil
@@ -103,6 +38,14 @@ func generatedWords(text string) []span {
 	return found
 }
 
+func hasGeneratedWord(text string) bool { return len(generatedWords(text)) > 0 }
+
+// shellWord is a word without the punctuation that joins a value to a name, a user or a host.
+var shellWord = regexp.MustCompile("[^\\s\"'`\\\\=:@,;&|()<>{}\\[\\]]+")
+
+// digestLabel precedes a checksum, such as that of an image.
+var digestLabel = regexp.MustCompile(`(?i)\bsha(?:1|256|384|512)[:=]$`)
+
 // mayHaveGeneratedWord is a cheap pre-check that avoids the regular expressions. It is true for every
 // text in which isGeneratedWord accepts a word.
 func mayHaveGeneratedWord(text string) bool {
@@ -114,16 +57,17 @@ func mayHaveGeneratedWord(text string) bool {
 		isLong := len(run) >= minRandomCaseLength
 		hasDigit := strings.ContainsFunc(run, unicode.IsDigit)
 		if hasDigit && (isLong || strings.ContainsFunc(run, unicode.IsUpper)) {
-			return true
+			return true // hasRandomAlphanumerics may accept it.
 		}
 		if isLong && 2*caseChanges(run) >= minRandomCaseLength {
-			return true
+			return true // hasRandomCase may accept it.
 		}
 	}
 	return false
 }
 
-// splitWord drops a short option that is joined to its argument, and splits a path into its segments.
+// splitWord returns the parts of a word that could each be a password: VALUE in -pVALUE, or each segment of
+// an absolute path. The word has at least two bytes.
 func splitWord(text string, word span) []span {
 	wordText := text[word.start:word.end]
 	if wordText[0] == '-' && wordText[1] != '-' {
@@ -142,7 +86,7 @@ func splitWord(text string, word span) []span {
 	return parts
 }
 
-// The lengths of the shortest words that looksGenerated and hasRandomCase accept.
+// The lengths of the shortest words that hasRandomAlphanumerics and hasRandomCase accept.
 const (
 	minGeneratedLength  = 8
 	minRandomCaseLength = 16
@@ -165,7 +109,7 @@ var (
 func isGeneratedWord(word string) bool {
 	word = resourceID.ReplaceAllString(word, "")
 	word = termWithDigit.ReplaceAllString(word, "${1}")
-	return looksGenerated(strings.Map(dropSymbol, word)) || hasRandomCase(word)
+	return hasRandomAlphanumerics(strings.Map(dropSymbol, word)) || hasRandomCase(word)
 }
 
 func dropSymbol(r rune) rune {
@@ -175,7 +119,8 @@ func dropSymbol(r rune) rune {
 	return r
 }
 
-// hasRandomCase reports whether a long run of letters changes its case more often than any name does.
+// hasRandomCase reports whether a long run of letters changes its case at every second letter or more,
+// which no name in camel case does.
 func hasRandomCase(word string) bool {
 	for _, run := range letterRun.FindAllString(word, -1) {
 		if len(run) >= minRandomCaseLength && 2*caseChanges(run) >= len(run) {
@@ -193,4 +138,17 @@ func caseChanges(run string) int {
 		}
 	}
 	return changes
+}
+
+// hasRandomAlphanumerics reports whether a text has a run of letters and digits that no name has: one with a
+// digit between letters, and at least 16 characters, or 8 in mixed case.
+func hasRandomAlphanumerics(text string) bool {
+	for _, run := range letterRun.FindAllString(text, -1) {
+		inner := strings.TrimFunc(run, unicode.IsDigit)
+		mixed := strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower)
+		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= minGeneratedLength && mixed) {
+			return true
+		}
+	}
+	return false
 }

@@ -35,17 +35,22 @@ func IsSecretKey(path ...string) bool {
 	leaf := strings.ToLower(path[len(path)-1])
 	name := normalize(leaf)
 	switch {
-	case slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(name, suffix) }):
+	case hasReferenceSuffix(name):
 		return false
 	case strings.HasSuffix(leaf, ".key"), strings.HasSuffix(leaf, ".pem"):
 		return true
 	case leaf == "key" && len(path) > 1 && slices.Contains(keyPairs, normalize(path[len(path)-2])):
 		return true
 	}
-	return slices.ContainsFunc(path, func(key string) bool {
-		key = normalize(key)
-		return slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(key, word) })
-	})
+	return slices.ContainsFunc(path, func(key string) bool { return hasSecretWord(normalize(key)) })
+}
+
+func hasSecretWord(normalizedKey string) bool {
+	return slices.ContainsFunc(secretWords, func(word string) bool { return strings.Contains(normalizedKey, word) })
+}
+
+func hasReferenceSuffix(normalizedKey string) bool {
+	return slices.ContainsFunc(referenceSuffixes, func(suffix string) bool { return strings.HasSuffix(normalizedKey, suffix) })
 }
 
 // normalize keeps the letters and digits of a key, in lower case.

@@ -1,15 +1,13 @@
 package mask
 
-import (
-	"regexp"
-	"strings"
-)
+import "strings"
 
 // mention is a name such as "password" in free text, with the value that follows it.
 type mention struct {
 	// text is the whole message, into which value points.
-	text   string
-	name   string
+	text string
+	name string
+	// class says how surely the name means a credential: "password" does, and "key" seldom.
 	class  nameClass
 	syntax joinSyntax
 	// value is without its quotes.
@@ -30,86 +28,60 @@ const (
 	joinedByAssignment
 )
 
-// restOfFieldPath follows a name that is a key in a field path, as in variables[password].value or
-// data[token]. The path may go on into the value, as in variables[tokens].value[0].
-const restOfFieldPath = `\]?(?:\.[\w-]{1,64}|\[[^\]\s]{0,64}\]){0,8}`
-
-// fieldError stands between a name and the value that the API server refuses.
-const fieldError = restOfFieldPath + `: (?:Invalid|Unsupported|Duplicate) value: `
-
-var (
-	// assignmentSeparator follows the name in the syntax of a program.
-	assignmentSeparator = regexp.MustCompile(`^(?:` + strings.Join([]string{
-		`\\*["']\]?\s*=>?\s*`,
-		`[ \t]*:?=>?[ \t]*`,
-		// A block of YAML, a pair of a name and a value, and an error of the API server.
-		`: [|>][-+]?(?:\s|\\+n)+`,
-		`\\*["']?,?(?:\s|\\+n)*\\*["']?[vV]alue\\*["']?[:=] ?`,
-		fieldError,
-	}, "|") + `)`)
-	fieldErrorSeparator = regexp.MustCompile(`^` + fieldError)
-	colonSeparator      = regexp.MustCompile(`^(?:\\*["'] ?)?:[ \t]*`)
-	flagSeparator       = regexp.MustCompile(`^(?:\\*["'],\s*|(?:[ \t]|\\\n)+)`)
-	sentenceSeparator   = regexp.MustCompile(`^[ \t]+(?:(?:is|was) |(?:provided|given|supplied|for \S+): )?`)
-	// scheme begins the value of the header Authorization.
-	scheme = regexp.MustCompile(`^(?i:bearer|basic|token|digest|negotiate|ntlm|oauth|ssws|splunk|(?:api-?|shared)?key)\s+`)
-
-	// These match the text before a name: a YAML entry or header, a struct field, and `config set`.
-	startOfEntry  = regexp.MustCompile(`(?:\n[ \t]*(?:- )?|(?:-H|--header)[ =]\\*["'])$`)
-	startOfField  = regexp.MustCompile(`(?:[{\["']|, )$`)
-	configCommand = regexp.MustCompile(`\bconfig(?:ure)? set (?:\S*[:/])?$`)
-)
-
-// mayBeginWithSeparator is a cheap pre-check for names that no value follows, as in a path.
-func mayBeginWithSeparator(rest string) bool {
-	return rest != "" && strings.ContainsAny(rest[:1], "\\\"',:=[] \t\n\r\fvV")
-}
-
 // lookBehind is how many bytes before a name are examined.
 const lookBehind = 64
 
-// mentionAt parses the value after a word, if the word may name a credential. It tries an assignment, a
-// colon, a flag and a sentence, in that order. isCredential then decides whether to hide the value.
+// mentionAt parses the value after a word of an error message, if the word may name a credential. It tries
+// these forms in turn, and isCredential then decides whether to hide the value:
+//
+//	an assignment  password=x
+//	a colon        "password": "x", or failed to get token: timeout
+//	a flag         --password x
+//	a sentence     the password is x, or token expired
 func mentionAt(text string, word span) (m mention, found bool) {
 	rest := text[word.end:]
 	if !mayBeginWithSeparator(rest) {
-		return m, false
+		return mention{}, false
 	}
 
-	before := text[max(0, word.start-lookBehind):word.start]
-	m = mention{text: text, name: text[word.start:word.end]}
-	if strings.HasSuffix(before, `\`) && m.name[0] == 'n' { // an escaped line end
-		before += "\n"
-		m.name = m.name[1:]
-	}
-	before = strings.ReplaceAll(before, `\n`, "\n")
-
-	m.class = classInText(m.name, rest)
+	before, name := nameWithContext(text, word)
+	m = mention{text: text, name: name, class: classInText(name, rest)}
 	isUserInProse := m.class == userName && !m.isFlag() && !isEnvironmentName(m.name)
 	if m.class == ordinaryName || isUserInProse {
 		return m, false
 	}
 
 	if separator := assignmentSeparator.FindString(rest); separator != "" {
-		m.readValue(joinedByAssignment, word.end+len(separator))
-		return m, true
+		return m.withValue(joinedByAssignment, word.end+len(separator)), true
 	}
 	if separator := colonSeparator.FindString(rest); separator != "" {
-		m.readAfterColon(before, separator, word.end+len(separator))
-		return m, !strings.HasPrefix(rest, ":?") // ${PASSWORD:?}
+		isShellExpansion := strings.HasPrefix(rest, ":?") // ${PASSWORD:?}
+		return m.withValueAfterColon(before, separator, word.end+len(separator)), !isShellExpansion
 	}
 	if separator := flagSeparator.FindString(rest); separator != "" && (m.isFlag() || configCommand.MatchString(before)) {
-		m.readValue(joinedByAssignment, word.end+len(separator))
+		m = m.withValue(joinedByAssignment, word.end+len(separator))
 		return m, m.isArgument()
 	}
 
 	separator := sentenceSeparator.FindString(rest)
-	m.readValue(joinedBySpace, word.end+len(separator))
+	m = m.withValue(joinedBySpace, word.end+len(separator))
 	if isQualifiedBy(before, m.name) { // "API key x" says as much as "key: x"
 		m.class = keyName
 		m.syntax = joinedByColon
 	}
 	return m, separator != ""
+}
+
+// nameWithContext returns a word and the text before it, with escaped line ends decoded. In a quoted file,
+// `\npassword` is a line end and "password", although the word that was found is "npassword".
+func nameWithContext(text string, word span) (before, name string) {
+	before = text[max(0, word.start-lookBehind):word.start]
+	name = text[word.start:word.end]
+	if strings.HasSuffix(before, `\`) && name[0] == 'n' {
+		before += "\n"
+		name = name[1:]
+	}
+	return strings.ReplaceAll(before, `\n`, "\n"), name
 }
 
 // classInText classifies a name that rest follows. In prose a plural seldom precedes a credential, so
@@ -130,10 +102,11 @@ func (m mention) valueText() string { return m.text[m.value.start:m.value.end] }
 
 func (m mention) isFlag() bool { return strings.HasPrefix(m.name, "-") }
 
-// isArgument reports whether what follows a flag belongs to it.
+// isArgument reports whether the word after a flag is its argument. It is not in `--disabled-password core`,
+// `--token --site` or "--password is required".
 func (m mention) isArgument() bool {
 	word := m.valueText()
-	if switchPrefix.MatchString(m.name) || flagWithoutValue.MatchString(word) {
+	if booleanFlagPrefix.MatchString(m.name) || flagWithoutValue.MatchString(word) {
 		return false
 	}
 	return m.quoted || !connective.MatchString(word)
@@ -149,101 +122,28 @@ func isQualifiedBy(before, name string) bool {
 	return qualifiedCredential.matches(snakeCase(before + name))
 }
 
-// readValue reads the value that starts at an offset.
-func (m *mention) readValue(syntax joinSyntax, at int) {
+// withValue completes the mention with the value that starts at an offset.
+func (m mention) withValue(syntax joinSyntax, at int) mention {
 	m.syntax = syntax
 	m.value, m.quoted = valueAt(m.text, at)
-	if syntax == joinedBySpace || !strings.HasSuffix(strings.ToLower(m.name), "authorization") {
-		return
+	if syntax != joinedBySpace && strings.HasSuffix(strings.ToLower(m.name), "authorization") {
+		return m.withoutAuthScheme()
 	}
+	return m
+}
 
-	// Keep the scheme, such as Bearer, visible: it helps to diagnose the failure.
+// withoutAuthScheme narrows the value of "Authorization: Bearer x" to x. The scheme helps to diagnose the
+// failure, and proves that this is a header and not a sentence.
+func (m mention) withoutAuthScheme() mention {
 	length := len(scheme.FindString(m.text[m.value.start:]))
 	if length == 0 {
-		return
+		return m
 	}
 	m.syntax = joinedByAssignment
 	if m.quoted {
 		m.value.start = min(m.value.start+length, m.value.end)
-		return
+	} else {
+		m.value, m.quoted = valueAt(m.text, m.value.start+length)
 	}
-	m.value, m.quoted = valueAt(m.text, m.value.start+length)
-}
-
-// readAfterColon reads "name: value", and decides whether it is an assignment (a YAML key, a header or
-// a Go field) or only a label in a sentence.
-func (m *mention) readAfterColon(before, separator string, at int) {
-	m.readValue(joinedByColon, at)
-	word := m.valueText()
-	switch {
-	case m.quoted, strings.HasSuffix(separator, ":"): // token: "x", or Token:x as Go prints a struct
-		m.syntax = joinedByAssignment
-	case word == "", strings.HasSuffix(word, ":"):
-		// No value follows, or the next part of an error chain does.
-	case strings.ContainsAny(separator, `"'`): // JSON, or an error about a quoted name
-		if isDigits(word) && !m.moreWordsFollow() {
-			m.syntax = joinedByAssignment
-		}
-	case startOfEntry.MatchString(before): // a line of YAML, or a header after -H
-		m.syntax = joinedByAssignment
-		m.extendOver(restOfEntry)
-	case strings.HasPrefix(strings.ToLower(m.name), "x-"), startOfField.MatchString(before) && !m.moreWordsFollow():
-		m.syntax = joinedByAssignment
-	}
-	if strings.HasSuffix(strings.ToLower(m.name), "cookie") {
-		m.extendOver(moreCookies)
-	}
-}
-
-var (
-	restOfEntry = regexp.MustCompile(`^(?:[ ,;]+[^\s"'\\#]+)*`)
-	moreCookies = regexp.MustCompile(`^(?:; [\w.-]+=[^\s"'\\;\]]*)*`)
-)
-
-// extendOver adds the following words to the value if it is certainly a credential, such as a passphrase.
-func (m *mention) extendOver(more *regexp.Regexp) {
-	if m.class >= credentialIfAssigned && !m.quoted {
-		m.value.end += len(more.FindString(m.text[m.value.end:]))
-	}
-}
-
-var (
-	// quotedValue may have escaped quotes, or be cut off.
-	quotedValue = regexp.MustCompile(`^(?:\\+"((?:[^"\\]|\\+[^"\\])*)|"((?:[^"\\]|\\.)*)|'([^']*))`)
-	// endOfValue follows a value without quotes. Punctuation is a part of a password, unless the
-	// text ends there or the next name follows.
-	endOfValue = regexp.MustCompile(`[\s\x60]|\\+["'nrtu]|["'](?:\W|$)|[&,;]+(?:[\s"'\\]|$|(?:amp;)?[\w.-]+[=:])|[}\]]+(?:\W|$)|$`)
-)
-
-// maxUnquotedLength bounds the search for a value's end, which is repeated for each name within it.
-const maxUnquotedLength = 256
-
-// valueAt returns the value that begins at an offset. The span is empty if there is none.
-func valueAt(text string, at int) (value span, quoted bool) {
-	if strings.HasPrefix(text[at:], "[") {
-		at++
-	}
-	if groups := quotedValue.FindStringSubmatchIndex(text[at:]); groups != nil {
-		for i := 2; i < len(groups); i += 2 { // one group for each kind of quote
-			if groups[i] >= 0 {
-				return span{at + groups[i], at + groups[i+1]}, true
-			}
-		}
-	}
-
-	// These begin a structure or a placeholder, such as "(changed)" and "<nil>".
-	if at == len(text) || strings.ContainsRune(`()<>{}[]&,;`, rune(text[at])) {
-		return span{at, at}, false
-	}
-	return span{at, endOfUnquoted(text[:min(len(text), at+maxUnquotedLength)], at)}, false
-}
-
-func endOfUnquoted(text string, at int) int { return at + endOfValue.FindStringIndex(text[at:])[0] }
-
-// extendTruncatedValue extends a value that valueAt may have cut.
-func extendTruncatedValue(text string, value span) span {
-	if value.end-value.start == maxUnquotedLength {
-		value.end = endOfUnquoted(text, value.end)
-	}
-	return value
+	return m
 }

@@ -7,9 +7,14 @@ import (
 	"strings"
 )
 
-// Message hides the credentials in free text that another program wrote, such as the message
-// of a condition or an Event: what Report hides, and the words of a quoted command that look
-// generated. Pass it the raw text, before any escaping.
+// Message hides the credentials in free text that another program wrote, such as the message of a
+// condition or an Event. Pass it the raw text, before any escaping.
+//
+// It is the strictest of three functions, each of which includes the one before:
+//
+//	Text     by format      join abcdef.0123456789abcdef
+//	Report   by context     secret_id=sunshine
+//	Message  by appearance  failed to run enroll Zq41fa09Xk7be2c6d3a
 func Message(text string) string { return redactGenerated(Report(text)) }
 
 // Report hides what Text hides, and the values that their context marks as credentials. It is for this
@@ -102,8 +107,7 @@ func repeatedValue(text string, valueEnd int) (value span, found bool) {
 	return value, quoted && !jsonType.MatchString(text[value.start:value.end])
 }
 
-// valueOfName finds the credential after a word that names one. A mention is such a name with its
-// value.
+// valueOfName finds the credential after a word such as "password" or "--token".
 func valueOfName(text string, name span) (value span, found bool) {
 	m, found := mentionAt(text, name)
 	if !found {
@@ -115,144 +119,5 @@ func valueOfName(text string, name span) (value span, found bool) {
 	return m.value, m.isCredential()
 }
 
-var (
-	// userBeforeColon begins user:password. Kubernetes and AWS have colons in the names of users.
-	userBeforeColon = regexp.MustCompile(`^[\w.@%+$-]+:`)
-	userWithColons  = regexp.MustCompile(`^(?:system|kube|arn|urn|serviceAccount|\d+):|^[^:]*://`)
-)
-
-// takesUser reports whether the value may be user:password.
-func (m mention) takesUser() bool {
-	if m.class == userName {
-		return m.syntax == joinedByAssignment
-	}
-	return m.class == secretName && strings.Contains(strings.ToLower(m.name), "cred")
-}
-
-// passwordOfUser finds the password in a value such as that of --creds robot:x.
-func (m mention) passwordOfUser() (password span, found bool) {
-	if !m.takesUser() {
-		return span{}, false
-	}
-
-	value := m.valueText()
-	user := userBeforeColon.FindString(value)
-	if user == "" || userWithColons.MatchString(value) {
-		return span{}, false
-	}
-
-	password = span{m.value.start + len(user), m.value.end}
-	if !m.quoted {
-		password, _ = valueAt(m.text, password.start) // it may have quotes of its own
-	}
-	word := m.text[password.start:password.end]
-	return password, len(word) >= minSecretLength && !isVariable(word)
-}
-
-var (
-	objectName = regexp.MustCompile(`^[a-z0-9][a-z0-9./-]*$`)
-	uuid       = regexp.MustCompile(`^(?i:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$`)
-	// filePath has no capitals, unlike base64 that begins with a slash.
-	filePath = regexp.MustCompile(`^[.~]{0,2}(?:/[a-z0-9._-]+)+$`)
-	// connective matches a word that continues a sentence about a flag: "--password is required".
-	connective = regexp.MustCompile(`^(?:is|was|are|or|and|to|for|with|when|if|flag|option|must|cannot|requires|not|in|on|of|since|before)$`)
-	// errorChainEnd ends an error chain: "failed to get the password: EOF".
-	errorChainEnd = regexp.MustCompile(`^(?:EOF|Unauthorized|Forbidden|NotFound|timeout)$`)
-)
-
-// isCredential reports whether the value after a name is a credential. The more certain the name and
-// the syntax are, the less the value's appearance matters. So `password=x` is one, but `failed to get
-// token: context canceled` and `secret "pull-secret" not found` are not.
-func (m mention) isCredential() bool {
-	value := m.valueText()
-	word := strings.TrimRight(value, ".)")
-	switch {
-	case word == "", strings.TrimSuffix(word, ":") == Redacted, isVariable(word):
-		return false
-	case m.class != passwordName && filePath.MatchString(word): // token=/var/run/token
-		return false
-	case m.class == userName: // only passwordOfUser applies
-		return false
-	case m.class == keyName: // usually a label's key, so the value must look random
-		return m.syntax != joinedBySpace && (looksRandom(word) || isLongNumber(word, minGeneratedLength))
-	case m.class == secretName:
-		return m.isValueRatherThanSecretName(word)
-	case m.syntax == joinedByAssignment:
-		return m.class == passwordName || isLongNumber(word, minSecretLength) || !neverSecret.MatchString(word)
-	case m.class == credentialIfAssigned: // such as "pass" outside an assignment
-		return false
-	case m.syntax == joinedByColon:
-		return m.isLabelledCredential(word)
-	}
-	return m.isCredentialInSentence(strings.TrimSuffix(word, ":"))
-}
-
-func (m mention) isValueRatherThanSecretName(word string) bool {
-	if m.syntax == joinedBySpace {
-		word = strings.TrimSuffix(word, ":")
-		return !objectName.MatchString(word) && (looksGenerated(word) || looksLikeHumanPassword(word))
-	}
-	if objectName.MatchString(word) {
-		return looksRandom(word) || isLongNumber(word, minCredentialLength)
-	}
-	if m.syntax == joinedByColon {
-		return looksGenerated(word) || looksRandom(word)
-	}
-	return !isPlainWord(word) || m.quoted && strings.Contains(word, " ")
-}
-
-// isLabelledCredential distinguishes `token: x` from a part of an error chain.
-func (m mention) isLabelledCredential(word string) bool {
-	switch {
-	case strings.HasSuffix(word, ":"), errorChainEnd.MatchString(word):
-		return false
-	case isPlainWord(word), isLongNumber(word, minSecretLength):
-		endsWithPassword := m.class == passwordName && !m.moreWordsFollow() // "password: sunshine"
-		return endsWithPassword || isLongNumber(word, minCredentialLength)
-	}
-	return !neverSecret.MatchString(word)
-}
-
-// isCredentialInSentence distinguishes "token 6f1c..." from "token expired".
-func (m mention) isCredentialInSentence(word string) bool {
-	switch {
-	case m.quoted && m.class == passwordName:
-		return true
-	case looksGenerated(word), looksRandom(word), isLongNumber(word, minCredentialLength):
-		return true
-	case len(word) < minCredentialLength, neverSecret.MatchString(word), isPlainWord(strings.TrimRight(word, "!?")):
-		return false
-	case strings.EqualFold(m.name, "bearer"):
-		return true
-	case m.class == passwordName:
-		return !strings.HasPrefix(word, "-") && !strings.ContainsAny(word, "/=")
-	}
-	// A payload's hash and a bootstrap token's id are not secret, and no longer than
-	// minGeneratedLength.
-	return len(word) > minGeneratedLength && !strings.ContainsAny(word, "./-:=") && strings.ContainsAny(word, digits)
-}
-
-const digits = "0123456789"
-
-func isLongNumber(word string, length int) bool { return len(word) >= length && isDigits(word) }
-
-// looksRandom reports whether a word is neither ordinary language nor an object's name.
-func looksRandom(word string) bool {
-	if uuid.MatchString(word) {
-		return true
-	}
-	if objectName.MatchString(word) && strings.ContainsAny(word, "./-") {
-		return false
-	}
-	return isGeneratedWord(word) || looksLikeHumanPassword(word)
-}
-
-// looksLikeHumanPassword reports whether a word follows the usual rules for passwords: it has a letter, a
-// digit and a symbol that no name has.
-func looksLikeHumanPassword(word string) bool {
-	if len(word) < minCredentialLength || strings.ContainsAny(word, " /") {
-		return false
-	}
-	hasLetter := strings.ToLower(word) != strings.ToUpper(word)
-	return hasLetter && strings.ContainsAny(word, digits) && strings.ContainsAny(word, passwordSymbols+"@&")
-}
+// span is a range of bytes in a text.
+type span struct{ start, end int }

@@ -12,20 +12,72 @@ type nameClass int
 
 const (
 	ordinaryName nameClass = iota
-	// userName has a credential only in the form user:password.
+	// userName, such as --user, has a credential only in the form user:password.
 	userName
-	// keyName usually names a label or a map entry.
+	// keyName, such as topologyKey, usually precedes the key of a label or a map.
 	keyName
-	// secretName is usually followed by the name of a Secret.
+	// secretName, such as pullSecret, usually precedes the name of a Secret.
 	secretName
-	// credentialIfAssigned is only a credential's name in an assignment. In a sentence it is a word, like "pass".
+	// credentialIfAssigned, such as pass, is a credential in pass=x, but only a word in a sentence.
 	credentialIfAssigned
+	// tokenName, such as apiToken, is a credential unless its value is a setting, such as false or a path.
 	tokenName
+	// passwordName, such as bindpw, is a credential whatever is assigned to it.
 	passwordName
 )
 
-// The expressions below match names in snake case.
+// classOf classifies the name of a field, a flag, a header or a variable, in any case style.
+func classOf(name string) nameClass { return recentClasses.Get(name, classify) }
+
+var recentClasses memo.Cache[nameClass]
+
+func classify(name string) nameClass {
+	if !mayNameCredential(name) {
+		return ordinaryName
+	}
+
+	words := snakeCase(name)
+	if neutralSuffix.mayMatch(words) {
+		words = neutralSuffix.pattern.ReplaceAllString(words, "")
+	}
+
+	class := classByEnding(words)
+	if class < credentialIfAssigned && isKeyOrSecretOfEnvironment(name, words) {
+		return credentialIfAssigned
+	}
+	if class == ordinaryName && hasInnerCredential(name) {
+		return credentialIfAssigned
+	}
+	return class
+}
+
+func classByEnding(snakeCaseName string) nameClass {
+	for _, ending := range classesByEnding {
+		if ending.names.matches(snakeCaseName) {
+			return ending.class
+		}
+	}
+	return ordinaryName
+}
+
+// isKeyOrSecretOfEnvironment recognizes LUKS_KEY and WEBHOOK_SECRET. Unlike a field with such a name, an
+// environment variable seldom holds the key of a label or the name of an object.
+func isKeyOrSecretOfEnvironment(name, snakeCaseName string) bool {
+	isKeyOrSecret := strings.HasSuffix(snakeCaseName, "_key") || strings.HasSuffix(snakeCaseName, "secret")
+	return isEnvironmentName(name) && isKeyOrSecret && !notCredential.MatchString(snakeCaseName)
+}
+
+// hasInnerCredential recognizes names such as DB_PASSWORD_PROD and passwordHash.
+func hasInnerCredential(name string) bool {
+	words := snakeCase(name[strings.LastIndexByte(name, '.')+1:])
+	hasWord := innerPassword.matches(words) || isEnvironmentName(name) && innerToken.matches(words)
+	return hasWord && !aboutCredential.MatchString(words)
+}
+
+// The expressions below match names in snake case. The strings after each are a cheap pre-check: every
+// match contains one of them, or ends with one.
 var (
+	// classesByEnding is ordered from the most certain class to the least, and the first match counts.
 	classesByEnding = []struct {
 		class nameClass
 		names hintedRegexp
@@ -53,6 +105,7 @@ var (
 	// aboutCredential ends a name that describes a credential, such as TOKEN_TTL.
 	aboutCredential = regexp.MustCompile(`(name|names|namespace|ref|reference|path|file|dir|url|uri|endpoint|type|kind|mode|method|policy|authentication|` +
 		`stdin|env|source|_id|version|length|ttl|seconds|timeout|expiry|expiration|_at|enabled|required)$`)
+	// innerPassword and innerToken match a credential's word before the end of a name.
 	innerPassword = regexpWithHints(`passw(or)?d_|passphrase_`, "pass")
 	innerToken    = regexpWithHints(`(^|_)(token|pass|api_?key)_`, "token_", "pass_", "key_")
 )
@@ -72,50 +125,6 @@ func hasNameHint(name string) bool {
 	return hasHint(strings.ToLower(name), nameHints, strings.Contains)
 }
 
-// classOf classifies the name of a field, a flag, a header or a variable, in any case style.
-func classOf(name string) nameClass { return recentClasses.Get(name, classify) }
-
-var recentClasses memo.Cache[nameClass]
-
-func classify(name string) nameClass {
-	if !mayNameCredential(name) {
-		return ordinaryName
-	}
-
-	words := snakeCase(name)
-	if neutralSuffix.mayMatch(words) {
-		words = neutralSuffix.pattern.ReplaceAllString(words, "")
-	}
-
-	found := ordinaryName
-	for _, ending := range classesByEnding {
-		if ending.names.matches(words) {
-			found = ending.class
-			break
-		}
-	}
-	if found >= credentialIfAssigned {
-		return found
-	}
-
-	// An environment variable is never a label key, and seldom names an object.
-	isKeyOrSecret := strings.HasSuffix(words, "_key") || strings.HasSuffix(words, "secret")
-	if isEnvironmentName(name) && isKeyOrSecret && !notCredential.MatchString(words) {
-		return credentialIfAssigned
-	}
-	if found == ordinaryName && hasInnerCredential(name) {
-		return credentialIfAssigned
-	}
-	return found
-}
-
-// hasInnerCredential recognizes names such as DB_PASSWORD_PROD and passwordHash.
-func hasInnerCredential(name string) bool {
-	words := snakeCase(name[strings.LastIndexByte(name, '.')+1:])
-	hasWord := innerPassword.matches(words) || isEnvironmentName(name) && innerToken.matches(words)
-	return hasWord && !aboutCredential.MatchString(words)
-}
-
 func isEnvironmentName(name string) bool { return name == strings.ToUpper(name) }
 
 var wordOfName = regexp.MustCompile(`[A-Z]?[a-z0-9]+|[A-Z][A-Z0-9]*[a-z0-9]*`)
@@ -125,7 +134,7 @@ func snakeCase(name string) string {
 	return strings.ToLower(strings.Join(wordOfName.FindAllString(name, -1), "_"))
 }
 
-// switchPrefix begins a flag that takes no value, such as --with-token.
-var switchPrefix = regexp.MustCompile(`^--?(no|with|without|ask|skip|use|enable|disabled?|show|generate|allow)-`)
+// booleanFlagPrefix begins a flag that takes no value, such as --with-token.
+var booleanFlagPrefix = regexp.MustCompile(`^--?(no|with|without|ask|skip|use|enable|disabled?|show|generate|allow)-`)
 
 var flagWithoutValue = regexp.MustCompile(`^--?[A-Za-z][\w.-]*$`)

@@ -11,32 +11,29 @@ import (
 // escapedWordDelimiters are the characters that no percent-encoded word has.
 const escapedWordDelimiters = " \t\r\n\"'`<>\\&"
 
-// percentEncodedCredentialSpans finds the credentials in the words of a text that are percent-encoded, up to depth times.
+// percentEncodedCredentialSpans finds the credentials in the percent-encoded words of a text. A word may
+// be encoded several times, as in password%253Dx, and depth limits how often it is decoded.
 func percentEncodedCredentialSpans(text string, depth int) []span {
 	if depth == 0 {
 		return nil
 	}
 
 	var spans []span
-	for at := 0; ; {
-		word, found := nextEscaped(text, at)
-		if !found {
-			return spans
-		}
-		at = word.end
-
+	for word, found := nextEscaped(text, 0); found; word, found = nextEscaped(text, word.end) {
 		plain, origins := unescape(text, word)
 		if len(plain) == word.end-word.start {
-			continue // nothing was encoded
+			continue // Nothing was encoded, as in "25%".
 		}
-		values := unescapedSpans(plain, depth-1)
+
+		inPlain := append(percentEncodedCredentialSpans(plain, depth-1), credentialsInDecoded(plain)...)
 		if spaced := unescapeForm(text[word.start:word.end]); spaced != plain {
-			values = append(values, unescapedSpans(spaced, 0)...)
+			inPlain = append(inPlain, credentialsInDecoded(spaced)...)
 		}
-		for _, value := range values {
+		for _, value := range inPlain {
 			spans = append(spans, span{origins[value.start], origins[value.end]})
 		}
 	}
+	return spans
 }
 
 // nextEscaped finds the next word that has a percent sign.
@@ -77,26 +74,29 @@ func unescape(text string, word span) (plain string, origins []int) {
 // unescapeForm decodes a word in which a plus is a space. In a path it is a plus, so the caller
 // searches both results. Their bytes have the same offsets.
 func unescapeForm(word string) string {
-	plain, _ := unescape(strings.ReplaceAll(word, "+", " "), wholeGroup(word))
+	plain, _ := unescape(strings.ReplaceAll(word, "+", " "), span{0, len(word)})
 	return plain
 }
 
-// unescapedSpans finds all that Report would hide in a decoded word.
-func unescapedSpans(plain string, depth int) []span {
-	spans := percentEncodedCredentialSpans(plain, depth)
+// credentialsInDecoded finds the credentials in a decoded word, by their context and by their format.
+func credentialsInDecoded(plain string) []span {
+	var spans []span
 	for _, value := range credentialSpansWithoutDecoding(plain) {
 		spans = append(spans, wholeParameter(plain, value))
 	}
 
-	// Text returns no offsets, so hide everything from its first replacement to its last.
+	// Text redacts known formats such as private keys, but returns no offsets. What it leaves before its
+	// first replacement and after its last is unchanged, so hide everything in between.
 	if redacted := Text(plain); redacted != plain {
-		kept := len(redacted) - strings.LastIndex(redacted, Redacted) - len(Redacted)
-		spans = append(spans, span{strings.Index(redacted, Redacted), len(plain) - kept})
+		prefixLength := strings.Index(redacted, Redacted)
+		suffixLength := len(redacted) - strings.LastIndex(redacted, Redacted) - len(Redacted)
+		spans = append(spans, span{prefixLength, len(plain) - suffixLength})
 	}
 	return spans
 }
 
-// wholeParameter extends an assigned value over its spaces, which need no quotes once they are encoded.
+// wholeParameter extends an assigned value over its spaces, which need no quotes once they are encoded. In
+// "password=a fake one&zone=b", it extends "a" to "a fake one".
 func wholeParameter(plain string, value span) span {
 	rest := plain[value.end:min(len(plain), value.end+maxUnquotedLength)]
 	if !strings.HasSuffix(plain[:value.start], "=") || !strings.HasPrefix(rest, " ") {

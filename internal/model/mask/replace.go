@@ -28,6 +28,32 @@ func longestFirst(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), 
 
 // Replace removes values from a message that a library wrote. It also finds them quoted, in base64, and line by line.
 func Replace(message string, values []string, replacement string) string {
+	forms := printedForms(values)
+	slices.SortFunc(forms, longestFirst) // so that a value is replaced before any part of it
+
+	// A short form is replaced only as a whole word. Hiding "a" inside every word would garble the message
+	// and reveal the value.
+	var oldNewPairs []string
+	shortWords := map[string]bool{}
+	for _, form := range forms {
+		if len(form) >= minSecretLength {
+			oldNewPairs = append(oldNewPairs, form, replacement)
+		} else {
+			shortWords[letterRun.FindString(form)] = true
+		}
+	}
+
+	message = strings.NewReplacer(oldNewPairs...).Replace(message)
+	return letterRun.ReplaceAllStringFunc(message, func(word string) string {
+		if shortWords[word] {
+			return replacement
+		}
+		return word
+	})
+}
+
+// printedForms returns the ways in which a message may quote the values, or parts of them.
+func printedForms(values []string) []string {
 	var forms []string
 	for _, value := range values {
 		quoted := strconv.Quote(value)
@@ -41,28 +67,12 @@ func Replace(message string, values []string, replacement string) string {
 			}
 		}
 	}
-	slices.SortFunc(forms, longestFirst)
-
-	var pairs []string
-	short := map[string]bool{}
-	for _, form := range forms {
-		if len(form) >= minSecretLength {
-			pairs = append(pairs, form, replacement)
-		} else { // hiding "a" inside every word would garble the message and reveal the value
-			short[letterRun.FindString(form)] = true
-		}
-	}
-
-	return letterRun.ReplaceAllStringFunc(strings.NewReplacer(pairs...).Replace(message), func(word string) string {
-		if short[word] {
-			return replacement
-		}
-		return word
-	})
+	return forms
 }
 
-// Variables replaces each key of names in the text by ${NAME}, where NAME is its value in the map. Very
-// short values and booleans stay. The digests of approvals depend on the result.
+// Variables undoes a substitution. names maps each substituted value to its variable, so with
+// {"hunter2": "PASSWORD"}, hunter2 becomes ${PASSWORD}. Very short values and booleans stay. Users'
+// approvals store a digest of the result, so it must not change.
 func Variables(text string, names map[string]string) string {
 	for _, value := range slices.SortedFunc(maps.Keys(names), longestFirst) {
 		if len(value) >= minSecretLength && value != "true" && value != "false" {

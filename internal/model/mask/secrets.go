@@ -6,14 +6,14 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 )
 
 // Secrets is a set of secret values. It hides them wherever a report has them, also under a
 // harmless name. The zero value is empty. It is not safe for concurrent use.
 //
-// A value that could be ordinary text, such as "required" or the name of a cluster, is hidden
-// only where a report shows it as a value. Hiding it in sentences would give it away.
+// A distinctive secret, such as Zq41fa09Xk7, is hidden everywhere. But a password may also be an ordinary
+// word, or the name of a cluster. If it is "required", then "a name is REDACTED" would give it away. So
+// such a secret is hidden only where a report shows it as a value, as in "set to required".
 type Secrets struct {
 	values map[string]bool
 	// lengths maps the first bytes of the values to their lengths, longest first, for a fast search.
@@ -38,20 +38,21 @@ func (s *Secrets) Add(values ...string) {
 		if len(value) < minSecretLength || len(value) > maxSecretLength || s.values[value] || neverSecret.MatchString(value) {
 			continue
 		}
-		s.add(value)
+		s.insert(value)
 		if !isPlainWord(value) {
-			s.add(strings.ToLower(value))
-			s.add(strings.ToUpper(value))
+			s.insert(strings.ToLower(value))
+			s.insert(strings.ToUpper(value))
 		}
-		s.add(base64.RawStdEncoding.EncodeToString([]byte(value)))
+		s.insert(base64.RawStdEncoding.EncodeToString([]byte(value)))
 	}
 }
 
-// addKnownCredential is like Add, but also accepts a short number.
-func (s *Secrets) addKnownCredential(value string) {
+// addEvenIfNumber is like Add, but also accepts a number such as 4821, which Add takes for a quantity.
+// It is for a value whose context leaves no doubt that it is a credential.
+func (s *Secrets) addEvenIfNumber(value string) {
 	s.Add(value)
 	if isDigits(value) && len(value) <= maxSecretLength {
-		s.add(value)
+		s.insert(value)
 	}
 }
 
@@ -59,7 +60,7 @@ func (s *Secrets) addKnownCredential(value string) {
 // versions, which a report needs.
 func (s *Secrets) AddGenerated(text string) {
 	for _, word := range longWord.FindAllString(text, -1) {
-		if looksGenerated(word) {
+		if hasRandomAlphanumerics(word) {
 			s.Add(word)
 		}
 	}
@@ -67,7 +68,7 @@ func (s *Secrets) AddGenerated(text string) {
 
 var longWord = regexp.MustCompile(`[\w+/-]{8,}`)
 
-func (s *Secrets) add(value string) {
+func (s *Secrets) insert(value string) {
 	if len(value) < minSecretLength { // changing the case can shorten a text
 		return
 	}
@@ -92,20 +93,21 @@ func (s *Secrets) addObjectNames(names ...string) {
 // Empty reports whether there is nothing to hide.
 func (s *Secrets) Empty() bool { return len(s.values) == 0 }
 
-// Hides reports whether the value of a field is a secret, or has one in it.
+// Hides reports whether a report must hide the value of a field, because it is a secret or has one in it.
 func (s *Secrets) Hides(value string) bool {
-	const minSubstringLength = 8 // a shorter plain word is a part of other words by chance
-	_, length := s.find(value, func(secret string) bool {
-		return secret == value || !s.isPartOfObjectName(secret) && (len(secret) >= minSubstringLength || s.cannotBeOrdinaryText(secret))
-	})
-	return length > 0
+	return s.occursIn(value, func(secret string) bool { return secret == value || s.isUnlikelySubstring(secret) })
 }
 
-// Contains is like Hides, but for a file that is parsed again, so names and plain words must stay.
-func (s *Secrets) Contains(value string) bool {
-	_, length := s.find(value, s.cannotBeOrdinaryText)
-	return length > 0
+// isUnlikelySubstring reports whether a longer value would hardly contain the secret by chance, as it may
+// contain a short word or the name of an object.
+func (s *Secrets) isUnlikelySubstring(secret string) bool {
+	const minPlainWordLength = 8
+	return !s.isPartOfObjectName(secret) && (len(secret) >= minPlainWordLength || s.isDistinctive(secret))
 }
+
+// Contains reports whether a value has a distinctive secret in it. It is for a file that is parsed again,
+// in which names and ordinary words must stay.
+func (s *Secrets) Contains(value string) bool { return s.occursIn(value, s.isDistinctive) }
 
 // IsOneOf reports whether the whole value is a secret, even a plain word, and not part of an object's name.
 func IsOneOf(s *Secrets, value string) bool { return s.values[value] && !s.isPartOfObjectName(value) }
@@ -115,10 +117,10 @@ var shownValues = regexp.MustCompile(`([^\s"(]+) -> ([^\s",;)]+)|set to ([^\s",;
 
 // Redact replaces the secrets in a message.
 func (s *Secrets) Redact(text string) string {
-	if _, length := s.find(text, func(string) bool { return true }); length == 0 {
+	if anySecret := func(string) bool { return true }; !s.occursIn(text, anySecret) {
 		return text
 	}
-	return s.redactUnambiguous(shownValues.ReplaceAllStringFunc(text, s.redactShownValue))
+	return s.redactDistinctive(shownValues.ReplaceAllStringFunc(text, s.redactShownValue))
 }
 
 // redactShownValue hides the secret in a match of shownValues, even if it is a plain word.
@@ -136,11 +138,11 @@ func (s *Secrets) redactShownValue(match string) string {
 	return match
 }
 
-// redactUnambiguous hides the secrets that cannot be ordinary text, wherever they are.
-func (s *Secrets) redactUnambiguous(text string) string {
+// redactDistinctive hides the distinctive secrets, wherever they are.
+func (s *Secrets) redactDistinctive(text string) string {
 	var out strings.Builder
 	for {
-		start, length := s.find(text, s.cannotBeOrdinaryText)
+		start, length := s.find(text, s.isDistinctive)
 		if length == 0 {
 			return out.String() + text
 		}
@@ -163,8 +165,13 @@ func (s *Secrets) find(text string, accept func(secret string) bool) (start, len
 	return 0, 0
 }
 
-// cannotBeOrdinaryText reports whether a secret cannot also be an ordinary word or name.
-func (s *Secrets) cannotBeOrdinaryText(secret string) bool {
+func (s *Secrets) occursIn(text string, accept func(secret string) bool) bool {
+	_, length := s.find(text, accept)
+	return length > 0
+}
+
+// isDistinctive reports whether a secret cannot also be an ordinary word or name.
+func (s *Secrets) isDistinctive(secret string) bool {
 	return len(secret) >= minCredentialLength && !isPlainWord(secret) && !s.isPartOfObjectName(secret)
 }
 
@@ -179,16 +186,3 @@ func (s *Secrets) isPartOfObjectName(secret string) bool {
 var plainWord = regexp.MustCompile(`^(([A-Z]*[a-z]{2,})+|[A-Z]+|[a-z]|[ ./_-])+$`)
 
 func isPlainWord(text string) bool { return plainWord.MatchString(text) }
-
-// looksGenerated reports whether a text has a run of letters and digits that no name has: one with a
-// digit between letters, and at least 16 characters, or 8 in mixed case.
-func looksGenerated(text string) bool {
-	for _, run := range letterRun.FindAllString(text, -1) {
-		inner := strings.TrimFunc(run, unicode.IsDigit)
-		mixed := strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower)
-		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= minGeneratedLength && mixed) {
-			return true
-		}
-	}
-	return false
-}

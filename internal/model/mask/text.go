@@ -17,36 +17,40 @@ func Text(text string) string { return newScanner().redact(text) }
 var (
 	// privateKey also matches a key that is cut off, or whose line breaks are escaped.
 	privateKey = regexp.MustCompile(`-----BEGIN [A-Z0-9 ]*PRIVATE KEY[A-Z ]*-----(?:(?:[^"<>\\]|\\+[nrt])*?-----END [A-Z0-9 ]*-----|(?:(?:\s|\\+[nrt])+[\w+/=]{16,})*)`)
-	// urlSpan and the next two are anchored, so that only URLs are searched.
+	// urlSpan is a URL without its scheme.
 	urlSpan = regexp.MustCompile(`^://[^\s"<>\\]*`)
 	// userinfo is a user with a password, or a token in the place of the user.
 	userinfo = regexp.MustCompile(`^://(?:[^/:@]*(?:@[^/:@]*)?:[^@]+(?:@[^/@]*)*|[\w-]{20,})@`)
-	// portOrDigest matches what only looks like credentials: host:5000/image@sha256:...
-	portOrDigest = regexp.MustCompile(`^://(?:[^/:@]*@)?(?:[^/:@]*|\[[0-9a-fA-F:]*\])(?::\d{1,5})?/`)
-	secretQuery  = regexp.MustCompile(`(?i)([?&;][\w-]*(?:token|password|secret|signature|sig|api_?key)=)[\w%+/=.~-]+`)
-	dataURL      = regexp.MustCompile(`data:[\w/;=+.-]*,[^\s"<>\\]+`)
+	// authorityWithoutPassword matches a host, perhaps with a user and a port, up to the slash of its path.
+	authorityWithoutPassword = regexp.MustCompile(`^://(?:[^/:@]*@)?(?:[^/:@]*|\[[0-9a-fA-F:]*\])(?::\d{1,5})?/`)
+	secretQuery              = regexp.MustCompile(`(?i)([?&;][\w-]*(?:token|password|secret|signature|sig|api_?key)=)[\w%+/=.~-]+`)
+	dataURL                  = regexp.MustCompile(`data:[\w/;=+.-]*,[^\s"<>\\]+`)
 
 	// Cluster API puts a v before any text that it quotes as an invalid version.
 	bootstrapToken = regexp.MustCompile(`^v?[a-z0-9]{6}\.[a-z0-9]{16}$`)
 	webToken       = regexp.MustCompile(`^eyJ[\w-]+\.eyJ[\w-]+\.[\w-]*$`)
 )
 
-// redact implements Text.
+// redact implements Text. The scanner limits how much encoded data is unpacked on the way.
 func (s *scanner) redact(text string) string {
 	if strings.Contains(text, "PRIVATE KEY") {
 		text = privateKey.ReplaceAllString(text, Redacted)
 	}
 	if strings.Contains(text, "data:") && strings.Contains(text, "%") {
-		text = dataURL.ReplaceAllStringFunc(text, func(match string) string {
-			_, body, _ := strings.Cut(match, ",")
-			if plain, err := url.PathUnescape(body); err == nil && s.decodedHasSecret(plain) {
-				return Redacted
-			}
-			return match
-		})
+		text = dataURL.ReplaceAllStringFunc(text, s.redactDataURL)
 	}
-	text = redactRuns(redactURLs(text), tokenAlphabet, isToken)
+	text = redactURLs(text)
+	text = redactRuns(text, tokenAlphabet, isToken)
 	return redactRuns(text, base64Alphabet, s.encodesSecret)
+}
+
+// redactDataURL hides a percent-encoded file, as Ignition embeds it, if the file has a secret.
+func (s *scanner) redactDataURL(match string) string {
+	_, body, _ := strings.Cut(match, ",")
+	if plain, err := url.PathUnescape(body); err == nil && s.decodedHasSecret(plain) {
+		return Redacted
+	}
+	return match
 }
 
 func redactURLs(text string) string {
@@ -59,7 +63,7 @@ func redactURLs(text string) string {
 		span := urlSpan.FindString(text[start:])
 		out.WriteString(text[:start])
 		text = text[start+len(span):]
-		// A list of URLs is one span.
+		// URLs that are separated only by commas match as one.
 		for part := range strings.SplitSeq(span[len("://"):], "://") {
 			out.WriteString(redactURL("://" + part))
 		}
@@ -70,8 +74,9 @@ func redactURLs(text string) string {
 // unescaped passwords that error messages quote.
 func redactURL(rest string) string {
 	if strings.Contains(rest, "@") {
+		// host:5000/image@sha256:... looks like user:password@host, so do not search the path.
 		end := len(rest)
-		if authority := portOrDigest.FindString(rest); authority != "" {
+		if authority := authorityWithoutPassword.FindString(rest); authority != "" {
 			end = len(authority)
 		}
 		rest = userinfo.ReplaceAllString(rest[:end], "://"+Redacted+"@") + rest[end:]
@@ -129,16 +134,23 @@ func redactRuns(text string, set *alphabet, isSecret func(string) bool) string {
 		if i-start < minTokenLength {
 			continue
 		}
-		if start > 0 && text[start-1] == '\\' { // the rest of an escape sequence
-			if text[start] == 'u' {
-				start += len("0000")
-			}
-			start++
-		}
+		start = skipRestOfEscape(text, start)
 		if isSecret(text[start:i]) {
 			out.WriteString(text[copied:start] + Redacted)
 			copied = i
 		}
 	}
 	return out.String() + text[copied:]
+}
+
+// skipRestOfEscape moves the start of a run out of an escape such as \n or \u003d. Its letters are no part
+// of the secret, and replacing them would break JSON.
+func skipRestOfEscape(text string, start int) int {
+	switch {
+	case start == 0 || text[start-1] != '\\':
+		return start
+	case text[start] == 'u':
+		return start + len("u003d")
+	}
+	return start + len("n")
 }

@@ -33,16 +33,18 @@ func SecretTexts(data any) []string {
 	return found
 }
 
+// eachText visits every string and number, with what the keys above it imply about it.
 func eachText(data any, r fieldRole, visit func(string, fieldRole)) {
 	switch data := data.(type) {
 	case map[string]any:
 		for key, field := range data {
-			if !isPairValue(key) {
+			if !isValueKey(key) {
 				eachText(field, r.child(key), visit)
 				continue
 			}
+			// In {name: DB_PASSWORD, value: x}, the name counts as if it were the key of x.
 			valueRole := r.asValue()
-			for _, nameKey := range pairNames {
+			for _, nameKey := range nameKeys {
 				name, _ := data[nameKey].(string)
 				valueRole = valueRole.withName(name)
 			}
