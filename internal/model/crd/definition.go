@@ -110,51 +110,73 @@ func (d *definition) decode(o *model.Object) map[string]any {
 	return data
 }
 
-// check returns the violations of an update, or of a creation if old is nil. On an update, validation
-// ratcheting accepts invalid values that do not change.
+// check returns the violations of an update, or of a creation if old is nil.
 func (d *definition) check(o, old *model.Object) []Violation {
-	ctx := context.Background()
-	after := d.decode(o)
-	before := d.decode(old)
-	if after == nil {
-		return nil
+	req := request{object: d.decode(o), oldObject: d.decode(old)}
+	if req.object == nil {
+		return nil // JSON cannot hold the object, which other rules report.
+	}
+	if req.isUpdate() {
+		req.ratcheting = common.NewCorrelatedObject(req.object, req.oldObject, &celmodel.Structural{Structural: d.schema})
 	}
 
-	var errs field.ErrorList
-	var oldSelf any
-	var options []cel.Option
-	if before == nil {
-		errs = validation.ValidateCustomResource(nil, after, d.openAPI)
-	} else {
-		pair := common.NewCorrelatedObject(after, before, &celmodel.Structural{Structural: d.schema})
-		errs = validation.ValidateCustomResourceUpdate(nil, after, before, d.openAPI, validation.WithRatcheting(pair))
-		oldSelf = before
-		options = []cel.Option{cel.WithRatcheting(pair)}
+	errs := slices.DeleteFunc(d.schemaErrors(req), func(e *field.Error) bool { return isFilledByWebhook(o, e) })
+
+	// The API server skips CEL after a schema error. But our caller discards some schema errors, such as
+	// those about an unset ${VARIABLE}, so the rules run anyway. Those that cannot be evaluated on such an
+	// object say nothing new.
+	celErrs := d.celErrors(req)
+	if len(errs) > 0 {
+		celErrs = slices.DeleteFunc(celErrs, failedToEvaluate)
 	}
 
-	errs = append(errs, objectmeta.Validate(ctx, nil, after, d.schema, false)...)
-	// Duplicate list items count only if the old object had none.
-	if len(listtype.ValidateListSetsAndMaps(nil, d.schema, before)) == 0 {
-		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, after)...)
-	}
-	errs = slices.DeleteFunc(errs, func(e *field.Error) bool { return isFilledByWebhook(o, e) })
-
-	// The API server skips CEL after a schema error. Here the caller may discard that error, so the
-	// rules run anyway. If there is a schema error, ignore the rules that could not be evaluated at all.
-	celErrors, _ := d.celValidator().Validate(ctx, nil, d.schema, after, oldSelf, celconfig.RuntimeCELCostBudget, options...)
-	hasSchemaError := len(errs) > 0
-	for _, e := range celErrors {
-		failedToEvaluate := strings.Contains(e.Detail, "evaluating rule") || strings.Contains(e.Detail, "no such overload")
-		if !hasSchemaError || !failedToEvaluate {
-			errs = append(errs, e)
-		}
-	}
-
-	out := lists.Map(errs, func(e *field.Error) Violation { return Violation{ToValuePath(o, e.Field), d.message(e, o, old)} })
+	out := lists.Map(append(errs, celErrs...), func(e *field.Error) Violation {
+		return Violation{Field: ToValuePath(o, e.Field), Message: d.message(e, o, old)}
+	})
 	if n, _ := o.Follow(d.replicasPath).Int(); n < 0 {
-		out = append(out, Violation{d.replicasPath, "must be at least 0"})
+		out = append(out, Violation{Field: d.replicasPath, Message: "must be at least 0"})
 	}
 	return out
+}
+
+// request is a creation or an update, as the API server's validators take it.
+type request struct {
+	object, oldObject map[string]any
+	// ratcheting lets an update keep invalid values that it does not change.
+	ratcheting *common.CorrelatedObject
+}
+
+func (r request) isUpdate() bool { return r.oldObject != nil }
+
+func (d *definition) schemaErrors(req request) field.ErrorList {
+	var errs field.ErrorList
+	if req.isUpdate() {
+		errs = validation.ValidateCustomResourceUpdate(nil, req.object, req.oldObject, d.openAPI, validation.WithRatcheting(req.ratcheting))
+	} else {
+		errs = validation.ValidateCustomResource(nil, req.object, d.openAPI)
+	}
+	errs = append(errs, objectmeta.Validate(context.Background(), nil, req.object, d.schema, false)...)
+
+	// Duplicate list items count only if the old object had none.
+	if len(listtype.ValidateListSetsAndMaps(nil, d.schema, req.oldObject)) == 0 {
+		errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, req.object)...)
+	}
+	return errs
+}
+
+func (d *definition) celErrors(req request) field.ErrorList {
+	var oldSelf any // For a creation, this is nil itself, and not a nil map.
+	var options []cel.Option
+	if req.isUpdate() {
+		oldSelf = req.oldObject
+		options = []cel.Option{cel.WithRatcheting(req.ratcheting)}
+	}
+	errs, _ := d.celValidator().Validate(context.Background(), nil, d.schema, req.object, oldSelf, celconfig.RuntimeCELCostBudget, options...)
+	return errs
+}
+
+func failedToEvaluate(e *field.Error) bool {
+	return strings.Contains(e.Detail, "evaluating rule") || strings.Contains(e.Detail, "no such overload")
 }
 
 // isFilledByWebhook reports whether e is about a required field that a mutating webhook would have set.

@@ -16,8 +16,13 @@ import (
 )
 
 // These tables stand in for CRDs that the input lacks. Each has a paragraph for each version of a kind,
-// and in it a line for each field: its path and a Constraint as JSON. The supplement overrides the
-// generated table.
+// and in it a line for each field, with its path and a Constraint as JSON:
+//
+//	hypershift.openshift.io/v1beta1 NodePool
+//	  spec.autoScaling.max {"type":"integer","permanent":true,"minimum":1}
+//	  spec.config[].name {"type":"string","default":""}
+//
+// The supplement overrides the generated table.
 var (
 	//go:embed table.txt
 	generatedTable string
@@ -57,6 +62,12 @@ type tableField struct {
 
 // builtinSchema returns the schema that the tables give for a kind.
 func builtinSchema(apiVersion, kind string) *Schema {
+	root := parseTables(apiVersion, kind)
+	return &Schema{defaults: onlyDefaults(root.structural()), validate: root.checkObject}
+}
+
+// parseTables returns the root of the constraints of a kind.
+func parseTables(apiVersion, kind string) *tableField {
 	root := &tableField{}
 	for _, table := range []string{generatedTable, supplementTable} {
 		_, rows, _ := strings.Cut(table, "\n"+apiVersion+" "+kind+"\n")
@@ -71,13 +82,7 @@ func builtinSchema(apiVersion, kind string) *Schema {
 			}
 		}
 	}
-	return &Schema{defaults: onlyDefaults(root.structural()), validate: func(o, old *model.Object) []Violation { // old is nil on create
-		var before model.Value
-		if old != nil {
-			before = old.Value
-		}
-		return root.check(append(crossFieldViolations(o, before), referenceViolations(o)...), o.Value, before)
-	}}
+	return root
 }
 
 func (f *tableField) findOrAdd(path string) *tableField {
@@ -108,6 +113,17 @@ func (f *tableField) structural() *structural.Structural {
 		}
 	}
 	return s
+}
+
+// checkObject returns the violations of an update, or of a creation if old is nil. It includes the rules
+// that involve several fields, which the tables cannot express.
+func (f *tableField) checkObject(o, old *model.Object) []Violation {
+	var before model.Value
+	if old != nil {
+		before = old.Value
+	}
+	violations := append(crossFieldViolations(o, before), referenceViolations(o)...)
+	return f.check(violations, o.Value, before)
 }
 
 // check appends the violations of v and its children. old is the value before the change.
@@ -143,7 +159,7 @@ func (f *tableField) ownViolation(v, old model.Value) string {
 	switch {
 	case f.Type != "" && typeOf(v) != f.Type:
 		return wrongType(f.Type, v)
-	case f.Immutable && old.Exists() && (!old.IsScalar() || old.Text() != "") && !Equal(v, old):
+	case f.Immutable && hasValue(old) && !Equal(v, old):
 		return "is immutable"
 	case integer && f.Minimum != nil && n < *f.Minimum:
 		return fmt.Sprintf("must be at least %d", *f.Minimum)
@@ -152,7 +168,7 @@ func (f *tableField) ownViolation(v, old model.Value) string {
 	case text == "" || v.Tag() != "!!str":
 		// The remaining constraints are for strings. A webhook may fill in an empty one.
 	case len(f.Enum) > 0 && !slices.Contains(f.Enum, text):
-		return "must be one of " + strings.TrimPrefix(strings.Join(f.Enum, ", "), ", ")
+		return "must be one of " + strings.TrimPrefix(strings.Join(f.Enum, ", "), ", ") // The first value may be "".
 	case f.MaxLength > 0 && utf8.RuneCountInString(text) > f.MaxLength:
 		return fmt.Sprintf("must be at most %d characters long", f.MaxLength)
 	case f.Pattern != "" && !f.matches(text):
@@ -160,6 +176,9 @@ func (f *tableField) ownViolation(v, old model.Value) string {
 	}
 	return ""
 }
+
+// hasValue is false for an absent field, null and the empty string.
+func hasValue(v model.Value) bool { return v.Exists() && (!v.IsScalar() || v.Text() != "") }
 
 func (f *tableField) matches(text string) bool {
 	if f.pattern == nil {

@@ -2,7 +2,6 @@ package crd
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,7 +9,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -30,12 +28,7 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 	case old == nil:
 		found = append(found, s.validate(o, nil)...)
 	case old.APIVersion != o.APIVersion:
-		// Only a conversion webhook could match the fields of two API versions. So any value that the
-		// old spec has somewhere passes, as the API server's validation ratcheting would let it.
-		found = append(found, lists.Filter(s.validate(o, nil), func(v Violation) bool {
-			text := o.Follow(v.Field).Text()
-			return text == "" || !anyScalar(old.Find("spec"), func(stored string) bool { return stored == text })
-		})...)
+		found = append(found, s.violationsAcrossAPIVersions(o, old)...)
 	case !Equal(old.Find("spec"), o.Find("spec")):
 		found = append(found, s.introducedViolations(o, old)...)
 	}
@@ -46,29 +39,56 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 	return slices.Compact(found)
 }
 
-var listIndex = regexp.MustCompile(`\[\d+\]`)
+// violationsAcrossAPIVersions validates a manifest that moves to another API version. The API server
+// accepts an invalid value that does not change, but fields move between versions, and only a conversion
+// webhook could match them. So a value counts as unchanged if the old spec has it in any field.
+func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
+	return lists.Filter(s.validate(o, nil), func(v Violation) bool {
+		text := o.Follow(v.Field).Text()
+		isUnchanged := text != "" && anyScalar(old.Find("spec"), func(stored string) bool { return stored == text })
+		return !isUnchanged
+	})
+}
 
-// introducedViolations leaves out the violations that the old object has too: the cluster accepted that
-// object, so our schema must differ from the cluster's. That is not needed with the full schema of a
-// real CRD and an old object from a cluster (not Rendered), since validation ratcheting then decides.
+// introducedViolations validates an update. If the old object has a violation too, then the cluster
+// accepted it, so our schema must be stricter than the cluster's, and the violation is left out.
 func (s *Schema) introducedViolations(o, old *model.Object) []Violation {
 	found := s.validate(o, old)
-	if len(found) == 0 || s.fullSchema != nil && !old.Rendered() {
+	if len(found) == 0 {
 		return found
 	}
+	if hasRealCRD := s.fullSchema != nil; hasRealCRD && model.ProvenanceOf(old) != model.Manifest {
+		return found // The old object is from the cluster, so this is what its API server decides.
+	}
 
-	// List items may move, so violations are compared without their indexes.
-	key := func(o *model.Object, v Violation) [3]string {
-		return [3]string{listIndex.ReplaceAllString(v.Field, "[]"), v.Message, o.Follow(v.Field).Text()}
+	// Some rules apply only to a creation, and others only to an update.
+	asCreation, asUpdate := s.validate(old, nil), s.validate(old, old)
+	excuses := map[violationKey]int{}
+	for _, v := range lists.Distinct(append(asCreation, asUpdate...)) {
+		excuses[keyOf(v, old)]++
 	}
-	oldCount := map[[3]string]int{}
-	for _, v := range lists.Distinct(append(s.validate(old, nil), s.validate(old, old)...)) {
-		oldCount[key(old, v)]++
+
+	// Each old violation excuses only one, so a second list item with the same mistake is reported.
+	var introduced []Violation
+	for _, v := range lists.Distinct(found) {
+		if key := keyOf(v, o); excuses[key] > 0 {
+			excuses[key]--
+		} else {
+			introduced = append(introduced, v)
+		}
 	}
-	return lists.Filter(lists.Distinct(found), func(v Violation) bool {
-		oldCount[key(o, v)]--
-		return oldCount[key(o, v)] < 0
-	})
+	return introduced
+}
+
+// violationKey identifies a violation even if its list item moves.
+type violationKey struct{ pathWithoutIndexes, message, value string }
+
+func keyOf(v Violation, o *model.Object) violationKey {
+	return violationKey{
+		pathWithoutIndexes: listIndex.ReplaceAllString(v.Field, "[]"),
+		message:            v.Message,
+		value:              o.Follow(v.Field).Text(),
+	}
 }
 
 // validateMetadata checks the labels and annotations that are new or changed.
@@ -94,36 +114,4 @@ func validateMetadata(o, old *model.Object) []Violation {
 		}
 	}
 	return out
-}
-
-// ToValuePath converts a path in an API server error to the format of model.Value.Path. The API server
-// does not quote keys that contain dots, so each step takes the longest key of the object that matches.
-// If the object lacks a parent of the field, the path is returned unchanged.
-func ToValuePath(o *model.Object, path string) string {
-	v, rest := o.Value, strings.TrimPrefix(path, "<nil>")
-	for rest = strings.TrimPrefix(rest, "."); rest != ""; rest = strings.TrimPrefix(rest, ".") {
-		var segment string
-		var next model.Value
-		if index := listIndex.FindString(rest); v.IsList() && index != "" && strings.HasPrefix(rest, index) {
-			segment = index
-			next = v.Follow(index)
-		}
-		for key, field := range v.Fields() {
-			for _, form := range []string{key, "[" + key + "]"} {
-				if len(form) > len(segment) && isAtOrBelow(rest, form) {
-					segment = form
-					next = field
-				}
-			}
-		}
-		if !next.Present() {
-			if strings.ContainsAny(rest, ".[") {
-				return path
-			}
-			return tree.Join(v.Path(), rest)
-		}
-		v = next
-		rest = rest[len(segment):]
-	}
-	return v.Path()
 }
