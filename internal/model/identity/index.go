@@ -20,10 +20,13 @@ type Object struct {
 // Latest returns the object after the change, or before it if the change removes it.
 func (o Object) Latest() *model.Object { return cmp.Or(o.New, o.Old) }
 
-// Index finds the object that a finding is about. The zero value is empty.
+// Index finds the object that a finding is about, so that its annotations can suppress the finding. A name
+// is not enough: clusters/dev and clusters/prod may both define the pool shop/web, and an annotation on one
+// must not apply to the other. The zero value is empty.
 type Index struct {
 	// byName leaves out the API version, which a finding about a deleted pool lacks.
-	byName       map[model.ObjectRef][]Object
+	byName map[model.ObjectRef][]Object
+	// names has the keys of byName in the order of the input.
 	names        []model.ObjectRef
 	beforeChange bool
 }
@@ -31,25 +34,25 @@ type Index struct {
 // NewIndex indexes objects. Of two with the same name and cluster, the later one counts.
 func NewIndex(objects []Object) Index {
 	x := Index{byName: make(map[model.ObjectRef][]Object, len(objects))}
-	type key struct {
-		model.Reference
+	type objectInCluster struct {
+		object  model.Reference
 		cluster string
 	}
-	positions := make(map[key]int, len(objects))
+	indexAmongSameName := make(map[objectInCluster]int, len(objects))
 	for _, o := range objects {
 		name := withoutAPIVersion(o.Latest().Ref())
-		known := x.byName[name]
-		if len(known) == 0 {
+		sameName := x.byName[name]
+		if len(sameName) == 0 {
 			x.names = append(x.names, name)
 		}
 
-		id := key{o.Latest().Reference(), o.Cluster.Name()}
-		if i, seen := positions[id]; seen {
-			o.Reported = o.Reported || known[i].Reported
-			known[i] = o
+		id := objectInCluster{object: o.Latest().Reference(), cluster: o.Cluster.Name()}
+		if i, seen := indexAmongSameName[id]; seen {
+			o.Reported = o.Reported || sameName[i].Reported
+			sameName[i] = o
 		} else {
-			positions[id] = len(known)
-			x.byName[name] = append(known, o)
+			indexAmongSameName[id] = len(sameName)
+			x.byName[name] = append(sameName, o)
 		}
 	}
 	return x
@@ -59,7 +62,8 @@ func withoutAPIVersion(ref *model.ObjectRef) model.ObjectRef {
 	return model.ObjectRef{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
-// BeforeChange returns an index whose Version is the object before the change.
+// BeforeChange returns an index whose Version is the object before the change. With it, a pull request
+// cannot suppress its own findings by adding an annotation.
 func (x Index) BeforeChange() Index {
 	x.beforeChange = true
 	return x
@@ -85,23 +89,35 @@ func (x Index) Named(ref *model.ObjectRef) []Object {
 	})
 }
 
-// Candidates returns the objects that a finding with an object may be about. There are several only if
-// neither the finding's folder nor its file tells them apart.
+// Candidates returns the objects that a finding may be about. It starts with all objects of that name, and
+// narrows them by one clue after another, the strongest first. Several remain only if no clue tells them
+// apart. The finding must have an object.
 func (x Index) Candidates(f *model.Finding) []Object {
 	candidates := x.Named(f.Object)
-	for _, fits := range []func(Object) bool{
-		func(o Object) bool { return o.Cluster.Name() == f.Folder },
-		func(o Object) bool { return o.Cluster.Folder == f.Folder && f.Folder != "" },
-		// A finding has no folder if the report covers only one object of the name, or if its cluster has none.
-		func(o Object) bool { return o.Reported },
-		func(o Object) bool { return o.Cluster.Folder == "" && o.Cluster.Destination == "" && f.Folder == "" },
-		func(o Object) bool { return isWrittenIn(o.New, f.File) || isWrittenIn(o.Old, f.File) },
-	} {
-		if fitting := lists.Filter(candidates, fits); len(fitting) > 0 {
-			candidates = fitting
-		}
+
+	// The finding may name its management cluster, in full or only by its folder, such as clusters/dev.
+	candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Name() == f.Folder })
+	if f.Folder != "" {
+		candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Folder == f.Folder })
 	}
-	return candidates
+
+	// It names none if the report covers only one object of the name, or if that object's cluster has
+	// neither a folder nor an Argo CD or Flux destination.
+	candidates = prefer(candidates, func(o Object) bool { return o.Reported })
+	if f.Folder == "" {
+		candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Folder == "" && o.Cluster.Destination == "" })
+	}
+
+	// The file is the weakest clue, because several clusters can share a base manifest.
+	return prefer(candidates, func(o Object) bool { return isWrittenIn(o.New, f.File) || isWrittenIn(o.Old, f.File) })
+}
+
+// prefer returns the objects that fit, or all of them if none does.
+func prefer(objects []Object, fits func(Object) bool) []Object {
+	if fitting := lists.Filter(objects, fits); len(fitting) > 0 {
+		return fitting
+	}
+	return objects
 }
 
 func isWrittenIn(o *model.Object, file string) bool {

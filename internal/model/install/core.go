@@ -53,9 +53,9 @@ func (r Release) precedes(first version.Version) bool {
 // CoreReleases returns the oldest and the newest release of Cluster API's core controller in the
 // snapshots before and after a change. They differ if the change upgrades Cluster API, and then either
 // release may process its other edits. A snapshot may be nil.
-func CoreReleases(sides ...*model.Snapshot) (oldest, newest Release) {
-	for _, side := range sides {
-		for _, r := range coreReleases(side) {
+func CoreReleases(snapshots ...*model.Snapshot) (oldest, newest Release) {
+	for _, snapshot := range snapshots {
+		for _, r := range coreReleases(snapshot) {
 			if oldest.Version.IsZero() || version.Older(r.Version, oldest.Version, version.IgnoreBuild) {
 				oldest = r
 			}

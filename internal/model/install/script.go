@@ -15,14 +15,17 @@ import (
 var (
 	// quotedOrComment matches quoted text too, because a "#" in it starts no comment.
 	quotedOrComment = regexp.MustCompile(`(?m)"[^"\n]*"|'[^'\n]*'|(?:^|[ \t])#.*$`)
-	// messageCommand matches a command that only mentions its arguments.
+	// messageCommand matches a command such as echo, which only mentions its arguments. The first group is
+	// the separator before it.
 	messageCommand = regexp.MustCompile(`(?m)(^|[;|&{]|\bthen|\belse|\bdo)[ \t]*(echo|printf|grep|log\w*)[ \t]("[^"\n]*"|'[^'\n]*'|[^;|&\n])*`)
-	assignment     = regexp.MustCompile(`(\w+)(\+?)=((?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s;])*)`)
-	// assignments matches those that begin a command. A later NAME=VALUE is only an argument.
-	assignments = regexp.MustCompile(`(?:^|[;()]|&&|\|\||\b(?:then|else|do|export|local|readonly|declare)(?: -\w+)*)(?:[ \t]*` + assignment.String() + `)+`)
+	// assignment matches NAME=VALUE and NAME+=VALUE. Its groups are the name, the plus and the value.
+	assignment = regexp.MustCompile(`(\w+)(\+?)=((?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s;])*)`)
+	// leadingAssignments matches those that begin a command. A later NAME=VALUE is only an argument.
+	leadingAssignments = regexp.MustCompile(`(?:^|[;()]|&&|\|\||\b(?:then|else|do|export|local|readonly|declare)(?: -\w+)*)(?:[ \t]*` + assignment.String() + `)+`)
 	// continuations joins the lines of one command, and those of a list that breaks after its commas.
 	continuations = strings.NewReplacer("\\\n", " ", ",\n", ", ")
-	// flagWithValue also accepts a value with spaces around its commas, as folded YAML produces.
+	// flagWithValue matches --flag, --flag=value and --flag value. Its groups are the flag and the value,
+	// which may have spaces around its commas, as folded YAML produces.
 	flagWithValue = regexp.MustCompile(`(?:^|[^\w-])(--[a-z][\w-]*)(?:(?:=|[ \t]+)((?:` + valueWord + `)(?:\s*,\s*` + valueWord + `)*))?`)
 	quotes        = strings.NewReplacer(`"`, "", `'`, "")
 )
@@ -32,6 +35,11 @@ const valueWord = `(?:\$\([^)\n]*\)|[^\s,;|&<>()-])(?:\$\([^)\n]*\)|[^\s,;|&<>()
 
 // commandText returns the command and arguments of a container as one text. The variables that the
 // container or the script defines are replaced by their values, and comments and messages are removed.
+// So in this script, flagsIn then finds only --namespace with the value hcp:
+//
+//	NS=hcp
+//	echo "installing without --tech-preview-no-upgrade"
+//	hypershift install --namespace "$NS"  # not --development
 func commandText(container model.Value, configMaps ConfigMaps) string {
 	variables := configMaps.variablesOf(container)
 	var parts []string
@@ -60,7 +68,7 @@ func withoutComments(script string) string {
 
 // assignAllIn carries out the assignments in a line of a script.
 func (v shellVariables) assignAllIn(line string) {
-	written := strings.Join(assignments.FindAllString(line, -1), " ")
+	written := strings.Join(leadingAssignments.FindAllString(line, -1), " ")
 	for _, match := range assignment.FindAllStringSubmatch(written, -1) {
 		name := match[1]
 		value := quotes.Replace(match[3])
@@ -81,9 +89,9 @@ func argumentsOf(container model.Value) []model.Value {
 func flagsIn(text string) map[string][]string {
 	flags := map[string][]string{}
 	for _, match := range flagWithValue.FindAllStringSubmatch(quotes.Replace(text), -1) {
-		name := match[1]
-		if !slices.Contains(flags[name], match[2]) {
-			flags[name] = append(flags[name], match[2])
+		name, value := match[1], match[2]
+		if !slices.Contains(flags[name], value) {
+			flags[name] = append(flags[name], value)
 		}
 	}
 	return flags

@@ -9,7 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// readProvider reads the provider spec of the Cluster API Operator, which Rancher Turtles embeds.
+// readProvider reads the provider spec of the Cluster API Operator, which Rancher Turtles embeds. The fields
+// that select the code to run go into in.Build, and flags and feature gates into in.Settings. An image with
+// a release as its tag overrides spec.version, since that is what runs.
 func (in *Installation) readProvider(spec model.Value) {
 	in.Version = version.ParseOrZero(spec.Get("version").Text())
 	in.Build = []Setting{settingAt(spec.Get("version"))}
@@ -29,16 +31,25 @@ func (in *Installation) readContainer(container model.Value, imageField string) 
 	in.addArguments(argumentsOf(container), variables)
 
 	for name, value := range variables {
-		if in.Controller.HasAdvisoryFor(name) {
-			in.Settings[name] = Setting{Value: in.comparableValue(name, value), At: container.Get("envFrom")}
+		if in.mayAffectNodes(name) {
+			in.Settings[name] = variableSetting(container, name, in.comparableValue(name, value))
 		}
 	}
-	for _, variable := range container.Get("env").Items() {
-		name := variable.Get("name").Text()
-		if in.Controller.HasAdvisoryFor(name) {
-			in.Settings[name] = Setting{Text: canonicalText(variable), Value: in.Settings[name].Value, At: variable}
+}
+
+// mayAffectNodes reports whether a change of the flag or variable is a known risk to nodes, as one of
+// HyperShift's --registry-overrides is.
+func (in *Installation) mayAffectNodes(name string) bool { return in.Controller.HasAdvisoryFor(name) }
+
+// variableSetting locates an environment variable in the last entry of env with its name. Without such an
+// entry it comes from envFrom, and has no text in this object.
+func variableSetting(container model.Value, name, value string) Setting {
+	for _, entry := range slices.Backward(container.Get("env").Items()) {
+		if entry.Get("name").Text() == name {
+			return Setting{Text: canonicalText(entry), Value: value, At: entry}
 		}
 	}
+	return Setting{Value: value, At: container.Get("envFrom")}
 }
 
 func (in *Installation) addImage(image Setting) {
@@ -55,8 +66,8 @@ func (in *Installation) addSettings(prefix string, settings model.Value) {
 	}
 }
 
-// addArguments records "--flag=value" and "--flag value" alike. Words before the first flag go under
-// the empty name.
+// addArguments records "--flag=value" and "--flag value" alike: each word is appended to the text of the
+// latest flag. Words before the first flag go under the empty name.
 func (in *Installation) addArguments(arguments []model.Value, variables shellVariables) {
 	flag := ""
 	for _, argument := range arguments {
@@ -67,17 +78,17 @@ func (in *Installation) addArguments(arguments []model.Value, variables shellVar
 
 		setting := Setting{Text: strings.TrimSpace(in.Settings[flag].Text + " " + value), At: argument}
 		setting.Value = setting.Text
-		if in.Controller.HasAdvisoryFor(flag) {
+		if in.mayAffectNodes(flag) {
 			setting.Value = in.comparableValue(flag, variables.expand(setting.Text))
 		}
 		in.Settings[flag] = setting
 	}
 }
 
-// comparableValue removes the differences in spelling from a setting that an advisory names. Such a
-// setting is a single word, or a list of pairs whose order does not matter.
+// comparableValue turns "b=2, a=1" into "a=1,b=2", so that reformatting a setting raises no alarm. Every
+// setting that may affect nodes is a single word, or a list of pairs whose order does not matter.
 func (in *Installation) comparableValue(name, text string) string {
-	if !in.Controller.HasAdvisoryFor(name) {
+	if !in.mayAffectNodes(name) {
 		return text
 	}
 	items := strings.FieldsFunc(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })

@@ -15,6 +15,8 @@ import (
 // maxVariableLength stops a script from doubling a variable until the memory is exhausted.
 const maxVariableLength = 16 << 10
 
+// variableReference matches $(NAME) of Kubernetes, and ${NAME}, ${NAME:-default} and $NAME of a shell. The
+// name is in the one group that matched.
 var variableReference = regexp.MustCompile(`\$\((\w+)\)|\$\{(\w+)(?::?[-=?][^}]*)?\}|\$(\w+)`)
 
 // ConfigMaps holds the ConfigMaps from which containers take variables, by name.
@@ -67,8 +69,8 @@ func (c ConfigMaps) variablesOf(container model.Value) shellVariables {
 	return variables
 }
 
-// valueOfVariable returns the value of an entry of a container's env. For a value in an object that is
-// not at hand, it returns the unresolved word of the reference.
+// valueOfVariable returns the value of an entry of a container's env. If that is in an object that we do
+// not have, such as a Secret, the result is a stand-in that changes when the reference does.
 func (c ConfigMaps) valueOfVariable(variable model.Value) string {
 	source := variable.Get("valueFrom")
 	if !source.Exists() {
@@ -79,27 +81,33 @@ func (c ConfigMaps) valueOfVariable(variable model.Value) string {
 	if configMap := c[ref.Get("name").Text()]; configMap != nil {
 		return configMap.Get("data", ref.Get("key").Text()).Text()
 	}
-	return unresolvedWord(canonicalText(source))
+	return hashedStandIn(canonicalText(source))
 }
 
-// unresolvedWord returns a word that stands for a text, and changes with it.
-func unresolvedWord(text string) string { return fmt.Sprintf("$%.8x", sha256.Sum256([]byte(text))) }
+// hashedStandIn returns a stand-in for a value that is not known: a hash of text, with the mark that
+// keeps rules from taking it for the real value.
+func hashedStandIn(text string) string {
+	return markUnresolved(fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))))
+}
 
 func (v shellVariables) set(name, value string) {
 	if len(value) > maxVariableLength {
-		value = unresolvedWord(value)
+		value = hashedStandIn(value)
 	}
 	v[name] = value
 }
 
-// assign sets a variable as a script does. A second, independent assignment may be in another branch of
-// the script, so the variable then keeps both values and is unresolved.
+// assign sets a variable as a script does. The script is not run, so we cannot tell which branch it takes:
+//
+//	if ...; then TAG=a; else TAG=b; fi  TAG is marked as unresolved, and lists both values, so that an
+//	                                    edit of either is noticed
+//	ARGS=a; ARGS="$ARGS b"              ARGS is "a b", because the second builds on the first
 func (v shellVariables) assign(name, written string) {
 	value := v.expand(written)
 	previous := v[name]
 	extendsPrevious := strings.Contains(written, name)
 	if previous != "" && previous != value && !extendsPrevious {
-		value = "$," + previous + "," + value
+		value = markUnresolved("," + previous + "," + value)
 	}
 	v.set(name, value)
 }

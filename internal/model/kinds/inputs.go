@@ -10,14 +10,25 @@ import (
 //   - a SealedSecret or ExternalSecret whose Secret reaches the nodes of a NodePool
 //   - objects named by a product that is built on Cluster API, such as k0rdent or Rancher
 type IndirectInputs struct {
-	hostKindInUse      map[model.GroupKind]bool
-	reachesNodes       map[model.Reference]bool
+	// hostKindInUse is true for a kind such as BareMetalHost if some object uses its provider.
+	hostKindInUse map[model.GroupKind]bool
+	// reachesNodes has the Secrets and ConfigMaps whose content HyperShift puts on nodes.
+	reachesNodes map[model.Reference]bool
+	// productLinksByName is indexed by the name of the link's target.
 	productLinksByName map[string][]productLink
 }
 
+// productLink is a reference in an object of a product, such as that from a k0rdent ClusterDeployment to
+// its template.
 type productLink struct {
-	Link
 	from model.Reference
+	// target is a pattern, because such a reference often gives only a name.
+	target Link
+}
+
+func (l productLink) refersTo(ref model.Reference) bool {
+	isClusterScoped := ref.Namespace == ""
+	return (isClusterScoped || ref.Namespace == l.from.Namespace) && l.target.Names(ref)
 }
 
 const hostReason = "a machine may run on this host"
@@ -36,7 +47,7 @@ func NewIndirectInputs(objects []*model.Object) *IndirectInputs {
 		}
 		if RoleOf(o.GroupKind()) == Product {
 			for _, link := range productInputs(o) {
-				in.productLinksByName[link.Name] = append(in.productLinksByName[link.Name], productLink{link, o.Reference()})
+				in.productLinksByName[link.Name] = append(in.productLinksByName[link.Name], productLink{from: o.Reference(), target: link})
 			}
 		}
 	}
@@ -60,12 +71,11 @@ func (in *IndirectInputs) WhyMachineRelated(ref, resulting model.Reference) stri
 	if in.hostKindInUse[ref.GroupKind] {
 		return hostReason
 	}
-	if resulting != ref && in.reachesNodes[resulting] {
+	if makesSecret := resulting != ref; makesSecret && in.reachesNodes[resulting] {
 		return "a controller turns this object into Secret " + resulting.Name + ", whose content reaches the nodes of a NodePool"
 	}
 	for _, link := range in.productLinksByName[resulting.Name] {
-		isVisibleToProduct := resulting.Namespace == link.from.Namespace || resulting.Namespace == ""
-		if isVisibleToProduct && link.Names(resulting) && link.from != ref { // Names: the link's pattern matches
+		if link.refersTo(resulting) && link.from != ref {
 			return link.from.Kind + " " + link.from.Name + " names it"
 		}
 	}

@@ -35,7 +35,7 @@ const (
 	InfrastructureCluster
 	// InfrastructurePool is the group of instances behind a MachinePool.
 	InfrastructurePool
-	// Auxiliary kinds serve clusters without describing their machines: see Purpose.
+	// Auxiliary kinds serve clusters without describing their machines, as a MachineHealthCheck does.
 	Auxiliary
 	// Unclassified is any other kind of Cluster API, a provider or HyperShift.
 	Unclassified
@@ -54,14 +54,14 @@ func RoleOf(gk model.GroupKind) Role {
 	if role, listed := coreRoles[gk]; listed {
 		return role
 	}
-	if Purpose(gk) != "" {
+	if isAuxiliary := Purpose(gk) != ""; isAuxiliary {
 		return Auxiliary
 	}
 	return RoleOfPart(gk)
 }
 
-// RoleOfPart classifies a kind by its name, in any API group. Use it for kinds that are known to be a
-// provider's, such as that of a Part.
+// RoleOfPart classifies a kind by its name, in any API group. Use it for a kind that is known to be a
+// provider's, for example because an infrastructureRef names it.
 func RoleOfPart(gk model.GroupKind) Role {
 	switch role, listed := coreRoles[gk]; {
 	case listed:
@@ -97,8 +97,8 @@ func IsMachineAPIGroup(group string) bool {
 	return group == wellknown.ClusterAPIGroup || group == wellknown.HyperShiftGroup || strings.HasSuffix(group, "."+wellknown.ClusterAPIGroup)
 }
 
-// DescribesMachines reports whether a kind is in a machine API group other than the auxiliary
-// ones, such as that of add-ons.
+// DescribesMachines is IsMachineAPIGroup without the groups that have only auxiliary kinds, such as
+// addons.cluster.x-k8s.io. It looks only at the group.
 func DescribesMachines(gk model.GroupKind) bool {
 	return IsMachineAPIGroup(gk.Group) && auxiliaryGroups[gk.Group] == ""
 }
@@ -116,13 +116,19 @@ func HasVerdict(gk model.GroupKind) bool {
 func OwnsMachines(gk model.GroupKind) bool { return HasVerdict(gk) || RoleOf(gk) == Machine }
 
 // MachineRelated reports whether an object can affect machines, by its kind or by the manifests that it
-// embeds. Other objects can too, if a pool or unrendered input refers to them.
+// embeds. It looks at the object alone, so it misses a ConfigMap that matters because a pool refers to it.
+//
+//	                      MachineRelated  ShapesMachines
+//	MachineDeployment     yes             yes
+//	Rancher's Cluster     yes             yes
+//	MachineHealthCheck    yes             no
+//	Karpenter's NodePool  no              only if it is in machineKinds
 func MachineRelated(o *model.Object) bool {
 	return IsMachineAPIGroup(o.Group()) || RoleOf(o.GroupKind()) == Product || EmbedsMachineManifest(o)
 }
 
-// ShapesMachines is like MachineRelated, but excludes auxiliary kinds such as health checks, and
-// includes the kinds of the user's setting machineKinds.
+// ShapesMachines reports whether an object defines what machines are made of. machineKinds are further
+// kinds that the user has declared to do so.
 func ShapesMachines(o *model.Object, machineKinds []Link) bool {
 	if RoleOf(o.GroupKind()) == Auxiliary {
 		return false

@@ -35,32 +35,6 @@ func ParseKind(text string) Link {
 	return Link{Group: group, Kind: kind}
 }
 
-// NodeContent lists the ConfigMaps and Secrets whose content HyperShift puts on the nodes of
-// a NodePool or HostedCluster.
-func NodeContent(o *model.Object) []model.Reference {
-	spec := o.Find("spec")
-	configs := slices.Concat(spec.Find("config").Items(), spec.Find("tuningConfig").Items())
-	configs = append(configs, spec.Find("additionalTrustBundle"), spec.Find("configuration", "proxy", "trustedCA"))
-	var out []model.Reference
-	for kind, refs := range map[string][]model.Value{"ConfigMap": configs, "Secret": {spec.Find("sshKey")}} {
-		for _, ref := range refs {
-			if name := ref.Find("name").Text(); name != "" {
-				out = append(out, model.Reference{GroupKind: model.GroupKind{Kind: kind}, Namespace: o.Namespace, Name: name})
-			}
-		}
-	}
-	return out
-}
-
-// IsNodeConfig reports whether a ConfigMap has the form that a NodePool takes its
-// configuration or tuning from.
-func IsNodeConfig(o *model.Object) bool {
-	if o.Kind != "ConfigMap" {
-		return false
-	}
-	return strings.Contains(o.Find("data", "config").Text()+o.Find("data", "tuning").Text(), ".openshift.io/v")
-}
-
 func matchesOrEmpty(pattern, value string) bool { return pattern == "" || pattern == value }
 
 // impliedKinds has the kind for each field whose references do not state one.
@@ -73,8 +47,9 @@ var impliedKinds = map[string]string{
 // orderingFields name objects that are waited for, and not read.
 var orderingFields = []string{"dependsOn", "dependencies", "healthChecks"}
 
-// Links returns the objects that a configuration refers to, and the kinds that it defines. It is for
-// tools whose output cannot be rendered here, such as Crossplane and kro.
+// Links returns the objects on which the output of a tool such as Crossplane or kro may depend. That output
+// cannot be rendered here, so an edit of any of them may change it. They are the instances of the kinds
+// that the tool's configuration defines, and the objects that it refers to.
 func Links(config model.Value) []Link {
 	return slices.Concat(definedKinds(config), references("", config))
 }
@@ -91,7 +66,8 @@ func definedKinds(spec model.Value) []Link {
 	return nil
 }
 
-// references returns a link for each value below v that has a kind, and a name or selector.
+// references returns a link for each value at or below v that has a kind, and a name or selector. field
+// is the key of v, so that `secretKeyRef: {name: db}` yields a link to the Secret db.
 func references(field string, v model.Value) []Link {
 	var out []Link
 	kind, name := cmp.Or(v.Find("kind").Text(), impliedKinds[field]), v.Find("name").Text()

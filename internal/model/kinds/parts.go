@@ -4,9 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -17,55 +14,8 @@ type Part struct {
 	model.Reference
 	// Role says what the part is used as, such as Template. It follows from the field that refers to it.
 	Role Role
-	// At is the reference as it is written.
+	// At is the field that holds the reference, such as spec.infrastructureRef.
 	At model.Value
-}
-
-// machineTemplatePaths are where control planes name their machine template. The first that is set counts.
-var machineTemplatePaths = [][]string{
-	{"machineTemplate", "spec", "infrastructureRef"},
-	{"machineTemplate", "infrastructureRef"},
-	{"infrastructureTemplate"},
-	{"infrastructureRef"},
-}
-
-// HasParts reports whether objects of the kind can refer to parts.
-func HasParts(gk model.GroupKind) bool {
-	if strings.HasSuffix(gk.Kind, "ControlPlane") {
-		return gk.Group != wellknown.HyperShiftGroup
-	}
-	return gk.Group == wellknown.ClusterAPIGroup && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)
-}
-
-// providerGroupPrefixes also match providers whose API groups are not below Cluster API's.
-var providerGroupPrefixes = []string{"infrastructure.", "bootstrap.", "controlplane.", AgentProvider}
-
-// LooksLikePart reports whether a kind has a name that only providers use. The readers of the input
-// keep such objects even before they have seen a reference to one.
-func LooksLikePart(gk model.GroupKind) bool {
-	if strings.HasSuffix(gk.Kind, "MachineTemplate") {
-		return true
-	}
-
-	ofProvider := slices.ContainsFunc(providerGroupPrefixes, func(prefix string) bool { return strings.HasPrefix(gk.Group, prefix) })
-	return ofProvider && RoleOfPart(gk) != Unclassified // the kind's name shows a role
-}
-
-// MayBePart is a wider test than LooksLikePart. It is also true for kinds such as an add-on's CephCluster.
-func MayBePart(gk model.GroupKind) bool {
-	suffixes := []string{"Cluster", "ControlPlane", "MachinePool", "ClusterTemplate", "ControlPlaneTemplate", "MachinePoolTemplate", "ConfigTemplate", "BootstrapTemplate"}
-	for _, suffix := range suffixes {
-		if gk.Kind != suffix && strings.HasSuffix(gk.Kind, suffix) {
-			return true
-		}
-	}
-	return LooksLikePart(gk)
-}
-
-// HasForeignGroup reports whether the part's API group is valid, and outside those of Cluster API and
-// HyperShift.
-func (p Part) HasForeignGroup() bool {
-	return strings.Contains(p.Group, ".") && !IsMachineAPIGroup(p.Group)
 }
 
 // Parts returns the parts that an object refers to, or nil for a nil object. They are always in the
@@ -94,6 +44,28 @@ func Parts(o *model.Object) []Part {
 		list.addControlPlane(spec)
 	}
 	return list.parts
+}
+
+// machineTemplatePaths are where control planes name their machine template. The first that is set counts.
+var machineTemplatePaths = [][]string{
+	{"machineTemplate", "spec", "infrastructureRef"},
+	{"machineTemplate", "infrastructureRef"},
+	{"infrastructureTemplate"},
+	{"infrastructureRef"},
+}
+
+// HasParts reports whether objects of the kind can refer to parts.
+func HasParts(gk model.GroupKind) bool {
+	if strings.HasSuffix(gk.Kind, "ControlPlane") {
+		return gk.Group != wellknown.HyperShiftGroup
+	}
+	return gk.Group == wellknown.ClusterAPIGroup && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)
+}
+
+// HasForeignGroup reports whether the part's API group is valid, and outside those of Cluster API and
+// HyperShift.
+func (p Part) HasForeignGroup() bool {
+	return strings.Contains(p.Group, ".") && !IsMachineAPIGroup(p.Group)
 }
 
 type partList struct {
@@ -156,50 +128,4 @@ func ObjectsWithParts(snapshots ...*model.Snapshot) []*model.Object {
 		}
 	}
 	return out
-}
-
-// Required indexes the objects without which machines cannot be created or kept: the parts of some
-// objects, and the CRDs of those parts.
-type Required struct {
-	roles map[model.Reference]Role
-	// byCRD has the parts by the name of their CRD.
-	byCRD map[string][]model.Reference
-}
-
-// NewRequired collects the parts of some objects.
-func NewRequired(objects []*model.Object) *Required {
-	r := &Required{roles: map[model.Reference]Role{}, byCRD: map[string][]model.Reference{}}
-	for _, o := range objects {
-		for _, part := range Parts(o) {
-			if r.RoleOf(part.Reference) == Unrelated {
-				crd := crdName(part.GroupKind)
-				r.roles[part.Reference] = part.Role
-				r.byCRD[crd] = append(r.byCRD[crd], part.Reference)
-			}
-		}
-	}
-	return r
-}
-
-// crdName returns the CRD name that Cluster API's contract prescribes for a kind. The name is all there
-// is to match, because the spec of most CRDs is dropped on reading.
-func crdName(gk model.GroupKind) string {
-	plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Kind: gk.Kind})
-	return plural.Resource + "." + gk.Group
-}
-
-// RoleOf returns the role of a part, or Unrelated for any other object.
-func (r *Required) RoleOf(ref model.Reference) Role { return r.roles[ref] }
-
-// DefinedBy returns the parts whose kind the CRD defines. It returns nil if ref is not a CRD.
-func (r *Required) DefinedBy(ref model.Reference) []model.Reference {
-	if ref.Kind != "CustomResourceDefinition" {
-		return nil
-	}
-	return r.byCRD[ref.Name]
-}
-
-// Has reports whether an object is a part, or the CRD of one.
-func (r *Required) Has(ref model.Reference) bool {
-	return r.RoleOf(ref) != Unrelated || len(r.DefinedBy(ref)) > 0
 }

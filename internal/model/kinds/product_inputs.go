@@ -7,16 +7,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// InProductGroup reports whether a kind is in the API group of a product built on Cluster API, such as k0rdent.
-func InProductGroup(gk model.GroupKind) bool {
-	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == gk.Group })
-}
-
-// addOnFields of a product's cluster list its add-ons, which do not affect machines.
-var addOnFields = []string{"serviceSpec", "addons"}
-
-// productInputs lists the objects that the cluster or template of a product may name. Products
-// often give a name as a plain string, and imply the kind.
+// productInputs lists the objects that a custom resource of a product, such as k0rdent or Rancher, may
+// refer to. We do not know its schema, and a reference is often a plain string. So every string of the spec
+// counts as a name, and its key hints at the kind:
+//
+//	secretRef: {name: x}  the Secret x
+//	configMapName: x      the ConfigMap x
+//	template: x           any object x in the product's own API group
+//
+// A string that is no name simply matches no object.
 func productInputs(o *model.Object) []Link {
 	var out []Link
 	for key, field := range o.Find("spec").Fields() {
@@ -27,20 +26,23 @@ func productInputs(o *model.Object) []Link {
 	return out
 }
 
-// linksBelow returns the links in a field's value. A "name" counts under its parent's key, such as secretRef.
+// addOnFields of a product's cluster list its add-ons, which do not affect machines.
+var addOnFields = []string{"serviceSpec", "addons"}
+
+// linksBelow returns the possible references in the value of a key. group is the product's API group.
 func linksBelow(group, key string, v model.Value) []Link {
 	if v.IsScalar() {
 		return guessLink(group, key, v.Text())
 	}
 	if kind, name := v.Find("kind").Text(), v.Find("name").Text(); kind == "HelmChart" && name != "" {
-		return []Link{{Kind: kind, Name: name}}
+		return []Link{{Kind: kind, Name: name}} // This kind is Flux's, and so not in the product's group.
 	}
 	var out []Link
-	for inner, field := range v.Fields() {
-		if inner == "name" {
-			inner = key
+	for childKey, child := range v.Fields() {
+		if childKey == "name" {
+			childKey = key // In secretRef.name, only the parent's key hints at the kind.
 		}
-		out = append(out, linksBelow(group, inner, field)...)
+		out = append(out, linksBelow(group, childKey, child)...)
 	}
 	for _, item := range v.Items() {
 		out = append(out, linksBelow(group, key, item)...)
@@ -61,4 +63,9 @@ func guessLink(group, key, name string) []Link {
 		return []Link{{Kind: "Secret", Name: name}}
 	}
 	return []Link{{Group: group, Name: name}}
+}
+
+// InProductGroup reports whether a kind is in the API group of a product built on Cluster API, such as k0rdent.
+func InProductGroup(gk model.GroupKind) bool {
+	return slices.ContainsFunc(managers, func(m manager) bool { return m.role == Product && m.group == gk.Group })
 }
