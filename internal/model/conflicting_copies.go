@@ -6,42 +6,60 @@ import (
 	"strings"
 )
 
-// ConflictingCopies finds the objects that the changed input or its base defines several times with
-// different content, as the folders of two management clusters do. For these it is unclear which
-// definitions to compare. Objects whose copies are all unchanged are left out.
+// ConflictingCopies finds the objects that a change or its base defines several times with different
+// content, as the folders of two management clusters do. A snapshot keeps only one copy of an object, so
+// comparing the two snapshots could miss an edit of another copy.
 //
-// Each key is the copy that the changed snapshot kept. Its value lists the copies that differ from it,
-// beginning with those that the base lacks. The list is empty if only the base has a conflict.
+// Each key of the result is the copy that the changed snapshot kept. Its value lists the other copies
+// that differ from it, edited ones first. With a digit for the content of each copy:
+//
+//	base     changed  result
+//	1, 2     1, 2     no entry, because nothing was edited
+//	1, 2, 2  1, 2, 3  1: [3, 2]
+//	1, 2     1        1: [], because only the base has a conflict
 func ConflictingCopies(changed, base *Snapshot, same func(a, b *Object) bool) map[*Object][]*Object {
-	newCopies := changed.Copies()
-	oldCopies := base.Copies()
-	for key, copies := range oldCopies {
-		// Copies with a resourceVersion are states of one live object, and the newest one counts.
-		o, exists := changed.Get(key.GroupKind, key.Namespace, key.Name)
-		if exists && len(newCopies[key]) == 0 && resourceVersion(copies[0]) == 0 {
-			newCopies[key] = []*Object{o}
+	oldCopiesByObject := base.Copies()
+	conflicts := map[*Object][]*Object{}
+	for ref, newCopies := range copiesAfterChange(changed, oldCopiesByObject) {
+		oldCopies := oldCopiesByObject[ref]
+		differing := differingFromFirst(newCopies, same)
+		hasConflict := len(differing) > 0 || len(differingFromFirst(oldCopies, same)) > 0
+		if hasConflict && !slices.EqualFunc(oldCopies, newCopies, same) {
+			sortEditedFirst(differing, oldCopies, same)
+			conflicts[newCopies[0]] = differing
 		}
 	}
+	return conflicts
+}
 
-	differingFromFirst := func(copies []*Object) []*Object {
-		return slices.DeleteFunc(slices.Clone(copies), func(o *Object) bool { return same(copies[0], o) })
-	}
-	out := map[*Object][]*Object{}
-	for key, copies := range newCopies {
-		conflicts := differingFromFirst(copies)
-		hasConflict := len(conflicts)+len(differingFromFirst(oldCopies[key])) > 0
-		if !hasConflict || slices.EqualFunc(oldCopies[key], copies, same) {
-			continue
+// copiesAfterChange is changed.Copies, plus the objects that had several copies and have one left.
+func copiesAfterChange(changed *Snapshot, oldCopiesByObject map[Reference][]*Object) map[Reference][]*Object {
+	copies := changed.Copies()
+	for ref, oldCopies := range oldCopiesByObject {
+		remaining, exists := changed.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		hasOneCopyLeft := exists && len(copies[ref]) == 0
+		// Copies with a resourceVersion are successive states of one live object, and do not conflict.
+		if hasOneCopyLeft && resourceVersion(oldCopies[0]) == 0 {
+			copies[ref] = []*Object{remaining}
 		}
+	}
+	return copies
+}
 
-		// The rank is -1 for a copy that the base lacks, and otherwise 0.
-		rank := func(o *Object) int {
-			return min(0, slices.IndexFunc(oldCopies[key], func(old *Object) bool { return same(old, o) }))
+func differingFromFirst(copies []*Object, same func(a, b *Object) bool) []*Object {
+	return slices.DeleteFunc(slices.Clone(copies), func(o *Object) bool { return same(copies[0], o) })
+}
+
+// sortEditedFirst moves the copies that equal none of the old ones to the front.
+func sortEditedFirst(copies, oldCopies []*Object, same func(a, b *Object) bool) {
+	const edited, unchanged = 0, 1
+	rank := func(o *Object) int {
+		if slices.ContainsFunc(oldCopies, func(old *Object) bool { return same(old, o) }) {
+			return unchanged
 		}
-		slices.SortStableFunc(conflicts, func(a, b *Object) int { return rank(a) - rank(b) })
-		out[copies[0]] = conflicts
+		return edited
 	}
-	return out
+	slices.SortStableFunc(copies, func(a, b *Object) int { return rank(a) - rank(b) })
 }
 
 // Copies returns all copies of each object that the input defines more than once. The first copy is the
@@ -53,12 +71,14 @@ func (s *Snapshot) Copies() map[Reference][]*Object {
 	}
 	for _, r := range s.repeats {
 		id := r.Kept.Reference()
-		if o, exists := s.Get(id.GroupKind, id.Namespace, id.Name); exists && len(out[id]) == 0 {
-			out[id] = []*Object{o}
+		kept, exists := s.Get(id.GroupKind, id.Namespace, id.Name)
+		if !exists {
+			continue // Snapshot.Without has removed the object.
 		}
-		if len(out[id]) > 0 {
-			out[id] = append(out[id], r.Dropped)
+		if len(out[id]) == 0 {
+			out[id] = []*Object{kept}
 		}
+		out[id] = append(out[id], r.Dropped)
 	}
 	return out
 }
@@ -70,14 +90,16 @@ func (s *Snapshot) Choose(objects ...*Object) *Snapshot {
 	var repeats []Repeat
 	for _, o := range objects {
 		if kept := first[o.Reference()]; kept != nil {
-			repeats = append(repeats, Repeat{kept, o})
+			repeats = append(repeats, Repeat{Kept: kept, Dropped: o})
 		} else {
 			first[o.Reference()] = o
 		}
 	}
 
 	out := s.With(slices.Collect(maps.Values(first))...)
-	out.repeats = append(slices.DeleteFunc(slices.Clone(out.repeats), func(r Repeat) bool { return first[r.Kept.Reference()] != nil }), repeats...)
+	isReplaced := func(r Repeat) bool { return first[r.Kept.Reference()] != nil }
+	out.repeats = slices.DeleteFunc(slices.Clone(out.repeats), isReplaced)
+	out.repeats = append(out.repeats, repeats...)
 	return out
 }
 
@@ -95,14 +117,17 @@ func ConflictAdvice(o *Object, others []*Object) string {
 }
 
 // DivergingFolders returns the first folders in which the paths of two objects differ, such as
-// "envs/dev" and "envs/prod". If different folders apply the objects (Origin.By), it compares those
-// paths instead. ok is false if the objects are in the same folder.
+// "envs/dev" and "envs/prod". ok is false if one object is in or below the folder of the other.
 func DivergingFolders(a, b *Object) (one, other string, ok bool) {
-	x, y := pathSegments(a), pathSegments(b)
-	if a.Origin.By != "" && b.Origin.By != "" && a.Origin.By != b.Origin.By {
-		x, y = strings.Split(a.Origin.By+"/", "/"), strings.Split(b.Origin.By+"/", "/")
+	x, y := folderSegments(a), folderSegments(b)
+
+	// Two clusters may share a manifest. Then only the paths from which they apply it differ.
+	appliedFromA, appliedFromB := a.Origin.By, b.Origin.By
+	if appliedFromA != "" && appliedFromB != "" && appliedFromA != appliedFromB {
+		x, y = strings.Split(appliedFromA, "/"), strings.Split(appliedFromB, "/")
 	}
-	for i := range min(len(x), len(y)) - 1 {
+
+	for i := range min(len(x), len(y)) {
 		if x[i] != y[i] {
 			return strings.Join(x[:i+1], "/"), strings.Join(y[:i+1], "/"), true
 		}
@@ -110,12 +135,11 @@ func DivergingFolders(a, b *Object) (one, other string, ok bool) {
 	return "", "", false
 }
 
-// pathSegments splits the path of an object's file. The origin of a rendered object is a folder, so it
-// gets an empty file name.
-func pathSegments(o *Object) []string {
-	name := o.Origin.File
-	if len(o.Sources) > 0 {
-		name += "/"
+// folderSegments splits the path of the folder that an object was read from.
+func folderSegments(o *Object) []string {
+	segments := strings.Split(o.Origin.File, "/")
+	if builtByKustomize := len(o.Sources) > 0; builtByKustomize {
+		return segments // Its origin is a folder already.
 	}
-	return strings.Split(name, "/")
+	return segments[:len(segments)-1]
 }

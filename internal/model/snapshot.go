@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 )
 
 // Snapshot is an immutable set of Kubernetes objects, indexed by group, kind, namespace and name. It
@@ -55,100 +53,12 @@ type Repeat struct {
 	Kept, Dropped *Object
 }
 
-// Builder collects objects for a snapshot. It is not safe for concurrent use: readers add their objects
-// in order, so that results never depend on timing.
-type Builder struct {
-	s     Snapshot
-	added []*Object
-}
-
-// NewBuilder returns an empty builder.
-func NewBuilder() *Builder {
-	return &Builder{s: Snapshot{byKind: map[GroupKind][]*Object{}, complete: map[completeKey]bool{}}}
-}
-
-// Add adds an object. Of two copies of one object, the snapshot keeps the one with the newer
-// resourceVersion, or else the first, and records a Repeat.
-func (b *Builder) Add(o *Object) { b.added = append(b.added, o) }
-
-func resourceVersion(o *Object) uint64 {
-	n, err := strconv.ParseUint(o.Get("metadata", "resourceVersion").Text(), 10, 64)
-	if err != nil {
-		return 0
-	}
-	return n
-}
-
-// MarkComplete records that the input has all objects of the kind in the namespace. The namespace ""
-// means all namespaces.
-func (b *Builder) MarkComplete(gk GroupKind, namespace string) {
-	b.s.complete[completeKey{gk, namespace}] = true
-}
-
-// Count adds to the statistics.
-func (b *Builder) Count(stats ReadStats) { b.s.stats.Add(stats) }
-
 // Add adds the other counts to these.
 func (s *ReadStats) Add(more ReadStats) {
 	s.Files += more.Files
 	s.Documents += more.Documents
 	s.SkippedFiles += more.SkippedFiles
 	s.SkippedDocuments += more.SkippedDocuments
-}
-
-// Problem records something that could not be read.
-func (b *Builder) Problem(p Problem) { b.s.problems = append(b.s.problems, p) }
-
-// Snapshot finishes the builder, which must not be used afterwards.
-func (b *Builder) Snapshot() *Snapshot {
-	for _, o := range b.added {
-		b.s.byKind[o.GroupKind()] = append(b.s.byKind[o.GroupKind()], o)
-	}
-
-	repeatByLaterCopy := map[*Object]*Repeat{}
-	for gk, list := range b.s.byKind {
-		b.s.byKind[gk] = sortAndDeduplicate(list, func(old, o *Object) *Object {
-			r := &Repeat{Kept: old, Dropped: o}
-			if resourceVersion(o) > resourceVersion(old) {
-				r.Kept, r.Dropped = o, old
-			}
-			repeatByLaterCopy[o] = r
-			return r.Kept
-		})
-	}
-
-	// Repeats are listed in the order of the input.
-	if len(repeatByLaterCopy) > 0 {
-		for _, o := range b.added {
-			if r := repeatByLaterCopy[o]; r != nil {
-				b.s.repeats = append(b.s.repeats, *r)
-			}
-		}
-	}
-	return &b.s
-}
-
-// sortAndDeduplicate sorts objects of one kind by namespace and name, in place. Of two with the same
-// name, it keeps the one that choose returns.
-func sortAndDeduplicate(list []*Object, choose func(earlier, later *Object) *Object) []*Object {
-	slices.SortStableFunc(list, func(x, y *Object) int { return x.compareName(y.Namespace, y.Name) })
-	out := list[:0]
-	for _, o := range list {
-		if n := len(out); n > 0 && out[n-1].compareName(o.Namespace, o.Name) == 0 {
-			out[n-1] = choose(out[n-1], o)
-			continue
-		}
-		out = append(out, o)
-	}
-	clear(list[len(out):])
-	return out
-}
-
-func (o *Object) compareName(namespace, name string) int {
-	if c := strings.Compare(o.Namespace, namespace); c != 0 {
-		return c
-	}
-	return strings.Compare(o.Name, name)
 }
 
 // With returns a snapshot to which the objects are added. They replace objects of the same identity.
@@ -255,7 +165,8 @@ func (s *Snapshot) Complete(gk GroupKind, namespace string) bool {
 	return s.complete[completeKey{gk, ""}] || s.complete[completeKey{gk, namespace}]
 }
 
-// Proves reports whether the snapshot is Complete for at least one kind.
+// Proves reports whether the snapshot can prove that some object does not exist, because it is Complete
+// for at least one kind.
 func (s *Snapshot) Proves() bool { return len(s.complete) > 0 }
 
 // Stats says how much was read.
@@ -267,8 +178,8 @@ func (s *Snapshot) Problems() []Problem { return s.problems }
 // Repeats lists objects that were in the input more than once.
 func (s *Snapshot) Repeats() []Repeat { return s.repeats }
 
-// Every returns the objects of the given kinds, or of all kinds if none is given, followed by their
-// dropped copies.
+// Every is like All, but adds the duplicate definitions that the snapshot dropped (see Repeat). If kinds
+// are given, it returns only objects of those kinds.
 func (s *Snapshot) Every(kinds ...GroupKind) []*Object {
 	var out []*Object
 	for _, gk := range kinds {

@@ -2,18 +2,21 @@ package model
 
 import "slices"
 
-// Mark appends a fingerprint of the manifest to the buffer. The fingerprint ignores the name, the
-// namespace and the values in without, so the findings about one manifest can be copied to others with
-// the same fingerprint; see Twin.
+// A fleet has many Clusters that come from one template, and differ only in their names. Rules run on one
+// of them. The others get copies of its findings, with the positions moved to their own files.
+
+// Mark appends a fingerprint of the manifest to the buffer. Manifests with the same fingerprint have the
+// same text and layout, except for the name, the namespace and the values in without.
 //
-// ok is false for an object that has duplicate keys or variables, or was built from several files.
+// ok is false if the findings of the object cannot be copied, because they depend on more than its text:
+// on duplicate keys, variables, or the files from which kustomize built it.
 func (o *Object) Mark(to []byte, without ...Value) (mark []byte, ok bool) {
-	if !o.Present() || len(o.Duplicates)+len(o.Placeholders)+len(o.Sources) > 0 {
+	if !o.Present() || len(o.Duplicates) > 0 || len(o.Placeholders) > 0 || len(o.Sources) > 0 {
 		return to, false
 	}
 	var ignoredNodes []int
 	for _, v := range append(without, o.Get("metadata", "name"), o.Get("metadata", "namespace")) {
-		if v.Present() && v.node > 0 {
+		if v.Present() && v.node != rootNode {
 			ignoredNodes = append(ignoredNodes, int(v.node))
 		}
 	}
@@ -30,14 +33,16 @@ func (t Twin) Position(p Position) (_ Position, ok bool) {
 	if t.From == nil || p.File != t.From.Origin.File {
 		return p, false
 	}
-	first, last := t.From.tree.Position(0).Line, t.From.tree.Last().Line
+	first, last := t.From.tree.Position(rootNode).Line, t.From.tree.Last().Line
 	if p.Line < first || p.Line > last {
 		return p, false
 	}
-	return t.To.Origin.At(p.Line-first+t.To.tree.Position(0).Line, p.Column), true
+	linesBelowStart := p.Line - first
+	return t.To.Origin.At(t.To.tree.Position(rootNode).Line+linesBelowStart, p.Column), true
 }
 
-// Twins are the pairs that a copied finding may point into: the new manifest's pair, and the old one's.
+// Twins are the pairs that a copied finding may point into: the two manifests after the change, and the
+// two before it.
 type Twins []Twin
 
 // Position translates a position with the first pair that contains it, or returns it unchanged.

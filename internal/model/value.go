@@ -2,10 +2,7 @@ package model
 
 import (
 	"iter"
-	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"go.yaml.in/yaml/v3"
 
@@ -17,12 +14,17 @@ import (
 // readers resolve them first.
 type Value struct {
 	tree *tree.Tree
+	// node is an index in the tree, whose nodes are numbered depth first. So the first child of a map or
+	// list is node+1, and tree.Next skips a subtree to reach the next sibling.
 	node int32
 	// For an absent value, node is the last ancestor that exists, and missingKeys is the path from
 	// there.
 	absent      bool
 	missingKeys string
 }
+
+// rootNode is the index of the root in every tree.
+const rootNode = 0
 
 // NewValue returns a copy of a yaml.Node as a Value, or of its content if it is a document node. The
 // node must hold no aliases.
@@ -44,43 +46,10 @@ func ValueOf(t *tree.Tree) Value { return Value{tree: t} }
 
 // Alone returns the value as the root of its own tree, so that paths are relative to it.
 func (v Value) Alone() Value {
-	if !v.Present() || v.node == 0 {
+	if !v.Present() || v.node == rootNode {
 		return v
 	}
 	return ValueOf(v.tree.Sub(int(v.node)))
-}
-
-// Replacement says that the scalar Value is to be replaced by the string By.
-type Replacement struct {
-	Value
-	By string
-}
-
-// Trim returns a copy of the root object without the map entries in drop, and with the replacements
-// applied. Objects that are trimmed with the same non-nil Shapes share memory if their layout is equal.
-func (v Value) Trim(drop []Value, replace []Replacement, shared *tree.Shapes) Value {
-	if len(drop)+len(replace) == 0 {
-		return v
-	}
-	places, texts := TrimArguments(drop, replace)
-	return ValueOf(v.tree.Trim(places, texts, shared))
-}
-
-// Trimmed reports whether the parser has already dropped and replaced what Trim would.
-func (v Value) Trimmed() bool { return v.tree != nil && v.tree.Trimmed() }
-
-// TrimArguments converts the arguments of Value.Trim to the sorted node indexes that package tree
-// takes.
-func TrimArguments(drop []Value, replace []Replacement) (nodes []int, texts []tree.Replacement) {
-	for _, d := range drop {
-		nodes = append(nodes, int(d.node))
-	}
-	for _, r := range replace {
-		texts = append(texts, tree.Replacement{Place: int(r.node), Text: r.By})
-	}
-	slices.Sort(nodes)
-	slices.SortFunc(texts, func(a, b tree.Replacement) int { return a.Place - b.Place })
-	return nodes, texts
 }
 
 // Node returns a copy of the value as a yaml.Node, or nil if it is absent.
@@ -154,8 +123,8 @@ func (v Value) follow(keys []string) (last Value, n int) {
 	}
 	t, at := v.tree, int(v.node)
 	for i, key := range keys {
-		if shared := t.Unfold(at); shared != nil {
-			t, at = shared, 0
+		if shared := t.Unfold(at); shared != nil { // as in Value.unfolded
+			t, at = shared, rootNode
 		}
 		child, ok := t.Child(at, key)
 		if !ok {
@@ -166,8 +135,8 @@ func (v Value) follow(keys []string) (last Value, n int) {
 	return Value{tree: t, node: int32(at)}, len(keys)
 }
 
-// unfolded returns the separate tree in which a map that many documents share is stored, or else v
-// itself.
+// unfolded returns a value whose children can be read. Many objects have the same fieldsV1 in their
+// managedFields, so such a map is stored once, in a tree of its own, and v is then only a link to it.
 func (v Value) unfolded() Value {
 	if t := v.tree.Unfold(int(v.node)); t != nil {
 		return ValueOf(t)
@@ -201,6 +170,7 @@ func (v Value) Fields() iter.Seq2[string, Value] {
 			return
 		}
 		v = v.unfolded()
+		// The children of a map alternate: k is a key, and k+1 its value.
 		for k, end := int(v.node)+1, v.tree.Next(int(v.node)); k < end; k = v.tree.Next(k + 1) {
 			if !yield(v.tree.Text(k), Value{tree: v.tree, node: int32(k + 1)}) {
 				return
@@ -225,31 +195,6 @@ func (v Value) Blank() bool {
 	return !v.Exists() || !v.IsScalar() && v.tree.Empty(int(v.node))
 }
 
-// Text returns the text of a scalar without its quotes, or "" if the value is absent, null or not a
-// scalar. Use it for versions: an unquoted 1.30 is "1.30" here, but 1.3 as a number.
-func (v Value) Text() string {
-	if v.Null() {
-		return ""
-	}
-	return v.Written()
-}
-
-// Written is like Text, but returns "null" and "~" as they are written.
-func (v Value) Written() string {
-	if !v.Present() {
-		return ""
-	}
-	return v.tree.Text(int(v.node))
-}
-
-// Tag is the YAML type of the value, for example "!!int"; "" when absent.
-func (v Value) Tag() string {
-	if !v.Present() {
-		return ""
-	}
-	return v.tree.Tag(int(v.node))
-}
-
 // Repeated reports whether the document has a duplicate key anywhere.
 func (v Value) Repeated() bool { return v.Present() && v.tree.Repeated() }
 
@@ -259,61 +204,6 @@ func (v Value) Repeats() []tree.Repeat {
 		return nil
 	}
 	return v.tree.Repeats(int(v.node))
-}
-
-// Int returns the integer of an int scalar.
-func (v Value) Int() (int, bool) {
-	text := v.Text()
-	// Kubernetes reads "0o" followed by a sign as a string.
-	if text == "" || v.Tag() != "!!int" || strings.HasPrefix(text, "0o+") || strings.HasPrefix(text, "0o-") {
-		return 0, false
-	}
-	if text == "0" {
-		return 0, true
-	}
-
-	// The YAML decoder is slow, and only needed for forms such as 0x1f or 010.
-	if n, err := strconv.Atoi(text); err == nil && '1' <= text[0] && text[0] <= '9' {
-		return n, true
-	}
-	var n int
-	if err := v.decode(&n); err != nil {
-		return 0, false
-	}
-	return n, true
-}
-
-// Count is like Int, but returns nil if the value is not an integer.
-func (v Value) Count() *int {
-	if n, ok := v.Int(); ok {
-		return &n
-	}
-	return nil
-}
-
-// Time parses an RFC 3339 timestamp as UTC. It returns the zero time for any other value.
-func (v Value) Time() time.Time {
-	text := v.Text()
-	if text == "" {
-		return time.Time{}
-	}
-	t, _ := time.Parse(time.RFC3339, text)
-	return t.UTC()
-}
-
-// Bool returns the value of a boolean scalar.
-func (v Value) Bool() (value, ok bool) {
-	if v.Tag() != "!!bool" {
-		return false, false
-	}
-	if err := v.decode(&value); err != nil {
-		return false, false
-	}
-	return value, true
-}
-
-func (v Value) decode(into any) error {
-	return (&yaml.Node{Kind: yaml.ScalarNode, Tag: v.Tag(), Value: v.Written()}).Decode(into)
 }
 
 // Line returns the line of the value in its file, counted from 1, or 0 if it is absent.
