@@ -38,15 +38,15 @@ var aliasToken = regexp.MustCompile(`(?m)(^|[\s,\[{])\*[\w-]`)
 // can expand a text only some thousand times.
 const unsafeAliasCount = 20
 
-// parse implements manifest.Parser. The text begins at the given line of its file; 0 means rendered
-// text.
+// parse implements manifest.Parser. The text begins at the given line of its file; 0 means the output of
+// Helm or kustomize. Errors are stored in the result, because a broken file matters only if it is used.
 func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 	f := &manifest.File{
 		Encrypted:     bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix)),
 		Ytt:           bytes.Contains(text, []byte(manifest.YttMarker)),
 		SkipRendering: bytes.Contains(text, []byte("+argocd:skip-file-rendering")),
 	}
-	if line > 0 && (!files.IsText(name, text) || int64(len(text)) > p.limits.ParseBytes) {
+	if isFromFile := line > 0; isFromFile && (!files.IsText(name, text) || int64(len(text)) > p.limits.ParseBytes) {
 		p.parseAsStream(f, name, text)
 	} else {
 		p.parseDocuments(f, name, text, line)
@@ -55,13 +55,17 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		f.Stats.Files = 1
 		return f
 	}
-	// The file is broken. Guess from its text what sorts of objects it has (Content, a bit set),
-	// whether it is a template, and whether it is unsafe to pass to another parser.
+	describeBrokenFile(f, text)
+	return f
+}
+
+// describeBrokenFile guesses from a text that does not parse what it would contain, whether it is a
+// template, and whether it is unsafe to pass to another parser.
+func describeBrokenFile(f *manifest.File, text []byte) {
 	f.Stats.SkippedFiles = 1
 	f.Content |= manifest.ContentMentionedIn(string(text))
 	f.Template = bytes.Contains(text, []byte("{{")) || bytes.Contains(text, []byte("{%")) || yamlscan.HasLoneVariable(text)
 	f.Unsafe = f.Unsafe || len(aliasToken.FindAllIndex(text, unsafeAliasCount)) == unsafeAliasCount
-	return f
 }
 
 func (p *fileParser) parseDocuments(f *manifest.File, name string, text []byte, line int) {
@@ -100,7 +104,8 @@ func (p *fileParser) parseAsStream(f *manifest.File, name string, text []byte) {
 // kustomizeGroups are those of documents that configure kustomize and reach no cluster.
 var kustomizeGroups = []string{"kustomize.config.k8s.io", "builtin", "viaduct.ai"}
 
-// addDocument adds a document's objects to f, and their sorts to f.Content. Other data goes to f.Other.
+// addDocument adds a document's Kubernetes objects to f.Objects, and other YAML, such as Helm values, to
+// f.Other. The bit set f.Content summarizes the objects, for example whether any describes machines.
 func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yamlscan.Document) {
 	if group, _, _ := strings.Cut(d.Find("apiVersion").Text(), "/"); slices.Contains(kustomizeGroups, group) {
 		f.Other = append(f.Other, d.Value)
@@ -113,7 +118,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	if c.err != nil {
 		recordError(f, name, c.err, true)
 	}
-	if c.out.stats.Documents == 0 {
+	if isManifest := c.out.stats.Documents > 0; !isManifest {
 		f.Other = append(f.Other, d.Value)
 	}
 
@@ -121,20 +126,27 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	for _, o := range c.out.objects {
 		f.Objects = append(f.Objects, o)
 		f.Content |= manifest.ContentOf(o.GroupKind())
-		if group := o.Find("spec", "group").Text(); o.GroupKind() == manifest.CRD && kinds.DescribesMachines(model.GroupKind{Group: group}) {
+		if isMachineCRD(o) {
 			f.Content |= manifest.Machines
 		}
 	}
+	// A typed list, such as a NodePoolList, has all objects of its kind in their namespaces.
 	for _, s := range c.out.complete {
 		f.Complete = append(f.Complete, model.Reference{GroupKind: s.GroupKind, Namespace: s.namespace})
 	}
 }
 
-// recordError keeps the file's first error, or else the first in text that may have a wanted kind.
-func recordError(f *manifest.File, name string, err error, mayHaveWantedKind bool) {
-	if known, ok := errors.AsType[*Error](input.FileError(name, err)); ok && (f.Err == nil || mayHaveWantedKind && !f.Relevant) {
+func isMachineCRD(o *model.Object) bool {
+	return o.GroupKind() == manifest.CRD && kinds.DescribesMachines(model.GroupKind{Group: o.Find("spec", "group").Text()})
+}
+
+// recordError keeps one error for a file: the first relevant one, or else the first of all. An error is
+// relevant if the broken text may have an object of a wanted kind.
+func recordError(f *manifest.File, name string, err error, isRelevant bool) {
+	isFirstRelevant := isRelevant && !f.Relevant
+	if known, ok := errors.AsType[*Error](input.FileError(name, err)); ok && (f.Err == nil || isFirstRelevant) {
 		f.Err = &manifest.Error{Position: known.Position, Problem: known.Problem, Err: known.Err}
 	}
-	f.Relevant = f.Relevant || mayHaveWantedKind
+	f.Relevant = f.Relevant || isRelevant
 	f.Unsafe = f.Unsafe || errors.Is(err, ErrLimit)
 }

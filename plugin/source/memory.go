@@ -14,6 +14,7 @@ import (
 // the form that ParseDocuments returns. Objects without a namespace get the given one. The variables,
 // which may be nil, are substituted.
 func Memory(trees []*yaml.Node, namespace string, variables *Variables) *model.Snapshot {
+	// A Flux Kustomization among the objects may define further variables, which takes a second pass.
 	variables = variables.forStream()
 	s := collectObjects(trees, namespace, variables)
 	if !variables.adoptPostBuildValues(s) {

@@ -3,17 +3,11 @@ package source
 import (
 	"cmp"
 	"strings"
-	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	snapshotformat "github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
@@ -45,6 +39,7 @@ func (c *collected) addTo(b *model.Builder) {
 // and keeps only the wanted kinds.
 type collector struct {
 	namespace string
+	// kinds selects the wanted kinds, and is nil for all.
 	kinds     func(model.GroupKind) bool
 	variables *Variables
 	origin    model.Origin
@@ -81,7 +76,7 @@ func (c *collector) addDocument(d yamlscan.Document) {
 
 // skipNonObject counts a document without an apiVersion or a kind, such as a file of Helm values. If the
 // reader asks for Clusters, a damaged object of Cluster API or HyperShift is an error instead: a pool
-// that is missing from the base would count as new, and pass the gate.
+// that is missing from the old revision would count as new, so no change to it would be checked.
 func (c *collector) skipNonObject(v model.Value) {
 	if c.kinds != nil && lacksOnlyKind(v) && c.kinds(model.ClusterKind) {
 		c.failMalformed(v, "the object has an apiVersion but no kind: add the field kind")
@@ -100,18 +95,6 @@ func startsWithObject(list []model.Value) bool {
 	return len(list) > 0 && list[0].Get("apiVersion").Text() != "" && list[0].Get("kind").Text() != ""
 }
 
-// itemDefaults are the apiVersion and kind of the items of a typed list such as NodePoolList, in which the
-// API server may omit them. They are empty for a generic List, and outside a list.
-type itemDefaults struct{ apiVersion, kind string }
-
-func itemDefaultsOf(list *model.Object) itemDefaults {
-	kind := strings.TrimSuffix(list.Kind, "List")
-	if kind == "" {
-		return itemDefaults{}
-	}
-	return itemDefaults{apiVersion: list.APIVersion, kind: kind}
-}
-
 // addValue adds an object or a list.
 func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	o := model.ObjectOf(v, c.origin)
@@ -128,7 +111,7 @@ func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	case strings.HasSuffix(o.Kind, "List") && items.Present():
 		c.addInlineList(o, items)
 	default:
-		o.Value = v.Alone()
+		o.Value = v.Alone() // An item becomes the root of its own tree, without its list.
 		c.addObject(c.variables.substitute(o))
 	}
 }
@@ -155,93 +138,7 @@ func (c *collector) addObject(o *model.Object) {
 	c.out.objects = append(c.out.objects, o)
 }
 
-func (c *collector) wants(o *model.Object) bool {
-	switch {
-	case c.kinds == nil:
-		return true
-	case c.kinds(o.GroupKind()):
-		return !health.IsRoutineEvent(o) // a cluster dump has very many of these
-	case hasAmbiguousKind(o), isWantedController(c.kinds, o):
-		return true
-	}
-	return input.ReadsWrappers(c.kinds) && machine.EmbedsMachineManifest(o)
-}
-
-// addInlineList adds a list that still contains its items.
-func (c *collector) addInlineList(l *model.Object, items model.Value) {
-	if items.Exists() && !items.IsList() && len(l.Repeats()) == 0 {
-		c.failMalformed(items, "the items of a list must be a list")
-		return
-	}
-	c.addListItems(l, items.Items())
-}
-
-// addListItems adds the items of the list l.
-func (c *collector) addListItems(l *model.Object, items []model.Value) {
-	if repeats := l.Repeats(); len(repeats) > 0 {
-		c.err = cmp.Or(c.err, repeatedListKeyError(repeats[0], c.origin))
-		return
-	}
-
-	defaults := itemDefaultsOf(l)
-	from := len(c.out.objects)
-	for _, v := range items {
-		if !v.IsMap() {
-			c.failMalformed(v, "an item of a list must be an object")
-			continue
-		}
-		c.addValue(v, defaults)
-	}
-	added := c.out.objects[from:]
-	snapshotformat.MarkItems(l, added)
-
-	// A typed list is the API server's full answer, unless it is one page of several.
-	if defaults.kind != "" && !hasMorePages(l) {
-		c.markComplete(model.GroupKind{Group: l.Group(), Kind: defaults.kind}, added)
-	}
-}
-
-// markComplete records that the items are all objects of a kind in their namespaces. A rule may then
-// conclude that another object does not exist, rather than that it was not read.
-func (c *collector) markComplete(kind model.GroupKind, items []*model.Object) {
-	for _, o := range items {
-		if o.GroupKind() == kind && (o.Namespace != "" || manifest.ClusterScoped(kind)) {
-			c.out.complete = append(c.out.complete, scope{kind, o.Namespace})
-		}
-	}
-}
-
 // failMalformed records a fatal error, because a malformed list could hide any object.
 func (c *collector) failMalformed(v model.Value, problem string) {
 	c.err = cmp.Or(c.err, error(&Error{Position: c.origin.At(v.Line(), v.Column()), Problem: problem}))
-}
-
-func hasMorePages(l *model.Object) bool {
-	meta := l.Get("metadata")
-	return meta.Get("continue").Text() != "" || meta.Get("remainingItemCount").Exists()
-}
-
-// isWantedController reports whether o is a controller's Deployment or the Job that installs it. These
-// are read whenever clusterctl's Provider objects are.
-func isWantedController(kinds func(model.GroupKind) bool, o *model.Object) bool {
-	if gk := o.GroupKind(); gk != install.DeploymentKind && gk != install.JobKind {
-		return false
-	}
-	return kinds(model.GroupKind{Group: wellknown.ClusterctlGroup, Kind: "Provider"}) && install.InstallsController(o)
-}
-
-// memoizeKinds caches the answers of a kind filter, since many objects have few kinds.
-func memoizeKinds(kinds func(model.GroupKind) bool) func(model.GroupKind) bool {
-	var mu sync.Mutex
-	known := map[model.GroupKind]bool{}
-	return func(gk model.GroupKind) bool {
-		mu.Lock()
-		defer mu.Unlock()
-		answer, seen := known[gk]
-		if !seen {
-			answer = kinds(gk)
-			known[gk] = answer
-		}
-		return answer
-	}
 }

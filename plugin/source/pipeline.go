@@ -29,19 +29,27 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	}
 	options := pipeline.Options{Parse: newFileParser(withRenderKinds(o.Kinds), o.Limits), Namespace: o.Namespace}
 	in := pipeline.Input{
-		Filenames: o.Filenames, Kustomize: o.Kustomize, Recursive: o.Recursive, Context: o.Follow,
-		Ignored: func(name string) bool { return files.Ignored(o.Ignore, name) }, Stream: o.stream, Check: files.RefusePatch,
+		Filenames: o.Filenames,
+		Kustomize: o.Kustomize,
+		Recursive: o.Recursive,
+		Context:   o.Follow, // also read the rest of the repository
+		Ignored:   func(name string) bool { return files.Ignored(o.Ignore, name) },
+		Stream:    o.stream, // reads plain manifests, without rendering
+		Check:     files.RefusePatch,
 	}
 	if v := o.Variables; v != nil {
 		// Rendering adds secret values to v.secrets while it also looks them up, so the lookups get a
 		// copy.
-		in.Variables, in.Secret = v.given, (&Variables{secrets: maps.Clone(v.secrets)}).isSecret
+		beforeRendering := &Variables{secrets: maps.Clone(v.secrets)}
+		in.Variables = v.given
+		in.Secret = beforeRendering.isSecret
 		options.Conceal = v.addSecret
 	}
 	return options, in
 }
 
-// withRenderKinds extends a kind filter by the kinds that define units or hold their values.
+// withRenderKinds extends a kind filter by what rendering reads, such as HelmReleases and the ConfigMaps
+// with their values. A nil filter already allows everything.
 func withRenderKinds(wanted func(model.GroupKind) bool) func(model.GroupKind) bool {
 	if wanted == nil {
 		return nil
@@ -56,56 +64,74 @@ func withRenderKinds(wanted func(model.GroupKind) bool) func(model.GroupKind) bo
 func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 	ctx, done := context.WithCancel(ctx)
 	defer done()
-	side, err := o.loadSide(ctx)
+	rendered, err := o.renderRepository(ctx)
 	if err != nil {
 		return nil, err
 	}
-	for _, u := range side.Selected() {
-		for _, gap := range u.Gaps {
-			// A gap is a part that could not be rendered. It is always an error in the folder of --kustomize.
-			isNamedKustomization := o.Kustomize != "" && u.Definition == nil
-			if isNamedKustomization || !o.Tolerant && pipeline.IsFatalGap(u, gap) {
-				return nil, pipeline.Fault(u, gap)
-			}
+	for _, unit := range rendered.Selected() {
+		if err := o.checkRendered(unit); err != nil {
+			return nil, err
 		}
-		if o.Variables != nil && u.Definition != nil {
-			o.Variables.renderedUnits[u.Definition.Origin.File+" "+u.Name] = u.Rendered()
+		// The definition is the HelmRelease, Application or Flux Kustomization. A bare folder has none.
+		if o.Variables != nil && unit.Definition != nil {
+			o.Variables.renderedDefinitions[definitionKey(unit.Definition.Origin.File, unit.Name)] = unit.Rendered()
 		}
 	}
-
-	// Drop the kinds that were read only for rendering.
-	s := side.Snapshot()
-	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), func(gk model.GroupKind) bool { return !o.Kinds(gk) }) {
-		return s, nil
-	}
-	return s.Without(func(object *model.Object) bool { return !o.Kinds(object.GroupKind()) && !hasAmbiguousKind(object) }), nil
+	return o.onlyWantedKinds(rendered.Snapshot()), nil
 }
 
-// loadSide renders the working tree, or else the git revision. Plain manifests at a revision are read
-// without rendering, which is faster.
-func (o Options) loadSide(ctx context.Context) (*pipeline.Side, error) {
+// checkRendered examines the gaps of a unit: the parts that could not be rendered, such as a remote chart.
+// The folder of --kustomize may have none. Elsewhere only a fatal gap is an error, unless Tolerant is set.
+func (o Options) checkRendered(unit *render.Unit) error {
+	isNamedKustomization := o.Kustomize != "" && unit.Definition == nil
+	for _, gap := range unit.Gaps {
+		if isNamedKustomization || !o.Tolerant && pipeline.IsFatalGap(unit, gap) {
+			return pipeline.Fault(unit, gap)
+		}
+	}
+	return nil
+}
+
+// onlyWantedKinds drops the objects that were read only for rendering.
+func (o Options) onlyWantedKinds(s *model.Snapshot) *model.Snapshot {
+	isUnwanted := func(gk model.GroupKind) bool { return !o.Kinds(gk) }
+	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), isUnwanted) {
+		return s
+	}
+	return s.Without(func(object *model.Object) bool { return isUnwanted(object.GroupKind()) && !hasAmbiguousKind(object) })
+}
+
+// renderRepository renders the working tree, or else the git revision. Package pipeline compares two
+// states of a repository, and so calls each a Side.
+func (o Options) renderRepository(ctx context.Context) (*pipeline.Side, error) {
 	options, in := o.Pipeline()
 	if o.Revision == "" {
 		return pipeline.Load(ctx, options, in)
 	}
+
+	// Try to read the revision as plain manifests, which is faster.
 	if o.Kustomize == "" {
-		s, err := in.Stream(ctx)
-		if err != nil {
-			return &pipeline.Side{Plain: s.Objects}, err
-		}
-		needsRendering := s.Unrendered || o.Variables != nil && slices.ContainsFunc(s.Objects.Kinds(), manifest.DefinesUnit)
-		if !needsRendering {
-			return &pipeline.Side{Plain: s.Objects}, nil
+		plain, err := in.Stream(ctx)
+		if err != nil || !o.needsRendering(plain) {
+			return &pipeline.Side{Plain: plain.Objects}, err
 		}
 	}
-	// LoadRevisions loads two sides, of which only the base (the revision) is needed here.
+
+	// LoadRevisions loads both the working tree and the revision. Only the latter, Base, is needed.
 	both, err := pipeline.LoadRevisions(ctx, options, in, in, o.Revision)
-	if errors.Is(err, fs.ErrNotExist) && o.Kustomize != "" {
-		return new(pipeline.Side), nil
-	} else if err != nil {
+	switch {
+	case errors.Is(err, fs.ErrNotExist) && o.Kustomize != "":
+		return new(pipeline.Side), nil // A kustomization that the revision lacks counts as empty.
+	case err != nil:
 		return nil, err
 	}
 	return both.Base, both.Base.Render(func(u *render.Unit) bool { return u.Selected })
+}
+
+// needsRendering reports whether reading skipped a chart or kustomization, or found Flux or Argo CD
+// objects. Those count only for a caller that asks for variables to be substituted.
+func (o Options) needsRendering(plain pipeline.Streamed) bool {
+	return plain.Unrendered || o.Variables != nil && slices.ContainsFunc(plain.Objects.Kinds(), manifest.DefinesUnit)
 }
 
 // sendKustomization sends the objects of a kustomization as text, for Documents.

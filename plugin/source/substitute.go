@@ -10,12 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// forStream returns a copy without the state that reading one stream of manifests sets.
+// forStream returns a copy for reading one stream of manifests, so that the postBuild values found in it
+// do not apply to the next one.
 func (v *Variables) forStream() *Variables {
 	if v == nil {
 		return nil
 	}
-	return &Variables{given: v.given, secrets: v.secrets, renderedUnits: v.renderedUnits}
+	return &Variables{given: v.given, secrets: v.secrets, renderedDefinitions: v.renderedDefinitions}
 }
 
 // substitute fills in the ${NAME} placeholders of an object, from the given values or else Flux's.
@@ -24,14 +25,22 @@ func (v *Variables) substitute(o *model.Object) *model.Object {
 		return o
 	}
 	v.sawPlaceholder = true
-	return variables.Scope{Given: v.given, Flux: v.postBuildDefaults, Assumed: true, Secret: v.isSecret}.Fill(o)
+	return variables.Scope{
+		Given:   v.given,
+		Flux:    v.postBuildDefaults,
+		Assumed: true, // Nothing proves that the Kustomization with these values applies this object.
+		Secret:  v.isSecret,
+	}.Fill(o)
 }
 
 func (v *Variables) isSecret(_, value string) bool { return v.secrets[value] != "" }
 
-// adoptPostBuildValues takes the postBuild values of a stream's Flux Kustomizations if they all agree,
-// and reports whether it did. A stream has no paths that would show which Kustomization builds an
-// object.
+// adoptPostBuildValues is called after a first pass over piped manifests, such as the output of
+// `kustomize build`. They may contain both a pool with ${VERSION}, and the Flux Kustomization whose
+// spec.postBuild defines it. If the result is true, the caller reads them again to substitute the values.
+//
+// A stream has no paths that would show which Kustomization builds an object, so the values are adopted
+// only if all Kustomizations with a postBuild agree.
 func (v *Variables) adoptPostBuildValues(s *model.Snapshot) bool {
 	if v == nil || !v.sawPlaceholder {
 		return false
@@ -52,8 +61,7 @@ func (v *Variables) postBuildValues(s *model.Snapshot, k *model.Object) map[stri
 	out := map[string]string{}
 	for _, from := range k.Get("spec", "postBuild", "substituteFrom").Items() {
 		if o, ok := s.Get(model.GroupKind{Kind: from.Get("kind").Text()}, k.Namespace, from.Get("name").Text()); ok && !o.Get("sops").Exists() {
-			values, secret := manifestValues(o)
-			v.copyValues(out, values, secret)
+			maps.Copy(out, v.readValues(o))
 		}
 	}
 	for name, value := range k.Get("spec", "postBuild", "substitute").Fields() {
@@ -64,5 +72,8 @@ func (v *Variables) postBuildValues(s *model.Snapshot, k *model.Object) map[stri
 
 // Applied reports whether Load rendered a Flux or Argo CD object.
 func (v *Variables) Applied(by *model.Object) bool {
-	return v.renderedUnits[by.Origin.File+" "+by.Name]
+	return v.renderedDefinitions[definitionKey(by.Origin.File, by.Name)]
 }
+
+// definitionKey identifies a Flux or Argo CD object within a repository.
+func definitionKey(file, name string) string { return file + " " + name }

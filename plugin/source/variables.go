@@ -1,42 +1,38 @@
 package source
 
 import (
-	"bufio"
-	"bytes"
-	"cmp"
-	"encoding/base64"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
 )
 
-// Variables are the values for placeholders such as ${NAME}. They are not safe for concurrent use.
+// Variables are the values for placeholders such as ${NAME}, which Flux's postBuild and clusterctl
+// substitute. They also remember which values a report must not print. They are not safe for concurrent use.
 type Variables struct {
+	// given maps names to the values that the user gave, through Set or Read.
 	given map[string]string
-	// secrets maps each value that came from a Secret to its variable's name. Copies share the map.
+
+	// secrets maps each value that came from a Kubernetes Secret to its variable's name, for Mask.
 	secrets map[string]string
-	// credentials are values whose names look secret, such as PASSWORD. Copies share the map.
+	// credentials are the values that look secret by their name, such as PASSWORD, for Credentials.
 	credentials map[string]bool
 
-	// renderedUnits are the Flux and Argo CD objects that were rendered, keyed by "FILE NAME".
-	renderedUnits map[string]bool
-	// sawPlaceholder is true if a stream of manifests had a placeholder.
-	sawPlaceholder bool
-	// postBuildDefaults are the postBuild values of a Flux Kustomization in that stream.
+	// renderedDefinitions says which Flux and Argo CD objects Load has rendered, by definitionKey.
+	renderedDefinitions map[string]bool
+
+	// Piped manifests can bring their own values, in a Flux Kustomization. If the first pass over them
+	// sets sawPlaceholder, a second pass substitutes that Kustomization's postBuildDefaults.
+	sawPlaceholder    bool
 	postBuildDefaults map[string]string
 }
 
 // NewVariables returns a set without values.
 func NewVariables() *Variables {
-	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, renderedUnits: map[string]bool{}}
+	return &Variables{given: map[string]string{}, secrets: map[string]string{}, credentials: map[string]bool{}, renderedDefinitions: map[string]bool{}}
 }
 
 var (
@@ -58,109 +54,17 @@ func (v *Variables) Set(pair string) error {
 	return nil
 }
 
-// Other returns an empty set for the other side of a comparison. A secret of either side is masked on
-// both.
+// Other returns an empty set for the other revision of a comparison, such as the base of a pull request.
+// Both sets share their record of secret values, because one report quotes both revisions.
 func (v *Variables) Other() *Variables {
-	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, renderedUnits: map[string]bool{}}
-}
-
-// Read takes the values of a file: lines NAME=VALUE, a ConfigMap, a Secret, a
-// Kustomization of Flux, or a map of names and values as clusterctl has it.
-func (v *Variables) Read(name string, data []byte) error {
-	data, err := inputfile.Text(name, data)
-	if err != nil {
-		return err
-	}
-
-	// The line readers split at LF only, and would take a file with CR line ends for one line.
-	data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
-	docs, err := yamlscan.Parse(name, data, Limits{})
-	if err != nil || len(docs) == 0 || !docs[0].IsMap() {
-		return v.readEnvFile(name, data)
-	}
-	b := model.NewBuilder()
-	for _, d := range docs {
-		b.Add(model.ObjectOf(d.Value, model.Origin{File: name}))
-	}
-	s := b.Snapshot()
-	for _, d := range docs {
-		o := model.ObjectOf(d.Value, model.Origin{File: name})
-		if gk := o.GroupKind(); gk == manifest.Kustomization {
-			maps.Copy(v.given, v.postBuildValues(s, o))
-			continue
-		} else if !o.IsMap() || gk != manifest.ConfigMap && gk != manifest.Secret && gk != (model.GroupKind{}) {
-			return &Error{Position: o.At(o.Value), Problem: "no variables found: use a ConfigMap, a Secret, a Flux Kustomization, or a map of names and values"}
-		}
-		values, secret := manifestValues(o)
-		v.copyValues(v.given, values, secret)
-	}
-	return nil
-}
-
-func (v *Variables) readEnvFile(file string, data []byte) error {
-	scan := bufio.NewScanner(bytes.NewReader(data))
-	scan.Buffer(nil, 1<<20)
-	for n := 1; scan.Scan(); n++ {
-		line := strings.TrimSpace(scan.Text())
-		if line == "" || line[0] == '#' {
-			continue
-		}
-		name, value, ok := strings.Cut(strings.TrimPrefix(line, "export "), "=")
-		if !ok || !variableName.MatchString(name) {
-			return &Error{Position: model.Position{File: file, Line: n}, Problem: "expected NAME=VALUE"}
-		}
-		if k := len(value); k > 1 && (value[0] == '"' || value[0] == '\'') && value[k-1] == value[0] {
-			value = value[1 : k-1]
-		}
-		v.setValue(name, value)
-	}
-	return scan.Err()
-}
-
-func (v *Variables) copyValues(into, values map[string]string, fromSecret bool) {
-	for name, value := range values {
-		into[name] = value
-		v.noteCredential(name, value)
-		if fromSecret {
-			v.secrets[value] = name
-		}
-	}
-}
-
-// manifestValues are the values of a ConfigMap or Secret, or those of a plain map.
-// An encrypted Secret has none.
-func manifestValues(o *model.Object) (values map[string]string, secret bool) {
-	values = map[string]string{}
-	add := func(from model.Value, isBase64 bool) {
-		for name, value := range from.Fields() {
-			text := value.Written()
-			if data, err := base64.StdEncoding.DecodeString(text); isBase64 && err == nil {
-				text = string(data)
-			} else if isBase64 {
-				continue
-			}
-			if value.IsScalar() && variableName.MatchString(name) {
-				values[name] = text
-			}
-		}
-	}
-	switch {
-	case o.Kind == "Secret" && !o.Get("sops").Exists():
-		add(o.Get("data"), true)
-		add(o.Get("stringData"), false)
-	case o.Kind == "ConfigMap":
-		add(o.Get("data"), false)
-	case o.Kind == "":
-		add(o.Value, false)
-	}
-	return values, o.Kind == "Secret"
+	return &Variables{given: map[string]string{}, secrets: v.secrets, credentials: v.credentials, renderedDefinitions: map[string]bool{}}
 }
 
 // Secret reports whether any value came out of a Secret.
 func (v *Variables) Secret() bool { return v != nil && len(v.secrets) > 0 }
 
-// Mask replaces values that came from Secrets by the names of their variables. Numbers and common words
-// stay, since they reveal nothing and a report needs them.
+// Mask replaces each value that came from a Secret by its placeholder, ${NAME}. Very short values and
+// booleans stay, since they reveal nothing and a report needs them.
 func (v *Variables) Mask(text string) string {
 	if !v.Secret() {
 		return text
@@ -168,17 +72,22 @@ func (v *Variables) Mask(text string) string {
 	return mask.Variables(text, v.secrets)
 }
 
-// addSecret records a secret value that rendering found. The name is empty for the value of a chart.
+// addSecret records a secret value that rendering found. A Helm value has no variable name for Mask to
+// print, so it counts as a credential.
 func (v *Variables) addSecret(name, value string) {
-	if name != "" {
-		v.secrets[value] = min(name, cmp.Or(v.secrets[value], name))
-	} else if v.credentials != nil {
-		v.credentials[value] = true
+	if name == "" {
+		v.addCredential(value)
+		return
+	}
+	// Of several names for one value the smallest wins, so that the order of rendering does not matter.
+	if known := v.secrets[value]; known == "" || name < known {
+		v.secrets[value] = name
 	}
 }
 
-// Credentials lists the values of variables and charts whose names say that they are secret.
-// Mask leaves them alone, since the digests of approvals include them.
+// Credentials lists the values of variables and charts whose names say that they are secret, so that the
+// caller can hide them when it prints. Mask must leave them alone: its result is hashed into the
+// approvals that users have stored, which would no longer match.
 func (v *Variables) Credentials() []string {
 	if v == nil {
 		return nil
@@ -192,7 +101,13 @@ func (v *Variables) setValue(name, value string) {
 }
 
 func (v *Variables) noteCredential(name, value string) {
-	if v.credentials != nil && mask.IsCredentialPath(name) {
+	if mask.IsCredentialPath(name) {
+		v.addCredential(value)
+	}
+}
+
+func (v *Variables) addCredential(value string) {
+	if v.credentials != nil { // The temporary copy that forStream makes collects none.
 		v.credentials[value] = true
 	}
 }

@@ -136,11 +136,12 @@ func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
 	return nil
 }
 
-// handleNotInstalled handles a kind that is not served. If it is Optional, it counts as an empty list.
+// handleNotInstalled handles a kind that the cluster does not serve. An Optional kind need not be
+// installed, and counts as an empty list. Any other is an error if it is Primary, and else a problem.
 func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	switch {
 	case r.Optional:
-		if r.Kind != "" {
+		if isWildcard := r.Kind == ""; !isWildcard {
 			out.complete = append(out.complete, scope{r.GroupKind(), ""})
 		}
 		if r.Primary {
@@ -160,7 +161,8 @@ func (c *Cluster) listNamespaces(ctx context.Context, l Listing, out *Reading) e
 	namespaces := l.Namespaces
 	if len(namespaces) == 0 || l.ClusterScoped {
 		err := c.listInto(ctx, l.Resource, "", out)
-		if len(l.Otherwise) == 0 || l.ClusterScoped || !apierrors.IsForbidden(err) {
+		hasFallback := len(l.Otherwise) > 0 && !l.ClusterScoped
+		if !hasFallback || !apierrors.IsForbidden(err) {
 			return c.handleListError(l.Resource, "", err, out)
 		}
 		namespaces = l.Otherwise

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -24,8 +23,8 @@ const pageSize = 500
 
 const metadataList = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
-// listInto adds the objects of one list to out. It marks the kind as completely read in the namespace,
-// unless a selector limits the list to one name (Suffices) or to labels other than cluster names.
+// listInto adds the objects of one list to out. If the list is complete, it records that too, so that a
+// rule can tell an object that does not exist from one that was not read.
 func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, out *Reading) (err error) {
 	var list []*model.Object
 	if c.cache != nil {
@@ -37,10 +36,18 @@ func (c *Cluster) listInto(ctx context.Context, r Resource, namespace string, ou
 		return err
 	}
 	out.objects = append(out.objects, list...)
-	if isUnfiltered := r.Suffices == "" && (r.Labels == "" || r.ofClusters); isUnfiltered {
+	if r.listsCompletely() {
 		out.complete = append(out.complete, scope{r.GroupKind(), namespace})
 	}
 	return nil
+}
+
+// listsCompletely reports whether no selector hides objects from the caller. One by cluster name hides
+// none, because the caller then looks only at those clusters.
+func (r Resource) listsCompletely() bool {
+	selectsOneName := r.Suffices != ""
+	selectsByOtherLabels := r.Labels != "" && !r.ofClusters
+	return !selectsOneName && !selectsByOtherLabels
 }
 
 // listFromServer returns a list and its resource version. If the continue token expires, it reads the
@@ -149,52 +156,6 @@ func parseResponse(r Resource, data []byte) (v model.Value, err error) {
 		return v, err
 	}
 	return model.ValueOf(t), nil
-}
-
-// newObject makes an object of a list item. It copies the item out of its page (Alone), trims unused
-// fields, and sets apiVersion and kind. shapes lets objects of the same structure share memory.
-func (c *Cluster) newObject(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
-	v = v.Alone()
-	if r.Metadata {
-		v = metadataOnly(v, shapes)
-	} else if trim.KeepsManagedFields(r.Kind) {
-		v = withoutFieldsTypes(v, shapes)
-	}
-	o := model.ObjectOf(v, model.Origin{Context: c.Context})
-	o.APIVersion, o.Kind = path.Join(r.Group, r.Version), r.Kind
-	trim.Object(o, shapes)
-	return o
-}
-
-// withoutFieldsTypes drops the constant fieldsType from managedFields. That forces a call of Trim,
-// which is what makes the object share its structure with others.
-func withoutFieldsTypes(v model.Value, shapes *tree.Shapes) model.Value {
-	var drop []model.Value
-	for _, entry := range v.Find("metadata", "managedFields").Items() {
-		if constant := entry.Find("fieldsType"); constant.Present() {
-			drop = append(drop, constant)
-		}
-	}
-	return v.Trim(drop, nil, shapes)
-}
-
-// metadataFields are those of metadata that rules look at.
-var metadataFields = []string{"name", "namespace", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels", "annotations"}
-
-// metadataOnly keeps what rules look at: there can be very many such objects.
-func metadataOnly(v model.Value, shapes *tree.Shapes) model.Value {
-	var drop []model.Value
-	for key, field := range v.Fields() {
-		if key != "metadata" {
-			drop = append(drop, field)
-		}
-	}
-	for key, field := range v.Get("metadata").Fields() {
-		if !slices.Contains(metadataFields, key) {
-			drop = append(drop, field)
-		}
-	}
-	return v.Trim(drop, nil, shapes)
 }
 
 // Get reads one full object. ok is false if it does not exist or is forbidden.

@@ -27,7 +27,7 @@ const (
 // entries:
 //
 //   - A watchStream is the result of a list. Each event of its watch updates its objects.
-//   - A singleObject is the result of a get. The objects of one kind share a metadata-only watch, whose
+//   - A cachedGet is the result of a get. The objects of one kind share a metadata-only watch, whose
 //     events drop them from the cache, so that the next get fetches them again.
 //
 // Events are queued, and applied only when Watch.Begin starts a round of reads. A value on wake signals
@@ -46,7 +46,7 @@ type watchCache struct {
 	// mu guards what the requests of a round share with each other, and with the watches.
 	mu      sync.Mutex
 	streams map[streamKey]*watchStream
-	singles map[singleKey]*singleObject
+	gets    map[getKey]*cachedGet
 	// forbidden are the watches that were refused since the last retry.
 	forbidden map[streamKey]bool
 	// failures counts the watches in a row that could not be opened, or ended early.
@@ -61,8 +61,8 @@ type streamKey struct {
 	group, version, resource string
 	namespace, labels, name  string
 	metadata                 bool
-	// forSingles marks a stream that keeps no objects, and only invalidates single objects.
-	forSingles bool
+	// invalidatesGets marks a stream that keeps no objects, and only drops the cachedGets that have changed.
+	invalidatesGets bool
 }
 
 // watchStream is a list that a watch keeps current.
@@ -83,13 +83,13 @@ type watchStream struct {
 	serverError atomic.Pointer[error]
 }
 
-type singleKey struct {
+type getKey struct {
 	stream          *watchStream
 	namespace, name string
 }
 
-// singleObject is the result of a get. Its object is nil if it is absent or forbidden.
-type singleObject struct {
+// cachedGet is the result of a get. Its object is nil if it is absent or forbidden.
+type cachedGet struct {
 	fetchOnce sync.Once
 	object    *model.Object
 	err       error
@@ -105,7 +105,7 @@ func newWatchCache(c *Cluster, cfg *rest.Config, wake chan<- struct{}) (*watchCa
 	}
 	c.cache = &watchCache{
 		cluster: c, watcher: watcher, requestTimeout: cfg.Timeout, wake: wake, openedAt: time.Now(),
-		streams: map[streamKey]*watchStream{}, singles: map[singleKey]*singleObject{}, forbidden: map[streamKey]bool{},
+		streams: map[streamKey]*watchStream{}, gets: map[getKey]*cachedGet{}, forbidden: map[streamKey]bool{},
 		failures: map[streamKey]int{}, lastErrors: map[streamKey]error{},
 	}
 	return c.cache, nil
@@ -160,25 +160,26 @@ func byName(a, b *model.Object) int {
 // get returns a single object, and fetches it again only after it has changed. A metadata watch of its
 // kind detects that. The watch starts first, so that it misses no deletion.
 func (w *watchCache) get(ctx context.Context, r Resource, namespace, name string) (*model.Object, error) {
-	r.Metadata, r.Labels, r.Suffices = true, "", ""
+	r.Metadata = true
+	r.Labels, r.Suffices = "", "" // The watch is shared, so it selects neither by label nor by name.
 	w.mu.Lock()
-	s := w.getOrAddStream(w.singlesKey(r, namespace), r)
-	key := singleKey{s, namespace, name}
-	single := w.singles[key]
-	if single == nil {
-		single = &singleObject{}
-		w.singles[key] = single
+	s := w.getOrAddStream(w.streamKeyForGets(r, namespace), r)
+	key := getKey{s, namespace, name}
+	cached := w.gets[key]
+	if cached == nil {
+		cached = &cachedGet{}
+		w.gets[key] = cached
 	}
-	single.lastUsed = s.lastUsed
+	cached.lastUsed = s.lastUsed
 	w.mu.Unlock()
 	s.startOnce.Do(func() { w.startWatch(ctx, s, anyVersion) })
-	single.fetchOnce.Do(func() { single.object, single.err = w.cluster.fetch(ctx, r, namespace, name) })
-	return single.object, single.err
+	cached.fetchOnce.Do(func() { cached.object, cached.err = w.cluster.fetch(ctx, r, namespace, name) })
+	return cached.object, cached.err
 }
 
-// singlesKey chooses the stream for the single objects of a namespace. The caller holds the lock.
-func (w *watchCache) singlesKey(r Resource, namespace string) streamKey {
-	clusterWide := streamKey{group: r.Group, version: r.Version, resource: r.Name, metadata: true, forSingles: true}
+// streamKeyForGets chooses the stream for the single objects of a namespace. The caller holds the lock.
+func (w *watchCache) streamKeyForGets(r Resource, namespace string) streamKey {
+	clusterWide := streamKey{group: r.Group, version: r.Version, resource: r.Name, metadata: true, invalidatesGets: true}
 	namespaced := clusterWide
 	namespaced.namespace = namespace
 	switch {
@@ -199,81 +200,3 @@ func (w *watchCache) singlesKey(r Resource, namespace string) streamKey {
 	}
 	return clusterWide
 }
-
-// queue keeps an event for the next round.
-func (w *watchCache) queue(e streamEvent) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if e.stream.key.forSingles && e.object != nil && w.singles[e.singleKey()] == nil {
-		return
-	}
-	if len(w.events) < maxEvents {
-		w.events = append(w.events, e)
-	}
-	select {
-	case w.wake <- struct{}{}:
-	default:
-	}
-}
-
-func (w *watchCache) overflowed() bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return len(w.events) == maxEvents
-}
-
-// applyEvents brings the objects up to date. interrupted is true if a watch that worked has ended.
-func (w *watchCache) applyEvents() (changes []Change, interrupted bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, e := range w.events {
-		switch {
-		case e.kind == watchInterrupted:
-			interrupted = interrupted || e.stream.isWatched()
-			e.stream.end()
-		case e.kind == watchFailed:
-			e.stream.end()
-		case e.stream.key.forSingles:
-			changes = append(changes, w.invalidateSingle(e)...)
-		default:
-			changes = append(changes, e.stream.apply(e)...)
-		}
-	}
-	w.events = nil
-	return changes, interrupted
-}
-
-// apply updates the list, and returns a change for the new version of the object and one for the old.
-func (s *watchStream) apply(e streamEvent) []Change {
-	changes := []Change{{e.object.Reference(), e.object}}
-	i, found := slices.BinarySearchFunc(s.objects, e.object, byName)
-	if found {
-		changes = append(changes, Change{e.object.Reference(), s.objects[i]})
-	}
-	switch {
-	case found && e.kind == objectDeleted:
-		s.objects = slices.Delete(s.objects, i, i+1)
-	case found:
-		s.objects[i] = e.object
-	case e.kind != objectDeleted:
-		s.objects = slices.Insert(s.objects, i, e.object)
-	}
-	return changes
-}
-
-// invalidateSingle drops the cached object of an event, unless the cache already has that state.
-func (w *watchCache) invalidateSingle(e streamEvent) []Change {
-	single := w.singles[e.singleKey()]
-	switch {
-	case single == nil, single.err != nil:
-		return nil
-	case e.kind == objectDeleted && single.object == nil: // already known to be absent
-		return nil
-	case e.kind != objectDeleted && single.object != nil && resourceVersion(single.object) == resourceVersion(e.object):
-		return nil
-	}
-	delete(w.singles, e.singleKey())
-	return []Change{{e.object.Reference(), e.object}}
-}
-
-func resourceVersion(o *model.Object) string { return o.Get("metadata", "resourceVersion").Text() }

@@ -26,11 +26,13 @@ func (a *watchedAPIs) refresh(c *Cluster, now time.Time) (changed bool, err erro
 		a.known = c.apis
 		return false, nil
 	}
+
+	// c may be a new connection. It gets the known APIs, with its own client for further lookups.
 	a.known.client = c.apis.client
 	c.apis = a.known
 	fresh, err := a.known.rediscover()
 	if err != nil {
-		a.missingSince = time.Time{}
+		a.missingSince = time.Time{} // The server may be restarting, so the delay begins anew.
 		return false, err
 	}
 	before, after := a.known.names(), fresh.names()

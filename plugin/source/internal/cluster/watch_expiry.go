@@ -15,8 +15,14 @@ const longestRetry = 5 * time.Minute
 
 func isRefusal(err error) bool { return apierrors.IsForbidden(err) || apierrors.IsNotFound(err) }
 
-// expire drops the entries that no watch keeps current or that were unused for leaseTime, and returns
-// them as changes, so that they are read again if needed. A refusal stays cached until the next retry.
+// expire runs at each poll. It drops cache entries, and returns them as changes, so that the command
+// reads them again if it still needs them:
+//
+//	The cached list or get             is dropped
+//	was unused for leaseTime           now
+//	was refused by the server          when refusals are retried; a list only if the refusal has ended
+//	has no running watch               now, which is how it gets polled
+//	is in use and watched              never
 func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 	retryRefusals := !now.Before(w.nextRetry)
 	if retryRefusals {
@@ -24,50 +30,63 @@ func (w *watchCache) expire(ctx context.Context, now time.Time) []Change {
 		clear(w.forbidden)
 	}
 
-	// Streams come first, because a single object expires with the stream that watches it.
+	// Streams come first, because a get expires with the stream that watches its object.
 	changes := w.expireStreams(ctx, now, retryRefusals)
-	return append(changes, w.expireSingles(now, retryRefusals)...)
+	return append(changes, w.expireGets(now, retryRefusals)...)
 }
 
-// expireStreams drops cached lists, and ends their watches.
+// expireStreams drops streams, and ends their watches. A stream is either a cached list, or a watch
+// without objects that only invalidates cached gets.
 func (w *watchCache) expireStreams(ctx context.Context, now time.Time, retryRefusals bool) []Change {
 	var changes []Change
 	for key, s := range w.streams {
-		// A forbidden stream for single objects stays, so that their cached refusals do too.
-		keep := s.isWatched() || key.forSingles && w.forbidden[key]
-		if isRefusal(s.err) {
-			keep = !retryRefusals || w.stillRefused(ctx, s)
-		}
-		if keep && now.Sub(s.lastUsed) < leaseTime {
+		if w.isStreamValid(ctx, s, retryRefusals) && now.Sub(s.lastUsed) < leaseTime {
 			continue
 		}
 		s.end()
 		delete(w.streams, key)
-		if !key.forSingles {
-			changes = append(changes, Change{Reference: model.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}})
+		if !key.invalidatesGets {
+			wholeList := model.Reference{GroupKind: s.resource.GroupKind(), Namespace: key.namespace}
+			changes = append(changes, Change{Reference: wholeList})
 		}
 	}
 	return changes
 }
 
-// expireSingles drops cached objects that were read by name.
-func (w *watchCache) expireSingles(now time.Time, retryRefusals bool) []Change {
+func (w *watchCache) isStreamValid(ctx context.Context, s *watchStream, retryRefusals bool) bool {
+	switch {
+	case isRefusal(s.err):
+		return !retryRefusals || w.stillRefused(ctx, s)
+	case s.isWatched():
+		return true
+	}
+	// If this stream went, its refused gets would go with it, and be requested again at every poll.
+	return s.key.invalidatesGets && w.forbidden[s.key]
+}
+
+// expireGets drops cached objects that were read by name.
+func (w *watchCache) expireGets(now time.Time, retryRefusals bool) []Change {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	var changes []Change
-	for key, single := range w.singles {
-		keep := single.err == nil && key.stream.isWatched()
-		if isRefusal(single.err) {
-			streamIsCached := w.streams[key.stream.key] == key.stream
-			keep = streamIsCached && !retryRefusals
+	for key, get := range w.gets {
+		if w.isGetValid(get, key.stream, retryRefusals) && now.Sub(get.lastUsed) < leaseTime {
+			continue
 		}
-		if !keep || now.Sub(single.lastUsed) >= leaseTime {
-			delete(w.singles, key)
-			changes = append(changes, Change{model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}, single.object})
-		}
+		delete(w.gets, key)
+		ref := model.Reference{GroupKind: key.stream.resource.GroupKind(), Namespace: key.namespace, Name: key.name}
+		changes = append(changes, Change{Reference: ref, Object: get.object})
 	}
 	return changes
+}
+
+func (w *watchCache) isGetValid(get *cachedGet, stream *watchStream, retryRefusals bool) bool {
+	if isRefusal(get.err) {
+		streamIsCached := w.streams[stream.key] == stream
+		return streamIsCached && !retryRefusals
+	}
+	return get.err == nil && stream.isWatched()
 }
 
 // stillRefused repeats a refused list with limit 1. That avoids reporting a change at each retry for a

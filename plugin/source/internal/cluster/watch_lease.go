@@ -6,11 +6,11 @@ import "time"
 const leaseTime = 5 * time.Minute
 
 // Lease lists the entries of a Watch's cache from which a result was computed: lists (streams) and
-// objects read by name (singles). While it is renewed, they stay watched even if nothing reads them.
+// objects read by name (gets). While it is renewed, they stay watched even if nothing reads them.
 type Lease struct {
 	cache   *watchCache
 	streams []streamKey
-	singles []singleKey
+	gets    []getKey
 	renewed time.Time
 }
 
@@ -25,9 +25,9 @@ func (w *Watch) Lease(since time.Time) *Lease {
 			l.streams = append(l.streams, key)
 		}
 	}
-	for key, single := range w.cache.singles {
-		if !single.lastUsed.Before(since) {
-			l.singles = append(l.singles, key)
+	for key, cached := range w.cache.gets {
+		if !cached.lastUsed.Before(since) {
+			l.gets = append(l.gets, key)
 		}
 	}
 	return l
@@ -47,9 +47,9 @@ func (l *Lease) Renew(now time.Time) {
 			s.lastUsed = now
 		}
 	}
-	for _, key := range l.singles {
-		if single := l.cache.singles[key]; single != nil {
-			single.lastUsed = now
+	for _, key := range l.gets {
+		if cached := l.cache.gets[key]; cached != nil {
+			cached.lastUsed = now
 		}
 	}
 }

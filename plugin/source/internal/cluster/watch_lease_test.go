@@ -10,13 +10,13 @@ import (
 )
 
 func TestOnlyARenewedLeaseKeepsAWatch(t *testing.T) {
-	cache := &watchCache{streams: map[streamKey]*watchStream{}, singles: map[singleKey]*singleObject{}}
+	cache := &watchCache{streams: map[streamKey]*watchStream{}, gets: map[getKey]*cachedGet{}}
 	ask := func(namespace string, at time.Time) {
-		for _, singles := range []bool{false, true} {
-			key := streamKey{namespace: namespace, forSingles: singles}
+		for _, gets := range []bool{false, true} {
+			key := streamKey{namespace: namespace, invalidatesGets: gets}
 			cache.streams[key] = &watchStream{key: key, lastUsed: at, stop: func() {}}
-			if singles {
-				cache.singles[singleKey{cache.streams[key], namespace, "one"}] = &singleObject{lastUsed: at}
+			if gets {
+				cache.gets[getKey{cache.streams[key], namespace, "one"}] = &cachedGet{lastUsed: at}
 			}
 		}
 	}

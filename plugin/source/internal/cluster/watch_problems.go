@@ -40,15 +40,20 @@ func (w *watchCache) watchError() error {
 // unwatchedKeys returns the watches that are forbidden or keep failing. The caller holds the lock.
 func (w *watchCache) unwatchedKeys() []streamKey {
 	var keys []streamKey
+
+	// A list whose watch is forbidden is always polled.
 	for key := range w.forbidden {
-		if !key.forSingles {
+		if !key.invalidatesGets {
 			keys = append(keys, key)
 		}
 	}
-	for key, single := range w.singles {
-		// A forbidden object is not polled. Core kinds do not count, since our roles omit that watch on
-		// purpose.
-		if stream := key.stream.key; w.forbidden[stream] && single.err == nil && stream.group != "" {
+
+	// An object that was read by name is polled only if the get succeeded. Core kinds cause no warning,
+	// since the roles that we ship omit the watch of ConfigMaps on purpose.
+	for key, get := range w.gets {
+		stream := key.stream.key
+		isPolled := w.forbidden[stream] && get.err == nil
+		if isCoreKind := stream.group == ""; isPolled && !isCoreKind {
 			keys = append(keys, stream)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"strconv"
 	"time"
@@ -19,7 +18,6 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 type streamEventKind int
@@ -41,8 +39,8 @@ type streamEvent struct {
 	object *model.Object
 }
 
-func (e streamEvent) singleKey() singleKey {
-	return singleKey{e.stream, e.object.Namespace, e.object.Name}
+func (e streamEvent) getKey() getKey {
+	return getKey{e.stream, e.object.Namespace, e.object.Name}
 }
 
 const (
@@ -58,9 +56,12 @@ const (
 	anyVersion = "0"
 )
 
-// startWatch keeps a cached list (stream) current from a resource version on. The watch outlives
-// roundCtx, which covers one round of reading the cache. If it cannot start, the list is polled
-// instead.
+// startWatch keeps a cached list current from a resource version on. It opens the first request itself,
+// to learn at once whether the watch is allowed; if not, the list is polled instead. client-go's
+// reflector then takes over that request, and renews it when it times out. When the reflector gives up,
+// an event tells the cache to list again.
+//
+// The watch outlives roundCtx, which covers only the command's current round of reads.
 func (w *watchCache) startWatch(roundCtx context.Context, s *watchStream, version string) {
 	w.mu.Lock()
 	forbidden := w.forbidden[s.key]
@@ -74,8 +75,9 @@ func (w *watchCache) startWatch(roundCtx context.Context, s *watchStream, versio
 	first, err := w.open(ctx, s, version, firstWatchTimeout)
 	detachFromRound()
 
-	// A list can be resumed at its version. Single objects have none, so a deletion could be missed.
-	resumable := apierrors.IsTooManyRequests(err) && !s.key.forSingles
+	// After a 429, the reflector can retry at the version of the list. A watch that only invalidates
+	// cached gets has no list and so no version, and would miss a deletion in the meantime.
+	resumable := apierrors.IsTooManyRequests(err) && !s.key.invalidatesGets
 	if err != nil && !resumable {
 		stop()
 		w.recordOpenError(s.key, err)
@@ -210,54 +212,6 @@ func (w *watchCache) open(ctx context.Context, s *watchStream, version string, l
 	}
 	decoder := &eventDecoder{cluster: w.cluster, stream: s, body: body, json: json.NewDecoder(body), cancel: cancel}
 	return watch.NewStreamWatcherWithLogger(logr.Discard(), decoder, apierrors.NewClientErrorReporter(http.StatusInternalServerError, "GET", "ClientWatchDecoding")), nil
-}
-
-// watchedObject wraps a trimmed object for the reflector, which needs its resource version.
-type watchedObject struct {
-	metav1.PartialObjectMetadata
-	object *model.Object
-}
-
-// eventDecoder trims the objects of events as those of lists are.
-type eventDecoder struct {
-	cluster *Cluster
-	stream  *watchStream
-	shapes  tree.Shapes
-	body    io.Closer
-	json    *json.Decoder
-	cancel  context.CancelFunc
-}
-
-func (d *eventDecoder) Decode() (watch.EventType, runtime.Object, error) {
-	var event struct {
-		Type   watch.EventType `json:"type"`
-		Object json.RawMessage `json:"object"`
-	}
-	if err := d.json.Decode(&event); err != nil {
-		return "", nil, err
-	}
-	switch event.Type {
-	case watch.Error:
-		status := &metav1.Status{}
-		err := json.Unmarshal(event.Object, status)
-		d.stream.recordServerError(apierrors.FromObject(status))
-		return event.Type, status, err
-	case watch.Added, watch.Modified, watch.Deleted, watch.Bookmark:
-		d.stream.recordServerError(nil)
-		v, err := parseResponse(d.stream.resource, event.Object)
-		if err != nil {
-			return "", nil, err
-		}
-		out := &watchedObject{object: d.cluster.newObject(d.stream.resource, v, &d.shapes)}
-		out.ResourceVersion = resourceVersion(out.object)
-		return event.Type, out, nil
-	}
-	return "", nil, fmt.Errorf("unknown type of event %q", event.Type)
-}
-
-func (d *eventDecoder) Close() {
-	d.cancel()
-	_ = d.body.Close() // nothing more is read
 }
 
 // eventStore is the reflector's store. It only queues, and ignores the empty list.

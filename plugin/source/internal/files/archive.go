@@ -18,6 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
+// readTar reads the regular files of a tar archive as they stream by. Messages name a member as
+// "dump.tar!/pools.yaml".
 func (r *Reader) readTar(ctx context.Context, e entry, in stream) error {
 	e.markAsArchive()
 	tr := tar.NewReader(in)
@@ -33,7 +35,7 @@ func (r *Reader) readTar(ctx context.Context, e entry, in stream) error {
 		case tar.TypeDir, tar.TypeXGlobalHeader:
 			continue
 		case tar.TypeReg:
-			err = r.readMember(ctx, e, h.Name, func() (io.ReadCloser, error) { return io.NopCloser(tr), nil }, &compression{})
+			err = r.readMember(ctx, e, h.Name, func() (io.ReadCloser, error) { return io.NopCloser(tr), nil }, r.meterTarMember)
 		default:
 			r.Skipped++ // links and devices
 		}
@@ -55,6 +57,7 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 		return err
 	}
 	archive := &compression{packedSize: func() int64 { return size }}
+	meterMember := func(member io.Reader) *meter { return r.meterDecompressed(member, archive) }
 	for _, f := range zr.File {
 		switch {
 		case f.FileInfo().IsDir():
@@ -63,14 +66,15 @@ func (r *Reader) readZip(ctx context.Context, e entry, in stream) error {
 			r.Skipped++
 			continue
 		}
-		if err := r.readMember(ctx, e, f.Name, f.Open, archive); err != nil {
+		if err := r.readMember(ctx, e, f.Name, f.Open, meterMember); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// markAsArchive records that a named input is an archive.
+// markAsArchive records that a path of the command line is an archive, so that the renderer can open it
+// as one. A nested archive is not recorded.
 func (e entry) markAsArchive() {
 	if e.namedByUser && e.source != nil {
 		e.source.Form = pipeline.ArchiveFile
@@ -95,7 +99,7 @@ func (r *Reader) readerAt(in stream) (io.ReaderAt, int64, error) {
 
 // readMember reads one file of the archive e. Nothing is extracted to disk, but a path outside the
 // archive is still refused as a sign of an attack.
-func (r *Reader) readMember(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), archive *compression) error {
+func (r *Reader) readMember(ctx context.Context, e entry, name string, open func() (io.ReadCloser, error), newMeter meterFunc) error {
 	clean := path.Clean(strings.ReplaceAll(name, `\`, "/"))
 	switch {
 	case path.IsAbs(clean) || clean == ".." || strings.HasPrefix(clean, "../"):
@@ -104,7 +108,9 @@ func (r *Reader) readMember(ctx context.Context, e entry, name string, open func
 		r.Skipped++
 		return nil
 	}
-	if e.namedByUser && discover.IsMarker(clean) { // a kustomization or chart, which may have any file extension
+	// A marker such as kustomization.yaml or Chart.yaml tells the caller to render the archive. This
+	// comes before the test of the extension, which a file named Kustomization lacks.
+	if e.namedByUser && discover.IsMarker(clean) {
 		r.Unrendered = true
 		if e.source != nil {
 			e.source.Unrendered = true
@@ -115,7 +121,7 @@ func (r *Reader) readMember(ctx context.Context, e entry, name string, open func
 		return nil
 	}
 	m := entry{name: e.name + "!/" + clean, baseName: clean, archiveDepth: e.archiveDepth, source: e.source}
-	return r.readEntry(ctx, m, open, archive)
+	return r.readEntry(ctx, m, open, newMeter)
 }
 
 func isHiddenPath(name string) bool {

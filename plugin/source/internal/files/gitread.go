@@ -60,7 +60,7 @@ func (r *Reader) readTreePath(ctx context.Context, rev *revision.Tree, displayNa
 	case info.IsDir():
 		return r.readFS(ctx, r.Revision+":"+folderPrefix(displayName), subtree{rev.Confine(orDot(repoPath)), repoPath})
 	}
-	return r.readEntry(ctx, e, func() (io.ReadCloser, error) { return rev.Open(repoPath) }, nil)
+	return r.readEntry(ctx, e, func() (io.ReadCloser, error) { return rev.Open(repoPath) }, r.meterFile)
 }
 
 // readGlobAt reads the matches of a pattern in a revision. Their names keep the prefix that the user

@@ -1,7 +1,6 @@
 package files
 
 import (
-	"context"
 	"io"
 	"strconv"
 
@@ -9,75 +8,65 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// meter is a reader that counts bytes, and fails at the limits for the total size and the compression
-// ratio.
+// meter is a reader that fails once the input is too large, so that a wrong path or a zip bomb cannot
+// exhaust the machine. Each layer of a file has its own meter:
+//
+//	dump.tar.gz, as read from disk   adds to the total of the run
+//	the tar stream that gzip yields  adds to the total, and is compared with the compressed size
+//	a member of that tar             adds nothing, because the stream has counted its bytes
 type meter struct {
-	in io.Reader
-	n  int64
-	// total counts over all files.
-	total  *int64
-	limits *input.Limits
-	// compression is set for the content of a compressed archive.
+	in        io.Reader
+	bytesRead int64
+	// totalBytes is the counter to which limits.TotalBytes applies.
+	totalBytes *int64
+	limits     *input.Limits
+	// compression is nil unless in decompresses.
 	compression *compression
 }
 
-// compression compares the size of an archive with that of its content, to detect zip bombs.
+// compression has the sizes of a zip or gzip file and of its content. All members of a zip share one.
 type compression struct {
-	// packedSize returns the bytes of the archive, or those read so far. It is nil for a tar archive.
+	// packedSize returns the size of a zip file, or the bytes of a gzip file that were read so far.
 	packedSize   func() int64
 	unpackedSize int64
 }
 
-// newMeter counts a file or, if archive is set, an archive member. Members of a tar archive are not
-// added to the total, since the archive already is.
-func (r *Reader) newMeter(in io.Reader, archive *compression) *meter {
-	m := &meter{in: in, total: &r.totalBytes, limits: &r.Limits, compression: archive}
-	if archive != nil && archive.packedSize == nil {
-		m.compression, m.total = nil, new(int64)
-	}
-	return m
+// meterFunc wraps the content of an opened file or archive member in the meter that suits it.
+type meterFunc func(io.Reader) *meter
+
+// meterFile meters a file or pipe that is in no archive.
+func (r *Reader) meterFile(in io.Reader) *meter {
+	return &meter{in: in, totalBytes: &r.totalBytes, limits: &r.Limits}
+}
+
+// meterDecompressed meters the content of a gzip file, or a member of a zip file.
+func (r *Reader) meterDecompressed(in io.Reader, archive *compression) *meter {
+	return &meter{in: in, totalBytes: &r.totalBytes, limits: &r.Limits, compression: archive}
+}
+
+// meterTarMember gives a member a total of its own, so that the run does not count its bytes twice.
+func (r *Reader) meterTarMember(in io.Reader) *meter {
+	return &meter{in: in, totalBytes: new(int64), limits: &r.Limits}
 }
 
 // Read implements io.Reader.
 func (m *meter) Read(p []byte) (int, error) {
 	n, err := m.in.Read(p)
-	m.n += int64(n)
-	*m.total += int64(n)
-	if *m.total > m.limits.TotalBytes {
+	m.bytesRead += int64(n)
+	*m.totalBytes += int64(n)
+	if *m.totalBytes > m.limits.TotalBytes {
 		return n, tree.LimitError(input.TooLong(m.limits.TotalBytes).Error() + " in all")
 	}
 	if m.compression != nil {
 		m.compression.unpackedSize += int64(n)
-		if m.compression.unpackedSize > m.limits.ArchiveFloor && m.compression.unpackedSize/m.limits.ArchiveRatio > m.compression.packedSize() {
+		if m.compression.isBomb(m.limits) {
 			return n, tree.LimitError("the archive grows to more than " + strconv.FormatInt(m.limits.ArchiveRatio, 10) + " times its size")
 		}
 	}
 	return n, err
 }
 
-// cancelableReader reads standard input or a pipe in a goroutine, so that the context can interrupt a
-// blocked read. The goroutine remains until the writer writes or closes.
-func cancelableReader(ctx context.Context, open func() (io.ReadCloser, error)) io.ReadCloser {
-	out, in := io.Pipe()
-	go func() {
-		from, err := open()
-		if err == nil {
-			_, err = io.Copy(in, from)
-			from.Close()
-		}
-		in.CloseWithError(err)
-	}()
-	stop := context.AfterFunc(ctx, func() { in.CloseWithError(ctx.Err()) })
-	return cancelablePipe{out, stop}
-}
-
-type cancelablePipe struct {
-	*io.PipeReader
-	stop func() bool
-}
-
-// Close implements io.Closer.
-func (p cancelablePipe) Close() error {
-	p.stop()
-	return p.PipeReader.Close()
+// isBomb reports whether the content has outgrown the allowed ratio. Small content is harmless at any ratio.
+func (c *compression) isBomb(limits *input.Limits) bool {
+	return c.unpackedSize > limits.ArchiveFloor && c.unpackedSize/limits.ArchiveRatio > c.packedSize()
 }

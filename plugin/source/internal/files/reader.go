@@ -27,8 +27,9 @@ type Options struct {
 	Recursive bool
 	Ignore    []string
 	Stdin     io.Reader
-	Tolerant  bool
-	Limits    input.Limits
+	// Tolerant reports a broken file in a folder or archive as a problem, instead of failing.
+	Tolerant bool
+	Limits   input.Limits
 	// Objects reads documents as Kubernetes objects. Folders that need rendering are then skipped, and
 	// a kustomize patch is refused.
 	Objects bool
@@ -44,9 +45,9 @@ type Summary struct {
 	Skipped int
 	// Unrendered is set when a folder or archive has a kustomization or a chart.
 	Unrendered bool
-	// Sources say what each named input is.
+	// Sources tell the renderer the form of each named input, such as an archive or a pipe.
 	Sources []*pipeline.Source
-	// Inputs say what the named files and pipes hold, once the stream has run.
+	// Inputs tell the report whether each named file or pipe held any object, once the stream has run.
 	Inputs coverage.Inputs
 }
 
@@ -92,7 +93,7 @@ func (r *Reader) addNamedInput(name, baseName string) entry {
 // ReadMemory reads the content of one file, which may be an archive.
 func (r *Reader) ReadMemory(ctx context.Context, name string, content []byte) error {
 	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
-	return r.readEntry(ctx, entry{name: name, baseName: name}, open, nil)
+	return r.readEntry(ctx, entry{name: name, baseName: name}, open, r.meterFile)
 }
 
 // Read reads everything that the options name.
@@ -129,7 +130,7 @@ func (r *Reader) readPath(ctx context.Context, name string) error {
 	}
 	open := func() (io.ReadCloser, error) { return os.Open(name) }
 	if info.Mode().IsRegular() {
-		return r.readEntry(ctx, e, open, nil)
+		return r.readEntry(ctx, e, open, r.meterFile)
 	}
 	return r.readPipe(ctx, e, open)
 }
@@ -172,28 +173,36 @@ func (r *Reader) sendError(ctx context.Context, e entry, err error) error {
 	return r.out.Fail(ctx, r.newFile(e), input.FileError(e.name, err))
 }
 
+// newFile tells the stream how to treat errors in an entry. Any error in a file that the user named is
+// fatal. For a file that was found in a folder or archive, that depends on the options.
 func (r *Reader) newFile(e entry) *yamlscan.File {
-	f := &yamlscan.File{
-		Name:      filepath.ToSlash(e.name),
-		Tolerated: r.Tolerant && !e.namedByUser,
-		InFolder:  !e.namedByUser && (!r.Tolerant || r.Revision != ""),
+	f := &yamlscan.File{Name: filepath.ToSlash(e.name)}
+	if e.namedByUser {
+		return f
 	}
-	if r.Objects && !e.namedByUser {
-		f.Archive = e.source
+
+	f.Tolerated = r.Tolerant
+	// A repository has templates and other YAML that need not parse, whereas all of a cluster dump should.
+	mayBeClusterDump := r.Tolerant && r.Revision == ""
+	f.InFolder = !mayBeClusterDump
+	if r.Objects {
+		f.Archive = e.source // Its errors are deferred, because the archive may turn out to be a chart.
 	}
 	return f
 }
 
-// readEntry reads a file or, if archive is set, a member of that archive.
-func (r *Reader) readEntry(ctx context.Context, e entry, open func() (io.ReadCloser, error), archive *compression) error {
+// readEntry reads a file or an archive member. An error in its content is sent to the stream, which
+// decides whether the run goes on.
+func (r *Reader) readEntry(ctx context.Context, e entry, open func() (io.ReadCloser, error), newMeter meterFunc) error {
 	r.fileCount++
 	if r.fileCount > r.Limits.Files {
+		// namedByUser makes the error fatal, wherever the file is.
 		return r.sendError(ctx, entry{name: e.name, namedByUser: true}, input.TooMany(r.Limits.Files, "files"))
 	}
 	in, err := open()
 	if err == nil {
 		defer in.Close()
-		s := r.newStream(r.newMeter(in, archive), in)
+		s := r.newStream(newMeter(in), in)
 		defer r.release(s)
 		err = r.readContent(ctx, e, s)
 	}

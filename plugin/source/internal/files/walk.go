@@ -41,7 +41,7 @@ func (r *Reader) readFS(ctx context.Context, prefix string, fsys fs.FS) error {
 				return nil, found.err
 			}
 			return fsys.Open(found.path)
-		}, nil)
+		}, r.meterFile)
 		if err != nil {
 			return err
 		}

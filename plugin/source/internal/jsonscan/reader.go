@@ -73,7 +73,8 @@ func (r *Reader) Next() (*tree.Tree, error) {
 	}
 }
 
-// readDocument reads one value. If items were dropped but it is not a List, it is read again in full.
+// readDocument reads one value. kubectl prints "kind" after "items", so unwanted items are dropped before
+// it is known whether the value is a List. If it is not, they were ordinary data, and it is read again.
 func (r *Reader) readDocument() (*tree.Tree, error) {
 	// Forget the earlier values, or the positions of each would be counted from the first.
 	r.line, r.column = r.position(r.pos)

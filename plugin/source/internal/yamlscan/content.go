@@ -5,20 +5,25 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 )
 
-// recordContent records what sort of content a named file has. Of several, the most substantial wins.
+// recordContent records what a file of the command line holds. A failed `kubectl get > pools.yaml` leaves
+// a file without objects, which must not be taken for a cluster without pools.
+//
+// Of several documents, the greatest content wins: Blank < Foreign < EmptyList < Objects. Files that the
+// user did not name have no Input, and are not recorded.
 func (f *File) recordContent(content coverage.Content) {
 	if f.Input != nil {
 		f.Input.Content = max(f.Input.Content, content)
 	}
 }
 
-// recordDocuments calls recordContent for the documents of a text. Dropped documents are objects.
+// recordDocuments calls recordContent for each document of a parser's result.
 func (f *File) recordDocuments(result *result) {
 	if f.Input == nil || f.Input.Content == coverage.Objects {
 		return
 	}
 
-	if result.documents > len(result.docs) {
+	// Only objects of unwanted kinds are counted without being parsed.
+	if unparsed := result.documents - len(result.docs); unparsed > 0 {
 		f.recordContent(coverage.Objects)
 	}
 	for _, d := range result.docs {
@@ -29,9 +34,10 @@ func (f *File) recordDocuments(result *result) {
 // contentOf classifies a document: Kubernetes objects, an empty list, other (foreign) data, or blank.
 func contentOf(d Document) coverage.Content {
 	if d.HasSplitItems || d.droppedItems {
-		return coverage.Objects
+		return coverage.Objects // The document is a List whose items the scanner has taken out.
 	}
 
+	// A list is a bare array, or a map with the field items.
 	items := d.Items()
 	if d.IsMap() {
 		items = d.Find("items").Items()
@@ -43,14 +49,17 @@ func contentOf(d Document) coverage.Content {
 		return coverage.EmptyList
 	case isObject(d.Value):
 		return coverage.Objects
-	case len(items) > 0:
-		return coverage.Foreign
-	}
-
-	for range d.Fields() {
+	case len(items) > 0, hasFields(d.Value):
 		return coverage.Foreign
 	}
 	return coverage.Blank
+}
+
+func hasFields(v model.Value) bool {
+	for range v.Fields() {
+		return true
+	}
+	return false
 }
 
 // isObject is false for a Status, with which the API server answers a request that fails.

@@ -12,8 +12,8 @@ import (
 type lineMap struct {
 	// noPositions is set for rendered text, which is in no file.
 	noPositions bool
-	// base is added to a line number.
-	base int
+	// linesAbove counts the file's lines above the document.
+	linesAbove int
 	// jumps correct the lines of a text that is only a part of its document.
 	jumps []jump
 	// lineStarts is set only if the text has a rare line break (see hasRareBreak), which the parser
@@ -22,13 +22,16 @@ type lineMap struct {
 }
 
 // jump says that skipped must be added to the line numbers from line (counted from 1) on.
+//
+// If lines 3 to 100 of a List were cut out as items, the parser's line 3 is the document's line 101, and
+// the jump is {line: 3, skipped: 98}. skipped includes the lines of all earlier jumps.
 type jump struct{ line, skipped int }
 
 // lineStart is where one of the parser's lines begins in the document. Both fields count from 0.
 type lineStart struct{ line, column int }
 
 func newLineMap(c chunk) lineMap {
-	m := lineMap{noPositions: c.rendered, base: c.line - 1, jumps: c.jumps}
+	m := lineMap{noPositions: c.rendered, linesAbove: c.line - 1, jumps: c.jumps}
 	if hasRareBreak(c.data) {
 		m.lineStarts = findLineStarts(c.data)
 	}
@@ -42,8 +45,10 @@ func (m lineMap) position(line, column int) (int, int) {
 	}
 	if line >= 1 && line <= len(m.lineStarts) {
 		at := m.lineStarts[line-1]
-		return at.line + 1 + m.base, at.column + column
+		return at.line + 1 + m.linesAbove, at.column + column
 	}
+
+	// Apply the last jump at or before the line.
 	i, found := slices.BinarySearchFunc(m.jumps, line, func(j jump, line int) int { return cmp.Compare(j.line, line) })
 	if found {
 		i++
@@ -51,7 +56,7 @@ func (m lineMap) position(line, column int) (int, int) {
 	if i > 0 {
 		line += m.jumps[i-1].skipped
 	}
-	return line + m.base, column
+	return line + m.linesAbove, column
 }
 
 // hasRareBreak reports whether the text has a line break that is neither LF nor CR LF.
@@ -69,6 +74,8 @@ func hasRareBreak(data []byte) bool {
 	return bytes.Contains(data, []byte("\u0085")) || bytes.Contains(data, []byte("\u2028")) || bytes.Contains(data, []byte("\u2029"))
 }
 
+// findLineStarts returns where each of the parser's lines begins in an editor. In "a\u2028b", the
+// parser's second line begins at {line: 0, column: 2}.
 func findLineStarts(data []byte) []lineStart {
 	out := []lineStart{{}}
 	at := lineStart{}

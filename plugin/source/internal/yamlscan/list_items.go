@@ -2,17 +2,15 @@ package yamlscan
 
 import (
 	"bytes"
-	"errors"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// wantedItems returns the items of a YAML List that have to be parsed. An item is skipped only if a
-// scan of its text shows for certain that drop rejects its kind.
+// wantedItems returns the items of a List from `kubectl get -o yaml` that have to be parsed. So far, the
+// List was only cut into ranges of lines: its head up to "items:", each item, and the tail after them.
+// An item is skipped only if its text shows for certain that drop rejects its kind.
 func (l *textList) wantedItems(drop input.DropFunc) []lineRange {
 	if drop == nil {
 		return l.items
@@ -52,11 +50,11 @@ func (l *textList) itemTypeMeta() typeMeta {
 }
 
 // orDefault returns the list's default if apiVersion and kind are certainly absent.
-func (id typeMeta) orDefault(list typeMeta) typeMeta {
-	if !id.uncertain && id.kind == nil && id.apiVersion == nil {
+func (meta typeMeta) orDefault(list typeMeta) typeMeta {
+	if !meta.uncertain && meta.kind == nil && meta.apiVersion == nil {
 		return list
 	}
-	return id
+	return meta
 }
 
 // typeMeta finds an item's apiVersion and kind. Only lines at the column of its first key count, since a
@@ -73,7 +71,7 @@ func (t lineRange) typeMeta(dashColumn int) typeMeta {
 		switch {
 		case isFirstLine, at == column:
 			meta.scanKey(line[column:])
-		case at >= 0 && at < column:
+		case at >= 0 && at < column: // A blank line or comment has the indentation -1.
 			meta.uncertain = true
 		}
 		isFirstLine = false
@@ -109,40 +107,4 @@ func (l *textList) withoutItems(source chunk) chunk {
 		}
 	}
 	return frame
-}
-
-// parseItems parses items that were cut from c, each on its own.
-func (p parser) parseItems(items []lineRange, c chunk, file string) (out []model.Value, err error) {
-	for _, t := range items {
-		v, err := p.parseItem(t, chunk{data: t.data, line: c.line + t.line, rendered: c.rendered}, file)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, v)
-	}
-	return out, nil
-}
-
-// parseItem tries the fast scanner on the text after the dash. Otherwise the full parser reads the text
-// with its dash, as a list of one item.
-func (p parser) parseItem(t lineRange, c chunk, file string) (v model.Value, err error) {
-	if err := checkUTF8(c, file); err != nil {
-		return v, err
-	}
-	if err := docsize.Check(c.data); err != nil {
-		return v, sizeError(err, c, file)
-	}
-	if column := t.keyColumn(bytes.IndexByte(t.data, '-')); column > 0 {
-		if doc, ok := p.parsePlainYAML(c, column); ok {
-			return doc.Value, nil
-		}
-	}
-	docs, err := p.parseYAML(c, file)
-	if err != nil {
-		return v, err
-	}
-	if len(docs) != 1 || len(docs[0].Items()) != 1 {
-		return v, &input.Error{Position: model.Position{File: file, Line: c.line}, Problem: "invalid list item", Err: errors.ErrUnsupported}
-	}
-	return docs[0].Items()[0].Alone(), nil
 }

@@ -28,6 +28,12 @@ const (
 //
 // Whenever the splitter has buffered enough of a document, it calls cutPortion, and Stream.sendPortion
 // then sends the wantedItems of that portion. The text that is left at the end goes to finish.
+//
+//	apiVersion: v1       the head, which is kept until the end
+//	items:
+//	- kind: ConfigMap    a complete item, so it is in this portion
+//	- kind: NodePool     the buffer ends here and the item may continue, so it waits for the next one
+//	kind: List           the tail, which is not read yet
 type longList struct {
 	drop  input.DropFunc
 	state longListState

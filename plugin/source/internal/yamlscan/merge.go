@@ -20,20 +20,20 @@ type Merger struct {
 
 	// IgnoredError is the first parse error in a text that mentions no wanted kind.
 	IgnoredError error
-	Stats        model.ReadStats
+	// Stats counts the files, and the documents that were dropped as unwanted. The receiver of Document
+	// counts the others.
+	Stats model.ReadStats
 
-	parser    parser
-	documents int
+	parser parser
+	// documentsTowardsLimit counts over all files, whereas File.documents numbers those of one file.
+	documentsTowardsLimit int
 }
 
-// add merges the result of one task. An error ends the run.
+// add merges the result of one task. Most tasks are a whole document, but a List may arrive as batches
+// of listItems and then a listFrame, which is the text around them. An error ends the run.
 func (m *Merger) add(task *task) (err error) {
 	f := task.file
-	f.documents += task.dropped
-	m.Stats.Documents += task.dropped
-	if task.dropped > 0 {
-		f.recordContent(coverage.Objects)
-	}
+	m.countDropped(f, task.dropped)
 	switch task.kind {
 	case noText:
 	case readFailure:
@@ -51,6 +51,16 @@ func (m *Merger) add(task *task) (err error) {
 		return err
 	}
 	return m.endFile(f)
+}
+
+// countDropped counts objects of unwanted kinds that the reader skipped before a task, so that later
+// documents keep their index in the file.
+func (m *Merger) countDropped(f *File, dropped int) {
+	f.documents += dropped
+	m.Stats.Documents += dropped
+	if dropped > 0 {
+		f.recordContent(coverage.Objects)
+	}
 }
 
 func (m *Merger) endFile(f *File) error {
@@ -75,7 +85,8 @@ func (m *Merger) addDocuments(task *task) error {
 			}
 		}
 	}
-	m.Stats.Documents += task.documents - len(task.docs)
+	droppedByParser := task.documents - len(task.docs)
+	m.Stats.Documents += droppedByParser
 	if task.isErrIgnorable {
 		m.IgnoredError = cmp.Or(m.IgnoredError, input.FileError(task.file.Name, task.err))
 		task.file.hasError = true
@@ -87,8 +98,8 @@ func (m *Merger) addDocuments(task *task) error {
 // countDocuments checks the limit on documents, and handles the text's error, if any.
 func (m *Merger) countDocuments(f *File, documents int, err error) error {
 	f.documents += documents
-	m.documents += documents
-	if err == nil && m.documents > m.parser.limits.Documents {
+	m.documentsTowardsLimit += documents
+	if err == nil && m.documentsTowardsLimit > m.parser.limits.Documents {
 		return input.FileError(f.Name, input.TooMany(m.parser.limits.Documents, "documents"))
 	}
 	if err != nil {
@@ -106,28 +117,29 @@ func (m *Merger) finishList(task *task) error {
 		task.docs[0].SplitItems, task.docs[0].HasSplitItems = list.items, true
 	case list.whole.data != nil:
 		task.docs, task.documents, task.err = m.parser.parse(list.whole, task.file.Name)
-	default:
+	default: // The List was too long to keep its text.
 		return m.handleError(task.file, longListError(err, m.parser.limits.ParseBytes))
 	}
 	return m.addDocuments(task)
 }
 
-// handleError returns err if it must end the run. For a Tolerated file it reports only the first error.
-// For an archive it stores the error, which does not matter if the archive is rendered later.
+// handleError returns err if it must end the run, and otherwise records it.
 func (m *Merger) handleError(f *File, err error) error {
 	err = input.FileError(f.Name, err)
-	if f.Archive != nil && !f.Tolerated && !errors.Is(err, tree.ErrLimit) {
+	problem, hasPosition := errors.AsType[*input.Error](err)
+	switch {
+	case f.Tolerated && hasPosition:
+		if !f.hasError {
+			f.hasError = true
+			m.Problem(problem)
+		}
+		return nil
+	case !f.Tolerated && f.Archive != nil && !errors.Is(err, tree.ErrLimit):
+		// The archive may turn out to be a chart, whose templates need not parse. The caller decides
+		// once it has seen all members.
 		f.Archive.Fault = cmp.Or(f.Archive.Fault, err)
 		f.hasError = true
 		return nil
 	}
-	var e *input.Error
-	if !f.Tolerated || !errors.As(err, &e) {
-		return err
-	}
-	if !f.hasError {
-		f.hasError = true
-		m.Problem(e)
-	}
-	return nil
+	return err
 }

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"sync"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -63,8 +62,7 @@ func (p parser) parse(c chunk, file string) (docs []Document, documents int, err
 	return docs, documents, err
 }
 
-// parseText tries the JSON scanner if the text looks like JSON, and else the fast YAML scanner. The
-// full YAML parser is the fallback for both.
+// parseText chooses the fastest parser that can read a text. The full YAML parser is the fallback.
 func (p parser) parseText(c chunk, file string) (docs []Document, documents int, err error) {
 	if err := checkUTF8(c, file); err != nil {
 		return nil, 0, err
@@ -73,15 +71,7 @@ func (p parser) parseText(c chunk, file string) (docs []Document, documents int,
 		return nil, 0, sizeError(err, c, file)
 	}
 	if looksLikeJSON(c.data) {
-		docs, documents, err = p.parseJSON(c, file)
-		if err == nil || documents > 0 || input.JSONName(file) {
-			return docs, documents, err
-		}
-		docs, yamlErr := p.parseYAML(c, file)
-		if yamlErr != nil && !input.YAMLName(file) {
-			yamlErr = laterError(err, yamlErr)
-		}
-		return docs, len(docs), yamlErr
+		return p.parseJSONOrFlowYAML(c, file)
 	}
 	if doc, ok := p.parsePlainYAML(c, 0); ok {
 		return []Document{doc}, 1, nil
@@ -90,10 +80,26 @@ func (p parser) parseText(c chunk, file string) (docs []Document, documents int,
 	return docs, len(docs), err
 }
 
+// parseJSONOrFlowYAML reads a text that begins with a bracket: {"kind": "List"}, or {kind: List}.
+func (p parser) parseJSONOrFlowYAML(c chunk, file string) (docs []Document, documents int, err error) {
+	docs, documents, jsonErr := p.parseJSON(c, file)
+	isMeantAsJSON := jsonErr == nil || documents > 0 || input.JSONName(file)
+	if isMeantAsJSON {
+		return docs, documents, jsonErr
+	}
+
+	docs, yamlErr := p.parseYAML(c, file)
+	if yamlErr == nil || input.YAMLName(file) {
+		return docs, len(docs), yamlErr
+	}
+	return docs, len(docs), laterError(jsonErr, yamlErr)
+}
+
 // parsePlainYAML reads the simple style of nearly all manifests, many times faster than the YAML
 // parser. The document begins at the given column of the first line.
 func (p parser) parsePlainYAML(c chunk, column int) (doc Document, ok bool) {
-	if int64(len(c.data)) > p.limits.ParseBytes || len(c.jumps) > 0 {
+	hasLinesCutOut := len(c.jumps) > 0 // Only the full parser's positions are corrected for that.
+	if int64(len(c.data)) > p.limits.ParseBytes || hasLinesCutOut {
 		return doc, false
 	}
 	scan := p.scan
@@ -102,7 +108,7 @@ func (p parser) parsePlainYAML(c chunk, column int) (doc Document, ok bool) {
 	}
 	line := c.line
 	if c.rendered {
-		line = 0
+		line = 0 // The text is in no file, so its nodes get no positions.
 	}
 	options := tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagedFields, Excess: p.unusedFields}
 	t, ok := scan.Scan(c.data, options)
@@ -124,6 +130,7 @@ func laterError(a, b error) error {
 	return b
 }
 
+// parseJSON reads consecutive JSON values. After an error, it still returns the values before it.
 func (p parser) parseJSON(c chunk, file string) (out []Document, documents int, err error) {
 	reader := jsonscan.NewReader(c.data, jsonscan.Options{File: file, Line: c.line, Rendered: c.rendered, Depth: p.limits.Depth, Drop: p.drop})
 	checkSize := sync.OnceValue(func() error { return docsize.Check(c.data) })
@@ -138,6 +145,7 @@ func (p parser) parseJSON(c chunk, file string) (out []Document, documents int, 
 		}
 		v := model.ValueOf(t)
 		if reader.MayRepeatKeys() {
+			// Only toTree records repeated keys. It needs far more memory, so the size is checked first.
 			if err := checkSize(); err != nil {
 				return out, len(out) + reader.Dropped(), sizeError(err, c, file)
 			}
@@ -224,37 +232,4 @@ func (p parser) toTree(root *yaml.Node, file string, prep tree.Preparer) (model.
 // isEmptyDocument reports whether a document has no content, or null.
 func isEmptyDocument(doc *yaml.Node) bool {
 	return len(doc.Content) == 0 || doc.Content[0].Kind == yaml.ScalarNode && doc.Content[0].ShortTag() == "!!null"
-}
-
-// checkUTF8 rejects NUL and invalid UTF-8. The parser would too, but without a position.
-func checkUTF8(c chunk, file string) error {
-	at := firstInvalidByte(c.data)
-	if at < 0 {
-		return nil
-	}
-	before := c.data[:at]
-	return &input.Error{
-		Position: model.Position{
-			File: file, Line: c.line + bytes.Count(before, []byte{'\n'}),
-			Column: utf8.RuneCount(before[bytes.LastIndexByte(before, '\n')+1:]) + 1,
-		},
-		Problem: "not UTF-8 text",
-	}
-}
-
-func firstInvalidByte(data []byte) int {
-	if i := bytes.IndexByte(data, 0); i >= 0 {
-		return i
-	}
-	if utf8.Valid(data) {
-		return -1
-	}
-	for i := 0; i < len(data); {
-		r, size := utf8.DecodeRune(data[i:])
-		if r == utf8.RuneError && size == 1 {
-			return i
-		}
-		i += size
-	}
-	return -1
 }

@@ -6,8 +6,6 @@ import (
 	"regexp"
 	"unicode/utf8"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/falsespace"
@@ -18,107 +16,86 @@ var (
 	// misplacedSpace matches up to a false space (such as a no-break space) where YAML needs a real
 	// one: in the indentation, after a dash, or next to the colon of a key.
 	misplacedSpace = regexp.MustCompile(`(?m)^[ -]*(?:[\w./-]+(?:: *)?)?[` + falsespace.Characters + `]`)
-	damagedKey     = regexp.MustCompile(`^-?[` + falsespace.Characters + `]|[` + falsespace.Characters + `]$`)
-	damagedEntry   = regexp.MustCompile(`^(?:[\w./-]+:|-)[` + falsespace.Characters + `]`)
 	codeFence      = regexp.MustCompile("(?m)^ {0,3}(?:```+|~~~+) ?\\w*[ \t]*\r?$")
 )
 
-// pasteError finds the damage that copying from a web page or a chat does to a manifest.
-// It is nil unless that damage explains parseErr or, if the text parsed, changed its
-// structure. The same characters inside a value are content.
+// pasteError returns an error for the damage that copying from a web page or a chat does to a document:
+// Markdown code fences, and false spaces. parseErr is the parser's result. pasteError returns nil if there
+// is no such damage, or if it is not the cause of parseErr.
 func pasteError(c chunk, file string, parseErr error) error {
-	at := func(line, column int, problem string) error {
-		line, column = newLineMap(c).position(line, column)
-		return &input.Error{Position: model.Position{File: file, Line: line, Column: column}, Problem: problem, Err: parseErr}
+	damage, found := findPasteDamage(c, parseErr)
+	if !found {
+		return nil
 	}
+	line, column := newLineMap(c).position(damage.line, damage.column)
+	return &input.Error{Position: model.Position{File: file, Line: line, Column: column}, Problem: damage.problem, Err: parseErr}
+}
+
+// pasteDamage is a problem with its position in the document, counted from 1.
+type pasteDamage struct {
+	line, column int
+	problem      string
+}
+
+func findPasteDamage(c chunk, parseErr error) (pasteDamage, bool) {
 	if parseErr == nil {
-		if n := misreadNode(c.data); n != nil {
-			return at(n.Line, n.Column, falsespace.Problem([]byte(n.Value)))
+		// A false space can also leave valid YAML that means something else.
+		n := misreadNode(c.data)
+		if n == nil {
+			return pasteDamage{}, false
 		}
-		return nil
+		return pasteDamage{line: n.Line, column: n.Column, problem: falsespace.Problem([]byte(n.Value))}, true
 	}
-	var failed *input.Error
-	if errors.Is(parseErr, tree.ErrLimit) || !errors.As(parseErr, &failed) {
-		return nil
+
+	syntaxErr, hasPosition := errors.AsType[*input.Error](parseErr)
+	if !hasPosition || errors.Is(parseErr, tree.ErrLimit) {
+		return pasteDamage{}, false
 	}
-	if line, _ := findDamagedLine(c, failed.Line, codeFence, func([]byte) []byte { return nil }); line > 0 {
-		return at(line, 1, "not valid YAML: this line is a Markdown code fence; remove the opening and closing fences")
+	if line, found := findDamagedLine(c, syntaxErr.Line, codeFence, emptyLine); found {
+		const problem = "not valid YAML: this line is a Markdown code fence; remove the opening and closing fences"
+		return pasteDamage{line: line.number, column: 1, problem: problem}, true
 	}
-	if line, text := findDamagedLine(c, failed.Line, misplacedSpace, falsespace.Repair); line > 0 {
-		return at(line, utf8.RuneCount(misplacedSpace.Find(text)), "not valid YAML: "+falsespace.Problem(text))
+	if line, found := findDamagedLine(c, syntaxErr.Line, misplacedSpace, falsespace.Repair); found {
+		column := utf8.RuneCount(misplacedSpace.Find(line.text))
+		return pasteDamage{line: line.number, column: column, problem: "not valid YAML: " + falsespace.Problem(line.text)}, true
 	}
-	return nil
+	return pasteDamage{}, false
 }
 
-// findDamagedLine returns the last suspicious line at or before failedLine, or else the first after it.
-// It returns 0 if repairing the suspicious lines does not change the parser's result.
-func findDamagedLine(c chunk, failedLine int, suspicious *regexp.Regexp, repair func([]byte) []byte) (line int, text []byte) {
-	lines, positions := bytes.Split(c.data, []byte{'\n'}), newLineMap(c)
-	for i, l := range lines {
-		if !suspicious.Match(l) {
+func emptyLine([]byte) []byte { return nil }
+
+// numberedLine is a line of a document, counted from 1.
+type numberedLine struct {
+	number int
+	text   []byte
+}
+
+// findDamagedLine returns the suspicious line to blame for an error in the file's line failedLine: the
+// last one up to there, or else the first one after it.
+//
+// A suspicious line can be harmless, like a code fence in a block scalar. So all of them are repaired on
+// trial, and none is blamed if the parser still fails in the same way.
+func findDamagedLine(c chunk, failedLine int, suspicious *regexp.Regexp, repair func([]byte) []byte) (blamed numberedLine, found bool) {
+	positions := newLineMap(c)
+	lines := bytes.Split(c.data, []byte{'\n'})
+	for i, text := range lines {
+		if !suspicious.Match(text) {
 			continue
 		}
-		if inFile, _ := positions.position(i+1, 1); line == 0 || inFile <= failedLine {
-			line, text = i+1, l
+		if lineInFile, _ := positions.position(i+1, 1); !found || lineInFile <= failedLine {
+			blamed, found = numberedLine{number: i + 1, text: text}, true
 		}
-		lines[i] = repair(l)
+		lines[i] = repair(text)
 	}
-	if line == 0 {
-		return 0, nil
+	if !found || failsAlike(c.data, bytes.Join(lines, []byte{'\n'})) {
+		return numberedLine{}, false
 	}
-	_, before := tryYAML(c.data)
-	if _, after := tryYAML(bytes.Join(lines, []byte{'\n'})); after.Error() == before.Error() {
-		return 0, nil
-	}
-	return line, text
+	return blamed, true
 }
 
-// misreadNode finds a place where a false space left a manifest valid YAML, but made it
-// part of a key or turned a whole entry into a string.
-func misreadNode(data []byte) *yaml.Node {
-	// Most documents lack even the first byte of these characters, which is quick to find.
-	if bytes.IndexByte(data, 0xc2) < 0 && bytes.IndexByte(data, 0xe2) < 0 && bytes.IndexByte(data, 0xe3) < 0 {
-		return nil
-	}
-	if !hasMisplacedSpace(data) || !bytes.Contains(data, []byte("apiVersion")) {
-		return nil
-	}
-	var doc yaml.Node
-	if yaml.Unmarshal(data, &doc) != nil {
-		return nil
-	}
-	return firstMisread(&doc)
-}
-
-// hasMisplacedSpace tries only the lines that have a false space, which is quick to find.
-func hasMisplacedSpace(data []byte) bool {
-	for _, space := range falsespace.Characters {
-		var buffer [utf8.UTFMax]byte
-		encoded := utf8.AppendRune(buffer[:0], space)
-		if !bytes.Contains(data, encoded) {
-			continue
-		}
-		for line := range bytes.Lines(data) {
-			if bytes.Contains(line, encoded) && misplacedSpace.Match(line) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// firstMisread returns the first plain scalar that is a key with a false space, or a misread entry.
-func firstMisread(parent *yaml.Node) *yaml.Node {
-	for i, n := range parent.Content {
-		inMap := parent.Kind == yaml.MappingNode
-		isKey := inMap && i%2 == 0
-		startsLine := parent.Kind == yaml.DocumentNode || inMap && !isKey && n.Line > parent.Content[i-1].Line
-		if n.Kind == yaml.ScalarNode && n.Style == 0 && (isKey && damagedKey.MatchString(n.Value) || startsLine && damagedEntry.MatchString(n.Value)) {
-			return n
-		}
-		if found := firstMisread(n); found != nil {
-			return found
-		}
-	}
-	return nil
+// failsAlike compares the errors with which the parser stops. That of a valid text is io.EOF, never nil.
+func failsAlike(original, repaired []byte) bool {
+	_, before := tryYAML(original)
+	_, after := tryYAML(repaired)
+	return before.Error() == after.Error()
 }

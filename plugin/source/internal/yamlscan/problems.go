@@ -15,8 +15,12 @@ import (
 // parserProblem is the plain text for an error of the YAML parser, and says how to correct its line
 // number.
 type parserProblem struct {
-	text                                 string
-	reportsParentLine, reportsLineBefore bool
+	text string
+	// reportsParentLine means that the parser's line, such as the start of the enclosing map, may be far
+	// above the mistake.
+	reportsParentLine bool
+	// reportsLineBefore means that the parser's line is one too low.
+	reportsLineBefore bool
 }
 
 // yamlProblems translates the parser's messages. Those are never printed, since some quote the input.
@@ -66,10 +70,10 @@ func HasLoneVariable(text []byte) bool { return loneVariable.Match(text) }
 // yamlError says where the parser failed, and why if that is known.
 func yamlError(err error, c chunk, file string) error {
 	e := &input.Error{Position: model.Position{File: file}, Problem: "not valid YAML", Err: err}
-	m := yamlLine.FindStringSubmatch(err.Error())
+	reportedLine := yamlLine.FindStringSubmatch(err.Error())[1] // The parser may name no line.
 	text := messageWithoutLine(err)
 	line := 1
-	if n, err := strconv.Atoi(m[1]); err == nil {
+	if n, err := strconv.Atoi(reportedLine); err == nil {
 		line = n
 	}
 	if known, ok := yamlProblems[text]; ok {
@@ -77,7 +81,7 @@ func yamlError(err error, c chunk, file string) error {
 		switch {
 		case known.reportsParentLine:
 			line = lineWhereParserStops(c.data)
-		case known.reportsLineBefore && m[1] != "":
+		case known.reportsLineBefore && reportedLine != "":
 			line++
 		}
 	}
@@ -123,7 +127,7 @@ func lineWhereParserStops(data []byte) int {
 	return line
 }
 
-// tryYAML parses a text up to its error, and returns how many bytes were read.
+// tryYAML parses a text up to its error, and returns how many bytes were read. A valid text gives io.EOF.
 func tryYAML(data []byte) (read int, err error) {
 	r := byteReader{bytes.NewReader(data)}
 	dec := yaml.NewDecoder(r)

@@ -62,7 +62,8 @@ type splitter struct {
 
 	// pushedBack is the start of a line that belongs to the next document.
 	pushedBack []byte
-	err        error
+	// err has ended the input, and is usually io.EOF.
+	err error
 
 	// newBuffer returns a buffer for the next document; nil allocates one.
 	newBuffer func() []byte
@@ -113,13 +114,16 @@ func (s *splitter) next() (chunk, error) {
 		if err := s.checkSize(); err != nil {
 			return chunk{}, err
 		}
+
+		// The next line may end the document, or is not fully buffered. A read error is handled last,
+		// because io.EOF can come together with the final line.
 		piece, err := s.readLineStart()
 		piece, messageErr := s.withoutMessage(piece)
 		if messageErr != nil {
 			return chunk{}, messageErr
 		}
 		if len(piece) > 0 {
-			if s.addLine(piece) {
+			if endsDocument := s.addLine(piece); endsDocument {
 				return s.takeDocument(), nil
 			}
 			if err == nil {
@@ -235,11 +239,15 @@ func (s *splitter) checkSize() error {
 	switch n := len(s.buf); {
 	case int64(n) > s.maxDocumentBytes:
 		return errTooLong
-	case n > portionSize && n <= portionSize+ReadSize && bytes.IndexByte(s.buf, 0) >= 0:
+	case isDueForBinaryCheck(n) && bytes.IndexByte(s.buf, 0) >= 0:
 		return errNoText
 	}
 	return nil
 }
+
+// isDueForBinaryCheck is true while a document passes portionSize. Searching it at every size would take
+// quadratic time.
+func isDueForBinaryCheck(size int) bool { return size > portionSize && size <= portionSize+ReadSize }
 
 // takePortion hands out the beginning of a long document, and keeps the rest in buf.
 func (s *splitter) takePortion() (c chunk, ok bool) {
@@ -267,7 +275,7 @@ func (s *splitter) addLine(line []byte) (done bool) {
 		return false
 	}
 	switch {
-	case isMarker(line, '-'), line[0] == byteOrderMark[0] && isMarker(bytes.TrimPrefix(line, byteOrderMark), '-'):
+	case isStartMarker(line), s.startsNextJSONObject(line):
 		s.pushedBack = bytes.Clone(line)
 		return true
 	case isMarker(line, '.'):
@@ -278,13 +286,18 @@ func (s *splitter) addLine(line []byte) (done bool) {
 		}
 		return true
 	}
-	if line[0] == '{' && s.buf[0] == '{' && lastNonSpaceByte(s.buf) == '}' {
-		// Consecutive JSON objects. As YAML, this would be invalid.
-		s.pushedBack = bytes.Clone(line)
-		return true
-	}
 	s.collect(line)
 	return false
+}
+
+// isStartMarker matches "---", also after the byte order mark that concatenating files leaves.
+func isStartMarker(line []byte) bool {
+	return isMarker(line, '-') || line[0] == byteOrderMark[0] && isMarker(bytes.TrimPrefix(line, byteOrderMark), '-')
+}
+
+// startsNextJSONObject detects consecutive JSON objects, as jq prints them. As YAML, they would be invalid.
+func (s *splitter) startsNextJSONObject(line []byte) bool {
+	return line[0] == '{' && s.buf[0] == '{' && lastNonSpaceByte(s.buf) == '}'
 }
 
 // collect appends text to the document. It frees a huge buffer right after growing it, since the
@@ -295,60 +308,6 @@ func (s *splitter) collect(text []byte) {
 		debug.FreeOSMemory()
 	}
 	s.buf = append(s.buf, text...)
-}
-
-// addLeadingLine handles a line before the content of a document. Comments and blank lines are left out,
-// while YAML directives such as %TAG are kept for the parser.
-func (s *splitter) addLeadingLine(line []byte) {
-	if len(s.preamble) < maxPreambleSize {
-		s.preamble = append(s.preamble, line[:min(len(line), maxPreambleSize)]...)
-	}
-	line = bytes.TrimPrefix(line, byteOrderMark)
-	switch {
-	case len(line) == 0: // a byte order mark and nothing else
-	case isMarker(line, '-'):
-		s.addStartMarker(line)
-	case isMarker(line, '.'), isBlank(line):
-		// Helm says above each manifest which of its templates made it.
-		if name, found := bytes.CutPrefix(line, []byte("# Source: ")); found {
-			s.template = string(bytes.TrimSpace(name))
-		}
-		if !s.hasDirective {
-			s.startAtNextLine()
-		} else {
-			s.buf = append(s.buf, '\n') // The directive above must stay, so keep the line numbers.
-		}
-	case bytes.HasPrefix(line, []byte("%YAML")):
-		// The version changes nothing here, and the parser refuses 1.2.
-		s.hasDirective = true
-		s.buf = append(s.buf, '#')
-		s.buf = append(s.buf, line...)
-	default:
-		s.hasDirective = s.hasDirective || line[0] == '%'
-		s.hasContent = line[0] != '%'
-		s.buf = append(s.buf, line...)
-	}
-}
-
-// addStartMarker handles a "---" line. If it has no content, the document begins on the next line, so
-// that JSON after it is recognized.
-func (s *splitter) addStartMarker(line []byte) {
-	s.template = ""
-	if rest := line[3:]; !s.hasDirective && (len(rest) == 0 || isBlank(rest)) {
-		s.startAtNextLine()
-		return
-	}
-	if !s.hasDirective {
-		s.reset()
-	}
-	s.hasContent = true
-	s.buf = append(s.buf, line...)
-}
-
-// startAtNextLine leaves the current line out of the document.
-func (s *splitter) startAtNextLine() {
-	s.reset()
-	s.startLine++
 }
 
 // reset begins an empty document at the current line.

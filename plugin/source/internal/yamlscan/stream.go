@@ -10,9 +10,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
 
-// Send splits a file into documents, and sends those of wanted kinds to the parsing workers; the others
-// are only counted as dropped. It returns only read errors, since parse errors go to the Merger. A List
-// that is too long to parse at once arrives in portions, which long keeps track of.
+// Send splits a file into documents, and sends requests to parse them to the workers:
+//
+//	Document                          Requests
+//	an object of an unwanted kind     none; the next request counts it as dropped
+//	a List without wanted items       likewise
+//	a long or partly unwanted List    batches of listItems, then a listFrame: the text around the items
+//	anything else                     one wholeDocument
+//
+// A List that is too long to keep in memory leaves the splitter in several portions, whose items are sent
+// as they come. Send returns only read errors, since parse errors go to the Merger.
 func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 	splitter := newSplitter(in, s.parser.limits.DocumentBytes)
 	splitter.maxFileBytes = s.parser.limits.FileBytes
@@ -20,6 +27,8 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 	splitter.messages = f.Messages
 	long := &longList{drop: s.parser.drop}
 	if s.splitsLists {
+		// When a document outgrows the threshold, splitter.next calls cutPortion. If that recognizes a
+		// List, long.isDetected becomes true, and long.portion has the items of the returned chunk.
 		splitter.portionLength, splitter.portionThreshold = long.cutPortion, int(s.parser.limits.ParseBytes)
 	}
 
@@ -71,7 +80,8 @@ func (s *Stream) Send(ctx context.Context, f *File, in io.Reader) error {
 // sendDocument sends one document. Of a list it sends only the wanted items, or nothing if there are
 // none.
 func (s *Stream) sendDocument(ctx context.Context, req request, meta typeMeta) (sent bool, err error) {
-	if !s.splitsLists || meta.isCertain() && !bytes.HasSuffix(meta.kind, []byte("List")) {
+	isSingleObject := meta.isCertain() && !bytes.HasSuffix(meta.kind, []byte("List"))
+	if !s.splitsLists || isSingleObject {
 		return true, s.send(ctx, req)
 	}
 	list, cut := cutList(req.chunk.data, s.parser.drop)

@@ -14,25 +14,51 @@ type typeMeta struct {
 	uncertain        bool
 }
 
+// scanTypeMeta finds the apiVersion and kind of a block-style document, and reports whether it can be
+// dropped without being parsed, like most objects of a cluster dump.
+//
+// It stops as soon as the document is known to be wanted. An unwanted one is scanned to its end, because
+// a later line may repeat the kind with another value.
+func scanTypeMeta(data []byte, drop input.DropFunc) (meta typeMeta, dropped bool) {
+	if drop == nil {
+		return meta, false
+	}
+	looksUnwanted := false
+	for line := range bytes.Lines(data) {
+		meta.scanLine(line)
+		if meta.uncertain {
+			return meta, false
+		}
+		if meta.isCertain() && !looksUnwanted {
+			if !meta.isUnwanted(drop, data) {
+				return meta, false
+			}
+			looksUnwanted = true
+		}
+	}
+	// The parser also ends lines at breaks such as U+2028, so it may see keys that this scan has missed.
+	return meta, looksUnwanted && !hasRareBreak(data)
+}
+
 // scanKey examines a line from the object's indentation on.
-func (id *typeMeta) scanKey(text []byte) {
+func (meta *typeMeta) scanKey(text []byte) {
 	switch {
 	case !isLetter(text[0]):
-		id.uncertain = true
+		meta.uncertain = true
 	case bytes.HasPrefix(text, []byte("kind")):
-		id.set(&id.kind, text[len("kind"):])
+		meta.set(&meta.kind, text[len("kind"):])
 	case bytes.HasPrefix(text, []byte("apiVersion")):
-		id.set(&id.apiVersion, text[len("apiVersion"):])
+		meta.set(&meta.apiVersion, text[len("apiVersion"):])
 	}
 }
 
 // set stores the value from the text after a key, which must be a colon and a plain or quoted word.
-func (id *typeMeta) set(field *[]byte, text []byte) {
+func (meta *typeMeta) set(field *[]byte, text []byte) {
 	switch {
 	case startsWithKeyByte(text):
-		return // a longer key
+		return // The key only begins alike, as "kinds" does.
 	case *field != nil || len(text) < 2 || text[0] != ':' || text[1] != ' ':
-		id.uncertain = true
+		meta.uncertain = true
 		return
 	}
 	value := text[1:]
@@ -44,52 +70,32 @@ func (id *typeMeta) set(field *[]byte, text []byte) {
 		value = value[1 : n-1]
 	}
 	if !isWord(value) {
-		id.uncertain = true
+		meta.uncertain = true
 	}
 	*field = value
 }
 
-func (id *typeMeta) isCertain() bool {
-	return !id.uncertain && len(id.kind) > 0 && len(id.apiVersion) > 0
+func (meta *typeMeta) isCertain() bool {
+	return !meta.uncertain && len(meta.kind) > 0 && len(meta.apiVersion) > 0
 }
 
 // scanLines examines the lines of a top-level map.
-func (id *typeMeta) scanLines(data []byte) {
+func (meta *typeMeta) scanLines(data []byte) {
 	for line := range bytes.Lines(data) {
-		id.scanLine(line)
-		if id.uncertain {
+		meta.scanLine(line)
+		if meta.uncertain {
 			return
 		}
 	}
 }
 
 // scanLine examines a line if it has a top-level key.
-func (id *typeMeta) scanLine(line []byte) {
+func (meta *typeMeta) scanLine(line []byte) {
 	if line[0] != ' ' && indentation(line) >= 0 {
-		id.scanKey(line)
+		meta.scanKey(line)
 	}
 }
 
-func (id typeMeta) isUnwanted(drop input.DropFunc, text []byte) bool {
-	return id.isCertain() && drop(string(id.apiVersion), string(id.kind), text)
-}
-
-// scanTypeMeta reports whether a block-style document can be dropped. It stops as soon as the document
-// is known to be wanted, which is usually within its first lines.
-func scanTypeMeta(data []byte, drop input.DropFunc) (id typeMeta, dropped bool) {
-	if drop == nil {
-		return id, false
-	}
-	for line := range bytes.Lines(data) {
-		id.scanLine(line)
-		if id.isCertain() && !dropped {
-			if dropped = id.isUnwanted(drop, data); !dropped {
-				return id, false
-			}
-		}
-		if id.uncertain {
-			return id, false
-		}
-	}
-	return id, dropped && !hasRareBreak(data)
+func (meta typeMeta) isUnwanted(drop input.DropFunc, text []byte) bool {
+	return meta.isCertain() && drop(string(meta.apiVersion), string(meta.kind), text)
 }

@@ -1,0 +1,146 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
+)
+
+// stream reads the files as plain manifests, and reports whether it skipped folders that need
+// rendering. Piped input is read a second time if a Flux Kustomization in it defines postBuild
+// variables.
+func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
+	if o.Variables == nil {
+		return loadPlainManifests(ctx, o)
+	}
+	o.Variables = o.Variables.forStream()
+	o.recordings = files.Recordings{}
+	streamed, err := loadPlainManifests(ctx, o)
+	switch {
+	case err != nil, !o.recordings.Replayable(): // Only recorded pipes get a second pass.
+		return streamed, err
+	case o.Variables.adoptPostBuildValues(streamed.Objects):
+		return loadPlainManifests(ctx, o)
+	case o.Follow:
+		return o.withTrackedObject(ctx, streamed), nil
+	}
+	return streamed, nil
+}
+
+// withTrackedObject handles piped manifests that have none of the wanted kinds:
+//
+//  1. A change deletes the last pool of an Argo CD Application.
+//  2. CI pipes in the Application's remaining manifests, and the kind filter drops them all.
+//  3. Nothing shows which Application they belong to, so the deletion would go unnoticed.
+//
+// So it reads the pipe again without the filter, and keeps one object that Flux or Argo CD has marked
+// with the name of its owner.
+func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Streamed) pipeline.Streamed {
+	mayBeTracked := func(gk model.GroupKind) bool { return gk != manifest.CRD } // Argo CD does not mark CRDs
+	if slices.ContainsFunc(streamed.Objects.Kinds(), mayBeTracked) {
+		return streamed
+	}
+	o.Kinds = nil
+	unfiltered, err := loadPlainManifests(ctx, o)
+	if err != nil {
+		return streamed // dropped kinds are not checked for errors
+	}
+	for _, tracked := range unfiltered.Objects.Every() {
+		if inventory.MayNameUnit([]*model.Object{tracked}) {
+			isRedundant := func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD }
+			unfiltered.Objects = unfiltered.Objects.Without(isRedundant)
+			return unfiltered
+		}
+	}
+	return streamed
+}
+
+// loadPlainManifests makes one pass over the input, and collects the objects of the wanted kinds.
+func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, error) {
+	if o.Kinds != nil {
+		o.Kinds = memoizeKinds(o.Kinds)
+	}
+	b, shapes := model.NewBuilder(), new(tree.Shapes)
+	m := &yamlscan.Merger{
+		Document: func(file string, index int, d yamlscan.Document) error {
+			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, origin: model.Origin{File: file, Document: index, Template: d.Template}}
+			c.addDocument(d)
+			c.out.addTo(b)
+			return c.err
+		},
+		Problem: func(e *Error) {
+			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore if it affects no machines"), Idle: e.Idle})
+		},
+	}
+	summary, err := read(ctx, o, m, asObjects)
+	if err != nil {
+		return pipeline.Streamed{}, cmp.Or(earlierArchiveError(summary.Sources), err)
+	}
+	m.Stats.SkippedFiles += summary.Skipped
+	b.Count(m.Stats)
+	s := b.Snapshot()
+
+	// Broken YAML that mentions no wanted kind was ignored, but a check must not pass on that alone.
+	nothingToCheck := s.Objects() == 0 && !summary.Unrendered
+	if nothingToCheck && m.IgnoredError != nil && !o.Tolerant {
+		return pipeline.Streamed{}, m.IgnoredError
+	}
+	return pipeline.Streamed{Objects: s, Unrendered: summary.Unrendered, Sources: summary.Sources}, nil
+}
+
+// earlierArchiveError returns the first error in an archive of plain manifests. It did not end the run
+// at once, because the archive might have been a chart, whose templates need not parse.
+func earlierArchiveError(sources []*pipeline.Source) error {
+	for _, source := range sources {
+		if source.Fault != nil && !source.Unrendered {
+			return source.Fault
+		}
+	}
+	return nil
+}
+
+// Values for the last parameter of read.
+const asObjects, asDocuments = true, false
+
+// read sends the documents that the options name to m. If objects is set, unwanted
+// kinds are dropped and long lists are parsed item by item.
+func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (files.Summary, error) {
+	o.Limits = input.WithDefaults(o.Limits)
+	scanning := yamlscan.Options{Limits: o.Limits, Workers: o.Workers, Objects: objects}
+	if objects {
+		scanning.Drop = input.Unwanted(o.Kinds)
+	}
+	stream := yamlscan.NewStream(scanning)
+
+	if o.Kustomize != "" {
+		send := func(ctx context.Context) error { return o.sendKustomization(ctx, stream) }
+		return files.Summary{}, stream.Run(ctx, send, m)
+	}
+
+	r := files.NewReader(files.Options{
+		Filenames:  o.Filenames,
+		Revision:   o.Revision,
+		Recursive:  o.Recursive,
+		Ignore:     o.Ignore,
+		Stdin:      o.Stdin,
+		Tolerant:   o.Tolerant,
+		Limits:     o.Limits,
+		Objects:    objects,
+		Verbatim:   !objects && o.Inputs == nil,
+		Recordings: o.recordings,
+	}, stream)
+	err := stream.Run(ctx, r.Read, m)
+	if o.Inputs != nil {
+		*o.Inputs = r.Inputs
+	}
+	return r.Summary, err
+}
