@@ -27,8 +27,8 @@ type explanation struct {
 	// observationsOutsidePools is what is abnormal in objects that belong to no pool, for the wide output.
 	observationsOutsidePools []health.Observation
 
-	// gaps is what could not be read. The stages that read fill it in.
-	gaps gaps
+	// unread is what could not be read. The stages that read fill it in.
+	unread unread
 	// comparison has the differences from an earlier input. It is nil without --since.
 	comparison *since.Comparison
 }

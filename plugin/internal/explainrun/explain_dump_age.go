@@ -14,8 +14,12 @@ import (
 // oldDumpAge is the age of its newest timestamp from which a dump may be out of date.
 const oldDumpAge = time.Hour
 
-// dumpAgeNoter returns a function that adds a note to a pool that is past a time limit, if the dump may
-// be old and --now is not set. An idle cluster has old timestamps too, so the health does not change.
+// dumpAgeNoter returns a function that warns of a verdict that may be due to the age of a dump:
+//
+//	Monday    A dump is taken, one minute after a Machine began to drain.
+//	Tuesday   explain reads it without --now, and finds the drain far past its time limit.
+//
+// An idle cluster has old timestamps too, so the function only adds a note, and the health stays.
 func dumpAgeNoter(req *Request, s *model.Snapshot) func(*health.Report) {
 	note := sync.OnceValue(func() string {
 		newest := newestTimestamp(s, req.Now)
@@ -27,11 +31,11 @@ func dumpAgeNoter(req *Request, s *model.Snapshot) func(*health.Report) {
 	})
 
 	return func(r *health.Report) {
-		if !req.readsFiles() || req.Dated {
+		if hasNowFlag := req.Dated; !req.readsFiles() || hasNowFlag {
 			return
 		}
 
-		// A failure without a start time does not depend on the current time.
+		// Step is the overdue step, if any. A failure without a start time does not depend on the current time.
 		a := &r.Assessment
 		pastLimit := a.Step != health.NoStep && !a.Since.IsZero()
 		if pastLimit && note() != "" {

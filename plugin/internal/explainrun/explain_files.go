@@ -16,10 +16,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A repository can define one name several times, once for each management cluster. A snapshot holds
-// only one object of a name, so each source (a file or rendered folder) then gets its own snapshot.
-
-// explainFiles selects and explains the pools of files, including those whose name occurs in several sources.
+// explainFiles selects and explains the pools of files. A repository can define one name in several
+// sources (files or rendered folders), once for each management cluster:
+//
+//	east/pool.yaml      NodePool clusters/workers
+//	east/cluster.yaml   HostedCluster clusters/prod
+//	west/pool.yaml      NodePool clusters/workers
+//	west/cluster.yaml   HostedCluster clusters/prod
+//
+// A lookup in a snapshot finds only one object of a name. So the pools of each source are explained in a
+// snapshot of their own, with the nearest copy of every repeated name: east's pool with east's cluster.
 func explainFiles(req *Request, q query, s *model.Snapshot) explanation {
 	copies := manifestCopies(s)
 
@@ -50,7 +56,7 @@ func explainFiles(req *Request, q query, s *model.Snapshot) explanation {
 
 // explainSource explains the pools that markDuplicates has assigned to one source.
 func explainSource(req *Request, q query, s *model.Snapshot, sourceName string) explanation {
-	q.considers = func(o *model.Object) bool { return o.Origin.Context == sourceName }
+	q.isCandidate = func(o *model.Object) bool { return o.Origin.Context == sourceName }
 	return explainPools(req, selectPools(req, q, s))
 }
 
@@ -76,8 +82,7 @@ func sourceOf(o *model.Object) string {
 func manifestCopies(s *model.Snapshot) [][]*model.Object {
 	var out [][]*model.Object
 	for _, list := range s.Copies() {
-		fromCluster := slices.ContainsFunc(list, func(o *model.Object) bool { return !o.Rendered() })
-		if !fromCluster && len(lists.SortedUnique(lists.Map(list, sourceOf))) > 1 {
+		if !slices.ContainsFunc(list, isFromAPIServer) && len(lists.SortedUnique(lists.Map(list, sourceOf))) > 1 {
 			out = append(out, list)
 		}
 	}
@@ -100,8 +105,9 @@ var clusterKindByPoolKind = map[model.GroupKind]model.GroupKind{
 	pools.MachinePoolKind:       pools.ClusterKind,
 }
 
-// markDuplicates sets Origin.Context to the source, for pools and clusters with a duplicate name and
-// the other pools of those clusters. Reports tell them apart by that. It returns the sources.
+// markDuplicates labels pools and clusters with their source, if their name or that of their cluster is
+// repeated. It uses Origin.Context, which is empty for files, so that reports tell them apart as they do
+// the pools of different kubeconfig contexts. It returns the sources.
 func markDuplicates(s *model.Snapshot, copies [][]*model.Object) []string {
 	duplicates := lists.Filter(slices.Concat(copies...), func(o *model.Object) bool { return kinds.OwnsMachines(o.GroupKind()) })
 	isDuplicate := map[model.Reference]bool{}

@@ -14,23 +14,31 @@ type observationCollector struct {
 	// enabled is false if the output shows no observations.
 	enabled bool
 
+	// listsOtherObjects is true if the output also shows what is abnormal outside all pools.
+	listsOtherObjects bool
+
 	mutex sync.Mutex
-	// belongsToPool has the objects that were observed. It is nil unless the other objects are listed too.
+	// belongsToPool has the objects that were observed so far, if listsOtherObjects is true.
 	belongsToPool map[*model.Object]bool
 }
 
+// newObservationCollector decides what the output shows. Each pool gets observations in the wide output,
+// and so does the only pool of a report. The wide output of a whole dump also lists the other objects.
 func newObservationCollector(req *Request, selected selection) *observationCollector {
 	q := selected.scope.query
 	count := selected.count() + len(selected.emptyClusters)
-	showsOnePage := q.isSingleReport && count == 1
-	collector := &observationCollector{enabled: req.Wide || showsOnePage}
+	showsOnePool := q.isSingleReport && count == 1
 
 	// With a selection, the remaining objects may belong to unselected pools, so they are not listed.
-	allPoolsSelected := count == selected.scope.totalPools && len(q.names) == 0 && q.shard == nil && q.considers == nil
-	if req.Wide && q.isSingleReport && allPoolsSelected && !req.readsCluster() {
-		collector.belongsToPool = map[*model.Object]bool{}
+	isNarrowed := len(q.names) > 0 || q.shard != nil || q.isCandidate != nil
+	allPoolsSelected := count == selected.scope.totalPools && !isNarrowed
+	showsWholeDump := q.isSingleReport && allPoolsSelected && !req.readsCluster()
+
+	return &observationCollector{
+		enabled:           req.Wide || showsOnePool,
+		listsOtherObjects: req.Wide && showsWholeDump,
+		belongsToPool:     map[*model.Object]bool{},
 	}
-	return collector
 }
 
 // addTo adds the observations about a pool's objects to its health report.
@@ -39,8 +47,8 @@ func (c *observationCollector) addTo(r *health.Report) {
 		return
 	}
 
-	objects := health.Observe(r)
-	if c.belongsToPool == nil {
+	objects := health.Observe(r) // This adds the observations, and returns the objects that it examined.
+	if !c.listsOtherObjects {
 		return
 	}
 
@@ -53,7 +61,7 @@ func (c *observationCollector) addTo(r *health.Report) {
 
 // outsidePools returns the observations about objects that belong to no pool. Call it after all pools.
 func (c *observationCollector) outsidePools(sc scope) []health.Observation {
-	if c.belongsToPool == nil {
+	if !c.listsOtherObjects {
 		return nil
 	}
 

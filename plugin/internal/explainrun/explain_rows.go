@@ -17,10 +17,10 @@ func needsOnlyRows(req *Request, selected selection) bool {
 	}
 
 	readsMore := req.readsCluster() || len(req.Workload) > 0
-	addsToPools := len(selected.scope.parts.found) > 0 || len(req.Upgrades) > 0
+	addsToPools := len(selected.scope.machinesAndSecrets.found) > 0 || len(req.Upgrades) > 0
 	filters := req.Filter.restrictsPools() || req.Filter.Issues
 	compares := len(req.Since) > 0 || req.History
-	isMergedLater := req.Shard != nil || selected.scope.query.considers != nil
+	isMergedLater := req.Shard != nil || selected.scope.query.isCandidate != nil
 	return !readsMore && !addsToPools && !filters && !compares && !isMergedLater
 }
 

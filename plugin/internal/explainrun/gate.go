@@ -32,7 +32,7 @@ func ClustersOf(ctx context.Context, request Request, manifests []*model.Object,
 	req := request.withDefaults()
 	q := newQuery(req)
 	q.namespace = "" // The manifests decide which namespaces matter.
-	q.considers = func(p *model.Object) bool {
+	q.isCandidate = func(p *model.Object) bool {
 		return inManifests[p.Reference()] || clusters[types.NamespacedName{Namespace: p.Namespace, Name: clusterNameOf(p)}]
 	}
 

@@ -13,7 +13,7 @@ func onlyManifests(s *model.Snapshot) bool {
 			continue
 		}
 		for _, o := range s.List(gk, "") {
-			if !o.Rendered() {
+			if isFromAPIServer(o) {
 				return false
 			}
 			found = true
@@ -21,3 +21,6 @@ func onlyManifests(s *model.Snapshot) bool {
 	}
 	return found
 }
+
+// isFromAPIServer tells an object of a cluster or a dump from a manifest.
+func isFromAPIServer(o *model.Object) bool { return !o.Rendered() }

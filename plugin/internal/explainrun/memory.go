@@ -9,10 +9,10 @@ import (
 const largeFleet = 1000
 
 // The table rows of a large fleet add about half to the memory of the objects that were read. To keep
-// the peak level, GOGC shrinks from the first percentage to the last as rows are built.
+// the peak level, GOGC shrinks from the highest percentage to the lowest as rows are built.
 const (
-	firstGCPercent = 50
-	lastGCPercent  = 12
+	highestGCPercent = 50
+	lowestGCPercent  = 12
 	// rowsPerStep is how many rows are built between two changes, each of which pauses the program.
 	rowsPerStep = 500
 )
@@ -34,5 +34,5 @@ func (c *gcTuner) rowAdded() {
 	// A smaller fleet is far from any limit, and would only pay for the collections.
 	const hugeFleet = 20_000
 	share := float64(built) / float64(max(c.total, hugeFleet))
-	debug.SetGCPercent(firstGCPercent - int(share*(firstGCPercent-lastGCPercent)))
+	debug.SetGCPercent(highestGCPercent - int(share*(highestGCPercent-lowestGCPercent)))
 }

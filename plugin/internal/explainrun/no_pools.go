@@ -63,7 +63,7 @@ func incompleteDumpHint(s *model.Snapshot) string {
 	}
 
 	for _, cluster := range s.List(pools.ClusterKind, "") {
-		if !cluster.Rendered() {
+		if isFromAPIServer(cluster) {
 			return clusterWithoutPoolsHint(s, cluster)
 		}
 	}

@@ -73,16 +73,16 @@ func notFound(names []poolname.Ref, where string) error {
 	return fmt.Errorf("%s %w %s", strings.Join(texts, ", "), errNotFound, where)
 }
 
-// checkNamedParts fails if a named Machine or Secret is missing, a Machine has no pool, or both Secrets
+// checkNamedMachinesAndSecrets fails if a named Machine or Secret is missing, a Machine has no pool, or both Secrets
 // and pools are named.
-func checkNamedParts(req *Request, sc scope) error {
-	if len(sc.parts.missing) > 0 {
-		part := sc.parts.missing[0]
+func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
+	if len(sc.machinesAndSecrets.missing) > 0 {
+		part := sc.machinesAndSecrets.missing[0]
 		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(part.Kind), part.Name, placeSearchedFor(req, part), refusalHint(sc.snapshot))
 	}
 
 	var wordsOfSecrets []string
-	for _, part := range sc.parts.found {
+	for _, part := range sc.machinesAndSecrets.found {
 		if part.Kind == poolname.Secret {
 			wordsOfSecrets = append(wordsOfSecrets, part.Words...)
 		} else if part.pool == nil {

@@ -44,8 +44,9 @@ func otherNamespacesOf(n poolname.Ref, sc scope, search namespaceSearch) string 
 	if len(namespaces) == 0 || slices.Contains(namespaces, sc.query.namespace) {
 		return ""
 	}
-	if len(namespaces) == 1 && namespaces[0] == n.Namespace && sc.query.namespace == "" {
-		return "" // a filter leaves it out
+	isWhereUserSaid := len(namespaces) == 1 && namespaces[0] == n.Namespace
+	if isWhereUserSaid && sc.query.namespace == "" {
+		return "" // NAMESPACE/NAME is right, so a filter such as -l must have left the pool out.
 	}
 	return "it is in " + namespaceList(namespaces)
 }

@@ -22,9 +22,9 @@ type query struct {
 	// shard is nil for the whole fleet.
 	shard *shardFilter
 
-	// considers hides the other pools of the input altogether, so that they are not even counted. It is
-	// nil for all.
-	considers func(pool *model.Object) bool
+	// isCandidate limits the input to some pools, such as those of one file. Unlike the pools that the
+	// user's filters reject, the others are not even counted. It is nil for all.
+	isCandidate func(pool *model.Object) bool
 	// isSingleReport is true for one report about one input, and false for watches, comparisons and
 	// several contexts. If it is true, a name may also mean a Machine, a Secret or a cluster without pools.
 	isSingleReport bool

@@ -22,8 +22,8 @@ type input struct {
 	emptyFiles coverage.Inputs
 }
 
-// gaps records what could not be read, so that the report can say what it did not examine.
-type gaps struct {
+// unread records what could not be read, so that the report can say what it did not examine.
+type unread struct {
 	emptyFiles       coverage.Inputs
 	workloadClusters []model.NotEvaluated
 	trustBundles     []model.NotEvaluated

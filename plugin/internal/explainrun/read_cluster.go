@@ -39,11 +39,12 @@ func readCluster(ctx context.Context, req *Request, q query, progress *live.Prog
 		return in, nil
 	}
 
+	// A trial selection before each step shows which names are still not found.
 	in.snapshot, err = withOwningNodePools(ctx, c, selectPools(req, q, in.snapshot).scope)
 	if err != nil {
 		return input{}, err
 	}
-	in.snapshot, err = withNamedParts(ctx, req, c, selectPools(req, q, in.snapshot).scope)
+	in.snapshot, err = withNamedMachinesAndSecrets(ctx, req, c, selectPools(req, q, in.snapshot).scope)
 	return in, err
 }
 
@@ -70,8 +71,9 @@ func listPools(ctx context.Context, c *source.Cluster, q query) (*model.Snapshot
 	return snapshot, shard, err
 }
 
-// withOwningNodePools returns the scope's snapshot. If an unmatched name is the MachineDeployment of a
-// NodePool, it lists the pools again, with the namespace of that NodePool.
+// withOwningNodePools handles `explain md/workers -n clusters-prod`, where the MachineDeployment belongs
+// to a NodePool in the namespace clusters. It lists the pools again with both namespaces. For any other
+// name, it returns the objects that sc already has.
 func withOwningNodePools(ctx context.Context, c *source.Cluster, sc scope) (*model.Snapshot, error) {
 	namespaces, err := namespacesWithOwningNodePools(ctx, c, sc)
 	if err != nil || namespaces == nil {
@@ -106,10 +108,11 @@ func namespacesWithOwningNodePools(ctx context.Context, c *source.Cluster, sc sc
 	return lists.SortedUnique(namespaces), nil
 }
 
-// withNamedParts returns the scope's snapshot. If that lacks a named Machine or Secret, or its pool, it
-// reads all named ones, and lists the pools again with their namespaces.
-func withNamedParts(ctx context.Context, req *Request, c *source.Cluster, sc scope) (*model.Snapshot, error) {
-	if sc.parts.allHavePools() {
+// withNamedMachinesAndSecrets handles arguments such as machine/NAME and secret/NAME, each of which is
+// explained as a part of its pool. If sc lacks such an object or its pool, it reads all named ones, and
+// lists the pools again with their namespaces and those of their NodePools.
+func withNamedMachinesAndSecrets(ctx context.Context, req *Request, c *source.Cluster, sc scope) (*model.Snapshot, error) {
+	if sc.machinesAndSecrets.allHavePools() {
 		return sc.snapshot, nil
 	}
 
@@ -121,7 +124,7 @@ func withNamedParts(ctx context.Context, req *Request, c *source.Cluster, sc sco
 	var objects []*model.Object
 	var refusals []model.Problem
 	namespaces := []string{sc.query.namespace}
-	for _, part := range sc.parts.names() {
+	for _, part := range sc.machinesAndSecrets.names() {
 		namespace := cmp.Or(part.Namespace, defaultNamespace)
 		named, refused, err := live.ListByName(ctx, c, kindOfPart(part), namespace, part.Name)
 		if err != nil {
@@ -150,6 +153,6 @@ func withNamedParts(ctx context.Context, req *Request, c *source.Cluster, sc sco
 	snapshot = snapshot.With(objects...)
 
 	// A refusal is no error by itself, because a NodePool's Secret can be recognized by its name.
-	stillMissing := selectPools(req, sc.query, snapshot).scope.parts.missing
+	stillMissing := selectPools(req, sc.query, snapshot).scope.machinesAndSecrets.missing
 	return snapshot, checkPartsAreReadable(stillMissing, refusals)
 }

@@ -25,7 +25,7 @@ func explainWithDetails(ctx context.Context, req *Request, selected selection, r
 		}
 		if len(objects) == 0 {
 			reader.causes.noteUnreadObjects(explained)
-			explained.gaps = reader.gaps
+			explained.unread = reader.unread
 			return explained, nil
 		}
 
@@ -58,7 +58,7 @@ type detailReader struct {
 	// pending are the kinds that are not read yet, in order.
 	pending []detailKind
 	causes  *causeReader
-	gaps    gaps
+	unread  unread
 }
 
 // newDetailReader returns a reader for a single explanation.
@@ -99,12 +99,12 @@ func (r *detailReader) read(ctx context.Context, kind detailKind, explained expl
 	switch kind {
 	case trustBundles:
 		broken, notes := live.BrokenTrustBundles(ctx, r.cluster, explained.nodePools)
-		r.gaps.trustBundles = notes
+		r.unread.trustBundles = notes
 		return broken, nil
 
 	case machineObjects:
 		needed, notes := neededMachineObjects(explained.clusterAPIPools, r.skipSettledPools)
-		r.gaps.machineObjects = notes
+		r.unread.machineObjects = notes
 		if r.req.Controllers == "" {
 			needed = append(needed, controllerDeployments(explained.clusterAPIPools)...)
 		}

@@ -53,10 +53,13 @@ func readDump(ctx context.Context, opts source.Options) (*model.Snapshot, covera
 
 	// Nothing was read. That is an answer only if a file had a document, such as an empty list.
 	const advice = "check that the command that writes the dump succeeded"
+	// inputs has the files that the user named, whereas Stats also counts those in folders.
+	allFilesAreEmpty := len(withoutObjects) > 0 && len(withoutObjects) == s.Stats().Files
+	allNamedFilesAreEmpty := len(inputs) == len(withoutObjects)
 	switch {
-	case len(withoutObjects) > 0 && len(withoutObjects) == s.Stats().Files:
+	case allFilesAreEmpty:
 		return nil, nil, errors.New(withoutObjects[0].Note().Because + ": " + advice)
-	case s.Stats().Documents == 0 && len(inputs) == len(withoutObjects):
+	case s.Stats().Documents == 0 && allNamedFilesAreEmpty:
 		return nil, nil, errors.New(strings.Join(opts.Filenames, " ") + " contains no manifests: " + advice)
 	}
 	return s, withoutObjects, nil

@@ -41,8 +41,9 @@ func namespaceToRead(req *Request, names []poolname.Ref) (string, error) {
 func namespacesOf(names []poolname.Ref) []string {
 	var namespaces []string
 	for _, n := range names {
+		// clusters/NAME was parsed as KIND/NAME, but "clusters" is also HyperShift's default namespace.
 		if n.KindWord == "clusters" && n.Namespace == "" {
-			n.Namespace = n.KindWord // "clusters" is also HyperShift's default namespace
+			n.Namespace = n.KindWord
 		}
 		if n.Namespace == "" {
 			return nil
@@ -95,6 +96,8 @@ func namespacesToSearch(req *Request, ambiguous []poolname.Ref) [][]string {
 }
 
 // mayBeClusterSlashPool reports whether the A in a name A/B could still be a cluster instead of a namespace.
+//
+// The parser puts A into Namespace, and Resolve sets Exact once a pool has confirmed one meaning.
 func mayBeClusterSlashPool(n poolname.Ref) bool {
 	qualified := n.Namespace != "" && n.Cluster == ""
 	return qualified && !n.Exact && !n.NamesCluster()

@@ -35,8 +35,11 @@ func newWorkloadReader(req *Request) (*workload.Reader, error) {
 	return live.NewWorkloadReader(req.Config, workload.Options{Values: req.Workload, Events: true})
 }
 
-// refineFromWorkloadClusters reads the cluster of each pool that is not Healthy, and refines the cause in
-// the pool's health report. It returns notes about what could not be read. management is nil for files.
+// refineFromWorkloadClusters implements --workload. The management cluster may show only that a drain is
+// stuck, while the workload cluster shows what blocks it. So this reads the cluster of each pool that is
+// not Healthy, and refines the cause in the pool's health report.
+//
+// It returns notes about what could not be read. management is nil for files.
 func refineFromWorkloadClusters(ctx context.Context, reader *workload.Reader, management *source.Cluster, explained explanation) ([]model.NotEvaluated, error) {
 	clusters := lists.GroupBy(unhealthyPools(explained), func(m poolInCluster) workloadcluster.ID { return m.cluster })
 	notes := make([][]model.NotEvaluated, len(clusters))
@@ -54,6 +57,7 @@ func refineFromWorkloadClusters(ctx context.Context, reader *workload.Reader, ma
 	if err := cmp.Or(errs...); err != nil {
 		return nil, err
 	}
+	// A dump that no pool needed is checked too, or a broken one would go unnoticed until it is needed.
 	return slices.Concat(notes...), reader.ProbeUnread(ctx)
 }
 
@@ -77,8 +81,9 @@ func (m poolInCluster) isUnhealthy() bool {
 		return false
 	}
 
-	link, _ := m.report.Assessment.Cause()
-	return m.report.Assessment.Health != health.Healthy && link.Reason != health.Manifest
+	cause, _ := m.report.Assessment.Cause()
+	isOnlyManifest := cause.Reason == health.Manifest // Without a status, there is nothing to refine.
+	return m.report.Assessment.Health != health.Healthy && !isOnlyManifest
 }
 
 // refineFromCluster reads one workload cluster, and refines the causes of its pools. It returns a note
@@ -87,7 +92,7 @@ func refineFromCluster(ctx context.Context, reader *workload.Reader, management 
 	id := members[0].cluster
 	wanted := slices.ContainsFunc(members, func(m poolInCluster) bool { return health.NeedsWorkloadCluster(m.report.Assessment) })
 	if !wanted && !reader.Selects(id) {
-		return nil, nil // no cause needs it, and the user did not ask for it
+		return nil, nil // No cause needs it, and --workload does not cover it.
 	}
 
 	objects, err := reader.Read(ctx, id)

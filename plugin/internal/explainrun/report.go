@@ -75,10 +75,10 @@ func buildReport(req *Request, explained explanation) *report.Explain {
 	result := &doc.Result
 	result.Findings = lists.FlatMap(explained.emptyClusters, clusterFindings)
 	result.NotEvaluated = append(result.NotEvaluated, coverageNotes(req, explained)...)
-	result.NotEvaluated = append(result.NotEvaluated, explained.gaps.workloadClusters...)
-	result.NotEvaluated = append(result.NotEvaluated, explained.gaps.trustBundles...)
+	result.NotEvaluated = append(result.NotEvaluated, explained.unread.workloadClusters...)
+	result.NotEvaluated = append(result.NotEvaluated, explained.unread.trustBundles...)
 	result.Merge(upgradeResult(req, explained.scope))
-	result.NotEvaluated = append(result.NotEvaluated, explained.gaps.machineObjects...)
+	result.NotEvaluated = append(result.NotEvaluated, explained.unread.machineObjects...)
 	result.NotEvaluated = append(result.NotEvaluated, standaloneNotes(explained.scope)...)
 
 	// A refused list matters only if there are pools, or if it may hide some.

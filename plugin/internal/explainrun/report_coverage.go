@@ -12,7 +12,7 @@ import (
 // coverageNotes returns a "not evaluated" note for each part of the input that was not examined, so
 // that unread input never looks like a pass.
 func coverageNotes(req *Request, explained explanation) []model.NotEvaluated {
-	notes := slices.Concat(explained.gaps.emptyFiles.Notes(), unreadableFiles(explained.scope.snapshot))
+	notes := slices.Concat(explained.unread.emptyFiles.Notes(), unreadableFiles(explained.scope.snapshot))
 	if note, misspelt := unknownNamespace(req, explained.scope); misspelt {
 		notes = append(notes, note)
 	}

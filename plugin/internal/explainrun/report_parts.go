@@ -8,9 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 )
 
-// assessNamedMachines adds each Machine that the user named to the health report of its pool.
+// assessNamedMachines handles `explain machine/NAME`. A Machine is explained as a part of its pool, so
+// it is added to that pool's health report.
 func assessNamedMachines(explained explanation) {
-	for _, part := range explained.scope.parts.found {
+	for _, part := range explained.scope.machinesAndSecrets.found {
 		if part.Kind != poolname.Machine {
 			continue
 		}
@@ -41,26 +42,26 @@ func healthOfPool(explained explanation, poolObject *model.Object) *health.Repor
 // judgeNamedSecrets says for each Secret that the user named what uses it, and whether it may be deleted.
 func judgeNamedSecrets(explained explanation) []secretstate.Judgement {
 	var judgements []secretstate.Judgement
-	for _, part := range explained.scope.parts.found {
+	for _, part := range explained.scope.machinesAndSecrets.found {
 		if part.Kind != poolname.Secret {
 			continue
 		}
 		if part.pool == nil {
-			judgements = append(judgements, secretstate.Unjudged(part.object))
+			judgements = append(judgements, secretstate.Unjudged(part.object)) // No NodePool of the input owns it.
 			continue
 		}
 
 		for _, p := range explained.nodePools {
 			if p.Object == part.pool {
-				judgements = append(judgements, evaluateSecret(p, part))
+				judgements = append(judgements, judgeSecret(p, part))
 			}
 		}
 	}
 	return judgements
 }
 
-// evaluateSecret explains a NodePool's Secret. A copy in another namespace does not belong to the pool.
-func evaluateSecret(p *nodepool.Pool, part namedPart) secretstate.Judgement {
+// judgeSecret explains a NodePool's Secret. A copy in another namespace does not belong to the pool.
+func judgeSecret(p *nodepool.Pool, part namedPart) secretstate.Judgement {
 	if part.object != nil && part.object.Namespace != p.ControlPlaneNamespace {
 		return secretstate.NotOfPool(part.object.Namespace, part.Name)
 	}

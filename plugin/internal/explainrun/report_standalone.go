@@ -98,7 +98,7 @@ func asksAboutClusterOf(sc scope, o *model.Object) bool {
 	if q.hostedCluster != "" || !q.passesFilters(o, cluster) {
 		return false
 	}
-	if q.considers != nil && !q.considers(o) {
+	if q.isCandidate != nil && !q.isCandidate(o) {
 		return false
 	}
 

@@ -39,7 +39,7 @@ func Run(ctx context.Context, request Request) (Answer, error) {
 		}
 	}
 
-	if err := checkNamedParts(req, explained.scope); err != nil {
+	if err := checkNamedMachinesAndSecrets(req, explained.scope); err != nil {
 		return Answer{}, err
 	}
 	search := searchAllNamespaces(ctx, req, explained.scope)
@@ -62,7 +62,7 @@ func Run(ctx context.Context, request Request) (Answer, error) {
 
 	if len(doc.Rows) > largeFleet {
 		debug.FreeOSMemory() // The objects that were read are no longer needed, and the table is large.
-		debug.SetGCPercent(firstGCPercent)
+		debug.SetGCPercent(highestGCPercent)
 	}
 	return answer, nil
 }
@@ -87,7 +87,7 @@ func readAndExplain(ctx context.Context, req *Request, q query, progress *live.P
 	}
 
 	// Workload clusters come last, because the diagnosis decides which of them are needed.
-	explained.gaps.workloadClusters, err = refineFromWorkloadClusters(ctx, workloads, in.cluster, explained)
+	explained.unread.workloadClusters, err = refineFromWorkloadClusters(ctx, workloads, in.cluster, explained)
 	return explained, err
 }
 
@@ -96,7 +96,7 @@ func readAndExplain(ctx context.Context, req *Request, q query, progress *live.P
 func explainInput(ctx context.Context, req *Request, in input) (explanation, error) {
 	if in.cluster == nil {
 		explained := explainFiles(req, in.query, in.snapshot)
-		explained.gaps.emptyFiles = in.emptyFiles
+		explained.unread.emptyFiles = in.emptyFiles
 		return explained, nil
 	}
 

@@ -11,6 +11,70 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// selectPools finds the pools of a snapshot that a query asks about. It does no I/O.
+func selectPools(req *Request, q query, s *model.Snapshot) selection {
+	fleet := nodepool.NewFleet(s, req.Parameters)
+	all := findPools(req, s, fleet)
+	if q.isCandidate != nil {
+		all = all.filter(q.isCandidate)
+	}
+
+	sc := scope{snapshot: s, query: q, totalPools: all.count()}
+
+	// md/NAME can mean the NodePool that owns the MachineDeployment, and A/B can mean NAMESPACE/POOL or
+	// CLUSTER/POOL. The input decides.
+	namedByDeployment := ownersOfNamedDeployments(s, q.namespace, q.names)
+	if len(q.names) > 0 {
+		sc.inputPools = describePools(all)
+		sc.resolvedNames = resolveNames(q, sc.inputPools, namedByDeployment)
+	}
+	isSelected, unmatched := matchPools(q, sc.resolvedNames, all, namedByDeployment)
+
+	// A name that matches no pool may be that of a Machine, a Secret or a cluster without pools.
+	var emptyClusters []*model.Object
+	if q.isSingleReport {
+		finder := partFinder{snapshot: s, pools: all, namespace: req.Selection.Namespace}
+		sc.machinesAndSecrets, unmatched = findNamedParts(finder, q.args, unmatched)
+		for _, part := range sc.machinesAndSecrets.found {
+			isSelected[part.pool] = true
+		}
+		emptyClusters, unmatched = findEmptyClusters(sc, unmatched)
+	}
+
+	// Flags such as --assume name pools too, and those must exist as well.
+	unknownInFlags := req.Parameters.Strangers(all.nodePools)
+	for _, name := range unknownInFlags {
+		unmatched = append(unmatched, poolname.Ref{Text: name, Name: name})
+	}
+	sc.unmatchedNames = unmatched
+
+	sc.excluded = map[*model.Object]bool{}
+	for _, o := range all.objects() {
+		if !isSelected[o] {
+			sc.excluded[o] = true
+		}
+	}
+
+	selected := all.filter(func(o *model.Object) bool { return isSelected[o] })
+	return selection{scope: sc, poolSet: selected, fleet: fleet, emptyClusters: emptyClusters}
+}
+
+// findPools returns all pools of a snapshot, including those that a Cluster's topology has yet to create.
+func findPools(req *Request, s *model.Snapshot, fleet *nodepool.Fleet) poolSet {
+	// Objects that only serve a diagnosis are no pools, and nor is the MachineDeployment of a NodePool.
+	isNotClusterAPIPool := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
+	return poolSet{
+		nodePools: s.List(nodepool.NodePoolKind, ""),
+		clusterAPIPools: pools.Find(pools.Input{
+			Snapshot:    withTopologyPools(s),
+			Now:         req.Parameters.Now,
+			Clock:       req.Parameters.Clock,
+			Controllers: req.Controllers,
+			Claimed:     isNotClusterAPIPool,
+		}),
+	}
+}
+
 // selection is the result of the selecting stage: the pools to explain.
 type selection struct {
 	scope scope
@@ -37,8 +101,8 @@ type scope struct {
 	// resolvedNames are the query's names, with the ambiguous ones resolved against the input.
 	resolvedNames  []poolname.Ref
 	unmatchedNames []poolname.Ref
-	// parts are the Machines and Secrets that the user named instead of a pool.
-	parts namedParts
+	// machinesAndSecrets are those that the user named instead of a pool, as in machine/NAME.
+	machinesAndSecrets namedParts
 }
 
 // covers reports whether an object is neither a pool that is left out, nor in another shard.
@@ -64,64 +128,5 @@ func (set poolSet) filter(keep func(*model.Object) bool) poolSet {
 	return poolSet{
 		nodePools:       lists.Filter(set.nodePools, keep),
 		clusterAPIPools: lists.Filter(set.clusterAPIPools, func(p *pools.Pool) bool { return keep(p.Object) }),
-	}
-}
-
-// selectPools finds the pools of a snapshot that a query asks about. It does no I/O.
-func selectPools(req *Request, q query, s *model.Snapshot) selection {
-	fleet := nodepool.NewFleet(s, req.Parameters)
-	all := findPools(req, s, fleet)
-	if q.considers != nil {
-		all = all.filter(q.considers)
-	}
-
-	sc := scope{snapshot: s, query: q, totalPools: all.count()}
-	namedByDeployment := ownersOfNamedDeployments(s, q.namespace, q.names)
-	if len(q.names) > 0 {
-		sc.inputPools = describePools(all)
-		sc.resolvedNames = resolveNames(q, sc.inputPools, namedByDeployment)
-	}
-	isSelected, unmatched := matchPools(q, sc.resolvedNames, all, namedByDeployment)
-
-	// A name that matches no pool may be that of a Machine, a Secret or a cluster without pools.
-	var emptyClusters []*model.Object
-	if q.isSingleReport {
-		sc.parts, unmatched = findNamedParts(partFinder{snapshot: s, pools: all, namespace: req.Selection.Namespace}, q.args, unmatched)
-		for _, part := range sc.parts.found {
-			isSelected[part.pool] = true
-		}
-		emptyClusters, unmatched = findEmptyClusters(sc, unmatched)
-	}
-
-	// Flags such as --assume name pools too, and those must exist as well.
-	unknownInFlags := req.Parameters.Strangers(all.nodePools)
-	for _, name := range unknownInFlags {
-		unmatched = append(unmatched, poolname.Ref{Text: name, Name: name})
-	}
-	sc.unmatchedNames = unmatched
-
-	sc.excluded = map[*model.Object]bool{}
-	for _, o := range all.objects() {
-		if !isSelected[o] {
-			sc.excluded[o] = true
-		}
-	}
-
-	selected := all.filter(func(o *model.Object) bool { return isSelected[o] })
-	return selection{scope: sc, poolSet: selected, fleet: fleet, emptyClusters: emptyClusters}
-}
-
-// findPools returns all pools of a snapshot, including those that a Cluster's topology has yet to create.
-func findPools(req *Request, s *model.Snapshot, fleet *nodepool.Fleet) poolSet {
-	isNotClusterAPIPool := func(o *model.Object) bool { return health.IsEvidenceOnly(o.GroupKind()) || fleet.Claims(o) }
-	return poolSet{
-		nodePools: s.List(nodepool.NodePoolKind, ""),
-		clusterAPIPools: pools.Find(pools.Input{
-			Snapshot:    withTopologyPools(s),
-			Now:         req.Parameters.Now,
-			Clock:       req.Parameters.Clock,
-			Controllers: req.Controllers,
-			Claimed:     isNotClusterAPIPool,
-		}),
 	}
 }

@@ -11,53 +11,66 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// matchPools returns the pools that pass the query's filters and have one of the names, if there are
-// any, and the names that match no pool. namedByDeployment is the result of ownersOfNamedDeployments.
+// matchPools applies the command line to the pools. A pool is selected if it passes the filters (such as
+// -n and -l) and, if there are names, has one of them. It also returns the names that select no pool.
+//
+// namedByDeployment has the NodePools, as NAMESPACE/NAME, whose MachineDeployment the user has named.
 func matchPools(q query, names []poolname.Ref, all poolSet, namedByDeployment map[string]poolname.Ref) (isSelected map[*model.Object]bool, unmatched []poolname.Ref) {
-	isSelected = map[*model.Object]bool{}
-	isMatched := map[poolname.Ref]bool{}
-	match := func(o *model.Object, cluster string) {
-		if !q.passesFilters(o, cluster) {
-			return
-		}
-		isSelected[o] = len(names) == 0
-		for _, n := range names {
-			if n.Selects(poolname.Of(o, cluster)) {
-				isMatched[n] = true
-				isSelected[o] = true
-			}
-		}
-	}
-
+	m := poolMatcher{query: q, names: names, selectedPools: map[*model.Object]bool{}, matchedNames: map[poolname.Ref]bool{}}
 	for _, o := range all.nodePools {
-		// The filters do not apply here, because the namespace is that of the MachineDeployment.
 		if n, named := namedByDeployment[o.Namespace+"/"+o.Name]; named {
-			isMatched[n] = true
-			isSelected[o] = true
-			continue
+			// The filters do not apply, because -n is the namespace of the MachineDeployment.
+			m.selectByName(o, n)
+		} else {
+			m.match(o, hostedClusterOf(o))
 		}
-		match(o, hostedClusterOf(o))
 	}
-	if q.hostedCluster == "" {
+	if onlyNodePools := q.hostedCluster != ""; !onlyNodePools {
 		for _, p := range all.clusterAPIPools {
-			match(p.Object, p.Cluster)
+			m.match(p.Object, p.Cluster)
 		}
 	}
 
-	// A kind without a name may have no pools.
-	unmatched = lists.Filter(lists.Distinct(names), func(n poolname.Ref) bool { return !isMatched[n] && n.Name != "" })
-	return isSelected, unmatched
+	// A kind without a name, such as "nodepools", is allowed to match nothing.
+	unmatched = lists.Filter(lists.Distinct(names), func(n poolname.Ref) bool { return !m.matchedNames[n] && n.Name != "" })
+	return m.selectedPools, unmatched
+}
+
+type poolMatcher struct {
+	query query
+	names []poolname.Ref
+
+	selectedPools map[*model.Object]bool
+	matchedNames  map[poolname.Ref]bool
+}
+
+func (m *poolMatcher) match(pool *model.Object, cluster string) {
+	if !m.query.passesFilters(pool, cluster) {
+		return
+	}
+	m.selectedPools[pool] = len(m.names) == 0
+	for _, n := range m.names {
+		if n.Selects(poolname.Of(pool, cluster)) {
+			m.selectByName(pool, n)
+		}
+	}
+}
+
+func (m *poolMatcher) selectByName(pool *model.Object, name poolname.Ref) {
+	m.selectedPools[pool] = true
+	m.matchedNames[name] = true
 }
 
 func hostedClusterOf(nodePool *model.Object) string {
 	return nodePool.Get("spec", "clusterName").Text()
 }
 
-// resolveNames decides what ambiguous arguments mean, from the pools of the selected namespace. A word
-// that looks like a control plane's kind is a name if a pool has that name.
+// resolveNames decides what ambiguous arguments mean, from the pools of the selected namespace. For
+// example, A/B is NAMESPACE/POOL or CLUSTER/POOL. The name of a NodePool's MachineDeployment stays as it is.
 func resolveNames(q query, all []poolname.Pool, namedByDeployment map[string]poolname.Ref) []poolname.Ref {
 	out := slices.Clone(q.names)
 	if len(q.args) > 0 && isNameNotControlPlaneKind(q.args[0], all) {
+		// The arguments were parsed as KIND NAME..., but all of them are names.
 		out = lists.Map(q.args, poolname.ParseName)
 	}
 

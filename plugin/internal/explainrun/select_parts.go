@@ -49,17 +49,18 @@ func kindOfPart(part poolname.Part) model.GroupKind {
 	return machineKind
 }
 
-// findNamedParts looks up the arguments that name a Machine or Secret, and are among the names that match
-// no pool. It also returns the rest of those names.
+// findNamedParts looks up arguments such as machine/NAME and `secret NAME`. A pool takes precedence, since
+// machines/web may also be the pool web in the namespace machines. So it tries only the arguments that
+// are among unmatched, the names that match no pool. It returns those that remain.
 func findNamedParts(finder partFinder, args []string, unmatched []poolname.Ref) (namedParts, []poolname.Ref) {
 	var parts namedParts
-	var wordsOfParts []string
+	var consumedArgs []string
 	for _, part := range poolname.Parts(args) {
 		matchesNoPool := slices.ContainsFunc(unmatched, func(n poolname.Ref) bool { return n.Text == part.Words[0] })
 		if !matchesNoPool {
 			continue
 		}
-		wordsOfParts = append(wordsOfParts, part.Words...)
+		consumedArgs = append(consumedArgs, part.Words...)
 
 		found := finder.find(part)
 		if len(found) == 0 {
@@ -67,7 +68,7 @@ func findNamedParts(finder partFinder, args []string, unmatched []poolname.Ref) 
 		}
 		parts.found = append(parts.found, found...)
 	}
-	return parts, lists.Filter(unmatched, func(n poolname.Ref) bool { return !slices.Contains(wordsOfParts, n.Text) })
+	return parts, lists.Filter(unmatched, func(n poolname.Ref) bool { return !slices.Contains(consumedArgs, n.Text) })
 }
 
 // partFinder finds Machines and Secrets, and the pools that they belong to.
@@ -78,36 +79,45 @@ type partFinder struct {
 	namespace string
 }
 
-// find returns the objects that a part names. Its namespace may also be that of its NodePool.
+// find returns the Machines or Secrets that an argument names, each with its pool.
 func (f partFinder) find(part poolname.Part) []namedPart {
-	namespace := cmp.Or(part.Namespace, f.namespace)
-	inNamespace := func(objectNamespace string, pool *model.Object) bool {
-		return namespace == "" || namespace == objectNamespace || pool != nil && namespace == pool.Namespace
-	}
-
 	var found []namedPart
 	for _, o := range f.snapshot.List(kindOfPart(part), "") {
 		if o.Name != part.Name {
 			continue
 		}
-		if pool := f.poolOf(o); inNamespace(o.Namespace, pool) {
+		if pool := f.poolOf(o); f.matchesNamespace(part, o.Namespace, pool) {
 			found = append(found, namedPart{Part: part, object: o, pool: pool})
 		}
 	}
-	if len(found) > 0 || part.Kind != poolname.Secret {
-		return found
+	if len(found) == 0 && part.Kind == poolname.Secret {
+		return f.inferSecretFromName(part)
 	}
+	return found
+}
 
-	// Most dumps have no Secrets. A NodePool's Secrets are named after it and a hash, so match the name
-	// instead.
+// inferSecretFromName finds the NodePool of a Secret that was not read, since most dumps have no Secrets.
+// HyperShift names them token-POOL-HASH and user-data-POOL-HASH. If all Secrets of the namespace were
+// read, the Secret is known not to exist.
+func (f partFinder) inferSecretFromName(part poolname.Part) []namedPart {
+	var found []namedPart
 	for _, pool := range f.pools.nodePools {
-		_, hash := secretstate.PayloadOf(pool.Name, part.Name)
-		controlPlaneNamespace := live.ControlPlaneNamespace(pool)
-		if hash != "" && inNamespace(controlPlaneNamespace, pool) && !f.snapshot.Complete(nodepool.SecretKind, controlPlaneNamespace) {
+		if _, hash := secretstate.PayloadOf(pool.Name, part.Name); hash == "" {
+			continue
+		}
+		namespace := live.ControlPlaneNamespace(pool)
+		allSecretsWereRead := f.snapshot.Complete(nodepool.SecretKind, namespace)
+		if f.matchesNamespace(part, namespace, pool) && !allSecretsWereRead {
 			found = append(found, namedPart{Part: part, pool: pool})
 		}
 	}
 	return found
+}
+
+// matchesNamespace lets the user give the namespace of the object or of its pool, which differ for a NodePool.
+func (f partFinder) matchesNamespace(part poolname.Part, objectNamespace string, pool *model.Object) bool {
+	wanted := cmp.Or(part.Namespace, f.namespace)
+	return wanted == "" || wanted == objectNamespace || pool != nil && wanted == pool.Namespace
 }
 
 // poolOf returns an object's pool, by HyperShift's annotation or a Machine's owners, or nil.

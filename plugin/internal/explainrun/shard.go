@@ -35,23 +35,33 @@ func newShardFilter(shard report.Shard, hostedClusters []*model.Object) *shardFi
 	return filter
 }
 
-// includesCluster hashes the namespace that a hosted control plane of the cluster would have, so that a
-// HostedCluster and the objects in that namespace get the same shard.
+// includesCluster reports whether the objects of a cluster belong to the shard.
+//
+// The HostedCluster clusters/prod has its Machines in the namespace clusters-prod. To keep them together,
+// every cluster is hashed by the namespace that its hosted control plane has, or would have.
 func (p *shardFilter) includesCluster(namespace, cluster string) bool {
-	if p == nil {
+	switch {
+	case p == nil:
 		return true
+	case p.controlPlaneNamespaces[namespace]:
+		return p.ownsKey(namespace)
+	case p.isMissingCluster(namespace, cluster):
+		return p.Index == firstShard
 	}
-	key := namespace
-	if !p.controlPlaneNamespaces[namespace] {
-		if p.knownClusters != nil && !p.knownClusters[types.NamespacedName{Namespace: namespace, Name: cluster}] {
-			return p.Index == 1
-		}
-		// Two HostedClusters that share a namespace stay together, too.
-		key = nodepool.ControlPlaneNamespace(namespace, cluster)
-	}
+	return p.ownsKey(nodepool.ControlPlaneNamespace(namespace, cluster))
+}
+
+// firstShard is the lowest Index. The highest is Of, the number of shards.
+const firstShard = 1
+
+func (p *shardFilter) ownsKey(key string) bool {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(key)) // never fails
-	return h.Sum64()%uint64(p.Of) == uint64(p.Index-1)
+	return h.Sum64()%uint64(p.Of) == uint64(p.Index-firstShard)
+}
+
+func (p *shardFilter) isMissingCluster(namespace, cluster string) bool {
+	return p.knownClusters != nil && !p.knownClusters[types.NamespacedName{Namespace: namespace, Name: cluster}]
 }
 
 // includes reports whether an object belongs to the shard. A nil filter includes everything.
@@ -83,7 +93,7 @@ func readShard(ctx context.Context, c *source.Cluster, shard report.Shard, names
 	}
 
 	// The first shard also looks for pools whose cluster is gone, so that no pool is missed.
-	if shard.Index == 1 {
+	if shard.Index == firstShard {
 		allPools, err := live.PoolNames(ctx, c, namespaces)
 		if err != nil {
 			return nil, nil, err

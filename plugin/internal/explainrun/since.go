@@ -46,7 +46,7 @@ func compareWithEarlier(ctx context.Context, req *Request, current explanation) 
 		comparison.At = dumpedAt.UTC().Format(time.RFC3339)
 	}
 	current.comparison = &comparison
-	current.gaps.emptyFiles = slices.Concat(current.gaps.emptyFiles, emptyFiles)
+	current.unread.emptyFiles = slices.Concat(current.unread.emptyFiles, emptyFiles)
 
 	// A name is only missing if neither input has it.
 	current.scope.unmatchedNames = lists.Filter(current.scope.unmatchedNames, func(n poolname.Ref) bool {

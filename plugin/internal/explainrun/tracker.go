@@ -37,11 +37,12 @@ type tracker struct {
 	req *Request
 	// query has the names as the latest listing resolved them.
 	query query
-	// progress is nil except during the first update of explain --watch.
-	progress *live.Progress
-	watch    *source.Watch
+	// progressDisplay is nil except during the first update of explain --watch.
+	progressDisplay *live.Progress
+	watch           *source.Watch
 	// withFindings is true if findings are wanted, with their suppressions, and the filters apply.
-	withFindings            bool
+	withFindings bool
+	// publishesGlobalFindings is true for the metrics exporter.
 	publishesGlobalFindings bool
 	// widenedNamespaces replaces the query's namespace if an argument names a NodePool's
 	// MachineDeployment, because the NodePool is in another namespace.
@@ -60,7 +61,8 @@ type tracker struct {
 	lease *source.Lease
 	pools []trackedPool
 	// relatedObjects were read for single pools, in addition to the lists.
-	relatedObjects  map[model.Reference]*model.Object
+	relatedObjects map[model.Reference]*model.Object
+	// progressTracker records when objects last made progress, from which time limits count.
 	progressTracker progressTracker
 	// evaluationCount counts the syncs in which anything was read or evaluated.
 	evaluationCount int
@@ -72,22 +74,10 @@ type tracker struct {
 	globalFindings                   []metrics.FindingClass
 	// suppressionCount counts the entries of the settings and the baseline.
 	suppressionCount int
-	// baseline identifies the version of the baseline file, and is nil without one.
+	// baseline identifies the version of the file of accepted findings, and is nil without one.
 	baseline os.FileInfo
 	// nextFullEvaluation is zero for never.
 	nextFullEvaluation time.Time
-}
-
-// trackedPool is what is kept of an explained pool.
-type trackedPool struct {
-	Observed
-	// shown is true if the filters select the pool.
-	shown    bool
-	findings []metrics.FindingClass
-	// lease keeps watching the related objects that its evaluation read.
-	lease *source.Lease
-	// requested are the objects and lists that its diagnosis needed, in any namespace.
-	requested []model.Reference
 }
 
 func newTracker(ctx context.Context, req *Request, q query, pause Pause) (*tracker, error) {
@@ -143,7 +133,7 @@ func (t *tracker) sync(ctx context.Context) error {
 		return err
 	}
 	t.cluster = c
-	c.Read = t.progress.Add
+	c.Read = t.progressDisplay.Add
 
 	changes = slices.DeleteFunc(changes, t.isIgnoredChange)
 	baselineChanged := t.baselineChanged()
@@ -153,6 +143,19 @@ func (t *tracker) sync(ctx context.Context) error {
 	}
 
 	before := t.listed
+	if err := t.relist(ctx); err != nil {
+		return err
+	}
+	t.evaluationCount++
+
+	if needsFullEvaluation || !sameKinds(before.snapshot, t.listed.snapshot) {
+		return t.evaluateAll(ctx)
+	}
+	return t.evaluateChanged(ctx, changes)
+}
+
+// relist replaces t.listed. Lists that are already watched come from the cache, and cost no request.
+func (t *tracker) relist(ctx context.Context) (err error) {
 	begun := time.Now()
 	t.listed, err = t.readLists(ctx)
 	if err != nil {
@@ -160,11 +163,11 @@ func (t *tracker) sync(ctx context.Context) error {
 	}
 	t.namespaceSearch = namespaceSearch{}
 	t.lease = t.watch.Lease(begun)
-	t.evaluationCount++
+	return nil
+}
 
-	if needsFullEvaluation || !sameKinds(before.snapshot, t.listed.snapshot) {
-		return t.evaluateAll(ctx)
-	}
+// evaluateChanged evaluates the clusters that the changes can affect, and those that are due.
+func (t *tracker) evaluateChanged(ctx context.Context, changes []source.Change) error {
 	stale := t.staleClusters(changes)
 	if stale.allStale {
 		return t.evaluateAll(ctx)
@@ -230,12 +233,15 @@ func (t *tracker) evaluateDue(ctx context.Context) error {
 // evaluateStale evaluates the stale clusters again, and keeps the pools of the others.
 func (t *tracker) evaluateStale(ctx context.Context, stale *staleness) error {
 	t.pools = slices.DeleteFunc(t.pools, func(p trackedPool) bool { return !stale.isFresh(p.Object) })
-	_, globalFindings, err := t.evaluate(ctx, t.listed.snapshot.Without(stale.canOmit))
+	evaluated, err := t.evaluate(ctx, t.listed.snapshot.Without(stale.canOmit))
 	if err != nil {
 		return err
 	}
+	t.pools = mergePools(t.pools, evaluated.pools)
 	t.progressTracker.keepOnly(t.hasObject)
-	mayHaveGlobalFindings := len(globalFindings)+len(t.globalFindings)+t.suppressionCount > 0
+
+	// Some clusters alone cannot show whether a suppression is unused, so plan a full evaluation.
+	mayHaveGlobalFindings := len(evaluated.globalFindings)+len(t.globalFindings)+t.suppressionCount > 0
 	if t.publishesGlobalFindings && mayHaveGlobalFindings {
 		t.nextFullEvaluation = earliest(t.nextFullEvaluation, t.req.Now.Add(globalFindingsDelay))
 	}

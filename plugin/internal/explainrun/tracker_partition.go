@@ -12,8 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// clusterKey names a Cluster. For a HostedCluster it has only the control-plane namespace,
-// so that two which share one stay together.
+// clusterKey identifies the objects that must be evaluated together:
+//
+//	Cluster fleet/shop             {"fleet", "shop"}
+//	HostedCluster clusters/prod    {"clusters-prod", ""}, the namespace of its control plane
+//
+// Two HostedClusters can share that namespace, and then stay together.
 type clusterKey struct{ namespace, name string }
 
 // clusterPartition assigns the objects of a snapshot to their clusters, so that some clusters can be
@@ -34,7 +38,7 @@ func partitionByCluster(snapshot *model.Snapshot) *clusterPartition {
 	for _, kind := range []model.GroupKind{nodepool.HostedClusterKind, nodepool.NodePoolKind, pools.ClusterKind} {
 		for _, o := range snapshot.List(kind, "") {
 			if kind == pools.ClusterKind && pools.Hosted(o) {
-				continue
+				continue // HyperShift made this Cluster for a HostedCluster, which has the key.
 			}
 			if key := p.keyOf(o); !p.known[key] {
 				p.known[key] = true
@@ -59,7 +63,7 @@ func (p *clusterPartition) keyOf(o *model.Object) clusterKey {
 		return clusterKey{} // whatever its labels say, other clusters can use it
 	}
 	if belongsToNodePool(o) {
-		return clusterKey{}
+		return clusterKey{} // It is outside the known control-plane namespaces, so every evaluation gets it.
 	}
 	return clusterKey{o.Namespace, p.clusterIndex.Of(o)}
 }

@@ -10,24 +10,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
-// readLists lists the watched objects, and matches the query's names against them. It explains no pool.
+// readLists lists the watched objects, and matches the names of the command line against them. It
+// explains no pool. What it learns about the names stays in the tracker, for later updates.
 func (t *tracker) readLists(ctx context.Context) (*scope, error) {
 	s, err := t.list(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if len(t.query.names) == 0 {
+		// There is nothing to match, so reuse the count of the last full evaluation.
 		return &scope{snapshot: s, query: t.query, totalPools: t.totalPools}, nil
 	}
 
 	listed := selectPools(t.req, t.query, s).scope
 	// Keep the resolved names, so that an ambiguous one keeps its meaning when its pool is deleted.
 	t.query.names = listed.resolvedNames
-	if t.widenedNamespaces != nil {
+	if alreadyWidened := t.widenedNamespaces != nil; alreadyWidened {
 		return &listed, nil
 	}
 
-	// If a name means a NodePool's MachineDeployment, list again with that NodePool's namespace.
+	// md/NAME in a hosted control plane's namespace means the NodePool that owns the MachineDeployment.
+	// That is in another namespace, so list once more with both.
 	t.widenedNamespaces, err = namespacesWithOwningNodePools(ctx, t.cluster, listed)
 	if err != nil || t.widenedNamespaces == nil {
 		return &listed, err
@@ -40,7 +43,7 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	switch {
 	case t.widenedNamespaces != nil:
 		return live.Pools(ctx, t.cluster, t.widenedNamespaces, nil)
-	case t.query.shard == nil && !t.query.isOpenEnded():
+	case t.query.shard == nil && !t.query.isOpenEnded(): // The user has named certain pools or clusters.
 		if s, ok, err := t.listSelected(ctx); ok || err != nil {
 			return s, err
 		}
@@ -50,7 +53,7 @@ func (t *tracker) list(ctx context.Context) (*model.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.query.shard = shard
+	t.query.shard = shard // With --shard, the filter must know the clusters that exist now.
 	return s, nil
 }
 

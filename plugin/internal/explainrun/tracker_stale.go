@@ -18,12 +18,18 @@ type staleness struct {
 	// allStale overrides staleKeys.
 	allStale  bool
 	staleKeys map[clusterKey]bool
+	// unhealthy are the clusters with a pool that is not Healthy. More changes affect them, because their
+	// evaluation also searches Events and providers' objects for the cause.
+	unhealthy map[clusterKey]bool
 }
 
 // staleClusters finds the clusters with a changed object, or with a pool whose time limit has ended.
 func (t *tracker) staleClusters(changes []source.Change) *staleness {
-	s := &staleness{clusters: partitionByCluster(t.listed.snapshot), staleKeys: map[clusterKey]bool{}}
-	unhealthy := map[clusterKey]bool{}
+	s := &staleness{
+		clusters:  partitionByCluster(t.listed.snapshot),
+		staleKeys: map[clusterKey]bool{},
+		unhealthy: map[clusterKey]bool{},
+	}
 	changed := map[model.Reference]bool{}
 	for _, c := range changes {
 		changed[c.Reference] = true
@@ -36,17 +42,23 @@ func (t *tracker) staleClusters(changes []source.Change) *staleness {
 			s.staleKeys[key] = true
 		}
 		if p.Health != health.Healthy {
-			unhealthy[key] = true
+			s.unhealthy[key] = true
 		}
 	}
 	for _, c := range changes {
-		s.markAffected(c, unhealthy)
+		s.markAffected(c)
 	}
 	return s
 }
 
-// markAffected marks the clusters that a change can affect as stale.
-func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool) {
+// markAffected marks the clusters that a change can affect as stale:
+//
+//	The changed object is                              It can affect
+//	part of one cluster, like a Machine                that cluster
+//	shared, like a template beside some Clusters       those, and unhealthy clusters elsewhere
+//	in a namespace without pools, like a controller    any cluster, depending on its kind
+func (s *staleness) markAffected(c source.Change) {
+	// Without an object, the owner is known only if the namespace is that of a hosted control plane.
 	owner := clusterKey{namespace: c.Namespace}
 	if c.Object != nil {
 		owner = s.clusters.keyOf(c.Object)
@@ -55,31 +67,31 @@ func (s *staleness) markAffected(c source.Change, unhealthy map[clusterKey]bool)
 
 	switch {
 	case s.clusters.known[owner]:
-		s.markReadersOf(c.GroupKind, []clusterKey{owner}, unhealthy)
+		s.markReadersOf(c.GroupKind, []clusterKey{owner})
 	case len(inNamespace) == 0:
-		s.markForNamespaceWithoutPools(c, unhealthy)
+		s.markForNamespaceWithoutPools(c)
 	default:
-		s.markReadersOf(c.GroupKind, inNamespace, unhealthy)
-		s.markForSharedObject(c.GroupKind, owner, unhealthy)
+		s.markReadersOf(c.GroupKind, inNamespace)
+		s.markForSharedObject(c.GroupKind, owner)
 	}
 }
 
 // markReadersOf marks the candidates whose evaluation reads objects of a kind. Events and providers'
 // objects are read only for pools that are not Healthy.
-func (s *staleness) markReadersOf(kind model.GroupKind, candidates []clusterKey, unhealthy map[clusterKey]bool) {
+func (s *staleness) markReadersOf(kind model.GroupKind, candidates []clusterKey) {
 	for _, key := range candidates {
-		if unhealthy[key] || !health.CanExplainHealth(kind) {
+		if onlyReadForCauses := health.CanExplainHealth(kind); s.unhealthy[key] || !onlyReadForCauses {
 			s.staleKeys[key] = true
 		}
 	}
 }
 
-func (s *staleness) markForNamespaceWithoutPools(c source.Change, unhealthy map[clusterKey]bool) {
+func (s *staleness) markForNamespaceWithoutPools(c source.Change) {
 	switch {
 	case c.GroupKind == nodepool.SecretKind && c.Object != nil && !belongsToNodePool(c.Object):
 	// An unrelated Secret, such as one in kube-system, affects no pool.
 	case health.CanExplainHealth(c.GroupKind):
-		maps.Copy(s.staleKeys, unhealthy) // Any unhealthy pool may use this Event or provider's object.
+		maps.Copy(s.staleKeys, s.unhealthy) // Any unhealthy pool may use this Event or provider's object.
 	default:
 		s.allStale = true
 	}
@@ -87,15 +99,16 @@ func (s *staleness) markForNamespaceWithoutPools(c source.Change, unhealthy map[
 
 // markForSharedObject marks what an object of no known cluster can affect, apart from the clusters in its
 // own namespace.
-func (s *staleness) markForSharedObject(kind model.GroupKind, owner clusterKey, unhealthy map[clusterKey]bool) {
+func (s *staleness) markForSharedObject(kind model.GroupKind, owner clusterKey) {
 	if kind == install.DeploymentKind || install.IsInstallerKind(kind) {
 		s.allStale = true // A controller serves every namespace.
 		return
 	}
-	// Any key causes an evaluation, and every evaluation includes the pools without a known cluster.
+	// The object may belong to a pool whose Cluster is missing. Every evaluation includes such pools, so
+	// it is enough to cause one, even with a key that matches no cluster.
 	s.staleKeys[owner] = true
 	if kind != health.EventKind {
-		maps.Copy(s.staleKeys, unhealthy) // A host or a ClusterClass can hold the cause of a pool elsewhere.
+		maps.Copy(s.staleKeys, s.unhealthy) // A BareMetalHost or a ClusterClass can hold the cause of a pool elsewhere.
 	}
 }
 

@@ -59,10 +59,10 @@ func NewWatch(ctx context.Context, request Request, options WatchOptions) (*Watc
 // Start is the first Update, which shows its progress.
 func (w *Watch) Start(ctx context.Context) error {
 	t := w.tracker
-	t.progress = startProgress(t.req)
+	t.progressDisplay = startProgress(t.req)
 	err := t.update(ctx, time.Now())
-	t.progress.Stop()
-	t.progress = nil // later updates print their own lines
+	t.progressDisplay.Stop()
+	t.progressDisplay = nil // later updates print their own lines
 	return err
 }
 

@@ -1,0 +1,86 @@
+package explainrun
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+)
+
+// NodePoolStatus is what a watch keeps of an explained NodePool. Its Due is the next time at which the
+// result can change without an event, because a time limit of the health or of a rule ends.
+func NodePoolStatus(p *nodepool.Pool) pool.Status {
+	s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
+	s.Rollout = nodePoolRollout(p)
+	s.Due = earliest(s.Due, p.Timer().Due())
+	return s
+}
+
+func clusterPoolStatus(p *pools.Pool) pool.Status {
+	s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
+	s.Rollout = clusterPoolRollout(p)
+	s.Due = earliest(s.Due, p.Timer().Due())
+	return s
+}
+
+// earliest returns the earlier time. The zero time means never.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() {
+		return b
+	}
+	if !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+func nodePoolRollout(p *nodepool.Pool) pool.Rollout {
+	r := p.Rollout
+	out := pool.Rollout{
+		Machines:    fmt.Sprintf("%s updated, %s available, %s in total of %s", formatCount(r.Updated), formatCount(r.Available), formatCount(r.Total), formatCount(r.Desired)),
+		Blocked:     len(r.BlockedBy) > 0,
+		Payload:     p.EffectiveHash, // identifies the nodes' ignition configuration
+		Secrets:     map[string]string{},
+		SecretState: secretStateText(secretstate.Of(p)),
+	}
+	// A verdict says what will become of one token or user-data Secret.
+	for _, v := range p.Verdicts {
+		out.Secrets[v.Name] = string(v.Fate)
+	}
+	return out
+}
+
+// secretStateText returns the state of a NodePool's Secrets. If the input fits several similar states,
+// they follow in parentheses, and otherwise any warning does.
+func secretStateText(s secretstate.Summary) string {
+	hazard := secretstate.Hazard(s.States)
+	switch {
+	case s.Alike && len(s.States) > 1:
+		return s.Brief() + " (" + secretstate.Alternatives(s.States) + ")"
+	case hazard != "":
+		return s.Brief() + " (warning: " + hazard + ")"
+	}
+	return s.Brief()
+}
+
+func clusterPoolRollout(p *pools.Pool) pool.Rollout {
+	r := p.Rollout
+	out := pool.Rollout{
+		Machines: fmt.Sprintf("%s up to date, %s old, %s available of %s", formatCount(r.UpToDate), formatCount(r.Old), formatCount(r.Available), formatCount(r.Desired)),
+		Blocked:  len(p.BlockedBy) > 0,
+	}
+	for _, b := range p.BlockedBy {
+		out.Machines += "; blocked by " + b.Reason + " of " + b.Object
+	}
+	return out
+}
+
+func formatCount(n *int) string {
+	if n == nil {
+		return "?"
+	}
+	return fmt.Sprint(*n)
+}
