@@ -21,8 +21,11 @@ const (
 	ApprovalsDirAnnotation = "rollout-pin.dev/approvals-dir"
 )
 
-// approvalsDir returns the folder in git from which the Application would deliver an approval, or "" if
-// there is none.
+// approvalsDir returns the folder in git where the user should commit an approval, or "" if there is none.
+//
+// An approval is a manifest that permits a rollout. The preflight Job sees only what Argo CD renders, so
+// the folder must be one that the Application renders. With a shared hook in rollout-pin/fleet/hook,
+// that is rollout-pin/fleet/hook/approvals/prod for the Application prod.
 func (a *application) approvalsDir(manifests []string) string {
 	inChart := path.Join(SharedApprovalsDir, a.Metadata.Name)
 	for _, source := range a.Spec.Sources {

@@ -16,7 +16,7 @@ import (
 
 // Plan returns the objects as Argo CD will apply them, and the Application's inventory.
 func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*Plan, error) {
-	definitions := parse("application.json", s.Application, 1).Objects
+	definitions := parse("application.json", s.Application, firstLine).Objects
 	if len(definitions) != 1 {
 		return nil, errors.New("the Argo CD API returned an invalid Application")
 	}
@@ -26,27 +26,28 @@ func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*P
 		return nil, err
 	}
 
-	unit := render.Plain(objects)
-	unit.ID = unitID(app)
-	unit.Definition = &render.Object{Object: app}
-	unit.ChangeDigest = manifest.Hash(s.Manifests...)
-	plan := &Plan{units: []*render.Unit{unit}, unusedSecrets: unusedSecrets}
+	// Argo CD has done the rendering, so the objects only need to be attributed to their Application.
+	rendered := render.Plain(objects)
+	rendered.ID = unitID(app)
+	rendered.Definition = &render.Object{Object: app}
+	rendered.ChangeDigest = manifest.Hash(s.Manifests...)
+	plan := &Plan{units: []*render.Unit{rendered}, unusedSecrets: unusedSecrets}
 
-	// Follow only the child Applications that this sync prunes. The others sync behind their own
-	// hooks, but no hook runs for a pruned child.
+	// Pruning a child Application may delete everything in its inventory, and runs none of its hooks. So
+	// those inventories are read too. A child that stays is checked by its own PreSync hook.
 	desired := plan.Desired()
-	plan.owners, err = readOwners(ctx, read, app, func(ref model.Reference) bool {
-		return (ref.GroupKind == manifest.Application || ref.GroupKind == manifest.ApplicationSet) && !contains(desired, ref)
-	})
+	isPrunedChild := func(ref model.Reference) bool { return isApplicationOrSet(ref) && !contains(desired, ref) }
+	plan.owners, err = readInventoryOwners(ctx, read, app, isPrunedChild)
 	return plan, err
 }
 
 // parseManifests parses the sync's manifests and fills in the destination namespace. Of duplicates, it
-// keeps the last. Secrets that no machine may read are returned separately.
+// keeps the last. Secrets that no Cluster API object names are returned separately, to keep them out of
+// the comparison.
 func (s *Sync) parseManifests(app *model.Object, parse manifest.Parser) (objects, unusedSecrets []*model.Object, err error) {
 	last := map[model.Reference]*model.Object{}
 	for i, text := range s.Manifests {
-		file := parse(fmt.Sprintf("manifest-%d.json", i+1), withoutSecretValues(text), 1)
+		file := parse(fmt.Sprintf("manifest-%d.json", i+1), withoutSecretValues(text), firstLine)
 		if file.Err != nil {
 			return nil, nil, file.Err
 		}
@@ -66,3 +67,6 @@ func (s *Sync) parseManifests(app *model.Object, parse manifest.Parser) (objects
 	}
 	return slices.DeleteFunc(slices.Clone(objects), isUnusedSecret), lists.Filter(objects, isUnusedSecret), nil
 }
+
+// firstLine is the line number that the parser gives to the start of a text.
+const firstLine = 1

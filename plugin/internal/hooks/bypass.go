@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -23,133 +22,142 @@ import (
 // each revision before it is applied.
 type Bypass struct{ Problem, Fix string }
 
-// MachineUnits decides which live units (Kustomizations, HelmReleases and Applications) apply objects
-// that affect machines.
-type MachineUnits struct {
-	read  Reader
+// BypassFinder finds the live Kustomizations, HelmReleases and Applications that can change machines
+// without a check.
+type BypassFinder struct {
+	read Reader
+	// pools are the cluster's pools of machines. If a HelmRelease keeps no inventory, their labels show
+	// which of them it installed.
 	pools []*model.Object
 }
 
-// NewMachineUnits lists the cluster's pools. Their labels identify the owner if a HelmRelease keeps no
-// inventory.
-func NewMachineUnits(ctx context.Context, cluster *source.Cluster) (*MachineUnits, error) {
+// NewBypassFinder returns a finder for a cluster.
+func NewBypassFinder(ctx context.Context, cluster *source.Cluster) (*BypassFinder, error) {
 	pools, err := live.Prunable(ctx, cluster)
-	return &MachineUnits{read: NewReader(cluster), pools: pools}, err
+	return &BypassFinder{read: NewReader(cluster), pools: pools}, err
 }
 
-// AffectsMachines reports whether a unit itself applies machine-related objects to this cluster.
-func (m *MachineUnits) AffectsMachines(unit *model.Object) bool {
-	if isRemote(unit) {
+// AffectsMachines reports whether a Kustomization, HelmRelease or Application directly applies
+// machine-related objects to this cluster.
+func (f *BypassFinder) AffectsMachines(object *model.Object) bool {
+	if appliesToOtherCluster(object) {
 		return false
 	}
-	refs, _ := inventory.Entries(unit) // The preflight Job reports an invalid inventory.
-	return slices.ContainsFunc(refs, func(ref model.Reference) bool { return kinds.DescribesMachines(ref.GroupKind) }) ||
-		slices.ContainsFunc(m.pools, (&owner{Object: unit}).hasInstalled)
-}
-
-// UnitsOf returns a live Kustomization or Application, and then the units that it applies, recursively.
-func UnitsOf(ctx context.Context, read Reader, root *model.Object) ([]*model.Object, error) {
-	follow := isFluxUnit
-	if root.GroupKind() == manifest.Application {
-		follow = func(ref model.Reference) bool {
-			return ref.GroupKind == manifest.Application || ref.GroupKind == manifest.ApplicationSet
-		}
+	applied, _ := inventory.Entries(object) // The preflight Job reports an invalid inventory.
+	if slices.ContainsFunc(applied, func(ref model.Reference) bool { return kinds.DescribesMachines(ref.GroupKind) }) {
+		return true
 	}
-	owners, err := readOwners(ctx, read, root, follow)
-	return lists.Map(owners, func(o *owner) *model.Object { return o.Object }), err
+	release := &inventoryOwner{Object: object}
+	return slices.ContainsFunc(f.pools, release.hasInstalled)
 }
 
-// fluxAudit collects the bypasses of one gated Kustomization.
-type fluxAudit struct {
-	*MachineUnits
-	target *model.Object   // The gated Kustomization.
-	runner model.Reference // The Kustomization that runs the preflight Job.
-	units  []*model.Object // The target and its nested units.
-	get    objectGetter
-	found  []Bypass
-}
-
-// FluxBypasses returns the bypasses of a gated Kustomization. units is the result of UnitsOf for it,
-// and runner is the Kustomization that runs its preflight Job.
-func (m *MachineUnits) FluxBypasses(ctx context.Context, units []*model.Object, runner model.Reference) (_ []Bypass, err error) {
-	target := units[0]
-	a := &fluxAudit{MachineUnits: m, target: target, runner: runner, units: units}
-	a.get = func(ref model.Reference) *model.Object {
-		object, readErr := m.read(ctx, ref)
-		err = cmp.Or(err, readErr)
+// FluxBypasses returns the ways around the preflight of a Kustomization. hierarchy is that Kustomization,
+// followed by its descendants. jobKustomization is the one that applies the preflight Job.
+//
+// The preflight holds back only what waits for it through dependsOn, and each descendant reconciles on
+// its own. So a HelmRelease with a chart version range, for example, upgrades its pools as soon as a new
+// chart is published.
+func (f *BypassFinder) FluxBypasses(ctx context.Context, hierarchy []*model.Object, jobKustomization model.Reference) ([]Bypass, error) {
+	var firstReadErr error
+	get := func(ref model.Reference) *model.Object {
+		object, err := f.read(ctx, ref)
+		firstReadErr = cmp.Or(firstReadErr, err)
 		return object
 	}
+	checked, descendants := hierarchy[0], hierarchy[1:]
+	preflight := fluxPreflight{checked: checked, hierarchy: hierarchy, jobKustomization: jobKustomization, get: get}
 
-	if !dependsOn(target, a.get, runner) {
-		a.add(target, "does not wait for the preflight", waitAdvice(target, runner))
+	var bypasses []Bypass
+	if !waitsForAny(checked, get, jobKustomization) {
+		bypasses = append(bypasses, newBypass(checked, "does not wait for the preflight", waitAdvice(checked, jobKustomization)))
 	}
-	for _, unit := range units[1:] {
-		if m.AffectsMachines(unit) {
-			a.auditSource(unit)
-			a.auditValues(unit)
+	for _, child := range lists.Filter(descendants, f.AffectsMachines) {
+		if bypass, found := preflight.bypassThroughSource(child); found {
+			bypasses = append(bypasses, bypass)
 		}
+		bypasses = append(bypasses, preflight.bypassesThroughValues(child)...)
 	}
-	if err != nil {
-		return nil, err
+	if firstReadErr != nil {
+		return nil, firstReadErr
 	}
-	return a.found, nil
+	return bypasses, nil
 }
 
-func (a *fluxAudit) add(unit *model.Object, problem, fix string) {
-	a.found = append(a.found, Bypass{Problem: describeRef(unit.Reference()) + " " + problem, Fix: fix})
+// fluxPreflight is the installed preflight of one Kustomization.
+type fluxPreflight struct {
+	checked          *model.Object
+	hierarchy        []*model.Object // checked and its descendants
+	jobKustomization model.Reference
+	get              objectGetter
 }
 
-// auditSource reports a nested unit that does not wait for the preflight, and whose source or chart can
-// change without a gated commit.
-func (a *fluxAudit) auditSource(unit *model.Object) {
-	if dependsOn(unit, a.get, a.runner, a.target.Reference(), runnerOf(unit)) {
-		return
+func newBypass(object *model.Object, problem, fix string) Bypass {
+	return Bypass{Problem: describeRef(object.Reference()) + " " + problem, Fix: fix}
+}
+
+// bypassThroughSource reports a descendant that waits neither for this preflight nor for one of its own,
+// and whose source or chart can change without a checked commit.
+func (p fluxPreflight) bypassThroughSource(child *model.Object) (Bypass, bool) {
+	if waitsForAny(child, p.get, p.jobKustomization, p.checked.Reference(), jobKustomizationOf(child)) {
+		return Bypass{}, false
 	}
-	ref := SourceOf(unit)
-	chart := unit.Get("spec", "chart", "spec")
-	if kind := unit.Get("spec", "chart", "kind").Text(); kind == "OCIRepository" {
-		if !isPinned(kind, chart) {
-			a.add(unit, "has an inline OCI chart with a version range or a moving tag, so Flux installs new versions without a commit", "pin spec.chart.spec.ref to a version tag or a digest")
+	chartSpec := child.Get("spec", "chart", "spec")
+	if kind := child.Get("spec", "chart", "kind").Text(); kind == "OCIRepository" {
+		if isPinned(kind, chartSpec) {
+			return Bypass{}, false
 		}
-		return
+		return newBypass(child, "has an inline OCI chart with a version range or a moving tag, so Flux installs new versions without a commit", "pin spec.chart.spec.ref to a version tag or a digest"), true
 	}
 
-	source := a.get(ref)
-	if source != nil && ref.Kind == "HelmChart" {
-		ref = SourceOf(source)
-		chart = source.Get("spec")
-		source = a.get(ref)
+	sourceRef := SourceOf(child)
+	source := p.get(sourceRef)
+	if source != nil && sourceRef.Kind == "HelmChart" {
+		// A chartRef leads to a HelmChart, which names the version and the repository.
+		chartSpec = source.Get("spec")
+		sourceRef = SourceOf(source)
+		source = p.get(sourceRef)
 	}
+
 	switch {
-	case ref == SourceOf(a.target):
-		a.add(unit, "reads the checked source directly, without waiting for the preflight", waitAdvice(unit, a.runner))
-	case ref.Kind == "HelmRepository":
-		if version := cmp.Or(chart.Get("version").Text(), "*"); !isExactVersion(version) {
-			a.add(unit, fmt.Sprintf("has the chart version range %q, so Flux installs new versions without a commit", version), "pin an exact chart version")
+	case sourceRef == SourceOf(p.checked):
+		return newBypass(child, "reads the checked source directly, without waiting for the preflight", waitAdvice(child, p.jobKustomization)), true
+	case sourceRef.Kind == "HelmRepository":
+		version := cmp.Or(chartSpec.Get("version").Text(), "*")
+		if isExactVersion(version) {
+			return Bypass{}, false
 		}
+		return newBypass(child, fmt.Sprintf("has the chart version range %q, so Flux installs new versions without a commit", version), "pin an exact chart version"), true
 	case source == nil || isPinned(source.Kind, source.Get("spec")):
-		// A missing or pinned source delivers nothing new.
-	case unit.Group() == wellknown.FluxKustomizeGroup:
-		a.add(unit, "follows "+describeRef(ref)+", which can change without a commit that the preflight checks",
-			"pin that source to a version tag, a commit or a digest, or run kubectl rollout-pin preflight init flux --kustomization "+unit.Namespace+"/"+unit.Name)
+		return Bypass{}, false // A missing or pinned source delivers nothing new.
+	case child.Group() == wellknown.FluxKustomizeGroup:
+		return newBypass(child, "follows "+describeRef(sourceRef)+", which can change without a commit that the preflight checks",
+			"pin that source to a version tag, a commit or a digest, or run kubectl rollout-pin preflight init flux --kustomization "+child.Namespace+"/"+child.Name), true
 	default:
-		a.add(unit, "takes its chart from "+describeRef(ref)+", which can change without a commit that the preflight checks", "pin that source to a version tag, a commit or a digest")
+		return newBypass(child, "takes its chart from "+describeRef(sourceRef)+", which can change without a commit that the preflight checks", "pin that source to a version tag, a commit or a digest"), true
 	}
 }
 
-// auditValues reports a nested unit whose values come from a Kustomization outside the gate. The Job
-// waits for the values of the gated Kustomization, but a nested unit applies new values at once.
-func (a *fluxAudit) auditValues(unit *model.Object) {
-	for _, ref := range valueRefs(unit) {
-		values := a.get(ref)
+// bypassesThroughValues reports each ConfigMap or Secret in a descendant's valuesFrom or substituteFrom
+// that a Kustomization outside the hierarchy applies. An edit of it reaches the descendant unchecked.
+func (p fluxPreflight) bypassesThroughValues(child *model.Object) []Bypass {
+	var bypasses []Bypass
+	for _, ref := range valuesFromRefs(child) {
+		values := p.get(ref)
 		if values == nil {
 			continue
 		}
-		from, applied := AppliedBy(values)
-		if applied && !slices.ContainsFunc(a.units, func(u *model.Object) bool { return u.Reference() == from }) {
-			a.add(unit, "takes values from "+describeRef(ref)+", which "+describeRef(from)+" applies without passing this preflight", "move that "+ref.Kind+" into "+describeRef(a.target.Reference()))
+		appliedBy, isManaged := AppliedBy(values)
+		if isManaged && !p.isInHierarchy(appliedBy) {
+			bypasses = append(bypasses, newBypass(child,
+				"takes values from "+describeRef(ref)+", which "+describeRef(appliedBy)+" applies without passing this preflight",
+				"move that "+ref.Kind+" into "+describeRef(p.checked.Reference())))
 		}
 	}
+	return bypasses
+}
+
+func (p fluxPreflight) isInHierarchy(ref model.Reference) bool {
+	return slices.ContainsFunc(p.hierarchy, func(o *model.Object) bool { return o.Reference() == ref })
 }
 
 // isPinned reports whether a source names a fixed revision. The cases follow Flux's precedence of the

@@ -52,7 +52,7 @@ metadata: {name: values, namespace: ns, labels: {kustomize.toolkit.fluxcd.io/nam
 			require.NoError(t, err)
 			return unit
 		})
-		found, err := (&MachineUnits{read: read}).FluxBypasses(t.Context(), units, KustomizationRef("ns", "preflight"))
+		found, err := (&BypassFinder{read: read}).FluxBypasses(t.Context(), units, KustomizationRef("ns", "preflight"))
 		require.NoError(t, err)
 		if c.want == "" {
 			require.Empty(t, found, c)

@@ -12,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// RunnerName returns the name of the runner, the Kustomization that runs the preflight Job for a gated
-// Kustomization. Flux writes the name into a label, so a long one is shortened with a hash.
+// RunnerName returns the name of the Kustomization that runs the preflight Job for a Kustomization:
+// "clusters-preflight" for "clusters". Flux writes the name into a label, so a long one is shortened
+// with a hash.
 func RunnerName(target string) string {
 	const suffix = "-preflight"
 	if len(target+suffix) <= validation.LabelValueMaxLength {
@@ -24,17 +25,17 @@ func RunnerName(target string) string {
 	return strings.TrimRight(target[:validation.LabelValueMaxLength-len(end)], ".") + end
 }
 
-func runnerOf(kustomization *model.Object) model.Reference {
+func jobKustomizationOf(kustomization *model.Object) model.Reference {
 	return KustomizationRef(kustomization.Namespace, RunnerName(kustomization.Name))
 }
 
 // objectGetter returns an object, or nil if it is missing.
 type objectGetter func(model.Reference) *model.Object
 
-// dependsOn reports whether a Kustomization applies a revision only after one of gates has applied it.
+// waitsForAny reports whether a Kustomization applies a revision only after one of the others has applied it.
 // Flux compares revisions only between direct dependencies with the same source, so every link of the
 // chain must have that source. A HelmRelease cannot depend on a Kustomization.
-func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Reference) bool {
+func waitsForAny(kustomization *model.Object, get objectGetter, others ...model.Reference) bool {
 	if kustomization.Group() != wellknown.FluxKustomizeGroup {
 		return false
 	}
@@ -49,7 +50,7 @@ func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Ref
 		if link == nil || SourceOf(link) != SourceOf(kustomization) {
 			continue
 		}
-		if slices.Contains(gates, ref) {
+		if slices.Contains(others, ref) {
 			return true
 		}
 		queue = append(queue, dependencies(link)...)
@@ -57,11 +58,11 @@ func dependsOn(kustomization *model.Object, get objectGetter, gates ...model.Ref
 	return false
 }
 
-// waitAdvice says how to make a unit wait for the preflight, if the unit reads the gated source
-// directly.
-func waitAdvice(unit *model.Object, runner model.Reference) string {
-	if unit.Group() != wellknown.FluxKustomizeGroup {
+// waitAdvice says how to make a Kustomization wait for the preflight Job. A HelmRelease cannot wait for
+// it, so its chart must not come directly from the repository that the Job checks.
+func waitAdvice(object *model.Object, jobKustomization model.Reference) string {
+	if object.Group() != wellknown.FluxKustomizeGroup {
 		return "publish the chart to a chart repository and use an exact chart version, or rely on running check in CI"
 	}
-	return fmt.Sprintf("add {name: %s, namespace: %s} to its spec.dependsOn, without a readyExpr", runner.Name, runner.Namespace)
+	return fmt.Sprintf("add {name: %s, namespace: %s} to its spec.dependsOn, without a readyExpr", jobKustomization.Name, jobKustomization.Namespace)
 }

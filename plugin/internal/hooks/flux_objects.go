@@ -40,8 +40,8 @@ func dependencies(kustomization *model.Object) []model.Reference {
 	return refs
 }
 
-// valueRefs returns the ConfigMaps and Secrets of substituteFrom or valuesFrom.
-func valueRefs(owner *model.Object) []model.Reference {
+// valuesFromRefs returns the ConfigMaps and Secrets of substituteFrom or valuesFrom.
+func valuesFromRefs(owner *model.Object) []model.Reference {
 	var refs []model.Reference
 	for _, ref := range slices.Concat(owner.Get("spec", "postBuild", "substituteFrom").Items(), owner.Get("spec", "valuesFrom").Items()) {
 		refs = append(refs, reference("", ref.Get("kind").Text(), owner.Namespace, ref.Get("name").Text()))
@@ -49,18 +49,18 @@ func valueRefs(owner *model.Object) []model.Reference {
 	return refs
 }
 
-func isFluxUnit(ref model.Reference) bool {
+func isKustomizationOrHelmRelease(ref model.Reference) bool {
 	return ref.Group == wellknown.FluxKustomizeGroup || ref.Group == wellknown.FluxHelmGroup
 }
 
-// SecretsOf returns the Secrets with the variables and values of a live Kustomization and its nested
-// units.
+// SecretsOf returns the Secrets with the variables and values of a live Kustomization and of the
+// Kustomizations and HelmReleases that it applies.
 func SecretsOf(ctx context.Context, read Reader, kustomization *model.Object) ([]model.Reference, error) {
-	owners, err := readOwners(ctx, read, kustomization, isFluxUnit)
+	owners, err := readInventoryOwners(ctx, read, kustomization, isKustomizationOrHelmRelease)
 	return secretRefs(owners), err
 }
 
-func secretRefs(owners []*owner) []model.Reference {
-	refs := lists.FlatMap(owners, func(o *owner) []model.Reference { return valueRefs(o.Object) })
+func secretRefs(owners []*inventoryOwner) []model.Reference {
+	refs := lists.FlatMap(owners, func(o *inventoryOwner) []model.Reference { return valuesFromRefs(o.Object) })
 	return lists.Filter(lists.Distinct(refs), func(ref model.Reference) bool { return ref.Kind == "Secret" })
 }

@@ -13,10 +13,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// liveSources supplies the renderer with live objects, artifacts and charts. It reads each only once.
+// liveSources supplies the renderer with what a revision refers to but does not contain: live objects,
+// and the artifacts and charts that Flux's source-controller has already fetched. It reads each only once.
+//
+// A live artifact is usable only if the revision leaves its source as it is. If a commit changes the
+// tag of an OCIRepository, the cluster still has the artifact of the old tag.
 type liveSources struct {
-	*Reconciliation
-	ctx       context.Context
+	read Reader
+	// checkedSource is the source whose new revision is being checked, and checkedFiles is that revision.
+	checkedSource model.Reference
+	checkedFiles  *revision.Tree
+
+	ctx context.Context
+	// allowHost permits downloads from the URL of a source that the cluster already uses.
 	allowHost func(url string)
 
 	objects cache[*model.Object]
@@ -26,14 +35,20 @@ type liveSources struct {
 
 // cache remembers the value and the error of each load.
 type cache[T any] struct {
-	results manifest.Memo[model.Reference, func() (T, error)]
+	results manifest.Memo[model.Reference, loadResult[T]]
+}
+
+type loadResult[T any] struct {
+	value T
+	err   error
 }
 
 func (c *cache[T]) get(ref model.Reference, load func() (T, error)) (T, error) {
-	return c.results.Get(ref, func() func() (T, error) {
+	result := c.results.Get(ref, func() loadResult[T] {
 		value, err := load()
-		return func() (T, error) { return value, err }
-	})()
+		return loadResult[T]{value: value, err: err}
+	})
+	return result.value, result.err
 }
 
 func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
@@ -62,8 +77,8 @@ func (s *liveSources) sourceIfUpToDate(ref model.Reference, spec model.Value) (*
 
 // artifact returns the files of a source. desired is the source as the new revision defines it.
 func (s *liveSources) artifact(ref model.Reference, desired *model.Object) (*revision.Tree, error) {
-	if ref == s.source {
-		return s.Files, nil
+	if ref == s.checkedSource {
+		return s.checkedFiles, nil
 	}
 	if desired == nil {
 		return nil, fmt.Errorf("%s cannot be read", describeRef(ref))
@@ -77,7 +92,8 @@ func (s *liveSources) artifact(ref model.Reference, desired *model.Object) (*rev
 	return s.trees.get(ref, func() (*revision.Tree, error) { return downloadFiles(s.ctx, live) })
 }
 
-// chart returns the live artifact of a release's chart, or nil if the release asks for another chart.
+// chart returns the chart that source-controller has fetched for a HelmRelease. release and source are
+// as the new revision defines them. It returns nil if they ask for a chart that the cluster lacks.
 func (s *liveSources) chart(release, source *model.Object) (*render.LiveChart, error) {
 	if source == nil {
 		return nil, nil
@@ -132,6 +148,7 @@ func sameSpec(a, b model.Value) bool {
 		}
 		return strings.HasSuffix(strings.ToLower(key), "interval") || key == "timeout" || slices.Contains(specDefaults, key+"="+value.Text())
 	}
+	// Helm values and variables are the user's own data, in which a key such as "timeout" does count.
 	exactlyEqual := func(keys ...string) bool {
 		return manifest.Canonical(a.Find(keys...)) == manifest.Canonical(b.Find(keys...))
 	}

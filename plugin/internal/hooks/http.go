@@ -1,24 +1,3 @@
-// Package hooks asks Flux or Argo CD what it is about to apply. It runs in the preflight Job.
-// Anything that it cannot determine is an error, so that the Job blocks the sync.
-//
-// The target is the gated Kustomization or Application. Under Flux, the runner is a second
-// Kustomization, which applies the Job. An owner is a live object with an inventory of what it applied.
-//
-// # The Job under Flux
-//
-// Flux retries a failed Job every minute, so a blocked revision passes once its approval's window opens.
-// The target and the runner share a source, so dependsOn holds a revision back until the Job has passed
-// it. Flux must recreate the Job on each reconciliation: keep its selector and force annotation, and do
-// not set ttlSecondsAfterFinished.
-//
-// The Job downloads and verifies the artifact (four tries, 128 MiB), waits for the parent
-// Kustomizations and those that deliver its variables, and renders your Kustomization as it is in the
-// cluster. It compares the result with the live objects and inventories, within four minutes. Without
-// the Cluster API CRDs everything is new, so the first sync passes.
-//
-// The Job assumes that a HelmRelease upgrade reverts manual edits of its pools, and that an edit of a
-// chart in git applies at once. Under "reconcileStrategy: ChartVersion" Flux may instead apply the old
-// chart with the new values, which only a comparison of two revisions evaluates.
 package hooks
 
 import (
@@ -47,6 +26,7 @@ type transientError struct{ error }
 
 func (e transientError) Unwrap() error { return e.error }
 
+// retry repeats a call for as long as it returns a transientError, up to maxAttempts times.
 func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 	for attempt := 1; ; attempt++ {
 		result, err := call()
@@ -60,6 +40,7 @@ func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 	}
 }
 
+// sleep returns false if the context ends first.
 func sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():

@@ -8,22 +8,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// owner is a live Kustomization, HelmRelease, Application or ApplicationSet, with the inventory of the
+// inventoryOwner is a live Kustomization, HelmRelease, Application or ApplicationSet, with the inventory of the
 // objects that it applied.
-type owner struct {
+type inventoryOwner struct {
 	*model.Object
-	parent    *owner
+	parent    *inventoryOwner
 	inventory []model.Reference
 	// isNotUpgraded is true for a HelmRelease that this sync leaves as it is.
 	isNotUpgraded bool
 }
 
-// readOwners returns root and, recursively, the owners in its inventory for which follow is true.
+// readInventoryOwners returns root and, recursively, the owners in its inventory for which follow is true.
 // Parents come before their children.
-func readOwners(ctx context.Context, read Reader, root *model.Object, follow func(model.Reference) bool) (owners []*owner, err error) {
-	owners = []*owner{{Object: root}}
+func readInventoryOwners(ctx context.Context, read Reader, root *model.Object, follow func(model.Reference) bool) (owners []*inventoryOwner, err error) {
+	owners = []*inventoryOwner{{Object: root}}
 	seen := map[model.Reference]bool{root.Reference(): true}
 	for i := 0; i < len(owners); i++ {
 		parent := owners[i]
@@ -39,16 +41,16 @@ func readOwners(ctx context.Context, read Reader, root *model.Object, follow fun
 			if err != nil {
 				return nil, err
 			}
-			if child != nil && !isRemote(child) {
-				owners = append(owners, &owner{Object: child, parent: parent})
+			if child != nil && !appliesToOtherCluster(child) {
+				owners = append(owners, &inventoryOwner{Object: child, parent: parent})
 			}
 		}
 	}
 	return owners, nil
 }
 
-// isRemote reports whether an owner applies its objects to another cluster.
-func isRemote(o *model.Object) bool {
+// appliesToOtherCluster reports whether an owner applies its objects to another cluster.
+func appliesToOtherCluster(o *model.Object) bool {
 	destination := cmp.Or(o.Get("spec", "destination", "name").Text(), o.Get("spec", "destination", "server").Text(), "in-cluster")
 	return o.Get("spec", "kubeConfig").Exists() || destination != "in-cluster" && !strings.HasPrefix(destination, "https://kubernetes.default.svc")
 }
@@ -56,17 +58,37 @@ func isRemote(o *model.Object) bool {
 // hasInstalled reports whether helm-controller labelled an object as part of this release. Older
 // versions of it keep no inventory. Objects that Cluster API creates are excluded, because they inherit
 // the labels.
-func (o *owner) hasInstalled(object *model.Object) bool {
+func (o *inventoryOwner) hasInstalled(object *model.Object) bool {
 	releaseNamespace, _ := object.Label(wellknown.FluxHelmGroup + "/namespace")
 	releaseName, _ := object.Label(wellknown.FluxHelmGroup + "/name")
-	_, generated := object.Label(wellknown.TopologyOwnedLabel)
-	return o.Group() == wellknown.FluxHelmGroup && o.Namespace == releaseNamespace && o.Name == releaseName && !generated && object.Kind != "MachineSet"
+	isOfRelease := o.Group() == wellknown.FluxHelmGroup && o.Namespace == releaseNamespace && o.Name == releaseName
+	return isOfRelease && !isCreatedByClusterAPI(object)
+}
+
+func isCreatedByClusterAPI(object *model.Object) bool {
+	_, isOfTopology := object.Label(wellknown.TopologyOwnedLabel)
+	return isOfTopology || object.Kind == "MachineSet"
 }
 
 // noLongerOwns reports whether an object of the inventory is already being deleted, or was adopted by
 // another Kustomization. Flux does not prune an adopted object.
-func (o *owner) noLongerOwns(object *model.Object) bool {
+func (o *inventoryOwner) noLongerOwns(object *model.Object) bool {
 	current, labelled := AppliedBy(object)
 	adopted := o.Group() == wellknown.FluxKustomizeGroup && labelled && current != o.Reference()
 	return object.Get("metadata", "deletionTimestamp").Exists() || adopted
+}
+
+// WithDescendants returns a live Kustomization, and then the Kustomizations and HelmReleases that it
+// applies, recursively. For an Application, the descendants are Applications and ApplicationSets.
+func WithDescendants(ctx context.Context, read Reader, root *model.Object) ([]*model.Object, error) {
+	follow := isKustomizationOrHelmRelease
+	if root.GroupKind() == manifest.Application {
+		follow = isApplicationOrSet
+	}
+	owners, err := readInventoryOwners(ctx, read, root, follow)
+	return lists.Map(owners, func(o *inventoryOwner) *model.Object { return o.Object }), err
+}
+
+func isApplicationOrSet(ref model.Reference) bool {
+	return ref.GroupKind == manifest.Application || ref.GroupKind == manifest.ApplicationSet
 }

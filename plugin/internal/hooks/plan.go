@@ -5,39 +5,41 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Plan is what Flux or Argo CD is about to apply, and what it applied before. To compare the two, each
-// becomes a pipeline.Side, whose Extra holds units that are already rendered.
+// Plan is what Flux or Argo CD is about to apply, and what it applied before. It has each
+// Kustomization, HelmRelease or Application twice: as the new revision renders it, and as the cluster
+// has it. An object that is in a live inventory but is no longer rendered may be pruned.
 type Plan struct {
 	// Warnings describe how a change can reach machines without being checked.
 	Warnings []string
 	// IdleReleases counts the HelmReleases that are left out because they will not be upgraded.
 	IdleReleases int
 
-	// units are the rendered Kustomizations, HelmReleases or Application.
+	// units has one entry for each Kustomization, HelmRelease or Application, with the objects that it renders.
 	units []*render.Unit
 	// owners are their live counterparts, with the inventories of what they applied.
-	owners []*owner
+	owners []*inventoryOwner
 	// secrets are the live Secrets that hold variables or values.
 	secrets []*model.Object
 	// unusedSecrets are the Secrets of an Application that no machine reads.
 	unusedSecrets []*model.Object
-	// unchangedUnits marks the units whose inputs equal the live ones.
+	// unchangedUnits marks the units whose spec, source and values are already in the cluster.
 	unchangedUnits map[render.ID]bool
 }
 
 // Desired returns the rendered objects.
-func (p *Plan) Desired() *model.Snapshot { return (&pipeline.Side{Extra: p.units}).Snapshot() }
+func (p *Plan) Desired() *model.Snapshot { return objectsOf(p.units) }
+
+func objectsOf(units []*render.Unit) *model.Snapshot {
+	return (&pipeline.Side{Extra: units}).Snapshot()
+}
 
 // Objects lists everything that the sync applies, except the hooks of Argo CD.
 func (p *Plan) Objects() []*render.Object {
@@ -55,7 +57,7 @@ func (p *Plan) Objects() []*render.Object {
 	return out
 }
 
-// LiveBase reads the base: the live objects that the given objects are compared with.
+// LiveBase reads the live versions of the given objects, and the live objects that they depend on.
 type LiveBase func(context.Context, *model.Snapshot) (*model.Snapshot, error)
 
 // Compare compares the plan with the cluster, including the objects that the sync may prune.
@@ -80,109 +82,74 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 	for _, o := range slices.Concat(prunable, live.All()) {
 		liveByRef[o.Reference()] = o
 	}
-	base := p.baseUnits(liveByRef, desired)
-	base = append(base, unitOfUnmanagedPools(prunable, liveByRef, base)...)
-	// The head (new) side is the plan, and the base side is the cluster.
-	return pipeline.Compare(&pipeline.Side{Extra: p.units}, &pipeline.Side{Plain: live, Extra: base},
-		pipeline.Mode{Live: true, IsAlreadyApplied: func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }})
-}
-
-// prunableObjects returns the live objects that the sync may delete and that matter for machines:
-// pools, classes, Namespaces, infrastructure and templates in use. It also fills in the missing
-// inventories of HelmReleases.
-func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot) ([]*model.Object, error) {
-	pools, err := live.Prunable(ctx, cluster)
-	if err != nil {
-		return nil, err
+	applied := p.appliedUnits(liveByRef, desired)
+	if unmanaged := unmanagedPools(prunable, liveByRef, objectsOf(applied)); len(unmanaged) > 0 {
+		applied = append(applied, render.Plain(unmanaged))
 	}
 
-	var found []*model.Object
-	leavesInventory := map[model.Reference]bool{}
-	referencedByDesired := kinds.NewRequired(kinds.ObjectsWithParts(desired))
-	// A release that is not upgraded prunes nothing. For an empty inventory, use the pools that the
-	// owner installed.
-	for _, o := range p.owners {
-		if o.isNotUpgraded {
-			o.inventory = nil
-		} else if len(o.inventory) == 0 {
-			o.inventory = lists.Map(lists.Filter(pools, o.hasInstalled), (*model.Object).Reference)
+	before := &pipeline.Side{Plain: live, Extra: applied}
+	after := &pipeline.Side{Extra: p.units}
+	isUnchanged := func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }
+	return pipeline.Compare(after, before, pipeline.Mode{Live: true, IsAlreadyApplied: isUnchanged})
+}
+
+// appliedUnits describes the cluster in the same form as the new revision, so that the two can be
+// compared: each live Kustomization, HelmRelease or Application, as if it had rendered its inventory.
+func (p *Plan) appliedUnits(liveByRef map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
+	var units []*render.Unit
+	unitOf := map[*inventoryOwner]*render.Unit{}
+	for _, owner := range p.owners { // Parents come before their children.
+		unit := &render.Unit{
+			ID:                    unitID(owner.Object),
+			Definition:            &render.Object{Object: owner.Object},
+			Parent:                unitOf[owner.parent],
+			ManagementClusterPath: ".",  // A sync has only one cluster,
+			Selected:              true, // and all of it is checked.
 		}
-		for _, ref := range o.inventory {
-			leavesInventory[ref] = !contains(desired, ref)
-			// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
-			isUsedTemplate := func() bool { return referencedByDesired.Has(ref) && kinds.IsMachineAPIGroup(ref.Group) }
-			affectsMachines := mayDeleteMachines(ref.GroupKind) || isUsedTemplate()
-			if !leavesInventory[ref] || !affectsMachines {
+		unit.ChangeDigest = p.appliedDigest(unit)
+		if history := owner.Get("status", "history").Items(); len(history) > 0 {
+			unit.Chart = history[0].Get("chartName").Text()
+		}
+
+		for _, ref := range owner.inventory {
+			object := liveByRef[ref]
+			if object == nil || owner.noLongerOwns(object) {
 				continue
 			}
-			object, err := NewReader(cluster)(ctx, ref)
-			if err != nil {
-				return nil, err
-			}
-			if object != nil {
-				found = append(found, object)
+			unit.Objects = append(unit.Objects, &render.Object{Object: object})
+			if !contains(desired, ref) {
+				// Record who prunes the object, so that approving that owner's change approves the deletion.
+				object.Origin.Unit = unit.Key()
 			}
 		}
+		unitOf[owner] = unit
+		units = append(units, unit)
 	}
-
-	// Add the pools that the sync prunes, directly or with their Namespace.
-	removedNamespaces := map[string]bool{}
-	for ref, gone := range leavesInventory {
-		if gone && manifest.IsNamespace(ref.GroupKind) {
-			removedNamespaces[ref.Name] = true
-		}
-	}
-	return append(found, lists.Filter(pools, func(o *model.Object) bool {
-		return !contains(desired, o.Reference()) && (leavesInventory[o.Reference()] || removedNamespaces[o.Namespace])
-	})...), nil
+	return units
 }
 
-// mayDeleteMachines reports whether deleting an object of a kind other than a pool may delete machines.
-func mayDeleteMachines(gk model.GroupKind) bool {
-	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
-	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
-}
-
-// baseUnits turns each live owner and its inventory into a unit for the base (old) side of the
-// comparison.
-func (p *Plan) baseUnits(liveByRef map[model.Reference]*model.Object, desired *model.Snapshot) []*render.Unit {
-	units := map[*owner]*render.Unit{}
-	return lists.Map(p.owners, func(o *owner) *render.Unit {
-		u := &render.Unit{ID: unitID(o.Object), Definition: &render.Object{Object: o.Object}, Parent: units[o.parent], ManagementClusterPath: ".", Selected: true}
-		// The comparison treats a unit as changed if its digests differ, so only an unchanged one gets
-		// the same.
-		u.ChangeDigest = "live " + u.Key()
-		if i := slices.IndexFunc(p.units, func(head *render.Unit) bool { return head.ID == u.ID }); i >= 0 && p.unchangedUnits[u.ID] {
-			u.ChangeDigest = p.units[i].ChangeDigest
+// appliedDigest returns the ChangeDigest for a live unit. pipeline.Compare takes a unit as changed if
+// this hash of its inputs differs before and after, but the cluster does not record the old inputs. So
+// an unchanged unit borrows the new hash, and any other gets a text that equals no hash.
+func (p *Plan) appliedDigest(applied *render.Unit) string {
+	for _, rendered := range p.units {
+		if rendered.ID == applied.ID && p.unchangedUnits[applied.ID] {
+			return rendered.ChangeDigest
 		}
-		if history := o.Get("status", "history").Items(); len(history) > 0 {
-			u.Chart = history[0].Get("chartName").Text()
-		}
-		for _, ref := range o.inventory {
-			if object := liveByRef[ref]; object != nil && !o.noLongerOwns(object) {
-				u.Objects = append(u.Objects, &render.Object{Object: object})
-				if !contains(desired, ref) {
-					object.Origin.Unit = u.Key() // An approval of the unit then covers the deletion.
-				}
-			}
-		}
-		units[o] = u
-		return u
-	})
-}
-
-// unitOfUnmanagedPools wraps the prunable pools that no inventory lists in a unit. They are deleted
-// with their Namespace.
-func unitOfUnmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, managed []*render.Unit) []*render.Unit {
-	inInventories := (&pipeline.Side{Extra: managed}).Snapshot()
-	pools := lists.FilterMap(prunable, func(o *model.Object) (*model.Object, bool) {
-		_, generated := o.Label(wellknown.TopologyOwnedLabel)
-		return liveByRef[o.Reference()], !generated && o.Kind != "MachineSet" && !contains(inInventories, o.Reference())
-	})
-	if len(pools) == 0 {
-		return nil
 	}
-	return []*render.Unit{render.Plain(pools)}
+	return "live " + applied.Key()
+}
+
+// unmanagedPools returns the prunable pools that no inventory lists, such as one that was created by
+// hand. They are deleted with their Namespace.
+func unmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, inInventories *model.Snapshot) []*model.Object {
+	var pools []*model.Object
+	for _, o := range prunable {
+		if !isCreatedByClusterAPI(o) && !contains(inInventories, o.Reference()) {
+			pools = append(pools, liveByRef[o.Reference()])
+		}
+	}
+	return pools
 }
 
 func unitID(o *model.Object) render.ID {

@@ -21,7 +21,7 @@ func TestPrunedInfrastructureIsRead(t *testing.T) {
 	cluster, err := source.NewCluster(flags, "hub")
 	require.NoError(t, err)
 
-	plan := &Plan{owners: []*owner{{inventory: []model.Reference{group}}}}
+	plan := &Plan{owners: []*inventoryOwner{{inventory: []model.Reference{group}}}}
 	found, err := plan.prunableObjects(t.Context(), cluster, model.NewBuilder().Snapshot())
 	require.NoError(t, err)
 	require.Len(t, found, 1)

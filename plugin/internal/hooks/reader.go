@@ -63,3 +63,12 @@ func reference(group, kind, namespace, name string) model.Reference {
 func describeRef(ref model.Reference) string {
 	return ref.Kind + " " + path.Join(ref.Namespace, ref.Name)
 }
+
+// ignoringErrors returns a getter that treats an object that cannot be read as missing. That is safe
+// where a missing object can only add a warning or a wait.
+func (read Reader) ignoringErrors(ctx context.Context) objectGetter {
+	return func(ref model.Reference) *model.Object {
+		object, _ := read(ctx, ref)
+		return object
+	}
+}

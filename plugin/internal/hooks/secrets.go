@@ -13,8 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// prunedSecrets returns the Secrets and ConfigMaps that the sync may delete although machines may read
-// them. It includes the objects from which a controller generates such Secrets.
+// prunedSecrets returns the Secrets and ConfigMaps that a Flux or Argo CD sync may delete, although a
+// desired Cluster API object still names them, as a KubeadmConfigTemplate does in contentFrom. New machines
+// would then fail to start. It includes the objects from which a controller generates such Secrets.
 func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Snapshot) ([]*model.Object, error) {
 	var pruned []*model.Object
 	for _, o := range p.owners {
@@ -23,7 +24,7 @@ func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Sn
 				continue
 			}
 
-			object, err := readDataHolder(ctx, read, ref)
+			object, err := readGeneratorOrStub(ctx, read, ref)
 			if err != nil {
 				return nil, err
 			}
@@ -35,9 +36,9 @@ func (p *Plan) prunedSecrets(ctx context.Context, read Reader, desired *model.Sn
 	return pruned, nil
 }
 
-// readDataHolder reads an object that generates a Secret. The Job may not read Secrets and ConfigMaps
+// readGeneratorOrStub reads an object that generates a Secret. The Job may not read Secrets and ConfigMaps
 // themselves, so for those it returns a stub with only the name.
-func readDataHolder(ctx context.Context, read Reader, ref model.Reference) (*model.Object, error) {
+func readGeneratorOrStub(ctx context.Context, read Reader, ref model.Reference) (*model.Object, error) {
 	if kinds.MakesSecret(ref.GroupKind) {
 		object, err := read(ctx, ref)
 		if _, refused := errors.AsType[*ForbiddenError](err); refused {

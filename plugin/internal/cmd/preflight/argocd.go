@@ -67,8 +67,7 @@ func (o *preflightArgoCDOptions) Validate() (err error) {
 	return nil
 }
 
-// Next gets the manifests of the running sync. Approvals count only if they are among those manifests,
-// so the ledger (the index of approvals) starts empty.
+// Next gets the manifests of the sync that is waiting for this PreSync hook.
 func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ manifest.Parser) (*checkrun.NextSync, error) {
 	client, err := o.client()
 	if err != nil {
@@ -82,7 +81,14 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	plan := func(options pipeline.Options, _ func(string)) (*hooks.Plan, error) {
 		return running.Plan(ctx, read, options.Parse)
 	}
-	approvals := checkrun.Approvals{Ledger: approval.NewLedger(), DeliveredFrom: running.ApprovalsDir, NeedsFetch: running.HasRemoteSources}
+
+	// An approval is a manifest that permits a rollout. The Job has no clone of the repository, so it
+	// knows none besides those in the sync. The other two fields are for the advice on how to add one.
+	approvals := checkrun.Approvals{
+		Ledger:        approval.NewLedger(),
+		DeliveredFrom: running.ApprovalsDir,
+		NeedsFetch:    running.HasRemoteSources,
+	}
 	return &checkrun.NextSync{Plan: plan, Approvals: approvals}, nil
 }
 

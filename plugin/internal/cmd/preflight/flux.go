@@ -65,7 +65,8 @@ func (o *preflightFluxOptions) Validate() (err error) {
 
 // Next downloads the source's current artifact, and returns its approvals and a function to render it.
 func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, parse manifest.Parser) (*checkrun.NextSync, error) {
-	getRunner := read // Unlike Require, read returns nil for a missing object.
+	// The default runner may be missing, as in a run by hand. One that --preflight names must exist.
+	getRunner := read
 	if o.preflight != "" {
 		getRunner = read.Require
 	}
@@ -88,8 +89,10 @@ func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, pars
 	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files}, nil
 }
 
-// readApprovals reads the approvals in the artifact, whether or not Flux applies them. It uses only
-// approvalsDir from the artifact's settings: the others would let a revision weaken its own gate.
+// readApprovals reads the artifact's approvals, which are manifests that permit a rollout, whether or not
+// Flux applies them. If the setting approvalsDir names a folder, only those in it count.
+//
+// No other setting is taken from the artifact, or a commit could switch off its own check.
 func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse manifest.Parser) (checkrun.Approvals, error) {
 	dir := o.Loaded.ApprovalsDir
 	if text, err := next.Files.ReadFile(config.FileName); err == nil && dir == "" {
@@ -103,6 +106,7 @@ func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse m
 	if err != nil {
 		return checkrun.Approvals{}, err
 	}
-	a := checkrun.Approvals{Ledger: approval.NewLedger(), OnlyLedger: dir != ""} // With a folder, no others count.
-	return a, a.Ledger.Add(manifests)
+	approvals := checkrun.Approvals{Ledger: approval.NewLedger(), OnlyLedger: dir != ""}
+	err = approvals.Ledger.Add(manifests)
+	return approvals, err
 }

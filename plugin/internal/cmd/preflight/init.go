@@ -17,15 +17,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // preflightInitOptions are the flags of `preflight init`, which generates a hook: a Job that checks
@@ -200,42 +197,6 @@ func (o *preflightInitOptions) discover(ctx context.Context) error {
 		fmt.Fprintln(o.ErrOut, report.Clean(note))
 	}
 	return err
-}
-
-// objectsInRepository renders the working directory if it is in a git repository, without downloads.
-func objectsInRepository(ctx context.Context, kind model.GroupKind) ([]*model.Object, error) {
-	if _, found := workdir.RepositoryRoot(); !found {
-		return nil, nil
-	}
-
-	// With variables, Flux and Argo CD objects are rendered, which shows what delivers each object.
-	delivered, err := loadKind(ctx, kind, source.NewVariables())
-	if err != nil {
-		return nil, err
-	}
-
-	// That leaves out a manifest which its folder's parent skips, such as one that is applied by hand.
-	written, err := loadKind(ctx, kind, nil)
-	if err != nil {
-		return nil, err
-	}
-	deliveredFiles := map[string]bool{}
-	for _, object := range delivered {
-		deliveredFiles[object.Origin.File] = true
-	}
-	skipped := lists.Filter(written, func(object *model.Object) bool { return !deliveredFiles[object.Origin.File] })
-	return append(delivered, skipped...), nil
-}
-
-func loadKind(ctx context.Context, kind model.GroupKind, variables *source.Variables) ([]*model.Object, error) {
-	objects, err := source.Load(ctx, source.Options{
-		Filenames: []string{"."}, Recursive: true, Tolerant: true, Variables: variables,
-		Kinds: func(other model.GroupKind) bool { return other == kind },
-	})
-	if err != nil {
-		return nil, err
-	}
-	return lists.Filter(objects.Every(), func(o *model.Object) bool { return o.GroupKind() == kind }), nil
 }
 
 // run prints or writes the files. jobFlags are the flags of the command that the Job runs.

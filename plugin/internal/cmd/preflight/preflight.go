@@ -2,12 +2,8 @@
 package preflight
 
 import (
-	"bytes"
-	"context"
 	"errors"
 	"fmt"
-	"os"
-	"slices"
 	"strings"
 	"time"
 
@@ -18,15 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/explainflags"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // defaultPreflightTimeout leaves time to explain a failure before the Job's deadline.
 const defaultPreflightTimeout = 4 * time.Minute
 
-// preflightFlags are the flags of check that apply to a hook.
+// preflightFlags are the flags of the `check` command that the Job has too.
 var preflightFlags = []string{
 	"no-rollout", "require-approval", "max-machines", "gate-scale-down", "max-minor-skew", "profile", "feature-gates", "checks", "now",
 	"output", "report", "fail-on", "require-complete", "baseline", "no-suppressions", "limit", "compact", "color",
@@ -41,11 +34,9 @@ type preflightOptions struct {
 	terminationLog string
 	timeout        time.Duration
 
-	// subject and revision identify the sync in the summary.
+	// subject and revision identify the sync in the summary. The subcommand sets each as soon as it is
+	// known, so that a check that fails later can still name them.
 	subject, revision string
-	warnings          []string
-	// idleReleases counts the HelmReleases that the sync does not upgrade.
-	idleReleases int
 }
 
 // syncPlanner asks a controller what it is about to apply.
@@ -78,7 +69,7 @@ func (o *preflightOptions) bind(sh *cli.Shared, cmd *cobra.Command, planner sync
 	o.Shared = sh
 	o.flags = checkflags.New(sh, flags)
 	o.flags.Expose(preflightFlags...)
-	flags.Lookup("no-rollout").DefValue = "true"
+	flags.Lookup("no-rollout").DefValue = "true" // This is only for the help text; evaluate applies the default.
 	flags.BoolVar(&o.reportOnly, "report-only", false, "report the problems that would block the sync, but exit with 0 so that the sync proceeds")
 	flags.StringVar(&o.terminationLog, "termination-log", "", "also write the summary of the result to this file, such as /dev/termination-log")
 	flags.DurationVar(&o.timeout, "timeout", defaultPreflightTimeout, "block the sync if the check takes longer than this")
@@ -106,75 +97,6 @@ func (o *preflightOptions) complete() error {
 }
 
 func isNegative(limit *int) bool { return limit != nil && *limit < 0 }
-
-// run checks the sync. It holds back all other output, so that the summary comes first in the log.
-func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
-	var heldOutput bytes.Buffer
-	stderr := o.ErrOut
-	o.ErrOut = &heldOutput
-	doc, err := o.evaluate(ctx, planner)
-	o.ErrOut = stderr
-	// A container's two streams reach its log in any order, so all text goes to standard output.
-	if err == nil && slices.ContainsFunc(o.flags.Output.Destinations, isTextOutput) {
-		o.ErrOut = cli.Sanitized(o.Out)
-	}
-	summary := o.summary(doc, err)
-	fmt.Fprint(o.ErrOut, summary.String(), "\n", o.Variables.Mask(heldOutput.String()))
-	if o.terminationLog != "" {
-		// The file is a mount, which cannot be replaced by renaming.
-		if err := os.WriteFile(o.terminationLog, []byte(summary.TerminationMessage()), 0o644); err != nil {
-			fmt.Fprintf(o.ErrOut, "warning: --termination-log: %v\n", err)
-		}
-	}
-
-	if err == nil {
-		err = o.flags.Output.WriteReports(doc)
-	} else {
-		err = cli.ExitError{Code: cli.ExitFailed}
-	}
-	if _, isExitError := errors.AsType[cli.ExitError](err); isExitError && o.reportOnly {
-		return nil
-	}
-	return err
-}
-
-func isTextOutput(t cli.Destination) bool {
-	return t.File == "-" && (t.Format.Name == "table" || t.Format.Name == "wide")
-}
-
-func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (*report.Check, error) {
-	ctx, done := context.WithTimeout(ctx, o.timeout)
-	defer done()
-
-	options := o.flags.Options()
-	if !options.Given["no-rollout"] {
-		options.Limits.NoRollout = true
-	}
-	req, err := o.flags.Request(ctx, options)
-	if err != nil {
-		return nil, err
-	}
-	next := &checkrun.Sync{Controller: planner}
-	req.Source = next
-	// A sync is applied as a whole, so --namespace must not narrow the check.
-	req.Selects = nil
-	req.ApproveArgs = nil
-	req.Explain = explainflags.ForGate(o.Shared)
-
-	result, err := checkrun.Run(ctx, req)
-	if plan := next.Plan(); plan != nil {
-		o.warnings = plan.Warnings
-		o.idleReleases = plan.IdleReleases
-	}
-
-	switch {
-	case errors.Is(err, live.ErrNoCluster):
-		return nil, errors.New("no cluster is configured: run this in the management cluster, or set KUBECONFIG")
-	case err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return nil, fmt.Errorf("timed out after %s (--timeout): %w", o.timeout, err)
-	}
-	return result.Report, err
-}
 
 // parseName parses a flag of the form [NAMESPACE/]NAME.
 func parseName(flag, value, defaultNamespace string) (types.NamespacedName, error) {

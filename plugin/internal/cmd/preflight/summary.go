@@ -15,9 +15,9 @@ import (
 
 // summary builds the lines that open the Job's log: whether the sync passed, and why. If err is set,
 // the check could not run, which blocks the sync.
-func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
+func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
-	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(o.warnings, clean), IdleReleases: o.idleReleases}
+	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(checked.warnings, clean), IdleReleases: checked.idleReleases}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}
@@ -26,6 +26,8 @@ func (o *preflightOptions) summary(doc *report.Check, err error) hooks.Summary {
 		s.Reasons = []string{"error: " + clean(err.Error())}
 		return s
 	}
+
+	doc := checked.report
 	s.Verdict = clean(cmp.Or(doc.Effect(), "the revision changes no pool"))
 	if assumption := doc.Assumption(); assumption != "" {
 		s.Warnings = append(s.Warnings, clean("the verdict assumes that "+assumption))

@@ -46,7 +46,7 @@ func parseToken(token []byte) (c tokenClaims, ok bool) {
 }
 
 func (a *argoChecker) checkToken(ctx context.Context) error {
-	file, err := a.readMountedFile(ctx, a.pod.Flag("--argocd-token-file"))
+	file, err := a.readMountedFile(ctx, a.preflight.pod.Flag("--argocd-token-file"))
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 // project's manifest has spec.roles, because each sync of that manifest replaces the whole list.
 func (a *argoChecker) missingRoleAdvice(policyLine string) string {
 	policy := fmt.Sprintf("the policy %q", policyLine)
-	if isShared := a.pod.Labels[install.JobLabel] != install.JobName(a.app.Name); isShared {
+	if isShared := a.preflight.pod.Labels[install.JobLabel] != install.JobName(a.app.Name); isShared {
 		// The role must cover all Applications that share the token, and the Job does not record their pattern.
 		policy = "the policy that preflight init prints"
 	}
@@ -126,7 +126,7 @@ func describeExpiry(expiry time.Time) string {
 // and its name.
 func (a *argoChecker) checkCertificate(ctx context.Context) error {
 	var ca mountedFile
-	if file := a.pod.Flag("--argocd-ca-file"); file != "" {
+	if file := a.preflight.pod.Flag("--argocd-ca-file"); file != "" {
 		var err error
 		if ca, err = a.readMountedFile(ctx, file); err != nil {
 			return err
@@ -137,11 +137,11 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 		}
 	}
 
-	if a.instance == nil {
-		return errors.New("the certificate of " + a.address.Host + " is not in this cluster's Argo CD Secrets")
+	if a.localServer == nil {
+		return errors.New("the certificate of " + a.serverURL.Host + " is not in this cluster's Argo CD Secrets")
 	}
-	served, err := a.Certificate(ctx, a.argoNamespace())
-	if err != nil || a.instance.Insecure {
+	served, err := a.cluster.Certificate(ctx, a.argoNamespace())
+	if err != nil || a.localServer.Insecure {
 		return err
 	} else if served == nil {
 		return errors.New("argocd-server has not stored a certificate yet")
@@ -154,7 +154,7 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 		margin = expiryWarningPeriod
 	}
 	if time.Until(served.Expiry()) < margin {
-		a.addProblem(certificateText+" "+describeExpiry(served.Expiry()), served.RenewalAdvice(a.instance))
+		a.addProblem(certificateText+" "+describeExpiry(served.Expiry()), served.RenewalAdvice(a.localServer))
 	}
 
 	switch {
@@ -165,7 +165,7 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 		a.addProblem(ca.String()+" does not verify "+certificateText, a.regenerateAdvice()+"; then run the token.sh in that folder")
 	}
 
-	name := cmp.Or(a.pod.Flag("--argocd-server-name"), a.address.Hostname())
+	name := cmp.Or(a.preflight.pod.Flag("--argocd-server-name"), a.serverURL.Hostname())
 	if valid := served.NameFor(name); valid != name {
 		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name "+cmp.Or(valid, "NAME")))
 	}

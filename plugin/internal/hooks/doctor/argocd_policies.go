@@ -85,7 +85,7 @@ func (a *argoChecker) readPolicies(ctx context.Context) (*admissionPolicies, syn
 	if err != nil {
 		return nil, syncSimulator{}, err
 	}
-	namespace, err := a.Kube.CoreV1().Namespaces().Get(ctx, a.app.Namespace, metav1.GetOptions{})
+	namespace, err := a.cluster.Kube.CoreV1().Namespaces().Get(ctx, a.app.Namespace, metav1.GetOptions{})
 	if err != nil {
 		return nil, syncSimulator{}, err
 	}
@@ -100,6 +100,7 @@ func (ap *admissionPolicies) validatingProblem(sim syncSimulator) (problem, fix 
 		return "this Kubernetes version does not support admission policies", "upgrade Kubernetes to 1.30 or later; until then, leave selfHeal off"
 	}
 
+	// If a suitable policy exists but is not bound properly, that more specific problem replaces this one.
 	problem, fix = "no validating admission policy matches the Application", applyPoliciesAdvice
 	for _, policy := range ap.validating {
 		if !sim.enforcesPreflight(policy) {
@@ -138,8 +139,9 @@ func (ap *admissionPolicies) mutatingPolicyAdvice() string {
 	return "to add the mutating policy, leave out --offline, " + applyPoliciesAdvice
 }
 
-// warnOfSelfHeal lists the effects of having only the validating policy: the syncs that it lets
-// through, and the harmless ones that it refuses.
+// warnOfSelfHeal lists the effects of having only the validating policy. That policy admits a self-heal,
+// which runs no hook, only if it provably repeats the last full sync in status.history and prunes nothing.
+// Several settings of an Application make that impossible to prove, so harmless self-heals are refused.
 func (a *argoChecker) warnOfSelfHeal(advice string) {
 	a.addWarning("without the mutating admission policy, self-heal reapplies the last synced commit without running the Job, although that can change live objects, for example after a manual edit or after you remove an ignoreDifferences rule", advice)
 	a.addWarning("without the mutating admission policy, self-heal waits for Argo CD's next poll after an unrelated commit, and a commit that you first synced with --dry-run is not applied"+untilFullSync, "")

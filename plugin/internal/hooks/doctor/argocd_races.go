@@ -20,9 +20,14 @@ const (
 	staleResultRisk      = ", so Argo CD can mistake the Job's result from the previous sync for the current result, and apply an unchecked commit"
 )
 
-// checkRaces checks that Argo CD cannot mistake the Job's result from the previous sync for the current
-// one. To prevent that, the hook runs the Job in the PreSync phase, then two barrier Jobs, and then the
-// Job again in the Sync phase, before any pool is applied.
+// checkRaces checks that Argo CD cannot mistake the preflight Job's result from the previous sync for the
+// current one. Argo CD reads a hook's result from its cache, which may still hold the old, successful Job
+// of the same name. So the generated hook makes each sync run these steps, each after the one before:
+//
+//	PreSync  the preflight Job  Argo CD may see the old result.
+//	PreSync  two barrier Jobs   They start no pod. Once Argo CD has seen both complete, its cache is current.
+//	Sync     the preflight Job  This result can be trusted.
+//	Sync     clusters and pools
 func (a *argoChecker) checkRaces(context.Context) error {
 	if problem := a.barrierProblem(); problem != "" {
 		a.addProblem(problem+staleResultRisk, a.regenerateAdvice()+", and sync the Application with all Jobs of hook/job.yaml")
@@ -31,7 +36,7 @@ func (a *argoChecker) checkRaces(context.Context) error {
 	if a.app == nil {
 		return errors.New("the Application was not read; make sure that it syncs its pools after the Job")
 	}
-	if isHookOfPhase(a.Job, "Sync") {
+	if isHookOfPhase(a.preflight.Job, "Sync") {
 		a.checkWaves()
 	}
 	return nil
@@ -41,11 +46,11 @@ func (a *argoChecker) checkRaces(context.Context) error {
 // when a sync ends, so their order is read from the record of the last sync. Their annotations can be
 // checked only in a file or a leftover Job.
 func (a *argoChecker) barrierProblem() string {
-	if !isHookOfPhase(a.Job, "Sync") || a.syncedWithoutBarriers() {
+	if !isHookOfPhase(a.preflight.Job, "Sync") || a.syncedWithoutBarriers() {
 		return "the preflight Job does not run a second time after its two barrier Jobs"
 	}
 
-	previous := a.Job
+	previous := a.preflight.Job
 	for _, barrier := range a.knownBarriers() {
 		if problem := barrierAnnotationProblem(barrier, previous); problem != "" {
 			return "Job " + barrier.Name + " " + problem
@@ -55,6 +60,9 @@ func (a *argoChecker) barrierProblem() string {
 	return ""
 }
 
+// barrierAnnotationProblem describes how a barrier differs from the generated one, or returns "". With
+// the generated delete policy and sync options, an old barrier in the cache fails the sync instead of
+// passing for the new one.
 func barrierAnnotationProblem(barrier, previous batchv1.Job) string {
 	options := annotationList(barrier, "sync-options")
 	switch {
@@ -75,16 +83,16 @@ func barrierAnnotationProblem(barrier, previous batchv1.Job) string {
 // knownBarriers returns the barrier Jobs that were found, preferring a live Job to its manifest. A
 // prefix or suffix that kustomize added to the Job's name applies to the barriers too.
 func (a *argoChecker) knownBarriers() []batchv1.Job {
-	prefix, suffix, found := strings.Cut(a.Job.Name, install.JobName(a.Target.Name))
+	prefix, suffix, found := strings.Cut(a.preflight.Job.Name, install.JobName(a.preflight.Target.Name))
 	if !found {
 		prefix = ""
 	}
 
 	var barriers []batchv1.Job
-	for _, name := range install.BarrierNames(a.Target.Name) {
+	for _, name := range install.BarrierNames(a.preflight.Target.Name) {
 		for _, job := range a.jobs {
 			named := job.Name == name || job.Name == prefix+name+suffix
-			if named && job.Namespace == a.Job.Namespace {
+			if named && job.Namespace == a.preflight.Job.Namespace {
 				barriers = append(barriers, job)
 				break
 			}
@@ -100,21 +108,21 @@ func (a *argoChecker) syncedWithoutBarriers() bool {
 	}
 
 	runs := a.jobsOfLastSync()
-	first := slices.IndexFunc(runs, func(run jobRun) bool { return run.name == a.Job.Name })
+	first := slices.IndexFunc(runs, func(run jobRun) bool { return run.name == a.preflight.Job.Name })
 	if first < 0 {
 		return false // checkLastSync reports this case.
 	}
 
 	// Argo CD may watch each namespace separately, so only barriers in the Job's namespace count.
 	namespace := runs[first].namespace
-	missingBarriers := len(install.BarrierNames(a.Target.Name))
+	missingBarriers := len(install.BarrierNames(a.preflight.Target.Name))
 	for _, run := range runs[first+1:] {
 		switch {
 		case run.namespace != namespace:
 			continue
 		case run.phase == "PreSync" && install.IsBarrier(run.name):
 			missingBarriers--
-		case run.phase == "Sync" && run.name == a.Job.Name:
+		case run.phase == "Sync" && run.name == a.preflight.Job.Name:
 			return missingBarriers > 0
 		}
 	}
@@ -127,8 +135,9 @@ func (a *argoChecker) checkWaves() {
 	var early []string
 	for _, resource := range a.app.Get("status", "resources").Items() {
 		ref := referenceOf(resource)
-		affectsMachines := kinds.DescribesMachines(ref.GroupKind) && kinds.Purpose(ref.GroupKind) == ""
-		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.Job) {
+		isAuxiliary := kinds.Purpose(ref.GroupKind) != "" // such as a health check
+		affectsMachines := kinds.DescribesMachines(ref.GroupKind) && !isAuxiliary
+		if affectsMachines && parseWave(resource.Get("syncWave").Text()) <= waveOf(a.preflight.Job) {
 			early = append(early, describe(ref))
 		}
 	}
@@ -141,7 +150,7 @@ func (a *argoChecker) checkWaves() {
 		subject += fmt.Sprintf(" and %d more", len(early)-1)
 	}
 	a.addProblem("the Application syncs "+subject+" without waiting for the Job's second run"+staleResultRisk,
-		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower sync wave", waveOf(a.Job)))
+		fmt.Sprintf("give clusters, pools and their templates a sync wave above %d, or give the Job a lower sync wave", waveOf(a.preflight.Job)))
 }
 
 // referenceOf converts an entry of an Application's status.resources.

@@ -10,10 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// checkIgnoredSizes reports the ignoreDifferences rules that cover the size of a pool. The mutating
-// policy turns self-heal into a full sync, which resets such a size whenever any object drifts.
+// checkIgnoredSizes reports the ignoreDifferences rules that cover the size of a pool of machines.
+//
+// Users ignore spec.replicas so that an autoscaler can own it, but a sync of the pool still applies the
+// value from git. Self-heal normally syncs only what has drifted. Our MutatingAdmissionPolicy turns it
+// into a full sync, so that the preflight hook runs. Then the drift of any object resets the size.
 func (a *argoChecker) checkIgnoredSizes(ctx context.Context) error {
-	findings, failures := inspect.IgnoredSizes(ctx, a.Cluster, a.app, a.argoNamespace())
+	findings, failures := inspect.IgnoredSizes(ctx, a.cluster, a.app, a.argoNamespace())
 	for _, failure := range failures {
 		// This is only a warning, because existing roles may lack these permissions.
 		a.addWarning("doctor could not check whether an ignoreDifferences rule covers the size of a pool ("+failure.Error()+")", "")
@@ -91,9 +94,10 @@ func areSetAndDiffer(a, b model.Value) bool {
 
 // hasNullInValuesObject reports whether a source of the Application sets a Helm value to null.
 //
-// Argo CD writes its history with a merge patch, from which the API server drops such values. So the
-// sources never equal those of the last sync, and the validating policy refuses every self-heal. The
-// policy cannot disregard nulls, because CEL has no recursion, and they do change what is rendered.
+// Our ValidatingAdmissionPolicy admits a self-heal only if the sources equal those of the last sync in
+// status.history. Argo CD writes that history with a merge patch, which drops null values, so with a null
+// every self-heal is refused. The policy cannot disregard nulls, because CEL has no recursion, and they
+// do change what is rendered.
 func hasNullInValuesObject(app *model.Object) bool {
 	sources := app.Get("spec", "sources").Items()
 	if len(sources) == 0 {

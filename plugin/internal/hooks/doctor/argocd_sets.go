@@ -48,11 +48,11 @@ func expandSharedJobs(manifests []batchv1.Job, apps []*model.Object) []batchv1.J
 	return jobs
 }
 
-// initAdviceForUnit says how to gate a unit. For a generated Application it names the whole
-// ApplicationSet, which would undo an edit of one Application.
-func initAdviceForUnit(unit *model.Object) string {
-	ref := unit.Reference()
-	if set := inspect.ApplicationSetOf(unit); set != "" && ref.GroupKind == manifest.Application {
+// initAdviceForObject says how to install a preflight. For a generated Application it names the
+// whole ApplicationSet, which would undo an edit of one Application.
+func initAdviceForObject(object *model.Object) string {
+	ref := object.Reference()
+	if set := inspect.ApplicationSetOf(object); set != "" && ref.GroupKind == manifest.Application {
 		ref.Name = set
 	}
 	return initAdviceFor(ref)
@@ -76,7 +76,7 @@ func (a *argoChecker) checkRemoval(ctx context.Context) error {
 	}
 
 	ref := model.Reference{GroupKind: manifest.ApplicationSet, Namespace: a.app.Namespace, Name: inspect.ApplicationSetOf(a.app)}
-	set, err := a.Read(ctx, ref)
+	set, err := a.cluster.Read(ctx, ref)
 	if err != nil || set == nil {
 		set = &model.Object{} // The warning below applies without the set too.
 	}

@@ -24,7 +24,7 @@ status:
 
 	for created, problems := range map[time.Duration]int{-4 * time.Hour: 1, -5 * time.Second: 0, 20 * time.Second: 0} {
 		a := argoChecker{checker: &checker{}, app: model.NewObject(node.Content[0], model.Origin{})}
-		a.Job.ObjectMeta = metav1.ObjectMeta{Name: "rollout-pin-fleet", UID: "1", CreationTimestamp: metav1.NewTime(lastWholeSync.Add(created))}
+		a.preflight.Job.ObjectMeta = metav1.ObjectMeta{Name: "rollout-pin-fleet", UID: "1", CreationTimestamp: metav1.NewTime(lastWholeSync.Add(created))}
 
 		require.NoError(t, a.checkLastSync())
 		require.Len(t, a.section.Results, problems, created)

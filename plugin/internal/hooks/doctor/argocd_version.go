@@ -16,12 +16,12 @@ var oldestArgoCD = version.Must(version.NewVersion("3.2"))
 // because many installations name their images only by digest.
 func (a *argoChecker) checkVersion(ctx context.Context) error {
 	var pods []inspect.Pod
-	controller, err := a.Controller(ctx, a.argoNamespace())
+	controller, err := a.cluster.Controller(ctx, a.argoNamespace())
 	if controller != nil {
 		pods = append(pods, *controller)
 	}
-	if a.instance != nil {
-		pods = append(pods, a.instance.Pods...)
+	if a.localServer != nil {
+		pods = append(pods, a.localServer.Pods...)
 	}
 
 	for _, pod := range pods {

@@ -1,22 +1,9 @@
-// Package doctor checks that an installed preflight can run, and that no change can bypass it. A
-// preflight is a Job that Flux or Argo CD runs before it applies a revision, and the gated object is
-// the Kustomization or Application that waits for it.
-//
-// The package talks only to the API server, and changes nothing.
 package doctor
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
-
-	batchv1 "k8s.io/api/batch/v1"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
 // Status is the outcome of a check.
@@ -44,7 +31,7 @@ type Warning struct {
 	Fix     string `json:"fix,omitempty"`
 }
 
-// Section holds the results for one gated object, or for the rest of the cluster.
+// Section holds the results for one Kustomization or Application, or for the rest of the cluster.
 type Section struct {
 	Subject string   `json:"subject"`
 	Results []Result `json:"results"`
@@ -103,61 +90,4 @@ func (r Result) text(sanitize func(string) string) string {
 		text += fmt.Sprintf("\n%15sfix: %s", "", sanitize(r.Fix))
 	}
 	return text + "\n"
-}
-
-// checker runs the checks for one section of the report. Each section gets a copy with its own Gate and
-// section. The copies share the other fields.
-type checker struct {
-	*inspect.Cluster
-	Gate
-	section      Section
-	currentCheck string
-	// gates are all preflights that were found.
-	gates []Gate
-	// seenByGate marks the Kustomizations, HelmReleases and Applications that some gate's checks have
-	// seen.
-	seenByGate map[model.Reference]bool
-	// jobs are the cluster's Jobs, followed by those from files.
-	jobs []batchv1.Job
-	// approvalsDir is the folder of approvals, which Flux artifacts must include.
-	approvalsDir string
-	// machineUnits and admissionPolicies read the cluster on their first call.
-	machineUnits      func() (*hooks.MachineUnits, error)
-	admissionPolicies func() (*admissionPolicies, error)
-	// deniedByAccount caches the results of checkRBAC, because the Applications of a set share one
-	// account.
-	deniedByAccount map[accountKey][]string
-}
-
-// run runs a check. An error is recorded as NotChecked, and a check that reported nothing as OK.
-func (c *checker) run(ctx context.Context, name string, check func(context.Context) error) {
-	c.currentCheck = name
-	before := len(c.section.Results) + len(c.section.Warnings)
-	err := check(ctx)
-	if refused, ok := errors.AsType[*hooks.ForbiddenError](err); ok {
-		err = refused // Drop the wrapping advice, which is meant for the Job.
-	}
-	switch {
-	case err != nil:
-		c.section.Results = append(c.section.Results, Result{Check: name, Status: NotChecked, Message: err.Error()})
-	case len(c.section.Results)+len(c.section.Warnings) == before:
-		c.section.Results = append(c.section.Results, Result{Check: name, Status: OK})
-	}
-}
-
-func (c *checker) addProblem(message, fix string) {
-	c.section.Results = append(c.section.Results, Result{Check: c.currentCheck, Status: Problem, Message: message, Fix: fix})
-}
-
-func (c *checker) addWarning(message, fix string) {
-	c.section.Warnings = append(c.section.Warnings, Warning{Check: c.currentCheck, Message: message, Fix: fix})
-}
-
-func (c *checker) passWithCaveat(message string) {
-	c.section.Results = append(c.section.Results, Result{Check: c.currentCheck, Status: OK, Message: message})
-}
-
-// regenerateAdvice tells the user to run `preflight init` again, with the given extra flags.
-func (c *checker) regenerateAdvice(flags ...string) string {
-	return "repeat your preflight init command with " + strings.Join(append([]string{"--overwrite"}, flags...), " ") + ", then commit and apply the folder that the command writes"
 }

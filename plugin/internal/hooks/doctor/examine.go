@@ -22,9 +22,11 @@ import (
 
 // Options say what to examine.
 type Options struct {
-	// Target is the gated Kustomization or Application. Its namespace may be empty. An Application's
-	// name may also be the name of an ApplicationSet, or a pattern. Without a name, all preflights are
-	// examined, and ungated units that affect machines are reported.
+	// Target selects the preflights by what they check. Its namespace may be empty, and its name is one of:
+	//
+	//	""        all preflights
+	//	clusters  a Kustomization or an Application, or else the Applications of that ApplicationSet
+	//	prod-*    the Applications that match
 	Target model.Reference
 	// Namespace limits the search for Jobs.
 	Namespace string
@@ -35,7 +37,7 @@ type Options struct {
 }
 
 // Examine checks the preflights of a cluster. A preflight is a Job that checks each sync of one
-// Kustomization or Application, its target. A Gate pairs the two.
+// Kustomization or Application, its target.
 func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report, error) {
 	live, err := cluster.Kube.BatchV1().Jobs(o.Namespace).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -53,8 +55,8 @@ func Examine(ctx context.Context, cluster *inspect.Cluster, o Options) (*Report,
 	// A Job that several Applications share is checked once for each of them.
 	jobs := slices.Concat(live.Items, expandSharedJobs(o.Jobs, matchingApps))
 	root := checker{
-		Cluster: cluster, jobs: jobs, gates: gatesOf(jobs), seenByGate: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
-		machineUnits:      sync.OnceValues(func() (*hooks.MachineUnits, error) { return hooks.NewMachineUnits(ctx, cluster.Objects) }),
+		cluster: cluster, jobs: jobs, allPreflights: preflightsAmong(jobs), belowPreflight: map[model.Reference]bool{}, approvalsDir: o.ApprovalsDir,
+		bypassFinder:      sync.OnceValues(func() (*hooks.BypassFinder, error) { return hooks.NewBypassFinder(ctx, cluster.Objects) }),
 		admissionPolicies: sync.OnceValues(func() (*admissionPolicies, error) { return readAdmissionPolicies(ctx, cluster) }),
 		deniedByAccount:   map[accountKey][]string{},
 	}
@@ -70,17 +72,16 @@ func needsApplicationList(o Options, liveJobs []batchv1.Job) bool {
 	if slices.ContainsFunc(o.Jobs, install.IsShared) {
 		return true
 	}
-	return !slices.ContainsFunc(gatesOf(slices.Concat(liveJobs, o.Jobs)), func(g Gate) bool { return g.guards(o.Target) })
+	return !slices.ContainsFunc(preflightsAmong(slices.Concat(liveJobs, o.Jobs)), func(p preflightJob) bool { return p.checks(o.Target) })
 }
 
 // examineAll checks every preflight. Without a namespace, it adds a section about the Kustomizations,
-// HelmReleases and Applications (units) that have none.
+// HelmReleases and Applications that have none.
 func (c *checker) examineAll(ctx context.Context, namespace string) []Section {
-	sections := c.examineGates(ctx, c.gates)
+	sections := c.examinePreflights(ctx, c.allPreflights)
 	switch {
 	case namespace == "":
-		clusterChecker := *c
-		clusterChecker.section.Subject = "Cluster"
+		clusterChecker := c.forSection("Cluster")
 		clusterChecker.run(ctx, "coverage", clusterChecker.checkCoverage)
 		return append(sections, clusterChecker.section)
 	case len(sections) == 0:
@@ -94,61 +95,62 @@ func (c *checker) examineNamed(ctx context.Context, target model.Reference, matc
 	if len(matchingApps) == 0 && inspect.IsPattern(target.Name) {
 		return []Section{missingJobSection(describe(target), "no Application matches this pattern", "correct the pattern or its namespace")}
 	}
-	// If the target has a gate, Applications of the same name in other namespaces need none.
+	// A name without a namespace may match an Application in each of several namespaces. If a preflight
+	// checks that name, the user means that one, and the others are not reported as lacking one.
 	allHaveTargetName := !slices.ContainsFunc(matchingApps, func(app *model.Object) bool { return app.Name != target.Name })
-	if len(matchingApps) == 0 || allHaveTargetName && c.hasGate(target) {
+	namesCheckedApp := allHaveTargetName && c.hasPreflight(target)
+	if len(matchingApps) == 0 || namesCheckedApp {
 		return c.examineTarget(ctx, target, initAdviceFor(target))
 	}
 
 	var sections []Section
 	for _, app := range matchingApps {
-		sections = append(sections, c.examineTarget(ctx, app.Reference(), initAdviceForUnit(app))...)
+		sections = append(sections, c.examineTarget(ctx, app.Reference(), initAdviceForObject(app))...)
 	}
 	return sections
 }
 
 func (c *checker) examineTarget(ctx context.Context, target model.Reference, initAdvice string) []Section {
-	gates := lists.Filter(c.gates, func(g Gate) bool { return g.guards(target) })
-	if len(gates) == 0 {
+	preflights := lists.Filter(c.allPreflights, func(p preflightJob) bool { return p.checks(target) })
+	if len(preflights) == 0 {
 		return []Section{missingJobSection(describe(target), "no preflight Job checks this "+target.Kind, initAdvice+". If Flux or Argo CD has not created the Job yet, pass its manifest with --filename")}
 	}
-	return c.examineGates(ctx, gates)
+	return c.examinePreflights(ctx, preflights)
 }
 
 func missingJobSection(subject, message, fix string) Section {
 	return Section{Subject: subject, Results: []Result{{Check: "job", Status: Problem, Message: message, Fix: fix}}}
 }
 
-func (c *checker) examineGates(ctx context.Context, gates []Gate) []Section {
+func (c *checker) examinePreflights(ctx context.Context, preflights []preflightJob) []Section {
 	var sections []Section
-	for _, gate := range gates {
-		gateChecker := *c
-		gateChecker.Gate = gate
-		gateChecker.section.Subject = describe(gate.Target)
-		gateChecker.examineGate(ctx)
-		sections = append(sections, gateChecker.section)
+	for _, preflight := range preflights {
+		sectionChecker := c.forSection(describe(preflight.Target))
+		sectionChecker.preflight = preflight
+		sectionChecker.examinePreflight(ctx)
+		sections = append(sections, sectionChecker.section)
 	}
 	return sections
 }
 
-func (c *checker) examineGate(ctx context.Context) {
+func (c *checker) examinePreflight(ctx context.Context) {
 	c.run(ctx, "job", c.checkJob)
 	c.run(ctx, "rbac", c.checkRBAC)
-	if c.Target.GroupKind == manifest.Application {
-		c.checkArgoCDGate(ctx)
+	if c.preflight.Target.GroupKind == manifest.Application {
+		c.checkArgoCDPreflight(ctx)
 	} else {
-		c.checkFluxGate(ctx)
+		c.checkFluxPreflight(ctx)
 	}
 }
 
 // checkCoverage reports the Kustomizations, HelmReleases and Applications that affect machines and have
 // no preflight.
 func (c *checker) checkCoverage(ctx context.Context) error {
-	if len(c.gates) == 0 {
+	if len(c.allPreflights) == 0 {
 		c.addProblem("no preflight Job was found", "run kubectl rollout-pin preflight init flux or argocd. "+
 			"To check a Job that the cluster does not have yet, pass --kustomization or --application in the root of the repository")
 	}
-	machineUnits, err := c.machineUnits()
+	bypassFinder, err := c.bypassFinder()
 	if err != nil {
 		return err
 	}
@@ -157,21 +159,23 @@ func (c *checker) checkCoverage(ctx context.Context) error {
 		{Group: wellknown.FluxHelmGroup, Name: "helmreleases", Kind: "HelmRelease"},
 		{Group: wellknown.ArgoGroup, Name: "applications", Kind: "Application"},
 	} {
-		units, err := c.List(ctx, resource)
+		objects, err := c.cluster.List(ctx, resource)
 		if err != nil {
 			return err
 		}
-		for _, unit := range units {
-			if ref := unit.Reference(); !c.seenByGate[ref] && !c.hasGate(ref) && machineUnits.AffectsMachines(unit) {
-				c.addProblem(describe(ref)+" applies clusters or pools, and no preflight checks it", initAdviceForUnit(unit))
+		for _, object := range objects {
+			ref := object.Reference()
+			hasOtherSection := c.belowPreflight[ref] || c.hasPreflight(ref)
+			if !hasOtherSection && bypassFinder.AffectsMachines(object) {
+				c.addProblem(describe(ref)+" applies clusters or pools, and no preflight checks it", initAdviceForObject(object))
 			}
 		}
 	}
 	return nil
 }
 
-func (c *checker) hasGate(ref model.Reference) bool {
-	return slices.ContainsFunc(c.gates, func(g Gate) bool { return g.guards(ref) })
+func (c *checker) hasPreflight(ref model.Reference) bool {
+	return slices.ContainsFunc(c.allPreflights, func(p preflightJob) bool { return p.checks(ref) })
 }
 
 func initAdviceFor(ref model.Reference) string {
@@ -184,10 +188,10 @@ func initAdviceFor(ref model.Reference) string {
 	return "run kubectl rollout-pin preflight init flux --kustomization " + nameOf(ref)
 }
 
-// gatesOf returns one gate for each gated object, from the first Job that names it.
-func gatesOf(jobs []batchv1.Job) []Gate {
-	all := lists.FilterMap(jobs, gateOf)
-	gates := lists.Map(lists.GroupBy(all, func(g Gate) model.Reference { return g.Target }), func(same []Gate) Gate { return same[0] })
-	slices.SortFunc(gates, func(a, b Gate) int { return cmp.Compare(describe(a.Target), describe(b.Target)) })
-	return gates
+// preflightsAmong returns one preflight for each target, from the first Job that names it.
+func preflightsAmong(jobs []batchv1.Job) []preflightJob {
+	all := lists.FilterMap(jobs, asPreflight)
+	preflights := lists.Map(lists.GroupBy(all, func(p preflightJob) model.Reference { return p.Target }), func(same []preflightJob) preflightJob { return same[0] })
+	slices.SortFunc(preflights, func(a, b preflightJob) int { return cmp.Compare(describe(a.Target), describe(b.Target)) })
+	return preflights
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
-// Gate is a preflight Job, and the Kustomization or Application that it checks.
-type Gate struct {
+// preflightJob is a preflight Job, and the Kustomization or Application that it checks.
+type preflightJob struct {
 	Target model.Reference
 	Job    batchv1.Job
 	pod    inspect.Pod
@@ -25,40 +25,40 @@ type Gate struct {
 
 // IsPreflight reports whether a Job is one that preflight init generates.
 func IsPreflight(job batchv1.Job) bool {
-	_, found := gateOf(job)
+	_, found := asPreflight(job)
 	return found
 }
 
-// gateOf reads the target from a Job's arguments. It returns false for a Job that is not a preflight.
-func gateOf(job batchv1.Job) (Gate, bool) {
-	g := Gate{Job: job, pod: inspect.PodOf(job.Namespace, job.Spec.Template)}
-	kustomization, application := g.pod.Flag("--kustomization"), g.pod.Flag("--application")
+// asPreflight reads the target from a Job's arguments. It returns false for a Job that is not a preflight.
+func asPreflight(job batchv1.Job) (preflightJob, bool) {
+	p := preflightJob{Job: job, pod: inspect.PodOf(job.Namespace, job.Spec.Template)}
+	kustomization, application := p.pod.Flag("--kustomization"), p.pod.Flag("--application")
 	switch {
-	case g.pod.Labels[install.JobLabel] == "":
-		return g, false
+	case p.pod.Labels[install.JobLabel] == "":
+		return p, false
 	case kustomization != "":
-		g.Target = hooks.KustomizationRef(splitName(kustomization, install.FluxNamespace))
+		p.Target = hooks.KustomizationRef(splitName(kustomization, install.FluxNamespace))
 	case application != "":
-		g.Target.GroupKind = manifest.Application
-		g.Target.Namespace, g.Target.Name = splitName(application, "")
+		p.Target.GroupKind = manifest.Application
+		p.Target.Namespace, p.Target.Name = splitName(application, "")
 	}
-	return g, g.Target.Name != ""
+	return p, p.Target.Name != ""
 }
 
-// guards reports whether ref is the gate's target. An empty namespace on either side matches any.
-func (g Gate) guards(ref model.Reference) bool {
-	if g.Target.Namespace == "" || ref.Namespace == "" {
-		ref.Namespace = g.Target.Namespace
+// checks reports whether ref is the Job's target. An empty namespace on either side matches any.
+func (p preflightJob) checks(ref model.Reference) bool {
+	if p.Target.Namespace == "" || ref.Namespace == "" {
+		ref.Namespace = p.Target.Namespace
 	}
-	return ref == g.Target
+	return ref == p.Target
 }
 
-func (g Gate) account() types.NamespacedName {
-	return types.NamespacedName{Namespace: g.Job.Namespace, Name: cmp.Or(g.pod.Spec.ServiceAccountName, "default")}
+func (p preflightJob) account() types.NamespacedName {
+	return types.NamespacedName{Namespace: p.Job.Namespace, Name: cmp.Or(p.pod.Spec.ServiceAccountName, "default")}
 }
 
-func (g Gate) boolFlag(flag string, defaultValue bool) bool {
-	value, err := strconv.ParseBool(g.pod.Flag(flag))
+func (p preflightJob) boolFlag(flag string, defaultValue bool) bool {
+	value, err := strconv.ParseBool(p.pod.Flag(flag))
 	if err != nil {
 		return defaultValue
 	}

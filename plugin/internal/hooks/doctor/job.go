@@ -19,21 +19,21 @@ func (c *checker) checkJob(ctx context.Context) error {
 		c.addProblem("the Job has "+flag+", so it does not block rollouts", "remove that argument from hook/job.yaml")
 	}
 	switch {
-	case c.boolFlag("--report-only", false):
+	case c.preflight.boolFlag("--report-only", false):
 		reportDisablingFlag("--report-only")
-	case c.pod.Flag("--fail-on") == "never":
+	case c.preflight.pod.Flag("--fail-on") == "never":
 		reportDisablingFlag("--fail-on=never")
-	case !c.boolFlag("--no-rollout", true) && !c.boolFlag("--require-approval", false): // The booleans are defaults.
+	case !c.preflight.boolFlag("--no-rollout", true) && !c.preflight.boolFlag("--require-approval", false): // The booleans are defaults.
 		reportDisablingFlag("--no-rollout=false")
 	}
 
-	if c.Job.Spec.TTLSecondsAfterFinished != nil {
+	if c.preflight.Job.Spec.TTLSecondsAfterFinished != nil {
 		c.addProblem("the Job has ttlSecondsAfterFinished, so it can be deleted before Flux or Argo CD has read its result", "remove that field from hook/job.yaml")
 	}
-	for _, ref := range c.pod.Spec.ImagePullSecrets {
-		_, err := c.Kube.CoreV1().Secrets(c.Job.Namespace).Get(ctx, ref.Name, metav1.GetOptions{})
+	for _, ref := range c.preflight.pod.Spec.ImagePullSecrets {
+		_, err := c.cluster.Kube.CoreV1().Secrets(c.preflight.Job.Namespace).Get(ctx, ref.Name, metav1.GetOptions{})
 		if apierrors.IsNotFound(err) {
-			c.addProblem(fmt.Sprintf("the image pull Secret %s/%s does not exist", c.Job.Namespace, ref.Name), "create it with kubectl create secret docker-registry")
+			c.addProblem(fmt.Sprintf("the image pull Secret %s/%s does not exist", c.preflight.Job.Namespace, ref.Name), "create it with kubectl create secret docker-registry")
 		} else if err != nil {
 			return err
 		}
@@ -54,12 +54,12 @@ func (m mountedFile) String() string {
 // readMountedFile returns the file at a path in the Job. Its content is empty if the object or key is
 // missing.
 func (c *checker) readMountedFile(ctx context.Context, file string) (mountedFile, error) {
-	m := mountedFile{namespace: c.Job.Namespace, key: path.Base(file)}
+	m := mountedFile{namespace: c.preflight.Job.Namespace, key: path.Base(file)}
 	switch volume := c.volumeAt(path.Dir(file)); {
 	case volume.Secret != nil && len(volume.Secret.Items) == 0:
 		m.kind = "Secret"
 		m.name = volume.Secret.SecretName
-		secret, err := c.Kube.CoreV1().Secrets(m.namespace).Get(ctx, m.name, metav1.GetOptions{})
+		secret, err := c.cluster.Kube.CoreV1().Secrets(m.namespace).Get(ctx, m.name, metav1.GetOptions{})
 		if apierrors.IsNotFound(err) {
 			return m, nil
 		} else if err != nil {
@@ -70,7 +70,7 @@ func (c *checker) readMountedFile(ctx context.Context, file string) (mountedFile
 	case volume.ConfigMap != nil && len(volume.ConfigMap.Items) == 0:
 		m.kind = "ConfigMap"
 		m.name = volume.ConfigMap.Name
-		text, err := c.ConfigMapValue(ctx, m.namespace, m.name, m.key)
+		text, err := c.cluster.ConfigMapValue(ctx, m.namespace, m.name, m.key)
 		m.content = []byte(text)
 		return m, err
 	}
@@ -79,11 +79,11 @@ func (c *checker) readMountedFile(ctx context.Context, file string) (mountedFile
 }
 
 func (c *checker) volumeAt(dir string) corev1.Volume {
-	for _, container := range c.pod.Spec.Containers {
+	for _, container := range c.preflight.pod.Spec.Containers {
 		for _, volumeMount := range container.VolumeMounts {
-			i := slices.IndexFunc(c.pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == volumeMount.Name })
+			i := slices.IndexFunc(c.preflight.pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == volumeMount.Name })
 			if i >= 0 && path.Clean(volumeMount.MountPath) == dir {
-				return c.pod.Spec.Volumes[i]
+				return c.preflight.pod.Spec.Volumes[i]
 			}
 		}
 	}

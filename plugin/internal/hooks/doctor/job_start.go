@@ -26,14 +26,14 @@ var imagePullFailures = []string{"ErrImagePull", "ImagePullBackOff", "InvalidIma
 //	at the deadline     Kubernetes deletes the pod, and fails the Job with DeadlineExceeded.
 //	at the next retry   Flux or Argo CD replaces the Job, and the five minutes begin again.
 func (c *checker) checkJobStarts(ctx context.Context) error {
-	job := c.Job
+	job := c.preflight.Job
 	if exceededDeadline(job) {
 		c.addProblem(fmt.Sprintf("Job %s/%s reached its deadline without a result (DeadlineExceeded), which usually means that its pod never started", job.Namespace, job.Name),
 			fmt.Sprintf("run kubectl get events -n %s, and look for an image that cannot be pulled, a pod that no node accepts, or a ResourceQuota that refuses the pod. Correct the cause, and sync again", job.Namespace))
 		return nil
 	}
 
-	pods, err := c.Kube.CoreV1().Pods(job.Namespace).List(ctx, metav1.ListOptions{LabelSelector: install.JobLabel + "=" + c.pod.Labels[install.JobLabel]})
+	pods, err := c.cluster.Kube.CoreV1().Pods(job.Namespace).List(ctx, metav1.ListOptions{LabelSelector: install.JobLabel + "=" + c.preflight.pod.Labels[install.JobLabel]})
 	if err != nil {
 		return err
 	}

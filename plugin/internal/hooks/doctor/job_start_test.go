@@ -65,9 +65,9 @@ func TestJobThatNeverStarts(t *testing.T) {
 				pod.CreationTimestamp = metav1.NewTime(time.Now().Add(-tc.podAge))
 				pods = append(pods, pod)
 			}
-			c := &checker{Cluster: clusterWithPods(t, pods)}
-			c.Job.ObjectMeta = metav1.ObjectMeta{Namespace: "clusters", Name: "rollout-pin-fleet", UID: "job"}
-			require.NoError(t, yaml.UnmarshalStrict([]byte(tc.jobStatus), &c.Job.Status))
+			c := &checker{cluster: clusterWithPods(t, pods)}
+			c.preflight.Job.ObjectMeta = metav1.ObjectMeta{Namespace: "clusters", Name: "rollout-pin-fleet", UID: "job"}
+			require.NoError(t, yaml.UnmarshalStrict([]byte(tc.jobStatus), &c.preflight.Job.Status))
 
 			require.NoError(t, c.checkJob(t.Context()))
 

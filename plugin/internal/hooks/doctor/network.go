@@ -17,7 +17,7 @@ import (
 // hosts outside the cluster on externalPorts.
 func (c *checker) checkNetwork(ctx context.Context, servers []inspect.Server, externalPorts ...int32) error {
 	namespaces := lists.Map(servers, func(s inspect.Server) string { return s.Service.Namespace })
-	network, err := c.Network(ctx, append(namespaces, c.Job.Namespace)...)
+	network, err := c.cluster.Network(ctx, append(namespaces, c.preflight.Job.Namespace)...)
 	if err != nil {
 		return err
 	}
@@ -25,13 +25,13 @@ func (c *checker) checkNetwork(ctx context.Context, servers []inspect.Server, ex
 		c.checkServerReachable(network, server)
 	}
 	for _, port := range externalPorts {
-		if !opensPort(network.IsolatingPolicies(c.pod, networkingv1.PolicyTypeEgress), port) {
+		if !opensPort(network.IsolatingPolicies(c.preflight.pod, networkingv1.PolicyTypeEgress), port) {
 			c.addProblem(fmt.Sprintf("no NetworkPolicy lets the Job connect to port %d", port), c.regenerateAdvice())
 		}
 	}
-	endpoints, err := c.APIEndpoints(ctx)
+	endpoints, err := c.cluster.APIEndpoints(ctx)
 	for _, endpoint := range endpoints {
-		if !network.AllowsEgress(c.pod, inspect.Pod{IP: endpoint.IP}, endpoint.Port) {
+		if !network.AllowsEgress(c.preflight.pod, inspect.Pod{IP: endpoint.IP}, endpoint.Port) {
 			c.addProblem(fmt.Sprintf("no NetworkPolicy lets the Job connect to the API server on port %d", endpoint.Port), c.regenerateAdvice())
 			break
 		}
@@ -58,9 +58,9 @@ func (c *checker) checkServerReachable(network inspect.Network, server inspect.S
 		return
 	}
 	port := server.TargetPort
-	if slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsEgress(c.pod, pod, port) }) {
+	if slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsEgress(c.preflight.pod, pod, port) }) {
 		c.addProblem(fmt.Sprintf("the Job's egress rules (%s) do not cover port %d of the pods of Service %s, which have the labels %s",
-			policyNames(network.IsolatingPolicies(c.pod, networkingv1.PolicyTypeEgress)), port, server, server.Pods[0].Labels), c.regenerateAdvice())
+			policyNames(network.IsolatingPolicies(c.preflight.pod, networkingv1.PolicyTypeEgress)), port, server, server.Pods[0].Labels), c.regenerateAdvice())
 	}
 
 	ingress := network.IsolatingPolicies(server.Pods[0], networkingv1.PolicyTypeIngress)
@@ -69,7 +69,7 @@ func (c *checker) checkServerReachable(network inspect.Network, server inspect.S
 	case len(ingress) > 0 && len(otherIngress) == 0:
 		c.addProblem(fmt.Sprintf("only the preflight's own NetworkPolicy selects the pods of Service %s, so that policy blocks all other clients of the Service", server),
 			fmt.Sprintf("run kubectl delete networkpolicy -n %s %s, and %s", server.Service.Namespace, policyNames(ingress), c.regenerateAdvice()))
-	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(c.pod, pod, port) }):
+	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(c.preflight.pod, pod, port) }):
 		c.addProblem(fmt.Sprintf("the NetworkPolicies for the pods of Service %s (%s) do not let the Job connect to port %d", server, policyNames(ingress), port), c.regenerateAdvice())
 	}
 }

@@ -23,8 +23,8 @@ import (
 // checkRBAC checks that the Job's ServiceAccount has each permission that `preflight init` would grant
 // today.
 func (c *checker) checkRBAC(ctx context.Context) error {
-	account := c.account()
-	_, err := c.Kube.CoreV1().ServiceAccounts(account.Namespace).Get(ctx, account.Name, metav1.GetOptions{})
+	account := c.preflight.account()
+	_, err := c.cluster.Kube.CoreV1().ServiceAccounts(account.Namespace).Get(ctx, account.Name, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
 		c.addProblem(fmt.Sprintf("ServiceAccount %s does not exist", account), "run kubectl apply -k on the folder that preflight init wrote")
 		return nil
@@ -32,7 +32,7 @@ func (c *checker) checkRBAC(ctx context.Context) error {
 		return err
 	}
 
-	key := accountKey{account, c.Target.GroupKind}
+	key := accountKey{account, c.preflight.Target.GroupKind}
 	denied, known := c.deniedByAccount[key]
 	if !known {
 		if denied, err = c.deniedRequests(ctx, account); err != nil {
@@ -59,7 +59,7 @@ func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedNa
 	}
 	var denied []string
 	for _, request := range lists.FlatMap(rules, requestsOf) {
-		allowed, err := c.Can(ctx, account, request)
+		allowed, err := c.cluster.Can(ctx, account, request)
 		if err != nil {
 			return nil, err
 		}
@@ -73,17 +73,19 @@ func (c *checker) deniedRequests(ctx context.Context, account types.NamespacedNa
 // neededRules returns the RBAC rules that the Job needs, without the API groups that the cluster does
 // not serve.
 func (c *checker) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, err error) {
+	// Ask the generator of `preflight init`. Its rules depend only on whether the Job is for Flux, and on
+	// the installed Cluster API providers.
 	var hook install.Hook
-	if c.Target.GroupKind != manifest.Application {
+	if c.preflight.Target.GroupKind != manifest.Application {
 		hook.Flux = &install.Flux{}
 	}
-	if hook.Providers, err = c.ProviderResources(ctx); err != nil {
+	if hook.Providers, err = c.cluster.ProviderResources(ctx); err != nil {
 		return nil, err
 	}
 	if rules, err = hook.Rules(); err != nil {
 		return nil, err
 	}
-	served, err := c.Kube.Discovery().ServerGroups()
+	served, err := c.cluster.Kube.Discovery().ServerGroups()
 	if err != nil {
 		return nil, err
 	}
@@ -95,8 +97,8 @@ func (c *checker) neededRules(ctx context.Context) (rules []rbacv1.PolicyRule, e
 	}), nil
 }
 
-// isOptionalRule reports whether older roles lack a rule. The few verdicts that need such a rule report
-// its absence themselves.
+// isOptionalRule reports whether the roles that earlier releases generated lack a rule. They still work,
+// and in the few cases where the Job needs such a rule, its own report says so.
 func isOptionalRule(rule rbacv1.PolicyRule) bool {
 	switch rule.APIGroups[0] {
 	case kinds.AgentProvider:
@@ -123,8 +125,8 @@ func requestsOf(rule rbacv1.PolicyRule) (requests []authorizationv1.ResourceAttr
 // checkCanCreateJobs checks that the account of Flux or Argo CD may create and replace the hook's Jobs.
 func (c *checker) checkCanCreateJobs(ctx context.Context, account types.NamespacedName, jobs []string, fix string) error {
 	for _, name := range jobs {
-		job := types.NamespacedName{Namespace: c.Job.Namespace, Name: name}
-		allowed, err := c.CanRunJob(ctx, account, job)
+		job := types.NamespacedName{Namespace: c.preflight.Job.Namespace, Name: name}
+		allowed, err := c.cluster.CanRunJob(ctx, account, job)
 		if err != nil {
 			return err
 		}

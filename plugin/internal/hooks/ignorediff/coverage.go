@@ -23,14 +23,16 @@ import (
 // jqTimeout stops an expression that does not end. Argo CD allows one second.
 const jqTimeout = 10 * time.Second
 
-// coverage says how a rule relates to a field for a size.
+// coverage says whether an ignoreDifferences rule of Argo CD hides a field that sets a number of machines.
+// Lists are told apart because RespectIgnoreDifferences=true can only keep a list as a whole.
 type coverage int
 
 const (
 	notCovered coverage = iota
-	// covered means that the rule covers a field outside lists, or the whole list that contains it.
+	// covered is for a rule that hides /spec/replicas, or all of /spec/topology/workers/machineDeployments.
 	covered
-	// coveredInsideList means that the rule covers the field, but not the whole list that contains it.
+	// coveredInsideList is for a rule that hides /spec/topology/workers/machineDeployments/0/replicas,
+	// but not the rest of that list.
 	coveredInsideList
 )
 
@@ -50,15 +52,16 @@ func (r Rule) coverageOf(ctx context.Context, pool Pool, field sizeField) (cover
 	if err != nil {
 		return notCovered, err
 	}
-	if !reflect.DeepEqual(before, after) && !r.trustsManagerOf(pool, field) {
+	isHiddenByPath := reflect.DeepEqual(before, after)
+	if !isHiddenByPath && !r.trustsManagerOf(pool, field) {
 		return notCovered, nil
 	}
 
-	if field.list == nil {
+	if field.listPath == nil {
 		return covered, nil
 	}
-	if entries, _, _ := unstructured.NestedSlice(before, field.list...); len(entries) == 0 {
-		return covered, nil
+	if entries, _, _ := unstructured.NestedSlice(before, field.listPath...); len(entries) == 0 {
+		return covered, nil // The rule has removed the whole list.
 	}
 	return coveredInsideList, nil
 }
@@ -83,7 +86,8 @@ func (r Rule) withoutIgnoredFields(ctx context.Context, object *model.Object, is
 	for _, expression := range r.JQPathExpressions {
 		program := "del(" + expression + ")"
 		if isSample && strings.Contains(expression, "replicas") {
-			// A sample lacks the names and labels of the real pool, so any filter may match.
+			// The object is a made-up stand-in for a pool that could not be read. It lacks the real names
+			// and labels, so redefine jq's select to match everything.
 			program = "def select(condition): .; " + program
 		}
 		if fields, err = runJQ(ctx, program, fields); err != nil {
@@ -143,8 +147,9 @@ func (r Rule) trustsManagerOf(pool Pool, field sizeField) bool {
 	}
 
 	path := field.path
-	if field.list != nil {
-		path = append(slices.Clone(field.list), fmt.Sprintf(`k:{"name":%q}`, field.entry), "replicas")
+	if field.listPath != nil {
+		// managedFields identifies an entry of a list by its key, not by its index.
+		path = append(slices.Clone(field.listPath), fmt.Sprintf(`k:{"name":%q}`, field.entryName), "replicas")
 	}
 	return slices.ContainsFunc(ownership.Managers(pool.object), func(manager ownership.Manager) bool {
 		return slices.Contains(r.ManagedFieldsManagers, manager.Name) && manager.Get(path...).Owned()

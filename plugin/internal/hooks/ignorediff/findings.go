@@ -15,6 +15,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// Examine finds the ignoreDifferences rules of an Argo CD Application that do not protect a pool's size
+// as their author expects. It also returns an error for each rule that it could not evaluate.
+//
+// Suppose that git has replicas: 3 for a MachineDeployment, an autoscaler has raised that to 10, and a
+// rule ignores /spec/replicas. Argo CD shows no difference, but its next sync of the object applies 3.
+func Examine(ctx context.Context, spec model.Value, rules []Rule, pools []Pool) ([]Finding, []error) {
+	syncOptions := manifest.StringItems(spec.Get("syncPolicy", "syncOptions"))
+
+	var findings []Finding
+	var failures []error
+	for _, rule := range rules {
+		found, err := rule.examine(ctx, syncOptions, pools)
+		if err != nil {
+			failures = append(failures, fmt.Errorf("%s: %w", rule.location, err))
+		}
+		findings = append(findings, found...)
+	}
+	return findings, failures
+}
+
 // The sync options of Argo CD that decide what a sync does to an ignored field.
 const (
 	respectOption       = "RespectIgnoreDifferences=true"
@@ -49,23 +69,6 @@ const (
 type Finding struct {
 	Effect       Effect
 	Message, Fix string
-}
-
-// Examine returns the findings for the rules and pools of an Application with the given spec. It also
-// returns an error for each rule that it could not evaluate.
-func Examine(ctx context.Context, spec model.Value, rules []Rule, pools []Pool) ([]Finding, []error) {
-	syncOptions := manifest.StringItems(spec.Get("syncPolicy", "syncOptions"))
-
-	var findings []Finding
-	var failures []error
-	for _, rule := range rules {
-		found, err := rule.examine(ctx, syncOptions, pools)
-		if err != nil {
-			failures = append(failures, fmt.Errorf("%s: %w", rule.location, err))
-		}
-		findings = append(findings, found...)
-	}
-	return findings, failures
 }
 
 // outcome is what the pools of one finding have in common.
@@ -106,6 +109,8 @@ func (r Rule) examine(ctx context.Context, syncOptions []string, pools []Pool) (
 	return findings, nil
 }
 
+// effectOf decides what syncs do to a size. coverage says whether the rule hides the field, and whether
+// that is only a part of a list, such as the machineDeployments of a Cluster's topology.
 func effectOf(coverage coverage, syncOptions []string, pool Pool, field sizeField) Effect {
 	if coverage == notCovered {
 		return harmless
@@ -117,8 +122,8 @@ func effectOf(coverage coverage, syncOptions []string, pool Pool, field sizeFiel
 	case isRespected && coverage == covered:
 		return harmless
 	case isRespected && !isOmitted:
-		return FreezesList
-	case isOmitted && field.list == nil:
+		return FreezesList // To keep one field of a list, Argo CD keeps the whole live list.
+	case isOmitted && field.listPath == nil:
 		// A client-side apply leaves an omitted field alone. In a list it does not, because it
 		// replaces the list.
 		return harmless

@@ -13,9 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-var (
-	machineSetKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-)
+var machineSetKind = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 
 // commonKinds are assumed for an Application whose objects are not known.
 var commonKinds = []model.GroupKind{
@@ -45,7 +43,8 @@ func LivePool(object *model.Object) Pool {
 	return Pool{object: object, description: describe(object.Reference())}
 }
 
-// SamplePool returns a sample for an object that could not be read.
+// SamplePool makes up a stand-in for an object that could not be read. It has every field for a size
+// that its kind can have, so that Argo CD's ignoreDifferences rules can be tried on it.
 func SamplePool(ref model.Reference) Pool {
 	type fields = map[string]any
 	spec := fields{"replicas": 1}
@@ -98,12 +97,12 @@ func describe(ref model.Reference) string {
 
 // sizeField is a field that holds the size of a pool.
 type sizeField struct {
-	// path leads from the object to the field. It has a list's index as text.
+	// path leads to the field, such as spec.topology.workers.machineDeployments.0.replicas.
 	path []string
-	// list is the path of the topology's list that contains the field, and entry is the name of the
-	// pool in that list. Both are empty for a field outside lists.
-	list  []string
-	entry string
+	// listPath is the part of path before the index, and entryName is the name of the entry at that
+	// index. Both are empty for a field outside lists, such as spec.replicas.
+	listPath  []string
+	entryName string
 }
 
 // sizeFields returns the fields for a size that the object has.
@@ -118,7 +117,7 @@ func (p Pool) sizeFields() []sizeField {
 		list := []string{"spec", "topology", "workers", name}
 		for i, entry := range p.object.Get(list...).Items() {
 			path := append(slices.Clone(list), strconv.Itoa(i), "replicas")
-			fields = append(fields, sizeField{path: path, list: list, entry: entry.Get("name").Text()})
+			fields = append(fields, sizeField{path: path, listPath: list, entryName: entry.Get("name").Text()})
 		}
 	}
 
@@ -130,10 +129,10 @@ func (p Pool) sizeFields() []sizeField {
 // isSetIn reports whether another version of the object has the field. The entries of its lists may be
 // in another order.
 func (f sizeField) isSetIn(object model.Value) bool {
-	if f.list == nil {
+	if f.listPath == nil {
 		return object.Get(f.path...).Exists()
 	}
-	return slices.ContainsFunc(object.Get(f.list...).Items(), func(entry model.Value) bool {
-		return entry.Get("name").Text() == f.entry && entry.Get("replicas").Exists()
+	return slices.ContainsFunc(object.Get(f.listPath...).Items(), func(entry model.Value) bool {
+		return entry.Get("name").Text() == f.entryName && entry.Get("replicas").Exists()
 	})
 }

@@ -15,9 +15,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/ignorediff"
 )
 
-// IgnoredSizes finds the ignoreDifferences rules that cover the size of one of an Application's pools.
-// It also returns an error for each input that it had to leave out. Without a cluster, which may be
-// nil, it examines only the Application's own rules.
+// IgnoredSizes finds the ignoreDifferences rules that hide a number of machines, such as spec.replicas of
+// a MachineDeployment, in an Argo CD Application. It gathers the rules of the Application and of argocd-cm,
+// and the pools that they select. It returns an error for each of these that it had to leave out.
+//
+// If cluster is nil, only the Application's own rules are examined.
 func IgnoredSizes(ctx context.Context, cluster *Cluster, app *model.Object, argoNamespace string) ([]ignorediff.Finding, []error) {
 	var failures []error
 	rules, err := ignorediff.ApplicationRules(app.Get("spec"))
@@ -53,8 +55,8 @@ func (c *Cluster) systemRules(ctx context.Context, argoNamespace string) ([]igno
 	return ignorediff.SystemRules(settings.Data)
 }
 
-// selectedPools returns the pools of an Application that some rule selects. It substitutes a sample for
-// each pool that it cannot read, so the result is complete even with an error.
+// selectedPools returns the pools of an Application that some rule selects. A pool that cannot be read is
+// replaced by a made-up sample of its kind, so the result is usable even with an error.
 func selectedPools(ctx context.Context, cluster *Cluster, app *model.Object, rules []ignorediff.Rule) ([]ignorediff.Pool, error) {
 	refs, err := inventory.Entries(app)
 	if cluster == nil || len(refs) == 0 {

@@ -13,24 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// hookCompleter fills in the fields of a Hook (the description of a preflight Job) that no flag has
-// set.
-type hookCompleter struct {
-	*Hook
-	// cluster is nil if there is none to read.
-	cluster    *inspect.Cluster
-	repository Repository
-	notes      []string
-	// applications and applicationSet are what --application names, as far as they were found.
-	applications   []*model.Object
-	applicationSet *model.Object
-}
-
 // Complete fills in the unset fields of the hook. It takes them from the cluster, which may be nil, or
 // else from the repository, or else from the defaults of a stock installation. The notes tell the user
 // what it found and assumed.
 func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster, repository Repository) (notes []string, err error) {
-	c := &hookCompleter{Hook: h, cluster: cluster, repository: repository}
+	c := &hookCompleter{hook: h, cluster: cluster, repository: repository}
 	if h.Flux != nil {
 		err = c.completeFlux(ctx)
 	} else {
@@ -56,7 +43,21 @@ func (h *Hook) Complete(ctx context.Context, cluster *inspect.Cluster, repositor
 	return c.notes, ctx.Err()
 }
 
-func (c *hookCompleter) note(format string, args ...any) {
+// hookCompleter looks up the values that `preflight init` needs for the manifests of a preflight Job, and
+// that no flag has given. It only fills empty fields and adds to lists, so a flag always wins.
+type hookCompleter struct {
+	hook *Hook
+	// cluster is nil if there is none to read.
+	cluster    *inspect.Cluster
+	repository Repository
+	// notes are printed for the user.
+	notes []string
+	// applications and applicationSet are what --application names, as far as they were found.
+	applications   []*model.Object
+	applicationSet *model.Object
+}
+
+func (c *hookCompleter) notef(format string, args ...any) {
 	c.notes = append(c.notes, fmt.Sprintf(format, args...))
 }
 
@@ -64,26 +65,26 @@ func (c *hookCompleter) note(format string, args ...any) {
 // fatal, because the defaults may be right.
 func (c *hookCompleter) warnIfReadFailed(err error, what, flags string) bool {
 	if err != nil {
-		c.note("Warning: could not read %s, so the defaults apply. If they are wrong, pass %s. (%v)", what, flags, err)
+		c.notef("Warning: could not read %s, so the defaults apply. If they are wrong, pass %s. (%v)", what, flags, err)
 	}
 	return err != nil
 }
 
 func (c *hookCompleter) jobName() types.NamespacedName {
-	return types.NamespacedName{Namespace: c.Namespace, Name: JobName(c.Target.Name)}
+	return types.NamespacedName{Namespace: c.hook.Namespace, Name: JobName(c.hook.Target.Name)}
 }
 
-// addServers adds live servers to the hook, and records whether their NetworkPolicies admit the Job.
-// The servers must be in one namespace.
+// addServers records the Services that the Job connects to, such as source-controller or argocd-server,
+// and whether each needs a new NetworkPolicy to admit the Job. They must be in one namespace.
 func (c *hookCompleter) addServers(ctx context.Context, servers ...inspect.Server) {
-	network, err := c.cluster.Network(ctx, c.Namespace, servers[0].Service.Namespace)
+	network, err := c.cluster.Network(ctx, c.hook.Namespace, servers[0].Service.Namespace)
 	if err != nil {
-		c.note("Warning: could not read the network policies. (%v)", err)
+		c.notef("Warning: could not read the network policies. (%v)", err)
 	}
 
 	// Ignore the policies that an earlier run generated, or they would appear to be unnecessary.
 	network = network.Without(IsServerPolicy)
-	job := inspect.Pod{Namespace: c.Namespace, Labels: map[string]string{wellknown.AppNameLabel: "rollout-pin", JobLabel: c.jobName().Name}}
+	job := inspect.Pod{Namespace: c.hook.Namespace, Labels: map[string]string{wellknown.AppNameLabel: "rollout-pin", JobLabel: c.jobName().Name}}
 	for _, live := range servers {
 		server := Server{Namespace: live.Service.Namespace, Name: live.Service.Name, Labels: live.Service.Spec.Selector, Port: live.TargetPort}
 		pods := live.Pods
@@ -98,14 +99,14 @@ func (c *hookCompleter) addServers(ctx context.Context, servers ...inspect.Serve
 		default:
 			server.Ingress = IngressDenied
 		}
-		c.Servers = append(c.Servers, server)
+		c.hook.Servers = append(c.hook.Servers, server)
 	}
 }
 
 // assumedIngress assumes the stock NetworkPolicies. Those of Argo CD admit every client. Those of Flux
 // admit only its own namespace, but may not be installed.
 func (c *hookCompleter) assumedIngress() Ingress {
-	if c.Flux != nil && c.Flux.Namespace != c.Namespace {
+	if c.hook.Flux != nil && c.hook.Flux.Namespace != c.hook.Namespace {
 		return IngressUnknown
 	}
 	return IngressAllowed

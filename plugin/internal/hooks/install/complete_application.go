@@ -13,12 +13,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// completeTarget resolves --application to an Application, an ApplicationSet or a pattern, and takes
-// the project and namespaces of the preflight hook from it. An Application wins over a set of the same
-// name, and the cluster wins over the repository.
+// completeTarget finds out what `preflight init argocd --application` names, and takes the project and
+// the namespaces of the generated PreSync hook from it, unless flags give them:
+//
+//	--application prod-*  All Applications that match share one hook.
+//	--application fleet   The Application fleet gets a hook. If there is none, the Applications of the
+//	                      ApplicationSet fleet share one.
+//
+// A name is looked up in the cluster, and then in the repository. If neither has it, the defaults apply.
 func (c *hookCompleter) completeTarget(ctx context.Context) error {
 	apps := c.listLive(ctx, manifest.Application)
-	if c.isShared() { // --application is a pattern, such as prod-*.
+	if c.hook.ArgoCD.Pattern != "" {
 		return c.completePattern(apps)
 	}
 
@@ -27,7 +32,7 @@ func (c *hookCompleter) completeTarget(ctx context.Context) error {
 		return err
 	}
 	set, err := c.findByTargetName(c.listLive(ctx, manifest.ApplicationSet))
-	if err != nil && app == nil {
+	if err != nil && app == nil { // An ambiguous ApplicationSet does not matter if the name is an Application's.
 		return err
 	}
 	if app == nil && set == nil {
@@ -55,7 +60,7 @@ func (c *hookCompleter) listLive(ctx context.Context, kind model.GroupKind) []*m
 }
 
 func (c *hookCompleter) findByTargetName(objects []*model.Object) (*model.Object, error) {
-	found, err := c.inOneNamespace(lists.Filter(objects, func(o *model.Object) bool { return o.Name == c.Target.Name }))
+	found, err := c.inOneNamespace(lists.Filter(objects, func(o *model.Object) bool { return o.Name == c.hook.Target.Name }))
 	if len(found) == 0 {
 		return nil, err
 	}
@@ -65,7 +70,7 @@ func (c *hookCompleter) findByTargetName(objects []*model.Object) (*model.Object
 // inOneNamespace narrows objects down to one namespace: the one that the flags name, or else "argocd",
 // or else the only one. It fails if several namespaces remain.
 func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object, error) {
-	wanted := cmp.Or(c.Target.Namespace, c.ArgoCD.Namespace)
+	wanted := cmp.Or(c.hook.Target.Namespace, c.hook.ArgoCD.Namespace)
 	preferred := lists.Filter(objects, func(o *model.Object) bool { return o.Namespace == cmp.Or(wanted, defaultArgoNamespace) })
 	if len(preferred) > 0 || wanted != "" {
 		return preferred, nil
@@ -74,7 +79,7 @@ func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object
 	namespaces := lists.SortedUnique(lists.Map(objects, func(o *model.Object) string { return o.Namespace }))
 	if len(namespaces) > 1 {
 		return nil, fmt.Errorf("several namespaces have an %s %s (%s): use --application NAMESPACE/NAME",
-			objects[0].Kind, cmp.Or(c.ArgoCD.Pattern, c.Target.Name), strings.Join(namespaces, ", "))
+			objects[0].Kind, cmp.Or(c.hook.ArgoCD.Pattern, c.hook.Target.Name), strings.Join(namespaces, ", "))
 	}
 	return objects, nil
 }
@@ -83,19 +88,21 @@ func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object
 func (c *hookCompleter) completeApplication(app, setOfSameName *model.Object) {
 	c.applications = []*model.Object{app}
 	c.takeNamespacesFrom(app)
-	c.ArgoCD.Project = cmp.Or(c.ArgoCD.Project, projectOf(app))
+	c.hook.ArgoCD.Project = cmp.Or(c.hook.ArgoCD.Project, projectOf(app))
 
-	if set := cmp.Or(inspect.ApplicationSetOf(app), generatingSetOf(app)); set != "" && set != app.Name {
-		c.note("Warning: ApplicationSet %s generates Application %s, and undoes any edit of that Application. To install the preflight for the whole ApplicationSet, pass --application %s/%[1]s.", set, app.Name, app.Namespace)
+	// A live Application names its set in an owner reference. For one from the repository, the renderer knows.
+	set := cmp.Or(inspect.ApplicationSetOf(app), generatingSetOf(app))
+	if set != "" && set != app.Name {
+		c.notef("Warning: ApplicationSet %s generates Application %s, and undoes any edit of that Application. To install the preflight for the whole ApplicationSet, pass --application %s/%[1]s.", set, app.Name, app.Namespace)
 	}
 	if setOfSameName != nil {
-		c.note("Generating the preflight for the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, quotePattern(namePatternOf(setOfSameName)))
+		c.notef("Generating the preflight for the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, quotePattern(namePatternOf(setOfSameName)))
 	}
 }
 
 func (c *hookCompleter) takeNamespacesFrom(o *model.Object) {
-	c.Target.Namespace = cmp.Or(c.Target.Namespace, o.Namespace)
-	c.ArgoCD.Namespace = cmp.Or(c.ArgoCD.Namespace, o.Get("status", "controllerNamespace").Text())
+	c.hook.Target.Namespace = cmp.Or(c.hook.Target.Namespace, o.Namespace)
+	c.hook.ArgoCD.Namespace = cmp.Or(c.hook.ArgoCD.Namespace, o.Get("status", "controllerNamespace").Text())
 }
 
 // completePattern fills in a hook that all Applications matching a pattern share.
@@ -104,24 +111,24 @@ func (c *hookCompleter) completePattern(apps []*model.Object) error {
 		apps = c.matchingAppsInRepository()
 	}
 
-	pattern := c.ArgoCD.Pattern
+	pattern := c.hook.ArgoCD.Pattern
 	members, err := c.inOneNamespace(lists.Filter(apps, func(app *model.Object) bool { return inspect.MatchesPattern(pattern, app.Name) }))
 	switch {
 	case err != nil:
 		return err
 	case len(members) > 0:
-		c.note("The pattern matches %s.", lists.JoinAtMost(lists.Map(members, func(app *model.Object) string { return app.Name }), 5))
+		c.notef("The pattern matches %s.", lists.JoinAtMost(lists.Map(members, func(app *model.Object) string { return app.Name }), 5))
 	case c.cluster != nil:
-		c.note("Warning: no Application in this cluster matches %s.", pattern)
+		c.notef("Warning: no Application in this cluster matches %s.", pattern)
 	default:
-		c.note("Found no Application that matches %s. Assuming --project %s.", pattern, cmp.Or(c.ArgoCD.Project, "default"))
+		c.notef("Found no Application that matches %s. Assuming --project %s.", pattern, cmp.Or(c.hook.ArgoCD.Project, "default"))
 	}
 	return c.completeFromMembers(members)
 }
 
 // completeSet fills in a hook that the Applications of an ApplicationSet share.
 func (c *hookCompleter) completeSet(set *model.Object, apps []*model.Object) error {
-	argo := c.ArgoCD
+	argo := c.hook.ArgoCD
 	c.applicationSet = set
 	argo.Set = true
 	argo.Pattern = namePatternOf(set)
@@ -143,7 +150,7 @@ func (c *hookCompleter) completeSet(set *model.Object, apps []*model.Object) err
 // projectOfSet returns the project that is already known, or else that of the set's template, which may
 // be a variable.
 func (c *hookCompleter) projectOfSet(set *model.Object) string {
-	return cmp.Or(c.ArgoCD.Project, set.Get("spec", "template", "spec", "project").Text())
+	return cmp.Or(c.hook.ArgoCD.Project, set.Get("spec", "template", "spec", "project").Text())
 }
 
 // completeFromMembers takes the namespaces and the project from the Applications that share the hook.
@@ -155,9 +162,9 @@ func (c *hookCompleter) completeFromMembers(members []*model.Object) error {
 
 	projects := lists.SortedUnique(lists.Map(members, projectOf))
 	switch {
-	case c.ArgoCD.Project != "" || len(projects) == 0:
+	case c.hook.ArgoCD.Project != "" || len(projects) == 0: // --project wins.
 	case len(projects) == 1:
-		c.ArgoCD.Project = projects[0]
+		c.hook.ArgoCD.Project = projects[0]
 	default:
 		return fmt.Errorf("the Applications are in several projects (%s), and the Job's token belongs to one project: generate a preflight for each project, with a pattern that matches only that project's Applications", strings.Join(projects, ", "))
 	}
@@ -192,21 +199,4 @@ func namePatternOf(set *model.Object) string {
 		return "*"
 	}
 	return pattern
-}
-
-func (c *hookCompleter) completePolicies(ctx context.Context) {
-	if c.cluster == nil {
-		return
-	}
-
-	served, err := c.cluster.PolicyVersions(ctx)
-	switch {
-	case err != nil:
-		c.note("Warning: could not read which admission policies the cluster serves. (%v)", err)
-	case served.Validating != "v1":
-		c.note("Warning: the admission policies need Kubernetes 1.30 or later. Until then, skip the step that applies them, and turn off selfHeal.")
-	case served.Mutating == "":
-		c.note("This cluster serves no MutatingAdmissionPolicy, so self-heal may leave drift uncorrected in some situations. Run preflight doctor to list those situations.")
-	}
-	c.ArgoCD.MutatingVersion = served.Mutating
 }

@@ -9,9 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
-// warnOfIgnoredSizes warns of ignoreDifferences rules that cover the size of a pool, which the mutating
-// policy would let any drift reset. The Applications of a set share their rules, so it describes only
-// the first one that is affected, and names the others.
+// warnOfIgnoredSizes warns of ignoreDifferences rules that hide the size of a pool, such as the replicas
+// of an autoscaled MachineDeployment. The preflight comes with an admission policy that turns Argo CD's
+// self-heal into a full sync, so the drift of any object would then reset that size to the one in git.
+//
+// The Applications of an ApplicationSet share their rules, so only the first affected one is described.
 func (c *hookCompleter) warnOfIgnoredSizes(ctx context.Context) {
 	var affected, failures []string
 	for _, app := range c.gatedApplications() {
@@ -19,7 +21,7 @@ func (c *hookCompleter) warnOfIgnoredSizes(ctx context.Context) {
 			continue
 		}
 
-		findings, errs := inspect.IgnoredSizes(ctx, c.cluster, app, c.ArgoCD.Namespace)
+		findings, errs := inspect.IgnoredSizes(ctx, c.cluster, app, c.hook.ArgoCD.Namespace)
 		failures = append(failures, lists.Map(errs, error.Error)...)
 		if len(findings) == 0 {
 			continue
@@ -27,17 +29,17 @@ func (c *hookCompleter) warnOfIgnoredSizes(ctx context.Context) {
 
 		if len(affected) == 0 {
 			for _, finding := range findings {
-				c.note("Warning: in Application %s, %s. Fix: %s.", app.Name, finding.Message, finding.Fix)
+				c.notef("Warning: in Application %s, %s. Fix: %s.", app.Name, finding.Message, finding.Fix)
 			}
 		}
 		affected = append(affected, app.Name)
 	}
 
 	if len(affected) > 1 {
-		c.note("Warning: an ignoreDifferences rule also covers the size of a pool in %s.", lists.JoinAtMost(affected[1:], 5))
+		c.notef("Warning: an ignoreDifferences rule also covers the size of a pool in %s.", lists.JoinAtMost(affected[1:], 5))
 	}
 	if len(failures) > 0 {
-		c.note("Warning: could not check whether an ignoreDifferences rule covers the size of a pool. (%s)", lists.JoinAtMost(lists.Distinct(failures), 3))
+		c.notef("Warning: could not check whether an ignoreDifferences rule covers the size of a pool. (%s)", lists.JoinAtMost(lists.Distinct(failures), 3))
 	}
 }
 

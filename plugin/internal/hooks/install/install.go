@@ -3,33 +3,15 @@
 package install
 
 import (
-	"bytes"
 	"crypto/sha256"
-	"embed"
-	"encoding/json"
 	"fmt"
-	"io"
-	"maps"
 	"net/url"
-	"path"
-	"slices"
-	"strconv"
 	"strings"
-	"text/template"
 
-	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
-
-//go:embed templates
-var templates embed.FS
 
 const (
 	// JobLabel is on the pods of a hook. Its value is the Job's name.
@@ -45,7 +27,7 @@ const (
 // Hook describes a preflight hook, and is the data of the templates. Exactly one of Flux and ArgoCD is
 // set.
 type Hook struct {
-	// Target is the Kustomization or Application to gate.
+	// Target is the Kustomization or Application whose syncs the Job checks.
 	Target types.NamespacedName
 	// Namespace is where the Job runs.
 	Namespace   string
@@ -142,7 +124,7 @@ const (
 	SystemCA CA = "system"
 )
 
-// JobName returns the name of the Job, and of its ServiceAccount, for a gated object.
+// JobName returns the name of the Job, and of its ServiceAccount, for a Kustomization or Application.
 func JobName(target string) string { return shorten("rollout-pin-" + target) }
 
 // BarrierNames returns the names of the Jobs that keep Argo CD from reading a stale result.
@@ -154,152 +136,9 @@ func BarrierNames(target string) []string {
 // IsBarrier reports whether name is that of a barrier Job, possibly with a kustomize prefix or suffix.
 func IsBarrier(name string) bool { return strings.Contains(name, barrierPrefix) }
 
-// serverPolicy is a NetworkPolicy that admits the Job to a server.
-type serverPolicy struct {
-	Server
-	PolicyName, JobNamespace string
-}
-
-// Generate returns the hook's files and the setup instructions.
-func (h Hook) Generate() (files []File, instructions string, err error) {
-	rules, err := h.Rules()
-	if err != nil {
-		return nil, "", err
-	}
-	rulesText, err := yaml.Marshal(rules)
-	if err != nil {
-		return nil, "", err
-	}
-
-	optional := h.serverPolicies(IngressUnknown)
-	t, err := template.New("").Funcs(template.FuncMap{
-		"yaml":                   yamlScalar,
-		"rules":                  func() string { return strings.TrimSpace(string(rulesText)) },
-		"name":                   func() string { return JobName(h.Target.Name) },
-		"barrierNames":           func() []string { return BarrierNames(h.gatedName()) },
-		"jobName":                func() string { return JobName(h.gatedName()) },
-		"gatedName":              h.gatedName,
-		"gatedCondition":         h.gatedCondition,
-		"policyName":             func() string { return globalPrefix + h.Target.Namespace + "." + shorten(h.Target.Name) },
-		"roleObject":             h.roleObject,
-		"rolePolicy":             func() string { return RolePolicy(h.ArgoCD.Project, JobName(h.Target.Name), h.roleObject()) },
-		"selection":              h.applicationFlagValue,
-		"shell":                  quotePattern,
-		"sharedRelease":          func() string { return hooks.SharedHookRelease },
-		"approvalsDir":           h.SharedApprovalsDir,
-		"approvalsDirAnnotation": func() string { return hooks.ApprovalsDirAnnotation },
-		"globalName":             h.globalName,
-		"preflightName":          func() string { return hooks.RunnerName(h.Target.Name) },
-		"ports":                  h.egressPorts,
-		"policies":               func() []serverPolicy { return h.serverPolicies(IngressDenied) },
-		"optionalPolicies":       func() []serverPolicy { return optional },
-		"jsonpathKey":            func(key string) string { return strings.ReplaceAll(key, ".", `\.`) },
-	}).ParseFS(templates, "templates/*")
-	if err != nil {
-		return nil, "", err
-	}
-
-	files = []File{
-		{Path: "kustomization.yaml", template: "kustomization.yaml"},
-		{Path: "install.yaml", template: "install.yaml"},
-		{Path: "hook/job.yaml", template: jobTemplate, Optional: h.isShared()},
-	}
-	if h.ArgoCD != nil {
-		files = append(files, h.argoFiles()...)
-	}
-	if len(optional) > 0 {
-		files = append(files, File{Path: "source-access.yaml", template: "source-access.yaml", Optional: true})
-	}
-
-	for i, file := range files {
-		var out bytes.Buffer
-		if err := t.ExecuteTemplate(&out, file.template+".tmpl", h); err != nil {
-			return nil, "", err
-		}
-		files[i].Path = path.Join(h.Dir, file.Path)
-		files[i].Content = out.Bytes()
-	}
-
-	var out strings.Builder
-	err = t.ExecuteTemplate(&out, "instructions.tmpl", h)
-	return files, out.String(), err
-}
-
 // globalName returns a name for objects outside the Job's namespace that cannot collide with another
 // hook's.
 func (h Hook) globalName() string { return globalPrefix + h.Namespace + "." + shorten(h.Target.Name) }
-
-func (h Hook) serverPolicies(ingress Ingress) (policies []serverPolicy) {
-	for _, server := range h.Servers {
-		if server.Ingress != ingress {
-			continue
-		}
-		name := h.globalName()
-		if len(policies) > 0 {
-			name += "." + server.Name
-		}
-		policies = append(policies, serverPolicy{Server: server, PolicyName: name, JobNamespace: h.Namespace})
-	}
-	return policies
-}
-
-// Rules returns the RBAC rules of the Job: the read permissions of `check`, adjusted for a hook.
-func (h Hook) Rules() ([]rbacv1.PolicyRule, error) {
-	roles, err := source.Roles()
-	if err != nil {
-		return nil, err
-	}
-	var role rbacv1.ClusterRole
-	if err := yaml.Unmarshal(roles["check.yaml"], &role); err != nil {
-		return nil, err
-	}
-
-	// A preflight gets its Kustomizations or Applications by name, so it need not list them.
-	role.Rules = slices.DeleteFunc(role.Rules, func(rule rbacv1.PolicyRule) bool {
-		return slices.ContainsFunc(inventory.Kinds, func(gk model.GroupKind) bool { return gk.Group == rule.APIGroups[0] })
-	})
-	// It does not forecast drains.
-	for i, rule := range role.Rules {
-		role.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(name string) bool { return name == "machinedrainrules" })
-	}
-
-	get := map[string][]string{wellknown.ArgoGroup: {"applications", "applicationsets"}}
-	if h.Flux != nil {
-		// These are not limited by name, or each new HelmRelease would need an RBAC change.
-		get = map[string][]string{
-			"":                           {"configmaps"},
-			wellknown.FluxKustomizeGroup: {"kustomizations"},
-			wellknown.FluxHelmGroup:      {"helmreleases"},
-			wellknown.FluxSourceGroup:    {"gitrepositories", "ocirepositories", "buckets", "externalartifacts", "helmrepositories", "helmcharts"},
-		}
-	}
-	for group, resources := range h.Providers {
-		if !slices.ContainsFunc(role.Rules, func(rule rbacv1.PolicyRule) bool { return allowsGetOnGroup(rule, group) }) {
-			get[group] = append(get[group], resources...)
-		}
-	}
-	for _, group := range slices.Sorted(maps.Keys(get)) {
-		role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: []string{group}, Resources: get[group], Verbs: []string{"get"}})
-	}
-	return role.Rules, nil
-}
-
-func allowsGetOnGroup(rule rbacv1.PolicyRule, group string) bool {
-	return slices.Contains(rule.APIGroups, group) && slices.Contains(rule.Resources, "*") && slices.Contains(rule.Verbs, "get")
-}
-
-// egressPorts returns the usual ports of the Kubernetes API, the extra ports, and the port of Argo CD's
-// address.
-func (h Hook) egressPorts() []int {
-	ports := append([]int{443, 6443, 8443}, h.Ports...)
-	if h.ArgoCD != nil {
-		if port, err := strconv.Atoi(h.ArgoCD.Server.Port()); err == nil {
-			ports = append(ports, port)
-		}
-	}
-	slices.Sort(ports)
-	return slices.Compact(ports)
-}
 
 // shorten makes a name valid for a Job, a label value and an Argo CD role. A name that is too long or
 // has dots gets a hash, so that it stays unique.
@@ -309,38 +148,4 @@ func shorten(name string) string {
 	}
 	sum := sha256.Sum256([]byte(name))
 	return fmt.Sprintf("%s-%x", strings.ReplaceAll(name[:min(len(name), maxNameLength-9)], ".", "-"), sum[:4])
-}
-
-// yamlScalar writes text as a one-line YAML string, quoted where necessary.
-func yamlScalar(text string) (string, error) {
-	out, err := yaml.Marshal(text)
-	if bytes.Count(out, []byte("\n")) > 1 {
-		out, err = json.Marshal(text)
-	}
-	return strings.TrimSpace(string(out)), err
-}
-
-// Print writes the manifests that are not optional as one YAML stream, with the instructions and the
-// script as comments.
-func Print(w io.Writer, files []File, instructions string) error {
-	var out bytes.Buffer
-	writeComment(&out, "Run this command with --write to create the files.\n"+instructions)
-	for _, file := range files {
-		if path.Base(file.Path) == tokenScript {
-			writeComment(&out, fmt.Sprintf("\nFile: %s\n%s", file.Path, file.Content))
-		}
-	}
-	for _, file := range files {
-		if path.Base(file.Path) != "kustomization.yaml" && !file.Optional {
-			fmt.Fprintf(&out, "---\n# File: %s\n%s", file.Path, file.Content)
-		}
-	}
-	_, err := out.WriteTo(w)
-	return err
-}
-
-func writeComment(out *bytes.Buffer, text string) {
-	for line := range strings.Lines(text) {
-		fmt.Fprintln(out, strings.TrimSpace("# "+line))
-	}
 }
