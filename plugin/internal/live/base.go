@@ -5,12 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
-	"k8s.io/apimachinery/pkg/labels"
-	operator "k8s.io/apimachinery/pkg/selection"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -23,13 +18,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Base reads the live objects that the desired ones are compared with. If there are none to compare,
-// the cluster is not contacted. machineKinds are further kinds that affect machines, and are read too.
+// Base reads the live objects that the desired manifests are compared with, to tell whether applying them
+// replaces machines. For a MachineDeployment, those include its live version, its Cluster, its MachineSets
+// and its templates. If no manifest can affect machines, the cluster is not contacted.
+//
+// machineKinds are further kinds that the user's settings declare to affect machines.
 func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machineKinds []kinds.Link) (State, error) {
-	var needs baseNeeds
-	for _, obj := range desired.All() {
-		needs.add(obj)
-	}
+	// Clusters and pools are listed, and other objects are read by name.
+	needs := listNeedsOf(desired)
 	named := comparedByName(desired, machineKinds)
 	installers := lists.Filter(desired.All(), install.InstallsController)
 	if len(needs.listings())+len(named)+len(installers) == 0 {
@@ -43,10 +39,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	progress := NewProgress(conn.log, "reading cluster "+cmp.Or(c.Context, "(no context)"))
 	defer progress.Stop()
 	c.Read = progress.Add
-	c.Versions = map[model.GroupKind]string{}
-	for _, gk := range desired.Kinds() {
-		c.Versions[gk] = desired.List(gk, "")[0].Version()
-	}
+	c.Versions = apiVersionsOf(desired)
 
 	// Read the running Cluster API and HyperShift controllers, whose upgrade can roll any pool.
 	controllers, err := conn.readControllers(ctx, c, installers)
@@ -86,11 +79,21 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	if err != nil {
 		return State{}, err
 	}
-	reading.Add(controllers) // for what could not be read
+	reading.Add(controllers) // This adds the forbidden reads, which the report mentions.
 	return State{
 		Snapshot:   reading.Snapshot().With(slices.Concat(running, deployed)...),
 		AbsentAPIs: lists.Map(reading.Absent(), absentAPINote),
 	}, nil
+}
+
+// apiVersionsOf returns the API version in which each kind is written. Live objects are read in the same
+// version, so that their fields can be compared.
+func apiVersionsOf(desired *model.Snapshot) map[model.GroupKind]string {
+	versions := map[model.GroupKind]string{}
+	for _, gk := range desired.Kinds() {
+		versions[gk] = desired.List(gk, "")[0].Version()
+	}
+	return versions
 }
 
 // absentAPINote describes a cluster that does not serve Clusters or NodePools. That is normal before the
@@ -110,13 +113,15 @@ func absentAPINote(kind source.Resource) model.NotEvaluated {
 // readByName reads the named objects into r. This project's RBAC roles cannot cover a provider's own
 // API group, so a forbidden read there gets a different "not evaluated" note.
 func readByName(ctx context.Context, c *source.Cluster, desired *model.Snapshot, named []model.Reference, r *source.Reading) error {
-	required := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
+	referenced := kinds.NewRequired(kinds.ObjectsWithParts(desired, r.Snapshot()))
 	var standard, providerGroup []model.Reference
 	for _, ref := range named {
-		if required.RoleOf(ref) == kinds.Unrelated || kinds.IsMachineAPIGroup(ref.Group) {
-			standard = append(standard, ref)
-		} else {
+		// A reference such as infrastructureRef shows that an object of an unknown group is a provider's.
+		isReferenced := referenced.RoleOf(ref) != kinds.Unrelated
+		if isReferenced && !kinds.IsMachineAPIGroup(ref.Group) {
 			providerGroup = append(providerGroup, ref)
+		} else {
+			standard = append(standard, ref)
 		}
 	}
 
@@ -141,8 +146,9 @@ func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.
 	related := kinds.NewIndirectInputs(desired.All())
 	for _, object := range desired.All() {
 		switch gk := object.GroupKind(); {
-		case kinds.IsMachineAPIGroup(gk.Group), manifest.IsUnit(object): // read elsewhere
-		case gk == manifest.Secret: // its values are never read
+		case kinds.IsMachineAPIGroup(gk.Group): // These are listed, or read because a pool refers to them.
+		case manifest.IsUnit(object): // Connection.State reads Kustomizations, HelmReleases and Applications.
+		case gk == manifest.Secret: // Its values are never read.
 		case gk == InputProviderKind, kinds.AnyHasKind(machineKinds, gk), kinds.MachineRelated(object):
 			out = append(out, object.Reference())
 		case related.WhyMachineRelated(object.Reference(), manifest.SecretOf(object)) != "":
@@ -150,102 +156,6 @@ func comparedByName(desired *model.Snapshot, machineKinds []kinds.Link) []model.
 		}
 	}
 	return out
-}
-
-// baseNeeds collects what must be listed in the cluster to compare the input with it.
-type baseNeeds struct {
-	// hasNodeConfig is true if the input has a ConfigMap or SSH key that a NodePool may use.
-	hasClusterAPI, hasClusterClass, hasNodePools, hasNodeConfig bool
-	clusterNamespaces, hostedNamespaces, controlPlaneNamespaces []string
-	// allNamespaces is true if a controller changes, which affects all its pools.
-	allNamespaces bool
-	// deployments are the names of the input's MachineDeployments.
-	deployments []string
-}
-
-func (n *baseNeeds) add(o *model.Object) {
-	switch gk := o.GroupKind(); {
-	case gk == nodepool.NodePoolKind:
-		n.addHostedCluster(o.Namespace, o.Get("spec", "clusterName").Text())
-	case gk == nodepool.HostedClusterKind:
-		n.addHostedCluster(o.Namespace, o.Name)
-	case gk == nodepool.ConfigMapKind, holdsSSHKey(o):
-		n.hasNodeConfig = true
-		n.hostedNamespaces = append(n.hostedNamespaces, o.Namespace)
-	case strings.HasSuffix(gk.Group, wellknown.ClusterAPIGroup):
-		n.hasClusterAPI = true
-		n.hasClusterClass = n.hasClusterClass || gk.Kind == "ClusterClass"
-		if gk.Kind == "MachineDeployment" {
-			n.deployments = append(n.deployments, o.Name)
-		}
-		n.clusterNamespaces = append(n.clusterNamespaces, o.Namespace, model.ClassOf(o).Namespace)
-	}
-}
-
-func (n *baseNeeds) addHostedCluster(namespace, cluster string) {
-	n.hasNodePools = true
-	n.hostedNamespaces = append(n.hostedNamespaces, namespace)
-	n.controlPlaneNamespaces = append(n.controlPlaneNamespaces, nodepool.ControlPlaneNamespace(namespace, cluster))
-}
-
-// listings returns the lists to request. A ClusterClass needs its Clusters in all namespaces.
-func (n *baseNeeds) listings() []source.Listing {
-	var out []source.Listing
-	if n.hasClusterAPI {
-		for _, r := range source.TopologyResources() {
-			if !r.List || r.Kind == "MachineSet" && !n.limitToDeployments(&r) {
-				continue
-			}
-			namespaces := n.clusterNamespaces
-			if r.Kind == "MachineDeployment" {
-				namespaces = slices.Concat(namespaces, n.controlPlaneNamespaces)
-			}
-			out = append(out, baseListing(r, namespaces, n.hasClusterClass || n.allNamespaces))
-		}
-	}
-
-	// A ConfigMap beside Cluster API objects is not taken for NodePool configuration.
-	needsHyperShift := n.hasNodePools || n.hasNodeConfig && !n.hasClusterAPI
-	for _, r := range source.NodePoolResources() {
-		switch {
-		case !needsHyperShift, n.hasClusterAPI && r.Kind == "MachineDeployment": // the latter is listed above
-			continue
-		case r.Kind == "ConfigMap" && len(n.hostedNamespaces) == 0:
-			continue
-		case r.Primary && !n.hasNodePools: // with only a ConfigMap, a failure to list NodePools is not fatal
-			r.Primary, r.Optional = false, true
-		}
-		namespaces := n.controlPlaneNamespaces
-		if r.Primary || slices.Contains([]string{"NodePool", "HostedCluster", "ConfigMap"}, r.Kind) {
-			namespaces = n.hostedNamespaces
-		}
-		out = append(out, baseListing(r, namespaces, n.allNamespaces))
-	}
-	return out
-}
-
-// limitToDeployments limits a list of MachineSets to the input's MachineDeployments. It returns false
-// if there are none.
-func (n *baseNeeds) limitToDeployments(r *source.Resource) bool {
-	const maxNames = 100 // a selector is part of a URL
-	owned, err := labels.NewRequirement(wellknown.MachineDeploymentNameLabel, operator.In, n.deployments)
-	if err == nil && len(n.deployments) <= maxNames {
-		r.Labels = owned.String()
-	}
-	return len(n.deployments) > 0
-}
-
-// baseListing returns the request for one kind. It lists a single namespace directly, and several with
-// one cluster-wide request, or one by one (Otherwise) if that is forbidden. ConfigMaps are too many for
-// a cluster-wide request. The kind need not be installed, since a first sync may bring its API.
-func baseListing(r source.Resource, namespaces []string, everywhere bool) source.Listing {
-	r.Optional = true
-	namespaces = lists.Filter(lists.SortedUnique(namespaces), func(ns string) bool { return ns != "" })
-	l := source.Listing{Resource: r, Otherwise: namespaces}
-	if r.Kind == "ConfigMap" || len(namespaces) == 1 && !everywhere {
-		l.Namespaces = namespaces
-	}
-	return l
 }
 
 // InputProviderKind is the kind that a Flux ResourceSet refers to without naming its group.

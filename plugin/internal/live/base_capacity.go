@@ -14,8 +14,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// addCapacity reads the bare-metal hosts and IP pools that the input's machines may claim, and the
-// templates that name them. Only the rule rollout/no-room needs them, so a refusal just yields a note.
+// addCapacity adds to r the bare-metal hosts and IP pools from which the desired machines are supplied.
+// A rollout that creates a machine before it deletes one stalls if no host or address is free. They are
+// found by following references, for example:
+//
+//	MachineDeployment -> Metal3MachineTemplate -> Metal3DataTemplate -> IPPool
+//
+// A forbidden read is no error. The report then gets a note with the id capacity.Evidence.
 func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) error {
 	live := r.Snapshot()
 	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacity.Evidence)
@@ -25,15 +30,15 @@ func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot
 	r.Add(templates)
 
 	// Repeat, because a listed Metal3DataTemplate may name another kind of IP pool.
-	known := slices.Concat(desired.All(), live.All(), templates.Snapshot().All())
-	listed := map[string]bool{}
-	for len(known) > 0 {
-		more, err := c.List(ctx, capacityListings(c, known, listed))
+	toSearch := slices.Concat(desired.All(), live.All(), templates.Snapshot().All())
+	listedKinds := map[string]bool{}
+	for len(toSearch) > 0 {
+		more, err := c.List(ctx, capacityListings(c, toSearch, listedKinds))
 		if err != nil {
 			return err
 		}
 		r.Add(more)
-		known = more.Snapshot().All()
+		toSearch = more.Snapshot().All()
 	}
 	return nil
 }
@@ -49,9 +54,9 @@ func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 		}
 
 		for _, ref := range refs {
-			_, claims := provider.ClaimsOf(ref.Kind)
-			_, read := live.Get(ref.GroupKind, ref.Namespace, ref.Name)
-			if !read && (claims || provider.DefinesAddresses(ref.Kind)) {
+			_, claimsCapacity := provider.ClaimsOf(ref.Kind)
+			_, isRead := live.Get(ref.GroupKind, ref.Namespace, ref.Name)
+			if !isRead && (claimsCapacity || provider.DefinesAddresses(ref.Kind)) {
 				out = append(out, ref)
 			}
 		}
@@ -67,8 +72,8 @@ func clusterNameOf(o *model.Object) string {
 }
 
 // capacityListings returns the list requests for the hosts and IP pools that the objects may claim. It
-// skips the kinds in listed, and adds the others to it.
-func capacityListings(c *source.Cluster, objects []*model.Object, listed map[string]bool) []source.Listing {
+// skips the kinds in listedKinds, and adds the others to it.
+func capacityListings(c *source.Cluster, objects []*model.Object, listedKinds map[string]bool) []source.Listing {
 	namespaces := map[string][]string{}
 	for _, o := range objects {
 		for _, kind := range capacityKinds(o) {
@@ -79,10 +84,10 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listed map[str
 	var out []source.Listing
 	// Evidence marks the kinds that are read for the capacity rule.
 	for _, r := range source.CheckResources() {
-		if r.Evidence != capacity.Evidence || listed[r.Kind] || len(namespaces[r.Kind]) == 0 {
+		if r.Evidence != capacity.Evidence || listedKinds[r.Kind] || len(namespaces[r.Kind]) == 0 {
 			continue
 		}
-		listed[r.Kind] = true
+		listedKinds[r.Kind] = true
 		r.Prefer = c.Versions[r.GroupKind()]
 		out = append(out, baseListing(r, namespaces[r.Kind], false))
 	}

@@ -14,21 +14,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readControllers reads what the input's objects that install controllers are compared with: their live
-// versions, and the Deployments that installers generate. A Job is not read, since it may be gone once it
-// has finished. A forbidden read does not fail the gate, because older RBAC roles lack these kinds.
+// readControllers finds out which releases of Cluster API, its providers or HyperShift are running, because
+// upgrading one can replace machines. installers are the manifests under check that install such a
+// controller. For each, it reads the live object, and the Deployment that it leads to.
+//
+// A forbidden read is only a warning, because the RBAC roles of our earlier releases lack these kinds.
 func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, installers []*model.Object) (*source.Reading, error) {
 	var refs []model.Reference
 	var configMaps []source.Listing
 	for _, o := range installers {
-		in := install.Of(o)
-		if deployment, generates := in.GeneratedDeployment(); generates {
+		installer := install.Of(o)
+		if deployment, generates := installer.GeneratedDeployment(); generates {
 			refs = append(refs, deployment)
 		}
 		switch {
-		case in.IsAddOnSetting():
+		case installer.IsAddOnSetting(): // This ConfigMap configures the add-on that installs the controller.
 			configMaps = append(configMaps, listingOfConfigMap(o))
-		case in.Form != install.InstallJob:
+		case installer.Form == install.InstallJob: // A Job may be gone once it has finished.
+		default:
 			refs = append(refs, o.Reference())
 		}
 	}
@@ -52,14 +55,14 @@ func (conn *Connection) readControllers(ctx context.Context, c *source.Cluster, 
 // listingOfConfigMap requests one ConfigMap as a list, because the RBAC roles do not grant get on them.
 func listingOfConfigMap(o *model.Object) source.Listing {
 	r := source.ConfigMapResource()
-	r.Suffices = o.Name
-	r.Evidence = install.ReleaseEvidence
+	r.Suffices = o.Name                  // List only the object of this name.
+	r.Evidence = install.ReleaseEvidence // This is the id of the report's note if the list is forbidden.
 	return source.Listing{Resource: r, Namespaces: []string{o.Namespace}}
 }
 
-// relevantControllerRefs names the default installations of the controllers whose release affects
-// rollouts: Cluster API's if a worker pool has its own version (a pin), and kubeadm's if a control
-// plane has a version.
+// relevantControllerRefs says where to look for the controllers that the manifests do not install, but
+// whose release decides how a Kubernetes version rolls out. That is Cluster API if a worker pool is pinned
+// to a version of its own, and the kubeadm provider if a control plane has a version.
 func relevantControllerRefs(desired *model.Snapshot) []model.Reference {
 	var refs []model.Reference
 	if slices.ContainsFunc(desired.All(), install.HasPins) {
@@ -90,7 +93,7 @@ func appendLiveObjects(ctx context.Context, c *source.Cluster, running []*model.
 }
 
 // addControllerChanges requests all pools that the changed controllers manage, in every namespace.
-func (n *baseNeeds) addControllerChanges(changes []advisory.Change) {
+func (n *listNeeds) addControllerChanges(changes []advisory.Change) {
 	for _, c := range changes {
 		n.allNamespaces = true
 		if c.Controller.ManagesAny([]string{nodepool.NodePoolKind.Kind}) {

@@ -1,5 +1,3 @@
-// Package live decides what is read from a cluster: the current state (base) for a change, pools with
-// their machines, the causes of their state, and what charts look up. Package source does the reading.
 package live
 
 import (

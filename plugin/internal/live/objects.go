@@ -57,14 +57,19 @@ func readEach[T any](ctx context.Context, wanted []T, get func(context.Context, 
 
 // ListKind lists one kind in a namespace. The cluster need not serve it.
 func ListKind(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string) (*source.Reading, error) {
-	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
+	resource := resourceOfKind(gk)
 	return c.List(ctx, []source.Listing{{Resource: resource, Namespaces: []string{namespace}}})
+}
+
+// resourceOfKind describes a kind whose plural name is unknown. The name "*" lets discovery find it.
+func resourceOfKind(gk model.GroupKind) source.Resource {
+	return source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 }
 
 // ListByName finds the objects of a name in a namespace, or in all if that is "". It lists, because our
 // roles may not allow get. Of Secrets it reads only metadata. If the list is refused, the problems say so.
 func ListByName(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, []model.Problem, error) {
-	resource := source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
+	resource := resourceOfKind(gk)
 	if secrets := source.SecretResource(); gk.Group == secrets.Group && gk.Kind == secrets.Kind {
 		resource = secrets
 	}
@@ -98,7 +103,9 @@ func AdmissionPolicies(ctx context.Context, c *source.Cluster) (*source.Reading,
 
 // ListAll returns the objects of a resource in all namespaces, or none if it is not installed.
 func ListAll(ctx context.Context, c *source.Cluster, resource source.Resource) ([]*model.Object, error) {
-	resource.List, resource.Primary, resource.Optional = true, true, true
+	resource.List = true
+	resource.Primary = true  // A forbidden list is an error,
+	resource.Optional = true // but a missing CRD is not.
 	reading, err := c.List(ctx, []source.Listing{{Resource: resource}})
 	if err != nil {
 		return nil, err

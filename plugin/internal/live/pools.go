@@ -1,7 +1,6 @@
 package live
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -9,17 +8,18 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Pools lists NodePools and Cluster API pools with all their objects, in the requested namespaces or,
-// without any, in all. inShard selects the NodePools of one shard (a part of a split run), and is nil
-// for all.
+// Pools lists HyperShift NodePools and Cluster API pools with their machines, in the requested namespaces
+// or, without any, in all. If several processes divide a fleet among them, inShard selects the NodePools
+// of this one. Otherwise it is nil.
+//
+// It takes two rounds, because the machines of a NodePool are not in its namespace: for the HostedCluster
+// prod in the namespace clusters, they are in the control-plane namespace clusters-prod.
 func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard func(*model.Object) bool) (*model.Snapshot, error) {
-	resources, err := ownerResources(ctx, c)
+	resources, err := poolAndClusterResources(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -28,63 +28,99 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 		return nil, err
 	}
 
-	// Find the namespaces that have machines. If listing NodePools or Clusters is forbidden, search
-	// more.
-	controlPlaneNamespaces := nodePoolControlPlanes(r, inShard)
-	owners := r.Snapshot()
-	machineNamespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(r, wasRefused(owners, nodepool.NodePoolKind)))
-	if inShard != nil || wasRefused(owners, pools.ClusterKind) {
-		machineNamespaces = append(machineNamespaces, requested...)
-	}
-	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, machineNamespaces)
+	search, err := planMachineSearch(ctx, c, r, requested, inShard)
 	if err != nil {
 		return nil, err
 	}
-	machineNamespaces = append(machineNamespaces, withoutCluster...)
-	machineNamespaces = lists.SortedUnique(machineNamespaces)
-	if len(machineNamespaces) == 0 {
+	if len(search.namespaces) == 0 {
 		return r.Snapshot(), nil
+	}
+	machines, err := search.read(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	r.Add(machines)
+	return r.Snapshot(), nil
+}
+
+// machineSearch says where to list MachineDeployments, MachineSets and Machines.
+type machineSearch struct {
+	// namespaces are expected to have machines. requested are those that the user named.
+	namespaces, requested []string
+	// clusterWide lists all namespaces at once, and only falls back to the above if that is forbidden.
+	clusterWide  bool
+	hasNodePools bool
+}
+
+// planMachineSearch derives the second round from the pools and clusters of the first.
+func planMachineSearch(ctx context.Context, c *source.Cluster, firstRound *source.Reading, requested []string, inShard func(*model.Object) bool) (machineSearch, error) {
+	isSharded := inShard != nil
+	controlPlaneNamespaces := nodePoolControlPlanes(firstRound, inShard)
+
+	// If NodePools may not be listed, the Clusters that HyperShift created lead to their machines. If
+	// Clusters may not be listed, any requested namespace may have machines.
+	listed := firstRound.Snapshot()
+	namespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(firstRound, wasRefused(listed, nodepool.NodePoolKind)))
+	if isSharded || wasRefused(listed, pools.ClusterKind) {
+		namespaces = append(namespaces, requested...)
+	}
+	withoutCluster, err := otherPoolNamespaces(ctx, c, firstRound, requested, namespaces)
+	if err != nil {
+		return machineSearch{}, err
 	}
 
 	// A cluster-wide list keeps the number of requests constant, but a shard must read only its own namespaces.
-	listIn := machineNamespaces
-	if inShard == nil && (len(requested) == 0 || len(controlPlaneNamespaces) > 1) {
-		listIn = nil
-	}
-	if len(controlPlaneNamespaces) == 0 {
-		rest, err := c.List(ctx, listings(source.WorkerResources(), listIn, machineNamespaces))
-		if err != nil {
-			return nil, err
-		}
-		r.Add(rest)
-		return r.Snapshot(), nil
+	mayBeMany := len(requested) == 0 || len(controlPlaneNamespaces) > 1
+	return machineSearch{
+		namespaces:   lists.SortedUnique(append(namespaces, withoutCluster...)),
+		requested:    requested,
+		clusterWide:  mayBeMany && !isSharded,
+		hasNodePools: len(controlPlaneNamespaces) > 0,
+	}, nil
+}
+
+func (s machineSearch) read(ctx context.Context, c *source.Cluster) (*source.Reading, error) {
+	if !s.hasNodePools {
+		return c.List(ctx, s.listingsOf(source.WorkerResources(), s.namespaces))
 	}
 
-	rest, err := readHostedControlPlanes(ctx, c, listIn, machineNamespaces, requested)
+	found, err := c.List(ctx, s.hyperShiftListings())
 	if err != nil {
 		return nil, err
 	}
-	if listIn != nil && len(rest.Objects(nodepool.MachineDeploymentKind))+len(rest.Objects(nodepool.MachineSetKind)) == 0 {
-		// Some clusters name their control-plane namespaces differently. Only a cluster-wide list finds
-		// those.
-		if rest, err = readHostedControlPlanes(ctx, c, nil, machineNamespaces, requested); err != nil {
-			return nil, err
-		}
+	if s.clusterWide || len(found.Objects(nodepool.MachineDeploymentKind))+len(found.Objects(nodepool.MachineSetKind)) > 0 {
+		return found, nil
 	}
-	r.Add(rest)
-	return r.Snapshot(), nil
+
+	// Some clusters name their control-plane namespaces differently. Only a cluster-wide list finds those.
+	s.clusterWide = true
+	return c.List(ctx, s.hyperShiftListings())
+}
+
+// hyperShiftListings requests the machines, and the Secrets both beside them and beside the NodePools.
+func (s machineSearch) hyperShiftListings() []source.Listing {
+	machines := s.listingsOf(source.ControlPlaneResources(), s.namespaces)
+	secrets := s.listingsOf([]source.Resource{source.SecretResource()}, slices.Concat(s.namespaces, s.requested))
+	return append(machines, secrets...)
+}
+
+func (s machineSearch) listingsOf(resources []source.Resource, namespaces []string) []source.Listing {
+	if s.clusterWide {
+		return listings(resources, nil, namespaces)
+	}
+	return listings(resources, namespaces, namespaces)
 }
 
 // ManagementClusterHint ends a message about a cluster without pools, which is usually a workload
 // cluster.
 const ManagementClusterHint = "is this the management cluster?"
 
-// ownerResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
+// poolAndClusterResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
 // HyperShift if it is installed.
-func ownerResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
+func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
 	hyperShift, clusterAPI := source.PoolResources(), source.ClusterPoolResources()
 	for _, r := range hyperShift {
-		if !r.Primary {
+		if !r.Primary { // Only an essential kind, such as NodePool, shows whether HyperShift is installed.
 			continue
 		}
 		served, err := c.Serves(ctx, r)
@@ -110,17 +146,18 @@ func clusterNamespaces(r *source.Reading, includeHosted bool) []string {
 // otherPoolNamespaces returns the requested namespaces, besides the known ones, that have Cluster API
 // pools although they have no Cluster. A forbidden list is no problem here, because a user of HyperShift
 // needs no access to MachineDeployments in the namespace of the NodePools.
-func otherPoolNamespaces(ctx context.Context, c *source.Cluster, owners *source.Reading, requested, known []string) ([]string, error) {
+func otherPoolNamespaces(ctx context.Context, c *source.Cluster, firstRound *source.Reading, requested, known []string) ([]string, error) {
 	others := lists.Filter(requested, func(namespace string) bool { return !slices.Contains(known, namespace) })
 	if len(others) == 0 && len(known) > 0 {
 		return nil, nil
 	}
 
+	// If no namespace was requested and none is known, others is empty, and the list is cluster-wide.
 	deployments, err := c.List(ctx, listingsIn(others, machineDeploymentResources()...))
 	if err != nil {
 		return nil, err
 	}
-	found := slices.Concat(deployments.Objects(pools.MachineDeploymentKind), owners.Objects(pools.MachinePoolKind), owners.Objects(pools.KubeadmPlaneKind))
+	found := slices.Concat(deployments.Objects(pools.MachineDeploymentKind), firstRound.Objects(pools.MachinePoolKind), firstRound.Objects(pools.KubeadmPlaneKind))
 	return namespacesOf(slices.DeleteFunc(found, func(o *model.Object) bool {
 		_, ofNodePool := nodepool.Owner(o)
 		return ofNodePool
@@ -135,17 +172,8 @@ func namespacesOf(list []*model.Object) []string {
 	return lists.Map(list, func(o *model.Object) string { return o.Namespace })
 }
 
-// readHostedControlPlanes lists machines and Secrets in the namespaces listIn or, if that is nil,
-// cluster-wide. If a cluster-wide list is forbidden, it falls back to the other namespaces.
-func readHostedControlPlanes(ctx context.Context, c *source.Cluster, listIn, machineNamespaces, requested []string) (*source.Reading, error) {
-	wanted := listings(source.ControlPlaneResources(), listIn, machineNamespaces)
-	secrets := source.Listing{Resource: source.SecretResource(), Otherwise: slices.Concat(machineNamespaces, requested)}
-	if listIn != nil {
-		secrets.Namespaces = slices.Concat(listIn, requested)
-	}
-	return c.List(ctx, append(wanted, secrets))
-}
-
+// listings returns a request for each resource in the namespaces. Without namespaces the request is
+// cluster-wide, and if that is forbidden, it is repeated in each namespace of fallback.
 func listings(resources []source.Resource, namespaces, fallback []string) []source.Listing {
 	return lists.Map(resources, func(r source.Resource) source.Listing {
 		return source.Listing{Resource: r, Namespaces: namespaces, Otherwise: fallback}
@@ -164,32 +192,4 @@ func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) 
 // ControlPlaneNamespace returns the namespace of a NodePool's hosted control plane.
 func ControlPlaneNamespace(nodePool *model.Object) string {
 	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
-}
-
-// ClusterNames lists the metadata of the clusters in some namespaces or, without any, in all.
-func ClusterNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
-	return c.List(ctx, listings(source.ClusterNames(), namespaces, nil))
-}
-
-// PoolNames lists the pools in some namespaces or, without any, in all.
-func PoolNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
-	return c.List(ctx, listings(source.PoolNames(), namespaces, nil))
-}
-
-// NamedPools describes the pools that PoolNames lists, without those that HyperShift makes for its NodePools.
-func NamedPools(ctx context.Context, c *source.Cluster, namespaces []string) ([]poolname.Pool, error) {
-	r, err := PoolNames(ctx, c, namespaces)
-	if err != nil {
-		return nil, err
-	}
-
-	var out []poolname.Pool
-	for _, o := range r.Snapshot().All() {
-		if _, hosted := nodepool.Owner(o); hosted {
-			continue
-		}
-		label, _ := o.Label(wellknown.ClusterNameLabel)
-		out = append(out, poolname.Of(o, cmp.Or(o.Find("spec", "clusterName").Text(), label)))
-	}
-	return out, nil
 }

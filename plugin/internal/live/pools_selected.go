@@ -11,10 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// PoolsAndClusters lists the pools of all kinds with their clusters, but unlike Pools without their
-// machines.
+// PoolsAndClusters lists the HyperShift NodePools and Cluster API pools of the requested namespaces, with
+// their clusters. It leaves out the machines, which are most of a fleet's objects. A caller that wants
+// only some pools chooses them from the result, and then calls WithMachines.
 func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string) (*source.Reading, error) {
-	resources, err := ownerResources(ctx, c)
+	resources, err := poolAndClusterResources(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -22,9 +23,13 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	if err != nil {
 		return nil, err
 	}
-	owners := r.Snapshot()
-	namespaces := clusterNamespaces(r, wasRefused(owners, nodepool.NodePoolKind))
-	if wasRefused(owners, pools.ClusterKind) {
+
+	// MachineDeployments are listed in the namespaces of Clusters. Those that HyperShift creates are left
+	// out, unless RBAC forbids listing the NodePools that they belong to.
+	listed := r.Snapshot()
+	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
+	namespaces := clusterNamespaces(r, includeHosted)
+	if wasRefused(listed, pools.ClusterKind) {
 		namespaces = append(namespaces, requested...)
 	}
 	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, namespaces)
@@ -49,27 +54,29 @@ func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nod
 	var wanted []source.Listing
 	controlPlaneNamespaces := lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
 	if len(controlPlaneNamespaces) > 0 {
-		wanted = append(listingsIn(controlPlaneNamespaces, source.ControlPlaneResources()...), listingsIn(slices.Concat(controlPlaneNamespaces, namespacesOf(nodePools)), source.SecretResource())...)
+		secretNamespaces := slices.Concat(controlPlaneNamespaces, namespacesOf(nodePools))
+		wanted = listingsIn(controlPlaneNamespaces, source.ControlPlaneResources()...)
+		wanted = append(wanted, listingsIn(secretNamespaces, source.SecretResource())...)
 	}
 	if len(clusterPools) > 0 {
 		clusters := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Cluster })
 		namespaces := lists.Map(clusterPools, func(p *pools.Pool) string { return p.Object.Namespace })
 		for _, resource := range source.WorkerResources() {
-			if resource.GroupKind() != pools.MachineDeploymentKind {
+			if resource.GroupKind() != pools.MachineDeploymentKind { // PoolsAndClusters has listed those.
 				wanted = append(wanted, listingsIn(namespaces, resource.OfClusters(clusters))...)
 			}
 		}
 	}
-	rest, err := c.List(ctx, wanted)
+	machines, err := c.List(ctx, wanted)
 	if err != nil {
 		return nil, false, err
 	}
-	r.Add(rest)
+	r.Add(machines)
 	s := r.Snapshot()
-	lacksWorkloads := func(namespace string) bool {
+	lacksMachines := func(namespace string) bool {
 		return len(s.List(nodepool.MachineDeploymentKind, namespace))+len(s.List(nodepool.MachineSetKind, namespace)) == 0
 	}
-	return s, !slices.ContainsFunc(controlPlaneNamespaces, lacksWorkloads), nil
+	return s, !slices.ContainsFunc(controlPlaneNamespaces, lacksMachines), nil
 }
 
 // manyNamespaces is the number from which one cluster-wide watch costs less than one in each namespace.

@@ -25,9 +25,11 @@ type Stored struct {
 }
 
 // Stored reads the full object of each manifest, in the manifest's API version. It never reads Secrets.
-// If a ConfigMap with the annotation does not exist, it reads all annotated ConfigMaps of the
-// namespace, because a generator renames a ConfigMap whenever its content changes.
-func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, annotation string) (Stored, error) {
+//
+// A configMapGenerator renames a ConfigMap whenever its content changes, so the live predecessor of a
+// manifest may have another name. For a ConfigMap that does not exist and has trackingAnnotation, Stored
+// therefore returns all ConfigMaps of the namespace with that annotation, for the caller to choose from.
+func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, trackingAnnotation string) (Stored, error) {
 	manifests = lists.Filter(manifests, func(o *model.Object) bool { return o.GroupKind() != manifest.Secret && o.Name != "" })
 	if len(manifests) == 0 {
 		return Stored{}, nil
@@ -39,7 +41,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, a
 
 	found := make([][]unstructured.Unstructured, len(manifests))
 	failures := make([]error, len(manifests))
-	parallel.Each(parallelReads, manifests, func(i int, o *model.Object) { found[i], failures[i] = c.readStored(ctx, o, annotation) })
+	parallel.Each(parallelReads, manifests, func(i int, o *model.Object) { found[i], failures[i] = c.readStored(ctx, o, trackingAnnotation) })
 
 	var out Stored
 	for i, o := range manifests {
@@ -61,7 +63,7 @@ func (conn *Connection) Stored(ctx context.Context, manifests []*model.Object, a
 	return out, nil
 }
 
-func (c clients) readStored(ctx context.Context, o *model.Object, annotation string) ([]unstructured.Unstructured, error) {
+func (c clients) readStored(ctx context.Context, o *model.Object, trackingAnnotation string) ([]unstructured.Unstructured, error) {
 	client, err := c.clientFor(o.APIVersion, o.Kind, o.Namespace)
 	if client == nil {
 		return nil, err
@@ -70,7 +72,7 @@ func (c clients) readStored(ctx context.Context, o *model.Object, annotation str
 	if err != nil || len(found) > 0 {
 		return found, err
 	}
-	if _, annotated := o.Annotation(annotation); !annotated || o.GroupKind() != manifest.ConfigMap {
+	if _, annotated := o.Annotation(trackingAnnotation); !annotated || o.GroupKind() != manifest.ConfigMap {
 		return nil, nil
 	}
 
@@ -78,7 +80,7 @@ func (c clients) readStored(ctx context.Context, o *model.Object, annotation str
 	if err != nil {
 		return nil, err
 	}
-	return lists.Filter(all.Items, func(item unstructured.Unstructured) bool { return item.GetAnnotations()[annotation] != "" }), nil
+	return lists.Filter(all.Items, func(item unstructured.Unstructured) bool { return item.GetAnnotations()[trackingAnnotation] != "" }), nil
 }
 
 // getOrList gets an object, and lists it by name if that is forbidden. Our roles allow only list for

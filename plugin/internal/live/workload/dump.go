@@ -11,29 +11,35 @@ import (
 )
 
 const (
-	// maxPieceSize limits the text in memory: an object, or a list that cannot be read item by item.
-	maxPieceSize = 32 << 20
-	tooLarge     = "an object of more than 32 MiB"
-	dumpRemedy   = "write the dump with `" + workloadcluster.DumpCommand + "`"
+	// maxBufferedBytes limits the text in memory: an object, or a list that cannot be read item by item.
+	maxBufferedBytes = 32 << 20
+	tooLarge         = "an object of more than 32 MiB"
+	dumpRemedy       = "write the dump with `" + workloadcluster.DumpCommand + "`"
 )
 
 var (
-	errNoObject = errors.New("this is not a Kubernetes object")
-	errProbed   = errors.New("the dump has an object")
+	errNoObject         = errors.New("this is not a Kubernetes object")
+	errFoundFirstObject = errors.New("the dump has an object")
 )
 
-// dumpReader reads a dump (objects saved from a workload cluster) one object at a time. source.Load
-// would hold a whole list in memory, which is too much for Pods.
+// dumpReader reads a dump, which is the saved output of `kubectl get` for a workload cluster. A list of all
+// Pods is too large to hold in memory, so the JSON and YAML splitters hand it over in parts:
+//
+//	apiVersion: v1
+//	items:
+//	- metadata: {name: a}    1. addItem
+//	- metadata: {name: b}    2. addItem
+//	kind: PodList            3. addDocument, with what is left around the items
 type dumpReader struct {
 	path    string
 	builder *workloadcluster.Builder
-	// untyped are the items of the current list that have no kind. They get it from the list, at its
-	// end.
-	untyped []model.Value
-	scratch []byte
-	// objects counts the objects of all kinds.
-	objects int
-	// stopAtFirstObject ends the reading at the first object, with errProbed.
+	// itemsWithoutKind wait for the end of their list, whose kind tells theirs.
+	itemsWithoutKind []model.Value
+	// jsonBuffer is reused to decode each object.
+	jsonBuffer []byte
+	// objectCount includes the kinds that are not needed.
+	objectCount int
+	// stopAtFirstObject ends the reading with errFoundFirstObject, to test only that the dump is not empty.
 	stopAtFirstObject bool
 }
 
@@ -45,7 +51,7 @@ func (d *dumpReader) errorAt(line int, problem string) error {
 	return fmt.Errorf("%s:%d: %s: %s", d.path, line, problem, dumpRemedy)
 }
 
-// parse parses a piece that begins at a line of the file.
+// parse parses a text that begins at a line of the file.
 func (d *dumpReader) parse(text []byte, line int) ([]source.Document, error) {
 	documents, err := source.ParseDocuments(d.path, text, source.Limits{})
 	if failed, ok := errors.AsType[*source.Error](err); ok {
@@ -70,7 +76,7 @@ func (d *dumpReader) addDocuments(text []byte, line int) error {
 }
 
 func (d *dumpReader) addDocument(document model.Value) error {
-	if document.IsList() {
+	if document.IsList() { // This is a bare array, whose items must have their own kind.
 		return d.addList(document, "", "")
 	}
 
@@ -122,25 +128,25 @@ func (d *dumpReader) addItem(item model.Value) error {
 		return d.addDocument(item) // as from jq --slurp
 	}
 	if kind == "" {
-		d.untyped = append(d.untyped, item)
+		d.itemsWithoutKind = append(d.itemsWithoutKind, item)
 		return nil
 	}
 	return d.addObject(item, model.GroupOf(item.Find("apiVersion").Text()), kind)
 }
 
 func (d *dumpReader) endList(group, itemKind string) error {
-	if itemKind == "" && len(d.untyped) > 0 {
+	if itemKind == "" && len(d.itemsWithoutKind) > 0 {
 		return errors.New("an item of the list has no kind")
 	}
 	if res, wanted := resourceOf(group, itemKind); wanted {
-		d.builder.MarkRead(res.kind)
+		d.builder.MarkRead(res.kind) // Even an empty list shows that the dump covers this kind.
 	}
 
-	for _, item := range d.untyped {
+	for _, item := range d.itemsWithoutKind {
 		if err := d.addObject(item, group, itemKind); err != nil {
 			return err
 		}
 	}
-	d.untyped = nil
+	d.itemsWithoutKind = nil
 	return nil
 }

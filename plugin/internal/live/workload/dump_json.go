@@ -22,12 +22,16 @@ var itemsKey = regexp.MustCompile(`"items"\s*:\s*$`)
 // jsonSplitter extracts the items of JSON lists in batches, so that a whole list is never in memory. It
 // tracks only strings and brackets, and the ordinary parser validates each batch. encoding/json would
 // be much slower.
+//
+//	input     {"items": [A, B, C], "kind": "List"}
+//	batches   [A, B] and [C], if A and B together exceed batchSize
+//	document  {"items": [], "kind": "List"}
 type jsonSplitter struct {
 	dump *dumpReader
 	line int
 
-	itemDepth int
-	depth     int
+	itemDepth int // listDepth or arrayDepth
+	depth     int // the number of open brackets
 	inString  bool
 	escaped   bool
 
@@ -40,126 +44,133 @@ type jsonSplitter struct {
 }
 
 func (d *dumpReader) readJSON(in *bufio.Reader, firstLine, itemDepth int) error {
-	c := &jsonSplitter{dump: d, line: firstLine, documentLine: firstLine, itemDepth: itemDepth}
+	s := &jsonSplitter{dump: d, line: firstLine, documentLine: firstLine, itemDepth: itemDepth}
 	chunk := make([]byte, 1<<16)
 	for {
 		n, readErr := in.Read(chunk)
-		if err := c.scan(chunk[:n]); err != nil {
+		if err := s.scan(chunk[:n]); err != nil {
 			return err
 		}
 
 		switch {
-		case len(c.document)+len(c.batch) > maxPieceSize:
-			return d.errorAt(c.line, tooLarge)
+		case len(s.document)+len(s.batch) > maxBufferedBytes:
+			return d.errorAt(s.line, tooLarge)
 		case readErr == nil: // read the next chunk
 		case !errors.Is(readErr, io.EOF):
 			return readErr
-		case c.depth > 0:
-			return d.errorAt(c.line, "the JSON is cut off or invalid")
+		case s.depth > 0:
+			return d.errorAt(s.line, "the JSON is cut off or invalid")
 		default:
-			return d.addDocuments(c.document, c.documentLine)
+			return d.addDocuments(s.document, s.documentLine)
 		}
 	}
 }
 
-// scan buffers a chunk, and handles the brackets and commas that are outside the items.
-func (c *jsonSplitter) scan(chunk []byte) error {
-	buffered := 0
+// scan buffers a chunk, and handles the brackets and commas that are not inside an item.
+func (s *jsonSplitter) scan(chunk []byte) error {
+	copiedUpTo := 0
 	for i, char := range chunk {
-		if c.inString {
-			c.inString = c.escaped || char != '"'
-			c.escaped = !c.escaped && char == '\\'
+		if s.inString {
+			s.inString = s.escaped || char != '"'
+			s.escaped = !s.escaped && char == '\\'
 			continue
 		}
 
-		depthBefore := c.depth
+		depthBefore := s.depth
 		switch char {
 		case '"':
-			c.inString = true
+			s.inString = true
 			continue
 		case '{', '[':
-			c.depth++
+			s.depth++
 		case '}', ']':
-			c.depth--
+			s.depth--
 		case ',': // may end an item
 		default:
 			continue
 		}
-		if depthBefore > c.itemDepth {
+		if isInsideItem := depthBefore > s.itemDepth; isInsideItem {
 			continue
 		}
 
-		c.buffer(chunk[buffered:i])
-		buffered = i + 1
-		if err := c.handlePunctuation(char); err != nil {
+		s.buffer(chunk[copiedUpTo:i])
+		copiedUpTo = i + 1
+		if err := s.handlePunctuation(char); err != nil {
 			return err
 		}
 	}
-	c.buffer(chunk[buffered:])
+	s.buffer(chunk[copiedUpTo:])
 	return nil
 }
 
-func (c *jsonSplitter) buffer(text []byte) {
-	c.line += bytes.Count(text, []byte("\n"))
-	if len(c.batch) > 0 {
-		c.batch = append(c.batch, text...)
+func (s *jsonSplitter) buffer(text []byte) {
+	s.line += bytes.Count(text, []byte("\n"))
+	if s.inItems() {
+		s.batch = append(s.batch, text...)
 	} else {
-		c.document = append(c.document, text...)
+		s.document = append(s.document, text...)
 	}
 }
 
-// handlePunctuation starts or ends a batch, or ends the document, at a bracket or comma outside the
-// items.
-func (c *jsonSplitter) handlePunctuation(char byte) error {
+func (s *jsonSplitter) inItems() bool { return len(s.batch) > 0 }
+
+// handlePunctuation starts or ends a batch, or ends the document, at a bracket or comma that is not
+// inside an item.
+func (s *jsonSplitter) handlePunctuation(char byte) error {
 	switch {
-	case char == '[' && c.atItems():
-		c.document = append(c.document, "[]"...)
-		c.beginBatch()
+	case char == '[' && s.opensItems():
+		s.document = append(s.document, "[]"...)
+		s.beginBatch()
 		return nil
-	case char == ']' && len(c.batch) > 0:
-		return c.endBatch()
-	case char == ',' && len(c.batch) > batchSize:
-		err := c.endBatch()
-		c.beginBatch()
+	case char == ']' && s.inItems():
+		return s.endBatch()
+	case char == ',' && len(s.batch) > batchSize:
+		err := s.endBatch()
+		s.beginBatch()
 		return err
 	}
 
-	c.buffer([]byte{char})
-	if c.depth > 0 {
+	s.buffer([]byte{char})
+	if s.depth > 0 {
 		return nil
 	}
-	err := c.dump.addDocuments(c.document, c.documentLine)
-	c.document = c.document[:0]
-	c.documentLine = c.line
+	return s.endDocument()
+}
+
+// endDocument parses what is left of a top-level value. Another one may follow it.
+func (s *jsonSplitter) endDocument() error {
+	err := s.dump.addDocuments(s.document, s.documentLine)
+	s.document = s.document[:0]
+	s.documentLine = s.line
 	return err
 }
 
-// atItems reports whether the bracket that was just opened begins a document's items.
-func (c *jsonSplitter) atItems() bool {
+// opensItems reports whether the bracket that was just opened begins a document's items.
+func (s *jsonSplitter) opensItems() bool {
 	const lookBack = 64
-	if c.depth != c.itemDepth {
+	if s.depth != s.itemDepth {
 		return false
 	}
-	return c.depth == arrayDepth || itemsKey.Match(c.document[max(0, len(c.document)-lookBack):])
+	return s.depth == arrayDepth || itemsKey.Match(s.document[max(0, len(s.document)-lookBack):])
 }
 
-func (c *jsonSplitter) beginBatch() {
-	c.batch = append(c.batch, '[')
-	c.batchLine = c.line
+func (s *jsonSplitter) beginBatch() {
+	s.batch = append(s.batch, '[')
+	s.batchLine = s.line
 }
 
-func (c *jsonSplitter) endBatch() error {
-	c.batch = append(c.batch, ']')
-	documents, err := c.dump.parse(c.batch, c.batchLine)
-	c.batch = c.batch[:0]
+func (s *jsonSplitter) endBatch() error {
+	s.batch = append(s.batch, ']')
+	documents, err := s.dump.parse(s.batch, s.batchLine)
+	s.batch = s.batch[:0]
 	if err != nil {
 		return err
 	}
 
 	for _, document := range documents {
 		for _, item := range document.Items() {
-			if err := c.dump.addItem(item); err != nil {
-				return c.dump.errorAt(c.batchLine+item.Line()-1, err.Error())
+			if err := s.dump.addItem(item); err != nil {
+				return s.dump.errorAt(s.batchLine+item.Line()-1, err.Error())
 			}
 		}
 	}

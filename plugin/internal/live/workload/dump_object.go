@@ -49,9 +49,9 @@ var (
 // addObject decodes an object of a wanted kind and adds it to the builder. It goes through JSON, so
 // that no string keeps the source text in memory.
 func (d *dumpReader) addObject(value model.Value, group, kind string) error {
-	d.objects++
+	d.objectCount++
 	if d.stopAtFirstObject {
-		return errProbed
+		return errFoundFirstObject
 	}
 
 	res, wanted := resourceOf(group, kind)
@@ -67,8 +67,8 @@ func (d *dumpReader) addObject(value model.Value, group, kind string) error {
 	if err != nil {
 		return err
 	}
-	d.scratch = appendJSON(d.scratch[:0], value, decodedFields[res.kind])
-	err = json.Unmarshal(d.scratch, object)
+	d.jsonBuffer = appendJSON(d.jsonBuffer[:0], value, decodedFields[res.kind])
+	err = json.Unmarshal(d.jsonBuffer, object)
 	if mistyped, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		return fmt.Errorf("%s of %s %s has the wrong type", mistyped.Field, kind, name)
 	}

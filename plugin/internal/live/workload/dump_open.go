@@ -21,8 +21,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file opens a dump (objects saved from a workload cluster). Text and gzip are streamed. Folders,
-// globs and archives are read into memory by package source.
+// readDump reads the saved output of `kubectl get` for a workload cluster, as named by
+// --workload CLUSTER=PATH. Text and gzip are streamed. Folders, globs and archives are read into memory.
+func (r *Reader) readDump(ctx context.Context, d *dumpReader) (*workloadcluster.Cluster, error) {
+	name := d.path
+	_, alreadyOpened := r.opened.LoadOrStore(name, true)
+	if name == stdin {
+		if alreadyOpened {
+			return nil, errStdinTaken
+		}
+		d.path = "standard input"
+		return d.read(ctx, r.options.Stdin)
+	}
+	if info, err := os.Stat(name); err != nil || info.IsDir() {
+		return d.loadInMemory(ctx, source.Options{Filenames: []string{name}, Recursive: true})
+	}
+
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }()
+
+	stop := context.AfterFunc(ctx, func() { _ = file.Close() })
+	defer stop()
+	return d.read(ctx, file)
+}
 
 const (
 	stdin = "-"
@@ -57,52 +81,29 @@ func (r *Reader) checkDump(name string) error {
 	return fmt.Errorf("%w: %s, or name a context as context:NAME", failed.Err, dumpRemedy)
 }
 
-// ProbeUnread returns an error if a dump that no forecast needed is unreadable or empty. Otherwise a CI
-// job whose kubectl step fails would pass until the day it needs the dump.
+// ProbeUnread returns an error if a dump that the run did not need is unreadable or empty. Otherwise a
+// CI job whose kubectl step fails would pass until the day that a change drains that cluster's nodes.
 func (r *Reader) ProbeUnread(ctx context.Context) error {
 	for _, name := range r.Names() {
 		from := r.origins[name]
-		if _, opened := r.opened.Load(from.path); opened || from.path == "" {
+		isDump := from.path != "" // Otherwise it is a kubeconfig context.
+		if _, opened := r.opened.Load(from.path); opened || !isDump {
 			continue
 		}
 
+		// Stopping early is itself signalled by an error, so only the count tells success from failure.
 		d := newDumpReader(from.path)
 		d.stopAtFirstObject = true
-		if _, err := r.readDump(ctx, d); d.objects == 0 {
+		if _, err := r.readDump(ctx, d); d.objectCount == 0 {
 			return fmt.Errorf("--workload %s: %w", from.value, err)
 		}
 	}
 	return nil
 }
 
-func (r *Reader) readDump(ctx context.Context, d *dumpReader) (*workloadcluster.Cluster, error) {
-	name := d.path
-	_, alreadyOpened := r.opened.LoadOrStore(name, true)
-	if name == stdin {
-		if alreadyOpened {
-			return nil, errStdinTaken
-		}
-		d.path = "standard input"
-		return d.read(ctx, r.options.Stdin)
-	}
-	if info, err := os.Stat(name); err != nil || info.IsDir() {
-		return d.loadInMemory(ctx, source.Options{Filenames: []string{name}, Recursive: true})
-	}
-
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }()
-
-	stop := context.AfterFunc(ctx, func() { _ = file.Close() })
-	defer stop()
-	return d.read(ctx, file)
-}
-
 func (d *dumpReader) read(ctx context.Context, content io.Reader) (*workloadcluster.Cluster, error) {
 	in := bufio.NewReaderSize(content, 1<<16)
-	if hasMagic(in, 0, "\x1f\x8b") {
+	if isGzip := hasMagic(in, 0, "\x1f\x8b"); isGzip {
 		unzipped, err := gzip.NewReader(in)
 		if err != nil {
 			return nil, d.errorAt(1, err.Error())
@@ -134,6 +135,7 @@ func hasMagic(in *bufio.Reader, offset int, magic string) bool {
 	return err == nil && string(head[offset:]) == magic
 }
 
+// readText skips leading empty lines, and reads the rest as JSON or YAML, by how it begins.
 func (d *dumpReader) readText(content io.Reader) error {
 	text, err := inputfile.Decode(content)
 	if err != nil {
@@ -144,7 +146,7 @@ func (d *dumpReader) readText(content io.Reader) error {
 	for line := 1; ; line++ {
 		start, _ := in.Peek(256) // a short file is fine, and the next read repeats any other error
 		switch {
-		case bytes.HasPrefix(start, []byte("\n")): // Decode leaves an empty line for each warning
+		case bytes.HasPrefix(start, []byte("\n")): // Decode has replaced each warning of kubectl with an empty line.
 		case objectStart.Match(start):
 			return d.readJSON(in, line, listDepth)
 		case arrayStart.Match(start):
@@ -175,7 +177,7 @@ func (d *dumpReader) loadInMemory(ctx context.Context, files source.Options) (*w
 }
 
 func (d *dumpReader) cluster() (*workloadcluster.Cluster, error) {
-	if d.objects == 0 {
+	if d.objectCount == 0 {
 		return nil, d.errorAt(1, "the dump is empty, probably because the kubectl command that wrote it failed")
 	}
 	c := d.builder.Cluster()

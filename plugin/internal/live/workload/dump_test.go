@@ -180,7 +180,7 @@ func TestBrokenDumps(t *testing.T) {
 		"not a Kubernetes object":            "NAME READY\ndb-0 1/1\n",
 		"dump:2: the JSON is cut off":        "{\"items\": [\n{\"kind\": \"hunter2",
 		"dump:3: a Node has no name":         "{\n\"items\": [\n{\"kind\": \"Node\"}]}",
-		"more than 32 MiB":                   strings.Repeat("a", maxPieceSize+1),
+		"more than 32 MiB":                   strings.Repeat("a", maxBufferedBytes+1),
 	} {
 		_, err := newDumpReader("dump").read(t.Context(), strings.NewReader(text))
 		require.ErrorContains(t, err, says)

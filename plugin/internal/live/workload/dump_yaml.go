@@ -13,29 +13,37 @@ import (
 
 var yamlAnchor = regexp.MustCompile(`&[\w-]+(\s|$)`)
 
-// yamlSplitter extracts the items of block-style YAML lists one by one, so that a whole list is never
-// in memory. An item that cannot be parsed alone stays in the document, which is parsed at its end.
+// yamlSplitter reads the output of `kubectl get -o yaml` one item at a time, so that a whole list is never
+// in memory. It sorts the lines into two buffers by their indentation:
+//
+//	items:          document
+//	- kind: Pod     item
+//	  metadata: {}  item, which is parsed when the next line shows that it has ended
+//	kind: List      document, which is parsed at "---" or at the end of the file
+//
+// An item that cannot be parsed alone, such as one with a YAML alias, is put back into the document.
 type yamlSplitter struct {
-	dump    *dumpReader
-	scanner *tree.Scanner
+	dump *dumpReader
+	// fastParser handles only simple YAML. dump.parse is the fallback for what it declines.
+	fastParser *tree.Scanner
 
 	// document has an empty line for each extracted line, so that errors have the right line number.
 	document     []byte
 	documentLine int
 
-	inItems    bool
-	item       []byte
+	inItems    bool   // true in the list below "items:"
+	item       []byte // empty outside an item
 	itemLine   int
-	dashColumn int
+	dashColumn int // the indentation of the "- " that began the item
 }
 
 func (d *dumpReader) readYAML(in *bufio.Reader, firstLine int) error {
-	c := &yamlSplitter{dump: d, scanner: tree.NewScanner(), documentLine: firstLine}
+	s := &yamlSplitter{dump: d, fastParser: tree.NewScanner(), documentLine: firstLine}
 
 	var line []byte
 	number := firstLine
 	for {
-		part, continues, err := in.ReadLine()
+		part, isPartialLine, err := in.ReadLine()
 		if errors.Is(err, io.EOF) && len(line) == 0 {
 			break
 		}
@@ -44,88 +52,88 @@ func (d *dumpReader) readYAML(in *bufio.Reader, firstLine int) error {
 		}
 
 		line = append(line, part...)
-		if len(c.document)+len(c.item)+len(line) > maxPieceSize {
+		if len(s.document)+len(s.item)+len(line) > maxBufferedBytes {
 			return d.errorAt(number, tooLarge)
 		}
-		if continues {
+		if isPartialLine {
 			continue
 		}
 
-		if err := c.addLine(line, number); err != nil {
+		if err := s.addLine(line, number); err != nil {
 			return err
 		}
 		line = line[:0]
 		number++
 	}
 
-	if err := c.endItem(); err != nil {
+	if err := s.endItem(); err != nil {
 		return err
 	}
-	return c.endDocument()
+	return s.endDocument()
 }
 
-func (c *yamlSplitter) addLine(line []byte, number int) error {
+func (s *yamlSplitter) addLine(line []byte, number int) error {
 	content := bytes.TrimLeft(line, " ")
 	indent := len(line) - len(content)
 	blank := len(content) == 0 || content[0] == '#'
 
-	if continues := blank || indent > c.dashColumn; continues && len(c.item) > 0 {
-		c.item = appendLine(c.item, line)
+	continuesItem := len(s.item) > 0 && (blank || indent > s.dashColumn)
+	if continuesItem {
+		s.item = appendLine(s.item, line)
 		return nil
 	}
-	if err := c.endItem(); err != nil {
+	if err := s.endItem(); err != nil {
 		return err
 	}
 
-	if c.inItems && bytes.HasPrefix(content, []byte("- ")) {
-		c.item = appendLine(c.item, line)
-		c.itemLine = number
-		c.dashColumn = indent
+	if s.inItems && bytes.HasPrefix(content, []byte("- ")) {
+		s.item = appendLine(s.item, line)
+		s.itemLine = number
+		s.dashColumn = indent
 		return nil
 	}
 
 	if !blank {
-		c.inItems = string(line) == "items:"
+		s.inItems = string(line) == "items:"
 	}
 	if string(line) == "---" {
-		err := c.endDocument()
-		c.document = c.document[:0]
-		c.documentLine = number + 1
+		err := s.endDocument()
+		s.document = s.document[:0]
+		s.documentLine = number + 1
 		return err
 	}
-	c.document = appendLine(c.document, line)
+	s.document = appendLine(s.document, line)
 	return nil
 }
 
 func appendLine(text, line []byte) []byte { return append(append(text, line...), '\n') }
 
-func (c *yamlSplitter) endItem() error {
-	text := c.item
-	c.item = c.item[:0]
+func (s *yamlSplitter) endItem() error {
+	text := s.item
+	s.item = s.item[:0]
 	if len(text) == 0 {
 		return nil
 	}
 
-	item, alone := c.parseItem(text)
-	if !alone {
-		c.document = append(c.document, text...)
+	item, ok := s.parseItem(text)
+	if !ok {
+		s.document = append(s.document, text...)
 		return nil
 	}
 
 	for range bytes.Count(text, []byte("\n")) {
-		c.document = append(c.document, '\n')
+		s.document = append(s.document, '\n')
 	}
-	if err := c.dump.addItem(item); err != nil {
-		return c.dump.errorAt(c.itemLine, err.Error())
+	if err := s.dump.addItem(item); err != nil {
+		return s.dump.errorAt(s.itemLine, err.Error())
 	}
 	return nil
 }
 
-// parseItem parses one item, with the fast scanner if possible. alone is false if it needs the rest of
-// the document.
-func (c *yamlSplitter) parseItem(text []byte) (item model.Value, alone bool) {
-	options := tree.Options{Begin: c.dashColumn + len("- "), Depth: tree.DefaultBounds.Depth}
-	if t, plain := c.scanner.Scan(text, options); plain {
+// parseItem parses one item. It returns false if the item must be parsed together with its document.
+func (s *yamlSplitter) parseItem(text []byte) (item model.Value, ok bool) {
+	options := tree.Options{Begin: s.dashColumn + len("- "), Depth: tree.DefaultBounds.Depth}
+	if t, isSimple := s.fastParser.Scan(text, options); isSimple {
 		return model.ValueOf(t), true
 	}
 	if yamlAnchor.Match(text) {
@@ -134,11 +142,12 @@ func (c *yamlSplitter) parseItem(text []byte) (item model.Value, alone bool) {
 
 	// kubectl wraps long container arguments, which only the slow parser can read. Containers are not
 	// needed, so retry without them.
-	if t, plain := c.scanner.Scan(withoutContainers(text, options.Begin+len("  ")), options); plain {
+	specKeyColumn := options.Begin + len("  ")
+	if t, isSimple := s.fastParser.Scan(withoutContainers(text, specKeyColumn), options); isSimple {
 		return model.ValueOf(t), true
 	}
 
-	documents, err := c.dump.parse(text, c.itemLine)
+	documents, err := s.dump.parse(text, s.itemLine)
 	if err != nil || len(documents) != 1 {
 		return model.Value{}, false
 	}
@@ -171,13 +180,13 @@ func withoutContainers(text []byte, column int) []byte {
 	return kept
 }
 
-func (c *yamlSplitter) endDocument() error {
-	t, plain := c.scanner.Scan(c.document, tree.Options{Depth: tree.DefaultBounds.Depth})
-	if !plain {
-		return c.dump.addDocuments(c.document, c.documentLine)
+func (s *yamlSplitter) endDocument() error {
+	t, isSimple := s.fastParser.Scan(s.document, tree.Options{Depth: tree.DefaultBounds.Depth})
+	if !isSimple {
+		return s.dump.addDocuments(s.document, s.documentLine)
 	}
-	if err := c.dump.addDocument(model.ValueOf(t)); err != nil {
-		return c.dump.errorAt(c.documentLine, err.Error())
+	if err := s.dump.addDocument(model.ValueOf(t)); err != nil {
+		return s.dump.errorAt(s.documentLine, err.Error())
 	}
 	return nil
 }

@@ -1,0 +1,39 @@
+package live
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
+)
+
+// ClusterNames lists the metadata of the clusters in some namespaces or, without any, in all.
+func ClusterNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
+	return c.List(ctx, listings(source.ClusterNames(), namespaces, nil))
+}
+
+// PoolNames lists the pools in some namespaces or, without any, in all.
+func PoolNames(ctx context.Context, c *source.Cluster, namespaces []string) (*source.Reading, error) {
+	return c.List(ctx, listings(source.PoolNames(), namespaces, nil))
+}
+
+// NamedPools describes the pools that PoolNames lists, without those that HyperShift makes for its NodePools.
+func NamedPools(ctx context.Context, c *source.Cluster, namespaces []string) ([]poolname.Pool, error) {
+	r, err := PoolNames(ctx, c, namespaces)
+	if err != nil {
+		return nil, err
+	}
+
+	var out []poolname.Pool
+	for _, o := range r.Snapshot().All() {
+		if _, hosted := nodepool.Owner(o); hosted {
+			continue
+		}
+		label, _ := o.Label(wellknown.ClusterNameLabel)
+		out = append(out, poolname.Of(o, cmp.Or(o.Find("spec", "clusterName").Text(), label)))
+	}
+	return out, nil
+}
