@@ -1,5 +1,3 @@
-// Package modulelint finds and lints pool modules, for `lint` and for the gates. A pool module is a
-// Terraform or OpenTofu module that implements a Cluster API MachinePool.
 package modulelint
 
 import (
@@ -13,14 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/parallel"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // Linter holds the options for finding and linting pool modules (Terraform modules that implement a
@@ -44,20 +39,25 @@ type Linter struct {
 
 // Module is one Terraform module and the result of linting it.
 type Module struct {
+	// Tree has the files, and Dir is the module's folder among them.
 	Tree *module.Tree
 	Dir  string
 	// ConfigMap holds the files, if they are not in a folder.
 	ConfigMap *model.Object
-	// input is released after the evaluation, because it holds a large analysis.
-	input  *machinepool.Input
-	Loaded *module.Module
-	// whyNotPool is empty for a pool module.
-	whyNotPool string
-	Result     model.Result
-	Err        error
+
+	// Loading sets these. input is what the rules read, and is released after they have run.
+	input      *machinepool.Input
+	Loaded     *module.Module
+	whyNotPool string // empty for a pool module
+
+	// Linting sets these. Err is also set if loading fails.
+	Result model.Result
+	Err    error
 	// symptoms are findings that are withheld from Result, because other findings explain them.
 	symptoms []symptom.Symptom
 }
+
+func (m *Module) isPool() bool { return m.whyNotPool == "" }
 
 // Modules lints the modules of the trees. It returns those that could be linted, ordered by tree and
 // then by path, and the errors of the others.
@@ -103,11 +103,11 @@ func (e NoPoolError) reason() string { return e.dir + ": not a pool module, beca
 func (l Linter) Check(list []*Module) {
 	rules := machinepool.Rules()
 	forEachInParallel(list, func(i int, m *Module) {
-		if m.input == nil {
+		if m.input == nil { // A recursive search has loaded its modules already.
 			l.load(m)
 		}
-		if m.Err == nil && m.whyNotPool != "" {
-			m.Err = NoPoolError{m.Name(), m.whyNotPool}
+		if m.Err == nil && !m.isPool() {
+			m.Err = NoPoolError{dir: m.Name(), because: m.whyNotPool}
 		}
 		if m.Err != nil {
 			return
@@ -180,120 +180,10 @@ func (l Linter) logRuntimeFallback(m *Module) {
 	}
 }
 
-// loadRootModules loads the modules of a tree, and returns those that no other module calls. A pool
-// module is also returned if its callers are not pool modules, such as examples. A module that fails to
-// load adds an error, but does not stop the others.
-func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
-	dirs := slices.DeleteFunc(t.Directories(), func(dir string) bool { return source.Ignored(l.Ignore, dir) })
-	if l.onlyDirs != nil {
-		dirs = l.onlyDirs
-	}
-	if len(dirs) == 0 {
-		return nil, fmt.Errorf("%s: %w below it", t.Name, module.ErrNoFiles)
-	}
-	all := lists.Map(dirs, func(dir string) *Module { return &Module{Tree: t, Dir: dir} })
-	forEachInParallel(all, func(_ int, m *Module) { l.load(m) })
-
-	var failures error
-	called := map[string]bool{}
-	calledByPool := map[string]bool{}
-	for _, m := range all {
-		if m.Err != nil {
-			failures = joinDistinct(failures, m.Err)
-			continue
-		}
-		for _, c := range m.Loaded.Calls {
-			if target := path.Join(m.Dir, c.Source); !c.Remote && target != m.Dir {
-				called[target] = true
-				calledByPool[target] = calledByPool[target] || m.whyNotPool == ""
-			}
-		}
-	}
-	return slices.DeleteFunc(all, func(m *Module) bool {
-		isChild := calledByPool[m.Dir] || called[m.Dir] && m.whyNotPool != ""
-		return m.Err != nil || isChild
-	}), failures
-}
-
-// joinDistinct joins err to all, unless all has an error with the same text. A broken file in a shared
-// module would otherwise be reported once for each caller.
-func joinDistinct(all, err error) error {
-	joined, ok := all.(interface{ Unwrap() []error })
-	if ok && slices.ContainsFunc(joined.Unwrap(), func(e error) bool { return e.Error() == err.Error() }) {
-		return all
-	}
-	return errors.Join(all, err)
-}
-
 // Name returns the module's directory as it is shown to the user.
 func (m *Module) Name() string {
 	if m.Dir == "." {
 		return m.Tree.Name
 	}
 	return path.Join(m.Tree.Name, m.Dir)
-}
-
-// AddTo adds the module's results to a report. It skips the findings in reported and adds its own,
-// because two modules that call the same module find the same problems in it.
-func (m *Module) AddTo(doc *report.Lint, reported map[string]bool) {
-	unknown := 0
-	for _, n := range m.Result.NotEvaluated {
-		unknown += len(n.Rules)
-	}
-	doc.Modules = append(doc.Modules, report.LintModule{Dir: m.Name(), Runtime: string(m.Loaded.Runtime), Unknown: unknown})
-	newFindings := slices.DeleteFunc(slices.Clone(m.Result.Findings), func(f model.Finding) bool { return reported[findingKey(f)] })
-	for _, f := range newFindings {
-		reported[findingKey(f)] = true
-	}
-	doc.Result.Merge(model.Result{Findings: newFindings, NotEvaluated: m.Result.NotEvaluated})
-}
-
-func findingKey(f model.Finding) string {
-	return fmt.Sprintf("%s %s %s:%d:%d", f.Rule, f.Subject, f.File, f.Line, f.Column)
-}
-
-// Comments returns the suppression comments in the module.
-func (m *Module) Comments() []suppress.Comment { return machinepool.Comments(m.Loaded) }
-
-// Comments returns the suppression comments of all modules. Those of a module that several others call
-// are returned once.
-func Comments(modules []*Module) []suppress.Comment {
-	return lists.Distinct(lists.FlatMap(modules, (*Module).Comments))
-}
-
-// Symptoms returns the findings that the modules withhold because other findings explain them.
-func Symptoms(modules []*Module) []symptom.Symptom {
-	return lists.FlatMap(modules, func(m *Module) []symptom.Symptom { return m.symptoms })
-}
-
-// allowWarnings applies --allow-warning. An allowed finding becomes an info, and no longer counts as
-// the cause of a symptom.
-func (l Linter) allowWarnings(m *Module) {
-	for i := range m.Result.Findings {
-		if f := &m.Result.Findings[i]; l.allows(*f) {
-			f.Severity = model.Info
-			f.Message = strings.TrimSuffix(f.Message, ".") + ". This warning is shown as info because you passed --allow-warning"
-			f.Fix = nil
-		}
-	}
-	for i, s := range m.symptoms {
-		m.symptoms[i].Causes = slices.DeleteFunc(s.Causes, l.allows)
-	}
-}
-
-func (l Linter) allows(f model.Finding) bool {
-	allowable := f.Severity == model.Warning || f.Severity == model.Error && wasWarningBefore(f)
-	return allowable && slices.Contains(l.AllowWarnings, f.Rule)
-}
-
-// wasWarningBefore reports whether an error was allowable up to v0.9.0. --allow-warning must keep
-// covering it.
-func wasWarningBefore(f model.Finding) bool {
-	switch f.Rule {
-	case "pool/bootstrap-mismatch", "output/provider-id-mismatch", "output/provider-id-format", "output/members-mismatch":
-		return true
-	case "pool/members-filtered":
-		return f.Subject == "output."+contract.ProviderIDList
-	}
-	return false
 }

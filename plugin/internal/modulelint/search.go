@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -18,8 +17,8 @@ const (
 	maxTreeBytes = 256 << 20
 )
 
-// contractNames matches the names of which every pool module uses at least one. Terraform code without
-// them is not linted, so its errors fail no gate.
+// contractNames matches variables and outputs of which every Terraform module for a MachinePool uses at
+// least one. Other Terraform code in the repository is not linted, so its errors cannot fail a check.
 var contractNames = regexp.MustCompile(`machinepool_name|provider_id_list|bootstrap_data|captf_`)
 
 // Search lints the pool modules of a repository as `lint --recursive` does, except in the folders for
@@ -74,36 +73,4 @@ func readTree(files *revision.Tree, name string, wanted []string) (*module.Tree,
 		}
 	}
 	return tree, nil
-}
-
-// CommentsIn returns the module's suppression comments that also exist in the base of a change.
-// baseText returns the base's version of a file.
-func (m *Module) CommentsIn(baseText func(file string) string) []suppress.Comment {
-	comments := m.Comments()
-	var out []suppress.Comment
-	for file, text := range m.Tree.Files {
-		name := m.Tree.DisplayPath(file)
-		inFile := lists.Filter(comments, func(c suppress.Comment) bool { return c.File == name })
-		if len(inFile) == 0 {
-			continue
-		}
-
-		lines := strings.Split(string(text), "\n")
-		unmatched := baseText(file)
-		for _, c := range inFile {
-			// Each comment in the base matches at most one comment in the change.
-			var found bool
-			if unmatched, found = cutComment(unmatched, lines[c.Line-1]); found {
-				out = append(out, c)
-			}
-		}
-	}
-	return out
-}
-
-// cutComment removes from text the first occurrence of the suppression comment in line.
-func cutComment(text, line string) (rest string, found bool) {
-	comment := line[max(0, strings.Index(line, "rollout-pin")):]
-	before, after, found := strings.Cut(text, strings.TrimSpace(comment))
-	return before + after, found
 }

@@ -11,11 +11,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ApprovalsDirOf returns the approvalsDir of the settings file nearest to the inputs, or "" if no file
-// sets it. root is the inputs' repository. As in the gate, a value at the revision ref wins over the
-// work tree.
-func ApprovalsDirOf(ctx context.Context, root string, inputs []string, ref string) string {
-	for _, dir := range settingsDirsAbove(root, inputs) {
+// ApprovalsDirOf returns the folder for the approvals of rollouts: the approvalsDir of the settings file
+// nearest to the manifests, or "" if no file sets it. root is the manifests' repository. A value at the
+// base revision ref wins over the work tree, because that is where `check` will look for approvals.
+func ApprovalsDirOf(ctx context.Context, root string, manifestPaths []string, ref string) string {
+	for _, dir := range settingsDirsAbove(root, manifestPaths) {
 		if found := cmp.Or(approvalsDirIn(ctx, dir, ref), approvalsDirIn(ctx, dir, "")); found != "" {
 			return found
 		}
@@ -23,18 +23,18 @@ func ApprovalsDirOf(ctx context.Context, root string, inputs []string, ref strin
 	return ""
 }
 
-// settingsDirsAbove returns the folders that have a settings file and contain all inputs, nearest
+// settingsDirsAbove returns the folders that have a settings file and contain all manifests, nearest
 // first. It always ends with root, because a change may have deleted the file there.
-func settingsDirsAbove(root string, inputs []string) []string {
+func settingsDirsAbove(root string, manifestPaths []string) []string {
 	var folders []string
-	relative, _ := workdir.PathWithin(root, inputs[0])
+	relative, _ := workdir.PathWithin(root, manifestPaths[0])
 	for ; relative != "."; relative = filepath.Dir(relative) {
 		dir := filepath.Join(root, relative)
-		isOutside := func(input string) bool {
-			_, inside := workdir.PathWithin(dir, input)
+		isOutside := func(manifestPath string) bool {
+			_, inside := workdir.PathWithin(dir, manifestPath)
 			return !inside
 		}
-		if FileIn(dir) != "" && !slices.ContainsFunc(inputs, isOutside) {
+		if FileIn(dir) != "" && !slices.ContainsFunc(manifestPaths, isOutside) {
 			folders = append(folders, dir)
 		}
 	}

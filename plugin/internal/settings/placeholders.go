@@ -29,8 +29,9 @@ func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) 
 	})
 }
 
-// ValuesAt returns the variables at a git revision, because a change may edit only a values file. The
-// result shares its list of secrets with current, the variables of the work tree.
+// ValuesAt returns the variables at a git revision. A change may edit only the value of ${NAME}, which
+// shows only if the old manifests are rendered with the old value. The result shares the list of secrets
+// to mask with current, the variables of the work tree.
 func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref string, current *source.Variables) (*source.Variables, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {
@@ -53,6 +54,7 @@ var assignment = regexp.MustCompile(`(?m)^[ \t]*(?:export )?(\w+)[ \t]*=[ \t]*(.
 // addCommittedFile adds the values that a file has at a revision. An untracked file is read from the work
 // tree, so it applies to both revisions. Despite an error, the valid lines of a file are added.
 func addCommittedFile(ctx context.Context, v *source.Variables, ref, name string) error {
+	// If the change adds the file, data stays empty, since the revision had none of its values.
 	data, err := source.ReadFile(ctx, ref, name)
 	if err != nil && !source.Tracked(ctx, name) {
 		if data, err = workdir.ReadWorkTree(name); err != nil {

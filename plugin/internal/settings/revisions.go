@@ -1,7 +1,3 @@
-// Package settings reads the settings file and the values of variables at a git revision.
-//
-// Nothing that is invalid in the base revision (the one that a change is compared with) is an error,
-// because no change could then repair it. It is skipped with a warning, and the valid rest applies.
 package settings
 
 import (
@@ -19,7 +15,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// Revisions reads the settings of the work tree and of git revisions.
+// Revisions reads the settings file of the work tree and of git revisions. A pull request is checked with
+// the settings of its base revision, or it could remove "noRollout: true" and pass. Whatever is invalid
+// there is skipped with a warning, because an error would also block the pull request that repairs it.
 type Revisions struct {
 	// Current holds the settings of the work tree, or the configuration of the KRM function.
 	Current *config.Loaded
@@ -28,53 +26,66 @@ type Revisions struct {
 	// Log receives warnings.
 	Log io.Writer
 
-	// cachedRef and cached hold the last result of At, which runs git.
+	// cachedRef and cached hold the last result of committedAt, which runs git.
 	cachedRef string
 	cached    committedSettings
 	// warned has the warnings that were written, since a run reads its input several times.
 	warned sync.Map
 }
 
-// committedSettings are the usable settings of a revision, and the values that are invalid there.
+// committedSettings is the result of reading the settings file of a revision.
 type committedSettings struct {
-	usable  *config.Loaded
+	usable *config.Loaded
+	// invalid are the entries that parse but cannot be used, such as a malformed glob.
 	invalid []invalidValue
-	// skippedKeys are the settings whose value was skipped or replaced, in whole or in part.
-	skippedKeys []string
-	// problem says what is wrong with a file that does not parse as settings, and what was ignored.
+	// problem is the warning about a file that does not parse, for example because of an unknown key.
 	problem string
+	// skippedKeys are the settings that were skipped or replaced for either reason, in whole or in part.
+	skippedKeys []string
 }
 
 // At returns the settings at the git revision ref, which a change cannot have edited. It returns the
 // current settings with --config, without a revision, or outside a repository.
 func (r *Revisions) At(ctx context.Context, ref string) (*config.Loaded, error) {
-	root, inRepository := workdir.RepositoryRoot()
-	if ref == "" || r.FromConfigFlag || !inRepository {
-		return r.Current, nil
-	}
-	if ref == r.cachedRef {
-		return r.cached.usable, nil
-	}
-	committed, err := r.findAtRevision(ctx, ref, root)
+	committed, applies, err := r.committedAt(ctx, ref)
 	if err != nil {
 		return nil, err
+	}
+	if !applies {
+		return r.Current, nil
+	}
+	return committed.usable, nil
+}
+
+// committedAt reads the settings at ref. applies is false where the current settings are used instead.
+func (r *Revisions) committedAt(ctx context.Context, ref string) (committed committedSettings, applies bool, err error) {
+	root, inRepository := workdir.RepositoryRoot()
+	if ref == "" || r.FromConfigFlag || !inRepository {
+		return committedSettings{}, false, nil
+	}
+	if ref == r.cachedRef {
+		return r.cached, true, nil
+	}
+	committed, err = r.findAtRevision(ctx, ref, root)
+	if err != nil {
+		return committedSettings{}, false, err
 	}
 
 	r.cachedRef = ref
 	r.cached = committed
-	return committed.usable, nil
+	return committed, true, nil
 }
 
 // CheckAddedValues returns an error about the first invalid value of the current settings that the
 // revision ref does not have yet.
 func (r *Revisions) CheckAddedValues(ctx context.Context, ref string) error {
-	base, err := r.At(ctx, ref)
-	if err != nil || base == r.Current {
+	base, applies, err := r.committedAt(ctx, ref)
+	if err != nil || !applies {
 		return err
 	}
 
 	for _, value := range invalidValues(r.Current) {
-		if !slices.ContainsFunc(r.cached.invalid, value.isSameAs) {
+		if !slices.ContainsFunc(base.invalid, value.isSameAs) {
 			return value.err
 		}
 	}
@@ -84,21 +95,21 @@ func (r *Revisions) CheckAddedValues(ctx context.Context, ref string) error {
 // IsSkippedAt reports whether the revision ref has an invalid value of a setting, which At has skipped
 // or replaced.
 func (r *Revisions) IsSkippedAt(ctx context.Context, ref, setting string) bool {
-	base, err := r.At(ctx, ref)
-	if err != nil || base == r.Current {
+	base, applies, err := r.committedAt(ctx, ref)
+	if err != nil || !applies {
 		return false
 	}
-	return slices.Contains(r.cached.skippedKeys, setting)
+	return slices.Contains(base.skippedKeys, setting)
 }
 
 // ProblemAt says why the settings file of the revision ref does not parse as settings, for example
 // because of an unknown key, and what At has ignored. It returns "" if the file parses.
 func (r *Revisions) ProblemAt(ctx context.Context, ref string) string {
-	base, err := r.At(ctx, ref)
-	if err != nil || base == r.Current {
+	base, applies, err := r.committedAt(ctx, ref)
+	if err != nil || !applies {
 		return ""
 	}
-	return r.cached.problem
+	return base.problem
 }
 
 // WarnOfSkipped says, once, that something of the base revision is skipped because of a problem.
@@ -158,9 +169,9 @@ func (r *Revisions) InBaseFolder(dir string) (*config.Loaded, error) {
 	return r.parseCommitted(data, name).usable, nil
 }
 
-// InputAt is like At, for settings that are part of a revision's input, such as "set". It differs in
-// two ways: it reads the file of --config from the revision too, and it falls back to the current
-// settings if the revision has none.
+// InputAt returns the settings with which to render the manifests of a revision, such as the variables
+// under "set". Unlike At, it reads the file of --config from the revision too, so that an edited variable
+// shows as a change. If the revision has no settings file, it returns the current settings.
 func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, error) {
 	current := r.Current
 	if ref == "" {
@@ -173,8 +184,11 @@ func (r *Revisions) InputAt(ctx context.Context, ref string) (*config.Loaded, er
 		return current, nil
 	}
 	before, err := r.At(ctx, ref)
-	if err != nil || before.File != "" {
-		return before, err
+	if err != nil {
+		return nil, err
+	}
+	if hasFile := before.File != ""; hasFile {
+		return before, nil
 	}
 	return current, nil
 }

@@ -14,10 +14,55 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
+// salvageSettings returns the valid settings, list items and map entries of an invalid settings file.
+// It also returns the keys whose values it could not take as they are written.
+//
+// The file is that of a pull request's base. Rejecting it would block its own repair, and ignoring it
+// would let every rollout pass. So a setting that blocks rollouts gets its strictest value when in doubt:
+//
+//	written                                                    used
+//	noRollout: [true]                                          noRollout: true
+//	maxMachines: -1                                            maxMachines: 0
+//	featureGates: {ClusterTopology: true, MachinePool: maybe}  featureGates: {ClusterTopology: true}
+func salvageSettings(data []byte, name string) (usable *config.Loaded, invalidKeys []string) {
+	// The builder keeps the first valid value of each key, so the steps are in the order of precedence.
+	builder := &settingsBuilder{file: name, loaded: new(config.Loaded)}
+	blockingValues := blockingValuesIn(data)
+	blockingKeys := slices.Sorted(maps.Keys(blockingValues))
+
+	// 1. Settle contradicting values, as in a merge conflict, whatever their order in the file.
+	for _, key := range blockingKeys {
+		if len(blockingValues[key]) > 1 {
+			builder.addStrictest(key)
+		}
+	}
+
+	// 2. Take all that parses.
+	if root, isYAML := parseYAML(data); isYAML {
+		builder.addFields(root.Find("spec")) // The file may have the form of a Kubernetes object.
+		builder.addFields(root)
+	} else {
+		builder.addSections(data)
+	}
+
+	// 3. Add the blocking settings that only the search of the text found.
+	for _, key := range blockingKeys {
+		if !builder.tryAdd(key, scalar(blockingValues[key][0])) {
+			builder.addStrictest(key)
+		}
+	}
+
+	// 4. That search misses an invalid value that begins on the line after its key.
+	for _, key := range slices.Clone(builder.invalidKeys) {
+		builder.addStrictest(key)
+	}
+	return builder.loaded, builder.invalidKeys
+}
+
 var (
-	// gateLine matches a setting that enables the gate, even in text that is not valid YAML. The blanks
+	// blockingLine matches a setting that blocks rollouts, even in text that is not valid YAML. The blanks
 	// include the no-break space and the byte order mark.
-	gateLine = regexp.MustCompile(`(?m)(?:^|[{,])[\t\p{Zs}\x{feff}]*["']?(noRollout|requireApproval|requireComplete|maxMachines|gateScaleDown)["']?` +
+	blockingLine = regexp.MustCompile(`(?m)(?:^|[{,])[\t\p{Zs}\x{feff}]*["']?(noRollout|requireApproval|requireComplete|maxMachines|gateScaleDown)["']?` +
 		`[\t\p{Zs}]*:[\t\p{Zs}]*["']?([^\s"',}#]+)`)
 	// mergeConflict matches both sides of a conflict that git has marked.
 	mergeConflict = regexp.MustCompile(`(?ms)^<{7}.*?^>{7}`)
@@ -25,51 +70,16 @@ var (
 	topLevelKey = regexp.MustCompile(`(?m)^\w+:`)
 )
 
-// strictestValues replace an invalid value of a setting that makes `check` block rollouts (the gate).
-// Whoever wrote it wanted a gate, so a typo must not switch it off.
+// strictestValues replace an invalid value of a setting that makes `check` block rollouts.
 var strictestValues = map[string]string{"noRollout": "true", "requireApproval": "true", "gateScaleDown": "true", "maxMachines": "0"}
 
-// lenientSettings let changes pass or allow downloads, even if the change no longer has them. They are
-// not taken from a file that is no YAML.
+// lenientSettings let changes pass or allow downloads. They are too risky to guess from broken YAML.
 var lenientSettings = []string{"fetch", "fetchAllow", "lookup", "unrelated"}
 
-// salvageSettings returns the valid settings, list items and map entries of an invalid settings file.
-// It also returns the keys whose values it could not take as they are written.
-func salvageSettings(data []byte, name string) (usable *config.Loaded, invalidKeys []string) {
-	builder := &settingsBuilder{file: name, loaded: new(config.Loaded)}
-	gateValues := gateValuesIn(data)
-
-	// The first valid value of a key applies. So these come first, or the order of two contradicting
-	// values, as in a merge conflict, would decide whether there is a gate.
-	for _, key := range slices.Sorted(maps.Keys(gateValues)) {
-		if len(gateValues[key]) > 1 {
-			builder.addStrictest(key)
-		}
-	}
-
-	if root, isYAML := parseYAML(data); isYAML {
-		builder.addFields(root.Find("spec"))
-		builder.addFields(root)
-	} else {
-		builder.addSections(data)
-	}
-
-	for _, key := range slices.Sorted(maps.Keys(gateValues)) {
-		if !builder.tryAdd(key, scalar(gateValues[key][0])) {
-			builder.addStrictest(key)
-		}
-	}
-	// gateLine does not find a value that begins on the next line.
-	for _, key := range slices.Clone(builder.invalidKeys) {
-		builder.addStrictest(key)
-	}
-	return builder.loaded, builder.invalidKeys
-}
-
-// gateValuesIn returns the distinct values that a text has for each setting of the gate.
-func gateValuesIn(data []byte) map[string][]string {
+// blockingValuesIn returns the distinct values that a text has for each blocking setting.
+func blockingValuesIn(data []byte) map[string][]string {
 	values := map[string][]string{}
-	for _, match := range gateLine.FindAllStringSubmatch(string(data), -1) {
+	for _, match := range blockingLine.FindAllStringSubmatch(string(data), -1) {
 		key := match[1]
 		value := asYAML12(match[2])
 		if !slices.Contains(values[key], value) {
@@ -110,7 +120,7 @@ type settingsBuilder struct {
 	invalidKeys []string
 }
 
-// addStrictest gives a setting of the gate its strictest value, unless it already has a value.
+// addStrictest gives a blocking setting its strictest value, unless it already has a value.
 func (b *settingsBuilder) addStrictest(key string) {
 	strictest, found := strictestValues[key]
 	if found && b.tryAdd(key, scalar(strictest)) {
@@ -120,27 +130,17 @@ func (b *settingsBuilder) addStrictest(key string) {
 
 // addSections parses the text of each top-level key separately, for a file that is no YAML as a whole.
 func (b *settingsBuilder) addSections(data []byte) {
-	conflicts := mergeConflict.FindAllIndex(data, maxSections)
-	starts := topLevelKey.FindAllIndex(data, maxSections)
-	for i, start := range starts {
-		end := len(data)
-		if i+1 < len(starts) {
-			end = starts[i+1][0]
-		}
-		key := string(data[start[0] : start[1]-len(":")])
-
-		// Nobody has decided yet which side of a conflict is meant.
-		isInConflict := slices.ContainsFunc(conflicts, func(c []int) bool { return c[0] < start[0] && start[0] < c[1] })
-		if isInConflict {
-			b.invalidKeys = append(b.invalidKeys, key)
+	for _, part := range sectionsOf(data) {
+		if part.isInConflict { // Nobody has decided yet which side is meant.
+			b.invalidKeys = append(b.invalidKeys, part.key)
 			continue
 		}
 
-		// The empty lines keep the positions.
-		linesBefore := bytes.Repeat([]byte("\n"), bytes.Count(data[:start[0]], []byte("\n")))
-		section, isYAML := parseYAML(append(linesBefore, data[start[0]:end]...))
+		// The empty lines keep the line numbers.
+		linesBefore := bytes.Repeat([]byte("\n"), bytes.Count(data[:part.start], []byte("\n")))
+		section, isYAML := parseYAML(append(linesBefore, data[part.start:part.end]...))
 		if !isYAML {
-			b.invalidKeys = append(b.invalidKeys, key)
+			b.invalidKeys = append(b.invalidKeys, part.key)
 			continue
 		}
 
@@ -151,6 +151,29 @@ func (b *settingsBuilder) addSections(data []byte) {
 			}
 		}
 	}
+}
+
+// textSection is the range of bytes from one top-level key to the next.
+type textSection struct {
+	key          string
+	start, end   int
+	isInConflict bool
+}
+
+func sectionsOf(data []byte) []textSection {
+	conflicts := mergeConflict.FindAllIndex(data, maxSections)
+	keys := topLevelKey.FindAllIndex(data, maxSections)
+
+	var sections []textSection
+	for i, match := range keys {
+		start, colon, end := match[0], match[1]-len(":"), len(data)
+		if i+1 < len(keys) {
+			end = keys[i+1][0]
+		}
+		isInConflict := slices.ContainsFunc(conflicts, func(c []int) bool { return c[0] < start && start < c[1] })
+		sections = append(sections, textSection{key: string(data[start:colon]), start: start, end: end, isInConflict: isInConflict})
+	}
+	return sections
 }
 
 // maxSections bounds the work for a file that is not meant as settings.

@@ -41,7 +41,8 @@ type RunInputs struct {
 	// Snapshots hold the objects that findings name: first the evaluated state, then the state it was
 	// compared with.
 	Snapshots []*model.Snapshot
-	// Identities has the management clusters of these objects. It may be empty if there is only one.
+	// Identities tells apart objects of the same name in different management clusters. It may be empty
+	// if there is only one cluster.
 	Identities []identity.Object
 	// Covers reports whether flags such as -n include an evaluated object in the report.
 	// Nil includes all.
@@ -61,8 +62,9 @@ func (in RunInputs) With(more RunInputs) RunInputs {
 	return in
 }
 
-// Apply marks the suppressed findings and adds findings about the suppressions themselves. It also
-// masks secrets, because every command calls it with the objects that it evaluated.
+// Apply marks the findings that the user has accepted in a baseline, an annotation, a comment or the
+// settings. It adds findings about the suppressions themselves, such as one that has expired or is unused.
+// It also masks secrets, because every command calls it with the objects that it evaluated.
 func (o Options) Apply(doc report.Document, in RunInputs) error {
 	suppressor, err := o.Suppressor(doc.Command(), in)
 	if err != nil {
@@ -71,8 +73,10 @@ func (o Options) Apply(doc report.Document, in RunInputs) error {
 	o.addUnexplainedSymptoms(doc, suppressor, in.Symptoms)
 	report.Conceal(doc, func() *mask.Secrets { return SecretsOf(o.Variables, in.Snapshots...) })
 
+	// A suppression is not unused just because its rule could not be evaluated.
 	suppressor.Missing = doc.NotEvaluated
-	for _, f := range suppressor.Apply(doc.Findings()) {
+	findingsAboutSuppressions := suppressor.Apply(doc.Findings())
+	for _, f := range findingsAboutSuppressions {
 		doc.Add(f)
 	}
 	if o.WriteBaseline == "" {
@@ -81,8 +85,9 @@ func (o Options) Apply(doc report.Document, in RunInputs) error {
 	return o.writeBaseline(doc, suppressor)
 }
 
-// addUnexplainedSymptoms adds a withheld symptom to doc if all its causes are suppressed. With
-// --write-baseline, every cause is about to be suppressed.
+// addUnexplainedSymptoms restores findings that were withheld. A report normally shows a cause, and hides
+// the findings that follow from it. If the user suppresses all causes of such a symptom, nothing would
+// mention it, so it is added as an info. With --write-baseline, every cause is about to be suppressed.
 func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress.Suppressor, symptoms []symptom.Symptom) {
 	var causes []*model.Finding
 	for _, withheld := range symptoms {
@@ -91,7 +96,7 @@ func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress
 		}
 	}
 	if len(causes) > 0 {
-		suppressor.Apply(causes)
+		suppressor.Apply(causes) // This sets Suppressed in place.
 	}
 
 	isUnsuppressed := func(f model.Finding) bool { return f.Suppressed == nil }
