@@ -120,3 +120,21 @@ func TestEndlessDevice(t *testing.T) {
 	require.EqualError(t, err, "standard input:1: not UTF-8 text")
 	require.Less(t, device.read.Load(), int64(4<<20))
 }
+
+func TestRepeatedItemsKeyHidesNoObject(t *testing.T) {
+	const (
+		list     = "apiVersion: v1\nkind: List\n"
+		unwanted = "items:\n- apiVersion: v1\n  kind: Service\n  metadata: {name: s}\n"
+		wanted   = "items: [{apiVersion: hypershift.openshift.io/v1beta1, kind: NodePool, metadata: {name: a}}]\n"
+	)
+	for name, text := range map[string]string{
+		"after the items":   list + unwanted + wanted,
+		"after another key": unwanted + list + wanted,
+		"before the items":  list + wanted + unwanted,
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := Load(t.Context(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text), Kinds: inputtest.OnlyNodePools})
+			require.ErrorContains(t, err, "items")
+		})
+	}
+}

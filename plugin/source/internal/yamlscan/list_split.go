@@ -145,7 +145,7 @@ func (f *itemFinder) startItemOrTail(line []byte, indent int) bool {
 		f.startRange(&f.list.items)
 		return true
 	}
-	if indent > 0 || !isLetter(line[0]) || isItemsKey(line) {
+	if indent > 0 || !isOtherKey(line) {
 		return false
 	}
 
@@ -166,7 +166,7 @@ func (f *itemFinder) scanHeadOrTailLine(line []byte, indent int) bool {
 	case indent > 0:
 		return true
 	case !isItemsKey(line):
-		return isLetter(line[0])
+		return isOtherKey(line)
 	case f.section == afterItems:
 		return false // "items:" is repeated.
 	}
@@ -181,6 +181,12 @@ func hasUnpairedQuote(line []byte) bool {
 func isItemsKey(line []byte) bool {
 	rest, ok := bytes.CutPrefix(line, []byte("items:"))
 	return ok && len(rest) > 0 && isBlank(rest)
+}
+
+// isOtherKey reports whether a top-level line begins a plain key that cannot hold items. A line such as
+// "items: [...]" is left to the parser, which notices if the key is repeated.
+func isOtherKey(line []byte) bool {
+	return isLetter(line[0]) && !bytes.HasPrefix(line, []byte("items"))
 }
 
 // isDash reports whether a text begins with the indicator of a list item.
