@@ -138,3 +138,16 @@ func TestRepeatedItemsKeyHidesNoObject(t *testing.T) {
 		})
 	}
 }
+
+func TestDocumentsBeforeALongListAreCounted(t *testing.T) {
+	text := strings.Repeat("apiVersion: v1\nkind: Service\nmetadata: {name: s}\n---\n", 3) +
+		"apiVersion: v1\nkind: List\nitems:\n" +
+		strings.Repeat("- apiVersion: v1\n  kind: Service\n  metadata: {name: s}\n", 10_000)
+
+	s, err := Load(t.Context(), Options{
+		Filenames: []string{"-"}, Stdin: strings.NewReader(text),
+		Kinds: inputtest.OnlyNodePools, Limits: Limits{ParseBytes: 4096},
+	})
+	require.NoError(t, err)
+	require.Equal(t, 4, s.Stats().Documents)
+}

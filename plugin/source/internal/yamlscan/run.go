@@ -45,7 +45,7 @@ type File struct {
 type requestKind int
 
 const (
-	noText        requestKind = iota // The request only ends the file.
+	noText        requestKind = iota // The request only counts dropped documents, or ends the file.
 	readFailure                      // readErr has stopped the reading of the file.
 	wholeDocument                    // chunk is a document.
 	listItems                        // itemTexts are a batch of a List's items, and chunk has only their position.

@@ -138,7 +138,11 @@ func (s *Stream) sendPortion(ctx context.Context, req request, long *longList) e
 	}
 	req.splitList = long.parsed
 	if req.chunk.continues {
-		return s.sendItems(ctx, req, long.wantedItems(long.portion))
+		items := long.wantedItems(long.portion)
+		if len(items) == 0 && req.dropped > 0 { // No batch of items would report the dropped documents.
+			return s.send(ctx, request{kind: noText, file: req.file, dropped: req.dropped})
+		}
+		return s.sendItems(ctx, req, items)
 	}
 
 	list, ok := long.finish(req.chunk)
