@@ -19,6 +19,8 @@ const maxVariableLength = 16 << 10
 // name is in the one group that matched.
 var variableReference = regexp.MustCompile(`\$\((\w+)\)|\$\{(\w+)(?::?[-=?][^}]*)?\}|\$(\w+)`)
 
+var identifier = regexp.MustCompile(`\w+`)
+
 // ConfigMaps holds the ConfigMaps from which containers take variables, by name.
 type ConfigMaps map[string]*model.Object
 
@@ -105,7 +107,7 @@ func (v shellVariables) set(name, value string) {
 func (v shellVariables) assign(name, written string) {
 	value := v.expand(written)
 	previous := v[name]
-	extendsPrevious := strings.Contains(written, name)
+	extendsPrevious := slices.Contains(identifier.FindAllString(written, -1), name)
 	if previous != "" && previous != value && !extendsPrevious {
 		value = markUnresolved("," + previous + "," + value)
 	}

@@ -1,0 +1,22 @@
+package install
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+func TestSecondAssignmentKeepsTheFirstValue(t *testing.T) {
+	for written, want := range map[string]string{
+		"b":        markUnresolved(",a,b"),
+		"$TAG_B":   markUnresolved(",a,b"),
+		"${TAG}-1": "a-1",
+	} {
+		t.Run(written, func(t *testing.T) {
+			variables := shellVariables{"TAG_B": "b"}
+			variables.assign("TAG", "a")
+			variables.assign("TAG", written)
+			assert.Equal(t, want, variables["TAG"])
+		})
+	}
+}
