@@ -102,8 +102,8 @@ func (u *upgrade) deferralOf(a *provider.Advisory, p *pool) rolloutDeferral {
 	return dependsOnOperator
 }
 
-// mayUseRolloutHash reports whether the new build may be such a newer operator. None of the releases that were
-// reviewed for the advisories is.
+// mayUseRolloutHash reports whether the new build may record a rollout hash. None of the releases that were
+// reviewed for the advisories does.
 func (u *upgrade) mayUseRolloutHash() bool { return !u.toReviewedRelease() }
 
 func (u *upgrade) mayFindStaleHash(p *pool) bool {

@@ -8,7 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// isTopologyEntry reports whether a pool is an entry of a Cluster's topology. The verdict r of such a pool
+// isTopologyEntry reports whether a pool is an entry of a Cluster's topology. The verdict of such a pool
 // has no API group, but neither has that of a NodePool, Cluster or Namespace.
 func isTopologyEntry(pool rollout.Rollout) bool {
 	return pool.Group == "" && pool.Kind != nodepool.NodePoolKind.Kind && pool.Kind != model.ClusterKind.Kind && pool.Kind != "Namespace"

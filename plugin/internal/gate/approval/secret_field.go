@@ -29,7 +29,8 @@ func (f field) isSecret() bool { return f.redacted != "" }
 
 // scalarField returns the field for one value of the manifest.
 func (e *excerpt) scalarField(v model.Value) field {
-	text := scalarText{rendered: v.Written(), masked: e.mask(v.Written())}
+	rendered := v.Written()
+	text := scalarText{rendered: rendered, masked: e.mask(rendered)}
 	for _, variable := range e.object.Placeholders {
 		if variable.Field == v.Path() {
 			text.variables = append(text.variables, variable)

@@ -102,7 +102,7 @@ func (p *planner) newPool(predicted *rollout.Rollout, mgmt *pipeline.Scope, outc
 func (p *planner) effectOn(predicted *rollout.Rollout, outcome, cluster *apply.Outcome) Effect {
 	isTopologyWorker := predicted.Pool != ""
 	switch {
-	case outcome == nil && p.change.HasBase(): // the change does not touch the definition
+	case outcome == nil && p.change.HasBase(): // no rendered manifest defines the pool
 		return Changed
 	case outcome == nil, len(outcome.Old) == 0:
 		return Created

@@ -15,8 +15,8 @@ import (
 // Users have stored main digests, so their formula cannot be extended. An input that it omits gets a name
 // and a digest of its own, such as "the values file shop/values-gpu.yaml".
 //
-// An approval that lists a supplement must have the same digest for it. One that lacks the supplement is
-// refused only if that is marked as Changed.
+// A supplement is compared with the approval only if it is marked as Changed. If it is also OnlyIfRecorded,
+// an approval that does not list it still counts.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
 	replacements := d.possibleReplacements(key)

@@ -70,7 +70,7 @@ func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
 	if f.breaksExistingDefinition(u) {
 		return false
 	}
-	return slices.ContainsFunc(f.change.Units.Head, func(other *target.Unit) bool { return isControllerManaged(other) })
+	return slices.ContainsFunc(f.change.Units.Head, isControllerManaged)
 }
 
 func (f *gapFinder) userNamed(file string) bool {

@@ -24,6 +24,8 @@ import (
 //	?ref=v1   ?ref=v1   an unchanged gap, which normally passes
 //	?ref=v1   ?ref=v2   a changed gap of the head, which normally needs an approval
 //	?ref=v1   no entry  a changed gap of the base, whose objects may be pruned
+//
+// gap_rules.go decides whether a gap passes, and build_errors.go whether it ends the run with an error.
 
 // findGaps lists the gaps of both revisions. The list is complete even if the change breaks a unit.
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {

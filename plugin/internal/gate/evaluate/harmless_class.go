@@ -53,8 +53,7 @@ func (c *objectChange) addsUnusedVariables(f field) bool {
 // addsOrRemovesWorkerClass is harmless, because admission refuses to remove a class that is in use.
 func addsOrRemovesWorkerClass(f field) bool {
 	addedOrRemoved := !f.old.Exists() || !f.new.Exists()
-	isWorkerClass := f.is("spec.workers") || f.is("spec.workers.*") || f.is("spec.workers.*.*")
-	return addedOrRemoved && isWorkerClass
+	return addedOrRemoved && slices.ContainsFunc([]string{"spec.workers", "spec.workers.*", "spec.workers.*.*"}, f.is)
 }
 
 // documentsVariable reports whether a field is the description or example of a variable.

@@ -7,8 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// baseHidesMachineChange is hidesMachineChange for a gap that only the base has. Removing
-// something that was not evaluated, or moving and editing it, can do as much as an edit in place.
+// baseHidesMachineChange reports whether machines may change because u, a chart or release of the base, loses a
+// part that was not evaluated (a gap), such as a template that its known values skip. Removing such a part, or
+// moving and editing it, can do as much as an edit in place.
 func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case f.mayContainDependency(u, gap.Listed):

@@ -22,9 +22,7 @@ import (
 
 // A MachineSet without a MachineDeployment only adds and removes machines. Its template is for new ones.
 
-var (
-	machineSet = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-)
+var machineSet = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 
 var harmlessInMachineSet = patterns("spec.template.spec", "spec.machineNaming", "spec.machineNamingStrategy")
 

@@ -73,7 +73,7 @@ func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) 
 // isOnlyInPlainUnits reports whether a file is read, and only by units without a Flux or Argo CD object.
 func isOnlyInPlainUnits(change *pipeline.Change, file string) bool {
 	readers := lists.Filter(change.Units.Head, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, file) })
-	return len(readers) > 0 && !slices.ContainsFunc(readers, func(u *target.Unit) bool { return isControllerManaged(u) })
+	return len(readers) > 0 && !slices.ContainsFunc(readers, isControllerManaged)
 }
 
 // ignoreUndelivered is the remedy for a file or folder that is probably a template.

@@ -38,25 +38,25 @@ func (addition addedPart) reason() wording.Reason {
 // addsMissingPart reports whether the change adds a part that a pool or control plane was
 // missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
 // themselves.
-func (f *checker) addsMissingPart(referrer *model.Object, part kinds.Part) bool {
-	mgmt := f.Mgmt
+func (c *checker) addsMissingPart(referrer *model.Object, part kinds.Part) bool {
+	mgmt := c.Mgmt
 	ref := part.Reference
 	switch {
 	case mgmt.FindInBase(ref) != nil, mgmt.FindInDesired(ref) == nil:
 		return false
 	case referrer.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(referrer.GroupKind()) != kinds.Pool:
 		return false
-	case f.baseMayOmit(part):
+	case c.baseMayOmit(part):
 		return false
 	}
-	return !f.baseIndex().mayContain(referrer, ref) && !f.baseIndex().embeds(ref)
+	return !c.baseIndex().mayContain(referrer, ref) && !c.baseIndex().embeds(ref)
 }
 
 // baseMayOmit reports whether a part that the base lacks may have existed all the same.
-func (f *checker) baseMayOmit(part kinds.Part) bool {
-	mgmt := f.Mgmt
-	isPartial := !mgmt.BaseIsComplete && !f.absenceIsCertain(part.Reference)
-	if isPartial || f.baseReadWasRefused(part.GroupKind) || f.Unrendered.Base {
+func (c *checker) baseMayOmit(part kinds.Part) bool {
+	mgmt := c.Mgmt
+	isPartial := !mgmt.BaseIsComplete && !c.absenceIsCertain(part.Reference)
+	if isPartial || c.baseReadWasRefused(part.GroupKind) || c.Unrendered.Base {
 		return true
 	}
 	// A saved snapshot leaves out the kinds in a provider's own API group.
@@ -65,8 +65,8 @@ func (f *checker) baseMayOmit(part kinds.Part) bool {
 
 // markUnknown makes the verdict unknown for each pool that gets a missing part, unless it already rolls
 // or is refused.
-func (f *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
-	pools := f.Pools
+func (c *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
+	pools := c.Pools
 	if len(added) == 0 {
 		return pools, nil
 	}
@@ -80,16 +80,16 @@ func (f *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEva
 	for _, addition := range added {
 		p, hasVerdict := verdicts[addition.referrer.Reference()]
 		if !hasVerdict {
-			if !f.Mgmt.NeedsVerdict(addition.referrer) {
+			if !c.Mgmt.NeedsVerdict(addition.referrer) {
 				continue
 			}
-			p = f.newVerdict(addition.referrer)
+			p = c.newVerdict(addition.referrer)
 			verdicts[addition.referrer.Reference()] = p
 			pools = append(pools, p)
 		}
 
 		if rolloutMayStart(p) {
-			note := f.addedPartNote(addition)
+			note := c.addedPartNote(addition)
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, Reason: addition.reason()})
 			notes = append(notes, note)
 		}
@@ -108,17 +108,17 @@ func rolloutMayStart(p verdict.Pool) bool {
 }
 
 // newVerdict returns a "does not roll" verdict for a pool that only the base has, to which the rules gave none.
-func (f *checker) newVerdict(o *model.Object) verdict.Pool {
+func (c *checker) newVerdict(o *model.Object) verdict.Pool {
 	return verdict.Of(&rollout.Rollout{
-		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: f.clusters().Of(o),
+		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: c.clusters().Of(o),
 		Rolls: rollout.No, Because: []rollout.Cause{}, Machines: poolspec.SizeOf(o).Replicas.Count(),
 		Inputs: lists.Map(kinds.Parts(o), func(p kinds.Part) model.Reference { return p.Reference }),
 	})
 }
 
-func (f *checker) addedPartNote(addition addedPart) model.NotEvaluated {
+func (c *checker) addedPartNote(addition addedPart) model.NotEvaluated {
 	how := delivered.ReviewAdvice
-	if !f.absenceIsCertain(addition.part.Reference) {
+	if !c.absenceIsCertain(addition.part.Reference) {
 		how = "use --base live to see whether the object already exists in the cluster, or " + how
 	}
 	return model.NotEvaluated{

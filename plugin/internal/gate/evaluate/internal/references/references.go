@@ -38,28 +38,28 @@ import (
 // Follow looks at each reference that exists after the change.
 func Follow(in Input) Result {
 	mgmt := in.Mgmt
-	f := &checker{Input: in}
-	f.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Base) })
-	f.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Desired) })
-	f.unused = sync.OnceValue(func() unusedObjects { return findUnused(mgmt) })
-	f.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
-	f.clusters = sync.OnceValue(func() model.Clusters { return findClusters(mgmt) })
+	c := &checker{Input: in}
+	c.baseIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Base) })
+	c.headIndex = sync.OnceValue(func() *objectIndex { return newObjectIndex(mgmt.Desired) })
+	c.unused = sync.OnceValue(func() unusedObjects { return findUnused(mgmt) })
+	c.deleted = sync.OnceValue(func() map[model.Reference]bool { return deletedPools(in.Pools) })
+	c.clusters = sync.OnceValue(func() model.Clusters { return findClusters(mgmt) })
 
 	var found model.Result
 	var added []addedPart
-	for _, referrer := range f.referrers() {
+	for _, referrer := range c.referrers() {
 		old := kinds.Parts(mgmt.FindInBase(referrer.Reference()))
 		for _, part := range kinds.Parts(referrer) {
 			isNew := !kinds.ContainsPart(old, part.Reference)
-			if u, broken := f.unresolved(referrer, part, isNew); broken {
+			if u, broken := c.unresolved(referrer, part, isNew); broken {
 				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
-			} else if !isNew && f.addsMissingPart(referrer, part) {
+			} else if !isNew && c.addsMissingPart(referrer, part) {
 				added = append(added, addedPart{referrer: referrer, part: part})
 			}
 		}
 	}
 
-	pools, notes := f.markUnknown(added)
+	pools, notes := c.markUnknown(added)
 	found.NotEvaluated = notes
 	return Result{Pools: pools, Report: found}
 }
@@ -95,11 +95,11 @@ type checker struct {
 }
 
 // referrers lists the reported objects with hand-written references, as they are after the change.
-func (f *checker) referrers() []*model.Object {
+func (c *checker) referrers() []*model.Object {
 	var out []*model.Object
-	for _, o := range kinds.ObjectsWithParts(f.Mgmt.Desired, f.Mgmt.Base) {
-		isLatest := f.Mgmt.Latest(o.Reference()) == o
-		if !hasGeneratedReferences(o) && !f.Mgmt.IsUnaffected(o.Reference()) && isLatest && f.Mgmt.ShouldReport(o) {
+	for _, o := range kinds.ObjectsWithParts(c.Mgmt.Desired, c.Mgmt.Base) {
+		isLatest := c.Mgmt.Latest(o.Reference()) == o
+		if !hasGeneratedReferences(o) && !c.Mgmt.IsUnaffected(o.Reference()) && isLatest && c.Mgmt.ShouldReport(o) {
 			out = append(out, o)
 		}
 	}
@@ -118,13 +118,13 @@ func hasGeneratedReferences(o *model.Object) bool {
 }
 
 // isBeingDeleted reports whether an object is, or may be, deleted, by itself or with its Cluster.
-func (f *checker) isBeingDeleted(o *model.Object) bool {
-	if f.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
+func (c *checker) isBeingDeleted(o *model.Object) bool {
+	if c.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
 		return true
 	}
 
-	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: f.clusters().Of(o)}
-	return isRemoved(f.Mgmt.SyncPlan.Outcome(o.Reference())) || isRemoved(f.Mgmt.SyncPlan.Outcome(cluster))
+	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: c.clusters().Of(o)}
+	return isRemoved(c.Mgmt.SyncPlan.Outcome(o.Reference())) || isRemoved(c.Mgmt.SyncPlan.Outcome(cluster))
 }
 
 // isRemoved reports whether an object may be deleted for good. It is false for one that moves to
@@ -153,19 +153,19 @@ func findClusters(mgmt management.Cluster) model.Clusters {
 	return model.FindClusters(mgmt.Base.With(mgmt.SyncPlan.RemovedPools...), mgmt.Desired)
 }
 
-func (f *checker) baseReadWasRefused(gk model.GroupKind) bool {
-	if f.Mgmt.Base == nil {
+func (c *checker) baseReadWasRefused(gk model.GroupKind) bool {
+	if c.Mgmt.Base == nil {
 		return false
 	}
-	return slices.ContainsFunc(f.Mgmt.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
+	return slices.ContainsFunc(c.Mgmt.Base.Problems(), func(p model.Problem) bool { return p.Kind == gk })
 }
 
 // absenceIsCertain reports whether an object that the base lacks is known not to be in the cluster.
-func (f *checker) absenceIsCertain(ref model.Reference) bool {
-	change := f.Mgmt.Change
+func (c *checker) absenceIsCertain(ref model.Reference) bool {
+	change := c.Mgmt.Change
 	if change.Live {
 		return true
 	}
 	// A dump proves it if it has the full list of that kind.
-	return change.BaseIsPlain() && f.Mgmt.Base.Complete(ref.GroupKind, ref.Namespace)
+	return change.BaseIsPlain() && c.Mgmt.Base.Complete(ref.GroupKind, ref.Namespace)
 }

@@ -21,73 +21,73 @@ import (
 //	NotInInput           it was not found, but may be applied from elsewhere
 
 // unresolved returns true if the change deletes the part, or adds a reference (isNew) to one that does not exist.
-func (f *checker) unresolved(referrer *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
-	outcome := f.Mgmt.SyncPlan.Outcome(part.Reference)
+func (c *checker) unresolved(referrer *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
+	outcome := c.Mgmt.SyncPlan.Outcome(part.Reference)
 	switch {
 	case isRemoved(outcome):
-		return f.checkPruned(referrer, part, outcome)
-	case isNew && f.Mgmt.Latest(part.Reference) == nil:
-		return f.checkDangling(referrer, part)
+		return c.checkPruned(referrer, part, outcome)
+	case isNew && c.Mgmt.Latest(part.Reference) == nil:
+		return c.checkDangling(referrer, part)
 	}
 	return delivery.Unresolved{}, false
 }
 
 // checkPruned handles a reference to an object that is removed.
-func (f *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
+func (c *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) (delivery.Unresolved, bool) {
 	switch {
 	case part.Role != kinds.Template && part.Role != kinds.BootstrapConfig:
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
-	case f.WithoutOutput.ExplainsAbsence(outcome):
+	case c.WithoutOutput.ExplainsAbsence(outcome):
 		return delivery.Unresolved{}, false // it only looks removed, because its release does not render
-	case f.isBeingDeleted(referrer), f.headIndex().embeds(part.Reference):
+	case c.isBeingDeleted(referrer), c.headIndex().embeds(part.Reference):
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: f.unused().findSimilar(part)}
-	if f.mayOutlivePruning(referrer, part, outcome) {
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: c.unused().findSimilar(part)}
+	if c.mayOutlivePruning(referrer, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	}
 	return u, true
 }
 
 // mayOutlivePruning reports whether a reference to a removed object may still resolve after the sync.
-func (f *checker) mayOutlivePruning(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) bool {
+func (c *checker) mayOutlivePruning(referrer *model.Object, part kinds.Part, outcome *apply.Outcome) bool {
 	switch {
-	case outcome.Action == apply.MayDelete, f.nameIsPlaceholder(referrer, part):
+	case outcome.Action == apply.MayDelete, c.nameIsPlaceholder(referrer, part):
 		return true
 	case outcome.DeletedWithContainer():
 		return false // it goes with its Namespace or CRD, so nothing can bring it back
 	}
 	// A release that was not rendered, or a manifest with an unknown name, may still deliver it.
-	return f.Unrendered.Head || f.headIndex().mayContain(referrer, part.Reference)
+	return c.Unrendered.Head || c.headIndex().mayContain(referrer, part.Reference)
 }
 
 // mayExistUnseen reports whether a part that neither the base nor the head has may exist all the same: a name is not
 // known, its kind was not read, or another object has its manifest as text.
-func (f *checker) mayExistUnseen(referrer *model.Object, part kinds.Part) bool {
+func (c *checker) mayExistUnseen(referrer *model.Object, part kinds.Part) bool {
 	switch {
-	case f.nameIsPlaceholder(referrer, part), f.baseReadWasRefused(part.GroupKind), f.kindMayBeUnread(part.GroupKind):
+	case c.nameIsPlaceholder(referrer, part), c.baseReadWasRefused(part.GroupKind), c.kindMayBeUnread(part.GroupKind):
 		return true
-	case f.headIndex().mayContain(referrer, part.Reference), f.baseIndex().mayContain(referrer, part.Reference):
+	case c.headIndex().mayContain(referrer, part.Reference), c.baseIndex().mayContain(referrer, part.Reference):
 		return true
 	}
-	return f.headIndex().embeds(part.Reference)
+	return c.headIndex().embeds(part.Reference)
 }
 
 // checkDangling handles a new reference to an object that neither the base nor the head has.
-func (f *checker) checkDangling(referrer *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
-	if f.mayExistUnseen(referrer, part) || f.isBeingDeleted(referrer) {
+func (c *checker) checkDangling(referrer *model.Object, part kinds.Part) (delivery.Unresolved, bool) {
+	if c.mayExistUnseen(referrer, part) || c.isBeingDeleted(referrer) {
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.NotInInput, Similar: f.unused().findSimilar(part)}
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.NotInInput, Similar: c.unused().findSimilar(part)}
 	switch {
-	case f.IsGated && !f.Unrendered.Head && f.resolvedInBaseRevision(referrer, part):
+	case c.IsGated && !c.Unrendered.Head && c.resolvedInBaseRevision(referrer, part):
 		u.Absence = delivery.NotInRepository
-	case !f.absenceIsCertain(part.Reference):
+	case !c.absenceIsCertain(part.Reference):
 		// The part may be applied from elsewhere, so report it only with a sign of a typo or an omission.
-		return u, u.Similar != nil || f.inputHasOtherParts(referrer)
-	case f.Unrendered.Head:
+		return u, u.Similar != nil || c.inputHasOtherParts(referrer)
+	case c.Unrendered.Head:
 		return u, true // A release that was not rendered may deliver it.
 	case kinds.RoleOf(referrer.GroupKind()) == kinds.Cluster:
 		return u, true // A Cluster waits for its parts, which may be applied next.
@@ -99,9 +99,9 @@ func (f *checker) checkDangling(referrer *model.Object, part kinds.Part) (delive
 
 // resolvedInBaseRevision reports whether a reference named an object of the repository before it was edited.
 // The author has then probably forgotten to commit the new object.
-func (f *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part) bool {
-	old := f.Mgmt.FindInBase(referrer.Reference())
-	if old == nil || !f.Mgmt.Change.ComparesRevisions() {
+func (c *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part) bool {
+	old := c.Mgmt.FindInBase(referrer.Reference())
+	if old == nil || !c.Mgmt.Change.ComparesRevisions() {
 		return false
 	}
 
@@ -112,17 +112,17 @@ func (f *checker) resolvedInBaseRevision(referrer *model.Object, part kinds.Part
 		if old.APIVersion != referrer.APIVersion { // references have other paths in another API version
 			isSameReference = earlier.GroupKind == part.GroupKind
 		}
-		return isSameReference && f.Mgmt.FindInBase(earlier.Reference) != nil
+		return isSameReference && c.Mgmt.FindInBase(earlier.Reference) != nil
 	})
 }
 
 // nameIsPlaceholder reports whether the name in a reference is a placeholder for a value that cannot be read.
-func (f *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) bool {
+func (c *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) bool {
 	if model.ContainsVariable(part.Name) {
 		return true
 	}
 
-	outcome := f.Mgmt.SyncPlan.Outcome(referrer.Reference())
+	outcome := c.Mgmt.SyncPlan.Outcome(referrer.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}
@@ -140,17 +140,17 @@ func covers(path, field string) bool {
 }
 
 // kindMayBeUnread reports whether the input may have objects of a kind that the parser skipped.
-func (f *checker) kindMayBeUnread(gk model.GroupKind) bool {
+func (c *checker) kindMayBeUnread(gk model.GroupKind) bool {
 	if gk.Group == "" || kinds.IsMachineAPIGroup(gk.Group) {
 		return false
 	}
-	return len(f.Mgmt.Desired.List(gk, "")) == 0
+	return len(c.Mgmt.Desired.List(gk, "")) == 0
 }
 
 // inputHasOtherParts reports whether the input is where the parts of an object are kept. Between two
 // revisions, the parts that the object had in the base count too.
-func (f *checker) inputHasOtherParts(referrer *model.Object) bool {
-	mgmt := f.Mgmt
+func (c *checker) inputHasOtherParts(referrer *model.Object) bool {
+	mgmt := c.Mgmt
 	for _, part := range kinds.Parts(referrer) {
 		if mgmt.FindInDesired(part.Reference) != nil {
 			return true

@@ -120,5 +120,5 @@ func isHosted(r *rollout.Rollout) bool {
 }
 
 // hasOwnObject is true for a pool of Cluster API that has its own manifest, and false for an entry in the
-// spec.topology of a Cluster.
+// spec.topology of a Cluster. It is also false for a NodePool, whose verdict has no API group either.
 func hasOwnObject(r *rollout.Rollout) bool { return r.Group != "" }
