@@ -51,7 +51,7 @@ func checkAutoscalingBounds(in *Input, pool *flow.Node, out *model.Sink) {
 	if in.boundsOf(pool).lacksRequiredPin() {
 		return // pool/min-max-pin reports the same arguments
 	}
-	groupAndScalers := append(in.scalersOf(in.dataFlow().In(autoscaledMode), group), group)
+	groupAndScalers := append(in.scalersOf(in.flowAssuming(autoscalingOn), group), group)
 	var findings []model.Finding
 	for _, l := range sizeLimits {
 		if f, wrong := in.wrongLimitFinding(group, groupAndScalers, l); wrong {
@@ -109,7 +109,7 @@ func (in *Input) wrongLimitFinding(group *flow.Node, groupAndScalers []*flow.Nod
 func (l sizeLimit) settingsIn(resources []*flow.Node) []limitSetting {
 	var out []limitSetting
 	for _, n := range resources {
-		arguments := boundArguments(n)
+		arguments := limitArguments(n)
 		if arguments == nil || n.Exists() == flow.No {
 			continue
 		}
@@ -126,7 +126,7 @@ func (in *Input) stateOfLimit(l sizeLimit, s limitSetting) limitState {
 	switch {
 	case s.resource.Ignores(s.argument):
 		return limitChangesIgnored
-	case !mayDependOn(in.dataFlow().In(autoscaledMode), s.written.Taint, contract.Autoscaling):
+	case !mayDependOn(in.flowAssuming(autoscalingOn), s.written.Taint, contract.Autoscaling):
 		return limitIndependent
 	case value == strconv.Itoa(l.oppositeValue):
 		return limitSwapped

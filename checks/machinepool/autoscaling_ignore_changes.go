@@ -41,7 +41,7 @@ func poolAutoscalingIgnoreChanges() Rule {
 
 // supportsAutoscaling reports whether the module uses var.autoscaling, and does not reject it for n.
 func (in *Input) supportsAutoscaling(n *flow.Node) bool {
-	return in.usesAutoscaling() && in.rejectsMode(autoscaledMode, n) != flow.Yes
+	return in.usesAutoscaling() && in.moduleRejects(autoscalingOn, n) != flow.Yes
 }
 
 // checkDesiredCountIgnored reports a group whose desired count Terraform sets while an autoscaler
@@ -51,14 +51,14 @@ func (in *Input) supportsAutoscaling(n *flow.Node) bool {
 //	size of the group:         var.autoscaling.enabled && var.autoscaling.max > 0 ? null : var.replicas
 //	count of the autoscaler:   var.autoscaling.enabled ? 1 : 0
 func (in *Input) checkDesiredCountIgnored(address string, out *model.Sink) {
-	for _, mode := range []string{autoscaledMode, zeroMinMode, zeroMaxMode} {
-		view := in.dataFlow().In(mode)
+	for _, assumption := range []string{autoscalingOn, autoscalingWithMinZero, autoscalingWithMaxZero} {
+		view := in.flowAssuming(assumption)
 		group := view.Node(address)
-		if !hasDesiredCount(group) || group.Ignores(group.Row().Size.Argument) {
+		if !hasDesiredCount(group) || group.Ignores(typeFacts(group).Size.Argument) {
 			return
 		}
 		scalers := in.scalersOf(view, group)
-		if len(scalers) == 0 && mode == zeroMaxMode {
+		if len(scalers) == 0 && assumption == autoscalingWithMaxZero {
 			return // With a range of 0 to 0 and no scaler, nothing else changes the count.
 		}
 		if in.reportCompetingCounts(group, scalers, out) {
@@ -83,7 +83,7 @@ func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 // reportCompetingCounts reports each place that sets the desired count while one of the scalers, or an
 // external one if there are none, is active. It returns whether there was any.
 func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
-	size := group.Row().Size
+	size := typeFacts(group).Size
 	contested := group.Contested(size.Argument, size.Computed, scalers)
 	for _, s := range contested {
 		f := newFinding(s.Attribute.NameRange, group.Address(),
@@ -97,8 +97,8 @@ func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, o
 // withDesiredCountFix adds a fix to f. It suggests ignore_changes only if the pool then still follows
 // var.replicas while autoscaling is off.
 func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count flow.Setting) model.Finding {
-	size := group.Row().Size
-	withoutAutoscaling := in.dataFlow().In(fixedSampleSizeMode).Node(group.Address())
+	size := typeFacts(group).Size
+	withoutAutoscaling := in.flowAssuming(fixedAtSampleSize).Node(group.Address())
 	limits := in.limitsOfGroupAndScalers(withoutAutoscaling)
 
 	advice := "add " + size.Argument + " to ignore_changes"

@@ -174,7 +174,7 @@ func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
 
 // dividedPoolBlindSpot finds a scaling group that shares the pool with another resource.
 func (in *Input) dividedPoolBlindSpot(s *scenario) blindSpot {
-	groups, machines := in.sourcesOfNodes(s)
+	groups, machines := in.activeGroupsAndMachines(s)
 	switch {
 	case in.mixesGroupAndMachines(s):
 		return blindSpot{"it is unknown how the instances are divided between " + groups[0].Address() + " and " + machines[0].Address(), testManuallyAdvice}

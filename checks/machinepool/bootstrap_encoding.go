@@ -27,8 +27,8 @@ func poolBootstrapEncoding() Rule {
 		Check: requirePoolResource(func(in *Input, out *model.Sink) {
 			// Check the resources whose type is verified (Trust) in the view that tracks
 			// var.bootstrap_data.
-			for _, n := range in.dataFlow().Of(contract.BootstrapData).Nodes() {
-				if n.Trust() == flow.Yes {
+			for _, n := range in.flowOf(contract.BootstrapData).Nodes() {
+				if isVerifiedType(n) {
 					in.checkEncodings(n, out)
 				}
 			}
@@ -47,8 +47,8 @@ var wrongForms = map[provider.Encoding]flow.Form{
 // checkEncodings reports the first user data argument of n that gets the wrong encoding. If the
 // expected encoding is not constant, it is checked for each bootstrap format.
 func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
-	for _, p := range n.Row().Payloads {
-		views := []*flow.View{in.dataFlow().Of(contract.BootstrapData)}
+	for _, p := range typeFacts(n).Payloads {
+		views := []*flow.View{in.flowOf(contract.BootstrapData)}
 		if _, known := n.Encodes(p); !known {
 			views = in.viewsPerAcceptedFormat(n)
 		}
@@ -64,9 +64,9 @@ func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 // does not reject.
 func (in *Input) viewsPerAcceptedFormat(n *flow.Node) []*flow.View {
 	var out []*flow.View
-	for _, mode := range bootstrapModes() {
-		if in.rejectsMode(mode, n) != flow.Yes {
-			out = append(out, in.dataFlow().OfIn(contract.BootstrapData, mode))
+	for _, assumption := range formatAssumptions() {
+		if in.moduleRejects(assumption, n) != flow.Yes {
+			out = append(out, in.flowOfInputAssuming(contract.BootstrapData, assumption))
 		}
 	}
 	return out

@@ -32,7 +32,7 @@ func checkGzip(in *Input, pool *flow.Node, out *model.Sink) {
 
 	// First look for base64decode on the payload's way to the user data, which covers all branches.
 	// Then evaluate the module with a gzipped sample payload.
-	view := in.dataFlow().Of(contract.BootstrapData)
+	view := in.flowOf(contract.BootstrapData)
 	steps := view.Delivers(view.Node(pool.Address()), contract.BootstrapData).Path
 	decoding := slices.IndexFunc(steps, func(s flow.Step) bool { return s.Kind == flow.Decoded })
 	if decoding >= 0 && !in.mayGuardGzip() {

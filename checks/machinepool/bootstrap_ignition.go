@@ -36,9 +36,9 @@ func checkIgnition(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 
 	// The user data may be in the pool's resource or in one of its launch templates.
-	launches, _ := pool.Launches()
+	templates, _ := launchTemplatesOf(pool)
 	for _, s := range scenariosWithTopic(in.scenarios().all, ignitionPayloadTopic) {
-		for _, holder := range append(launches, pool) {
+		for _, holder := range append(templates, pool) {
 			at, wrapped := in.cloudInitModule(s).WrapsIgnition(holder.Address())
 			if !wrapped || in.mayRejectIgnition(s, pool) {
 				continue
@@ -60,9 +60,9 @@ func (in *Input) mayRejectIgnition(s *scenario, pool *flow.Node) bool {
 		return true
 	}
 
-	mode := ignitionFormat
+	assumption := ignitionFormat
 	if s.Inputs[contract.NodeLabels].LengthInt() > 0 {
-		mode += withLabelsSuffix
+		assumption += withLabelsSuffix
 	}
-	return in.rejectsMode(mode, pool) != flow.No || in.dataFlow().In(mode).Node(pool.Address()).Exists() == flow.No
+	return in.moduleRejects(assumption, pool) != flow.No || in.flowAssuming(assumption).Node(pool.Address()).Exists() == flow.No
 }

@@ -42,7 +42,7 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	if isManagedNodePool(data.pool) || s.replicas() == 0 || in.Module.Variable(contract.BootstrapData) == nil {
 		return nil
 	}
-	if in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool() {
+	if in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster() {
 		return nil // A validation may reject this unusual payload on purpose.
 	}
 
@@ -50,7 +50,7 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	for _, value := range data.values {
 		text := trial.DecodeText(value)
 		if v := cmp.Or(data.checkPayloadPart(text, encoded), data.checkAppendedText(s, text, encoded)); v != nil {
-			return v.asWarningIf(v.uncertain || !s.topic.appliesToEveryPool())
+			return v.asWarningIf(v.uncertain || !s.topic.occursInEveryCluster())
 		}
 	}
 
@@ -60,13 +60,13 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	}
 	v := data.violation("does not contain the complete bootstrap data, which instances need to join the cluster").
 		withAdvice("put the whole of var.bootstrap_data into the user data, in every branch of a conditional")
-	return v.asWarningIf(!s.topic.appliesToEveryPool() || in.editsPayload())
+	return v.asWarningIf(!s.topic.occursInEveryCluster() || in.editsPayload())
 }
 
 // editsPayload reports whether the module changes the payload, which may then work although it is not
 // found.
 func (in *Input) editsPayload() bool {
-	return slices.ContainsFunc(in.dataFlow().Of(contract.BootstrapData).Nodes(), func(n *flow.Node) bool {
+	return slices.ContainsFunc(in.flowOf(contract.BootstrapData).Nodes(), func(n *flow.Node) bool {
 		_, edited := editedPayload(n)
 		return edited
 	})

@@ -26,7 +26,7 @@ func poolBootstrapParsed() Rule {
 				"= local.user_data", `= base64encode(yamlencode(merge(yamldecode(base64decode(var.bootstrap_data)), { labels = local.labels })))`)},
 		},
 		Check: func(in *Input, out *model.Sink) {
-			view := in.dataFlow().Of(contract.BootstrapData)
+			view := in.flowOf(contract.BootstrapData)
 			for _, n := range view.Nodes() {
 				t, edited := editedPayload(n)
 				if !edited {

@@ -75,7 +75,7 @@ func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
 		}
 	}
 
-	for _, l := range pool.Row().Launches {
+	for _, l := range typeFacts(pool).Launches {
 		if missing.Stuck != "" && len(l.Latest) > 0 && len(lists.FlatMap(l.Arguments, pool.Settings)) > 0 {
 			return "set " + l.Version + " = " + strconv.Quote(l.Latest[0])
 		}
@@ -86,9 +86,9 @@ func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
 // userDataArgument names the argument that usually holds the pool's user data, for advice. It names
 // the argument's base64 variant instead if the module sets that.
 func userDataArgument(pool *flow.Node) string {
-	launches, _ := pool.Launches()
-	for _, n := range append([]*flow.Node{pool}, launches...) {
-		payloads := n.Row().Payloads
+	templates, _ := launchTemplatesOf(pool)
+	for _, n := range append([]*flow.Node{pool}, templates...) {
+		payloads := typeFacts(n).Payloads
 		if len(payloads) == 0 {
 			continue
 		}

@@ -29,7 +29,7 @@ func poolCreateBeforeDestroy() Rule {
 		},
 		Check: requirePoolResource(func(in *Input, out *model.Sink) {
 			for _, n := range in.managedResources() {
-				if (n.Kind() == provider.Launch || isScalingGroup(n)) && n.Trust() == flow.Yes {
+				if (n.Kind() == provider.Launch || isScalingGroup(n)) && isVerifiedType(n) {
 					in.checkReplacement(n.Address(), out)
 				}
 			}
@@ -53,7 +53,7 @@ func isReplacedByUserData(row *provider.Row) bool {
 // create_before_destroy.
 func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
-		view := in.dataFlow().Of(input)
+		view := in.flowOf(input)
 		n := view.Node(address)
 		replacement := n.Replacement()
 		if !certainlyDependsOn(view, replacement, input) {
@@ -62,7 +62,7 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 		createsFirst, inheritedFrom := view.CreatesFirst(n)
 		lacksOwnSetting := !createsFirst || inheritedFrom != nil
 		switch {
-		case lacksOwnSetting && n.Kind() == provider.Launch && isReplacedByUserData(n.Row()):
+		case lacksOwnSetting && n.Kind() == provider.Launch && isReplacedByUserData(typeFacts(n)):
 			f := newFindingWithProof(n.RangeOf("lifecycle"), address, replacement.Steps(), "%s", replacedInUseMessage(address, input, inheritedFrom))
 			if hasFixedName(view, n, input) {
 				out.Report(withAdvice(f, "set create_before_destroy = true, and "+renameAdvice(n, input)))
@@ -71,7 +71,7 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 			}
 			return
 		case createsFirst && hasFixedName(view, n, input):
-			nameArgument := uniqueNameArgument(n.Row())
+			nameArgument := uniqueNameArgument(typeFacts(n))
 			f := newFindingWithProof(n.RangeOf(nameArgument.Argument), address, replacement.Steps(),
 				"a change to var.%s replaces %s, and the new resource is created with the same name while the old one still exists, so the apply fails", input, address)
 			out.Report(withAdvice(f, renameAdvice(n, input)))
@@ -81,7 +81,7 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 }
 
 func renameAdvice(n *flow.Node, input string) string {
-	if named := uniqueNameArgument(n.Row()); named.Prefix != "" {
+	if named := uniqueNameArgument(typeFacts(n)); named.Prefix != "" {
 		return "use " + named.Prefix + " instead of " + named.Argument + " in " + n.Address()
 	}
 	return "make the name of " + n.Address() + " depend on var." + input
@@ -109,7 +109,7 @@ func uniqueNameArgument(row *provider.Row) *provider.Named {
 
 // hasFixedName reports whether the resource's name stays the same when the input changes.
 func hasFixedName(view *flow.View, n *flow.Node, input string) bool {
-	named := uniqueNameArgument(n.Row())
+	named := uniqueNameArgument(typeFacts(n))
 	if named == nil {
 		return false
 	}

@@ -19,18 +19,18 @@ type missingDelivery struct {
 // not get the input. undecided is true if that is unknown for any.
 func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missingDelivery, undecided bool) {
 	acceptedModes, missingModes := 0, 0
-	for _, mode := range bootstrapModes() {
-		format, labelled := strings.CutSuffix(mode, withLabelsSuffix)
+	for _, assumption := range formatAssumptions() {
+		format, labelled := strings.CutSuffix(assumption, withLabelsSuffix)
 		if input == contract.NodeLabels && !labelled {
 			continue
 		}
-		refused := in.rejectsMode(mode, pool)
+		refused := in.moduleRejects(assumption, pool)
 		if refused == flow.Yes {
 			continue
 		}
 		acceptedModes++
 
-		d := in.delivery(in.dataFlow().OfIn(input, mode), pool, input)
+		d := in.delivery(in.flowOfInputAssuming(input, assumption), pool, input)
 		switch {
 		case d.Certainty == flow.Yes:
 			continue
@@ -61,7 +61,7 @@ func (m *missingDelivery) formatSuffix() string {
 func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.Delivery {
 	group := view.Node(pool.Address())
 	if input == contract.NodeLabels && isManagedNodePool(group) {
-		if c := view.Of(group.Argument(group.Row().Service.NodeLabels), input); c != flow.No {
+		if c := view.Of(group.Argument(typeFacts(group).Service.NodeLabels), input); c != flow.No {
 			return flow.Delivery{Certainty: c}
 		}
 	}
@@ -73,21 +73,21 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 		d = fetched
 	}
 	if d.Certainty == flow.No {
-		d.Certainty = in.mayReachIndirectly(view, input)
+		d.Certainty = in.reachesUnanalyzedCode(view, input)
 	}
 	return d
 }
 
-// mayReachIndirectly returns Maybe if an input goes into a remote module, a provisioner, a provider
+// reachesUnanalyzedCode returns Maybe if an input goes into a remote module, a provisioner, a provider
 // configuration or a resource of unknown type, and otherwise No.
-func (in *Input) mayReachIndirectly(view *flow.View, input string) flow.Certainty {
+func (in *Input) reachesUnanalyzedCode(view *flow.View, input string) flow.Certainty {
 	remote, _ := view.Remote()
 	out := min(flow.Maybe, max(view.Of(remote, input), view.Of(view.Provisioned(), input)))
 	for _, n := range view.Nodes() {
 		if !n.Managed() || !isUnknownCloudType(n) {
 			continue
 		}
-		if mayDependOn(view, n.Argument("*"), input) {
+		if mayDependOn(view, n.Argument(anyArgument), input) {
 			out = flow.Maybe
 		}
 	}

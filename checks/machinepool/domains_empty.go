@@ -36,7 +36,7 @@ func checkDomainsEmpty(in *Input, out *model.Sink) {
 	// whose count is 0.
 	for _, pool := range in.poolResources() {
 		// Google and Azure choose by themselves.
-		if pool.File().Provider != "aws" {
+		if terraformProviderOf(pool) != "aws" {
 			continue
 		}
 		if p := in.emptyPlacement(s, pool); p != nil {

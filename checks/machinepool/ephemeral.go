@@ -24,7 +24,7 @@ func inputEphemeral() Rule {
 			if !boolArgument(v.Ephemeral, false) {
 				return
 			}
-			view := in.dataFlow().Of(want.Name)
+			view := in.flowOf(want.Name)
 			for _, n := range view.Nodes() {
 				if stored := storedArgument(view, n, want.Name); stored != "" {
 					f := newFindingWithProof(v.Ephemeral.NameRange, "var."+want.Name, n.Written(stored).Steps(),

@@ -7,10 +7,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -65,13 +63,6 @@ func eachModule(check func(in *Input, m *module.Module, out *model.Sink)) func(*
 // lintArgs is the command line of the rules' examples.
 const lintArgs = "lint module"
 
-func (in *Input) replaceEdits(r hcl.Range, text string) []model.Edit {
-	if f := in.fileOf(r); f == nil || f.JSON {
-		return nil
-	}
-	return []model.Edit{fix.Replace(r, text)}
-}
-
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 func pathTexts(steps []flow.Step) []string {
@@ -102,11 +93,4 @@ func lastArgumentRange(path []flow.Step) hcl.Range {
 		}
 	}
 	return hcl.Range{}
-}
-
-func (in *Input) wrapEdits(n shape.Node, before, after string) []model.Edit {
-	if f := in.fileOf(n.Expr.Range()); f == nil || f.JSON {
-		return nil
-	}
-	return fix.Wrap(n.Expr.Range(), before, after)
 }

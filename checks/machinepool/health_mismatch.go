@@ -93,7 +93,7 @@ func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 // checkUnhealthyBelowCapacity finds a pool that is reported as healthy with too few instances. It
 // applies only if the group can be simulated, and health reads its members.
 func checkUnhealthyBelowCapacity(in *Input, s *scenario) *violation {
-	if s.Platform() == nil || !s.ObservesMembers(contract.Health) {
+	if !s.simulatesGroup() || !s.ObservesMembers(contract.Health) {
 		return nil
 	}
 	if !s.health().healthy() || len(s.Cloud.Members) >= s.Cloud.Desired {

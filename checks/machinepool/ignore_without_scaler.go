@@ -29,7 +29,7 @@ func poolIgnoreWithoutScaler() Rule {
 						"the size of %s, and Terraform ignores changes to the group's own size argument", pool.Address())
 				advice := switchableAutoscalingAdvice(pool)
 				if in.groupWhileAutoscaled(pool) == nil {
-					advice = "take " + pool.Row().Size.Argument + " out of ignore_changes, because this scaling group is never autoscaled"
+					advice = "take " + typeFacts(pool).Size.Argument + " out of ignore_changes, because this scaling group is never autoscaled"
 				}
 				out.Report(withAdvice(f, advice))
 			}

@@ -17,7 +17,7 @@ func (in *Input) noteProvisionerCommands(input string, out *model.Sink) (noted b
 		if len(n.Resource().Provisioners) == 0 || n.Kind() != provider.Other {
 			continue
 		}
-		if !mayDependOn(view, n.Replacement(), input) && !mayDependOn(view, n.Presence(), input) {
+		if !mayDependOn(view, n.Replacement(), input) && !countMayDependOn(view, n, input) {
 			continue
 		}
 		noted = true
@@ -40,6 +40,6 @@ func (in *Input) usesInput(name string) bool {
 		return true
 	}
 	return slices.ContainsFunc(view.Nodes(), func(n *flow.Node) bool {
-		return n.Managed() && (mayDependOn(view, n.Written("*"), name) || mayDependOn(view, n.Presence(), name))
+		return n.Managed() && (mayDependOn(view, n.Written(anyArgument), name) || countMayDependOn(view, n, name))
 	})
 }

@@ -109,10 +109,10 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 // mayRejectLabelledPool reports whether a condition of unknown value may reject the scenario's labels,
 // or its unusual payload, such as Ignition. The module then need not pass the labels on.
 func (in *Input) mayRejectLabelledPool(s *scenario) bool {
-	if in.mayReject(s, contract.NodeLabels) {
+	if in.unknownConditionMayReject(s, contract.NodeLabels) {
 		return true
 	}
-	return in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool()
+	return in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster()
 }
 
 // quotedValue matches a sample label in quotes, which a shell may remove.

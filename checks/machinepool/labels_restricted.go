@@ -53,7 +53,7 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 			return // A script may remove the label at boot.
 		}
 
-		steps := labelDelivery(in.dataFlow().Of(contract.NodeLabels), pool).Path
+		steps := labelDelivery(in.flowOf(contract.NodeLabels), pool).Path
 		f := newFindingWithProof(cmp.Or(lastArgumentRange(steps), scenarios.userData(s, pool).at), pool.Address(), steps,
 			"if var.node_labels contains %s, the user data of %s passes that label on. A kubelet may not set the label, and fails to start", s.description, pool.Address())
 		out.Report(withAdvice(f, "filter var.node_labels in a for expression over k, v with this clause: if "+allowedLabel))
@@ -65,7 +65,7 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 // If unknown values hide the labels in the evaluated user data, it falls back to the static analysis.
 func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) bool {
 	scenarios := in.scenarios()
-	if scenarios.rejectsScenario(s) || in.mayReject(s, contract.NodeLabels) {
+	if scenarios.failsUnlikeTypicalPool(s) || in.unknownConditionMayReject(s, contract.NodeLabels) {
 		return false
 	}
 
@@ -94,12 +94,12 @@ func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
 		return false
 	}
 
-	view := in.dataFlow().Following(restrictedLabelMode(key), flow.Source{
+	view := in.flowOfChange(labelsInclude(key), flow.Source{
 		Name:  contract.NodeLabels,
 		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
 		Mark:  key,
 	})
-	return labelDelivery(view, pool).Certainty == flow.Yes && in.rejectsMode(restrictedLabelMode(key), pool) == flow.No
+	return labelDelivery(view, pool).Certainty == flow.Yes && in.moduleRejects(labelsInclude(key), pool) == flow.No
 }
 
 // labelDelivery reports whether node_labels reaches the user data, or an object that it fetches.

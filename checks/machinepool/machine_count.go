@@ -54,16 +54,16 @@ func (in *Input) mayScaleOtherResources() bool {
 		return true
 	}
 	view := in.allInputsFlow()
-	if in.mayReachIndirectly(view, contract.Replicas) != flow.No {
+	if in.reachesUnanalyzedCode(view, contract.Replicas) != flow.No {
 		return true
 	}
 	return slices.ContainsFunc(in.managedResources(), func(n *flow.Node) bool {
-		return isUnknownCloudType(n) && mayDependOn(view, n.Presence(), contract.Replicas)
+		return isUnknownCloudType(n) && countMayDependOn(view, n, contract.Replicas)
 	})
 }
 
-// sourcesOfNodes returns the scaling groups and the single machines that provide Nodes in a scenario.
-func (in *Input) sourcesOfNodes(s *scenario) (groups, machines []*flow.Node) {
+// activeGroupsAndMachines returns the scaling groups and the single machines that provide Nodes in a scenario.
+func (in *Input) activeGroupsAndMachines(s *scenario) (groups, machines []*flow.Node) {
 	hasInstances := func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 }
 	groups = lists.Filter(in.poolResources(), isScalingGroup)
 	return lists.Filter(groups, hasInstances), lists.Filter(in.nodeMachines(), hasInstances)
@@ -72,7 +72,7 @@ func (in *Input) sourcesOfNodes(s *scenario) (groups, machines []*flow.Node) {
 // mixesGroupAndMachines reports whether single machines join the pool beside a scaling group. The group
 // then has only a part of the pool's instances, although the simulated cloud gives it all of them.
 func (in *Input) mixesGroupAndMachines(s *scenario) bool {
-	groups, machines := in.sourcesOfNodes(s)
+	groups, machines := in.activeGroupsAndMachines(s)
 	return len(groups) > 0 && len(machines) > 0
 }
 

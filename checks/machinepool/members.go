@@ -14,7 +14,7 @@ import (
 // simulatedNodes returns the pool's instances in a scenario (sample inputs with a simulated cloud).
 // known is false for a resource type that cannot be simulated, and for several groups.
 func (in *Input) simulatedNodes(s *scenario) (nodes []trial.Node, known bool) {
-	if s.Platform() != nil {
+	if s.simulatesGroup() {
 		return s.Nodes(), true
 	}
 	pools := in.poolResources()
@@ -60,8 +60,8 @@ func (in *Input) seesSimulatedCloud(s *scenario) bool {
 	if s.assumesUnknownBlocksExist && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return true
 	}
-	groupIsSimulated := s.Platform() != nil
-	return groupIsSimulated || len(s.Cloud.Members) == s.replicas()
+	// Single machines exist only as Terraform creates them, so their number cannot differ from replicas.
+	return s.simulatesGroup() || len(s.Cloud.Members) == s.replicas()
 }
 
 // usesFewerZones reports whether the group uses fewer zones than failure_domains lists.

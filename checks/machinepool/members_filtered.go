@@ -62,7 +62,7 @@ func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 
 	// members.States is the data source's argument that selects states. Any other place is a filter
 	// block.
-	members := r.Source.Row().Members
+	members := typeFacts(r.Source).Members
 	if !r.Default && r.At != r.Source.RangeOf(members.States) {
 		return withAdvice(f, "remove this filter from the data source")
 	}

@@ -75,7 +75,7 @@ type memberCount struct {
 func (in *Input) expectedMembers(s *scenario) (expected memberCount, countable bool) {
 	live := len(s.liveMembers())
 	filtersAreGuessed := s.DependsOnGuessedMembers(contract.ProviderIDList)
-	if groupIsSimulated := s.Platform() != nil; groupIsSimulated {
+	if s.simulatesGroup() {
 		return memberCount{count: live, uncertain: filtersAreGuessed}, true
 	}
 	pools := in.poolResources()
@@ -96,7 +96,7 @@ var mayTruncateList = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
 func checkLargePoolListed(in *Input, s *scenario) *violation {
 	const size = 1001
 
-	if s.topic != typicalPoolTopic || s.Platform() == nil {
+	if s.topic != typicalPoolTopic || !s.simulatesGroup() {
 		return nil
 	}
 	if !in.anyFileMatches(mayTruncateList) {

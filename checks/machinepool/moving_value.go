@@ -34,7 +34,7 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	if !slices.ContainsFunc(in.allInputsFlow().Nodes(), (*flow.Node).MayMove) {
 		return
 	}
-	view := in.dataFlow().Of(flow.Moving)
+	view := in.flowOf(flow.Moving)
 	rolls := view.Rolls(view.Node(pool.Address()), flow.Moving)
 	if len(rolls) == 0 {
 		return

@@ -21,7 +21,7 @@ func poolNeverConverges() Rule {
 		Check: func(in *Input, out *model.Sink) {
 			free := in.allInputsFlow()
 			for _, n := range in.managedResources() {
-				if certainlyDependsOn(free, n.Argument("*"), flow.Impure) {
+				if certainlyDependsOn(free, n.Argument(anyArgument), flow.Impure) {
 					in.reportImpure(n.Address(), out)
 				}
 			}
@@ -30,9 +30,9 @@ func poolNeverConverges() Rule {
 }
 
 func (in *Input) reportImpure(address string, out *model.Sink) {
-	view := in.dataFlow().Of(flow.Impure)
+	view := in.flowOf(flow.Impure)
 	n := view.Node(address)
-	t := n.Argument("*")
+	t := n.Argument(anyArgument)
 	if !certainlyDependsOn(view, t, flow.Impure) {
 		return
 	}

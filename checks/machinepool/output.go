@@ -115,7 +115,7 @@ func (in *Input) placeholderOutputValue(want contract.Output) string {
 	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
 		return want.Skeleton
 	}
-	r, size := pools[0].Resource(), pools[0].Row().Size
+	r, size := pools[0].Resource(), typeFacts(pools[0]).Size
 	if size == nil || strings.Contains(size.Argument, ".") || r.Repeated() || in.Module.Resource(r.Type, r.Name) != r {
 		return want.Skeleton
 	}

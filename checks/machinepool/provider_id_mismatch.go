@@ -43,7 +43,7 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	}
 	platform := cmp.Or(s.Platform(), table.PlatformOf(in.poolResources()[0].Resource().Type))
 	isOtherPlatform := func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != platform }
-	if s.Platform() == nil && slices.ContainsFunc(in.poolResources(), isOtherPlatform) {
+	if !s.simulatesGroup() && slices.ContainsFunc(in.poolResources(), isOtherPlatform) {
 		return nil // Machines of several kinds have IDs of different forms.
 	}
 
@@ -92,7 +92,7 @@ func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node
 
 // expectedIDSuffix returns the end of a Node's provider ID, as far as it is certain.
 func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
-	zonal := s.Platform() != nil && strings.Contains(s.Platform().IDSuffix, "{zone}")
+	zonal := s.simulatesGroup() && strings.Contains(s.Platform().IDSuffix, "{zone}")
 	if zonal && !in.usesInput(failureDomains) {
 		return n.IDName // The group may not be in the simulated zones.
 	}

@@ -39,8 +39,8 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 		return taint, false
 	}
 	sizeArgument := ""
-	if n.Known() && n.Row().Size != nil {
-		sizeArgument = n.Row().Size.Argument
+	if isKnownType(n) && typeFacts(n).Size != nil {
+		sizeArgument = typeFacts(n).Size.Argument
 	}
 
 	taint = n.Without(sizeArgument) // all other arguments
@@ -54,7 +54,7 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 	if !mayExist {
 		return taint, false
 	}
-	view = in.dataFlow().OfCase(contract.Replicas, autoscaledMode, existingCase)
+	view = in.dataFlow().OfCase(contract.Replicas, autoscalingOn, existingCase)
 	taint = view.Node(n.Address()).Without(sizeArgument)
 	return taint, certainlyDependsOn(view, taint, contract.Replicas)
 }
@@ -62,7 +62,7 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 // checkFeedback reports the arguments that depend on var.replicas while autoscaling is on. Another rule
 // covers a group's desired count.
 func (in *Input) checkFeedback(out *model.Sink) {
-	view := in.dataFlow().OfIn(contract.Replicas, autoscaledMode)
+	view := in.flowOfInputAssuming(contract.Replicas, autoscalingOn)
 	for _, n := range view.Nodes() {
 		taint, dependsOnReplicas := in.replicasTaint(view, n)
 		if !dependsOnReplicas {

@@ -30,7 +30,7 @@ func checkReplicasOutput(in *Input, s *scenario) *violation {
 		return nil
 	}
 
-	if s.Platform() != nil {
+	if s.simulatesGroup() {
 		if got != s.Cloud.Desired {
 			return in.outputViolation(contract.Replicas, "the replicas output is %d, but the desired capacity of the scaling group is %d", got, s.Cloud.Desired).withAdvice("%s", in.replicasAdvice())
 		}

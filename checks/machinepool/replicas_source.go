@@ -54,7 +54,7 @@ func checkReplicasSource(in *Input, out *model.Sink) {
 func (in *Input) replicasAdvice() string {
 	for _, pool := range in.poolResources() {
 		if hasDesiredCount(pool) {
-			return "set the replicas output to exactly " + pool.Row().Size.Argument + " of " + pool.Address()
+			return "set the replicas output to exactly " + typeFacts(pool).Size.Argument + " of " + pool.Address()
 		}
 	}
 	return "set the replicas output to var.replicas, or to the number of machines"

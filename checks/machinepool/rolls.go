@@ -17,11 +17,11 @@ import (
 // alone follows only if it adds something: the chain of references for a finding, or sample values that
 // may decide an uncertain result.
 func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
-	shared := in.dataFlow().Among(input)
+	shared := in.sharedFlowIncluding(input)
 	out := shared.Rolls(shared.Node(pool.Address()), input)
 	hasSampleValues := len(typicalChanges[input]) > 0
 	if len(out) > 0 && (out[0].Certainty == flow.Yes || hasSampleValues) {
-		view := in.dataFlow().Of(input)
+		view := in.flowOf(input)
 		out = view.Rolls(view.Node(pool.Address()), input)
 	}
 	// A change that instances adopt while running (Live) is not a rollout.

@@ -19,10 +19,10 @@ import (
 // If the input does not belong in the argument that it reaches, the advice is to remove it. In the user
 // data it does belong, so the advice is to keep new user data from starting a rollout.
 func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) string {
-	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
-	if isManagedNodePool(pool) && isStartupInput {
+	isUserDataInput := input == contract.BootstrapData || input == contract.NodeLabels
+	if isManagedNodePool(pool) && isUserDataInput {
 		if input == contract.NodeLabels {
-			return "use var.node_labels only in the " + pool.Row().Service.NodeLabels + " argument, which the managed Kubernetes service updates without replacing nodes"
+			return "use var.node_labels only in the " + typeFacts(pool).Service.NodeLabels + " argument, which the managed Kubernetes service updates without replacing nodes"
 		}
 		return "remove var.bootstrap_data from the user data, because the managed Kubernetes service joins the nodes itself; if the nodes need the data, " +
 			"store it in a bucket and fetch it with a script that never changes"
@@ -41,7 +41,7 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 		return "do not use var." + input + " in any argument or trigger that replaces " + pool.Address()
 	}
 	keepOut := "do not use var." + input + " in the argument " + argument + " of " + resource.Address()
-	if resource.Known() && !isUserDataArgument(resource, argument) && !rollsByTemplateVersion(pool, r) {
+	if isKnownType(resource) && !isUserDataArgument(resource, argument) && !rollsByTemplateVersion(pool, r) {
 		return keepOut
 	}
 
@@ -68,13 +68,13 @@ func (in *Input) firstArgument(path []flow.Step) (resource *flow.Node, argument 
 }
 
 func isUserDataArgument(n *flow.Node, argument string) bool {
-	return slices.ContainsFunc(n.Row().Payloads, func(p provider.Payload) bool { return strings.HasPrefix(p.Argument, argument) })
+	return slices.ContainsFunc(typeFacts(n).Payloads, func(p provider.Payload) bool { return strings.HasPrefix(p.Argument, argument) })
 }
 
 // rollsByTemplateVersion reports whether the group rolls because it refers to its launch template's
 // newest version by number.
 func rollsByTemplateVersion(pool *flow.Node, r flow.Roll) bool {
-	for _, launchRef := range pool.Row().Launches {
+	for _, launchRef := range typeFacts(pool).Launches {
 		if launchRef.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == pool.Address()+"."+launchRef.Version }) {
 			return true
 		}
@@ -86,9 +86,9 @@ func rollsByTemplateVersion(pool *flow.Node, r flow.Roll) bool {
 // instances, or returns "".
 func noRollSettingsAdvice(group *flow.Node) string {
 	var missing []string
-	for _, launchRef := range group.Row().Launches {
+	for _, launchRef := range typeFacts(group).Launches {
 		switch {
-		case launchRef.Version == "" && len(group.Settings(launchRef.Arguments[0])) > 0 && group.File().Provider == "aws":
+		case launchRef.Version == "" && len(group.Settings(launchRef.Arguments[0])) > 0 && terraformProviderOf(group) == "aws":
 			return `replace the launch configuration with an aws_launch_template, and refer to it with version = "$Latest"`
 		case launchRef.Version == "", len(launchRef.Latest) == 0, len(group.Settings(launchRef.Version)) == 0:
 			continue // There is no version that an alias such as "$Latest" could replace.
@@ -123,7 +123,7 @@ func missingGroupSettings(group *flow.Node) []string {
 // roll_instances_when_required of azurerm.
 func missingProviderFeatures(group *flow.Node) []string {
 	var missing []string
-	for _, effect := range group.Row().Rolls {
+	for _, effect := range typeFacts(group).Rolls {
 		for _, need := range effect.Needs {
 			if need.Feature != "" && group.Meets(need) != flow.No {
 				missing = append(missing, "the provider's features."+need.Feature+" = false")

@@ -1,8 +1,6 @@
 package machinepool
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -25,10 +23,10 @@ func poolScalingPolicy() Rule {
 			if group == nil {
 				return
 			}
-			if group.Row().Scaling == nil || in.mayBeScaled(group) {
+			if typeFacts(group).Scaling == nil || in.mayBeScaled(group) {
 				return
 			}
-			by := group.Row().Scaling.By
+			by := typeFacts(group).Scaling.By
 			f := newFinding(group.Resource().Block.DefRange(), group.Address(), "while autoscaling is on, nothing in the module scales %s, "+
 				"so the pool keeps its size under any load", group.Address())
 			out.Report(withAdvice(f, "add "+by+", so that the group is scaled while var.autoscaling.enabled is true"))
@@ -39,17 +37,17 @@ func poolScalingPolicy() Rule {
 // mayBeScaled reports whether a setting of the group, a scaler, or something that lint cannot look into
 // (an unknown resource type or a remote module) can change its size while autoscaling is on.
 func (in *Input) mayBeScaled(group *flow.Node) bool {
-	for _, need := range group.Row().Scaling.AnyOf {
+	for _, need := range typeFacts(group).Scaling.AnyOf {
 		if group.Meets(need) != flow.No {
 			return true
 		}
 	}
-	view := in.dataFlow().In(autoscaledMode)
+	view := in.flowAssuming(autoscalingOn)
 	for _, n := range view.Nodes() {
 		if n.Targets(group) != flow.No {
 			return true
 		}
-		if n.Managed() && !n.Known() && slices.Contains(n.Behind(), group) { // An unknown type refers to the group.
+		if n.Managed() && !isKnownType(n) && refersTo(n, group) { // An unknown type refers to the group.
 			return true
 		}
 	}

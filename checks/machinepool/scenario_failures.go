@@ -61,15 +61,15 @@ func (set *scenarioSet) blockingFailure(s *scenario) *trial.Failure {
 	return nil
 }
 
-// rejectsScenario reports whether the scenario has a failure that the typical pool does not have.
-func (set *scenarioSet) rejectsScenario(s *scenario) bool {
+// failsUnlikeTypicalPool reports whether the scenario has a failure that the typical pool does not have.
+func (set *scenarioSet) failsUnlikeTypicalPool(s *scenario) bool {
 	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return set.meaningOf(s, f) == specificToScenario })
 }
 
-// mayReject reports whether a condition on the input has an unknown value in the scenario. The
+// unknownConditionMayReject reports whether a condition on the input has an unknown value in the scenario. The
 // evaluation records only which whole variables a condition read, so the static analysis must confirm
 // that the input reaches the attributes that it reads.
-func (in *Input) mayReject(s *scenario, input string) bool {
+func (in *Input) unknownConditionMayReject(s *scenario, input string) bool {
 	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool {
 		return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) && in.allInputsFlow().ConditionMayRead(f.At, input)
 	})

@@ -36,6 +36,10 @@ func requestedSize(changes inputs) *poolSize {
 
 func (s *scenario) replicas() int { return s.size.replicas }
 
+// simulatesGroup reports whether the module has one scaling group, of a type whose instances lint can
+// simulate.
+func (s *scenario) simulatesGroup() bool { return s.Platform() != nil }
+
 func (s *scenario) hasExactlyOneGroup() bool { return s.GroupType() != "" }
 
 // sizeSetting is a number of instances that the module sets in a scenario, such as min_size = 2.
@@ -110,7 +114,7 @@ func (in *Input) smallestSize(s *scenario, pool *flow.Node) (least sizeSetting, 
 	}
 
 	var candidates []sizeSetting
-	if !pool.Ignores(pool.Row().Size.Argument) {
+	if !pool.Ignores(typeFacts(pool).Size.Argument) {
 		candidates = sumSizes(sizeSettings(instances, desiredArgument))
 	}
 	minimums := sizeSettings(in.groupAndEnabledScalers(s, pool), minArgument)
@@ -139,7 +143,7 @@ func (in *Input) onlyPoolResource(s *scenario) *flow.Node {
 // poolResourceWithTotalSize is like onlyPoolResource, but ignores machines that are not Nodes, and
 // excludes GKE node pools, whose sizes are per zone.
 func (in *Input) poolResourceWithTotalSize(s *scenario) *flow.Node {
-	groups, machines := in.sourcesOfNodes(s)
+	groups, machines := in.activeGroupsAndMachines(s)
 	sources := slices.Concat(groups, machines)
 	if len(sources) != 1 || sources[0].Resource().Type == "google_container_node_pool" {
 		return nil

@@ -40,8 +40,8 @@ const (
 	cloudChangedTopic
 )
 
-// appliesToEveryPool is false for inputs that only some clusters pass.
-func (t topic) appliesToEveryPool() bool {
+// occursInEveryCluster is false for inputs that only some clusters pass.
+func (t topic) occursInEveryCluster() bool {
 	return !slices.Contains([]topic{nullVersionTopic, suffixedVersionTopic, restrictedLabelTopic, gzipPayloadTopic, ignitionPayloadTopic}, t)
 }
 
@@ -92,9 +92,9 @@ var numberedZones = []string{"1", "2", "3"}
 func (in *Input) chooseSampleValues() sampleValues {
 	s := sampleValues{bootstrapChoice: in.acceptedChoice(), zones: numberedZones}
 	for _, pool := range in.poolResources() {
-		if zones := sampleZones[pool.File().Provider]; zones != nil {
+		if zones := sampleZones[terraformProviderOf(pool)]; zones != nil {
 			s.zones = zones
-			s.region = sampleRegions[pool.File().Provider]
+			s.region = sampleRegions[terraformProviderOf(pool)]
 		}
 	}
 	return s

@@ -46,7 +46,7 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 		return nil // pool/domains-empty reports it
 	}
 
-	_, machines := in.sourcesOfNodes(s)
+	_, machines := in.activeGroupsAndMachines(s)
 	if len(machines) == 0 {
 		machines = in.nodeMachines()
 	}

@@ -89,10 +89,10 @@ func tagValues(template string) cty.Value {
 func (in *Input) verbatimSuffixView() *flow.View {
 	verbatim := suffixChange
 	verbatim.Mark = "+"
-	return in.dataFlow().Following("lookup", verbatim)
+	return in.flowOfChange("lookup", verbatim)
 }
 
-func (in *Input) suffixFlow() *flow.View { return in.dataFlow().Following("suffix", suffixChange) }
+func (in *Input) suffixFlow() *flow.View { return in.flowOfChange("suffix", suffixChange) }
 
 // minorChange is an upgrade to the next minor release.
 var minorChange = flow.Source{
@@ -104,7 +104,7 @@ var minorChange = flow.Source{
 // accept only the minor release, as EKS does.
 func (in *Input) versionChangeView(pool *flow.Node) *flow.View {
 	if isManagedNodePool(pool) {
-		return in.dataFlow().Following("minor", minorChange)
+		return in.flowOfChange("minor", minorChange)
 	}
-	return in.dataFlow().Of(contract.Version)
+	return in.flowOf(contract.Version)
 }

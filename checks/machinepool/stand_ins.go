@@ -46,7 +46,7 @@ func (in *Input) instancesAreKnown(s *scenario) bool {
 	if !slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return in.poolWithUnknownCount(s) == nil
 	}
-	return s.Platform() != nil && s.Output(contract.ProviderIDList).IsKnown()
+	return s.simulatesGroup() && s.Output(contract.ProviderIDList).IsKnown()
 }
 
 func (in *Input) providerIDDataSources() []*module.Resource {
@@ -67,12 +67,12 @@ func (in *Input) providerIDDataSources() []*module.Resource {
 // mayLackGroup reports whether a group or scaler with an unknown count may be absent because of the
 // scenario's inputs, such as replicas = 0. Assuming that it exists could then cause a false finding.
 func (in *Input) mayLackGroup(s *scenario) bool {
-	mode := fixedSizeMode
+	assumption := autoscalingOff
 	if s.size.autoscaled {
-		mode = autoscaledMode
+		assumption = autoscalingOn
 	}
 
-	view := in.dataFlow().In(mode)
+	view := in.flowAssuming(assumption)
 	for _, n := range view.Nodes() {
 		affectsSize := isScalingGroup(n) || n.Kind() == provider.Scaler
 		if !affectsSize || !s.HasUnknownCount(n.Address()) {
@@ -83,9 +83,9 @@ func (in *Input) mayLackGroup(s *scenario) bool {
 		switch {
 		case !mayExist:
 			return true
-		case s.topic == noDomainsTopic && mayDependOn(view, n.Presence(), failureDomains):
+		case s.topic == noDomainsTopic && countMayDependOn(view, n, failureDomains):
 			return true
-		case s.replicas() == 0 && mayDependOn(view, n.Presence(), contract.Replicas):
+		case s.replicas() == 0 && countMayDependOn(view, n, contract.Replicas):
 			return true
 		}
 	}

@@ -19,7 +19,7 @@ func checkStoredPayloadIsDecoded(in *Input, s *scenario, data *userData) *violat
 	if s.topic != typicalPoolTopic && s.topic != someLabelsTopic && s.topic != ignitionPayloadTopic {
 		return nil
 	}
-	if isManagedNodePool(data.pool) || in.mayReject(s, contract.BootstrapData) && !s.topic.appliesToEveryPool() {
+	if isManagedNodePool(data.pool) || in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster() {
 		return nil
 	}
 

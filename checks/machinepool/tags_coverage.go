@@ -33,7 +33,7 @@ func poolTagsCoverage() Rule {
 			}
 			view := in.allInputsFlow()
 			for _, n := range in.managedResources() {
-				if n.Known() && !isTaggedOrUntaggable(view, n) {
+				if isKnownType(n) && !isTaggedOrUntaggable(view, n) {
 					f := newFinding(n.Resource().Block.DefRange(), n.Address(), "%s is not tagged with var.captf_tags, "+
 						"so the cloud resource cannot be traced back to its cluster and pool", n.Address())
 					out.Report(withAdvice(f, tagAdvice(n)))
@@ -47,10 +47,10 @@ func poolTagsCoverage() Rule {
 }
 
 func tagAdvice(n *flow.Node) string {
-	if n.Row().Tags[0] == "tag" {
+	if typeFacts(n).Tags[0] == "tag" {
 		return `add a dynamic "tag" block with for_each = var.captf_tags`
 	}
-	return "set " + n.Row().Tags[0] + " to " + tagsFor(n)
+	return "set " + typeFacts(n).Tags[0] + " to " + tagsFor(n)
 }
 
 // launchedTagAdvice says how to tag something that a group launches, such as a volume. launched.Tags
@@ -76,23 +76,23 @@ func tagsFor(n *flow.Node) string {
 // isTaggedOrUntaggable looks for captf_tags in the tag arguments of n's type and in the provider's
 // default_tags.
 func isTaggedOrUntaggable(view *flow.View, n *flow.Node) bool {
-	if len(n.Row().Tags) == 0 || n.Trust() == flow.No {
+	if len(typeFacts(n).Tags) == 0 || n.Trust() == flow.No {
 		return true
 	}
-	return slices.ContainsFunc(n.Row().Tags, func(path string) bool {
+	return slices.ContainsFunc(typeFacts(n).Tags, func(path string) bool {
 		return mayDependOn(view, n.Written(path), contract.Tags)
 	}) || mayDependOn(view, n.ProviderTaint("default_tags.tags"), contract.Tags)
 }
 
 // checkLaunchedTags checks the tags of what a group creates with each instance, such as volumes.
 func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.Sink) {
-	launches, complete := pool.Launches()
+	templates, complete := launchTemplatesOf(pool)
 	if !complete {
 		return
 	}
 	var missing, steps []string
-	for _, launched := range pool.Row().Launched {
-		if !isLaunchedTaggedOrAbsent(view, pool, launches, launched) {
+	for _, launched := range typeFacts(pool).Launched {
+		if !isLaunchedTaggedOrAbsent(view, pool, templates, launched) {
 			missing = append(missing, launched.What)
 			steps = append(steps, launchedTagAdvice(pool, launched))
 		}
@@ -105,11 +105,11 @@ func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.
 	out.Report(withAdvice(f, joinWithAnd(steps)))
 }
 
-func isLaunchedTaggedOrAbsent(view *flow.View, pool *flow.Node, launches []*flow.Node, launched provider.Launched) bool {
+func isLaunchedTaggedOrAbsent(view *flow.View, pool *flow.Node, templates []*flow.Node, launched provider.Launched) bool {
 	// Some things, such as network interfaces, exist only if the block OnlyWith is set.
 	exists := launched.OnlyWith == ""
 	for _, tags := range launched.Tags {
-		resources := launches
+		resources := templates
 		if tags.On == provider.Group {
 			resources = []*flow.Node{pool}
 		}

@@ -1,40 +1,41 @@
 package machinepool
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
+
+// noteUnknownEffect is called when a rule cannot tell what a change of an input does to the instances of
+// the resource n. It lists the causes under "not evaluated", so that silence is not taken for a pass.
+func (in *Input) noteUnknownEffect(n *flow.Node, input string, out *model.Sink) {
+	if !isVerifiedType(n) {
+		out.Skip(unverifiedTypeNote(n))
+		return
+	}
+	in.noteUndecidedFlow(n, input, out)
+}
 
 // noteUndecidedFlow adds not-evaluated notes that say why the effect of an input on a scaling group is
 // unknown. It always adds at least one, so that the check does not count as passed.
 func (in *Input) noteUndecidedFlow(n *flow.Node, input string, out *model.Sink) {
-	unknowns := n.Open() // the arguments and function calls whose values are unknown
-	for _, o := range unknowns {
-		out.Skip(unknownValueNote(o))
+	unknownValues := n.Open()
+	for _, unknown := range unknownValues {
+		out.Skip(unknownValueNote(unknown))
 	}
-	view := in.dataFlow().Among(input) // an analysis that tracks this input
+	view := in.sharedFlowIncluding(input)
 	dependencies := view.Node(n.Address()).Behind()
-	// The payload and the labels may also reach instances through resources that the group does not
-	// refer to.
-	isStartupInput := input == contract.BootstrapData || input == contract.NodeLabels
-	noted := noteRemoteModules(view, out) || len(unknowns) > 0
-	for _, via := range view.Nodes() {
-		onTheWay := isStartupInput || slices.Contains(dependencies, via)
-		if !onTheWay || !isUnknownCloudType(via) {
-			continue
-		}
-		if mayDependOn(view, via.Written("*"), input) {
-			out.Skip(unknownTypeNote(via))
-			noted = true
-		}
+	hasRemoteModules := noteRemoteModules(view, out)
+	unknownTypes := unknownTypesOnTheWay(view, dependencies, input)
+	for _, resource := range unknownTypes {
+		out.Skip(unknownTypeNote(resource))
 	}
-	if !noted {
+
+	if len(unknownValues) == 0 && !hasRemoteModules && len(unknownTypes) == 0 {
 		out.Skip(model.NotEvaluated{
 			ID: "unknown-value", Because: "lint cannot tell how a changed input affects the instances of " + n.Address() + ", because that depends on values " +
 				"that are known only after an apply",
@@ -43,6 +44,19 @@ func (in *Input) noteUndecidedFlow(n *flow.Node, input string, out *model.Sink) 
 	}
 }
 
+// unknownTypesOnTheWay returns the resources of unknown type that receive the input, and may pass it on
+// to a group with these dependencies. Instances can fetch the bootstrap data and the labels at boot, so
+// for those two the group need not refer to the resource.
+func unknownTypesOnTheWay(view *flow.View, dependencies []*flow.Node, input string) []*flow.Node {
+	mayBeFetched := input == contract.BootstrapData || input == contract.NodeLabels
+	return lists.Filter(view.Nodes(), func(resource *flow.Node) bool {
+		mayReachGroup := mayBeFetched || slices.Contains(dependencies, resource)
+		return mayReachGroup && isUnknownCloudType(resource) && mayDependOn(view, resource.Written(anyArgument), input)
+	})
+}
+
+// unknownValueNote describes either a function that lint cannot evaluate, or an argument that depends
+// on variables without a default.
 func unknownValueNote(o flow.Open) model.NotEvaluated {
 	if o.Function == "templatefile()" {
 		return model.NotEvaluated{
@@ -60,51 +74,5 @@ func unknownValueNote(o flow.Open) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "unknown-value", Because: "lint does not know the value of " + o.Argument + ", because it depends on " + inputs + ", for which there is no default",
 		How: "give the variable a default, or set the argument to a literal value",
-	}
-}
-
-// markNewerProviderAssumptions marks findings as assumed, and adds a note, if the module requires a
-// provider version (Release) that is newer than the built-in facts about that provider (File).
-func (in *Input) markNewerProviderAssumptions(result *model.Result) {
-	notedProviders := map[string]bool{}
-	for _, n := range in.allInputsFlow().Nodes() {
-		file, release := n.File(), n.Release()
-		if !release.Newer {
-			continue
-		}
-		for i := range result.Findings {
-			if f := &result.Findings[i]; !f.Assumed && mentionsResource(f, n) {
-				f.Assumed = true
-				f.Message += fmt.Sprintf(" (lint assumes the behaviour of version %[2]d of the %[1]s provider, "+
-					"but this module requires %[3]s)", file.Provider, file.Last(), release.Constraint)
-			}
-		}
-		if !notedProviders[file.Provider] {
-			notedProviders[file.Provider] = true
-			result.NotEvaluated = append(result.NotEvaluated, newerProviderNote(file, release))
-		}
-	}
-}
-
-func mentionsResource(f *model.Finding, n *flow.Node) bool {
-	isResource := func(text string) bool {
-		rest, ok := strings.CutPrefix(text, n.Address())
-		return ok && (rest == "" || strings.ContainsAny(rest[:1], ".[ "))
-	}
-	return isResource(f.Subject) || slices.ContainsFunc(f.Path, isResource) ||
-		slices.ContainsFunc(f.Related, func(r model.Related) bool { return isResource(r.Subject) })
-}
-
-func newerProviderNote(file *provider.File, release provider.Release) model.NotEvaluated {
-	var rules []string
-	for _, r := range slices.Concat(poolRules(), policyRules()) {
-		rules = append(rules, r.Meta.ID)
-	}
-	return model.NotEvaluated{
-		ID: "provider-newer-major", Rules: rules,
-		Because: fmt.Sprintf("the module requires provider %s %s, which is newer than the releases that lint knows (%s), so lint assumes the behaviour of version %d",
-			file.Provider, release.Constraint, file.Read, file.Last()),
-		How: fmt.Sprintf("check the upgrade guide of the %s provider for changes to the module's resource types, "+
-			"or pass two Terraform plans to lint with --plan", file.Provider),
 	}
 }

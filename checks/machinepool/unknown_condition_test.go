@@ -44,7 +44,7 @@ variable "node" {
 		t.Run(tt.name, func(t *testing.T) {
 			in := input(t, fmt.Sprintf(files, tt.argument, tt.condition), module.Terraform)
 
-			assert.Equal(t, tt.want, in.mayReject(in.scenarios().typicalPool, contract.NodeLabels))
+			assert.Equal(t, tt.want, in.unknownConditionMayReject(in.scenarios().typicalPool, contract.NodeLabels))
 		})
 	}
 }

@@ -42,7 +42,7 @@ func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 	if pool == nil || isManagedNodePool(pool) {
 		return nil
 	}
-	if pool.Trust() != flow.Yes || in.versionReplacesInstances(in.versionChangeView(pool), pool) == flow.No {
+	if !isVerifiedType(pool) || in.versionReplacesInstances(in.versionChangeView(pool), pool) == flow.No {
 		return nil
 	}
 	return pool
@@ -61,7 +61,7 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 
 	for _, upgrade := range easilyMissedUpgrades {
 		change := flow.Source{Name: contract.Version, Pairs: [][2]cty.Value{{cty.StringVal(upgrade.from), cty.StringVal(upgrade.to)}}}
-		if in.versionReplacesInstances(in.dataFlow().Following(upgrade.to, change), pool) == flow.No {
+		if in.versionReplacesInstances(in.flowOfChange(upgrade.to, change), pool) == flow.No {
 			v := newViolation(pool.Resource().Block.DefRange(), pool.Address(), "no instance of %s is replaced, so the Nodes keep the old Kubernetes version", pool.Address())
 			v.inputDescription = "an upgrade from " + upgrade.from + " to " + upgrade.to
 			return v.withAdvice("use all of var.kubernetes_version, not just a part of it, in the trigger or name that replaces the instances")
@@ -71,17 +71,17 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 }
 
 func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
-	var mode string
+	var assumption string
 	switch s.topic {
 	case typicalPoolTopic:
-		mode = fixedSizeMode
+		assumption = autoscalingOff
 	case autoscaledTopic:
-		mode = autoscaledMode
+		assumption = autoscalingOn
 	default:
 		return nil
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
-	if pool == nil || in.versionReplacesInstances(in.dataFlow().OfIn(contract.Version, anyVersionPrefix+mode), pool) != flow.No {
+	if pool == nil || in.versionReplacesInstances(in.flowOfInputAssuming(contract.Version, anyVersionPrefix+assumption), pool) != flow.No {
 		return nil
 	}
 	return newViolation(pool.Resource().Block.DefRange(), pool.Address(), "a new Kubernetes version replaces no instance of %s, "+

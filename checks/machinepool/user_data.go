@@ -77,14 +77,14 @@ func (set *scenarioSet) userData(s *scenario, pool *flow.Node) *userData {
 // evaluated.
 func (set *scenarioSet) findUserData(s *scenario, pool *flow.Node) *userData {
 	data := &userData{pool: pool}
-	launches, allKnown := pool.Launches()
-	for _, resource := range append(launches, pool) {
+	templates, allKnown := launchTemplatesOf(pool)
+	for _, resource := range append(templates, pool) {
 		instances := s.instancesOf(resource)
 		if len(instances) == 0 {
 			allKnown = false
 			continue
 		}
-		for _, p := range resource.Row().Payloads {
+		for _, p := range typeFacts(resource).Payloads {
 			data.add(instances[0], instances[0].Find(p.Argument))
 		}
 	}
@@ -116,7 +116,7 @@ func (set *scenarioSet) decode(written string) *decodedText {
 // canOnlyArriveInUserData reports whether the user data is fully known, and the input has no other way
 // to the instances.
 func (in *Input) canOnlyArriveInUserData(data *userData, input string) bool {
-	return data.isFullyKnown() && in.mayReachIndirectly(in.allInputsFlow(), input) == flow.No
+	return data.isFullyKnown() && in.reachesUnanalyzedCode(in.allInputsFlow(), input) == flow.No
 }
 
 func (d *userData) violation(format string, args ...any) *violation {

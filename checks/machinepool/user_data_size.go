@@ -58,10 +58,10 @@ func (in *Input) ec2UserData() []*trial.Site {
 
 	wanted := map[argument]bool{}
 	for _, n := range in.managedResources() {
-		if !n.Known() || n.File().Provider != "aws" {
+		if !isKnownType(n) || terraformProviderOf(n) != "aws" {
 			continue
 		}
-		for _, p := range n.Row().Payloads {
+		for _, p := range typeFacts(n).Payloads {
 			wanted[argument{n.Address(), p.Argument}] = true
 		}
 	}

@@ -42,7 +42,7 @@ func checkVersionRolls(in *Input, pool *flow.Node, out *model.Sink) {
 	if rolls == flow.Yes {
 		return
 	}
-	if rolls == flow.Maybe || pool.Trust() != flow.Yes {
+	if rolls == flow.Maybe || !isVerifiedType(pool) {
 		in.noteUnknownEffect(pool, contract.Version, out)
 		return
 	}
@@ -61,13 +61,13 @@ func checkVersionRolls(in *Input, pool *flow.Node, out *model.Sink) {
 // about its type: how it refers to launch templates (Launches), and which changes roll its instances
 // (Rolls).
 func (in *Input) upgradeAdvice(pool *flow.Node) string {
-	row := pool.Row()
-	launches, _ := pool.Launches()
+	row := typeFacts(pool)
+	templates, _ := launchTemplatesOf(pool)
 	switch {
 	case isManagedNodePool(pool):
 		return "set the version argument of " + pool.Address() + " from var.kubernetes_version, and keep it out of ignore_changes"
 	case isScalingGroup(pool) && len(row.Launches) > 0 && len(row.Rolls) > 0:
-		if advice := in.rolloutAdvice(pool, launches); advice != "" {
+		if advice := in.rolloutAdvice(pool, templates); advice != "" {
 			return advice
 		}
 	case isScalingGroup(pool) && uniqueNameArgument(row) != nil:
@@ -88,9 +88,9 @@ func triggerAdvice(n *flow.Node) string {
 
 // rolloutAdvice is the advice for a group that can roll its instances when its launch template changes.
 // It returns "" if no step is missing.
-func (in *Input) rolloutAdvice(group *flow.Node, launches []*flow.Node) string {
+func (in *Input) rolloutAdvice(group *flow.Node, templates []*flow.Node) string {
 	enable := stepsToEnableRollouts(group)
-	steps := slices.Concat(enable, in.stepsToChangeTemplate(group, launches))
+	steps := slices.Concat(enable, in.stepsToChangeTemplate(group, templates))
 	if len(steps) == 0 {
 		return ""
 	}
@@ -106,7 +106,7 @@ func (in *Input) rolloutAdvice(group *flow.Node, launches []*flow.Node) string {
 // stepsToEnableRollouts returns what the group lacks to roll its instances for a new launch template.
 func stepsToEnableRollouts(group *flow.Node) []string {
 	var steps []string
-	rollout := group.Row().Rolls[0]
+	rollout := typeFacts(group).Rolls[0]
 	for _, need := range rollout.Needs {
 		switch {
 		case group.Meets(need) == flow.Yes:
@@ -126,17 +126,17 @@ func stepsToEnableRollouts(group *flow.Node) []string {
 }
 
 // stepsToChangeTemplate returns what the launch template lacks to start a rollout for a new version.
-func (in *Input) stepsToChangeTemplate(group *flow.Node, launches []*flow.Node) []string {
+func (in *Input) stepsToChangeTemplate(group *flow.Node, templates []*flow.Node) []string {
 	var steps []string
-	if len(launches) == 0 {
+	if len(templates) == 0 {
 		return append(steps, "make the scaling group use a launch template that is declared in this module and is replaced when var.kubernetes_version changes")
 	}
 	view := in.versionChangeView(group)
-	launch := view.Node(launches[0].Address())
-	mayKeepInstances := group.Row().Rolls[0].Spares != nil // Running instances can adopt some changes of the template.
-	if mayKeepInstances && len(launch.Row().Images) > 0 {
+	launch := view.Node(templates[0].Address())
+	mayKeepInstances := typeFacts(group).Rolls[0].Spares != nil // Running instances can adopt some changes of the template.
+	if mayKeepInstances && len(typeFacts(launch).Images) > 0 {
 		// Only a new image is sure to replace them.
-		if image := launch.Row().Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {
+		if image := typeFacts(launch).Images[0]; !certainlyDependsOn(view, launch.Argument(image), contract.Version) {
 			steps = append(steps, "make "+image+" of "+launch.Address()+" depend on var.kubernetes_version")
 		}
 		return steps
@@ -159,10 +159,10 @@ func (in *Input) noteExternalUpgraders(pool *flow.Node, out *model.Sink) (noted 
 	}
 	view := in.allInputsFlow()
 	for _, n := range in.managedResources() {
-		if n.Known() || !mayDependOn(view, n.Argument("*"), contract.Version) {
+		if isKnownType(n) || !mayDependOn(view, n.Argument(anyArgument), contract.Version) {
 			continue
 		}
-		if slices.Contains(n.Behind(), pool) {
+		if refersTo(n, pool) {
 			out.Skip(unknownTypeNote(n))
 			noted = true
 		}

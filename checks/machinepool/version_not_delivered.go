@@ -35,11 +35,11 @@ func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
 	if isManagedNodePool(pool) || in.versionReplacesInstances(in.versionChangeView(pool), pool) != flow.Yes {
 		return
 	}
-	launches, complete := pool.Launches()
+	templates, complete := launchTemplatesOf(pool)
 	if !complete {
 		return
 	}
-	image := fixedImage(append(launches, pool))
+	image := fixedImage(append(templates, pool))
 	if image == nil || in.mayPassVersion() {
 		return
 	}
@@ -92,7 +92,7 @@ func (in *Input) isOnlyForRKE2OrK3s() bool {
 func fixedImage(resources []*flow.Node) *flow.Setting {
 	var image *flow.Setting
 	for _, n := range resources {
-		for _, argument := range n.Row().Images {
+		for _, argument := range typeFacts(n).Images {
 			for _, s := range n.Settings(argument) {
 				if !s.Taint.None() {
 					return nil
@@ -109,13 +109,13 @@ func fixedImage(resources []*flow.Node) *flow.Setting {
 // mayPassVersion reports whether the version goes anywhere that an instance could read.
 func (in *Input) mayPassVersion() bool {
 	view := in.allInputsFlow()
-	if in.mayReachIndirectly(view, contract.Version) != flow.No {
+	if in.reachesUnanalyzedCode(view, contract.Version) != flow.No {
 		return true
 	}
 
 	for _, n := range in.managedResources() {
 		// Skip scalers, which depend on the version only through the name of their group.
-		if isScaler := n.Known() && n.Row().Target != ""; isScaler || !n.Known() {
+		if isScaler := isKnownType(n) && typeFacts(n).Target != ""; isScaler || !isKnownType(n) {
 			continue
 		}
 		if isUtilityType(n.Resource().Type) {
@@ -132,8 +132,8 @@ func (in *Input) mayPassVersion() bool {
 
 func isNameTagOrTemplateReference(n *flow.Node, argument string) bool {
 	paths := []string{"name", "name_prefix", "display_name", "description", "base_instance_name", "computer_name_prefix", "tag_specifications"}
-	paths = append(paths, n.Row().Tags...)
-	for _, l := range n.Row().Launches {
+	paths = append(paths, typeFacts(n).Tags...)
+	for _, l := range typeFacts(n).Launches {
 		paths = append(paths, l.Arguments...)
 	}
 	return slices.ContainsFunc(paths, func(path string) bool {

@@ -46,7 +46,7 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 
 	if len(in.poolResources()) > 0 {
 		view := in.verbatimSuffixView()
-		for _, n := range lists.Filter(view.Nodes(), (*flow.Node).Known) {
+		for _, n := range lists.Filter(view.Nodes(), isKnownType) {
 			findings = append(findings, in.fullVersionLookupFindings(view, n)...)
 		}
 	}
@@ -110,7 +110,7 @@ func checkNoSuffixedDownload(in *Input, s *scenario, data *userData) *violation 
 }
 
 func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []model.Finding {
-	for _, path := range n.Row().Images {
+	for _, path := range typeFacts(n).Images {
 		versionTaint := n.Written(path)
 		if !certainlyDependsOn(view, versionTaint, contract.Version) || passesOtherDataSource(versionTaint.Steps(), n.Address()) {
 			continue

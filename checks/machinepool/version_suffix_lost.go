@@ -23,7 +23,7 @@ func poolVersionSuffixLost() Rule {
 			if isManagedNodePool(pool) {
 				return // its versions have no distribution suffix
 			}
-			view := in.dataFlow().Of(contract.Version)
+			view := in.flowOf(contract.Version)
 			if in.versionReplacesInstances(view, pool) != flow.Yes || in.versionReplacesInstances(in.suffixFlow(), pool) != flow.No {
 				return
 			}

@@ -21,7 +21,7 @@ func poolWaitForCapacity() Rule {
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("  wait_for_capacity_timeout = \"0\"\n", "")},
 		},
 		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
-			waits := pool.Row().Waits // the argument that makes this resource type wait, and its values
+			waits := typeFacts(pool).Waits // the argument that makes this resource type wait, and its values
 			if waits == nil {
 				return
 			}
