@@ -41,7 +41,7 @@ func checkApplyFails(in *Input, out *model.Sink) {
 		})
 	}
 
-	// Other rules report the failures of these scenarios.
+	// pool/zero-replicas, pool/domains-empty and pool/version-suffix report these failures.
 	reported := map[hcl.Range]bool{}
 	for _, s := range scenariosWithTopic(scenarios.all, zeroReplicasTopic, noDomainsTopic, suffixedVersionTopic) {
 		for _, f := range scenarios.failuresForbiddenByContract(s) {
@@ -59,8 +59,8 @@ func checkApplyFails(in *Input, out *model.Sink) {
 		}
 	}
 
+	// The loop skips failures that the baseline (the typical pool) has too. Two kinds of them are faults.
 	in.checkValidVersion(out)
-
 	in.checkEmptyLabels(out)
 }
 
@@ -98,8 +98,9 @@ func (set *scenarioSet) failureAdvice(scenarioTopic topic, f trial.Failure) stri
 	return "loop over var.node_labels, or read a label with lookup() and a default value, because a pool may have any labels or none"
 }
 
-// rejectedNullAdvice says how to mend a condition that rejects a null version. One that accepts every
-// other version would always be true if it allowed null, so it should go instead.
+// rejectedNullAdvice says how to mend a condition that rejects a null version. It tries absurd versions
+// to learn what else the condition checks. If they all pass, it amounts to var.kubernetes_version !=
+// null, and should be removed.
 func (set *scenarioSet) rejectedNullAdvice(f trial.Failure) string {
 	for _, unusual := range []string{"v1.0.0", "v1.999.999+other", "no version"} {
 		s := &scenario{changes: inputs{contract.Version: cty.StringVal(unusual)}}
@@ -133,16 +134,14 @@ func (in *Input) checkValidVersion(out *model.Sink) {
 	out.Report(withAdvice(valid.failureFinding(*failure), "change the condition so that it accepts Kubernetes versions of the forms v1.31.4 and v1.31.4+rke2r1"))
 }
 
-func (s *scenario) failsAt(at hcl.Range) bool {
-	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.At == at && f.Cause != trial.ConditionUnknown })
-}
-
 // isUnrelatedFailure reports whether f says nothing about the topic of the scenario.
 func (set *scenarioSet) isUnrelatedFailure(s *scenario, f trial.Failure) bool {
 	switch {
 	case s.topic == otherDomainsTopic:
 		return f.DependsOnUserVariables() // A map by zone may lack the sample zones.
-	case s.topic == cloudChangedTopic && f.Cause == trial.ConditionFalse: // It may reject the inputs, not the cloud's state.
+	case s.topic == cloudChangedTopic && f.Cause == trial.ConditionFalse:
+		// Some of these scenarios also turn autoscaling on, or set replicas to 0. If that alone makes the
+		// condition false, the state of the instances is not the cause.
 		return slices.ContainsFunc(scenariosWithTopic(set.all, autoscaledTopic, zeroReplicasTopic), func(other *scenario) bool { return other.failsAt(f.At) })
 	}
 	return false

@@ -1,13 +1,9 @@
 package machinepool
 
 import (
-	"strings"
-
-	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -84,7 +80,8 @@ func (in *Input) scalersOf(view *flow.View, group *flow.Node) []*flow.Node {
 // external one if there are none, is active. It returns whether there was any.
 func (in *Input) reportCompetingCounts(group *flow.Node, scalers []*flow.Node, out *model.Sink) bool {
 	size := typeFacts(group).Size
-	contested := group.Contested(size.Argument, size.Computed, scalers)
+	nullLeavesSizeToCloud := size.Computed
+	contested := group.Contested(size.Argument, nullLeavesSizeToCloud, scalers)
 	for _, s := range contested {
 		f := newFinding(s.Attribute.NameRange, group.Address(),
 			"%s of %s is not listed in ignore_changes, so while autoscaling is on, every apply resets the number of instances that the "+
@@ -103,53 +100,21 @@ func (in *Input) withDesiredCountFix(f model.Finding, group *flow.Node, count fl
 
 	advice := "add " + size.Argument + " to ignore_changes"
 	edits := in.ignoreEdits(group, size.Argument)
+	isAlwaysAutoscaled := withoutAutoscaling.Exists() == flow.No
+	limitsMayFollowReplicas := limits.areSet && limits.pinned != flow.No
 	switch {
-	case withoutAutoscaling.Exists() == flow.No, limits.areSet && limits.pinned != flow.No:
-		// The group is always autoscaled, or its limits already follow var.replicas.
+	case isAlwaysAutoscaled, limitsMayFollowReplicas:
 		return withFix(f, advice, edits)
 	case limits.areSet:
+		// Once the count is ignored, the minimum and maximum must enforce var.replicas.
 		return withFix(f, advice+", and "+limits.advice(), append(edits, lists.FlatMap(limits.wrong, in.pinEdits)...))
 	}
 
-	// If null leaves the count to the cloud (Computed), a plain var.replicas in the root module can be
-	// edited.
+	// Without limits, nothing would enforce var.replicas if the count were ignored.
 	reference, isReference := count.Expr.(*hclsyntax.ScopeTraversalExpr)
-	if size.Computed && count.Root && isReference && isVariable(reference, contract.Replicas) {
+	nullLeavesSizeToCloud, inRootModule := size.Computed, count.Root
+	if nullLeavesSizeToCloud && inRootModule && isReference && isVariable(reference, contract.Replicas) {
 		return withFix(f, switchableAutoscalingAdvice(group), in.replaceEdits(reference.Range(), "var.autoscaling.enabled ? null : var.replicas"))
 	}
 	return withAdvice(f, switchableAutoscalingAdvice(group))
-}
-
-// ignoreEdits returns the edits that add a top-level argument to the group's ignore_changes.
-func (in *Input) ignoreEdits(group *flow.Node, argument string) []model.Edit {
-	file := in.editableFile(group)
-	r := group.Resource()
-	if file == nil || strings.Contains(argument, ".") {
-		return nil
-	}
-	l := r.Lifecycle
-	switch {
-	case l.Block == nil:
-		at := r.Block.CloseBraceRange
-		if at.Filename != file.Name || at.Start.Line == r.Block.OpenBraceRange.Start.Line {
-			return nil
-		}
-		start := hcl.Pos{Line: at.Start.Line, Column: 1}
-		text := "\n  lifecycle {\n    ignore_changes = [" + argument + "]\n  }\n"
-		return []model.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: start, End: start}, text)}
-	case l.IgnoreAttribute == nil:
-		return fix.AddArgument(file, l.Block, "ignore_changes", "["+argument+"]")
-	case len(l.Ignore) > 0:
-		last := l.Ignore[len(l.Ignore)-1].Range
-		return []model.Edit{fix.Replace(hcl.Range{Filename: last.Filename, Start: last.End, End: last.End}, ", "+argument)}
-	}
-	return []model.Edit{fix.Replace(l.IgnoreAttribute.Expr.Range(), "["+argument+"]")}
-}
-
-func isVariable(x *hclsyntax.ScopeTraversalExpr, name string) bool {
-	if x.Traversal.RootName() != "var" || len(x.Traversal) != 2 {
-		return false
-	}
-	a, ok := x.Traversal[1].(hcl.TraverseAttr)
-	return ok && a.Name == name
 }

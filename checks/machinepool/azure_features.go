@@ -77,6 +77,8 @@ func nestedBlock(b *hclsyntax.Block, name string) *hclsyntax.Block {
 	return nil
 }
 
+// insertBlock adds a nested block, in which each of the flags is false, before the closing brace of
+// outer.
 func insertBlock(file *module.File, outer *hclsyntax.Block, name string, flags []string) []model.Edit {
 	indent := strings.Repeat(" ", outer.TypeRange.Start.Column-1)
 	var text strings.Builder

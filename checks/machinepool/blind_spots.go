@@ -3,7 +3,6 @@ package machinepool
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -128,94 +126,6 @@ func (s *scenario) unknownCountBlindSpot(n *flow.Node) blindSpot {
 	return blindSpot{"the number of instances of " + n.Address() + " at " + fileAndLine(r.Block.DefRange()) + " is unknown", testManuallyAdvice}
 }
 
-// membersBlindSpot explains why it is unknown which instances provider_id_list contains.
-func (in *Input) membersBlindSpot() blindSpot {
-	scenarios := in.scenarios()
-	list, declared := in.outputExpr(contract.ProviderIDList)
-	if !declared {
-		return checkable
-	}
-	if spot := in.listBlindSpot(list.Expr); spot != checkable {
-		return spot
-	}
-
-	for _, s := range scenariosWithTopic(scenarios.succeeding, cloudChangedTopic) {
-		if !s.Output(contract.ProviderIDList).IsKnown() {
-			return s.unknownValueBlindSpot(noResourceAddress, list.Expr)
-		}
-	}
-	if query := in.memberQuery(list); query != nil && scenarios.typicalPool.DependsOnGuessedMembers(contract.ProviderIDList) {
-		return blindSpot{
-			"it is unknown which instances the filters of " + query.Address() + " at " + fileAndLine(query.Resource().Block.DefRange()) + " select",
-			"make the data source select the instances by the tag aws:autoscaling:groupName",
-		}
-	}
-	return checkable
-}
-
-// listBlindSpot explains why provider_id_list cannot be compared with the simulated instances.
-func (in *Input) listBlindSpot(list hclsyntax.Expression) blindSpot {
-	s := in.scenarios().typicalPool
-	if spot := in.dividedPoolBlindSpot(s); spot != checkable {
-		return spot
-	}
-	if _, known := in.simulatedNodes(s); !known {
-		pool := in.poolResources()[0]
-		if table.PlatformOf(pool.Resource().Type) == nil {
-			return blindSpot{"lint has no simulation for the instances of the resource type " + pool.Resource().Type, testManuallyAdvice}
-		}
-		return severalGroupsBlindSpot(pool)
-	}
-	if !s.Output(contract.ProviderIDList).IsKnown() {
-		return s.unknownValueBlindSpot(noResourceAddress, list)
-	}
-	return checkable
-}
-
-// dividedPoolBlindSpot finds a scaling group that shares the pool with another resource.
-func (in *Input) dividedPoolBlindSpot(s *scenario) blindSpot {
-	groups, machines := in.activeGroupsAndMachines(s)
-	switch {
-	case in.mixesGroupAndMachines(s):
-		return blindSpot{"it is unknown how the instances are divided between " + groups[0].Address() + " and " + machines[0].Address(), testManuallyAdvice}
-	case len(groups) > 1:
-		return severalGroupsBlindSpot(groups[0])
-	}
-	return checkable
-}
-
-func severalGroupsBlindSpot(first *flow.Node) blindSpot {
-	return blindSpot{"it is unknown how the instances are divided among several scaling groups, such as " + first.Address(), testManuallyAdvice}
-}
-
-// idsBlindSpot finds a provider ID that is too unknown to check. An unknown part in the middle is
-// harmless if the ID begins with known text, and ends like that of a simulated Node.
-func (in *Input) idsBlindSpot() blindSpot {
-	list, declared := in.outputExpr(contract.ProviderIDList)
-	if !declared {
-		return checkable
-	}
-	if spot := in.listBlindSpot(list.Expr); spot != checkable {
-		return spot
-	}
-
-	s := in.scenarios().typicalPool
-	nodes, _ := in.simulatedNodes(s)
-	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
-		if form, found := distributionIDForm(id); found && form.MayStartWith(id) {
-			return blindSpot{
-				"provider IDs of the form " + form.Example + " contain the name of a Node, which is unknown",
-				"on a running pool without an external cloud provider, check that each entry of provider_id_list equals spec.providerID of a Node",
-			}
-		}
-		hasKnownSuffix := slices.ContainsFunc(nodes, func(n trial.Node) bool { return strings.HasSuffix(id, in.expectedIDSuffix(s, n)) })
-		if strings.HasPrefix(id, trial.UnknownMark) || strings.Contains(id, trial.UnknownMark) && !hasKnownSuffix {
-			return s.unknownValueBlindSpot(noResourceAddress, list.Expr)
-		}
-	}
-	return checkable
-}
-
 // sizeBlindSpot finds an unknown number of machines in the typical pool. There and in the first
 // autoscaled scenario, it also finds a divided pool or an unknown size argument.
 func (in *Input) sizeBlindSpot() blindSpot {
@@ -268,7 +178,7 @@ func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 		if isManagedNodePool(pool) || len(s.instancesOf(pool)) == 0 || data.containsInput(s, input) {
 			continue
 		}
-		if missing, undecided := in.findMissingDelivery(pool, input); missing != nil || undecided {
+		if in.checkDelivery(pool, input).state != inputDelivered {
 			continue // pool/bootstrap-stale and pool/labels-not-rendered say that
 		}
 

@@ -19,6 +19,9 @@ const (
 	autodetectType = "text/plain"
 )
 
+// cloudInitResult says what cloud-init would do with the multipart MIME messages in which the module
+// wraps the bootstrap data: whether it recognizes them, renders the Jinja template, and merges the
+// parts. Several rules report from this one analysis.
 func (in *Input) cloudInitResult() *cloudinit.Result {
 	if in.cachedCloudInit == nil {
 		result := in.cloudInitModule(in.scenarios().userDataScenarios()...).Analyze()
@@ -27,16 +30,18 @@ func (in *Input) cloudInitResult() *cloudinit.Result {
 	return in.cachedCloudInit
 }
 
-// userDataScenarios returns the scenarios with the typical pool's payload whose user data may differ
-// most.
+// userDataScenarios returns the sample inputs for which a module is most likely to build different user
+// data around the same bootstrap data.
 func (set *scenarioSet) userDataScenarios() []*scenario {
-	scaled := scenariosWithTopic(set.all, autoscaledTopic)
-	return []*scenario{set.typicalPool, scenariosWithTopic(set.all, someLabelsTopic)[0], scaled[len(scaled)-1]}
+	withLabels := scenariosWithTopic(set.all, someLabelsTopic)[0]
+	autoscaled := scenariosWithTopic(set.all, autoscaledTopic)
+	withLabelsAndAutoscaling := autoscaled[len(autoscaled)-1]
+	return []*scenario{set.typicalPool, withLabels, withLabelsAndAutoscaling}
 }
 
 func (in *Input) cloudInitModule(scenarios ...*scenario) cloudinit.Module {
 	runs := lists.Map(scenarios, func(s *scenario) *trial.Run { return s.Run })
-	return cloudinit.Module{Files: in.files(), Sites: in.scenarios().sites, Runs: runs}
+	return cloudinit.Module{Files: in.files(), Sites: in.scenarios().userDataExpressions, Runs: runs}
 }
 
 // insertHeader adds a header above a Content-Type header, if that is on a line of its own.

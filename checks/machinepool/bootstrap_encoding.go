@@ -25,8 +25,6 @@ func poolBootstrapEncoding() Rule {
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("= local.user_data", "= base64encode(var.bootstrap_data)")},
 		},
 		Check: requirePoolResource(func(in *Input, out *model.Sink) {
-			// Check the resources whose type is verified (Trust) in the view that tracks
-			// var.bootstrap_data.
 			for _, n := range in.flowOf(contract.BootstrapData).Nodes() {
 				if isVerifiedType(n) {
 					in.checkEncodings(n, out)
@@ -36,16 +34,26 @@ func poolBootstrapEncoding() Rule {
 	}
 }
 
-// wrongForms maps the encoding that an argument expects to the wrong forms of var.bootstrap_data.
-// AsGiven is base64, Text is decoded, Twice is encoded again, and Mixed is embedded in a larger text.
+// These are the forms in which an argument can get the bootstrap data. They are bits, because the
+// branches of a conditional may have different forms.
+const (
+	encodedOnce   = flow.AsGiven     // var.bootstrap_data
+	encodedTwice  = flow.Twice       // base64encode(var.bootstrap_data)
+	decodedData   = flow.Text        // base64decode(var.bootstrap_data)
+	inPlainText   = flow.Mixed       // "payload: ${var.bootstrap_data}"
+	inEncodedText = flow.MixedBase64 // base64encode("payload: ${var.bootstrap_data}")
+)
+
+// wrongForms maps the encoding that an argument expects to the forms that instances then cannot read.
 var wrongForms = map[provider.Encoding]flow.Form{
-	provider.Base64: flow.Text | flow.Twice | flow.Mixed,
-	provider.Plain:  flow.AsGiven | flow.Twice | flow.MixedBase64,
-	provider.Either: flow.Twice,
+	provider.Base64: decodedData | encodedTwice | inPlainText,
+	provider.Plain:  encodedOnce | encodedTwice | inEncodedText,
+	provider.Either: encodedTwice,
 }
 
-// checkEncodings reports the first user data argument of n that gets the wrong encoding. If the
-// expected encoding is not constant, it is checked for each bootstrap format.
+// checkEncodings reports the first user data argument of n that gets the wrong encoding. On Google
+// Cloud, the metadata key user-data-encoding switches the expected encoding. A module may set it from
+// var.bootstrap_format, so an unknown encoding is checked again for each format.
 func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 	for _, p := range typeFacts(n).Payloads {
 		views := []*flow.View{in.flowOf(contract.BootstrapData)}
@@ -92,7 +100,7 @@ func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload
 	f := newFindingWithProof(lastArgumentRange(path), n.Address(), path,
 		"%s of %s expects %s but gets %s, so instances cannot read their bootstrap data and never join the cluster", p.Argument, n.Address(), encodingText(want), formText(wrong))
 	edits := in.encodingEdits(n, p.Argument, want, wrong)
-	if wrong == flow.Mixed && taint.Forms()&flow.AsGiven != 0 {
+	if wrong == inPlainText && taint.Forms()&encodedOnce != 0 {
 		edits = nil // Another branch is correct, and would be encoded twice.
 	}
 	out.Report(withFix(f, encodingAdvice(want, wrong), edits))
@@ -111,13 +119,13 @@ func encodingText(e provider.Encoding) string {
 
 func formText(wrong flow.Form) string {
 	switch {
-	case wrong&flow.Twice != 0:
+	case wrong&encodedTwice != 0:
 		return "bootstrap data that is base64-encoded twice"
-	case wrong&flow.AsGiven != 0:
+	case wrong&encodedOnce != 0:
 		return "base64-encoded bootstrap data"
-	case wrong&flow.MixedBase64 != 0:
+	case wrong&inEncodedText != 0:
 		return "base64"
-	case wrong&flow.Text != 0:
+	case wrong&decodedData != 0:
 		return "decoded bootstrap data"
 	}
 	return "plain text"
@@ -125,11 +133,11 @@ func formText(wrong flow.Form) string {
 
 func encodingAdvice(want provider.Encoding, wrong flow.Form) string {
 	switch {
-	case wrong&flow.Twice != 0:
+	case wrong&encodedTwice != 0:
 		return "remove one base64encode() call, because var.bootstrap_data is already base64-encoded"
 	case want == provider.Plain:
 		return "wrap the value in base64decode()"
-	case wrong&flow.Text != 0:
+	case wrong&decodedData != 0:
 		return "remove base64decode(), and pass var.bootstrap_data as it is"
 	}
 	return "wrap the whole text in base64encode()"
@@ -148,18 +156,18 @@ func (in *Input) encodingEdits(n *flow.Node, argument string, want provider.Enco
 	}
 
 	if want == provider.Plain {
-		if wrong == flow.AsGiven || wrong == flow.MixedBase64 {
+		if wrong == encodedOnce || wrong == inEncodedText {
 			return fix.Wrap(expr.Range(), "base64decode(", ")")
 		}
 		return nil
 	}
 
 	switch wrong {
-	case flow.Twice:
+	case encodedTwice:
 		return removeCall(file, expr, "base64encode")
-	case flow.Text:
+	case decodedData:
 		return removeCall(file, expr, "base64decode")
-	case flow.Mixed:
+	case inPlainText:
 		return fix.Wrap(expr.Range(), "base64encode(", ")")
 	}
 	return nil

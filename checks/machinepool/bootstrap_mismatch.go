@@ -2,11 +2,9 @@ package machinepool
 
 import (
 	"cmp"
-	"encoding/base64"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
@@ -42,8 +40,8 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	if isManagedNodePool(data.pool) || s.replicas() == 0 || in.Module.Variable(contract.BootstrapData) == nil {
 		return nil
 	}
-	if in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster() {
-		return nil // A validation may reject this unusual payload on purpose.
+	if in.mayRejectUnusualPayload(s) {
+		return nil
 	}
 
 	encoded := s.Inputs[contract.BootstrapData].AsString()
@@ -63,6 +61,12 @@ func checkPayloadArrives(in *Input, s *scenario, data *userData) *violation {
 	return v.asWarningIf(!s.topic.occursInEveryCluster() || in.editsPayload())
 }
 
+// mayRejectUnusualPayload reports whether the scenario has an input that few clusters pass, such as
+// gzipped data, and a condition on var.bootstrap_data that lint cannot evaluate may reject it.
+func (in *Input) mayRejectUnusualPayload(s *scenario) bool {
+	return in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster()
+}
+
 // editsPayload reports whether the module changes the payload, which may then work although it is not
 // found.
 func (in *Input) editsPayload() bool {
@@ -71,34 +75,6 @@ func (in *Input) editsPayload() bool {
 		return edited
 	})
 }
-
-func decodeIfBase64(text string) string {
-	if decoded, err := base64.StdEncoding.DecodeString(text); err == nil {
-		return string(decoded)
-	}
-	return text
-}
-
-// escapeOrSpace matches what wrapping, indenting and quoting change in a text.
-var escapeOrSpace = regexp.MustCompile(`\\+(u00..|n|r)|\W`)
-
-// containsPayload reports whether a text has the payload, decoded or as the given base64.
-func containsPayload(text, encoded string) bool {
-	if strings.Contains(text, encoded) || containsPlainPayload(text, encoded) {
-		return true
-	}
-	return strings.Contains(withoutLayout(text), withoutLayout(encoded))
-}
-
-func containsPlainPayload(text, encoded string) bool {
-	plain := decodeIfBase64(encoded)
-	if strings.Contains(text, plain) {
-		return true
-	}
-	return utf8.ValidString(plain) && strings.Contains(withoutLayout(text), withoutLayout(plain))
-}
-
-func withoutLayout(text string) string { return escapeOrSpace.ReplaceAllString(text, "") }
 
 // payloadKeys matches the keys that every cloud-config payload has.
 var payloadKeys = regexp.MustCompile(`(?m)^"?(write_files|runcmd)"?:`)

@@ -30,57 +30,66 @@ func poolBootstrapStale() Rule {
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("  update_default_version = true\n", "", "    version = \"$Latest\"\n", "")},
 			Passes: model.Example{Args: lintArgs, Files: awsPool("    version = \"$Latest\"\n", "")},
 		},
-		Check: eachPoolResource(func(in *Input, pool *flow.Node, out *model.Sink) {
-			if in.Module.Variable(contract.BootstrapData) == nil {
-				return
-			}
-			missing, undecided := in.findMissingDelivery(pool, contract.BootstrapData)
-			switch {
-			case missing != nil && missing.Stuck == "" && isManagedNodePool(pool):
-				// The service joins nodes that are given no payload.
-			case missing != nil:
-				out.Report(withAdvice(staleFinding(pool, missing), in.staleAdvice(pool, missing)))
-			case undecided:
-				in.noteUnknownEffect(pool, contract.BootstrapData, out)
-			}
-		}),
+		Check: eachPoolResource(checkBootstrapStale),
 	}
 }
 
-// staleFinding reports that new instances lack the current payload. missing.Stuck says why they keep an
-// old one, and is empty if they get none.
-func staleFinding(pool *flow.Node, missing *missingDelivery) model.Finding {
-	at, reason := missing.At.Range, missing.Stuck
-	if reason == "" {
+func checkBootstrapStale(in *Input, pool *flow.Node, out *model.Sink) {
+	if in.Module.Variable(contract.BootstrapData) == nil {
+		return
+	}
+	delivery := in.checkDelivery(pool, contract.BootstrapData)
+	if delivery.state == inputAbsent && isManagedNodePool(pool) {
+		return // A service such as EKS joins its nodes without bootstrap data.
+	}
+	switch delivery.state {
+	case inputDelivered:
+		return
+	case deliveryUnknown:
+		in.noteUnknownEffect(pool, contract.BootstrapData, out)
+	case inputStale, inputAbsent:
+		out.Report(withAdvice(staleFinding(pool, delivery), in.staleAdvice(pool, delivery)))
+	}
+}
+
+func staleFinding(pool *flow.Node, delivery deliveryResult) model.Finding {
+	at, reason := delivery.causeAt, delivery.whyStale
+	if delivery.state == inputAbsent {
 		at, reason = pool.Resource().Block.DefRange(), "var."+contract.BootstrapData+" does not reach their user data"
 	}
-	path := append(slices.Clone(missing.Path), flow.Step{Text: "new instances lack the current bootstrap data", Range: at, Kind: flow.Effect})
+	path := append(slices.Clone(delivery.references), flow.Step{Text: "new instances lack the current bootstrap data", Range: at, Kind: flow.Effect})
 	if at == (hcl.Range{}) {
 		at = pool.Resource().Block.DefRange()
 	}
 	return newFindingWithProof(at, pool.Address(), path,
 		"new instances of %s do not get the current bootstrap data%s, because %s. Without a current join token, "+
-			"an instance cannot join the cluster", pool.Address(), missing.formatSuffix(), reason)
+			"an instance cannot join the cluster", pool.Address(), delivery.formatSuffix(), reason)
 }
 
-func (in *Input) staleAdvice(pool *flow.Node, missing *missingDelivery) string {
+// staleAdvice recognizes an ignore_changes list or a write-only argument by the position of the cause.
+// Other stale data is put down to an old version of the launch template.
+func (in *Input) staleAdvice(pool *flow.Node, delivery deliveryResult) string {
 	for _, n := range in.managedResources() {
-		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == missing.At.Range {
+		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == delivery.causeAt {
 			return "take the argument that passes on the bootstrap data out of ignore_changes of " + n.Address()
 		}
 		for _, argument := range lists.Filter(n.Arguments(), n.WriteOnly) {
-			if n.RangeOf(argument) == missing.At.Range {
+			if n.RangeOf(argument) == delivery.causeAt {
 				return "make the version argument of " + argument + " change with the bootstrap data, by setting it to parseint(substr(sha256(var.bootstrap_data), 0, 8), 16)"
 			}
 		}
 	}
 
-	for _, l := range typeFacts(pool).Launches {
-		if missing.Stuck != "" && len(l.Latest) > 0 && len(lists.FlatMap(l.Arguments, pool.Settings)) > 0 {
-			return "set " + l.Version + " = " + strconv.Quote(l.Latest[0])
+	for _, templateRef := range typeFacts(pool).Launches {
+		latestAliases := templateRef.Latest // "$Latest" on AWS
+		if delivery.state != inputStale || len(latestAliases) == 0 {
+			continue
+		}
+		if isUsed := len(lists.FlatMap(templateRef.Arguments, pool.Settings)) > 0; isUsed {
+			return "set " + templateRef.Version + " = " + strconv.Quote(latestAliases[0])
 		}
 	}
-	return "pass var.bootstrap_data in " + userDataArgument(pool) + missing.formatSuffix()
+	return "pass var.bootstrap_data in " + userDataArgument(pool) + delivery.formatSuffix()
 }
 
 // userDataArgument names the argument that usually holds the pool's user data, for advice. It names

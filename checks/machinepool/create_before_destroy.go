@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func poolCreateBeforeDestroy() Rule {
@@ -37,28 +38,17 @@ func poolCreateBeforeDestroy() Rule {
 	}
 }
 
-// isReplacedByUserData reports whether, by the facts about a resource type, new user data replaces it.
-func isReplacedByUserData(row *provider.Row) bool {
-	return slices.ContainsFunc(row.Payloads, func(p provider.Payload) bool {
-		return slices.ContainsFunc(row.Replaces, func(e provider.Effect) bool {
-			return slices.ContainsFunc(e.Arguments, func(a string) bool {
-				return a == "*" || p.Argument == a || strings.HasPrefix(p.Argument, a+".")
-			})
-		})
-	})
-}
-
 // checkReplacement reports a group or launch template that a new token or version replaces in a way
-// that fails: while it is in use, or under the same name. CreatesFirst stands for
-// create_before_destroy.
+// that fails: while it is in use, or under the same name.
 func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
 		view := in.flowOf(input)
 		n := view.Node(address)
 		replacement := n.Replacement()
 		if !certainlyDependsOn(view, replacement, input) {
-			continue
+			continue // A change of this input is not known to replace the resource.
 		}
+		// Terraform extends create_before_destroy from a resource to everything that it depends on.
 		createsFirst, inheritedFrom := view.CreatesFirst(n)
 		lacksOwnSetting := !createsFirst || inheritedFrom != nil
 		switch {
@@ -80,6 +70,23 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 	}
 }
 
+// isReplacedByUserData reports whether resources of a type cannot update their user data in place.
+func isReplacedByUserData(facts *provider.Row) bool {
+	for _, immutable := range immutableArguments(facts) {
+		for _, data := range facts.Payloads {
+			if immutable == anyArgument || data.Argument == immutable || strings.HasPrefix(data.Argument, immutable+".") {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// immutableArguments returns the arguments whose change replaces a resource of this type.
+func immutableArguments(facts *provider.Row) []string {
+	return lists.FlatMap(facts.Replaces, func(e provider.Effect) []string { return e.Arguments })
+}
+
 func renameAdvice(n *flow.Node, input string) string {
 	if named := uniqueNameArgument(typeFacts(n)); named.Prefix != "" {
 		return "use " + named.Prefix + " instead of " + named.Argument + " in " + n.Address()
@@ -99,12 +106,11 @@ func replacedInUseMessage(address, input string, inheritedFrom *flow.Node) strin
 
 // uniqueNameArgument returns the argument that names a resource, or nil if names need not be unique. A
 // name whose change forces a replacement is assumed to be unique.
-func uniqueNameArgument(row *provider.Row) *provider.Named {
-	identity := slices.ContainsFunc(row.Replaces, func(e provider.Effect) bool { return slices.Contains(e.Arguments, "name") })
-	if row.Named == nil && identity {
+func uniqueNameArgument(facts *provider.Row) *provider.Named {
+	if facts.Named == nil && slices.Contains(immutableArguments(facts), "name") {
 		return &provider.Named{Argument: "name"}
 	}
-	return row.Named
+	return facts.Named
 }
 
 // hasFixedName reports whether the resource's name stays the same when the input changes.

@@ -3,61 +3,99 @@ package machinepool
 import (
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 )
 
-// missingDelivery says that new instances of a pool do not get the current value of an input.
-type missingDelivery struct {
-	flow.Delivery
-	// format is the affected bootstrap format. It is empty if all that the module accepts are affected.
-	format string
+// deliveryState says whether an instance that starts after an apply gets the current value of an input,
+// such as the renewed join token in var.bootstrap_data.
+type deliveryState int
+
+const (
+	inputDelivered deliveryState = iota
+	// deliveryUnknown means that lint cannot follow the input, for example into a remote module.
+	deliveryUnknown
+	// inputStale means that instances get an old value, for example because of ignore_changes.
+	inputStale
+	// inputAbsent means that instances do not get the input at all.
+	inputAbsent
+)
+
+// deliveryResult is a deliveryState with the details for inputStale and inputAbsent.
+type deliveryResult struct {
+	state deliveryState
+	// onlyFormat is the affected bootstrap format. It is empty if all accepted formats are affected.
+	onlyFormat string
+	// references lead from the input towards the user data.
+	references []flow.Step
+	whyStale   string
+	causeAt    hcl.Range
 }
 
-// findMissingDelivery analyzes the module in one mode (set of known inputs) for each bootstrap format
-// that it accepts, with and without labels. It returns the first in which new instances certainly do
-// not get the input. undecided is true if that is unknown for any.
-func (in *Input) findMissingDelivery(pool *flow.Node, input string) (out *missingDelivery, undecided bool) {
-	acceptedModes, missingModes := 0, 0
+// checkDelivery follows an input to the new instances of a pool. Modules often build their user data
+// differently for each bootstrap format, and with or without labels, so it tries each combination that
+// the module accepts. It returns the first certain failure, if there is one.
+func (in *Input) checkDelivery(pool *flow.Node, input string) deliveryResult {
+	var failures []deliveryResult
+	accepted := 0
+	anyUnknown := false
 	for _, assumption := range formatAssumptions() {
 		format, labelled := strings.CutSuffix(assumption, withLabelsSuffix)
 		if input == contract.NodeLabels && !labelled {
 			continue
 		}
-		refused := in.moduleRejects(assumption, pool)
-		if refused == flow.Yes {
+		rejected := in.moduleRejects(assumption, pool)
+		if rejected == flow.Yes {
 			continue
 		}
-		acceptedModes++
+		accepted++
 
 		d := in.delivery(in.flowOfInputAssuming(input, assumption), pool, input)
 		switch {
 		case d.Certainty == flow.Yes:
 			continue
-		case d.Certainty == flow.Maybe, refused == flow.Maybe:
-			undecided = true
+		case d.Certainty == flow.Maybe, rejected == flow.Maybe:
+			anyUnknown = true
 		default:
-			missingModes++
-			if out == nil {
-				out = &missingDelivery{d, format}
-			}
+			failures = append(failures, failedDelivery(d, format))
 		}
 	}
 
-	if out != nil && missingModes == acceptedModes {
-		out.format = ""
+	switch {
+	case len(failures) > 0:
+		first := failures[0]
+		if len(failures) == accepted {
+			first.onlyFormat = ""
+		}
+		return first
+	case anyUnknown:
+		return deliveryResult{state: deliveryUnknown}
 	}
-	return out, undecided
+	return deliveryResult{state: inputDelivered}
 }
 
-func (m *missingDelivery) formatSuffix() string {
-	if m.format == "" {
+func failedDelivery(d flow.Delivery, format string) deliveryResult {
+	state := inputAbsent
+	if deliversOldValue(d) {
+		state = inputStale
+	}
+	return deliveryResult{state: state, onlyFormat: format, references: d.Path, whyStale: d.Stuck, causeAt: d.At.Range}
+}
+
+func deliversOldValue(d flow.Delivery) bool { return d.Stuck != "" }
+
+func (r deliveryResult) formatSuffix() string {
+	if r.onlyFormat == "" {
 		return ""
 	}
-	return " when var.bootstrap_format is " + m.format
+	return " when var.bootstrap_format is " + r.onlyFormat
 }
 
-// delivery reports whether new instances get an input, in their user data or from an object store.
+// delivery tries the ways in which an input can reach new instances: the labels argument of a managed
+// node pool, the user data, an object that the user data fetches, and last any code that lint cannot
+// analyze.
 func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.Delivery {
 	group := view.Node(pool.Address())
 	if input == contract.NodeLabels && isManagedNodePool(group) {
@@ -69,7 +107,7 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 	if d.Certainty != flow.No {
 		return d
 	}
-	if fetched := view.Fetches(group, input); fetched.Certainty != flow.No || fetched.Stuck != "" { // Stuck says why a stored value is stale.
+	if fetched := view.Fetches(group, input); fetched.Certainty != flow.No || deliversOldValue(fetched) {
 		d = fetched
 	}
 	if d.Certainty == flow.No {
@@ -81,8 +119,8 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 // reachesUnanalyzedCode returns Maybe if an input goes into a remote module, a provisioner, a provider
 // configuration or a resource of unknown type, and otherwise No.
 func (in *Input) reachesUnanalyzedCode(view *flow.View, input string) flow.Certainty {
-	remote, _ := view.Remote()
-	out := min(flow.Maybe, max(view.Of(remote, input), view.Of(view.Provisioned(), input)))
+	remoteModuleArguments, _ := view.Remote()
+	out := min(flow.Maybe, max(view.Of(remoteModuleArguments, input), view.Of(view.Provisioned(), input)))
 	for _, n := range view.Nodes() {
 		if !n.Managed() || !isUnknownCloudType(n) {
 			continue

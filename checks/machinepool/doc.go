@@ -16,7 +16,9 @@
 // alike, one keeps its group, as in output_required.go. The other files hold what rules share:
 //
 //	input.go, output.go, pool.go, module.go     the lists of rules
-//	data_flow.go, sources.go                    what package flow tracks, and in which modes
+//	data_flow.go, assumptions.go                the views of package flow, and the inputs that they assume
+//	sources.go, input_changes.go                the changes that they follow
+//	resource_types.go                           the built-in facts about resource types
 //	pool_resources.go, rolls*.go, delivery.go   the groups, what rolls them, and what new instances get
 //	bounds.go, input_usage.go                   the limits of their size, and which inputs are used
 //	scenarios.go, scenario_*.go                 the scenarios and their results
@@ -26,7 +28,7 @@
 //	machine_count.go, stored_payload.go         the number of single machines, and payloads in buckets
 //	bootstrap_data_message.go                   how cloud-init handles the user data
 //	shapes.go                                   the literals in outputs
-//	undecided.go, blind_spots.go                what flow and trial cannot decide
+//	undecided.go, blind_spots*.go               what flow and trial cannot decide
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package machinepool

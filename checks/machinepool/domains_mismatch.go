@@ -24,7 +24,9 @@ func poolDomainsMismatch() Rule {
 	}
 }
 
-// checkPlacement compares the pool's zones or subnets with failure_domains in one scenario.
+// checkPlacement compares the argument that places the instances, such as availability_zones or
+// vpc_zone_identifier, with var.failure_domains. The simulated cluster has three zones, of which the
+// scenarios list one, two or all. A subnet ID does not show its zone, so subnets can only be counted.
 func checkPlacement(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic && s.topic != otherDomainsTopic {
 		return nil
@@ -60,8 +62,9 @@ func checkPlacement(in *Input, s *scenario) *violation {
 
 	// A zone may have several subnets, so too many entries are wrong only if their number stays the
 	// same with fewer zones.
-	if usual := scenarios.typicalPool.placementOf(pool); usual != nil && len(wanted) == 1 {
-		if len(placement.entries) == len(scenarios.zones) && len(usual.entries) == len(scenarios.zones) {
+	if withTwoZones := scenarios.typicalPool.placementOf(pool); withTwoZones != nil && len(wanted) == 1 {
+		clusterZones := len(scenarios.zones)
+		if len(placement.entries) == clusterZones && len(withTwoZones.entries) == clusterZones {
 			return wrong("still has 3 entries, one for each zone of the cluster")
 		}
 	}

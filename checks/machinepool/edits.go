@@ -1,6 +1,8 @@
 package machinepool
 
 import (
+	"strings"
+
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
@@ -10,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// editableFile returns the file that declares a resource, or nil if it is a JSON file.
+// editableFile returns the file in which an automatic fix would edit a resource. It is nil for a
+// .tf.json file, for which the functions below return no edits, so that the finding has only advice.
 func (in *Input) editableFile(n *flow.Node) *module.File {
 	if f := in.fileOf(n.Resource().Block.DefRange()); f != nil && !f.JSON {
 		return f
@@ -43,4 +46,30 @@ func (in *Input) wrapEdits(n shape.Node, before, after string) []model.Edit {
 		return nil
 	}
 	return fix.Wrap(n.Expr.Range(), before, after)
+}
+
+// ignoreEdits returns the edits that add a top-level argument to the group's ignore_changes.
+func (in *Input) ignoreEdits(group *flow.Node, argument string) []model.Edit {
+	file := in.editableFile(group)
+	r := group.Resource()
+	if file == nil || strings.Contains(argument, ".") {
+		return nil
+	}
+	l := r.Lifecycle
+	switch {
+	case l.Block == nil:
+		at := r.Block.CloseBraceRange
+		if at.Filename != file.Name || at.Start.Line == r.Block.OpenBraceRange.Start.Line {
+			return nil
+		}
+		start := hcl.Pos{Line: at.Start.Line, Column: 1}
+		text := "\n  lifecycle {\n    ignore_changes = [" + argument + "]\n  }\n"
+		return []model.Edit{fix.Replace(hcl.Range{Filename: file.Name, Start: start, End: start}, text)}
+	case l.IgnoreAttribute == nil:
+		return fix.AddArgument(file, l.Block, "ignore_changes", "["+argument+"]")
+	case len(l.Ignore) > 0:
+		last := l.Ignore[len(l.Ignore)-1].Range
+		return []model.Edit{fix.Replace(hcl.Range{Filename: last.Filename, Start: last.End, End: last.End}, ", "+argument)}
+	}
+	return []model.Edit{fix.Replace(l.IgnoreAttribute.Expr.Range(), "["+argument+"]")}
 }

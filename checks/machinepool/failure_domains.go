@@ -57,3 +57,13 @@ func distinctCountUpperBound(list []string) int {
 	fullyKnown := lists.Filter(list, func(text string) bool { return !strings.Contains(text, trial.UnknownMark) })
 	return len(list) - len(fullyKnown) + len(lists.SortedUnique(fullyKnown))
 }
+
+// usesFewerZones reports whether the group uses fewer zones than failure_domains lists.
+func (in *Input) usesFewerZones(s *scenario) bool {
+	pool := in.onlyPoolResource(s)
+	if pool == nil || !isScalingGroup(pool) {
+		return false
+	}
+	placement := s.placementOf(pool)
+	return placement != nil && distinctCountUpperBound(placement.entries) < len(knownStrings(s.Inputs[failureDomains]))
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -93,4 +94,13 @@ func lastArgumentRange(path []flow.Step) hcl.Range {
 		}
 	}
 	return hcl.Range{}
+}
+
+// newExprFinding returns a finding at an expression, or at fallback if it has no source position.
+func newExprFinding(n shape.Node, fallback hcl.Range, subject, format string, args ...any) model.Finding {
+	at := fallback
+	if n.Expr != nil && n.Expr.Range().Filename != "" {
+		at = n.Expr.Range()
+	}
+	return newFinding(at, subject, format, args...)
 }

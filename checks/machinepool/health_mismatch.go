@@ -3,12 +3,10 @@ package machinepool
 import (
 	"slices"
 
-	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -29,25 +27,6 @@ func outputHealthMismatch() Rule {
 		},
 		Check: reportFirstViolation(checkHealthyWhenStable, checkUnhealthyBelowCapacity, checkHealthMatchesInstances, checkStoppedInstanceState),
 	}
-}
-
-// reportedHealth is the value of the health output.
-type reportedHealth struct {
-	// state is empty if it is unknown.
-	state                 string
-	healthyValue, reasons cty.Value
-}
-
-func (h reportedHealth) healthy() bool { return h.healthyValue.RawEquals(cty.True) }
-
-func (h reportedHealth) unhealthy() bool { return h.healthyValue.RawEquals(cty.False) }
-
-func (h reportedHealth) notRunning() bool { return h.state != "" && h.state != "running" }
-
-func (s *scenario) health() reportedHealth {
-	v := trial.PartialToUnknown(s.Output(contract.Health))
-	state, _ := trial.AsString(trial.Field(v, "state"))
-	return reportedHealth{state, trial.Field(v, "healthy"), trial.Field(v, "reasons")}
 }
 
 // isStable reports whether the simulated group has exactly its desired number of running, up-to-date
@@ -74,8 +53,8 @@ func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 		"scaling group, not with var.replicas"
 
 	h := s.health()
-	reportedAtZero := h.unhealthy() || h.state == "pending"
-	if s.replicas() == 0 && reportedAtZero {
+	unhealthyOrPending := h.unhealthy() || h.state == "pending"
+	if s.replicas() == 0 && unhealthyOrPending {
 		return nil // pool/zero-replicas or output/health-pending reports it
 	}
 
@@ -181,28 +160,17 @@ func checkStoppedInstanceState(in *Input, s *scenario) *violation {
 	}
 
 	allRunning := slices.Equal(lists.SortedUnique(states), []string{"running"})
-	for _, other := range scenariosWithTopic(in.scenarios().succeeding, cloudChangedTopic) {
-		if allRunning && len(lists.SortedUnique(other.instanceStates())) > 1 {
-			return in.outputViolation(contract.Instances, "the instances output reports the stopped instance as running").
-				withAdvice("in the instances output, set state = \"stopped\" for a stopped instance")
-		}
+	if allRunning && in.distinguishesInstanceStates() {
+		return in.outputViolation(contract.Instances, "the instances output reports the stopped instance as running").
+			withAdvice("in the instances output, set state = \"stopped\" for a stopped instance")
 	}
 	return nil
 }
 
-// healthAttributeRange returns where an attribute of the health output is set to the literal value, or
-// else where it is last set.
-func (in *Input) healthAttributeRange(attribute, value string) hcl.Range {
-	output, _ := in.outputExpr(contract.Health)
-	at := output.Expr.Range()
-	for _, a := range shape.Attribute(output, attribute) {
-		if a.Expr == nil || a.Expr.Range().Filename == "" {
-			continue
-		}
-		at = a.Expr.Range()
-		if v, ok := literalValue(a.Expr); ok && trial.KnownText(v) == value {
-			break
-		}
-	}
-	return at
+// distinguishesInstanceStates reports whether the instances output has two different states in any
+// scenario. It has not in a module that hard-codes state = "running".
+func (in *Input) distinguishesInstanceStates() bool {
+	return slices.ContainsFunc(scenariosWithTopic(in.scenarios().succeeding, cloudChangedTopic), func(s *scenario) bool {
+		return len(lists.SortedUnique(s.instanceStates())) > 1
+	})
 }

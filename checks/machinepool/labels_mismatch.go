@@ -50,6 +50,7 @@ func checkNoRestrictedLabelAdded(_ *Input, s *scenario, data *userData) *violati
 // kubeletLabelHints matches lower-case text, other than "kubelet", that may pass labels to the kubelet.
 var kubeletLabelHints = regexp.MustCompile(`node.?label|rke2|k3s|\.sh\b|--\S*label`)
 
+// writesLabelsToFile matches cloud-init's write_files, or a shell redirection after the sample label.
 var writesLabelsToFile = regexp.MustCompile(`write_files|` + sampleLabelKey + `.*>`)
 
 // labelsAreOnlyStored reports whether user data writes the labels to a file that nothing seems to pass
@@ -71,7 +72,8 @@ func checkLabelsArrive(in *Input, s *scenario, data *userData) *violation {
 		"without the keys that a kubelet may not set")
 }
 
-// labelsProblem describes how the user data fails to pass node_labels to the kubelet, or returns "".
+// labelsProblem searches user data that was evaluated with sample labels, such as costCenter=Blue_7. It
+// describes how they fail to reach the kubelet, or returns "" if they do or lint cannot tell.
 func labelsProblem(in *Input, s *scenario, data *userData) string {
 	labels := s.Inputs[contract.NodeLabels].AsValueMap()
 	if len(labels) == 0 || s.topic == restrictedLabelTopic {
@@ -109,13 +111,11 @@ func labelsProblem(in *Input, s *scenario, data *userData) string {
 // mayRejectLabelledPool reports whether a condition of unknown value may reject the scenario's labels,
 // or its unusual payload, such as Ignition. The module then need not pass the labels on.
 func (in *Input) mayRejectLabelledPool(s *scenario) bool {
-	if in.unknownConditionMayReject(s, contract.NodeLabels) {
-		return true
-	}
-	return in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster()
+	return in.unknownConditionMayReject(s, contract.NodeLabels) || in.mayRejectUnusualPayload(s)
 }
 
-// quotedValue matches a sample label in quotes, which a shell may remove.
+// quotedValue matches the sample label with quotes that a shell may remove, as in costCenter="Blue_7" or
+// "costCenter=Blue_7","...".
 var quotedValue = regexp.MustCompile(sampleLabelKey + `(=|=` + sampleLabelValue + `\\?["'],)\\?["']`)
 
 // labelFlagsProblem describes how --node-labels differs from the key=value pairs. It returns "" if they
@@ -125,7 +125,8 @@ func labelFlagsProblem(userData string, pairs []string) string {
 	if flags == "{" || flags == "[" {
 		return "passes JSON to the kubelet's --node-labels flag, which expects comma-separated key=value pairs"
 	}
-	if strings.ContainsAny(flags, "$%`"+trial.UnknownMark) || quotedValue.MatchString(userData) {
+	hasSubstitution := strings.ContainsAny(flags, "$%`"+trial.UnknownMark)
+	if hasSubstitution || quotedValue.MatchString(userData) {
 		return ""
 	}
 	if !strings.Contains(flags, sampleLabelKey) {

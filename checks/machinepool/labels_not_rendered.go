@@ -27,19 +27,21 @@ func poolLabelsNotRendered() Rule {
 			if v == nil {
 				return
 			}
-			missing, undecided := in.findMissingDelivery(pool, contract.NodeLabels)
-			switch {
-			case missing != nil && missing.Stuck == "":
+			delivery := in.checkDelivery(pool, contract.NodeLabels)
+			switch delivery.state {
+			case inputDelivered, inputStale:
+				return
+			case inputAbsent:
 				f := newFinding(pool.Resource().Block.DefRange(), pool.Address(),
 					"var.%s does not reach the user data of %s%s, so the Nodes do not get the MachinePool's labels and "+
-						"no error is reported", contract.NodeLabels, pool.Address(), missing.formatSuffix())
+						"no error is reported", contract.NodeLabels, pool.Address(), delivery.formatSuffix())
 				f.Related = append(f.Related, relatedPosition(v.Block.DefRange(), "var."+v.Name, "the variable is declared here"))
 				advice := "pass the labels to the kubelet's --node-labels in " + userDataArgument(pool) + ", or reject labels with a precondition that var.node_labels is empty"
-				if missing.format != "" {
-					advice = "reject labels for this format, by adding a precondition with the condition var.bootstrap_format != " + strconv.Quote(missing.format) + " || length(var.node_labels) == 0"
+				if delivery.onlyFormat != "" {
+					advice = "reject labels for this format, by adding a precondition with the condition var.bootstrap_format != " + strconv.Quote(delivery.onlyFormat) + " || length(var.node_labels) == 0"
 				}
 				out.Report(withAdvice(f, advice))
-			case missing == nil && undecided:
+			case deliveryUnknown:
 				in.noteUnknownEffect(pool, contract.NodeLabels, out)
 			}
 		}),

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zclconf/go-cty/cty"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -43,6 +41,8 @@ func poolLabelsRestricted() Rule {
 // shellFilter matches a command or a case pattern that filters labels at boot.
 var shellFilter = regexp.MustCompile(`(\b(e?grep|sed|awk|jq) |=~).*kubernetes(\W+k8s)?\W+io|\*\.?kubernetes\.io/?\*`)
 
+// checkLabelsRestricted evaluates the module once for each of restrictedLabels, with node_labels = { KEY
+// = restrictedValue }, and reports the first label that is not filtered out.
 func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	scenarios := in.scenarios()
 	for _, s := range scenariosWithTopic(scenarios.all, restrictedLabelTopic) {
@@ -61,45 +61,48 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 }
 
-// restrictedLabelReachesKubelet reports whether the restricted label of a scenario reaches the kubelet.
-// If unknown values hide the labels in the evaluated user data, it falls back to the static analysis.
+// restrictedLabelReachesKubelet searches the evaluated user data for the only label of a scenario.
+//
+// A label that is not found was either filtered out, or is in text that lint cannot evaluate. A control
+// scenario with the harmless label sampleLabelKey tells these apart. If that label is not visible
+// either, the static analysis decides.
 func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) bool {
 	scenarios := in.scenarios()
 	if scenarios.failsUnlikeTypicalPool(s) || in.unknownConditionMayReject(s, contract.NodeLabels) {
-		return false
+		return false // A module may reject the label instead of filtering it.
 	}
 
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
 	data := scenarios.userData(s, pool)
-	// A scenario with allowed labels shows where in the user data lint can see labels at all.
-	labelsScenario := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
-	withAllowedLabels := scenarios.userData(labelsScenario, pool)
+	control := scenarios.userData(scenariosWithTopic(scenarios.all, someLabelsTopic)[0], pool)
 	switch {
-	case slices.Contains(withAllowedLabels.kubeletLabelKeys, sampleLabelKey):
+	case slices.Contains(control.kubeletLabelKeys, sampleLabelKey):
 		// The kubelet's labels are visible, so a copy elsewhere, as in the metadata, does not count.
 		return slices.Contains(data.kubeletLabelKeys, key)
 	case strings.Contains(data.withoutComments, key) && strings.Contains(data.withoutComments, restrictedValue):
 		return true
-	case strings.Contains(withAllowedLabels.withoutComments, sampleLabelKey):
-		return false // Allowed labels are visible and this one is not, so it was filtered.
+	case strings.Contains(control.withoutComments, sampleLabelKey):
+		return false // The restricted label was filtered out.
 	}
 	return in.labelFlowsToInstances(pool, key)
 }
 
-// labelFlowsToInstances reports whether the static analysis finds one label in the user data. Pairs
-// holds the labels before and after a sample change, which alters the key too, since a filter may look
-// only at keys. Mark is the text that must arrive.
+// labelFlowsToInstances asks the static analysis whether editing only the restricted label would change
+// the user data. If a filter drops the label, it would not.
 func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
-	if labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No {
+	if noLabelArrives := labelDelivery(in.allInputsFlow(), pool).Certainty == flow.No; noLabelArrives {
 		return false
 	}
 
-	view := in.flowOfChange(labelsInclude(key), flow.Source{
-		Name:  contract.NodeLabels,
-		Pairs: [][2]cty.Value{{stringMap("team", "a", key, "a"), stringMap("team", "a", key+"s", "b")}},
-		Mark:  key,
-	})
-	return labelDelivery(view, pool).Certainty == flow.Yes && in.moduleRejects(labelsInclude(key), pool) == flow.No
+	// Edit the key as well as the value, because a module may pass on only the keys.
+	otherRestrictedKey := key + "s"
+	before := stringMap("team", "a", key, "a")
+	after := stringMap("team", "a", otherRestrictedKey, "b")
+	edit := onlyInTextsContaining(key, inputChange(contract.NodeLabels, before, after))
+
+	withLabel := labelsInclude(key)
+	editArrives := labelDelivery(in.flowOfChange(withLabel, edit), pool).Certainty == flow.Yes
+	return editArrives && in.moduleRejects(withLabel, pool) == flow.No
 }
 
 // labelDelivery reports whether node_labels reaches the user data, or an object that it fetches.

@@ -14,10 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// nodeMachines returns the resources of single machines that become the pool's Nodes.
+// nodeMachines returns the Terraform resources of single virtual machines that join the cluster as
+// Nodes. A module may use them instead of a scaling group:
+//
+//	resource "aws_instance" "member" {
+//	  count            = var.replicas
+//	  user_data_base64 = local.user_data
+//	}
 func (in *Input) nodeMachines() []*flow.Node {
 	if in.cachedNodeMachines == nil {
-		in.cachedNodeMachines = append([]*flow.Node{}, in.findNodeMachines()...)
+		in.cachedNodeMachines = append([]*flow.Node{}, in.findNodeMachines()...) // Never nil, so that an empty result is cached too.
 	}
 	return in.cachedNodeMachines
 }
@@ -25,30 +31,30 @@ func (in *Input) nodeMachines() []*flow.Node {
 // findNodeMachines selects the machines that get the bootstrap payload. That leaves out a gateway
 // beside the Nodes, and includes a first Node that is declared apart from the others.
 func (in *Input) findNodeMachines() []*flow.Node {
-	counted := lists.Filter(in.poolResources(), func(n *flow.Node) bool { return !isScalingGroup(n) })
+	countedByReplicas := lists.Filter(in.poolResources(), func(n *flow.Node) bool { return !isScalingGroup(n) })
 	if len(in.poolResources()) == 0 && in.mayScaleOtherResources() {
 		return nil
 	}
 
-	var nodes []*flow.Node
+	var joining []*flow.Node
 	for _, n := range in.managedResources() {
 		if n.Kind() != provider.Machine {
 			continue
 		}
 		payload := in.delivery(in.allInputsFlow(), n, contract.BootstrapData)
-		mayGetPayload := payload.Certainty != flow.No || payload.Stuck != ""
-		if payload.Certainty == flow.Yes || mayGetPayload && slices.Contains(counted, n) {
-			nodes = append(nodes, n)
+		mayGetPayload := payload.Certainty != flow.No || deliversOldValue(payload)
+		if payload.Certainty == flow.Yes || (mayGetPayload && slices.Contains(countedByReplicas, n)) {
+			joining = append(joining, n)
 		}
 	}
-	if len(nodes) == 0 && !slices.ContainsFunc(in.poolResources(), isScalingGroup) {
-		return counted
+	if len(joining) == 0 && !slices.ContainsFunc(in.poolResources(), isScalingGroup) {
+		return countedByReplicas // No machine gets the bootstrap data, so their count is the only sign.
 	}
-	return nodes
+	return joining
 }
 
-// mayScaleOtherResources reports whether var.replicas may be the size of something that lint does not
-// know. If not, machines whose number ignores it are the pool.
+// mayScaleOtherResources reports whether the real pool may be hidden from lint, because var.replicas is
+// undeclared, or goes into something like a remote module or a resource of unknown type.
 func (in *Input) mayScaleOtherResources() bool {
 	if in.Module.Variable(contract.Replicas) == nil {
 		return true
@@ -100,8 +106,8 @@ func (in *Input) machineCount(s *scenario) (count int, known bool) {
 	return count, !isSwitchedOff
 }
 
-// machineCountSetting describes a number of machines of one resource, at the innermost count or
-// for_each that repeats them.
+// machineCountSetting says how a finding refers to a wrong number of machines: as the resource's count
+// if it has one, and otherwise by the nearest for_each or repeated module call.
 func (in *Input) machineCountSetting(machine *flow.Node, count int) sizeSetting {
 	if own := machine.Resource().Count; own != nil {
 		return sizeSetting{name: "count", at: own.Range(), size: count}

@@ -37,22 +37,32 @@ func poolMembersFiltered() Rule {
 	}
 }
 
-// filteredFinding reports a for expression's condition, or a data source (r.Source), that omits the
-// states r.Missing.
+// filteredFinding reports a place that drops instances from provider_id_list because of their state.
 func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
-	missing := strings.Join(r.Missing, ", ")
-	if r.Source == nil {
-		f := newFinding(r.At, "output."+contract.ProviderIDList,
-			"a condition removes some instances (%s) from the provider_id_list output. Cluster API deletes the Node of any instance that disappears from this list", missing)
-		switch {
-		case missing == "unhealthy":
-			f.Severity = model.Warning // only the name of a flag suggests it
-		case len(in.poolResources()) == 0:
-			f.Severity = model.Warning // Without a known group, the cloud's states are unknown.
-		}
-		return withAdvice(f, "remove this condition, or change it to exclude only terminated instances")
+	if isDataSource := r.Source != nil; isDataSource {
+		return in.filteringDataSourceFinding(r)
 	}
+	return in.filteringConditionFinding(r)
+}
 
+// filteringConditionFinding reports the if clause of a for expression.
+func (in *Input) filteringConditionFinding(r flow.Restriction) model.Finding {
+	missing := strings.Join(r.Missing, ", ")
+	f := newFinding(r.At, "output."+contract.ProviderIDList,
+		"a condition removes some instances (%s) from the provider_id_list output. Cluster API deletes the Node of any instance that disappears from this list", missing)
+	switch {
+	case missing == "unhealthy":
+		f.Severity = model.Warning // The condition tests a flag, of which only the name suggests health.
+	case len(in.poolResources()) == 0:
+		f.Severity = model.Warning // Without a known group, the cloud's states are unknown.
+	}
+	return withAdvice(f, "remove this condition, or change it to exclude only terminated instances")
+}
+
+// filteringDataSourceFinding reports a data source such as aws_instances. It omits instances by default,
+// through an argument such as instance_state_names, or through a filter block.
+func (in *Input) filteringDataSourceFinding(r flow.Restriction) model.Finding {
+	missing := strings.Join(r.Missing, ", ")
 	what := "lists only instances in certain states"
 	if r.Default {
 		what = "lists only running instances by default"
@@ -60,15 +70,14 @@ func (in *Input) filteredFinding(r flow.Restriction) model.Finding {
 	f := newFinding(r.At, r.Source.Address(), "%s %s, and leaves out the others (%s). Cluster API deletes the Node of any instance that disappears from "+
 		"the provider_id_list output", r.Source.Address(), what, missing)
 
-	// members.States is the data source's argument that selects states. Any other place is a filter
-	// block.
-	members := typeFacts(r.Source).Members
-	if !r.Default && r.At != r.Source.RangeOf(members.States) {
+	selection := typeFacts(r.Source).Members
+	statesArgument := selection.States
+	if isFilterBlock := !r.Default && r.At != r.Source.RangeOf(statesArgument); isFilterBlock {
 		return withAdvice(f, "remove this filter from the data source")
 	}
-	if len(members.Default) == 0 {
-		return withAdvice(f, "remove "+members.States+" from the data source") // Without it, all states are listed.
+	if listsAllByDefault := len(selection.Default) == 0; listsAllByDefault {
+		return withAdvice(f, "remove "+statesArgument+" from the data source")
 	}
-	states := "[" + strings.Join(lists.Map(members.Live, strconv.Quote), ", ") + "]"
-	return withFix(f, "set "+members.States+" = "+states, in.setArgumentEdits(r.Source, members.States, states))
+	states := "[" + strings.Join(lists.Map(selection.Live, strconv.Quote), ", ") + "]"
+	return withFix(f, "set "+statesArgument+" = "+states, in.setArgumentEdits(r.Source, statesArgument, states))
 }

@@ -51,6 +51,7 @@ func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 	// The controller removes duplicates.
 	listed := lists.Map(ids, trial.KnownText)
 	if n := distinctCountUpperBound(listed); n < live {
+		// A group with fewer zones than were requested may never have some of the simulated instances.
 		return in.outputViolation(contract.ProviderIDList, "the provider_id_list output has only %d of the %d instances that are not terminated. "+
 			"Cluster API deletes the Nodes of the missing instances", n, live).
 			withAdvice("list every instance that is not terminated, whatever its state, zone or age, " +
@@ -58,7 +59,7 @@ func checkLiveInstancesListed(in *Input, s *scenario) *violation {
 	}
 	if n := len(lists.SortedUnique(listed)); n > live && !in.mixesGroupAndMachines(s) {
 		return in.outputViolation(contract.ProviderIDList, "the provider_id_list output has %d entries, but the number of instances that are not terminated is %d", n, live).
-			withAdvice("list only the instances of the pool, and leave out terminated ones").asWarningIf(true)
+			withAdvice("list only the instances of the pool, and leave out terminated ones").asWarning()
 	}
 	return nil
 }
@@ -74,9 +75,9 @@ type memberCount struct {
 // group, its single machines.
 func (in *Input) expectedMembers(s *scenario) (expected memberCount, countable bool) {
 	live := len(s.liveMembers())
-	filtersAreGuessed := s.DependsOnGuessedMembers(contract.ProviderIDList)
+	hasUnrecognizedFilter := s.DependsOnGuessedMembers(contract.ProviderIDList)
 	if s.simulatesGroup() {
-		return memberCount{count: live, uncertain: filtersAreGuessed}, true
+		return memberCount{count: live, uncertain: hasUnrecognizedFilter}, true
 	}
 	pools := in.poolResources()
 	if len(pools) == 0 || slices.ContainsFunc(pools, isScalingGroup) {
@@ -91,8 +92,9 @@ func (in *Input) expectedMembers(s *scenario) (expected memberCount, countable b
 
 var mayTruncateList = regexp.MustCompile(`slice\(|chunklist\(| if \w+ <`)
 
-// checkLargePoolListed tries more instances than status.instances holds. That is slow, so it runs only
-// for a module that may truncate a list.
+// checkLargePoolListed finds a module that cuts provider_id_list to 1000 entries, a limit that applies
+// only to status.instances. Simulating a larger pool is slow, so it runs once, and only if the source
+// may truncate a list.
 func checkLargePoolListed(in *Input, s *scenario) *violation {
 	const size = 1001
 
@@ -146,5 +148,5 @@ func checkOnlyOwnInstancesListed(in *Input, s *scenario) *violation {
 	v := newViolation(source.Resource().Block.DefRange(), address, "%s lists the instances of both pools, "+
 		"so provider_id_list includes instances that do not belong to this pool", address)
 	v.inputDescription = "a second pool in the same cluster"
-	return v.withAdvice("make the data source filter by the tag aws:autoscaling:groupName").asWarningIf(true)
+	return v.withAdvice("make the data source filter by the tag aws:autoscaling:groupName").asWarning()
 }

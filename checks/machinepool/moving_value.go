@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -29,13 +28,13 @@ func poolMovingValue() Rule {
 	}
 }
 
-// checkMovingValue reports a roll that is caused by flow.Moving: the values that change by themselves.
+// checkMovingValue reports a roll that is caused by a value such as the ID of the newest AMI. The
+// static analysis follows all such values as if they were one input variable, named flow.Moving.
 func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	if !slices.ContainsFunc(in.allInputsFlow().Nodes(), (*flow.Node).MayMove) {
-		return
+		return // No resource or data source has such a value.
 	}
-	view := in.flowOf(flow.Moving)
-	rolls := view.Rolls(view.Node(pool.Address()), flow.Moving)
+	rolls := rollsIn(in.flowOf(flow.Moving), pool, flow.Moving)
 	if len(rolls) == 0 {
 		return
 	}
@@ -43,8 +42,7 @@ func checkMovingValue(in *Input, pool *flow.Node, out *model.Sink) {
 	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
 	undecided := false
 	for _, r := range rolls {
-		needsRestart := ternary.Not(r.Live) // Live: running instances adopt the change.
-		certainty := min(r.Certainty, needsRestart)
+		certainty := disruptsInstances(r)
 		if certainty == flow.No || slices.Contains(reportedElsewhere, mechanismOf(pool, r)) {
 			continue
 		}

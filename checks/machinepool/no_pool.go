@@ -21,7 +21,8 @@ func NoPool(m *module.Module, c contract.Contract, discovered bool) string {
 	}
 
 	counts := countDeclarations(m, c)
-	// Inputs with the reserved prefix mark a module of some role, which may be another.
+	// Only modules for the Cluster API Terraform provider have variables with the reserved prefix captf_.
+	// Such a module counts as a pool, unless an input shows that it is for a cluster or a single machine.
 	if counts.reserved > 0 {
 		if m.Variable(contract.Replicas) == nil && managesCloudResources(m) {
 			return counts.otherRoleReason

@@ -2,15 +2,11 @@ package machinepool
 
 import (
 	"slices"
-	"strings"
 
-	"github.com/agext/levenshtein"
-	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
@@ -92,57 +88,6 @@ func isScalarLiteral(expr hclsyntax.Expression) bool {
 		return false
 	}
 	return v.Type().IsPrimitiveType()
-}
-
-// missingOutputFinding returns a finding with a fix that declares a contract output next to the others.
-func missingOutputFinding(in *Input, want contract.Output, format string, args ...any) model.Finding {
-	at := in.lastVariableRange()
-	for _, o := range in.Module.Outputs {
-		at = o.Block.DefRange()
-	}
-	f := newFinding(at, "output."+want.Name, format, args...)
-	if want.Skeleton == "" {
-		return withAdvice(f, "declare the output "+want.Name)
-	}
-	text := "output \"" + want.Name + "\" {\n  value = " + in.placeholderOutputValue(want) + "\n}\n"
-	return withFix(f, "declare the output "+want.Name, fix.Append(in.fileOf(at), text))
-}
-
-// placeholderOutputValue returns a first value for a missing output. For replicas, it is the desired count of
-// the only scaling group.
-func (in *Input) placeholderOutputValue(want contract.Output) string {
-	pools := in.poolResources()
-	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
-		return want.Skeleton
-	}
-	r, size := pools[0].Resource(), typeFacts(pools[0]).Size
-	if size == nil || strings.Contains(size.Argument, ".") || r.Repeated() || in.Module.Resource(r.Type, r.Name) != r {
-		return want.Skeleton
-	}
-	return r.Address() + "." + size.Argument
-}
-
-// closestAllowedValue returns the entry of list that was probably meant by word, or "".
-func closestAllowedValue(word string, list []string, synonyms map[string]string) string {
-	plain := strings.ToLower(strings.TrimSpace(word))
-	if meant, ok := synonyms[plain]; ok {
-		return meant
-	}
-	for _, w := range list {
-		if strings.EqualFold(w, plain) || levenshtein.Distance(strings.ToLower(w), plain, nil) <= 2 {
-			return w
-		}
-	}
-	return ""
-}
-
-// newExprFinding returns a finding at an expression, or at fallback if it has no source position.
-func newExprFinding(n shape.Node, fallback hcl.Range, subject, format string, args ...any) model.Finding {
-	at := fallback
-	if n.Expr != nil && n.Expr.Range().Filename != "" {
-		at = n.Expr.Range()
-	}
-	return newFinding(at, subject, format, args...)
 }
 
 // outputIfPoolKnown is like outputExpr, but fails with a not-evaluated note if the module has no known

@@ -2,8 +2,10 @@ package machinepool
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -29,4 +31,34 @@ func outputRequired() Rule {
 			}
 		},
 	}
+}
+
+// missingOutputFinding returns a finding with a fix that declares a contract output next to the others.
+func missingOutputFinding(in *Input, want contract.Output, format string, args ...any) model.Finding {
+	at := in.lastVariableRange()
+	for _, o := range in.Module.Outputs {
+		at = o.Block.DefRange()
+	}
+	f := newFinding(at, "output."+want.Name, format, args...)
+	if want.Skeleton == "" {
+		return withAdvice(f, "declare the output "+want.Name)
+	}
+	text := "output \"" + want.Name + "\" {\n  value = " + in.placeholderOutputValue(want) + "\n}\n"
+	return withFix(f, "declare the output "+want.Name, fix.Append(in.fileOf(at), text))
+}
+
+// placeholderOutputValue returns a first value for a missing output. For replicas, it is the desired count of
+// the only scaling group.
+func (in *Input) placeholderOutputValue(want contract.Output) string {
+	pools := in.poolResources()
+	if want.Name != contract.Replicas || len(pools) != 1 || !isScalingGroup(pools[0]) {
+		return want.Skeleton
+	}
+	r, size := pools[0].Resource(), typeFacts(pools[0]).Size
+	hasTopLevelSize := size != nil && !strings.Contains(size.Argument, ".")
+	inRootModule := in.Module.Resource(r.Type, r.Name) == r
+	if !hasTopLevelSize || !inRootModule || r.Repeated() {
+		return want.Skeleton
+	}
+	return r.Address() + "." + size.Argument
 }

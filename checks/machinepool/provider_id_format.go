@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
@@ -41,12 +42,25 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 		return
 	}
 
-	const subject = "output." + contract.ProviderIDList
 	evaluatedIDs := knownStrings(in.assumingUnknownBlocksExist(in.scenarios().typicalPool).Output(contract.ProviderIDList))
 
 	// Check the source first: it has positions, and prefixes that the sample inputs do not reach.
+	findings := in.writtenPrefixFindings(cloud, list, evaluatedIDs)
+	for _, f := range findings {
+		out.Report(f)
+	}
+	if len(findings) == 0 && len(evaluatedIDs) > 0 {
+		in.checkEvaluatedPrefix(cloud, list, evaluatedIDs[0], out)
+	}
+}
+
+const providerIDListSubject = "output." + contract.ProviderIDList
+
+// writtenPrefixFindings checks the literal beginning of each expression that may be an entry of the
+// list. For example, "aws://eu-west-1a/${id}" lacks the third slash of aws:///.
+func (in *Input) writtenPrefixFindings(cloud *table.Cloud, list shape.Node, evaluatedIDs []string) []model.Finding {
+	var findings []model.Finding
 	elementExprs := shape.Elements(list)
-	reported := false
 	for _, a := range elementExprs {
 		prefix := shape.TextPrefix(a.Node)
 		idFormat, owner := expectedIDForm(cloud, prefix)
@@ -54,25 +68,23 @@ func checkProviderIDFormat(in *Input, out *model.Sink) {
 			continue
 		}
 
-		f := newExprFinding(a.Node, list.Expr.Range(), subject,
+		f := newExprFinding(a.Node, list.Expr.Range(), providerIDListSubject,
 			"the entries of provider_id_list begin with %q, but %s gives Nodes provider IDs of the form %s. "+
 				"Cluster API cannot match a Node to an entry that differs from its provider ID", prefix, owner, idFormat.Example)
-		used := len(elementExprs) == 1 || slices.ContainsFunc(evaluatedIDs, func(id string) bool { return strings.HasPrefix(id, prefix) })
-		if !used || in.prefixMayBeIntended(prefix) {
+		reachesOutput := len(elementExprs) == 1 || slices.ContainsFunc(evaluatedIDs, func(id string) bool { return strings.HasPrefix(id, prefix) })
+		if !reachesOutput || in.prefixMayBeIntended(prefix) {
 			f.Severity = model.Info
 		}
-		out.Report(withAdvice(f, "use the form "+idFormat.Example+" for each entry"))
-		reported = true
+		findings = append(findings, withAdvice(f, "use the form "+idFormat.Example+" for each entry"))
 	}
-	if reported || len(evaluatedIDs) == 0 {
-		return
-	}
+	return findings
+}
 
-	// No prefix in the source is wrong, so check the known beginning of an ID that the module computes
-	// for sample inputs.
-	beginning, _, _ := strings.Cut(evaluatedIDs[0], trial.UnknownMark)
+// checkEvaluatedPrefix checks the known beginning of an ID that the module computes for sample inputs.
+func (in *Input) checkEvaluatedPrefix(cloud *table.Cloud, list shape.Node, id string, out *model.Sink) {
+	beginning, _, _ := strings.Cut(id, trial.UnknownMark)
 	if idFormat, owner := expectedIDForm(cloud, beginning); !idFormat.MayStartWith(beginning) {
-		f := newFinding(list.Expr.Range(), subject, "the entries of provider_id_list do not begin with %q, but %s gives Nodes provider IDs of the form %s. "+
+		f := newFinding(list.Expr.Range(), providerIDListSubject, "the entries of provider_id_list do not begin with %q, but %s gives Nodes provider IDs of the form %s. "+
 			"Cluster API therefore cannot match any Node to the pool", idFormat.Prefix, owner, idFormat.Example)
 		if in.prefixMayBeIntended(beginning) {
 			f.Severity = model.Warning
@@ -133,3 +145,13 @@ output "provider_id_list" {
   value = sort([for id in data.aws_instances.members.ids : "${local.prefix}/${id}"])
 }
 `
+
+// setsOwnProviderID reports whether the user data gives the kubelet a provider ID, which may then have
+// any format.
+func (in *Input) setsOwnProviderID() bool {
+	scenarios := in.scenarios()
+	return slices.ContainsFunc(in.poolResources(), func(pool *flow.Node) bool {
+		code := scenarios.userData(scenarios.typicalPool, pool).withoutComments
+		return strings.Contains(code, "provider-id") || strings.Contains(code, "providerID")
+	})
+}

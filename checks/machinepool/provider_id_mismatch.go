@@ -49,12 +49,8 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
 		if form, found := distributionIDForm(id); found {
-			// The ID ends in the Node's name, which is not simulated. output/provider-id-format reports a
-			// wrong prefix.
-			if name := strings.TrimPrefix(id, form.Prefix); form.MayStartWith(id) && strings.Contains(name, "/") {
-				return in.outputViolation(contract.ProviderIDList, "the provider_id_list output contains %s. "+
-					"The text after :// must be the name of a Node, which cannot contain a slash", quoteOutputValue(id)).
-					withAdvice("use the form %s for each entry", form.Example).asWarningIf(in.setsOwnProviderID())
+			if v := in.checkNodeNameID(id, form); v != nil {
+				return v
 			}
 			continue
 		}
@@ -70,8 +66,20 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	return nil
 }
 
-// matchesInAnotherZone reports whether id would be right for an instance in another of the cluster's
-// zones, and the module is not known to spread its group over the simulated ones.
+// checkNodeNameID checks an ID such as rke2://NAME.
+func (in *Input) checkNodeNameID(id string, form table.IDForm) *violation {
+	// The ID ends in the Node's name, which is not simulated. output/provider-id-format reports a
+	// wrong prefix.
+	if name := strings.TrimPrefix(id, form.Prefix); form.MayStartWith(id) && strings.Contains(name, "/") {
+		return in.outputViolation(contract.ProviderIDList, "the provider_id_list output contains %s. "+
+			"The text after :// must be the name of a Node, which cannot contain a slash", quoteOutputValue(id)).
+			withAdvice("use the form %s for each entry", form.Example).asWarningIf(in.setsOwnProviderID())
+	}
+	return nil
+}
+
+// matchesInAnotherZone reports whether a mismatch may be due to the simulation. A module that keeps its
+// group in one zone may rightly put that zone into every ID, although lint simulated instances in two.
 func (in *Input) matchesInAnotherZone(s *scenario, id string, nodes []trial.Node) bool {
 	pool := in.onlyPoolResource(s)
 	if pool == nil {
@@ -99,7 +107,10 @@ func (in *Input) expectedIDSuffix(s *scenario, n trial.Node) string {
 	return n.IDSuffix
 }
 
-// mayMatchID compares the known text after the last unknown part of id and ending.
+// mayMatchID reports whether an evaluated ID can have the expected ending, which on AWS is the zone and
+// the instance ID. In both strings, trial.UnknownMark replaces text that only an apply would show, so
+// only what follows the last mark is compared. A fully known ID must also have the format of the
+// platform.
 func mayMatchID(id, ending string, p *table.Platform) bool {
 	idTail := knownSuffix(id)
 	endingTail := knownSuffix(ending)
@@ -129,7 +140,7 @@ func checkInstancesAreListed(in *Input, s *scenario) *violation {
 		if known && !slices.ContainsFunc(listed, func(other string) bool { return mayBeEqual(id, other) }) {
 			return in.outputViolation(contract.Instances, "the instances output contains the provider_id %s, "+
 				"which is not in the provider_id_list output", quoteOutputValue(id)).
-				withAdvice("use the same provider IDs in the instances output as in provider_id_list").asWarningIf(true)
+				withAdvice("use the same provider IDs in the instances output as in provider_id_list").asWarning()
 		}
 	}
 	return nil

@@ -31,9 +31,25 @@ func poolReplicasFeedback() Rule {
 	}
 }
 
-// replicasTaint reports whether an argument of n other than its desired count depends on var.replicas.
-// If n is conditional, it is analyzed again with outcomes of the conditions (a case) under which it
-// exists.
+// checkFeedback reports the arguments that depend on var.replicas while autoscaling is on. Another rule
+// covers a group's desired count.
+func (in *Input) checkFeedback(out *model.Sink) {
+	view := in.flowOfInputAssuming(contract.Replicas, autoscalingOn)
+	for _, n := range view.Nodes() {
+		taint, dependsOnReplicas := in.replicasTaint(view, n)
+		if !dependsOnReplicas {
+			continue
+		}
+		path := append(taint.Steps(), flow.Step{Text: "drift on every autoscaling event", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
+		f := newFindingWithProof(lastArgumentRange(path), n.Address(), path,
+			"%s depends on var.replicas. While autoscaling is on, that variable follows the number of instances in the cloud, "+
+				"so every scaling event makes Terraform change this resource", n.Address())
+		out.Report(withAdvice(f, "do not use var.replicas in this argument while var.autoscaling.enabled is true; use a stable value such as var.autoscaling.min"))
+	}
+}
+
+// replicasTaint reports whether an argument of the resource n, other than its desired count, depends on
+// var.replicas. The taint holds the references that prove it.
 func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint, dependsOnReplicas bool) {
 	if !n.Managed() {
 		return taint, false
@@ -50,28 +66,18 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 	if n.Exists() == flow.Yes {
 		return taint, true
 	}
-	existingCase, mayExist := n.Present()
+
+	// The resource is conditional, and may read var.replicas only in a branch in which it does not exist:
+	//
+	//	count   = local.on ? 1 : 0
+	//	default = local.on ? var.autoscaling.min : var.replicas
+	//
+	// So analyze it again, with outcomes of the conditions under which it exists.
+	outcomes, mayExist := n.Present()
 	if !mayExist {
 		return taint, false
 	}
-	view = in.dataFlow().OfCase(contract.Replicas, autoscalingOn, existingCase)
+	view = in.dataFlow().OfCase(contract.Replicas, autoscalingOn, outcomes)
 	taint = view.Node(n.Address()).Without(sizeArgument)
 	return taint, certainlyDependsOn(view, taint, contract.Replicas)
-}
-
-// checkFeedback reports the arguments that depend on var.replicas while autoscaling is on. Another rule
-// covers a group's desired count.
-func (in *Input) checkFeedback(out *model.Sink) {
-	view := in.flowOfInputAssuming(contract.Replicas, autoscalingOn)
-	for _, n := range view.Nodes() {
-		taint, dependsOnReplicas := in.replicasTaint(view, n)
-		if !dependsOnReplicas {
-			continue
-		}
-		path := append(taint.Steps(), flow.Step{Text: "drift on every autoscaling event", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
-		f := newFindingWithProof(lastArgumentRange(path), n.Address(), path,
-			"%s depends on var.replicas. While autoscaling is on, that variable follows the number of instances in the cloud, "+
-				"so every scaling event makes Terraform change this resource", n.Address())
-		out.Report(withAdvice(f, "do not use var.replicas in this argument while var.autoscaling.enabled is true; use a stable value such as var.autoscaling.min"))
-	}
 }

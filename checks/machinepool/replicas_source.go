@@ -34,7 +34,7 @@ func checkReplicasSource(in *Input, out *model.Sink) {
 	if !ok {
 		return
 	}
-	// Report only if every alternative of the value is wrong.
+	// Report only if every branch of a conditional or try() is wrong, because a fallback may be a constant.
 	problem := ""
 	for _, a := range shape.Alternatives(value) {
 		branchProblem := in.replicasSourceProblem(a.Node)
@@ -65,7 +65,9 @@ func (in *Input) replicasAdvice() string {
 func (in *Input) replicasSourceProblem(n shape.Node) string {
 	references := in.allInputsFlow().SourcesOf(n)
 	call, isCall := n.Expr.(*hclsyntax.FunctionCallExpr)
-	onlyReplicas := len(references.Nodes) == 0 && slices.Equal(references.Inputs, []string{contract.Replicas})
+	readsCloud := len(references.Nodes) > 0
+	readsOnlyRepeatedResources := !references.Single
+	onlyReplicas := !readsCloud && slices.Equal(references.Inputs, []string{contract.Replicas})
 	isLength := isCall && call.Name == "length"
 
 	switch {
@@ -73,11 +75,11 @@ func (in *Input) replicasSourceProblem(n shape.Node) string {
 		return ""
 	case onlyReplicas && !slices.ContainsFunc(in.poolResources(), isScalingGroup):
 		return "" // without a scaling group, the input is the desired capacity
-	case len(references.Nodes) == 0 && len(references.Inputs) > 0:
+	case !readsCloud && len(references.Inputs) > 0:
 		return "depends only on input variables"
-	case len(references.Nodes) == 0:
+	case !readsCloud:
 		return "is a constant"
-	case isLength && references.Single: // Counting repeated managed resources would be right.
+	case isLength && !readsOnlyRepeatedResources: // The length of a resource with count is the desired number.
 		return "counts the existing instances"
 	}
 	return ""

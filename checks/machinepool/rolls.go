@@ -11,25 +11,42 @@ import (
 )
 
 // possibleRolls returns the ways in which a change of an input may replace or restart the pool's
-// instances.
-//
-// Most inputs roll nothing, which one shared analysis of many inputs shows. An analysis of this input
-// alone follows only if it adds something: the chain of references for a finding, or sample values that
-// may decide an uncertain result.
+// instances. Each roll has a certainty, and a path of references that ends in its effect. For example,
+// var.bootstrap_data changes user_data of a launch template, and so its latest_version. A group that
+// refers to that version then starts an instance refresh.
 func (in *Input) possibleRolls(pool *flow.Node, input string) []flow.Roll {
-	shared := in.sharedFlowIncluding(input)
-	out := shared.Rolls(shared.Node(pool.Address()), input)
+	// Most inputs roll nothing, which one analysis of many inputs shows cheaply.
+	rolls := rollsIn(in.sharedFlowIncluding(input), pool, input)
+
+	// An analysis of this input alone adds the path for a finding, and may settle an uncertain roll by
+	// trying sample values. The most certain roll comes first.
 	hasSampleValues := len(typicalChanges[input]) > 0
-	if len(out) > 0 && (out[0].Certainty == flow.Yes || hasSampleValues) {
-		view := in.flowOf(input)
-		out = view.Rolls(view.Node(pool.Address()), input)
+	if len(rolls) > 0 && (rolls[0].Certainty == flow.Yes || hasSampleValues) {
+		rolls = rollsIn(in.flowOf(input), pool, input)
 	}
-	// A change that instances adopt while running (Live) is not a rollout.
-	for i, r := range out {
-		out[i].Certainty = min(r.Certainty, ternary.Not(r.Live))
+
+	for i, r := range rolls {
+		rolls[i].Certainty = disruptsInstances(r)
 	}
-	return slices.DeleteFunc(out, func(r flow.Roll) bool { return r.Certainty == flow.No || isPlainScaling(pool, r, input) })
+	return slices.DeleteFunc(rolls, func(r flow.Roll) bool { return r.Certainty == flow.No || isPlainScaling(pool, r, input) })
 }
+
+func rollsIn(view *flow.View, pool *flow.Node, input string) []flow.Roll {
+	return view.Rolls(view.Node(pool.Address()), input)
+}
+
+// disruptsInstances returns how certain it is that r happens and at least restarts the instances.
+// No < Maybe < Yes, so min means "and".
+func disruptsInstances(r flow.Roll) flow.Certainty {
+	updatedWhileRunning := r.Live
+	return min(r.Certainty, ternary.Not(updatedWhileRunning))
+}
+
+// replacesInstances is like disruptsInstances, but a restart does not count.
+func replacesInstances(r flow.Roll) flow.Certainty { return min(r.Certainty, ternary.Not(r.Kept)) }
+
+// addsOrRemovesResource reports whether the change acts through count or for_each.
+func addsOrRemovesResource(r flow.Roll) bool { return r.Cause == flow.Counted }
 
 func (in *Input) certainRolls(pool *flow.Node, input string) []flow.Roll {
 	return slices.DeleteFunc(in.possibleRolls(pool, input), func(r flow.Roll) bool { return r.Certainty != flow.Yes })
@@ -37,7 +54,7 @@ func (in *Input) certainRolls(pool *flow.Node, input string) []flow.Roll {
 
 // isPlainScaling reports whether r is only the count of single machines following var.replicas.
 func isPlainScaling(pool *flow.Node, r flow.Roll, input string) bool {
-	return r.Cause == flow.Counted && pool.Kind() == provider.Machine && input == contract.Replicas
+	return addsOrRemovesResource(r) && pool.Kind() == provider.Machine && input == contract.Replicas
 }
 
 // forbidRollOn returns a rule's Check function that reports when an input rolls the pool. It skips the
@@ -58,19 +75,20 @@ func forbidRollOn(input, harm string, hasOwnRule func(r flow.Roll) bool) func(*I
 	})
 }
 
-// rollFinding reports a roll with its chain of references. It names the changes that spare running
-// instances, if any.
+// rollFinding reports a roll with its path of references. harm is a sentence about the consequence. If
+// the cloud may only restart the instances, the message says when.
 func rollFinding(pool *flow.Node, r flow.Roll, input, harm string) model.Finding {
 	effect := r.Path[len(r.Path)-1].Text
 	mayKeepInstances := r.Kept != flow.No
-	if mayKeepInstances && r.Effect.Spares != nil {
-		harm += " (" + r.Effect.Spares.Note + ")"
+	if exception := r.Effect.Spares; mayKeepInstances && exception != nil {
+		harm += " (" + exception.Note + ")"
 	}
 	return newFindingWithProof(lastArgumentRange(r.Path), pool.Address(), r.Path, "a change to var.%s rolls the instances of %s (%s). %s", input, pool.Address(), effect, harm)
 }
 
 func noSpecificRule(flow.Roll) bool { return false }
 
+// hasSpecificRule reports whether a rule for one cloud, such as module/mig-policy, covers the roll.
 func hasSpecificRule(r flow.Roll) bool { return r.Effect.Rule != "" }
 
 // forbidBootstrapRollOfRule returns the Check function of the rule id, which covers one specific way in

@@ -3,21 +3,19 @@ package machinepool
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// inPlaceAdvice says how to keep a change of an input from rolling the pool. r.Path is the chain of
-// references from the input to the rollout, and Row holds the built-in facts about a resource type.
+// inPlaceAdvice says how to keep a change of an input from replacing the instances of a pool. It looks
+// at the first resource argument on r.Path, the chain of references from the input to the rollout:
 //
-// If the input does not belong in the argument that it reaches, the advice is to remove it. In the user
-// data it does belong, so the advice is to keep new user data from starting a rollout.
+//	an argument such as name               do not use the input there
+//	the user data of a single machine      add it to ignore_changes
+//	the user data of a launch template     change the group so that it leaves running instances alone
 func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) string {
 	isUserDataInput := input == contract.BootstrapData || input == contract.NodeLabels
 	if isManagedNodePool(pool) && isUserDataInput {
@@ -28,7 +26,8 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 			"store it in a bucket and fetch it with a script that never changes"
 	}
 
-	// The input may belong where it is, as in a stored object. The fault is that a data source waits for it.
+	// Terraform defers a data source with depends_on to the apply while that dependency changes. Its
+	// result is then unknown in the plan, which changes every argument that uses it.
 	for _, step := range r.Path {
 		if dataSource, found := strings.CutSuffix(step.Text, " (depends_on)"); found {
 			return "remove the entry of depends_on that makes " + dataSource + " wait for a change of var." + input +
@@ -40,19 +39,20 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 	if resource == nil {
 		return "do not use var." + input + " in any argument or trigger that replaces " + pool.Address()
 	}
-	keepOut := "do not use var." + input + " in the argument " + argument + " of " + resource.Address()
+	removeInputAdvice := "do not use var." + input + " in the argument " + argument + " of " + resource.Address()
 	if isKnownType(resource) && !isUserDataArgument(resource, argument) && !rollsByTemplateVersion(pool, r) {
-		return keepOut
+		return removeInputAdvice
 	}
 
+	groupItselfIsReplaced := r.Cause != flow.Rolled
 	switch {
 	case resource == pool && !isScalingGroup(pool):
 		return "add " + argument + " to ignore_changes of " + pool.Address() + ", so that running machines keep their old value and only new machines get the current one"
-	case r.Cause != flow.Rolled: // The group itself is replaced.
+	case groupItselfIsReplaced:
 		return "make sure that a change of " + resource.Address() + " does not replace " + pool.Address() +
 			", for example by listing only a trigger for var.kubernetes_version in replace_triggered_by"
 	}
-	return cmp.Or(noRollSettingsAdvice(pool), keepOut)
+	return cmp.Or(noRollSettingsAdvice(pool), removeInputAdvice)
 }
 
 // firstArgument returns the first argument of a managed resource in a chain of references.
@@ -74,61 +74,10 @@ func isUserDataArgument(n *flow.Node, argument string) bool {
 // rollsByTemplateVersion reports whether the group rolls because it refers to its launch template's
 // newest version by number.
 func rollsByTemplateVersion(pool *flow.Node, r flow.Roll) bool {
-	for _, launchRef := range typeFacts(pool).Launches {
-		if launchRef.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == pool.Address()+"."+launchRef.Version }) {
+	for _, templateRef := range typeFacts(pool).Launches {
+		if templateRef.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == pool.Address()+"."+templateRef.Version }) {
 			return true
 		}
 	}
 	return false
-}
-
-// noRollSettingsAdvice lists the settings that a group needs so that new user data does not roll its
-// instances, or returns "".
-func noRollSettingsAdvice(group *flow.Node) string {
-	var missing []string
-	for _, launchRef := range typeFacts(group).Launches {
-		switch {
-		case launchRef.Version == "" && len(group.Settings(launchRef.Arguments[0])) > 0 && terraformProviderOf(group) == "aws":
-			return `replace the launch configuration with an aws_launch_template, and refer to it with version = "$Latest"`
-		case launchRef.Version == "", len(launchRef.Latest) == 0, len(group.Settings(launchRef.Version)) == 0:
-			continue // There is no version that an alias such as "$Latest" could replace.
-		case group.Meets(provider.Need{Argument: launchRef.Version, In: launchRef.Latest}) != flow.Yes:
-			missing = append(missing, launchRef.Version+" = "+strconv.Quote(launchRef.Latest[0]))
-		}
-	}
-
-	missing = slices.Concat(missing, missingGroupSettings(group), missingProviderFeatures(group))
-	if len(missing) == 0 {
-		return ""
-	}
-	return "set " + joinWithAnd(lists.Distinct(missing)) + ", so that running instances are left alone"
-}
-
-// missingGroupSettings returns the assignments that keep a group of this cloud from rolling, for the
-// arguments that the group may set to another value.
-func missingGroupSettings(group *flow.Node) []string {
-	var missing []string
-	if cloud := table.CloudOf(group.Resource().Type); cloud != nil {
-		for _, argument := range sortedKeys(cloud.SettingsAgainstRolls) {
-			value := cloud.SettingsAgainstRolls[argument]
-			if group.Meets(provider.Need{Argument: argument, In: []string{value}, Default: value}) != flow.Yes {
-				missing = append(missing, argument+" = "+strconv.Quote(value))
-			}
-		}
-	}
-	return missing
-}
-
-// missingProviderFeatures returns the assignments that turn off the provider's own rollouts, such as
-// roll_instances_when_required of azurerm.
-func missingProviderFeatures(group *flow.Node) []string {
-	var missing []string
-	for _, effect := range typeFacts(group).Rolls {
-		for _, need := range effect.Needs {
-			if need.Feature != "" && group.Meets(need) != flow.No {
-				missing = append(missing, "the provider's features."+need.Feature+" = false")
-			}
-		}
-	}
-	return missing
 }

@@ -1,14 +1,12 @@
 package machinepool
 
 import (
-	"fmt"
-	"path"
 	"slices"
+
+	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // failureMeaning is what a failed expression or condition says about real pools. Lint makes up the
@@ -66,56 +64,15 @@ func (set *scenarioSet) failsUnlikeTypicalPool(s *scenario) bool {
 	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return set.meaningOf(s, f) == specificToScenario })
 }
 
-// unknownConditionMayReject reports whether a condition on the input has an unknown value in the scenario. The
-// evaluation records only which whole variables a condition read, so the static analysis must confirm
-// that the input reaches the attributes that it reads.
+// unknownConditionMayReject reports whether the module has a validation or precondition that reads the
+// input, and that lint cannot evaluate in the scenario. The evaluation records only whole variables, so
+// it takes var.node.subnet to read every input in var.node. The static analysis rules that out.
 func (in *Input) unknownConditionMayReject(s *scenario, input string) bool {
 	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool {
 		return f.Cause == trial.ConditionUnknown && s.DependsOn(f, input) && in.allInputsFlow().ConditionMayRead(f.At, input)
 	})
 }
 
-// failuresForbiddenByContract returns the false validations and conditions of a scenario or, if there
-// are none, its evaluation errors. A false condition is allowed if the module may reject the topic, or
-// if users can meet it by setting a variable.
-func (set *scenarioSet) failuresForbiddenByContract(s *scenario) []trial.Failure {
-	rejected := set.failuresCausedBy(s, trial.ConditionFalse)
-	if len(rejected) == 0 {
-		return set.failuresCausedBy(s, trial.EvaluationError)
-	}
-	if !slices.Contains(mandatoryTopics, s.topic) {
-		return nil
-	}
-	if s.topic == cloudChangedTopic {
-		return rejected // no variable keeps instances from starting and stopping
-	}
-	return lists.Filter(rejected, s.FailsForAnyUserVariables)
-}
-
-// mandatoryTopics are those that a module may not reject.
-var mandatoryTopics = []topic{zeroReplicasTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, cloudChangedTopic}
-
-func (set *scenarioSet) failuresCausedBy(s *scenario, cause trial.Cause) []trial.Failure {
-	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && set.isCausedBy(s, f) })
-}
-
-// isCausedBy reports whether f is due to what the scenario changes, and not to a made-up value.
-func (set *scenarioSet) isCausedBy(s *scenario, f trial.Failure) bool {
-	if !set.alsoFailsForTypicalPool(f) {
-		return !s.MayBeDueToClusterOutputs(f)
-	}
-	if s.topic != noDomainsTopic || s.MayBeDueToClusterOutputs(f) {
-		return false
-	}
-
-	// The typical pool may fail only because the module needs another number of zones than it has.
-	return slices.ContainsFunc(scenariosWithTopic(set.all, otherDomainsTopic), func(other *scenario) bool { return !other.failsAt(f.At) })
-}
-
-func (s *scenario) failureFinding(f trial.Failure) model.Finding {
-	place := fmt.Sprintf("%s:%d", path.Base(f.At.Filename), f.At.Start.Line)
-	if f.Cause == trial.ConditionFalse {
-		return s.newFinding(f.At, f.Subject, "the validation or condition at %s is false, so Terraform stops with an error", place)
-	}
-	return s.newFinding(f.At, f.Subject, "the expression at %s fails (%s), so Terraform stops with an error", place, f.Reason)
+func (s *scenario) failsAt(at hcl.Range) bool {
+	return slices.ContainsFunc(s.Failures(), func(f trial.Failure) bool { return f.At == at && f.Cause != trial.ConditionUnknown })
 }

@@ -22,23 +22,28 @@ type scenarioSet struct {
 	evaluator *trial.Evaluator
 	// baseRun has the inputs of the typical pool, of which each scenario changes some.
 	baseRun *trial.Run
-	// standInRun is baseRun with one instance assumed for each block of unknown count. It is created on
-	// first use.
-	standInRun    *trial.Run
-	outputSchemas map[string]valueSchema
-	all           []*scenario
+	// runWithAssumedBlocks is baseRun with one instance assumed for each block of unknown count. It is
+	// created on first use.
+	runWithAssumedBlocks *trial.Run
+	outputSchemas        map[string]valueSchema
+	all                  []*scenario
 	// typicalPool has three running instances, no labels and no autoscaling.
 	typicalPool *scenario
 	// succeeding are the scenarios in which the apply is not known to fail.
-	succeeding     []*scenario
+	succeeding []*scenario
+	// violationCache holds the result of each rule, by its list of checks.
 	violationCache map[*[]scenarioCheck]*violation
 
 	// stores are the resources that hold objects which instances may fetch.
-	stores  []*flow.Node
+	stores []*flow.Node
+	// decoded caches user data by its text before base64 is decoded.
 	decoded map[string]*decodedText
-	sites   func() []*trial.Site
+	// userDataExpressions returns the locals, outputs and arguments whose value may be user data.
+	userDataExpressions func() []*trial.Site
 }
 
+// scenarios evaluates the module for every scenario, such as replicas = 0 or a stopped instance, on
+// first use. All rules share the results.
 func (in *Input) scenarios() *scenarioSet {
 	if in.cachedScenarios != nil {
 		return in.cachedScenarios
@@ -55,13 +60,15 @@ func (in *Input) scenarios() *scenarioSet {
 	for _, s := range set.all {
 		set.start(s)
 	}
-	set.sites = sync.OnceValue(set.typicalPool.Sites)
+	set.userDataExpressions = sync.OnceValue(set.typicalPool.Sites)
 	set.succeeding = lists.Filter(set.all, set.applySucceeds)
 
 	in.cachedScenarios = set
 	return set
 }
 
+// start attaches an evaluation to s, from which its outputs, resources and failures can be read. If the
+// module uses fixed zones, the simulated instances are placed there.
 func (set *scenarioSet) start(s *scenario) {
 	set.fillDefaults(s)
 	s.Run = set.baseRun.With(s.changes, moveToZones(*s.cloud, set.hardcodedZones))

@@ -19,6 +19,8 @@ type poolSize struct {
 	autoscaled          bool
 }
 
+// requestedSize reads the size from the inputs that a scenario overrides. Without overrides, the pool
+// has a fixed size of typicalReplicas.
 func requestedSize(changes inputs) *poolSize {
 	replicas := typicalReplicas
 	if changed, found := changes[contract.Replicas]; found {
@@ -99,8 +101,9 @@ func (in *Input) groupAndEnabledScalers(s *scenario, group *flow.Node) []*trial.
 	})
 }
 
-// smallestSize returns the setting that keeps the pool from getting any smaller: its count, desired
-// count or minimum.
+// smallestSize returns the setting that keeps the pool from getting any smaller. For single machines
+// that is their count. For a scaling group, it is the larger of the desired count, unless that is in
+// ignore_changes, and the minimum. With desired_capacity = 0 and min_size = 1, it is min_size.
 func (in *Input) smallestSize(s *scenario, pool *flow.Node) (least sizeSetting, known bool) {
 	instances := s.instancesOf(pool)
 	if len(instances) == 0 {
@@ -118,7 +121,8 @@ func (in *Input) smallestSize(s *scenario, pool *flow.Node) (least sizeSetting, 
 		candidates = sumSizes(sizeSettings(instances, desiredArgument))
 	}
 	minimums := sizeSettings(in.groupAndEnabledScalers(s, pool), minArgument)
-	// With one minimum for each instance of the group resource, the minimums add up.
+	// If count or for_each creates several groups with one minimum each, the minimums add up. Otherwise
+	// they are alternatives, such as the profiles of an autoscaler, and the lowest applies.
 	if len(minimums) == len(instances) {
 		minimums = sumSizes(minimums)
 	}

@@ -43,6 +43,8 @@ func (v *violation) asWarningIf(uncertain bool) *violation {
 	return v
 }
 
+func (v *violation) asWarning() *violation { return v.asWarningIf(true) }
+
 func (v *violation) finding() model.Finding {
 	return withAdvice(newFinding(v.at, v.subject, scenarioMessage, v.inputDescription, v.result), v.advice)
 }

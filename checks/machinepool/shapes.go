@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/agext/levenshtein"
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
@@ -149,4 +150,18 @@ var stateSynonyms = map[string]string{
 	"failed": "degraded", "error": "degraded", "unhealthy": "degraded", "warning": "degraded", "impaired": "degraded",
 	"stopping": "stopped", "shutdown": "stopped", "deallocated": "stopped", "suspended": "stopped", "off": "stopped",
 	"deleted": "terminated", "deleting": "terminated", "terminating": "terminated", "shutting-down": "terminated", "gone": "terminated",
+}
+
+// closestAllowedValue returns the entry of list that was probably meant by word, or "".
+func closestAllowedValue(word string, list []string, synonyms map[string]string) string {
+	plain := strings.ToLower(strings.TrimSpace(word))
+	if meant, ok := synonyms[plain]; ok {
+		return meant
+	}
+	for _, w := range list {
+		if strings.EqualFold(w, plain) || levenshtein.Distance(strings.ToLower(w), plain, nil) <= 2 {
+			return w
+		}
+	}
+	return ""
 }

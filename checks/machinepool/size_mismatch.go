@@ -35,8 +35,9 @@ const (
 	autoscaledSizeAdvice = "set %s to exactly %s while autoscaling is on"
 )
 
-// checkMachineCount finds a number of single machines other than var.replicas while autoscaling is off,
-// whatever repeats them.
+// checkMachineCount finds a number of single machines other than var.replicas while autoscaling is off.
+// Like the checks below, it is called for each scenario: an evaluation of the module with sample inputs,
+// such as 0, 1, 3 or 12 replicas.
 func checkMachineCount(in *Input, s *scenario) *violation {
 	count, known := in.machineCount(s)
 	if !known || s.size.autoscaled || count == s.replicas() {
@@ -48,7 +49,7 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 
 	_, machines := in.activeGroupsAndMachines(s)
 	if len(machines) == 0 {
-		machines = in.nodeMachines()
+		machines = in.nodeMachines() // Every count is 0, so name all declared resources.
 	}
 	first := machines[0]
 	setting := in.machineCountSetting(first, count)
@@ -106,16 +107,21 @@ func checkFixedLimits(in *Input, s *scenario) *violation {
 	isBelow := func(limit sizeSetting) bool { return limit.size < s.replicas() }
 	isAbove := func(limit sizeSetting) bool { return limit.size > s.replicas() }
 
-	wrong := lists.Filter(maximums, isBelow)
-	toSet := wrong
-	if hasScaler {
-		wrong = slices.Concat(wrong, lists.Filter(maximums, isAbove))
-		if !slices.ContainsFunc(resources, onlyScalesOut) {
-			wrong = append(wrong, lists.Filter(minimums, isBelow)...)
-		}
-		// Correcting only one limit would leave the scaler free in the other direction.
-		toSet = slices.Concat(minimums, maximums)
+	lowMaximums := lists.Filter(maximums, isBelow)
+	if !hasScaler {
+		return fixedLimitsViolation(pool, lowMaximums, lowMaximums)
 	}
+
+	wrong := slices.Concat(lowMaximums, lists.Filter(maximums, isAbove))
+	if mayScaleIn := !slices.ContainsFunc(resources, onlyScalesOut); mayScaleIn {
+		wrong = append(wrong, lists.Filter(minimums, isBelow)...)
+	}
+	// Correcting only one limit would leave the scaler free in the other direction.
+	return fixedLimitsViolation(pool, wrong, slices.Concat(minimums, maximums))
+}
+
+// fixedLimitsViolation reports the first wrong limit, if any, and advises setting toSet to var.replicas.
+func fixedLimitsViolation(pool *flow.Node, wrong, toSet []sizeSetting) *violation {
 	if len(wrong) == 0 {
 		return nil
 	}

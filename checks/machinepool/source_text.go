@@ -84,3 +84,11 @@ func (in *Input) guardsCallOf(function string) bool {
 	})
 	return out
 }
+
+func isVariable(x *hclsyntax.ScopeTraversalExpr, name string) bool {
+	if x.Traversal.RootName() != "var" || len(x.Traversal) != 2 {
+		return false
+	}
+	a, ok := x.Traversal[1].(hcl.TraverseAttr)
+	return ok && a.Name == name
+}

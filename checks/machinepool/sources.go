@@ -11,8 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 )
 
-// sources returns the inputs that the data-flow analysis tracks: the contract inputs that can change
-// (all but Identity), then the user variables. Pairs holds sample values before and after a change.
+// sources returns the variables whose changes the static analysis follows through the module: the
+// controller's inputs, and then the module's own variables. Inputs that identify the pool, such as its
+// name, never change and are left out.
 func (in *Input) sources() []flow.Source {
 	var contractInputs, userVariables []flow.Source
 	for _, v := range in.Module.Variables {
@@ -30,8 +31,9 @@ func (in *Input) sources() []flow.Source {
 	return append(contractInputs, userVariables...)
 }
 
-// typicalChanges are sample values of each input before and after an everyday change, such as a renewed
-// token or one more replica.
+// typicalChanges are pairs of values before and after an everyday change, such as a renewed token. A
+// reference alone does not show whether an expression changes with an input, so the analysis evaluates
+// it for both values. From 3 to 4 replicas, var.replicas + 1 changes, but var.replicas > 0 does not.
 var typicalChanges = map[string][][2]cty.Value{
 	contract.BootstrapData: {{payloadWithToken("aaaaaa.0000000000000000"), payloadWithToken("bbbbbb.1111111111111111")}},
 	contract.Version:       {{cty.StringVal("v1.31.4+rke2r1"), cty.StringVal("v1.31.5+rke2r1")}},
@@ -56,12 +58,6 @@ func labelsOfAllKinds(value string, more ...string) cty.Value {
 		"node-restriction.kubernetes.io/pool", value, "node-role.kubernetes.io/worker", value)...)
 }
 
-// suffixChange is a change of the distribution's suffix alone.
-var suffixChange = flow.Source{
-	Name:  contract.Version,
-	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4+rke2r1"), cty.StringVal("v1.31.4+rke2r2")}},
-}
-
 // payloadWithToken returns sample bootstrap data. Its base64 has padding, which reveals a module that
 // drops it.
 func payloadWithToken(token string) cty.Value {
@@ -82,29 +78,4 @@ func stringMap(pairs ...string) cty.Value {
 func tagValues(template string) cty.Value {
 	return stringMap("captf.io/cluster", "c", "captf.io/namespace", "n", "captf.io/kind", "TerraformMachinePool",
 		"captf.io/name", "p", "captf.io/managed-by", "captf", "captf.io/template", template)
-}
-
-// verbatimSuffixView tracks the version's suffix only where it keeps its "+". A name derived from it,
-// such as v1-31-4-rke2r1, is intended.
-func (in *Input) verbatimSuffixView() *flow.View {
-	verbatim := suffixChange
-	verbatim.Mark = "+"
-	return in.flowOfChange("lookup", verbatim)
-}
-
-func (in *Input) suffixFlow() *flow.View { return in.flowOfChange("suffix", suffixChange) }
-
-// minorChange is an upgrade to the next minor release.
-var minorChange = flow.Source{
-	Name:  contract.Version,
-	Pairs: [][2]cty.Value{{cty.StringVal("v1.31.4"), cty.StringVal("v1.32.1")}},
-}
-
-// versionChangeView tracks the smallest change of the version that must roll the pool. A managed service may
-// accept only the minor release, as EKS does.
-func (in *Input) versionChangeView(pool *flow.Node) *flow.View {
-	if isManagedNodePool(pool) {
-		return in.flowOfChange("minor", minorChange)
-	}
-	return in.flowOf(contract.Version)
 }

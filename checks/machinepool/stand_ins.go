@@ -24,8 +24,8 @@ func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 	}
 
 	scenarios := in.scenarios()
-	if scenarios.standInRun == nil {
-		scenarios.standInRun = scenarios.baseRun.WithStandIns(in.providerIDDataSources())
+	if scenarios.runWithAssumedBlocks == nil {
+		scenarios.runWithAssumedBlocks = scenarios.baseRun.WithStandIns(in.providerIDDataSources())
 	}
 
 	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, assumesUnknownBlocksExist: true}
@@ -38,7 +38,7 @@ func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 		maps.Copy(repeated.changes, s.changes)
 		cloud = moveToZones(cloud, scenarios.zones[:1])
 	}
-	repeated.Run = scenarios.standInRun.With(repeated.changes, cloud)
+	repeated.Run = scenarios.runWithAssumedBlocks.With(repeated.changes, cloud)
 	return repeated
 }
 

@@ -12,39 +12,45 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/userdata"
 )
 
-// checkStoredPayloadIsDecoded finds an object in a bucket, parameter or secret that holds the payload as
-// base64 text, although nothing that an instance reads seems to decode it. That is only a warning,
-// because a program in the image may do so.
+// checkStoredPayloadIsDecoded handles a module that keeps the bootstrap data (the payload) in a bucket,
+// parameter or secret, from which a script in the user data fetches it. var.bootstrap_data is base64, so
+// in an aws_s3_object:
+//
+//	content_base64 = var.bootstrap_data   # stores the decoded data
+//	content        = var.bootstrap_data   # stores base64, which the script must decode
+//
+// It reports the second form if no script seems to decode it. That is only a warning, because a program
+// in the image may do so.
 func checkStoredPayloadIsDecoded(in *Input, s *scenario, data *userData) *violation {
 	if s.topic != typicalPoolTopic && s.topic != someLabelsTopic && s.topic != ignitionPayloadTopic {
 		return nil
 	}
-	if isManagedNodePool(data.pool) || in.unknownConditionMayReject(s, contract.BootstrapData) && !s.topic.occursInEveryCluster() {
+	if isManagedNodePool(data.pool) || in.mayRejectUnusualPayload(s) {
 		return nil
 	}
 
 	payload := s.Inputs[contract.BootstrapData].AsString()
 	var storedEncoded *violation
-	var otherArguments []resourceArgument
+	var possibleDecoders []resourceArgument
 	for _, a := range data.arguments {
 		if !containsPayload(in.scenarios().decode(trial.KnownText(a.Value)).text, payload) {
-			otherArguments = append(otherArguments, a)
+			possibleDecoders = append(possibleDecoders, a)
 			continue
 		}
-		if a.store == nil || !isUndeclaredBase64(storedText(a), payload) {
+		if a.isInlineUserData() || !isUndeclaredBase64(storedText(a), payload) {
 			return nil // The payload is in the user data itself, or is stored in a usable form.
 		}
 		storedEncoded = newViolation(a.At, a.address,
 			"%s of %s stores the bootstrap data as base64 text, and lint finds nothing in the user data of %s that decodes it. "+
 				"An instance cannot join the cluster with data that is still encoded", a.Path, a.address, data.pool.Address())
-		storedEncoded.withAdvice("%s", storedPayloadAdvice(a, s.Inputs[contract.BootstrapFormat].AsString()))
+		storedEncoded = storedEncoded.withAdvice("%s", storedPayloadAdvice(a, s.Inputs[contract.BootstrapFormat].AsString()))
 	}
 
-	hasUserData := slices.ContainsFunc(data.arguments, func(a resourceArgument) bool { return a.store == nil })
-	if storedEncoded == nil || !hasUserData || slices.ContainsFunc(otherArguments, mayDecodeBase64) {
+	hasUserData := slices.ContainsFunc(data.arguments, resourceArgument.isInlineUserData)
+	if storedEncoded == nil || !hasUserData || slices.ContainsFunc(possibleDecoders, mayDecodeBase64) {
 		return nil
 	}
-	return storedEncoded.asWarningIf(true)
+	return storedEncoded.asWarning()
 }
 
 // storedText returns the text that an argument puts into the object. Providers decode some arguments.
@@ -103,7 +109,7 @@ func mayDecodeBase64(a resourceArgument) bool {
 	}
 
 	code := userdata.WithoutComments(userdata.Decode(text))
-	if a.store == nil && unknownLine.MatchString(code) {
+	if a.isInlineUserData() && unknownLine.MatchString(code) {
 		return true
 	}
 	return mentionsBase64.MatchString(unrelatedBase64.ReplaceAllString(code, ""))

@@ -1,14 +1,11 @@
 package machinepool
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -53,19 +50,8 @@ func tagAdvice(n *flow.Node) string {
 	return "set " + typeFacts(n).Tags[0] + " to " + tagsFor(n)
 }
 
-// launchedTagAdvice says how to tag something that a group launches, such as a volume. launched.Tags
-// lists the arguments that can do so.
-func launchedTagAdvice(group *flow.Node, launched provider.Launched) string {
-	// Prefer the first, unless it needs a block: then take the last. Tags on the group do not replace
-	// its template.
-	tags := launched.Tags[0]
-	if tags.Block != "" {
-		tags = launched.Tags[len(launched.Tags)-1]
-		return fmt.Sprintf("add a %s block with %s = %q and tags from var.captf_tags", tags.Block, tags.When, tags.Is)
-	}
-	return "set " + tags.Argument + " to " + tagsFor(group)
-}
-
+// tagsFor names the value for a tags argument, with advice on adapting the keys if the cloud restricts
+// them.
 func tagsFor(n *flow.Node) string {
 	if cloud := table.CloudOf(n.Resource().Type); cloud != nil && cloud.TagKeys != "" {
 		return "var.captf_tags, " + cloud.TagKeys
@@ -82,50 +68,4 @@ func isTaggedOrUntaggable(view *flow.View, n *flow.Node) bool {
 	return slices.ContainsFunc(typeFacts(n).Tags, func(path string) bool {
 		return mayDependOn(view, n.Written(path), contract.Tags)
 	}) || mayDependOn(view, n.ProviderTaint("default_tags.tags"), contract.Tags)
-}
-
-// checkLaunchedTags checks the tags of what a group creates with each instance, such as volumes.
-func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.Sink) {
-	templates, complete := launchTemplatesOf(pool)
-	if !complete {
-		return
-	}
-	var missing, steps []string
-	for _, launched := range typeFacts(pool).Launched {
-		if !isLaunchedTaggedOrAbsent(view, pool, templates, launched) {
-			missing = append(missing, launched.What)
-			steps = append(steps, launchedTagAdvice(pool, launched))
-		}
-	}
-	if len(missing) == 0 {
-		return
-	}
-	f := newFinding(pool.Resource().Block.DefRange(), pool.Address(), "some resources that %s launches (%s) are not tagged with var.captf_tags, "+
-		"so they cannot be traced back to their cluster and pool", pool.Address(), strings.Join(missing, ", "))
-	out.Report(withAdvice(f, joinWithAnd(steps)))
-}
-
-func isLaunchedTaggedOrAbsent(view *flow.View, pool *flow.Node, templates []*flow.Node, launched provider.Launched) bool {
-	// Some things, such as network interfaces, exist only if the block OnlyWith is set.
-	exists := launched.OnlyWith == ""
-	for _, tags := range launched.Tags {
-		resources := templates
-		if tags.On == provider.Group {
-			resources = []*flow.Node{pool}
-		}
-		for _, n := range resources {
-			exists = exists || len(n.Settings(launched.OnlyWith+".subnet_id")) > 0
-			if mayDependOn(view, tagsOf(n, tags), contract.Tags) {
-				return true
-			}
-		}
-	}
-	return !exists
-}
-
-func tagsOf(n *flow.Node, tags provider.LaunchedTags) flow.Taint {
-	if tags.Block == "" {
-		return n.Written(tags.Argument)
-	}
-	return n.BlockTaint(tags.Block, strings.TrimPrefix(tags.Argument, tags.Block+"."), tags.When, tags.Is)
 }

@@ -40,6 +40,19 @@ type unexpectedRoll struct {
 }
 
 func checkUnexpectedRoll(in *Input, pool *flow.Node, out *model.Sink) {
+	unexpected := in.unexpectedRolls(pool)
+	for _, input := range routineInputs {
+		if len(in.certainRolls(pool, input)) == 0 && len(in.possibleRolls(pool, input)) > 0 {
+			in.noteUnknownEffect(pool, input, out)
+		}
+	}
+	if len(unexpected) > 0 {
+		out.Report(in.unexpectedRollFinding(pool, unexpected))
+	}
+}
+
+// unexpectedRolls returns, for each variable, the first certain roll that no other rule reports.
+func (in *Input) unexpectedRolls(pool *flow.Node) []unexpectedRoll {
 	reportedElsewhere := in.mechanismsReportedElsewhere(pool)
 	var unexpected []unexpectedRoll
 	for _, v := range in.Module.Variables {
@@ -53,14 +66,11 @@ func checkUnexpectedRoll(in *Input, pool *flow.Node, out *model.Sink) {
 			}
 		}
 	}
-	for _, input := range routineInputs {
-		if len(in.certainRolls(pool, input)) == 0 && len(in.possibleRolls(pool, input)) > 0 {
-			in.noteUnknownEffect(pool, input, out)
-		}
-	}
-	if len(unexpected) == 0 {
-		return
-	}
+	return unexpected
+}
+
+// unexpectedRollFinding reports the most severe roll, and lists the others as related.
+func (in *Input) unexpectedRollFinding(pool *flow.Node, unexpected []unexpectedRoll) model.Finding {
 	slices.SortStableFunc(unexpected, func(a, b unexpectedRoll) int { return a.severity.Rank() - b.severity.Rank() })
 	first := unexpected[0]
 	f := withSeverity(rollFinding(pool, first.roll, first.input, "A pool module should replace instances only when var.kubernetes_version changes"), first.severity)
@@ -70,7 +80,7 @@ func checkUnexpectedRoll(in *Input, pool *flow.Node, out *model.Sink) {
 	if resource, argument := in.firstArgument(first.roll.Path); resource != nil && first.severity != model.Info {
 		f = withAdvice(f, "do not use var."+first.input+" in the argument "+argument+" of "+resource.Address())
 	}
-	out.Report(f)
+	return f
 }
 
 // isExemptInput reports whether an input never changes, or has its own rule.
@@ -100,8 +110,9 @@ func mechanismOf(pool *flow.Node, r flow.Roll) rollMechanism {
 	return rollMechanism{effect: effect}
 }
 
-// mechanismsReportedElsewhere returns those by which the payload or the labels roll the pool. Their own
-// rules report them, and the cause is the same for every input.
+// mechanismsReportedElsewhere returns those that pool/bootstrap-rolls and pool/labels-roll report. For
+// example, a group that refers to latest_version of its launch template rolls for every variable in the
+// template. That is one mistake, so it is not reported again for the other variables.
 func (in *Input) mechanismsReportedElsewhere(pool *flow.Node) []rollMechanism {
 	var out []rollMechanism
 	for _, input := range []string{contract.BootstrapData, contract.NodeLabels} {
@@ -119,7 +130,7 @@ func unexpectedRollSeverity(input string, r flow.Roll) model.Severity {
 	case contract.Replicas, contract.Tags:
 		return model.Warning
 	case contract.Autoscaling:
-		if r.Cause != flow.Counted {
+		if !addsOrRemovesResource(r) {
 			return model.Warning
 		}
 	}

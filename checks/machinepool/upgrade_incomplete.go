@@ -52,7 +52,7 @@ func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 // its inputs.
 func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic {
-		return nil
+		return nil // Each check is called for every scenario, but this one needs to run only once.
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
 	if pool == nil {
@@ -60,7 +60,7 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 	}
 
 	for _, upgrade := range easilyMissedUpgrades {
-		change := flow.Source{Name: contract.Version, Pairs: [][2]cty.Value{{cty.StringVal(upgrade.from), cty.StringVal(upgrade.to)}}}
+		change := versionChange(upgrade.from, upgrade.to)
 		if in.versionReplacesInstances(in.flowOfChange(upgrade.to, change), pool) == flow.No {
 			v := newViolation(pool.Resource().Block.DefRange(), pool.Address(), "no instance of %s is replaced, so the Nodes keep the old Kubernetes version", pool.Address())
 			v.inputDescription = "an upgrade from " + upgrade.from + " to " + upgrade.to
@@ -70,6 +70,8 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 	return nil
 }
 
+// checkRollsWithAndWithoutAutoscaling finds a trigger for upgrades that works for only one value of
+// var.autoscaling.enabled.
 func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
 	var assumption string
 	switch s.topic {
@@ -116,12 +118,17 @@ func checkInstanceRefreshCanRun(in *Input, s *scenario) *violation {
 	return nil
 }
 
-// checkImageFollowsPatch finds an image that depends only on the minor release.
+// checkImageFollowsPatch finds an image that depends only on the minor release. It compares three
+// evaluations, usually for v1.31.4 (the typical pool), v1.31.14 and v1.32.4. An image that differs only
+// in the last one ignores the patch number.
 func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 	scenarios := in.scenarios()
-	// The first upgrade is to another patch release, and the second to the next minor release.
 	upgrades := scenariosWithTopic(scenarios.succeeding, otherVersionTopic)
-	if len(upgrades) != 2 || s != upgrades[0] {
+	if len(upgrades) != 2 {
+		return nil // The module rejects one of the two releases.
+	}
+	laterPatch, nextMinor := upgrades[0], upgrades[1]
+	if s != laterPatch {
 		return nil
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
@@ -129,16 +136,15 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 		return nil
 	}
 	if data := scenarios.userData(s, pool); !data.isFullyKnown() || data.text != scenarios.userData(scenarios.typicalPool, pool).text {
-		return nil // the user data may install it
+		return nil // The user data may install the new kubelet.
 	}
 
-	nextMinor := upgrades[1]
 	var out *violation
 	for _, r := range s.Resources() {
 		images := r.Find(r.TypeFacts.Images...)
 		before := scenarios.typicalPool.argumentText(r.Address, r.TypeFacts.Images...)
 		switch {
-		case s.argumentText(r.Address, r.TypeFacts.Images...) != before:
+		case laterPatch.argumentText(r.Address, r.TypeFacts.Images...) != before:
 			return nil // A patch release changes this image.
 		case len(images) > 0 && nextMinor.argumentText(r.Address, r.TypeFacts.Images...) != before:
 			out = newViolation(images[0].At, r.Address, "%s selects the same image as for %s, so a patch upgrade does not change the "+

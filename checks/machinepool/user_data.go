@@ -18,11 +18,24 @@ import (
 // they may fetch.
 type userData struct {
 	pool *flow.Node
-	at   hcl.Range
-	// values are the arguments as they are written to the cloud.
-	values    []string
+	// arguments are those that hold user data, such as user_data of a launch template, followed by all
+	// arguments of stored objects, such as an aws_s3_object.
 	arguments []resourceArgument
+	// at is the position of the first argument, to which findings point.
+	at hcl.Range
+	// values has the text of each argument, which may still be base64.
+	values []string
+	// decodedText joins all values, so that a rule can search them at once.
 	*decodedText
+}
+
+type decodedText struct {
+	// text has every layer of base64 decoded.
+	text string
+	// withoutComments is text without the lines that start with #.
+	withoutComments string
+	// kubeletLabelKeys are the labels that the text gives to the kubelet, as with --node-labels.
+	kubeletLabelKeys []string
 }
 
 type resourceArgument struct {
@@ -31,6 +44,8 @@ type resourceArgument struct {
 	// store is the stored object that has the argument. It is nil for user data proper.
 	store *trial.Resource
 }
+
+func (a resourceArgument) isInlineUserData() bool { return a.store == nil }
 
 // containsInput reports whether the scenario's payload or labels are visible in the user data.
 func (d *userData) containsInput(s *scenario, input string) bool {
@@ -50,12 +65,6 @@ func (d *userData) add(r *trial.Resource, arguments []trial.Argument) {
 		d.values = append(d.values, trial.KnownText(a.Value))
 		d.arguments = append(d.arguments, resourceArgument{Argument: a, address: r.Address, store: store})
 	}
-}
-
-type decodedText struct {
-	// text has every layer of base64 decoded.
-	text, withoutComments string
-	kubeletLabelKeys      []string
 }
 
 func (d *userData) isFullyKnown() bool {
@@ -108,7 +117,7 @@ func (set *scenarioSet) decode(written string) *decodedText {
 	if set.decoded[written] == nil {
 		text := userdata.Decode(written)
 		code := userdata.WithoutComments(text)
-		set.decoded[written] = &decodedText{text, code, userdata.KubeletLabelKeys(code)}
+		set.decoded[written] = &decodedText{text: text, withoutComments: code, kubeletLabelKeys: userdata.KubeletLabelKeys(code)}
 	}
 	return set.decoded[written]
 }

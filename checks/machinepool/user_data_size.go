@@ -68,5 +68,5 @@ func (in *Input) ec2UserData() []*trial.Site {
 	if len(wanted) == 0 {
 		return nil
 	}
-	return lists.Filter(in.scenarios().sites(), func(site *trial.Site) bool { return wanted[argument{site.Address, site.Name}] })
+	return lists.Filter(in.scenarios().userDataExpressions(), func(site *trial.Site) bool { return wanted[argument{site.Address, site.Name}] })
 }

@@ -37,7 +37,7 @@ func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
 	}
 	templates, complete := launchTemplatesOf(pool)
 	if !complete {
-		return
+		return // A template outside the module may select the image.
 	}
 	image := fixedImage(append(templates, pool))
 	if image == nil || in.mayPassVersion() {
@@ -94,7 +94,7 @@ func fixedImage(resources []*flow.Node) *flow.Setting {
 	for _, n := range resources {
 		for _, argument := range typeFacts(n).Images {
 			for _, s := range n.Settings(argument) {
-				if !s.Taint.None() {
+				if dependsOnVariable := !s.Taint.None(); dependsOnVariable {
 					return nil
 				}
 				if image == nil && !s.Unset {
@@ -130,6 +130,8 @@ func (in *Input) mayPassVersion() bool {
 	return in.anyFileMatches(readsTags)
 }
 
+// isNameTagOrTemplateReference reports whether an argument only identifies something. Modules put the
+// version there to force a replacement, which does not change what an instance runs.
 func isNameTagOrTemplateReference(n *flow.Node, argument string) bool {
 	paths := []string{"name", "name_prefix", "display_name", "description", "base_instance_name", "computer_name_prefix", "tag_specifications"}
 	paths = append(paths, typeFacts(n).Tags...)

@@ -30,20 +30,10 @@ func poolVersionSuffix() Rule {
 	}
 }
 
-// checkVersionSuffix looks for failures in the scenarios with a suffixed version, then for image
-// lookups in the data flow, and last for wrong values.
+// checkVersionSuffix reports expressions that fail for a version such as v1.31.4+rke2r1, and image
+// lookups that get the suffix. Only if there are none, it looks for values that are silently wrong.
 func checkVersionSuffix(in *Input, out *model.Sink) {
-	var findings []model.Finding
-	scenarios := in.scenarios()
-	for _, s := range scenariosWithTopic(scenarios.all, suffixedVersionTopic) {
-		for _, failure := range scenarios.failuresForbiddenByContract(s) {
-			findings = append(findings, withAdvice(s.failureFinding(failure), in.stripAdvice(failure.At)))
-		}
-		if len(findings) > 0 {
-			break
-		}
-	}
-
+	findings := in.suffixFailureFindings()
 	if len(in.poolResources()) > 0 {
 		view := in.verbatimSuffixView()
 		for _, n := range lists.Filter(view.Nodes(), isKnownType) {
@@ -59,8 +49,21 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 	}
 }
 
-// checkSuffixHasNoEffect finds an image that keeps the suffix, and an argument that has the same value
-// for a suffixed version as for another release.
+// suffixFailureFindings reports the failures for the first sample suffix that causes any.
+func (in *Input) suffixFailureFindings() []model.Finding {
+	scenarios := in.scenarios()
+	for _, s := range scenariosWithTopic(scenarios.all, suffixedVersionTopic) {
+		if failures := scenarios.failuresForbiddenByContract(s); len(failures) > 0 {
+			return lists.Map(failures, func(f trial.Failure) model.Finding {
+				return withAdvice(s.failureFinding(f), in.stripAdvice(f.At))
+			})
+		}
+	}
+	return nil
+}
+
+// checkSuffixHasNoEffect finds an image name that keeps the suffix, and any argument for which the
+// module mistakes the suffixed version for another release.
 func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 	if s.topic != suffixedVersionTopic {
 		return nil
@@ -75,25 +78,32 @@ func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 			}
 		}
 		if slices.Contains(scenarios.typicalPool.Resources(), r) {
-			continue // Its cached result was reused, so it does not read the version.
+			continue // Scenarios share the object of a resource that does not read the changed input.
 		}
 
 		for _, a := range r.Arguments {
-			got := s.argumentText(r.Address, a.Path)
-			want := scenarios.typicalPool.argumentText(r.Address, a.Path)
-			if got == want || strings.Contains(got+want, trial.UnknownMark) {
-				continue
-			}
-			for _, other := range scenariosWithTopic(scenarios.succeeding, otherVersionTopic) {
-				if got == other.argumentText(r.Address, a.Path) {
-					return newViolation(a.At, r.Address, "the version's suffix (the part from the +) makes %s of %s get the value that is meant for a "+
-						"different Kubernetes release", a.Path, r.Address).
-						withAdvice("%s", in.stripAdvice(a.At))
-				}
+			if scenarios.hasValueOfOtherRelease(s, r.Address, a.Path) {
+				return newViolation(a.At, r.Address, "the version's suffix (the part from the +) makes %s of %s get the value that is meant for a "+
+					"different Kubernetes release", a.Path, r.Address).
+					withAdvice("%s", in.stripAdvice(a.At))
 			}
 		}
 	}
 	return nil
+}
+
+// hasValueOfOtherRelease reports whether the suffix changes an argument to the value that it has for a
+// different release. For example, a lookup() in a map with the key v1.31.4 returns its default for
+// v1.31.4+rke2r1, just as it does for v1.32.4.
+func (set *scenarioSet) hasValueOfOtherRelease(suffixed *scenario, address, argument string) bool {
+	withSuffix := suffixed.argumentText(address, argument)
+	withoutSuffix := set.typicalPool.argumentText(address, argument)
+	if withSuffix == withoutSuffix || strings.Contains(withSuffix+withoutSuffix, trial.UnknownMark) {
+		return false
+	}
+	return slices.ContainsFunc(scenariosWithTopic(set.succeeding, otherVersionTopic), func(other *scenario) bool {
+		return withSuffix == other.argumentText(address, argument)
+	})
 }
 
 // suffixedDownload matches a suffixed version of a Kubernetes package or release, which does not exist.

@@ -38,7 +38,7 @@ func poolWaitForCapacity() Rule {
 				return
 			}
 
-			off := quotedOff(waits.Off, isDuration)
+			off := hclLiteral(waits.Off, isDuration)
 			f := newFinding(pool.RangeOf(waits.Argument), pool.Address(), "Terraform waits for the instances of %s to start (see %s), "+
 				"so one slow instance can make the apply fail", pool.Address(), waits.Argument)
 			out.Report(withFix(f, "set "+waits.Argument+" = "+off+", so that Terraform does not wait", in.setArgumentEdits(pool, waits.Argument, off)))
@@ -50,9 +50,9 @@ func isZeroDuration(s string) bool {
 	return s != "" && strings.Trim(strings.ToLower(s), "0smhun") == "" && !strings.ContainsAny(s, "123456789") && s[0] == '0'
 }
 
-func quotedOff(off string, quoted bool) string {
-	if quoted {
-		return `"` + off + `"`
+func hclLiteral(value string, isString bool) string {
+	if isString {
+		return `"` + value + `"`
 	}
-	return off
+	return value
 }

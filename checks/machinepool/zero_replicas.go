@@ -42,14 +42,14 @@ func checkZeroReplicas(in *Input, out *model.Sink) {
 
 	// If the count of a group is unknown, its size and health are visible only when it is assumed to
 	// exist.
-	completed := in.assumingUnknownBlocksExist(s)
+	withAssumedGroup := in.assumingUnknownBlocksExist(s)
 	for _, pool := range in.poolResources() {
 		if in.boundsOf(pool).lacksRequiredPin() {
 			continue // pool/min-max-pin reports the same arguments
 		}
 		least, known := in.smallestSize(s, pool)
 		if !known && isScalingGroup(pool) {
-			least, _ = in.smallestSize(completed, pool)
+			least, _ = in.smallestSize(withAssumedGroup, pool)
 		}
 		if least.size > 0 {
 			f := s.newFinding(least.at, pool.Address(), "%s is %d, so %s cannot be scaled to zero", least.name, least.size, pool.Address())
@@ -58,7 +58,7 @@ func checkZeroReplicas(in *Input, out *model.Sink) {
 	}
 
 	// Report an unhealthy empty pool only if a typical pool is not unhealthy too.
-	h := completed.health()
+	h := withAssumedGroup.health()
 	onlyAtZero := h.unhealthy() && !in.assumingUnknownBlocksExist(scenarios.typicalPool).health().unhealthy()
 	// output/health-pending reports a pending state.
 	if onlyAtZero && h.state != "pending" {

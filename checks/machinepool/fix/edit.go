@@ -39,6 +39,8 @@ func RemoveBlock(f *module.File, b *hclsyntax.Block) []model.Edit {
 	return remove(f, hcl.RangeBetween(b.TypeRange, b.CloseBraceRange))
 }
 
+// remove deletes a range. If no other code shares its lines, it deletes them whole, with a trailing
+// comment.
 func remove(f *module.File, r hcl.Range) []model.Edit {
 	if !editable(f, r) {
 		return nil
@@ -51,9 +53,9 @@ func remove(f *module.File, r hcl.Range) []model.Edit {
 	rest := f.Source[min(r.End.Byte+len(after)+1, len(f.Source)):]
 	r.Start = hcl.Pos{Line: r.Start.Line, Column: 1}
 	if blankLineAbove(f.Source, r.Start.Line) && endsParagraph(rest) {
-		r.Start.Line--
+		r.Start.Line-- // Leave neither two blank lines in a row, nor one before a closing brace.
 	}
-	if r.End.Byte+len(after) < len(f.Source) {
+	if endsWithNewline := r.End.Byte+len(after) < len(f.Source); endsWithNewline {
 		r.End = hcl.Pos{Line: r.End.Line + 1, Column: 1}
 	}
 	return []model.Edit{Replace(r, "")}

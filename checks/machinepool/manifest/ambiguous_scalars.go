@@ -26,7 +26,7 @@ func (in *Input) ambiguousScalars() model.Result {
 func (p *pool) stringFields() []model.Value {
 	out := []model.Value{p.template.Get("version"), p.template.Get("bootstrap", "dataSecretName")}
 	out = append(out, mapValues(p.annotations[0])...)
-	out = append(out, mapValues(p.ownLabels())...)
+	out = append(out, mapValues(p.labels)...)
 	return append(out, p.failureDomains.Items()...)
 }
 

@@ -30,27 +30,53 @@ func CELVariables() []model.Variable {
 	return []model.Variable{
 		{Name: "after", CEL: celPools("object")},
 		{Name: "tooMany", CEL: fmt.Sprintf("size(variables.after) > %d", MostPools)},
+		// The old pools are indexed by id, so that the next variable can drop those that did not change.
 		{Name: "before", CEL: "(oldObject == null || variables.tooMany ? [] : " + celPools("oldObject") + ").transformMapEntry(i, p, {string(p.id): p})"},
 		{Name: "pools", CEL: "(variables.tooMany ? [] : variables.after).filter(p, variables.before[?string(p.id)].orValue({}) != p)" +
 			".map(p, {'id': p.id, 'entry': p.entry, 'low': p.low, 'high': p.high, 'sized': p.sized, 'taints': p.taints, 'bounds': dyn((p.low + p.high).map(v, " + celSize + "))})"},
 	}
 }
 
-// celSize is a CEL expression that parses the annotation value v as parseSize does.
+// celSize is a CEL expression that parses the annotation value v as an int32, or gives ” if it is none.
+// [x].map(t, ...)[0] only gives x the name t.
 const celSize = "[string(v)].map(t, t.matches('^[+-]?0*[0-9]{1,10}$') && int(t) >= -2147483648 && int(t) <= 2147483647 ? dyn(int(t)) : dyn(''))[0]"
 
 // celPools returns a CEL expression that lists the pools of a MachinePool or of a Cluster's topology.
 func celPools(object string) string {
-	record := func(id, entry, annotations, replicas, taints string) string {
-		size := func(key string) string {
-			return "dyn([" + annotations + "[?'" + key + "']].filter(o, o.hasValue()).map(o, o.value()))"
-		}
-		return "{'id': dyn('MachinePool/' + string(" + id + ")), 'entry': dyn(" + entry + "), 'low': " + size(wellknown.AutoscalerMinSizeAnnotation) + ", 'high': " + size(wellknown.AutoscalerMaxSizeAnnotation) +
-			", 'sized': dyn(has(" + replicas + ")), 'taints': dyn(size(" + taints + ".orValue([])))}"
+	machinePool := celPoolFields{
+		name:            object + ".metadata.name",
+		isTopologyEntry: "false",
+		annotations:     object + ".metadata.?annotations",
+		replicas:        object + ".spec.replicas",
+		taints:          object + ".spec.template.spec.?taints",
 	}
-	return "(" + object + ".kind == 'MachinePool' ? [" +
-		record(object+".metadata.name", "false", object+".metadata.?annotations", object+".spec.replicas", object+".spec.template.spec.?taints") + "] : " +
-		object + ".?spec.?topology.?workers.?machinePools.orValue([]).map(p, " + record("p.name", "true", "p.?metadata.?annotations", "p.replicas", "p.?taints") + "))"
+	topologyEntry := celPoolFields{
+		name:            "p.name",
+		isTopologyEntry: "true",
+		annotations:     "p.?metadata.?annotations",
+		replicas:        "p.replicas",
+		taints:          "p.?taints",
+	}
+	return "(" + object + ".kind == 'MachinePool' ? [" + machinePool.record() + "] : " +
+		object + ".?spec.?topology.?workers.?machinePools.orValue([]).map(p, " + topologyEntry.record() + "))"
+}
+
+// celPoolFields holds the CEL expressions that read the fields of one pool.
+type celPoolFields struct{ name, isTopologyEntry, annotations, replicas, taints string }
+
+// record returns a CEL map for the pool. Kubernetes requires the values of a map literal to have one
+// type, so each is wrapped in dyn().
+func (f celPoolFields) record() string {
+	return "{'id': dyn('MachinePool/' + string(" + f.name + "))" +
+		", 'entry': dyn(" + f.isTopologyEntry + ")" +
+		", 'low': " + f.annotationAsList(wellknown.AutoscalerMinSizeAnnotation) +
+		", 'high': " + f.annotationAsList(wellknown.AutoscalerMaxSizeAnnotation) +
+		", 'sized': dyn(has(" + f.replicas + "))" +
+		", 'taints': dyn(size(" + f.taints + ".orValue([])))}"
+}
+
+func (f celPoolFields) annotationAsList(key string) string {
+	return "dyn([" + f.annotations + "[?'" + key + "']].filter(o, o.hasValue()).map(o, o.value()))"
 }
 
 // celInvalidSizeRange reports the pools whose size annotations are not a valid range. A topology entry

@@ -62,8 +62,8 @@ func checkOwnDriftInterval(g *scalingGroup, interval model.Value, out *model.Sin
 // takes precedence over the base (the state before the change).
 func (in *Input) clustersWithZeroDriftInterval() map[nameKey]*model.Object {
 	found, seen := map[nameKey]*model.Object{}, map[nameKey]bool{}
-	for _, side := range []*model.Snapshot{in.New, in.Base} {
-		for _, o := range listUnambiguous(side, wellknown.InfrastructureGroup, "TerraformCluster") {
+	for _, snapshot := range []*model.Snapshot{in.New, in.Base} {
+		for _, o := range listUnambiguous(snapshot, wellknown.InfrastructureGroup, "TerraformCluster") {
 			key := nameKey{o.Namespace, o.Name}
 			if label, ok := o.Label(wellknown.ClusterNameLabel); ok {
 				key.name = label

@@ -19,11 +19,12 @@ type pool struct {
 	declaredIn declarationKind
 	// entry is the pool's declaration. Findings about inherited values point to it.
 	entry model.Value
-	// annotations and labels each hold the pool's own map first, then any inherited from its class.
-	annotations, labels []model.Value
-	replicas            model.Value
-	failureDomains      model.Value
-	taints              model.Value
+	// annotations holds the pool's own map first, then any inherited from its class.
+	annotations    []model.Value
+	labels         model.Value
+	replicas       model.Value
+	failureDomains model.Value
+	taints         model.Value
 	// template is spec.template.spec of a MachinePool.
 	template model.Value
 	// infraKind is the kind of the infrastructure, "" when it is not known.
@@ -43,7 +44,7 @@ func newMachinePool(o *model.Object) *pool {
 	return &pool{
 		object: o, declaredIn: inMachinePool, entry: o.Value,
 		annotations:    []model.Value{o.Get("metadata", "annotations")},
-		labels:         []model.Value{template.Get("metadata", "labels")},
+		labels:         template.Get("metadata", "labels"),
 		replicas:       poolspec.SizeOf(o).Replicas,
 		failureDomains: o.Get("spec", "failureDomains"),
 		taints:         template.Get("spec", "taints"),
@@ -69,7 +70,7 @@ func topologyPools(cluster *model.Object, in *Input) []*pool {
 			object: cluster, declaredIn: inTopology, order: offset + i, entry: entry,
 			subject:        "MachinePool/" + entry.Get("name").Text(),
 			annotations:    []model.Value{entry.Get("metadata", "annotations")},
-			labels:         []model.Value{entry.Get("metadata", "labels")},
+			labels:         entry.Get("metadata", "labels"),
 			replicas:       entry.Get("replicas"),
 			failureDomains: entry.Get("failureDomains"),
 			taints:         entry.Get("taints"),
@@ -94,11 +95,11 @@ func classOf(cluster *model.Object, in *Input) *model.Object {
 	if namespace == "" {
 		namespace = cluster.Namespace
 	}
-	for _, side := range []*model.Snapshot{in.New, in.Base} {
-		if side == nil {
+	for _, snapshot := range []*model.Snapshot{in.New, in.Base} {
+		if snapshot == nil {
 			continue
 		}
-		if o, ok := side.Get(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
+		if o, ok := snapshot.Get(model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}, namespace, name); ok && len(o.Duplicates) == 0 {
 			return o
 		}
 	}
@@ -117,7 +118,7 @@ func classPools(class *model.Object) []*pool {
 		out = append(out, &pool{
 			object: class, declaredIn: inClass, order: offset + i, subject: classSubject(entry), entry: entry,
 			annotations:    []model.Value{metadata.Get("annotations")},
-			labels:         []model.Value{metadata.Get("labels")},
+			labels:         metadata.Get("labels"),
 			failureDomains: entry.Get("failureDomains"),
 			taints:         entry.Get("taints"),
 			infraKind:      ref.Get("kind").Text(),
@@ -139,8 +140,6 @@ func (p *pool) annotation(key string) model.Value {
 }
 
 func (p *pool) ownAnnotation(key string) model.Value { return p.annotations[0].Get(key) }
-
-func (p *pool) ownLabels() model.Value { return p.labels[0] }
 
 // annotationLocation returns where a finding about an annotation points: to the annotation, or to the
 // pool's declaration if the annotation is inherited.

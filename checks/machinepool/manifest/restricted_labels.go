@@ -34,7 +34,7 @@ func checkRestrictedLabels(p *pool, out *model.Sink) {
 	}
 	var restrictedKeys []string
 	var firstRestricted model.Value
-	for key, v := range p.ownLabels().Fields() {
+	for key, v := range p.labels.Fields() {
 		if !wellknown.KubeletMaySetLabel(key) {
 			if len(restrictedKeys) == 0 {
 				firstRestricted = v

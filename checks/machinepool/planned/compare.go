@@ -2,6 +2,7 @@ package planned
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -132,6 +133,51 @@ func childKeys(a, b plannedValue) []any {
 	}
 	for i := range length {
 		out = append(out, i)
+	}
+	return out
+}
+
+// unknownValue stands for a value that is sensitive, or unknown until apply.
+type unknownValue struct{}
+
+// valuesAt returns the values at a dotted path, from every repeated block on that path.
+func valuesAt(v plannedValue, path string) []any {
+	if path == "" {
+		return nil
+	}
+	name, rest, more := strings.Cut(path, ".")
+	switch known := v.known.(type) {
+	case []any:
+		var out []any
+		for i := range known {
+			out = append(out, valuesAt(v.child(i), path)...)
+		}
+		return out
+	case map[string]any:
+		next := v.child(name)
+		switch {
+		case next.unknown == true || next.sensitive == true:
+			return []any{unknownValue{}}
+		case more:
+			return valuesAt(next, rest)
+		case next.known == nil:
+			return nil
+		}
+		if list, ok := next.known.([]any); ok {
+			return list
+		}
+		return []any{next.known}
+	}
+	return nil
+}
+
+func scalarStrings(list []any) []string {
+	var out []string
+	for _, v := range list {
+		switch v.(type) {
+		case string, bool, float64:
+			out = append(out, fmt.Sprint(v))
+		}
 	}
 	return out
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
 // providerSettings returns the values at path in the configuration of r's provider, and the provider's
@@ -87,16 +88,25 @@ func (e *evaluation) changesOnApply(module, reference string) bool {
 		if r.Type != resourceType || r.change.Name != name || r.change.ModuleAddress != module {
 			continue
 		}
-		row, _ := e.Table.Resource(r.Type)
-		if row == nil || r.Verdict != Update && r.Verdict != Replace {
-			continue
+		typeFacts, _ := e.Table.Resource(r.Type)
+		isChanged := r.Verdict == Update || r.Verdict == Replace
+		if typeFacts != nil && isChanged && updateChangesAttribute(typeFacts, r.Changes, attribute) {
+			return true
 		}
-		// Each of row.Updates names attributes that change with an update in place.
-		for _, u := range row.Updates {
-			triggered := slices.ContainsFunc(r.Changes, func(c string) bool { return !slices.Contains(u.Except, c) && !slices.Contains(u.Attributes, c) })
-			if slices.Contains(u.Attributes, attribute) && triggered {
-				return true
-			}
+	}
+	return false
+}
+
+// updateChangesAttribute reports whether the provider computes a new value of an attribute when these
+// paths change. For example, new user_data gives an aws_launch_template a new latest_version, but new
+// tags are an exception.
+func updateChangesAttribute(typeFacts *provider.Row, changedPaths []string, attribute string) bool {
+	for _, update := range typeFacts.Updates {
+		causesUpdate := func(path string) bool {
+			return !slices.Contains(update.Except, path) && !slices.Contains(update.Attributes, path)
+		}
+		if slices.Contains(update.Attributes, attribute) && slices.ContainsFunc(changedPaths, causesUpdate) {
+			return true
 		}
 	}
 	return false

@@ -41,15 +41,20 @@ type evaluation struct {
 	machineResourceCount int
 	// otherVariablesDiffer is true if two plans differ in more than the token.
 	otherVariablesDiffer bool
-	rolls                flow.Certainty
-	result               model.Result
+	// rolls starts as No. Anything that cannot be evaluated raises it to Maybe, and a rollout to Yes.
+	rolls  flow.Certainty
+	result model.Result
 }
 
 // comparesTwoTokens reports whether there are two plans, made with different join tokens. Only what the
 // second does in addition to the first then counts.
 func (e *evaluation) comparesTwoTokens() bool { return len(e.Plans) == 2 }
 
-// Evaluate determines whether the plans roll the pool. It fails if two plans were made with the same
+// Evaluate determines from Terraform plans whether the instances of a pool are replaced or restarted.
+//
+// With one plan it only answers that question, because the rollout may be intended. Two plans must be
+// made from the same state with different join tokens. The token is renewed every few minutes, so a
+// rollout that only the second plan has is an error finding. Evaluate fails if both have the same
 // bootstrap data.
 func Evaluate(in Input) (*Answer, model.Result, error) {
 	e := &evaluation{Input: in, plan: in.Plans[len(in.Plans)-1]}
@@ -111,14 +116,15 @@ func (e *evaluation) collectResources() {
 // managesMachines reports whether a resource is a scaling group or a machine, according to the table of
 // resource types or to the module's outputs.
 func (e *evaluation) managesMachines(c *tfjson.ResourceChange) bool {
-	row, _ := e.Table.Resource(c.Type)
-	return row != nil && (row.Kind == provider.Group || row.Kind == provider.Machine) || e.plan.isOutputAsGroup(c)
+	typeFacts, _ := e.Table.Resource(c.Type)
+	isGroupOrMachine := typeFacts != nil && (typeFacts.Kind == provider.Group || typeFacts.Kind == provider.Machine)
+	return isGroupOrMachine || e.plan.isOutputAsGroup(c)
 }
 
 func (e *evaluation) evaluateResource(r *Resource) {
 	address := withoutInstanceKeys(r.Address)
 	if !e.managesMachines(r.change) {
-		if row, _ := e.Table.Resource(r.Type); row == nil && (r.Verdict == Replace || r.Verdict == Delete) {
+		if typeFacts, _ := e.Table.Resource(r.Type); typeFacts == nil && (r.Verdict == Replace || r.Verdict == Delete) {
 			e.noteNotEvaluated(fmt.Sprintf("%s replaces %s, and lint does not know whether that resource manages machines", e.changeDescription(), address), "check in the provider's documentation whether replacing the resource replaces machines")
 		}
 		return
@@ -139,12 +145,12 @@ func (e *evaluation) evaluateResource(r *Resource) {
 
 // evaluateUpdate records whether an in-place update of a scaling group rolls its instances.
 func (e *evaluation) evaluateUpdate(r *Resource, address string) {
-	row, file := e.Table.Resource(r.Type)
-	if row == nil {
+	typeFacts, providerFacts := e.Table.Resource(r.Type)
+	if typeFacts == nil {
 		e.noteNotEvaluated(fmt.Sprintf("%s changes %s in place, and lint does not know whether that replaces its machines", e.changeDescription(), address), "check in the provider's documentation how the resource updates its instances")
 		return
 	}
-	switch certainty, mechanism := e.updateRollsInstances(r, row, file); certainty {
+	switch certainty, mechanism := e.updateRollsInstances(r, typeFacts, providerFacts); certainty {
 	case flow.Yes:
 		r.Rolls = mechanism
 		e.recordRollout(r, fmt.Sprintf("%s rolls the instances of %s (%s)", e.changeDescription(), address, mechanism))

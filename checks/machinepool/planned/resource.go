@@ -101,7 +101,10 @@ func plannedChange(c *tfjson.ResourceChange) Resource {
 	return r
 }
 
-// additionalChange returns what the second plan does to a resource in addition to the first.
+// additionalChange returns what the second plan does to a resource in addition to the first. Both start
+// from the same state and differ in the join token, so this is the effect of a new token. What both
+// plans do, such as correcting drift, is left out. If that could hide the effect, the verdict is
+// Unknown.
 func additionalChange(first, second *tfjson.ResourceChange) Resource {
 	if first == nil {
 		return plannedChange(second)

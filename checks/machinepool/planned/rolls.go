@@ -1,7 +1,6 @@
 package planned
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,16 +10,19 @@ import (
 )
 
 // updateRollsInstances returns how certain it is that an in-place update of a scaling group rolls its
-// instances, and by which mechanism. A plan does not show this, so the mechanisms come from the table
-// of resource types (row), and the values that they depend on from the plan.
-func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *provider.File) (certainty flow.Certainty, mechanism string) {
-	for _, effect := range row.Rolls {
+// instances, and by which mechanism. For an Auto Scaling group, a plan shows only that
+// launch_template.version changes. The built-in facts about the type add that this starts an "instance
+// refresh" if the group has an instance_refresh block.
+//
+// Certainties are ordered No < Maybe < Yes, so min means "and" and max means "or".
+func (e *evaluation) updateRollsInstances(r *Resource, typeFacts *provider.Row, providerFacts *provider.File) (certainty flow.Certainty, mechanism string) {
+	for _, effect := range typeFacts.Rolls {
 		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed)) // such as instance_refresh.triggers
 		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
-		enabled := e.meetsAllConditions(r, effect.Needs, file)
-		disruptive := ternary.Not(e.updatesLive(r, effect, file))
+		enabled := e.meetsAllConditions(r, effect.Needs, providerFacts)
+		disruptive := ternary.Not(e.updatesLive(r, effect, providerFacts))
 		rolls := min(triggered, enabled, disruptive)
-		if effect.Unverified || row.Unverified {
+		if effect.Unverified || typeFacts.Unverified {
 			rolls = min(rolls, flow.Maybe)
 		}
 		if rolls > certainty {
@@ -31,24 +33,26 @@ func (e *evaluation) updateRollsInstances(r *Resource, row *provider.Row, file *
 }
 
 // updatesLive returns how certain it is that instances adopt a new launch template without a restart.
-// The update policy must allow that (Spares.Live), and the templates may differ only in arguments that
-// running instances can adopt (Spares.Arguments).
-func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, file *provider.File) flow.Certainty {
+// Google Cloud does that if the update policy has minimal_action = "REFRESH", and the templates differ
+// only in arguments such as metadata.
+func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, providerFacts *provider.File) flow.Certainty {
 	if effect.Spares == nil || len(effect.Spares.Live) == 0 {
 		return flow.No
 	}
+	requiredPolicy, adoptableArguments := effect.Spares.Live, effect.Spares.Arguments
 	live := flow.Maybe // until the plan shows how the templates differ
 	for _, launch := range e.resources {
-		row, launchFile := e.Table.Resource(launch.Type)
-		if row == nil || launchFile != file || row.Kind != provider.Launch || len(launch.ReplacePaths) == 0 {
+		typeFacts, launchProvider := e.Table.Resource(launch.Type)
+		isTemplateOfSameProvider := typeFacts != nil && launchProvider == providerFacts && typeFacts.Kind == provider.Launch
+		if !isTemplateOfSameProvider || len(launch.ReplacePaths) == 0 {
 			continue
 		}
-		if slices.ContainsFunc(launch.ReplacePaths, func(path string) bool { return !overlapsAny(path, effect.Spares.Arguments) }) {
+		if slices.ContainsFunc(launch.ReplacePaths, func(path string) bool { return !overlapsAny(path, adoptableArguments) }) {
 			return flow.No
 		}
 		live = flow.Yes
 	}
-	return min(live, e.meetsAllConditions(r, effect.Spares.Live, file))
+	return min(live, e.meetsAllConditions(r, requiredPolicy, providerFacts))
 }
 
 // changesAnyArgument returns how certain it is that the plan changes one of the arguments.
@@ -60,7 +64,7 @@ func (e *evaluation) changesAnyArgument(r *Resource, arguments []string) flow.Ce
 			case path == argument || strings.HasPrefix(path, argument+"."):
 				out = max(out, e.changeCertainty(r, path))
 			case strings.HasPrefix(argument, path+"."):
-				out = max(out, flow.Maybe)
+				out = max(out, flow.Maybe) // The plan shows only that the enclosing block changes.
 			}
 		}
 	}
@@ -68,10 +72,10 @@ func (e *evaluation) changesAnyArgument(r *Resource, arguments []string) flow.Ce
 }
 
 // meetsAllConditions returns how certain it is that r meets all the conditions of an effect.
-func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, file *provider.File) flow.Certainty {
+func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, providerFacts *provider.File) flow.Certainty {
 	out := flow.Yes
 	for _, need := range needs {
-		c := e.meetsCondition(r, need, file)
+		c := e.meetsCondition(r, need, providerFacts)
 		if c == flow.No && need.Unknown { // The effect is not known to be absent without it.
 			c = flow.Maybe
 		}
@@ -80,11 +84,14 @@ func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, file
 	return out
 }
 
-func (e *evaluation) meetsCondition(r *Resource, need provider.Need, file *provider.File) flow.Certainty {
+// meetsCondition checks one of five kinds of condition: a range of major versions of the provider, a
+// block that must be present, one that must be absent, a flag in the provider's features, or an
+// argument's value.
+func (e *evaluation) meetsCondition(r *Resource, need provider.Need, providerFacts *provider.File) flow.Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
 		_, constraint := e.providerSettings(r, "")
-		all, some := file.Release(constraint).Within(need.Since, need.Until)
+		all, some := providerFacts.Release(constraint).Within(need.Since, need.Until)
 		return certaintyOf(all, some)
 	case need.Block != "":
 		return certaintyOf(len(valuesAt(valueAfter(r.change.Change), need.Block)) > 0, false)
@@ -117,49 +124,4 @@ func matchesAny(found []any, want []string, defaultValue string) flow.Certainty 
 		return certaintyOf(slices.Contains(want, defaultValue), false)
 	}
 	return certaintyOf(slices.ContainsFunc(scalarStrings(found), func(s string) bool { return slices.Contains(want, s) }), false)
-}
-
-// unknownValue stands for a value that is sensitive, or unknown until apply.
-type unknownValue struct{}
-
-// valuesAt returns the values at a dotted path, from every repeated block on that path.
-func valuesAt(v plannedValue, path string) []any {
-	if path == "" {
-		return nil
-	}
-	name, rest, more := strings.Cut(path, ".")
-	switch known := v.known.(type) {
-	case []any:
-		var out []any
-		for i := range known {
-			out = append(out, valuesAt(v.child(i), path)...)
-		}
-		return out
-	case map[string]any:
-		next := v.child(name)
-		switch {
-		case next.unknown == true || next.sensitive == true:
-			return []any{unknownValue{}}
-		case more:
-			return valuesAt(next, rest)
-		case next.known == nil:
-			return nil
-		}
-		if list, ok := next.known.([]any); ok {
-			return list
-		}
-		return []any{next.known}
-	}
-	return nil
-}
-
-func scalarStrings(list []any) []string {
-	var out []string
-	for _, v := range list {
-		switch v.(type) {
-		case string, bool, float64:
-			out = append(out, fmt.Sprint(v))
-		}
-	}
-	return out
 }

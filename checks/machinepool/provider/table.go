@@ -47,9 +47,17 @@ const (
 	Other Kind = ""
 )
 
-// Row is what is known about one resource type or data source. Argument paths
-// are dotted and leave list indexes out: launch_template.version,
-// metadata.user-data.
+// Row is what is known about one resource type or data source. This is a part of the row for an AWS Auto
+// Scaling group:
+//
+//	type: aws_autoscaling_group
+//	kind: group
+//	replaces:
+//	- arguments: [name, name_prefix]
+//	size: {argument: desired_capacity, computed: true}
+//	bounds: {min: min_size, max: max_size}
+//
+// Argument paths are dotted and leave list indexes out: launch_template.version, metadata.user-data.
 type Row struct {
 	Type string `yaml:"type"`
 	// Same lists further types with the same facts.
@@ -145,7 +153,13 @@ type Move struct {
 }
 
 // Effect describes a replacement or rollout that a change of one of Arguments causes, if all Needs are
-// met.
+// met:
+//
+//	arguments: [launch_template, launch_configuration, mixed_instances_policy]
+//	listed: instance_refresh.triggers
+//	name: instance refresh
+//	needs:
+//	- {block: instance_refresh}
 type Effect struct {
 	Arguments []string `yaml:"arguments"`
 	// Listed is an argument whose value names further arguments that cause the effect.
@@ -166,8 +180,10 @@ type Effect struct {
 	Unverified bool `yaml:"unverified"`
 }
 
-// Spares lists the arguments of a launch template that can change without replacing members, if Needs
-// are met and no other argument changes.
+// Spares is an exception to an Effect: the arguments of a launch template that can change without
+// replacing members, if Needs are met and no other argument changes. Google Cloud applies new metadata
+// to existing instances if update_policy.minimal_action is RESTART, and even without a restart if it is
+// REFRESH.
 type Spares struct {
 	Arguments []string `yaml:"arguments"`
 	Needs     []Need   `yaml:"needs"`
@@ -177,7 +193,8 @@ type Spares struct {
 	Note string `yaml:"note"`
 }
 
-// Need is one condition of an effect.
+// Need is one condition of an effect, such as {block: instance_refresh} or {argument:
+// update_policy.type, in: [PROACTIVE]}.
 type Need struct {
 	// Block is a block that must be present, and Without one that must be absent.
 	Block   string `yaml:"block"`
@@ -222,7 +239,16 @@ type Bounds struct {
 	Or *Bounds `yaml:"or"`
 }
 
-// LaunchReference is how a group names a launch resource.
+// LaunchReference is how a group names its launch template. Moving and Moves here concern the default
+// version of the template, and are unrelated to the type Move:
+//
+//	arguments: [launch_template.id, launch_template.name]
+//	version: launch_template.version
+//	latest: [$Latest]
+//	moving: [$Default, ""]
+//	latestAttribute: latest_version
+//	movingAttribute: default_version
+//	moves: update_default_version
 type LaunchReference struct {
 	// Arguments hold the ID, name or link of the launch resource.
 	Arguments []string `yaml:"arguments"`
@@ -281,7 +307,9 @@ type Launched struct {
 	OnlyWith string `yaml:"onlyWith"`
 }
 
-// LaunchedTags is an argument that tags something launched.
+// LaunchedTags is an argument that tags something launched, here the volumes of an EC2 instance:
+//
+//	{on: launch, argument: tag_specifications.tags, block: tag_specifications, when: resource_type, is: volume}
 type LaunchedTags struct {
 	// On is group or launch: which resource has the argument.
 	On       Kind   `yaml:"on"`

@@ -52,6 +52,13 @@ func (f *File) Release(constraintText string) Release {
 	return r
 }
 
+// resolveRelease compares a constraint with the major versions that the built-in table describes. If
+// those are 4 and 5:
+//
+//	">= 4.0"   4 and 5
+//	""         5
+//	">= 6.0"   6, with Newer set
+//	"~> 3.0"   none
 func (f *File) resolveRelease(constraintText string) Release {
 	r := Release{Constraint: constraintText, Majors: []int{f.Last()}}
 	c, err := goversion.NewConstraint(constraintText)

@@ -27,7 +27,8 @@ func (w *walker) elements(a Alternative) []Alternative {
 	return out
 }
 
-// elementsOf is like elements, for an alternative whose references were already followed.
+// elementsOf is like elements, after expand has followed references and split conditionals into their
+// branches. a.At(x) is the expression x in the same scope as a.
 func (w *walker) elementsOf(a Alternative) []Alternative {
 	switch e := a.Expr.(type) {
 	case *hclsyntax.TupleConsExpr:
@@ -83,6 +84,8 @@ func (w *walker) mayHaveElements(a Alternative) bool {
 	return true
 }
 
+// forBodyFrame returns the scope inside a for expression, in which its variables stand for any key and
+// any element of the collection.
 func forBodyFrame(f *Frame, e *hclsyntax.ForExpr) *Frame {
 	over := Node{f, e.CollExpr}
 	if e.KeyVar != "" {

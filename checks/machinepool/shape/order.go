@@ -1,8 +1,6 @@
 package shape
 
 import (
-	"slices"
-
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
@@ -25,10 +23,11 @@ const (
 // Ordering is the order of a list and how it comes about.
 type Ordering struct {
 	Order Order
-	// Distinct is true when distinct() is applied to the list as a whole.
+	// Distinct is true when distinct() is applied to the list as a whole. It does not sort, but module
+	// authors may think so, and get a finding of its own.
 	Distinct bool
 	// Named is true if the order comes from a referenced value, such as a local, and not from the
-	// expression itself.
+	// expression itself. Upstream's linter does not follow references, and warns about such a list.
 	Named bool
 }
 
@@ -43,6 +42,7 @@ func OrderOf(n Node) Ordering {
 	return w.order(n)
 }
 
+// orderWalker shares the limits on steps and depth of a walker, whose enter method fails beyond them.
 type orderWalker struct{ *walker }
 
 func leastStable(list ...Ordering) Ordering {
@@ -136,6 +136,8 @@ func (w *orderWalker) flattenOrder(n Node, e *hclsyntax.FunctionCallExpr) Orderi
 	return out
 }
 
+// referenceOrder follows a reference to each expression that it may stand for, and returns the worst
+// order. It follows a plain local itself, because expand would look through a toset() in it.
 func (w *orderWalker) referenceOrder(n Node) Ordering {
 	if e, ok := n.Expr.(*hclsyntax.ScopeTraversalExpr); ok {
 		if l := localOf(n.Frame, e.Traversal); l != nil {
@@ -173,78 +175,4 @@ func (w *orderWalker) unresolvedReferenceOrder(f *Frame, t hcl.Traversal) Order 
 		return Stable
 	}
 	return Unstable
-}
-
-// isMapOrSet reports whether a collection is a map, object or set, which Terraform visits in key order.
-func (w *orderWalker) isMapOrSet(n Node) bool {
-	if !w.enter() {
-		return false
-	}
-	defer w.leave()
-	switch e := n.Expr.(type) {
-	case *hclsyntax.ParenthesesExpr:
-		return w.isMapOrSet(Node{n.Frame, e.Expression})
-	case *hclsyntax.FunctionCallExpr:
-		if known, keyed := returnsMapOrSet(e.Name); known {
-			return keyed
-		}
-	case *hclsyntax.ScopeTraversalExpr:
-		if l := localOf(n.Frame, e.Traversal); l != nil {
-			return w.isMapOrSet(Node{n.Frame.withoutIterators(), l.Expr})
-		}
-	}
-	alternatives := w.expand(Alternative{Node: n})
-	return len(alternatives) > 0 && !slices.ContainsFunc(alternatives, func(a Alternative) bool { return !isMapOrSetExpr(a) })
-}
-
-// returnsMapOrSet reports whether a function always returns a map or set. known is false if that depends
-// on its arguments or is not known.
-func returnsMapOrSet(name string) (known, keyed bool) {
-	switch name {
-	case "toset", "tomap", "merge", "zipmap", "setunion", "setintersection", "setsubtract", "setproduct":
-		return true, true
-	case "tolist", "sort", "distinct", "concat", "flatten", "keys", "values", "compact", "reverse", "slice", "range":
-		return true, false
-	}
-	return false, false
-}
-
-func localOf(f *Frame, t hcl.Traversal) *module.Local {
-	if t.RootName() != "local" || len(t) != 2 {
-		return nil
-	}
-	return f.Module.Local(StepName(t, 1))
-}
-
-func isMapOrSetExpr(a Alternative) bool {
-	switch e := a.Expr.(type) {
-	case *hclsyntax.ObjectConsExpr:
-		return true
-	case *hclsyntax.ForExpr:
-		return e.KeyExpr != nil
-	case *hclsyntax.FunctionCallExpr:
-		_, keyed := returnsMapOrSet(e.Name)
-		return keyed
-	case *hclsyntax.ScopeTraversalExpr:
-		return isMapOrSetReference(a.Frame, e.Traversal)
-	}
-	return false
-}
-
-// isMapOrSetReference reports whether t is a resource with for_each, or a variable of a map, set or object
-// type.
-func isMapOrSetReference(f *Frame, t hcl.Traversal) bool {
-	if t.RootName() == "var" && len(t) == 2 {
-		v := f.Module.Variable(StepName(t, 1))
-		if v == nil || v.Type == nil {
-			return false
-		}
-		call, _ := hcl.ExprCall(v.Type.Expr)
-		if call == nil {
-			return hcl.ExprAsKeyword(v.Type.Expr) == "map" || hcl.ExprAsKeyword(v.Type.Expr) == "set"
-		}
-		return call.Name == "map" || call.Name == "set" || call.Name == "object"
-	}
-	r := Resource(f.Module, t)
-	return r != nil && r.ForEach != nil && refersToAllInstances(t, r.Mode != module.Managed)
 }

@@ -30,3 +30,10 @@ func (f *Frame) Calls() []*module.Call {
 	}
 	return append(f.caller.Calls(), f.call)
 }
+
+func localOf(f *Frame, t hcl.Traversal) *module.Local {
+	if t.RootName() != "local" || len(t) != 2 {
+		return nil
+	}
+	return f.Module.Local(StepName(t, 1))
+}
