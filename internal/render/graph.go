@@ -227,5 +227,6 @@ func (g *Graph) activeNodes() []*node {
 	return withoutClaimedVariants(append(unclaimed, g.defined...))
 }
 
-// isComparison reports whether the revision is the base or the head of a change, and not checked alone.
+// isComparison reports whether the graph is compared with another git revision. It is false for a
+// revision that is checked alone, and for each of two plain folders.
 func (g *Graph) isComparison() bool { return g.Other != nil }

@@ -17,7 +17,7 @@ import (
 //
 // and SOPS has encrypted that Secret's values.yaml. The chart is rendered without those values, so an edit
 // of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
-// fingerprint changes. An add-on gets none, unless a pool may refer to one of its objects.
+// fingerprint changes. That of an add-on counts only if a pool refers to one of its objects.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	r.AddStep(func(out *Output) {
 		content := out.Content()

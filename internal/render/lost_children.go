@@ -18,8 +18,8 @@ import (
 //	units/pools.yaml        Kustomization "pools", with path: ./pools
 //	pools/workers.yaml      a MachineDeployment
 //
-// "parent" has no pool in its own files, so it looks like an add-on that --unrelated may excuse. This
-// file reads "pools" directly from units/pools.yaml, and follows it to see whether pools are lost too.
+// "parent" has no pool in its own files, so its failure seems to hide none. This file reads "pools"
+// directly from units/pools.yaml, and follows it to see whether pools are lost too.
 
 // lostPools is what the files of an unbuilt unit show of the pools below it.
 type lostPools struct {

@@ -112,7 +112,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 		r.node.missingFolder = dir
 	}
 	// A folder that the change adds is not an error in the base: it had no objects yet.
-	isBase := g.Prefix != "" && s.IsRenderedRevision() // positions in the base start with its commit
+	isBase := g.Prefix != "" && s.IsRenderedRevision() // positions in the base start with its ref, such as "main:"
 	if isAddedByChange := isBase && g.otherRevisionHas(dir); !isAddedByChange {
 		r.addMissingFolderToApproval(dir)
 		r.AddGap(r.missingFolderGap(s, name, dir))

@@ -161,7 +161,8 @@ func (g *Graph) installationObjects(t tool) (objects []*Object) {
 
 // argoCDVersionOf prefers the image, which a kustomization can change without the label.
 func argoCDVersionOf(o *model.Object) version.Version {
-	if o.Group() != "apps" && o.GroupKind() != manifest.ConfigMap || !isArgoCDComponent(o) {
+	isWorkloadOrConfigMap := o.Group() == "apps" || o.GroupKind() == manifest.ConfigMap
+	if !isWorkloadOrConfigMap || !isArgoCDComponent(o) {
 		return version.Version{}
 	}
 	if v := imageVersion(o, "argocd"); !v.IsZero() {

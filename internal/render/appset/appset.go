@@ -122,11 +122,11 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 			return err
 		}
 		template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
-		for _, r := range sets {
-			name, data, err := e.renderApplication(template, r.params)
+		for _, generated := range sets {
+			name, data, err := e.renderApplication(template, generated.params)
 			if err != nil {
-				if len(r.files) > 0 {
-					return fmt.Errorf("parameters from %s: %w", r.files[0], err)
+				if len(generated.files) > 0 {
+					return fmt.Errorf("parameters from %s: %w", generated.files[0], err)
 				}
 				return err
 			}
@@ -139,7 +139,7 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 			if len(byName) == maxApplications {
 				return errTooMany
 			}
-			byName[name] = Application{Name: name, JSON: data, Files: slices.Compact(slices.Sorted(slices.Values(r.files)))}
+			byName[name] = Application{Name: name, JSON: data, Files: slices.Compact(slices.Sorted(slices.Values(generated.files)))}
 		}
 	}
 	return nil

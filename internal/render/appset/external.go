@@ -29,18 +29,18 @@ func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 				return nil, err
 			}
 			template := withDefaults(child(entry, kind, "template"), e.set.Spec.Template)
-			for _, r := range sets {
-				if !r.isExternal {
+			for _, generated := range sets {
+				if !generated.isExternal {
 					continue
 				}
-				_, data, err := e.renderApplication(template, r.params)
+				_, data, err := e.renderApplication(template, generated.params)
 				if err != nil {
 					return nil, err
 				}
 				if len(apps) == maxApplications {
 					return nil, errTooMany
 				}
-				apps = append(apps, Application{JSON: data, Parameters: fmt.Sprintf("%q", flatten(r.params))})
+				apps = append(apps, Application{JSON: data, Parameters: fmt.Sprintf("%q", flatten(generated.params))})
 			}
 		}
 	}

@@ -20,7 +20,7 @@ import (
 //	replicas: #@ data.values.size      code that fills in a field
 type source struct {
 	file, text string
-	// lines are those of a YAML file, without plain comments and empty lines.
+	// lines are those of a YAML file, without the plain comments and empty lines outside of strings.
 	lines []line
 	// code is all Starlark and all annotations. For a file that is not YAML, it is the whole text.
 	code string

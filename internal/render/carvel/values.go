@@ -33,7 +33,8 @@ func (p *Project) valuesIn(s *source) dataValues {
 		}
 	}
 	isUnparsed := f.Err != nil || len(s.kindsInText()) > 0 // the parser takes values with a kind for an object
-	if isUnparsed && s.isValues() {                        // give each top-level key the whole text, so that any edit changes all
+	if isUnparsed && s.isValues() {
+		// Each top-level key gets the whole text, so that any edit changes them all.
 		for _, match := range topLevelKey.FindAllStringSubmatch(s.text, -1) {
 			v.leaves[keyPath(match[1])] = s.text
 		}

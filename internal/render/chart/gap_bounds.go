@@ -39,7 +39,7 @@ func (bounds outputBounds) gapBounds(hidden hiddenInputs) render.Bounds {
 	}
 
 	listed := lists.Filter(bounds.objects, bounds.mayReachNodes)
-	// Such a Secret may still supply the values of another release, which ComputedName records.
+	// A Secret with a computed name may supply the values of another release, even if it reaches no nodes.
 	if slices.Contains(bounds.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
 		listed = append(listed, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
 	}

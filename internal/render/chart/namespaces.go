@@ -18,9 +18,10 @@ import (
 //
 //	kind: Namespace
 //	metadata:
-//	  name: {{ .Values.agent.namespace }}   # or a literal name
+//	  name: {{ .Values.agent.namespace }}
 //
-// Every value of a key "namespace" in any values file is then a possible name.
+// Every value of a key "namespace" in any values file is then a possible name. A literal name works too.
+// In both cases, no template may modify values.
 
 var (
 	// namedNamespace matches the literal name, or the last key of the value.

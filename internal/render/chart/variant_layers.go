@@ -54,13 +54,14 @@ func unevaluatedValues(g *render.Graph, name string, siblings []string, changesO
 			return manifest.ValueAt(g.Store().File(g.Tree, sibling).Document(), keys).Present()
 		})
 	}
+	undoingChangesOutput := func(keys []string) bool { return changesOutput(withValueOf(other, current, keys)) }
+
 	var out []string
 	for _, keys := range edits {
 		_, inCurrent := valueAt(current, keys)
 		_, inOther := valueAt(other, keys)
 		isAddedOrRemoved := inCurrent != inOther
-		withEditUndone := withValueOf(other, current, keys)
-		if isAddedOrRemoved && isSetBySibling(keys) || !changesOutput(withEditUndone) {
+		if isAddedOrRemoved && isSetBySibling(keys) || !undoingChangesOutput(keys) {
 			out = append(out, path.Join(keys...))
 		}
 	}

@@ -86,15 +86,12 @@ func (b *folderBuild) planOmittedPart(o kustomize.Omission) omittedPart {
 		r.RecordInCacheKey(fmt.Sprint(*o.Wrapped))
 	}
 	var namedFiles []string
-	if b.isInRenderedRevision() {
+	if b.source.IsRenderedRevision() {
 		namedFiles = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
 	}
 	r.OwnForPart(namedFiles)
 	return omittedPart{omission: o, supply: supplierOf(r, b.source, o, b.options), namedFiles: namedFiles}
 }
-
-// isInRenderedRevision is false for a folder of another repository or commit.
-func (b *folderBuild) isInRenderedRevision() bool { return b.source.Label == "" }
 
 // run supplies the omitted parts that are available, builds the folder, and adds the result to out.
 func (b *folderBuild) run(out *render.Output) {

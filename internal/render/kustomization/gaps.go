@@ -48,7 +48,7 @@ func (b *folderBuild) describePart(gap render.Gap, part omittedPart) render.Gap 
 	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
 		gap.Extent, gap.Listed = render.OnlyListed, o.Wrapped.Objects
 	}
-	if o.Missing && b.isInRenderedRevision() {
+	if o.Missing && b.source.IsRenderedRevision() {
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
 	}
 	if b.isMissingForRealBuild(o) {

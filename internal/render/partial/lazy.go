@@ -18,7 +18,7 @@ type lazyMap struct {
 	// different keys, so that no single entry is certain, although `if not $.cache` is certainly false. It
 	// is a template variable, so that branches undo and join its value.
 	nonEmpty *variable
-	// sharingEnded ends the sharing: the entry got another value, or the map may have lost an entry.
+	// sharingEnded is true once the entry got another value, or the map may have lost an entry.
 	sharingEnded bool
 }
 
