@@ -10,9 +10,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 )
 
@@ -29,27 +29,32 @@ type Judged struct {
 // it knows pins, annotations and the order. A pool without a verdict gets one: it rolls if its version
 // changes, and is otherwise unknown.
 func Join(changes []Judged, verdicts []rollout.Rollout) []rollout.Rollout {
-	slices.SortFunc(verdicts, compare)
+	slices.SortFunc(verdicts, compareVerdicts)
 	sortedCount := len(verdicts) // added verdicts come after these, and are not searched
 	for _, c := range changes {
-		from, _ := slices.BinarySearchFunc(verdicts[:sortedCount], c, func(r rollout.Rollout, c Judged) int {
-			return cmp.Or(cmp.Compare(r.Namespace, c.New.Namespace), cmp.Compare(r.Cluster, c.New.Name), cmp.Compare(r.Folder, c.Folder))
-		})
-		to := from
-		for to < sortedCount && c.isSubjectOf(&verdicts[to]) {
-			to++
-		}
-		added := c.applyPlan(verdicts[from:to])
+		added := c.applyPlan(c.verdictsIn(verdicts[:sortedCount]))
 		verdicts = append(verdicts, added...)
 	}
 
 	if len(verdicts) > sortedCount {
-		slices.SortFunc(verdicts, compare)
+		slices.SortFunc(verdicts, compareVerdicts)
 	}
 	return verdicts
 }
 
-func compare(a, b rollout.Rollout) int { return a.Compare(&b) }
+func compareVerdicts(a, b rollout.Rollout) int { return a.Compare(&b) }
+
+// verdictsIn returns the part of the sorted slice that is about the Cluster's pools.
+func (c Judged) verdictsIn(sorted []rollout.Rollout) []rollout.Rollout {
+	from, _ := slices.BinarySearchFunc(sorted, c, func(r rollout.Rollout, c Judged) int {
+		return cmp.Or(cmp.Compare(r.Namespace, c.New.Namespace), cmp.Compare(r.Cluster, c.New.Name), cmp.Compare(r.Folder, c.Folder))
+	})
+	to := from
+	for to < len(sorted) && c.isSubjectOf(&sorted[to]) {
+		to++
+	}
+	return sorted[from:to]
+}
 
 // applyPlan updates the existing verdicts of the Cluster's pools in place, and returns new verdicts for
 // the pools that have none.
@@ -60,7 +65,7 @@ func (c Judged) applyPlan(existing []rollout.Rollout) (added []rollout.Rollout) 
 			added = append(added, c.newVerdict(pool))
 			verdict = &added[len(added)-1]
 		}
-		applyOutcome(verdict, pool, c.Outcome)
+		c.plannedUpgrade(pool).ApplyTo(verdict)
 	}
 	return added
 }
@@ -87,49 +92,27 @@ func isVerdictFor(o topology.Owner, r *rollout.Rollout) bool {
 	return r.Pool == o.Pool && r.Kind == o.Kind
 }
 
-func (c Judged) newVerdict(o topology.Owner) rollout.Rollout {
-	r := rollout.Rollout{
-		Kind: o.Kind, Namespace: c.New.Namespace, Name: o.Name, Cluster: c.New.Name, Folder: c.Folder, Pool: o.Pool,
-		Rolls: rollout.Unknown, Machines: o.Machines, Because: []rollout.Cause{},
-	}
+// newVerdict returns the verdict for a pool whose templates were not compared.
+func (c Judged) newVerdict(pool topology.Owner) rollout.Rollout {
+	answer := rollout.Unknown
 	if c.Kind == topology.Create || !c.Reported() { // the Cluster is new, or the input has only its class
-		r.Rolls = rollout.No
+		answer = rollout.No
 	}
-	return r
-}
-
-// applyOutcome updates one pool's verdict from the plan. owner is that pool's part of the plan.
-func applyOutcome(r *rollout.Rollout, owner topology.Owner, outcome topology.Outcome) {
-	templateCauses := slices.DeleteFunc(slices.Clone(r.Because), isVersionCause)
-	rollsUntilStuck := outcome.Stuck != "" && owner.Rolls // admission accepts it, and the controller fails later
-	rollsByTemplate := r.Rolls == rollout.Yes && len(templateCauses) > 0
-
-	switch {
-	case r.Beside: // keep a verdict that is about the edit of the class alone, beside a refused Cluster
-	case outcome.Refused && !rollsUntilStuck:
-		r.Rolls = rollout.Refused
-		r.How = ""
-		r.Due = time.Time{}
-		r.Stuck = false
-	case r.ByImage, r.Hosted: // keep the verdict: the image decides instead of the version, or there are no machines
-	case owner.Rolls && r.Empty(): // a pool without machines has nothing to replace
-		r.Rolls = rollout.No
-		r.How = ""
-		r.Because = []rollout.Cause{}
-	case owner.Rolls:
-		r.Because = append([]rollout.Cause{{Path: owner.Field, From: owner.From, To: owner.To, Position: owner.Position}}, templateCauses...)
-		r.Rolls = rollout.Yes
-		r.How = cmp.Or(r.How, rollout.Replace)
-		if owner.Manual {
-			r.How = rollout.OnDelete
-		}
-	case outcome.Undecided != "" && !rollsByTemplate: // the plan depends on missing input
-		r.Rolls = rollout.Unknown
-		r.How = ""
+	return rollout.Rollout{
+		Kind: pool.Kind, Namespace: c.New.Namespace, Name: pool.Name, Cluster: c.New.Name, Folder: c.Folder, Pool: pool.Pool,
+		Rolls: answer, Machines: pool.Machines, Because: []rollout.Cause{},
 	}
 }
 
-// isVersionCause reports whether a cause is the version of the topology or a pin.
-func isVersionCause(c rollout.Cause) bool {
-	return strings.HasPrefix(c.Path, "spec.topology.") && strings.HasSuffix(c.Path, ".version")
+// plannedUpgrade returns what the plan says about one pool.
+func (c Judged) plannedUpgrade(pool topology.Owner) compare.PlannedUpgrade {
+	outcome := c.Outcome
+	rollsUntilStuck := outcome.Stuck != "" && pool.Rolls // admission accepts it, and the controller fails later
+	return compare.PlannedUpgrade{
+		Refused:     outcome.Refused && !rollsUntilStuck,
+		Undecided:   outcome.Undecided != "",
+		Upgrades:    pool.Rolls,
+		VersionEdit: rollout.Cause{Path: pool.Field, From: pool.From, To: pool.To, Position: pool.Position},
+		Manual:      pool.Manual,
+	}
 }

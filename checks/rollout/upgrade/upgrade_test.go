@@ -42,7 +42,7 @@ func TestDecide(t *testing.T) {
 				r.Machines = new(int)
 			}
 			for range 2 { // a report asks again after its last finding
-				applyOutcome(&r, v.owner, v.outcome)
+				Judged{Outcome: v.outcome}.plannedUpgrade(v.owner).ApplyTo(&r)
 				assert.Equal(t, v.want, r.Rolls)
 				assert.Equal(t, v.how, r.How)
 				if v.because != nil {

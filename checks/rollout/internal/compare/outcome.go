@@ -73,14 +73,18 @@ func (o outcome) scheduled(due time.Time, how string) outcome {
 
 func (o outcome) replacesNowOrLater() bool { return o.rolls == Yes || !o.due.IsZero() }
 
-// setOutcome is the only place that assigns a pool's Rolls, How, Due and Because. It adds the
-// outcome's notes to those that the pool has.
-func (p *pool) setOutcome(o outcome) {
-	p.Rolls, p.How, p.Due, p.Because = o.rolls, o.how, o.due, o.causes
-	p.refusals = o.refusals
+// writeTo is the only place that assigns a verdict's Rolls, How, Due and Because.
+func (o outcome) writeTo(r *Rollout) {
+	r.Rolls, r.How, r.Due, r.Because = o.rolls, o.how, o.due, o.causes
 	if o.machines != nil {
-		p.Machines = o.machines
+		r.Machines = o.machines
 	}
+}
+
+// setOutcome gives the pool its verdict. It adds the outcome's notes to those that the pool has.
+func (p *pool) setOutcome(o outcome) {
+	o.writeTo(&p.Rollout)
+	p.refusals = o.refusals
 	for _, note := range o.notes {
 		if note.Object == nil {
 			note.Object = p.new.Ref()

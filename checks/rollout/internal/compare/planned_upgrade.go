@@ -1,0 +1,56 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// PlannedUpgrade is what the upgrade plan of a Cluster's topology says about one of its pools.
+type PlannedUpgrade struct {
+	// Refused is true if the change of the Cluster is refused before it reaches the pool.
+	Refused bool
+	// Undecided is true if the plan depends on something that the manifests do not show.
+	Undecided bool
+	// Upgrades is true if the pool gets a new Kubernetes version, and VersionEdit is the edit that sets it.
+	Upgrades    bool
+	VersionEdit Cause
+	// Manual is true if the machines must be replaced by hand.
+	Manual bool
+}
+
+// ApplyTo merges the plan into the verdict that comparing the pool's templates has given. The plan
+// decides whether a new version reaches the pool, and the comparison decides about all other edits.
+func (u PlannedUpgrade) ApplyTo(r *Rollout) {
+	templateCauses := slices.DeleteFunc(slices.Clone(r.Because), isTopologyVersionEdit)
+	rollsByTemplate := r.Rolls == Yes && len(templateCauses) > 0
+
+	var merged outcome
+	switch {
+	case r.Beside:
+		return // the verdict is for the edit of the ClusterClass alone, and ignores that of the Cluster
+	case u.Refused:
+		merged = refused(nil).because(r.Because)
+		r.Stuck = false
+	case r.ByImage, r.Hosted:
+		return // the image decides instead of the version, or there are no machines
+	case u.Upgrades && r.Empty():
+		merged = unchanged().scheduled(r.Due, "") // there is no machine to replace
+	case u.Upgrades:
+		how := cmp.Or(r.How, Replace)
+		if u.Manual {
+			how = OnDelete
+		}
+		merged = replaces(how, append([]Cause{u.VersionEdit}, templateCauses...)).scheduled(r.Due, how)
+	case u.Undecided && !rollsByTemplate:
+		merged = outcome{rolls: Unknown, due: r.Due, causes: r.Because}
+	default:
+		return
+	}
+	merged.writeTo(r)
+}
+
+// isTopologyVersionEdit reports whether a cause is the version of the topology, or of one of its pools.
+func isTopologyVersionEdit(c Cause) bool {
+	return strings.HasPrefix(c.Path, "spec.topology.") && strings.HasSuffix(c.Path, ".version")
+}
