@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -81,4 +83,38 @@ func (m *assessment) isInInput(o *model.Object) bool {
 	}
 	_, exists := m.New.Get(o.GroupKind(), o.Namespace, o.Name)
 	return exists
+}
+
+// addAffectedMachinePools evaluates the MachinePools that are only in the base (the old state), if the
+// input has an object that they depend on.
+func (m *assessment) addAffectedMachinePools() {
+	for _, o := range m.Base.List(MachinePoolKind, "") {
+		if _, poolInInput := m.New.Get(MachinePoolKind, o.Namespace, o.Name); poolInInput || m.isGenerated(o) {
+			continue
+		}
+
+		ref := o.Get(InfrastructurePath...)
+		infra, infraInInput := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
+		if !m.Selects(o) && !m.Selects(cmp.Or(infra, o)) {
+			continue
+		}
+		if infraInInput || m.editsPoolDependency(o) {
+			m.addPool(m.evaluateStandalone(o))
+		}
+	}
+}
+
+// editsPoolDependency reports whether the change edits the cluster settings that a MachinePool
+// inherits, or a bootstrap configuration whose edits replace its machines.
+func (m *assessment) editsPoolDependency(o *model.Object) bool {
+	if isEdited(m.clusterSettings(m.oldStore, o), m.clusterSettings(m.newStore, o)) {
+		return true
+	}
+	editsConfig := isEdited(m.oldStore.resolve(o, bootstrapPath...), m.newStore.resolve(o, bootstrapPath...))
+	return editsConfig && m.followsBootstrapConfig(o)
+}
+
+// followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
+func (m *assessment) followsBootstrapConfig(pool *model.Object) bool {
+	return pool.Kind == MachinePoolKind.Kind && providerOf(pool).FollowsBootstrapConfig(m.newStore.data(m.newStore.resolve(pool, InfrastructurePath...)))
 }

@@ -11,8 +11,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// OrderRemedy says how to avoid a rollout that only the order of arguments causes. It is
-// empty for any other rollout.
+// In v1beta1, kubeadm's extraArgs are a map. In v1beta2 they are a list, which the conversion sorts by
+// name. A user who migrates a manifest by hand and keeps the map's order gets another list, so Cluster API
+// replaces the machines although no argument changes. This file recognizes that by sorting the old and
+// the new arguments, and comparing again.
+
+// OrderRemedy is the advice for avoiding such a rollout. It is empty for any other rollout.
 type OrderRemedy string
 
 const (
@@ -26,8 +30,10 @@ func findOrderRemedy[T any](old, changed T, sortArguments func(T) (T, bool), equ
 	sortedOld, oldReordered := sortArguments(old)
 	sortedNew, newReordered := sortArguments(changed)
 	switch {
-	case !oldReordered && !newReordered, !equivalent(sortedOld, sortedNew):
-		return ""
+	case !oldReordered && !newReordered:
+		return "" // both were sorted already
+	case !equivalent(sortedOld, sortedNew):
+		return "" // more than the order changes
 	case oldReordered:
 		return keepOrder
 	}
@@ -52,7 +58,7 @@ func (change *standaloneChange) orderRemedy(result outcome) OrderRemedy {
 func (p *pool) generatedOrderRemedy(before, after engine.Made) OrderRemedy {
 	return findOrderRemedy(before, after, generatedWithSortedArguments, func(before, after engine.Made) bool {
 		c, err := p.compareGenerated(before, after)
-		return err == nil && c.Replace == ""
+		return err == nil && !c.replaces
 	})
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // Pools and Clusters that differ only in their names (duplicates) are evaluated once, and share the
@@ -41,8 +40,8 @@ var (
 
 // builtinUsage says how the patches of a class use builtin variables.
 type builtinUsage struct {
-	// branchesOnName is true if a patch may decide by a name, so that no verdict can be shared.
-	branchesOnName bool
+	// forbidsSharing is true if the patches may treat duplicates differently.
+	forbidsSharing bool
 	writesName     bool // a patch may copy a name into a template
 	readsReplicas  bool
 	readsNamespace bool
@@ -50,11 +49,36 @@ type builtinUsage struct {
 
 func (u builtinUsage) union(other builtinUsage) builtinUsage {
 	return builtinUsage{
-		branchesOnName: u.branchesOnName || other.branchesOnName,
+		forbidsSharing: u.forbidsSharing || other.forbidsSharing,
 		writesName:     u.writesName || other.writesName,
 		readsReplicas:  u.readsReplicas || other.readsReplicas,
 		readsNamespace: u.readsNamespace || other.readsNamespace,
 	}
+}
+
+// builtinUsageOf classifies the variables that patches read. A read that is not known to be harmless
+// forbids sharing.
+func builtinUsageOf(patches model.Value) builtinUsage {
+	var out builtinUsage
+	for _, r := range variableReads(patches) {
+		out.readsReplicas = out.readsReplicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
+		out.readsNamespace = out.readsNamespace || r.Touches("builtin.cluster.namespace")
+		switch {
+		case readsOnlyTopology(r), slices.ContainsFunc(networkAndMetadataBuiltins, r.Within): // equal in duplicates
+		case r.Copied && slices.Contains(nameBuiltins, r.Path):
+			out.writesName = true
+		default:
+			out.forbidsSharing = true
+			out.writesName = true
+		}
+	}
+	return out
+}
+
+// readsOnlyTopology reports whether a read yields only values from spec.topology. Within means that the
+// read is at or below a variable; Touches also matches a read of its parent.
+func readsOnlyTopology(r patchvars.Read) bool {
+	return !r.Touches("builtin") || slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
 }
 
 // variableReads lists the variables that a list of patches, or any part of one, reads.
@@ -82,33 +106,8 @@ func variableReads(v model.Value) []patchvars.Read {
 	return out
 }
 
-// builtinUsageOf classifies the variables that patches read. A read that is not known to be harmless
-// counts as branching on a name.
-func builtinUsageOf(patches model.Value) builtinUsage {
-	var out builtinUsage
-	for _, r := range variableReads(patches) {
-		out.readsReplicas = out.readsReplicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
-		out.readsNamespace = out.readsNamespace || r.Touches("builtin.cluster.namespace")
-		switch {
-		case readsOnlyTopology(r), slices.ContainsFunc(networkAndMetadataBuiltins, r.Within): // equal in duplicates
-		case r.Copied && slices.Contains(nameBuiltins, r.Path):
-			out.writesName = true
-		default:
-			out.branchesOnName = true
-			out.writesName = true
-		}
-	}
-	return out
-}
-
-// readsOnlyTopology reports whether a read yields only values from spec.topology. Within means that the
-// read is at or below a variable; Touches also matches a read of its parent.
-func readsOnlyTopology(r patchvars.Read) bool {
-	return !r.Touches("builtin") || slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
-}
-
-// variesByCluster reports whether a class may generate different objects for Clusters that differ only
-// in name or network.
+// variesByCluster is the stricter test for new Clusters, whose generated objects must pass admission. It
+// reports whether a patch reads anything beyond spec.topology, or a naming template does more than copy a variable.
 func variesByCluster(spec model.Value) bool {
 	for _, r := range variableReads(spec.Get("patches")) {
 		if !readsOnlyTopology(r) {
@@ -123,47 +122,17 @@ func variesByCluster(spec model.Value) bool {
 	return false
 }
 
-// namingTemplates lists the templates for the names of generated objects. Each worker's template is
-// preceded by its class name, so that comparing two lists also shows a template that moves.
-func namingTemplates(spec model.Value) []string {
-	out := []string{spec.Get("infrastructureNamingStrategy", "template").Text()}
-	parts := []model.Value{spec.Get("infrastructure"), spec.Get("controlPlane")}
-	for _, workerKind := range workerKinds {
-		parts = append(parts, spec.Get("workers", workerKind.listField).Items()...)
-	}
-	for _, part := range parts {
-		if template := part.Get("naming", "template").Text() + part.Get("namingStrategy", "template").Text(); template != "" {
-			out = append(out, part.Get("class").Text(), template)
-		}
-	}
-	return out
-}
-
-// namingInputs returns the patches that write names, and the naming templates. If these change, one
-// duplicate may roll while another does not.
-func namingInputs(spec model.Value) []any {
-	var out []any
-	for _, patch := range spec.Get("patches").Items() {
-		if data, err := poolspec.Decode(patch); err == nil && builtinUsageOf(patch).writesName {
-			out = append(out, data)
-		}
-	}
-	if out == nil {
-		return nil
-	}
-	return append(out, namingTemplates(spec))
-}
-
 // builtinUsage combines the usage of the old and the new class.
 func (t *topology) builtinUsage() builtinUsage {
 	var out builtinUsage
-	for _, v := range []*topologySide{&t.before, &t.after} {
-		if v.blueprint != nil {
-			out = out.union(v.blueprint.builtinUsage)
+	for _, state := range []*topologyState{&t.before, &t.after} {
+		if state.hasClass() {
+			out = out.union(state.blueprint.builtinUsage)
 		}
 	}
 	if oldClass, newClass := t.before.blueprint, t.after.blueprint; oldClass != nil && newClass != nil {
-		out.branchesOnName = out.branchesOnName || !reflect.DeepEqual(oldClass.namingInputs, newClass.namingInputs)
+		// If the change edits how names are written, one duplicate may roll while another does not.
+		out.forbidsSharing = out.forbidsSharing || !reflect.DeepEqual(oldClass.nameUsage, newClass.nameUsage)
 	}
 	return out
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func TestDependsOn(t *testing.T) {
-	apart := builtinUsage{branchesOnName: true, writesName: true}
+	apart := builtinUsage{forbidsSharing: true, writesName: true}
 	for text, want := range map[string]builtinUsage{
 		`template: "{{ if .builtin.controlPlane.version }}name: a, replicas: 1{{ end }}"`: {},
 		`template: "{{ range .files }}{{ . }}{{ end }}"`:                                  {},

@@ -43,7 +43,7 @@ func (source editedObject) objectWith(e edit) *model.Object {
 func (t *topology) causeWithPatches(source editedObject, e edit) Cause {
 	c := source.cause(e)
 	object := source.objectWith(e.narrowed())
-	if t.after.blueprint == nil {
+	if !t.after.hasClass() {
 		return c
 	}
 

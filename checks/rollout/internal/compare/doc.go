@@ -1,17 +1,17 @@
-// Package compare finds both sides of each pool of Cluster API, its verdict and the causes.
+// Package compare finds the old and the new state of each pool of Cluster API, its verdict and the causes.
 //
 // Rules read the result through three types, and need nothing else of this package:
 //
-//   - Change (view.go) has the input and lists the pools. Its State finds the objects of one side.
+//   - Change (view.go) has the input and lists the pools. Its State finds the objects before or after it.
 //   - Pool (view_pool.go) has the verdict about one pool, and the objects that define it.
 //   - MachineSpec (view_machine.go) is what a new machine is made from, before or after the change.
 //
 // The other files make the comparison. newAssessment in assessment.go lists its steps.
 //
-// # The two sides
+// # The two states
 //
 // The input is the new state, and the base is the old one. The input may be a single file, so the new
-// side consists of the input and of the objects of the base that it does not replace.
+// state consists of the input and of the objects of the base that it does not replace.
 //
 // # Pools and verdicts
 //

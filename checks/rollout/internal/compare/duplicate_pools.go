@@ -23,7 +23,7 @@ import (
 // equal entry.
 func (t *topology) findDuplicatePools() {
 	usage := t.builtinUsage()
-	if t.old == nil || usage.branchesOnName || !shortcut.Allowed() {
+	if !t.hadTopology() || usage.forbidsSharing || !shortcut.Allowed() {
 		return
 	}
 
@@ -72,8 +72,8 @@ func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUs
 }
 
 // withoutDuplicatePools returns a copy of the Cluster without the entries that have a representative.
-func (side *topologySide) withoutDuplicatePools(cluster engine.Object) engine.Object {
-	if len(side.representatives) == 0 {
+func (state *topologyState) withoutDuplicatePools(cluster engine.Object) engine.Object {
+	if len(state.representatives) == 0 {
 		return cluster
 	}
 	cluster = maps.Clone(cluster)
@@ -90,7 +90,7 @@ func (side *topologySide) withoutDuplicatePools(cluster engine.Object) engine.Ob
 		for _, e := range list {
 			entry, _ := e.(engine.Object)
 			name, _ := entry["name"].(string)
-			if _, isDuplicate := side.representatives[poolKey{workerKind.kind.Kind, name}]; !isDuplicate {
+			if _, isDuplicate := state.representatives[poolKey{workerKind.kind.Kind, name}]; !isDuplicate {
 				kept = append(kept, e)
 			}
 		}

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// edit is the smallest field in which two YAML trees differ. The value is absent on a side that lacks
-// the field.
+// edit is the smallest field in which two YAML trees differ. old is absent if the field is added, and
+// new if it is removed.
 type edit struct {
 	old, new model.Value
 	// at is the value that findings point at: the new value, or the parent of a removed field.
@@ -61,8 +61,12 @@ func onlyChild(v model.Value) (child model.Value, ok bool) {
 	return child, fields == 1
 }
 
-// treeDiffer walks an old and a new YAML tree together. It records their edits and builds the merged
-// tree: a copy of the new one, optionally with one edit undone, to test whether that edit causes a rollout.
+// treeDiffer walks an old and a new YAML tree together, and records their edits. It also builds a copy of
+// the new tree with one edit undone, to test whether that edit causes a rollout:
+//
+//	old       {replicas: 3, version: v1.32.1}
+//	new       {replicas: 5, version: v1.32.4}   edit 0 is replicas, and edit 1 is version
+//	undo: 1   {replicas: 5, version: v1.32.1}
 type treeDiffer struct {
 	edits []edit
 	// undo is the index of the edit that the merged tree leaves out, or undoNothing.
@@ -89,22 +93,26 @@ func withoutEdit(old, changed model.Value, undo int) (any, error) {
 
 // merge returns the merged value, and whether it is present. parent is the new map or list around the
 // value, at which the edit of a removed field points.
-func (m *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
+func (d *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
-		return m.mergeMaps(old, changed), true
+		return d.mergeMaps(old, changed), true
 	case listOrAbsent(old) && listOrAbsent(changed):
 		if items, ok := pairItems(old.Items(), changed.Items()); ok && len(items) > 0 {
 			if !changed.Present() {
 				changed = parent
 			}
-			out := m.mergeList(items, changed)
+			out := d.mergeList(items, changed)
 			return out, len(out) > 0 || changed.IsList()
 		}
 	}
+	return d.mergeWhole(old, changed, parent)
+}
 
-	oldData := m.decode(old)
-	newData := m.decode(changed)
+// mergeWhole is merge for values that count as a single edit, such as scalars or a reordered list.
+func (d *treeDiffer) mergeWhole(old, changed, parent model.Value) (merged any, present bool) {
+	oldData := d.decode(old)
+	newData := d.decode(changed)
 	if old.Present() == changed.Present() && reflect.DeepEqual(oldData, newData) {
 		return newData, changed.Present()
 	}
@@ -116,8 +124,8 @@ func (m *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
 		e.at = firstDifferentItem(old.Items(), changed)
 	}
 
-	m.edits = append(m.edits, e)
-	if m.undo == len(m.edits)-1 {
+	d.edits = append(d.edits, e)
+	if d.undo == len(d.edits)-1 {
 		return oldData, old.Present()
 	}
 	return newData, changed.Present()
@@ -125,18 +133,18 @@ func (m *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
 
 func listOrAbsent(v model.Value) bool { return v.IsList() || !v.Present() }
 
-func (m *treeDiffer) decode(v model.Value) any {
+func (d *treeDiffer) decode(v model.Value) any {
 	out, err := poolspec.Decode(v)
-	if err != nil && m.err == nil {
-		m.err = err
+	if err != nil && d.err == nil {
+		d.err = err
 	}
 	return out
 }
 
-func (m *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
+func (d *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
 	out := map[string]any{}
 	for key, v := range changed.Fields() {
-		if value, ok := m.merge(old.Get(key), v, changed); ok {
+		if value, ok := d.merge(old.Get(key), v, changed); ok {
 			out[key] = value
 		}
 	}
@@ -145,89 +153,21 @@ func (m *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
 		if changed.Get(key).Present() {
 			continue
 		}
-		if value, ok := m.merge(v, changed.Get(key), changed); ok {
+		if value, ok := d.merge(v, changed.Get(key), changed); ok {
 			out[key] = value
 		}
 	}
 	return out
 }
 
-func (m *treeDiffer) mergeList(items []itemPair, changed model.Value) []any {
+func (d *treeDiffer) mergeList(items []itemPair, changed model.Value) []any {
 	out := []any{}
 	for _, item := range items {
-		if value, ok := m.merge(item.old, item.new, changed); ok {
+		if value, ok := d.merge(item.old, item.new, changed); ok {
 			out = append(out, value)
 		}
 	}
 	return out
-}
-
-// itemPair is one item of a list on both sides. It is absent on one side if it is added or removed.
-type itemPair struct{ old, new model.Value }
-
-// pairItems matches the items of two lists of maps: by a unique key such as name, or else by position
-// if the lengths are equal. It fails for other lists and for reordered ones, which then count as one edit.
-func pairItems(old, changed []model.Value) ([]itemPair, bool) {
-	for _, key := range []string{"name", "class", "topologyName", "path"} {
-		before, inOld := indexByKey(old, key)
-		after, inNew := indexByKey(changed, key)
-		if inOld && inNew {
-			return pairByKey(old, changed, key, before, after)
-		}
-	}
-
-	if len(old) != len(changed) {
-		return nil, false
-	}
-
-	out := make([]itemPair, len(old))
-	for i := range old {
-		if !old[i].IsMap() || !changed[i].IsMap() {
-			return nil, false
-		}
-		out[i] = itemPair{old: old[i], new: changed[i]}
-	}
-	return out, true
-}
-
-// indexByKey maps each item's key to its index. It fails if a key is missing or repeated.
-func indexByKey(items []model.Value, key string) (map[string]int, bool) {
-	out := map[string]int{}
-	for i, item := range items {
-		name := item.Get(key)
-		if _, twice := out[name.Text()]; twice || name.Text() == "" {
-			return nil, false
-		}
-		out[name.Text()] = i
-	}
-	return out, true
-}
-
-// pairByKey pairs old and new items, with an absent value for added and removed ones. It fails if the
-// order changed.
-func pairByKey(old, changed []model.Value, key string, before, after map[string]int) ([]itemPair, bool) {
-	var out []itemPair
-	last := -1
-	for _, item := range changed {
-		i, inOld := before[item.Get(key).Text()]
-		if !inOld {
-			out = append(out, itemPair{new: item})
-			continue
-		}
-		if i < last {
-			return nil, false
-		}
-
-		last = i
-		out = append(out, itemPair{old: old[i], new: item})
-	}
-
-	for _, item := range old {
-		if _, inNew := after[item.Get(key).Text()]; !inNew {
-			out = append(out, itemPair{old: item})
-		}
-	}
-	return out, true
 }
 
 // firstDifferentItem returns the first item that differs from the old item at its index, or else the

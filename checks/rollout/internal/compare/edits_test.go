@@ -12,7 +12,7 @@ import (
 
 // Where one edit is taken back, everything else is as the new side has it.
 func TestOneEditIsTakenBack(t *testing.T) {
-	side := func(text string) model.Value {
+	state := func(text string) model.Value {
 		var doc yaml.Node
 		require.NoError(t, yaml.Unmarshal([]byte(text), &doc))
 		return model.NewValue(doc.Content[0])
@@ -22,9 +22,9 @@ func TestOneEditIsTakenBack(t *testing.T) {
 		{"{a: 1, b: [{name: c}]}", "{a: 2}", "{a: 1}"},
 		{"{b: [{name: c}], a: 1}", "{b: [], a: 1}", "{b: [{name: c}], a: 1}"},
 	} {
-		got, err := withoutEdit(side(v.old), side(v.changed), 0)
+		got, err := withoutEdit(state(v.old), state(v.changed), 0)
 		require.NoError(t, err)
-		want, err := side(v.want).Plain()
+		want, err := state(v.want).Plain()
 		require.NoError(t, err)
 		assert.Equal(t, want, got)
 	}

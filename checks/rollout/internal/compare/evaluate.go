@@ -1,15 +1,11 @@
 package compare
 
 import (
-	"cmp"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // ClusterAPI is the release of Cluster API that is compiled in. Its code gives the verdicts: whether
@@ -52,51 +48,6 @@ type Input struct {
 	Steps func(cluster *model.Object) []plan.Step
 }
 
-// The kinds of Cluster API that are evaluated.
-var (
-	ClusterKind             = model.ClusterKind
-	ClassKind               = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "ClusterClass"}
-	MachinePoolKind         = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachinePool"}
-	MachineDeploymentKind   = model.MachineDeploymentKind
-	machineSetKind          = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
-	machineKind             = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "Machine"}
-	KubeadmControlPlaneKind = model.GroupKind{Group: wellknown.ControlPlaneGroup, Kind: "KubeadmControlPlane"}
-)
-
-// IsRelevantKind reports whether objects of a kind can affect the verdicts. Callers can discard other objects.
-func IsRelevantKind(gk model.GroupKind) bool {
-	if gk.Group == wellknown.ClusterAPIGroup {
-		return true
-	}
-
-	group, isProviderGroup := strings.CutSuffix(gk.Group, "."+wellknown.ClusterAPIGroup)
-	// Addons do not affect machines, and the other two groups are configuration files of command line tools.
-	return isProviderGroup && !slices.Contains([]string{"addons", "clusterctl", "bootstrap.aws.infrastructure"}, group)
-}
-
-// rolloutLogicOf returns Cluster API's own rollout logic for a kind, if it is compiled in. Other kinds
-// are evaluated by the data in package provider.
-func rolloutLogicOf(kind string) (_ engine.Judge, builtin bool) {
-	switch kind {
-	case MachineDeploymentKind.Kind:
-		return engine.MachineDeployments{}, true
-	case KubeadmControlPlaneKind.Kind:
-		return engine.KubeadmControlPlanes{}, true
-	}
-	return nil, false
-}
-
-// webhookOf finds Cluster API's webhook for a kind that owns machines.
-func webhookOf(kind string) engine.Hook {
-	if judge, builtin := rolloutLogicOf(kind); builtin {
-		return judge.Admit
-	}
-	if kind == MachinePoolKind.Kind {
-		return engine.AdmitMachinePool
-	}
-	return func(_, _ engine.Object) ([]engine.Refusal, error) { return nil, nil }
-}
-
 // Evaluate compares a change, and passes the result to check, which runs the rules under the input's
 // feature gates. It returns a sorted verdict (Rollout) for each pool, and the findings and notes.
 func Evaluate(in Input, check func(*Change) model.Result) (out []Rollout, result model.Result) {
@@ -113,7 +64,7 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 	result.NotEvaluated = append(result.NotEvaluated, m.danglingReferenceNotes()...)
 	for _, o := range in.Removed {
 		p := m.removedPool(o)
-		m.addInputsAndSize(p)
+		m.addDependenciesAndSize(p)
 		m.pools = append(m.pools, p)
 	}
 
@@ -122,42 +73,4 @@ func assessAndCheck(in Input, check func(*Change) model.Result) ([]Rollout, mode
 		result.NotEvaluated = append(result.NotEvaluated, p.notes...)
 	}
 	return m.sortedRollouts(), result
-}
-
-// sortedRollouts returns all verdicts in order, with a renamed copy for each new Cluster that shares
-// those of an equal Cluster. Merging the two nearly sorted lists first makes the final sort cheap.
-func (m *assessment) sortedRollouts() []Rollout {
-	n := len(m.pools)
-	pools := m.pools
-	for _, c := range m.duplicateClusters {
-		n += len(c.pools)
-	}
-
-	out := make([]Rollout, 0, n)
-	for _, c := range m.duplicateClusters {
-		for len(pools) > 0 && cmp.Or(cmp.Compare(pools[0].Namespace, c.Namespace), cmp.Compare(pools[0].Cluster, c.Name)) < 0 {
-			out = append(out, pools[0].Rollout)
-			pools = pools[1:]
-		}
-
-		for _, p := range c.pools {
-			out = append(out, p.Rollout)
-			r := &out[len(out)-1]
-			r.Namespace = c.Namespace
-			r.Cluster = c.Name
-		}
-	}
-
-	for _, p := range pools {
-		out = append(out, p.Rollout)
-	}
-
-	slices.SortFunc(out, func(a, b Rollout) int { return a.Compare(&b) })
-	return out
-}
-
-// Compare orders verdicts: by namespace, Cluster, kind and name.
-func (r *Rollout) Compare(other *Rollout) int {
-	return cmp.Or(strings.Compare(r.Namespace, other.Namespace), strings.Compare(r.Cluster, other.Cluster), strings.Compare(r.Folder, other.Folder),
-		strings.Compare(r.Kind, other.Kind), strings.Compare(r.Pool, other.Pool), strings.Compare(r.Name, other.Name))
 }

@@ -5,8 +5,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // admitGenerated returns why admission would refuse the topology controller's write of a pool. The
@@ -68,13 +70,27 @@ func withVersionOf(o, source engine.Object) engine.Object {
 
 // hasControlPlaneTemplate reports whether the old and the new class both have their control plane's template.
 func (t *topology) hasControlPlaneTemplate() bool {
-	for _, v := range []*topologySide{&t.before, &t.after} {
-		if v.cluster == nil {
+	for _, state := range []*topologyState{&t.before, &t.after} {
+		if state.cluster == nil {
 			continue
 		}
-		if b := v.blueprint; !b.isReadable() || slices.Contains(b.Missing, b.ControlPlane()) {
+		if b := state.blueprint; !b.isReadable() || slices.Contains(b.Missing, b.ControlPlane()) {
 			return false
 		}
 	}
 	return true
+}
+
+// usesRefusedTemplate reports whether admission refuses the edit of a template that a pool is generated from.
+func (t *topology) usesRefusedTemplate(generated engine.Made) bool {
+	return slices.ContainsFunc(t.assessment.refusals, func(r Refusal) bool { return t.usesClassTemplate(generated, r.Object) })
+}
+
+func (t *topology) usesClassTemplate(generated engine.Made, template *model.Object) bool {
+	inClass := t.after.hasClass() && slices.Contains(t.after.blueprint.classAndTemplates, template)
+	return inClass && generatedFrom(generated, template)
+}
+
+func generatedFrom(generated engine.Made, template *model.Object) bool {
+	return generated.From(schema.GroupKind(template.GroupKind()), template.Name)
 }

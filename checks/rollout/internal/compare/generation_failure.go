@@ -42,7 +42,7 @@ func (t *topology) worksWithStoredDefaults() bool {
 	return err == nil
 }
 
-// generationFailure returns a note if the generated objects of either side are missing or in doubt.
+// generationFailure returns a note if the generated objects of the old or the new Cluster are missing or in doubt.
 func (t *topology) generationFailure() (note model.NotEvaluated, failed bool) {
 	note = model.NotEvaluated{ID: "topology", How: "correct the error, or add the ClusterClass and all its templates to both the input and the base"}
 	switch doubtful := t.doubtfulFields(); {
@@ -69,14 +69,14 @@ func (t *topology) generationFailure() (note model.NotEvaluated, failed bool) {
 	return note, true
 }
 
-// doubtfulFields lists the fields that the provider is assumed to fill in on one side only.
+// doubtfulFields lists the fields that the provider is assumed to fill in only before or only after the change.
 //
 // A patch may replace bastion.enabled in an AWSClusterTemplate whose manifest omits that field. It works
 // only if the provider has defaulted the field, which is assumed. If that is wrong, and the patch exists:
 //
 //   - only after the change, then the change breaks the topology;
 //   - only before it, then the change repairs the topology, and earlier edits roll out;
-//   - on both sides, then the controller changes no pool before or after, so the assumption is safe.
+//   - both before and after, then the controller changes no pool before or after, so the assumption is safe.
 func (t *topology) doubtfulFields() []string {
 	before, after := t.before.assumedFields, t.after.assumedFields
 	return lists.Filter(slices.Concat(after, before), func(field string) bool {

@@ -2,59 +2,59 @@ package compare
 
 import (
 	"cmp"
-	"reflect"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// verdictInputs lists the other objects that decide whether a pool's machines are replaced.
-func (m *assessment) verdictInputs(p *pool) []model.Reference {
+// poolDependencies lists the other objects that decide whether a pool's machines are replaced.
+func (m *assessment) poolDependencies(p *pool) []model.Reference {
 	if t := p.topology; t != nil {
-		return m.classInputs(t)
+		return m.classDependencies(t)
 	}
 
-	var out []model.Reference
-	add := func(o *model.Object, paths ...[]string) {
-		for _, path := range paths {
-			if ref := o.Get(path...); ref.Exists() {
-				out = append(out, model.Reference{GroupKind: model.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()})
-			}
-		}
-	}
-	add(p.new, TemplateRefs()...)
+	refs := appendReferences(nil, p.new, TemplateRefs()...)
 	if p.old != nil {
-		add(p.old, TemplateRefs()...)
+		refs = appendReferences(refs, p.old, TemplateRefs()...)
 	}
-
-	for _, side := range []*objectStore{m.newStore, m.oldStore} {
-		cluster := side.find(ClusterKind, p.Namespace, p.Cluster)
+	for _, store := range []*objectStore{m.newStore, m.oldStore} {
+		cluster := store.find(ClusterKind, p.Namespace, p.Cluster)
 		if cluster == nil {
 			continue
 		}
-		add(cluster, []string{"spec", "infrastructureRef"})
+		refs = appendReferences(refs, cluster, []string{"spec", "infrastructureRef"})
 		if p.Kind == MachinePoolKind.Kind { // it inherits from a managed control plane
-			add(cluster, []string{"spec", "controlPlaneRef"})
+			refs = appendReferences(refs, cluster, []string{"spec", "controlPlaneRef"})
 		}
 	}
-	return lists.Distinct(out)
+	return lists.Distinct(refs)
+}
+
+// appendReferences appends the objects that o refers to at the given paths.
+func appendReferences(refs []model.Reference, o *model.Object, paths ...[]string) []model.Reference {
+	for _, path := range paths {
+		if ref := o.Get(path...); ref.Exists() {
+			refs = append(refs, model.Reference{GroupKind: model.RefKind(ref), Namespace: o.Namespace, Name: ref.Get("name").Text()})
+		}
+	}
+	return refs
 }
 
 // classChange names the ClusterClass of a Cluster before and after the change.
 type classChange struct{ old, new className }
 
-// classInputs returns the old and new class of a Cluster with their templates. Clusters share the result.
-func (m *assessment) classInputs(t *topology) []model.Reference {
+// classDependencies returns the old and new class of a Cluster with their templates. Clusters share the result.
+func (m *assessment) classDependencies(t *topology) []model.Reference {
 	classes := classChange{old: classOf(cmp.Or(t.old, t.new)), new: classOf(t.new)}
-	if known, ok := m.classInputsCache[classes]; ok {
+	if known, ok := m.dependenciesByClass[classes]; ok {
 		return known
 	}
 
 	inputs := lists.Distinct(append(m.newStore.classReferences(classes.new), m.oldStore.classReferences(classes.old)...))
-	if m.classInputsCache == nil {
-		m.classInputsCache = map[classChange][]model.Reference{}
+	if m.dependenciesByClass == nil {
+		m.dependenciesByClass = map[classChange][]model.Reference{}
 	}
-	m.classInputsCache[classes] = inputs
+	m.dependenciesByClass[classes] = inputs
 	return inputs
 }
 
@@ -65,21 +65,4 @@ func (store *objectStore) classReferences(name className) []model.Reference {
 		refs = append(refs, lists.Map(b.classAndTemplates, (*model.Object).Reference)...)
 	}
 	return refs
-}
-
-// sameContent reports whether a class and its templates are the same on both sides.
-func (m *assessment) sameContent(oldClass, newClass *blueprint) bool {
-	if len(oldClass.classAndTemplates) != len(newClass.classAndTemplates) {
-		return false
-	}
-
-	for i := range oldClass.classAndTemplates {
-		old := m.oldStore.data(oldClass.classAndTemplates[i])
-		changed := m.newStore.data(newClass.classAndTemplates[i])
-		bothReadable := old != nil && changed != nil
-		if !bothReadable || !reflect.DeepEqual(old["spec"], changed["spec"]) {
-			return false
-		}
-	}
-	return true
 }

@@ -28,9 +28,9 @@ type Member struct {
 // Inventory lists the pools of Cluster API in a snapshot, without hosted control planes.
 func Inventory(s *model.Snapshot, gates map[string]bool) []Member {
 	// Reuse the code that compares a change, with the same snapshot as the old and the new state.
-	side := newObjectStore(s)
+	store := newObjectStore(s)
 	m := &assessment{
-		Input: Input{New: s, Base: s}, oldStore: side, newStore: side,
+		Input: Input{New: s, Base: s}, oldStore: store, newStore: store,
 		clusterIndex: model.FindClusters(s), childrenByOwner: childrenByOwner(s), observedPools: map[clusterPoolKey]*model.Object{},
 	}
 	m.indexObservedPools()

@@ -44,7 +44,7 @@ func (m *assessment) addRejections() map[*model.Object]bool {
 		ref := f.Object.Reference()
 		if o, ok := m.New.Get(ref.GroupKind, ref.Namespace, ref.Name); ok && m.Selects(o) {
 			rejected[o] = true
-			m.refusals = append(m.refusals, Refusal{o, engine.Refusal{Field: f.Field, Message: f.Message}})
+			m.refuse(o, engine.Refusal{Field: f.Field, Message: f.Message})
 		}
 	}
 	return rejected
@@ -63,8 +63,6 @@ func (m *assessment) admitNodePools(rejected map[*model.Object]bool) {
 			continue
 		}
 
-		for _, r := range engine.Mistyped(m.newStore.data(o), nodePool{}) {
-			m.refusals = append(m.refusals, Refusal{o, r})
-		}
+		m.refuse(o, engine.Mistyped(m.newStore.data(o), nodePool{})...)
 	}
 }

@@ -1,19 +1,18 @@
 package compare
 
 import (
-	"cmp"
 	"maps"
+	"slices"
 	"sync"
-
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// objectStore finds the objects of one side of a change: the old state or the new one.
+// objectStore finds the objects that exist before a change, or those that exist after it. The store for
+// the old state has one layer. That for the new state has the changed manifests on top of the old objects.
 type objectStore struct {
-	// layers are searched in order, so that the input hides the base.
+	// layers are searched in order, and the first match wins.
 	layers []*model.Snapshot
 	// overrides replaces the content of single objects, to test the effect of reverting an edit.
 	overrides map[*model.Object]engine.Object
@@ -54,7 +53,7 @@ func (store *objectStore) findReferenced(ref model.Value, namespace string) []*m
 	return nil
 }
 
-// resolve follows the reference at a path of an object; nil if this side lacks the target.
+// resolve follows the reference at a path of an object; nil if the store lacks the target.
 func (store *objectStore) resolve(o *model.Object, path ...string) *model.Object {
 	ref := o.Get(path...)
 	return store.find(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
@@ -77,100 +76,30 @@ func (store *objectStore) dataOrError(o *model.Object) (engine.Object, error) {
 	return objectData(o)
 }
 
-// className names a ClusterClass.
-type className struct{ namespace, name string }
-
-// classOf reads the reference of a Cluster in either API version.
-func classOf(cluster *model.Object) className {
-	ref := model.ClassOf(cluster)
-	return className{ref.Namespace, ref.Name}
-}
-
-// Class returns the ClusterClass of a Cluster, if the snapshot has it.
-func Class(cluster *model.Object, s *model.Snapshot) (class *model.Object, ok bool) {
-	name := classOf(cluster)
-	return s.Get(ClassKind, name.namespace, name.name)
-}
-
-// blueprint is a ClusterClass with its templates, and what is derived from them once for all its Clusters.
-type blueprint struct {
-	*engine.Blueprint
-	class             *model.Object
-	classAndTemplates []*model.Object
-	builtinUsage      builtinUsage  // how the patches use builtin variables
-	namingInputs      []any         // the patches and naming templates that write names
-	literals          func() string // the constants that patches can write, computed once
-	// variesByCluster is true if the name or network of a Cluster may affect what is generated.
-	variesByCluster    bool
-	hasInlineTemplates bool
-	unknownFields      func() map[*model.Object]unknownFieldValues // fields that Cluster API lacks, computed once
-	// candidateEditsCache holds the edits of the class that may cause a rollout.
-	candidateEditsCache []candidateEdit
-	candidateEditsOnce  sync.Once
-	maskedFields        sync.Map // by field path: whether a patch may write a secret there
-	comparisons         sync.Map // by other *blueprint: the classComparison with it
-	err                 error
-}
-
-// blueprint returns a ClusterClass with its templates, or nil if this side lacks the class.
-func (store *objectStore) blueprint(name className) *blueprint {
-	store.blueprintsMutex.Lock()
-	defer store.blueprintsMutex.Unlock()
-	if b, cached := store.blueprints[name]; cached {
-		return b
-	}
-	store.blueprints[name] = store.loadBlueprint(name)
-	return store.blueprints[name]
-}
-
-func (store *objectStore) loadBlueprint(name className) *blueprint {
-	class := store.find(ClassKind, name.namespace, name.name)
-	if class == nil {
-		return nil
-	}
-
-	b := &blueprint{
-		class:             class,
-		classAndTemplates: []*model.Object{class},
-		builtinUsage:      builtinUsageOf(class.Get("spec", "patches")),
-		namingInputs:      namingInputs(class.Get("spec")),
-		variesByCluster:   variesByCluster(class.Get("spec")),
-	}
-	b.hasInlineTemplates = hasInlineTemplates(class)
-	b.unknownFields = sync.OnceValue(b.findUnknownFields)
-	b.literals = sync.OnceValue(b.classLiterals)
-	content, decodeErr := store.dataOrError(class)
-	b.err = decodeErr
-	if decodeErr != nil {
-		return b
-	}
-
-	b.Blueprint, b.err = engine.NewBlueprint(content, func(kind schema.GroupKind, template string) engine.Object {
-		o := store.find(model.GroupKind(kind), name.namespace, template)
-		if o != nil {
-			b.classAndTemplates = append(b.classAndTemplates, o)
+// kinds lists each kind of the store once.
+func (store *objectStore) kinds() []model.GroupKind {
+	var out []model.GroupKind
+	for _, s := range store.layers {
+		for _, gk := range s.Kinds() {
+			if !slices.Contains(out, gk) {
+				out = append(out, gk)
+			}
 		}
-		data, err := store.dataOrError(o)
-		decodeErr = cmp.Or(decodeErr, err)
-		return data
-	})
-	b.err = cmp.Or(b.err, decodeErr) // an undecodable template must not count as missing
-	return b
+	}
+	return out
 }
 
-// isReadable reports whether the class exists and could be decoded.
-func (b *blueprint) isReadable() bool { return b != nil && b.Blueprint != nil }
-
-func (b *blueprint) hasExtensions() bool { return b.isReadable() && b.External }
-
-type classComparison struct{ sameContent, sameVariables bool }
-
-// compare compares two classes once, however many Clusters use them.
-func (b *blueprint) compare(other *blueprint) classComparison {
-	found, known := b.comparisons.Load(other)
-	if !known {
-		found = classComparison{sameContent: b.Equal(other.Blueprint), sameVariables: b.SameVariables(other.Blueprint)}
-		b.comparisons.Store(other, found)
+// list returns the objects of a kind, each from the first layer that has it. An empty namespace means all.
+func (store *objectStore) list(gk model.GroupKind, namespace string) []*model.Object {
+	var out []*model.Object
+	seen := map[model.Reference]bool{}
+	for _, s := range store.layers {
+		for _, o := range s.List(gk, namespace) {
+			if !seen[o.Reference()] {
+				seen[o.Reference()] = true
+				out = append(out, o)
+			}
+		}
 	}
-	return found.(classComparison)
+	return out
 }

@@ -59,31 +59,3 @@ func (m *assessment) isRemainingStandalonePool(o *model.Object) bool {
 	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
 	return !slices.ContainsFunc(m.Removed, func(removed *model.Object) bool { return removed.Reference() == cluster })
 }
-
-// kinds lists each kind of a side once.
-func (store *objectStore) kinds() []model.GroupKind {
-	var out []model.GroupKind
-	for _, s := range store.layers {
-		for _, gk := range s.Kinds() {
-			if !slices.Contains(out, gk) {
-				out = append(out, gk)
-			}
-		}
-	}
-	return out
-}
-
-// list returns the objects of a kind, each from the first layer that has it. An empty namespace means all.
-func (store *objectStore) list(gk model.GroupKind, namespace string) []*model.Object {
-	var out []*model.Object
-	seen := map[model.Reference]bool{}
-	for _, s := range store.layers {
-		for _, o := range s.List(gk, namespace) {
-			if !seen[o.Reference()] {
-				seen[o.Reference()] = true
-				out = append(out, o)
-			}
-		}
-	}
-	return out
-}

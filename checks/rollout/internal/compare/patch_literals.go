@@ -18,10 +18,10 @@ func (t *topology) patchLiterals(usage builtinUsage) patchLiterals {
 	}
 	var out patchLiterals
 	var clusterValues strings.Builder
-	for _, v := range []*topologySide{&t.before, &t.after} {
-		if v.blueprint != nil {
-			out = append(out, v.blueprint.literals())
-			collectLiterals(&clusterValues, v.cluster.Get("spec", "topology"), false)
+	for _, state := range []*topologyState{&t.before, &t.after} {
+		if state.hasClass() {
+			out = append(out, state.blueprint.literals())
+			collectLiterals(&clusterValues, state.cluster.Get("spec", "topology"), false)
 		}
 	}
 	return append(out, clusterValues.String())

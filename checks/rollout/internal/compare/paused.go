@@ -38,7 +38,7 @@ func endsOnDelete(before, after poolspec.Strategy) bool {
 // resumeReason says how the change resumes a pool of a topology, by ending a pause or OnDelete, or
 // returns no reason. Earlier edits may then replace machines, although this change edits no template.
 func (t *topology) resumeReason(p *pool) wording.Reason {
-	if t.old == nil || t.new == nil {
+	if !t.hadTopology() || t.new == nil {
 		return wording.Reason{}
 	}
 

@@ -19,16 +19,20 @@ func (t *topology) samePoolInputs(p *pool) bool {
 		return false
 	}
 
-	old := t.before.store.data(t.old)
-	changed := t.after.store.data(t.new)
-	mayReadLabels := !t.before.blueprint.isReadable() || t.before.blueprint.External
-	if mayReadLabels && t.editsMetadata() {
+	// Patches that are unknown or external may read any label or annotation.
+	mayReadMetadata := !t.before.blueprint.isReadable() || t.before.blueprint.External
+	if mayReadMetadata && t.editsMetadata() {
 		return false
 	}
 
-	replicasMatter := t.before.blueprint == nil || t.builtinUsage().readsReplicas
-	sameTopology := reflect.DeepEqual(poolInputs(old, p.key, replicasMatter), poolInputs(changed, p.key, replicasMatter))
-	return sameTopology && reflect.DeepEqual(t.before.versionOverrides, t.after.versionOverrides)
+	old := poolInputs(t.before.store.data(t.old), p.key)
+	changed := poolInputs(t.after.store.data(t.new), p.key)
+	mayReadReplicas := !t.before.hasClass() || t.builtinUsage().readsReplicas
+	if !mayReadReplicas {
+		dropReplicas(old)
+		dropReplicas(changed)
+	}
+	return reflect.DeepEqual(old, changed) && reflect.DeepEqual(t.before.versionOverrides, t.after.versionOverrides)
 }
 
 // editsMetadata reports whether the change edits labels or annotations of the Cluster that a patch may read.
@@ -62,37 +66,36 @@ func (t *topology) editedKeys(section string) []string {
 	})
 }
 
-const includeReplicas = true // a value of poolInputs' replicasMatter
-
-// poolInputs returns the parts of a Cluster that one pool is generated from: its network, and
-// its topology without the other pools.
-func poolInputs(cluster map[string]any, key poolKey, replicasMatter bool) map[string]any {
+// poolInputs returns the parts of a Cluster that one pool is generated from: its network, and its
+// topology without the other pools. For a worker pool, the key "workers" holds only its own entry.
+func poolInputs(cluster map[string]any, key poolKey) map[string]any {
 	spec, _ := cluster["spec"].(map[string]any)
 	topology, _ := spec["topology"].(map[string]any)
 	out := map[string]any{"network": spec["clusterNetwork"]}
 	for field, value := range topology {
 		switch {
 		case field == "workers":
-			out[field] = withoutRedundantPin(withoutIrrelevantReplicas(entryOf(value, key), replicasMatter), topology["version"])
+			out[field] = withoutRedundantVersion(entryOf(value, key), topology["version"])
 		case field != "controlPlane" || key.isControlPlane():
-			out[field] = withoutIrrelevantReplicas(value, replicasMatter)
+			out[field] = value
 		}
 	}
 	return out
 }
 
-func withoutIrrelevantReplicas(entry any, replicasMatter bool) any {
-	fields, ok := entry.(map[string]any)
-	if !ok || replicasMatter {
-		return entry
+// dropReplicas removes the pool's size from a result of poolInputs. The Cluster is not modified.
+func dropReplicas(parts map[string]any) {
+	for name, part := range parts {
+		if fields, isMap := part.(map[string]any); isMap && name != "network" {
+			fields = maps.Clone(fields)
+			delete(fields, "replicas")
+			parts[name] = fields
+		}
 	}
-	fields = maps.Clone(fields)
-	delete(fields, "replicas")
-	return fields
 }
 
-// withoutRedundantPin drops a worker entry's own version (its pin) if it equals the topology's.
-func withoutRedundantPin(entry, version any) any {
+// withoutRedundantVersion drops a worker entry's own version if it equals the topology's.
+func withoutRedundantVersion(entry, version any) any {
 	fields, ok := entry.(map[string]any)
 	if !ok || fields["version"] != version {
 		return entry

@@ -1,11 +1,13 @@
 package compare
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // admitProviderObjects validates the providers' objects in the input against the descriptions in
@@ -28,7 +30,7 @@ func (m *assessment) admitProviderObjects() {
 
 			admission := description.Admit(m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
 			for _, r := range admission.Refusals {
-				m.refusals = append(m.refusals, Refusal{o, engine.Refusal(r)})
+				m.refuse(o, engine.Refusal(r))
 			}
 
 			if admission.Uncertain && description.IsFullyImmutable() {
@@ -48,4 +50,27 @@ func RefusalRisk(gk model.GroupKind) string {
 		return "most providers refuse this edit"
 	}
 	return ""
+}
+
+// providerRefusals validates the generated objects that the topology controller edits in
+// place: the control plane with the Cluster's infrastructure, or the infrastructure of a MachinePool.
+func (p *pool) providerRefusals(before, after engine.Made) []engine.Refusal {
+	if !p.topology.before.isFullyGenerated() || !p.topology.after.isFullyGenerated() {
+		return nil
+	}
+	out := generatedRefusals(p.providerState(before, before.Object).Object, p.providerState(after, after.Object).Object)
+	if p.isControlPlaneEntry() {
+		out = append(out, generatedRefusals(before.Cluster, after.Cluster)...)
+	}
+	return out
+}
+
+func generatedRefusals(old, changed engine.Object) []engine.Refusal {
+	k, described := provider.Lookup(provider.GroupKind(changed))
+	if !described || k.Role == provider.RoleTemplate { // a template is rotated, not edited
+		return nil
+	}
+	return lists.Map(k.AdmitGenerated(old, changed).Refusals, func(r provider.Refusal) engine.Refusal {
+		return engine.Refusal{Field: r.Field, Message: fmt.Sprintf("%s (%s)", r.Message, k.Name)}
+	})
 }

@@ -11,6 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
+// RemediationTrigger is a value in a manifest that makes a MachineHealthCheck replace healthy machines,
+// although no template changes. There are two kinds:
+//
+//   - a normal condition that is listed as unhealthy, such as {type: Ready, status: "True"};
+//   - the RemediateAnnotation in a machine template, from which it is copied to every Machine.
+type RemediationTrigger struct {
+	model.Value
+	Why string
+}
+
 // Labels and annotations of Machines.
 const (
 	RemediateAnnotation = "cluster.x-k8s.io/remediate-machine"
@@ -35,12 +45,6 @@ var healthyStatus = map[string]string{
 func isHealthy(c engine.Condition) bool {
 	status, known := healthyStatus[c.Type]
 	return known && c.Status == status
-}
-
-// RemediationTrigger is a value in a manifest that makes a MachineHealthCheck replace healthy machines.
-type RemediationTrigger struct {
-	model.Value
-	Why string
 }
 
 const annotationReason = "the annotation " + RemediateAnnotation + " is copied to every Machine"

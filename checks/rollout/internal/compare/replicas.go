@@ -9,9 +9,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// applyDroppedReplicas changes the pool's verdict to "machines are deleted" if the change removes the
-// replicas field and the default is lower. Unlike a lower number, that scale-down is probably
-// unintended. If the old size is hidden, as in an encrypted manifest, the verdict becomes unknown.
+// DroppedReplicas is a replicas field that the change removes from a manifest.
+type DroppedReplicas struct {
+	OldSize int
+	// Parent is the YAML map that held the field. Findings point at it.
+	Parent model.Value
+}
+
+// applyDroppedReplicas reports the removal of a replicas field as a deletion of machines.
+//
+// A user removes "replicas: 4" from a MachineDeployment, and expects the size to stay. Cluster API's
+// webhook defaults it to 1, so three machines are deleted. If the old size is encrypted, the effect is unknown.
 func (m *assessment) applyDroppedReplicas(p *pool) {
 	if p.dropsHiddenSize() && !m.providerIgnoresReplicas(p) {
 		p.Machines = nil
@@ -23,11 +31,12 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 		return
 	}
 
-	oldSize, at := p.droppedReplicas()
-	if !at.Present() || p.sizeIsPlaceholder() {
+	dropped, found := p.droppedReplicas()
+	if !found || mayHideReplicas(p.new) {
 		return
 	}
 
+	oldSize := dropped.OldSize
 	newSize, _ := m.defaultReplicas(p, oldSize)
 	if newSize >= oldSize {
 		return
@@ -38,24 +47,18 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 		deleted = oldSize // the remaining machines are replaced too
 	}
 
-	cause := Cause{Path: at.Path() + ".replicas", From: strconv.Itoa(oldSize), Position: p.new.At(at)}
+	cause := Cause{Path: dropped.Parent.Path() + ".replicas", From: strconv.Itoa(oldSize), Position: p.new.At(dropped.Parent)}
 	causes := append([]Cause{cause}, p.Because...)
 	p.setOutcome(replaces(Deleted, causes).scheduled(p.Due, Deleted).affecting(deleted))
-	p.UnderWay = false
+	p.UnderWay = false // this change causes the deletion, even if a rollout had already begun
 }
 
-// sizeIsPlaceholder reports whether replicas may be missing only because a variable is unresolved.
-func (p *pool) sizeIsPlaceholder() bool {
-	return slices.ContainsFunc(p.new.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped })
-}
-
-// droppedReplicas returns the old size of a pool whose replicas field the change removes, and the YAML
-// map that held the field, for a finding's position. The map is absent if nothing is removed.
-func (p *pool) droppedReplicas() (int, model.Value) {
+// droppedReplicas finds the replicas field that the change removes from an existing pool.
+func (p *pool) droppedReplicas() (_ DroppedReplicas, found bool) {
 	supportedKinds := []string{MachineDeploymentKind.Kind, MachinePoolKind.Kind, KubeadmControlPlaneKind.Kind}
 	updated := p.old != nil && p.Rolls != Refused
 	if !updated || !slices.Contains(supportedKinds, p.Kind) {
-		return 0, model.Value{}
+		return DroppedReplicas{}, false
 	}
 
 	if p.topology != nil {
@@ -63,23 +66,24 @@ func (p *pool) droppedReplicas() (int, model.Value) {
 	}
 
 	if !ownership.Removes(p.old, p.new, "spec", "replicas") {
-		return 0, model.Value{} // the live object's replicas may never have been in the manifest
+		return DroppedReplicas{}, false // the live object's replicas may never have been in the manifest
 	}
 	oldSize, hadReplicas := p.old.Get("spec", "replicas").Int()
 	if !hadReplicas || p.new.Get("spec", "replicas").Exists() {
-		return 0, model.Value{}
+		return DroppedReplicas{}, false
 	}
-	return oldSize, p.new.Get("spec")
+	spec := p.new.Get("spec")
+	return DroppedReplicas{OldSize: oldSize, Parent: spec}, spec.Present()
 }
 
 // droppedEntryReplicas is droppedReplicas for an entry of spec.topology. p.old and p.new are Clusters.
-func (p *pool) droppedEntryReplicas() (int, model.Value) {
+func (p *pool) droppedEntryReplicas() (_ DroppedReplicas, found bool) {
 	newEntry := p.entry
 	if p.isControlPlaneEntry() {
 		newEntry = p.new.Get("spec", "topology", "controlPlane")
 	}
 	if newEntry.Find("replicas").Exists() {
-		return 0, model.Value{}
+		return DroppedReplicas{}, false
 	}
 
 	oldEntry := p.old.Get("spec", "topology", "controlPlane")
@@ -88,7 +92,7 @@ func (p *pool) droppedEntryReplicas() (int, model.Value) {
 	}
 	oldSize, hadReplicas := oldEntry.Get("replicas").Int()
 	if !hadReplicas {
-		return 0, model.Value{}
+		return DroppedReplicas{}, false
 	}
 	if p.observed != nil {
 		if observedSize, ok := poolspec.SizeOf(p.observed).Replicas.Int(); ok {
@@ -96,15 +100,16 @@ func (p *pool) droppedEntryReplicas() (int, model.Value) {
 		}
 	}
 
-	if !newEntry.Present() { // the change removes all of spec.topology.controlPlane
-		return oldSize, p.new.Get("spec", "topology")
+	parent := newEntry
+	if !parent.Present() { // the change removes all of spec.topology.controlPlane
+		parent = p.new.Get("spec", "topology")
 	}
-	return oldSize, newEntry
+	return DroppedReplicas{OldSize: oldSize, Parent: parent}, parent.Present()
 }
 
 // defaultReplicas returns the size that a pool of oldSize gets without replicas: 1, or oldSize within
-// the cluster autoscaler's limits. The text names that default in a message about a scale-down.
-func (m *assessment) defaultReplicas(p *pool, oldSize int) (int, string) {
+// the cluster autoscaler's limits. The description is for a message about a scale-down.
+func (m *assessment) defaultReplicas(p *pool, oldSize int) (size int, description string) {
 	if m.providerIgnoresReplicas(p) {
 		return oldSize, "the size that the autoscaler has chosen"
 	}
@@ -127,9 +132,10 @@ func (m *assessment) scalingAfter(p *pool) poolspec.Scaling {
 	return p.scalingIn(m.newStore, p.new, p.entry)
 }
 
-// scalingIn reads one side of the pool: its own object, or else its Cluster and the entry in that.
-func (p *pool) scalingIn(side *objectStore, definition *model.Object, entry model.Value) poolspec.Scaling {
-	find := func(ref model.Reference) *model.Object { return side.find(ref.GroupKind, ref.Namespace, ref.Name) }
+// scalingIn reads the pool's size and autoscaling in the old or the new store. definition is the pool's
+// own object, or else the Cluster that has its entry.
+func (p *pool) scalingIn(store *objectStore, definition *model.Object, entry model.Value) poolspec.Scaling {
+	find := func(ref model.Reference) *model.Object { return store.find(ref.GroupKind, ref.Namespace, ref.Name) }
 	if p.topology == nil {
 		return poolspec.ScalingOf(definition, find)
 	}

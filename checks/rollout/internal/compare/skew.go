@@ -1,8 +1,6 @@
 package compare
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -67,10 +65,6 @@ func (m *assessment) desiredControlPlane(p *pool) *model.Object {
 		}
 	}
 	return nil
-}
-
-func (m *assessment) isObjectRefused(o *model.Object) bool {
-	return slices.ContainsFunc(m.refusals, func(r Refusal) bool { return r.Object.Reference() == o.Reference() })
 }
 
 // autoUpgradedVersion returns the version that an AKS upgrade channel has upgraded a control plane to, or zero.

@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// evaluateStandalone returns a pool that no topology generates, with its verdict.
+// evaluateStandalone decides whether a change replaces the machines of a control plane, MachineDeployment
+// or MachinePool that has its own manifest, instead of being generated from a ClusterClass.
 func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 	p := m.newStandalonePool(o)
 	if note, ambiguous := m.ambiguityNote(o); ambiguous {
@@ -23,7 +24,8 @@ func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 	p.setOutcome(m.standaloneOutcome(p))
 	p.old, p.new = old, o
 
-	// If no edit causes the rollout, it was already pending in the base.
+	// If no edit causes the rollout, the machines were outdated before. Either the change releases them,
+	// by ending a pause for example, or they are already being replaced.
 	if p.Rolls == Yes && len(p.Because) == 0 {
 		resumeReason := m.standaloneResumeReason(p)
 		why := cmp.Or(resumeReason, alreadyUnderWay)
@@ -64,80 +66,6 @@ func (m *assessment) standaloneOutcome(p *pool) outcome {
 		Because: p.Kind + " " + p.Name + " is not in the base",
 		How:     m.adviceForMissingPool(p.new.GroupKind()),
 	})
-}
-
-// compareUpdate returns the outcome of an update that admission accepts.
-func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
-	var result outcome
-	switch {
-	case change.rolloutLogic != nil: // a MachineDeployment or KubeadmControlPlane
-		result = p.compareWithController(change)
-		p.orderRemedy = change.orderRemedy(result)
-	case p.new.GroupKind() == MachinePoolKind:
-		result = m.compareMachinePool(p)
-	default:
-		result = m.compareControlPlane(p)
-	}
-	result.causes, p.renamedTemplates = m.withTemplateEdits(p, result.causes)
-
-	if result.rolls == No {
-		if note, found := m.hiddenRiskNote(p, change.observed); found {
-			return result.inDoubt(note)
-		}
-	}
-	return result
-}
-
-// hiddenRiskNote says why a pool may lose its machines although comparing its specs shows no rollout.
-func (m *assessment) hiddenRiskNote(p *pool, observed engine.Observed) (model.NotEvaluated, bool) {
-	if note, edited := m.unknownFieldNote(p); edited {
-		return note, true
-	}
-	if note, gone := m.removedTemplateNote(p.new); gone {
-		return note, true
-	}
-	if reason := m.remediationReason(p); reason != "" {
-		return remediationNote(p.title(), reason), true
-	}
-
-	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
-	machinesUnseen := hasMachines(p.new) && len(observed.MachineSets)+len(observed.Machines) == 0
-	if reason := m.standaloneResumeReason(p); !reason.IsZero() && machinesUnseen {
-		return pendingChangesNote(reason), true
-	}
-	return model.NotEvaluated{}, false
-}
-
-// compareWithController asks Cluster API's own rollout logic, which gives a reason for a certain
-// (Replace), a possible (Unsure) or a scheduled (Due) rollout.
-func (p *pool) compareWithController(change *standaloneChange) outcome {
-	reasons, causes, err := change.reasonsAndCauses()
-	result := unchanged()
-	switch {
-	case err != nil && change.isUnchanged(): // unreadable, but not edited
-	case err != nil:
-		result = unknown(model.NotEvaluated{
-			ID:      "rollout-base",
-			Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(),
-			How:     "correct the object in --base",
-		})
-	case reasons.Replace != "":
-		result = replaces(rolloutStrategy(change.newData()), causes)
-		if reasons.Machines > 0 {
-			result = result.affecting(reasons.Machines)
-		}
-	case reasons.Unsure != "":
-		result = unknown(model.NotEvaluated{
-			ID:      "machines",
-			Because: "it is unknown " + reasons.Unsure,
-			How:     "add the Machines and KubeadmConfigs of the control plane to --base",
-		}).because(causes)
-	}
-
-	if reasons.Due.IsZero() {
-		return result
-	}
-	return result.scheduled(reasons.Due, rolloutStrategy(change.newData())).because(causes)
 }
 
 // adviceForMissingPool says how to learn whether a pool that the base lacks exists. It does not offer

@@ -1,14 +1,10 @@
 package compare
 
 import (
-	"bytes"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // standaloneChange is the change of a pool that no topology generates, for evaluation by Cluster API's
@@ -47,57 +43,15 @@ func (change *standaloneChange) admit() ([]engine.Refusal, error) {
 	return list, err
 }
 
-// newRefusals runs a webhook and drops the refusals that the unchanged old object gets too. The real
-// cluster accepted that object, so they do not apply there.
-func newRefusals(admit engine.Hook, old, changed engine.Object) ([]engine.Refusal, error) {
-	if old != nil && engine.Equal(old, changed) {
-		return nil, nil
-	}
-
-	list, err := admit(old, changed)
-	if err != nil || len(list) == 0 {
-		return list, err
-	}
-	if old == nil {
-		return list, nil
-	}
-
-	preexisting, err := admit(old, old)
-	return slices.DeleteFunc(list, func(r engine.Refusal) bool { return slices.Contains(preexisting, r) }), err
-}
-
-// Same reports whether two objects have equal specs, labels and annotations.
-func Same(old, changed *model.Object) bool {
-	for _, path := range [][]string{{"spec"}, {"metadata", "labels"}, {"metadata", "annotations"}} {
-		list, err := findEdits(old.Get(path...), changed.Get(path...))
-		if err != nil || len(list) > 0 {
-			return false
-		}
-	}
-	return true
-}
-
 // newData returns the new object, or nil if it cannot be decoded.
 func (change *standaloneChange) newData() engine.Object {
 	out, _ := objectData(change.new)
 	return out
 }
 
-// objectData decodes an object for Cluster API's code.
-func objectData(o *model.Object) (engine.Object, error) {
-	data, err := poolspec.Decode(o.Value)
-	if err != nil {
-		return nil, err
-	}
-	out, ok := data.(engine.Object)
-	if !ok {
-		return nil, fmt.Errorf("%s %s is not a mapping", o.Kind, o.Name)
-	}
-	return out, fillHiddenSizes(o, out) // an encrypted size would fail to decode
-}
-
-// reasonsAndCauses returns why machines are replaced, and the causes: the edits whose revert changes
-// those reasons.
+// reasonsAndCauses returns the controller's reasons to replace machines, and the edits that cause them.
+// The controller does not name a line of the manifest, so it is asked again with each edit undone. If a
+// change edits replicas and version, only undoing the version changes its reasons, so that is the cause.
 func (change *standaloneChange) reasonsAndCauses() (engine.Reasons, []Cause, error) {
 	old, err := objectData(change.old)
 	if err != nil {
@@ -138,8 +92,9 @@ func (change *standaloneChange) reasonsAndCauses() (engine.Reasons, []Cause, err
 	return withAllEdits, causes, err
 }
 
-// jointCauses handles the case that no single edit decides. It returns all edits if together they
-// replace up-to-date machines, and else none.
+// jointCauses is for a rollout that no single edit explains. Either several edits have the same effect,
+// and all edits are returned, or the machines were outdated before the change, and none is. Asking the
+// controller without the existing machines tells these cases apart.
 func (change *standaloneChange) jointCauses(old engine.Object, list []edit) ([]Cause, error) {
 	out := []Cause{}
 	changed, err := objectData(change.new)
@@ -164,17 +119,4 @@ func (change *standaloneChange) cause(e edit) Cause {
 
 func (change *standaloneChange) isUnchanged() bool {
 	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
-}
-
-// isIdentical is a quick test for two copies of one manifest. It may return false for equal ones.
-func isIdentical(a, b *model.Object) bool {
-	if a.Reference() != b.Reference() {
-		return false
-	}
-	if a.Value == b.Value { // both share one parsed document
-		return true
-	}
-	fingerprintA, okA := a.Mark(nil) // Mark serializes a manifest without its name
-	fingerprintB, okB := b.Mark(nil)
-	return okA && okB && bytes.Equal(fingerprintA, fingerprintB)
 }

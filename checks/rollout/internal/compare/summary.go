@@ -8,43 +8,27 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file describes causes for people. What baselines store is in cause_key.go.
 
-var listIndex = regexp.MustCompile(`\[\d+\]`)
-
-// entryKeys identify the entries of the lists in pools, templates and bootstrap configurations.
-var entryKeys = []string{"name", "path", "class", "key", "device"}
-
-// keyedPath replaces the list indexes in a path by the items' keys, as in
-// files[/etc/audit.yaml].content. It is empty if no item has a key.
-func keyedPath(o *model.Object, path string) string {
-	var out strings.Builder
-	from := 0
-	for _, index := range listIndex.FindAllStringIndex(path, -1) {
-		if key := entryKey(o.Follow(path[:index[1]])); key != "" {
-			out.WriteString(path[from:index[0]] + "[" + key + "]")
-			from = index[1]
-		}
+// Summary describes the first edit, and counts the others. It returns the explanation in Why instead if
+// there is no edit, or if Why explains a deletion or a NodePool's rollout.
+func (r Rollout) Summary() string {
+	edits := r.Edits()
+	if len(edits) == 0 || r.isExplainedByWhy() {
+		return r.Why
 	}
 
-	if from == 0 {
-		return ""
+	switch text := edits[0].Describe(); len(edits) {
+	case 1:
+		return text
+	case 2:
+		return text + ", and 1 more field"
+	default:
+		return text + ", and " + strconv.Itoa(len(edits)-1) + " more fields"
 	}
-	return out.String() + path[from:]
-}
-
-func entryKey(entry model.Value) string {
-	if entry.Find("op").Exists() {
-		return "" // the path of a JSON patch does not identify it
-	}
-	for _, key := range entryKeys {
-		if text := entry.Find(key).Text(); text != "" {
-			return text
-		}
-	}
-	return ""
 }
 
 // Describe is like String, but names list items by their key instead of their index.
@@ -64,21 +48,14 @@ func (c Cause) Describe() string {
 // is deleted.
 func (r Rollout) Edits() []Cause {
 	var edits []Cause
-	underHashedName := false
 	for i, c := range r.Because {
-		// Each edit of a template's name is followed by the differences Inside that template.
-		if !c.Inside {
-			contentFollows := i+1 < len(r.Because) && r.Because[i+1].Inside
-			underHashedName = contentFollows && isHashedName(c)
+		if c.Inside {
+			continue // handled with the reference that precedes it
 		}
-
-		switch {
-		case underHashedName && c.Inside:
-			kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ") // Via is "Kind name" of the template
-			c.Field = kind + " " + cmp.Or(c.Field, c.Path)
-			c.Inside = false
-			edits = append(edits, c)
-		case !underHashedName && !c.Inside:
+		content := leadingTemplateEdits(r.Because[i+1:])
+		if len(content) > 0 && isHashedName(c) {
+			edits = append(edits, lists.Map(content, withTemplateKind)...)
+		} else {
 			edits = append(edits, c)
 		}
 	}
@@ -87,6 +64,22 @@ func (r Rollout) Edits() []Cause {
 		return slices.Concat(edits[i:i+1], edits[:i], edits[i+1:])
 	}
 	return edits
+}
+
+// leadingTemplateEdits returns the causes at the start of the list that are differences inside a template.
+func leadingTemplateEdits(causes []Cause) []Cause {
+	if end := slices.IndexFunc(causes, func(c Cause) bool { return !c.Inside }); end >= 0 {
+		return causes[:end]
+	}
+	return causes
+}
+
+// withTemplateKind lets a difference inside a template stand alone, by naming the template's kind in its field.
+func withTemplateKind(c Cause) Cause {
+	kind, _, _ := strings.Cut(strings.Join(c.Via, " "), " ") // Via is "Kind name" of the template
+	c.Field = kind + " " + cmp.Or(c.Field, c.Path)
+	c.Inside = false
+	return c
 }
 
 // FindingPosition returns the position for a finding about the verdict: that of the first edit, or else
@@ -118,22 +111,4 @@ func isHashedName(c Cause) bool {
 
 func isVersion(c Cause) bool {
 	return slices.Contains([]string{"spec.version", "spec.template.spec.version", "spec.topology.version"}, c.Path)
-}
-
-// Summary describes the first edit, and counts the others. It returns the explanation in Why instead if
-// there is no edit, or if Why explains a deletion or a NodePool's rollout.
-func (r Rollout) Summary() string {
-	edits := r.Edits()
-	if len(edits) == 0 || r.isExplainedByWhy() {
-		return r.Why
-	}
-
-	switch text := edits[0].Describe(); len(edits) {
-	case 1:
-		return text
-	case 2:
-		return text + ", and 1 more field"
-	default:
-		return text + ", and " + strconv.Itoa(len(edits)-1) + " more fields"
-	}
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
@@ -26,33 +28,36 @@ func (c TemplateChange) String() string {
 	return c.Kind + " " + Cause{Path: c.Path, From: c.From, To: c.To}.String()
 }
 
-// templateChanges compares what the two sides generate for one pool.
+// templateChanges compares the templates that are generated for one pool before and after the change.
 func (t *topology) templateChanges(before, after engine.Made) []TemplateChange {
 	var out []TemplateChange
-	add := func(old, updated engine.Object, path string, from, to any) {
-		// Fields can move between API versions, so those are not compared.
-		if old["apiVersion"] != updated["apiVersion"] || old["kind"] != updated["kind"] {
-			return
-		}
-
-		kind, _ := updated["kind"].(string)
-		apiVersion, _ := updated["apiVersion"].(string)
-		for _, d := range engine.Differences(path, from, to) {
-			if t.isFieldMasked(apiVersion, d.Path) {
-				d.From = maskedText(d.From)
-				d.To = maskedText(d.To)
-			}
-			out = append(out, TemplateChange{Kind: kind, Path: d.Path, From: d.From, To: d.To})
-		}
-	}
 	for _, ref := range slices.Sorted(maps.Keys(after.Templates)) {
-		old := before.Templates[ref]
-		updated := after.Templates[ref]
-		add(old, updated, "spec", old["spec"], updated["spec"])
+		out = append(out, t.changesBelow(before.Templates[ref], after.Templates[ref], "spec")...)
+	}
+	// A KubeadmControlPlane has no bootstrap template, and holds that configuration itself.
+	return append(out, t.changesBelow(before.Object, after.Object, "spec", "kubeadmConfigSpec")...)
+}
+
+// changesBelow lists the differences at or below a path of two generated objects.
+func (t *topology) changesBelow(old, updated engine.Object, path ...string) []TemplateChange {
+	// Fields can move between API versions, so those are not compared.
+	if old["apiVersion"] != updated["apiVersion"] || old["kind"] != updated["kind"] {
+		return nil
 	}
 
-	const config = "kubeadmConfigSpec"
-	add(before.Object, after.Object, "spec."+config, specOf(before.Object)[config], specOf(after.Object)[config])
+	kind, _ := updated["kind"].(string)
+	apiVersion, _ := updated["apiVersion"].(string)
+	from, _, _ := unstructured.NestedFieldNoCopy(old, path...)
+	to, _, _ := unstructured.NestedFieldNoCopy(updated, path...)
+
+	var out []TemplateChange
+	for _, d := range engine.Differences(strings.Join(path, "."), from, to) {
+		if t.isFieldMasked(apiVersion, d.Path) {
+			d.From = maskedText(d.From)
+			d.To = maskedText(d.To)
+		}
+		out = append(out, TemplateChange{Kind: kind, Path: d.Path, From: d.From, To: d.To})
+	}
 	return out
 }
 
@@ -76,32 +81,24 @@ var identifiers = regexp.MustCompile(`\w+`)
 // mustMask reports whether a patch may write a value to the field that must not be shown: a variable
 // whose name suggests a secret, or the name of a pool or Cluster. Pools that differ only in their names
 // share one list of changes, so a name in it might belong to another pool.
-func (side *topologySide) mustMask(field string) bool {
-	if side.blueprint == nil {
+func (state *topologyState) mustMask(field string) bool {
+	if !state.hasClass() {
 		return false
 	}
-	masked, known := side.blueprint.maskedFields.Load(field)
+	masked, known := state.blueprint.maskedFields.Load(field)
 	if !known {
-		masked = side.blueprint.writesMaskedValue(field)
-		side.blueprint.maskedFields.Store(field, masked)
+		masked = state.blueprint.writesMaskedValue(field)
+		state.blueprint.maskedFields.Store(field, masked)
 	}
 	return masked.(bool)
 }
 
-// writesMaskedValue implements mustMask. A patch counts if its path mentions the field's top-level
-// name, or replaces a parent.
+// writesMaskedValue is mustMask without the cache. Of a field such as spec.template.spec.ami.id, it
+// looks only at the top-level name, ami, so it may mask more than it has to.
 func (b *blueprint) writesMaskedValue(field string) bool {
 	topField := identifiers.FindString(strings.TrimPrefix(strings.TrimPrefix(field, "spec.template."), "spec."))
 	isMaskedWrite := func(op model.Value) bool {
-		if path := op.Get("path").Text(); !strings.Contains(path, topField) && !strings.HasPrefix("/spec/template/spec", path) { //nolint:gocritic // the patch may replace a parent
-			return false
-		}
-		from := op.Get("valueFrom")
-		names := identifiers.FindAllString(from.Get("variable").Text()+" "+from.Get("template").Text(), -1)
-		if !mask.IsPrintable(strings.Join(names, "."), "value") {
-			return true
-		}
-		return b.builtinUsage.writesName && builtinUsageOf(from).writesName
+		return mayPatchField(op, topField) && b.isMaskedSource(op.Get("valueFrom"))
 	}
 	for _, patch := range b.class.Get("spec", "patches").Items() {
 		for _, definition := range patch.Get("definitions").Items() {
@@ -111,4 +108,20 @@ func (b *blueprint) writesMaskedValue(field string) bool {
 		}
 	}
 	return false
+}
+
+// mayPatchField reports whether a JSON patch mentions a top-level field, or replaces the whole spec.
+func mayPatchField(op model.Value, topField string) bool {
+	path := op.Get("path").Text()
+	return strings.Contains(path, topField) || strings.HasPrefix("/spec/template/spec", path) //nolint:gocritic // the patch may replace a parent
+}
+
+// isMaskedSource reports whether a patch's valueFrom may yield a secret, or the name of a pool or Cluster.
+func (b *blueprint) isMaskedSource(valueFrom model.Value) bool {
+	const harmlessText = "value" // so that only the names decide
+	names := identifiers.FindAllString(valueFrom.Get("variable").Text()+" "+valueFrom.Get("template").Text(), -1)
+	if !mask.IsPrintable(strings.Join(names, "."), harmlessText) {
+		return true
+	}
+	return b.builtinUsage.writesName && builtinUsageOf(valueFrom).writesName
 }

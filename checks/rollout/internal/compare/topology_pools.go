@@ -46,7 +46,7 @@ func (t *topology) addPools() {
 	spec := t.new.Get("spec", "topology")
 	controlPlane := t.addEntryPool(controlPlaneKey, spec.Get("controlPlane"), t.observedControlPlane())
 	controlPlane.Kind = KubeadmControlPlaneKind.Kind
-	if generated, ok := t.after.generatedPool(controlPlaneKey); ok && t.after.blueprint != nil {
+	if generated, ok := t.after.generatedPool(controlPlaneKey); ok && t.after.hasClass() {
 		controlPlane.Kind, _ = generated.Object["kind"].(string)
 		if !controlPlane.providerDescription(generated).HasMachines() {
 			controlPlane.Machines = new(int)

@@ -9,12 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // On platforms such as Tanzu and NKP, the vendor's ClusterClass is not in git, or a runtime extension
 // does its patching, so the objects of a topology cannot be generated. This file finds the edits of a
-// Cluster that replace no machines anyway. A blueprint is a class with its templates, nil if it is missing.
+// Cluster that replace no machines anyway.
 
 // fieldsHiddenFromPatches are fields of a pool's entry that Cluster API updates in place, and that are
 // not among the builtin variables.
@@ -22,12 +21,30 @@ var fieldsHiddenFromPatches = []string{
 	"healthCheck", "machineHealthCheck", "deletion", "nodeDrainTimeout", "nodeVolumeDetachTimeout", "nodeDeletionTimeout", "minReadySeconds",
 }
 
+// visibleEdit is what a patch can see of the edits in a Cluster's spec, when it is applied to one pool.
+type visibleEdit int
+
+const (
+	noVisibleEdit     visibleEdit = iota // only other pools or fieldsHiddenFromPatches change
+	onlySizeEdited                       // replicas or the autoscaler's limits change, which patches rarely read
+	otherFieldsEdited                    // a variable changes, for example
+)
+
+func (t *topology) visibleEditOf(p *pool) visibleEdit {
+	switch {
+	case t.sameInputsWithout(p, dropHiddenFromPatches):
+		return noVisibleEdit
+	case t.sameInputsWithout(p, dropSizeAndHidden):
+		return onlySizeEdited
+	}
+	return otherFieldsEdited
+}
+
 // keepsMachinesWithoutClass reports whether a pool keeps its machines although its ClusterClass is
 // unknown. It assumes that no patch reads the pool's size, or the metadata that onlyRoutineMetadata
 // accepts. If the result relies on that, it adds a note to the pool.
 func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
-	// This applies only if the class is missing before and after the change.
-	if t.before.blueprint != nil || t.after.blueprint != nil {
+	if t.before.hasClass() || t.after.hasClass() {
 		return false
 	}
 	if !t.onlyRoutineMetadata() || !maps.Equal(t.before.versionOverrides, t.after.versionOverrides) {
@@ -35,10 +52,11 @@ func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 	}
 
 	var assumed []string
-	if !t.sameInputsWithout(p, dropHiddenFromPatches) {
-		if !t.sameInputsWithout(p, dropSizeAndHidden) {
-			return false
-		}
+	switch t.visibleEditOf(p) {
+	case noVisibleEdit:
+	case otherFieldsEdited:
+		return false
+	case onlySizeEdited:
 		assumed = append(assumed, "replicas or autoscaler limits")
 	}
 
@@ -62,15 +80,18 @@ func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 // patches. It assumes that they do not put the pool's size into templates, and adds a note if it relies
 // on that.
 func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
-	switch {
-	case !t.sameClass(), t.editsMetadata(), !maps.Equal(t.before.versionOverrides, t.after.versionOverrides):
+	if !t.sameClass() || t.editsMetadata() || !maps.Equal(t.before.versionOverrides, t.after.versionOverrides) {
 		return false
-	case t.sameInputsWithout(p, dropHiddenFromPatches):
+	}
+	switch t.visibleEditOf(p) {
+	case noVisibleEdit:
 		return true
-	case !t.sameInputsWithout(p, dropSizeAndHidden):
+	case otherFieldsEdited:
 		return false
-	case len(t.after.blueprint.Missing) > 0 && !t.samePoolInputs(p):
-		return false // an inline patch may read the size, and could not be applied
+	case onlySizeEdited:
+		if lacksTemplates := len(t.after.blueprint.Missing) > 0; lacksTemplates && !t.samePoolInputs(p) {
+			return false // an inline patch may read the size, and could not be applied
+		}
 	}
 
 	class := classOf(t.new)
@@ -80,12 +101,6 @@ func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
 		How:     "scale a test cluster that uses the runtime extension, and confirm that no machine is replaced",
 	})
 	return true
-}
-
-// sameInputsWithout reports whether the old and the new Cluster agree in everything that p is generated
-// from, apart from the fields that drop removes from the pool's entry.
-func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
-	return reflect.DeepEqual(inputsWithout(t.before.store.data(t.old), p.key, drop), inputsWithout(t.after.store.data(t.new), p.key, drop))
 }
 
 // deliveryDomains are those of the labels and annotations of Flux, Argo CD and Helm.
@@ -105,10 +120,16 @@ func (t *topology) onlyRoutineMetadata() bool {
 	return true
 }
 
+// sameInputsWithout reports whether the old and the new Cluster agree in everything that p is generated
+// from, apart from the fields that drop removes from the pool's entry.
+func (t *topology) sameInputsWithout(p *pool, drop func(entry engine.Object)) bool {
+	return reflect.DeepEqual(inputsWithout(t.before.store.data(t.old), p.key, drop), inputsWithout(t.after.store.data(t.new), p.key, drop))
+}
+
 // inputsWithout returns the parts of a Cluster that a pool is generated from, after drop has removed
 // fields from the pool's entry.
 func inputsWithout(cluster engine.Object, key poolKey, drop func(entry engine.Object)) any {
-	all := poolInputs(cluster, key, includeReplicas)
+	all := poolInputs(cluster, key)
 	field := "workers"
 	if key.isControlPlane() {
 		field = "controlPlane"
@@ -142,25 +163,4 @@ func dropSizeAndHidden(entry engine.Object) {
 		}
 	}
 	entry["metadata"] = kept
-}
-
-func supplyClassAdvice(class className) string {
-	return "use --base live, or add the class and its templates with --filename: kubectl get clusterclass " + class.name + " -n " + class.namespace + " -o yaml"
-}
-
-// editedFields describes the Cluster's edits for a message, as in "changing variables[image]".
-func (t *topology) editedFields() string {
-	var fields []string
-	for _, s := range t.clusterCandidates() {
-		field := s.cause.Field
-		if field == "" {
-			field = s.cause.Path
-		}
-		fields = append(fields, strings.TrimPrefix(field, "spec.topology."))
-	}
-
-	if len(fields) == 0 {
-		return "the change"
-	}
-	return "changing " + lists.JoinAtMost(lists.Distinct(fields), 3)
 }

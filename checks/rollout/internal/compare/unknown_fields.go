@@ -88,10 +88,10 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 
 // unknownFieldsOfPool collects the unknown fields that can reach one pool in the old or the new state:
 // those of its own entry, of the Cluster outside all entries, of the class, and of the pool's templates.
-func (t *topology) unknownFieldsOfPool(side *topologySide, key poolKey, generated engine.Made) unknownFieldValues {
+func (t *topology) unknownFieldsOfPool(state *topologyState, key poolKey, generated engine.Made) unknownFieldValues {
 	out := unknownFieldValues{}
-	for field, value := range t.unknownFields[side.cluster] {
-		entryPath := cmp.Or(workerEntries(side.cluster)[key].Path(), "spec.topology.controlPlane")
+	for field, value := range t.unknownFields[state.cluster] {
+		entryPath := cmp.Or(workerEntries(state.cluster)[key].Path(), "spec.topology.controlPlane")
 		if rest, ok := strings.CutPrefix(field.path, entryPath+"."); ok {
 			out[unknownFieldKey{"topology entry", rest}] = value // without the list index, which may change
 		} else if !inSomeEntry(field.path) {
@@ -99,7 +99,7 @@ func (t *topology) unknownFieldsOfPool(side *topologySide, key poolKey, generate
 		}
 	}
 
-	if b := side.blueprint; b != nil {
+	if b := state.blueprint; b != nil {
 		for o, fields := range b.unknownFields() {
 			if o == b.class || generatedFrom(generated, o) {
 				maps.Copy(out, fields)

@@ -14,7 +14,7 @@ var variableEntry = regexp.MustCompile(`^.*?\.variables(\.overrides)?\[\d+\]`)
 // For example, a patch with `semver .osVersion` fails on the text ${OS_VERSION}, but works in the cluster.
 func (t *topology) unknownVariables() (names []string) {
 	objects := []*model.Object{t.new}
-	if t.after.blueprint != nil {
+	if t.after.hasClass() {
 		objects = append(objects, t.after.blueprint.classAndTemplates...) // the class has the defaults
 	}
 

@@ -56,7 +56,7 @@ func hasInlineTemplates(class *model.Object) bool {
 
 // unsupportedNote returns a note if the objects of a topology cannot be generated.
 func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
-	if targetsOlderClusterAPI(t.oldCluster, t.new) {
+	if targetsOlderClusterAPI(t.storedCluster, t.new) {
 		return retiredVersionNote(t.new), true
 	}
 	if note, incomparable := model.WhyIncomparable(t.old, t.new); incomparable {
@@ -78,16 +78,16 @@ func (t *topology) unsupportedNote() (model.NotEvaluated, bool) {
 // unchanged, and is unknown otherwise.
 func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 	// Skip admission if the class changes, because the webhook would then compare template references.
-	changesClass := t.old != nil && classOf(t.old) != classOf(t.new)
+	changesClass := t.hadTopology() && classOf(t.old) != classOf(t.new)
 	if t.isClusterInInput() && !changesClass {
-		t.refusals, t.applyOrder = t.assessment.admitCluster(t.new, t.oldCluster)
+		t.refusals, t.applyOrder = t.assessment.admitCluster(t.new, t.storedCluster)
 	}
 	t.addPools()
 	for _, p := range t.pools {
 		switch {
 		case t.isRefused():
 			p.setOutcome(refused(nil))
-		case t.old == nil, p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present():
+		case !t.hadTopology(), p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present():
 			p.setOutcome(unchanged())
 		case t.isUntouched(p):
 			p.setOutcome(unchanged())

@@ -1,13 +1,11 @@
 package compare
 
 import (
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Answer says whether a change replaces (rolls) the machines of a pool.
@@ -142,33 +140,4 @@ type Cause struct {
 	Via []string `json:"via,omitempty"`
 	// Inside is true for a difference inside the new template that the preceding cause refers to.
 	Inside bool `json:"-"`
-}
-
-// ReplaceUnlessUpdated means that machines are replaced unless a runtime extension updates them in
-// place, which cannot be predicted.
-const ReplaceUnlessUpdated = Replace + ", unless an update extension takes it"
-
-// updateHooks are the runtime hooks for in-place updates, by kind of pool.
-var updateHooks = map[string]string{MachineDeploymentKind.Kind: "CanUpdateMachineSet", KubeadmControlPlaneKind.Kind: "CanUpdateMachine"}
-
-// MarkInPlaceUpdates changes Replace to ReplaceUnlessUpdated for pools whose update hook is registered in any of
-// the snapshots.
-func MarkInPlaceUpdates(list []Rollout, gates map[string]bool, sides ...*model.Snapshot) {
-	if on, isSet := gates["InPlaceUpdates"]; isSet && !on {
-		return
-	}
-
-	for i := range list {
-		if list[i].How != Replace {
-			continue
-		}
-
-		hook, builtin := updateHooks[list[i].Kind]
-		if !builtin {
-			hook = provider.ControlPlane(KubeadmControlPlaneKind.Group, list[i].Kind).UpdateHook
-		}
-		if hook != "" && slices.ContainsFunc(sides, func(s *model.Snapshot) bool { return s != nil && s.Registered(hook) }) {
-			list[i].How = ReplaceUnlessUpdated
-		}
-	}
 }

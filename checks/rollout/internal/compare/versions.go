@@ -39,7 +39,7 @@ const (
 func (t *topology) resolveVersions() {
 	t.runningVersions = map[poolKey]string{}
 	t.deferrals = map[poolKey]deferral{}
-	if t.old != nil {
+	if t.hadTopology() {
 		t.resolveExistingPools()
 	}
 	t.after.versionOverrides = t.versionOverrides(t.new)
@@ -91,9 +91,9 @@ func (t *topology) versionOverrides(c *model.Object) map[string]string {
 	return out
 }
 
-// version returns the version of a pool on this side.
-func (side *topologySide) version(key poolKey) string {
-	return cmp.Or(side.versionOverrides[key.String()], topologyVersion(side.cluster))
+// version returns the version of a pool in this state.
+func (state *topologyState) version(key poolKey) string {
+	return cmp.Or(state.versionOverrides[key.String()], topologyVersion(state.cluster))
 }
 
 // observedVersion returns the version of the pool's object in the base, or "".

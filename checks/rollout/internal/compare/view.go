@@ -13,7 +13,7 @@ import (
 // Change is the result of comparing the base (the old state) with the input (the new state), as rules
 // see it. Each pool (a control plane or worker pool) has a verdict: whether its machines are replaced.
 type Change struct {
-	// Input has both sides as they were given. Its Base is empty instead of nil.
+	// Input has both states as they were given. Its Base is empty instead of nil.
 	Input
 	// Before has the objects of the base. After has those of the input, and those of the base
 	// that the input does not replace.
@@ -26,10 +26,10 @@ func newChange(m *assessment) *Change {
 	return &Change{Input: m.Input, Before: State{m.oldStore}, After: State{m.newStore}, assessment: m}
 }
 
-// State finds objects on one side of a change.
+// State finds objects before or after a change.
 type State struct{ store *objectStore }
 
-// Find returns nil if this side lacks the object.
+// Find returns nil if the state lacks the object.
 func (s State) Find(gk model.GroupKind, namespace, name string) *model.Object {
 	return s.store.find(gk, namespace, name)
 }
@@ -39,7 +39,7 @@ func (s State) List(gk model.GroupKind, namespace string) []*model.Object {
 	return s.store.list(gk, namespace)
 }
 
-// Resolve follows the reference at a path of an object. It returns nil if this side lacks the target.
+// Resolve follows the reference at a path of an object. It returns nil if the state lacks the target.
 func (s State) Resolve(o *model.Object, path ...string) *model.Object {
 	return s.store.resolve(o, path...)
 }
@@ -94,7 +94,7 @@ type Topology struct {
 	Cluster *model.Object
 	// OnlyInBase is true if the input lacks the Cluster, and changes its class.
 	OnlyInBase bool
-	// Class is nil if neither side has it. Templates are those of the class that were found.
+	// Class is nil if it is missing. Templates are those of the class that were found.
 	Class     *model.Object
 	Templates []*model.Object
 
@@ -158,7 +158,7 @@ func (c *Change) AutoUpgradedVersion(controlPlane *model.Object) version.Version
 	return c.assessment.autoUpgradedVersion(controlPlane)
 }
 
-// ControllerRelease is the release of a provider's controller on each side, zero where nothing shows it.
+// ControllerRelease is the release of a provider's controller before and after the change, zero where nothing shows it.
 func (c *Change) ControllerRelease(name string) (before, after install.ProviderRelease) {
 	return c.assessment.controllerRelease(name)
 }

@@ -128,9 +128,8 @@ func (p Pool) OnlyRenamesTemplates() bool {
 // OrderRemedy says how to avoid a rollout that only the order of kubeadm's arguments causes, if any.
 func (p Pool) OrderRemedy() OrderRemedy { return p.pool.orderRemedy }
 
-// DroppedReplicas returns the old size of a pool whose replicas field the change removes, and the YAML
-// map that held the field. The map is absent if nothing is removed.
-func (p Pool) DroppedReplicas() (oldSize int, at model.Value) { return p.pool.droppedReplicas() }
+// DroppedReplicas finds the replicas field that the change removes from the pool.
+func (p Pool) DroppedReplicas() (_ DroppedReplicas, found bool) { return p.pool.droppedReplicas() }
 
 // DefaultReplicas returns the size that admission gives to a pool without replicas, and a text that
 // names this default in a message.
@@ -193,7 +192,7 @@ func (p Pool) ChangesVersion() bool {
 	if t == nil {
 		return p.assessment.changesVersion(p.Object)
 	}
-	if t.old == nil {
+	if !t.hadTopology() {
 		return false
 	}
 	return t.before.version(p.pool.key) != t.after.version(p.pool.key)

@@ -28,17 +28,18 @@ var replicasReset = Rule{Meta: model.Meta{
 		return
 	}
 
-	oldSize, at := p.DroppedReplicas()
-	if !at.Present() {
+	dropped, found := p.DroppedReplicas()
+	if !found {
 		return
 	}
 
+	oldSize := dropped.OldSize
 	newSize, origin := p.DefaultReplicas(oldSize)
 	if newSize >= oldSize {
 		return
 	}
 
-	f := p.Finding(at, fmt.Sprintf("the change removes replicas, which then defaults to %s, so %d of the %d machines of %s would be deleted", origin, oldSize-newSize, oldSize, p.Title()))
+	f := p.Finding(dropped.Parent, fmt.Sprintf("the change removes replicas, which then defaults to %s, so %d of the %d machines of %s would be deleted", origin, oldSize-newSize, oldSize, p.Title()))
 	if p.InTopology() && p.Class() == nil {
 		if isControlPlane := p.Pool == ""; isControlPlane {
 			f.Message += ", if the control plane is a KubeadmControlPlane"

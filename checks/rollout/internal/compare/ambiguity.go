@@ -1,0 +1,25 @@
+package compare
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting definitions.
+func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEvaluated, found bool) {
+	note = model.NotEvaluated{ID: "ambiguous", How: "remove one of the duplicate keys"}
+	for _, o := range objects {
+		if o != nil && len(o.Duplicates) > 0 {
+			note.Because = "key " + o.Duplicates[0].Path + " appears twice, and tools disagree on which value counts"
+			return note, true
+		}
+		if others, redefined := m.otherDefinitions[o]; redefined {
+			note.Because = o.Kind + " " + o.Name + " is defined several times with different content, and the last one applied wins"
+			if len(others) == 0 {
+				note.Because = "the base defines " + o.Kind + " " + o.Name + " several times with different content, so it is unknown which definition to compare with"
+			}
+			note.How = model.ConflictAdvice(o, others)
+			return note, true
+		}
+	}
+	return note, false
+}

@@ -1,0 +1,95 @@
+package compare
+
+import (
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
+
+// addStandalonePools evaluates the pools that no topology generates. An edit of a generated pool rolls
+// nothing, because the topology controller reverts it.
+func (m *assessment) addStandalonePools() {
+	evaluatedClusters := map[model.Reference]bool{}
+	for _, t := range m.topologies {
+		evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: t.new.Namespace, Name: t.new.Name}] = true
+	}
+
+	for _, gk := range m.New.Kinds() {
+		if !m.isPoolKind(gk) {
+			continue
+		}
+
+		for _, o := range m.New.List(gk, "") {
+			if !m.Selects(o) {
+				continue
+			}
+			if !m.isGenerated(o) {
+				m.addPool(m.evaluateStandalone(o))
+				continue
+			}
+			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); exists {
+				m.generatedInInput = append(m.generatedInInput, o)
+			}
+			// The Cluster's topology was not evaluated, so list its generated pool here.
+			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}] {
+				p := m.newStandalonePool(o)
+				p.setOutcome(unchanged())
+				m.addPool(p)
+			}
+		}
+	}
+}
+
+func (m *assessment) addPool(p *pool) {
+	if !m.isGenerated(p.new) {
+		m.readNewMachines(p)
+	}
+	m.pools = append(m.pools, p)
+	m.standalonePools = append(m.standalonePools, p)
+	m.refuse(p.new, p.refusals...)
+}
+
+// isPoolKind reports whether objects of a kind are pools of workers, or control planes.
+func (m *assessment) isPoolKind(gk model.GroupKind) bool {
+	isWorker := gk == MachineDeploymentKind || gk == MachinePoolKind
+	return isWorker || m.isControlPlaneKind(gk)
+}
+
+// isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as one.
+func (m *assessment) isControlPlaneKind(gk model.GroupKind) bool {
+	hasControlPlaneName := IsRelevantKind(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return hasControlPlaneName || m.clusterIndex.Controls(gk)
+}
+
+func (m *assessment) newStandalonePool(o *model.Object) *pool {
+	p := &pool{new: o, Rollout: Rollout{
+		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusterIndex.Of(o), Because: []Cause{},
+	}}
+	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
+		p.old = old
+	}
+	p.Machines = DesiredMachines(o, p.old)
+	p.Most = poolspec.SizeOf(o).AutoscalerMaximum()
+	return p
+}
+
+// isGenerated reports whether a topology generates the object, so that an edit of it is reverted. The
+// owned label is not enough, because anybody can write it into a manifest.
+func (m *assessment) isGenerated(o *model.Object) bool {
+	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+	if !exists {
+		old = o
+	}
+
+	_, owned := old.Label(wellknown.TopologyOwnedLabel)
+	for _, s := range []*model.Snapshot{m.New, m.Base} {
+		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusterIndex.Of(o)); ok {
+			// Users may add their own worker pools to any Cluster, but not a control plane.
+			ofTopology := owned || m.isControlPlaneKind(o.GroupKind())
+			return ofTopology && c.Get("spec", "topology").Exists()
+		}
+	}
+	return false
+}

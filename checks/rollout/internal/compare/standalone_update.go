@@ -1,0 +1,81 @@
+package compare
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// compareUpdate says what an accepted update of a pool's own manifest does to its machines. It asks
+// Cluster API's controller code if that is compiled in, and else the data that describes the provider.
+func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
+	var result outcome
+	switch {
+	case change.rolloutLogic != nil: // a MachineDeployment or KubeadmControlPlane
+		result = p.compareWithController(change)
+		p.orderRemedy = change.orderRemedy(result)
+	case p.new.GroupKind() == MachinePoolKind:
+		result = m.compareMachinePool(p)
+	default:
+		result = m.compareControlPlane(p)
+	}
+	result.causes, p.renamedTemplates = m.withTemplateEdits(p, result.causes)
+
+	if result.rolls == No {
+		if note, found := m.hiddenRiskNote(p, change.observed); found {
+			return result.inDoubt(note)
+		}
+	}
+	return result
+}
+
+// compareWithController asks Cluster API's own rollout logic, which gives a reason for a certain
+// (Replace), a possible (Unsure) or a scheduled (Due) rollout.
+func (p *pool) compareWithController(change *standaloneChange) outcome {
+	reasons, causes, err := change.reasonsAndCauses()
+	result := unchanged()
+	switch {
+	case err != nil && change.isUnchanged(): // unreadable, but not edited
+	case err != nil:
+		result = unknown(model.NotEvaluated{
+			ID:      "rollout-base",
+			Because: p.Kind + " " + p.Name + " cannot be compared: " + err.Error(),
+			How:     "correct the object in --base",
+		})
+	case reasons.Replace != "":
+		result = replaces(rolloutStrategy(change.newData()), causes)
+		if reasons.Machines > 0 {
+			result = result.affecting(reasons.Machines)
+		}
+	case reasons.Unsure != "":
+		result = unknown(model.NotEvaluated{
+			ID:      "machines",
+			Because: "it is unknown " + reasons.Unsure,
+			How:     "add the Machines and KubeadmConfigs of the control plane to --base",
+		}).because(causes)
+	}
+
+	if reasons.Due.IsZero() {
+		return result
+	}
+	return result.scheduled(reasons.Due, rolloutStrategy(change.newData())).because(causes)
+}
+
+// hiddenRiskNote says why a pool may lose its machines although comparing its specs shows no rollout.
+func (m *assessment) hiddenRiskNote(p *pool, observed engine.Observed) (model.NotEvaluated, bool) {
+	if note, edited := m.unknownFieldNote(p); edited {
+		return note, true
+	}
+	if note, gone := m.removedTemplateNote(p.new); gone {
+		return note, true
+	}
+	if reason := m.remediationReason(p); reason != "" {
+		return remediationNote(p.title(), reason), true
+	}
+
+	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
+	machinesUnseen := hasMachines(p.new) && len(observed.MachineSets)+len(observed.Machines) == 0
+	if reason := m.standaloneResumeReason(p); !reason.IsZero() && machinesUnseen {
+		return pendingChangesNote(reason), true
+	}
+	return model.NotEvaluated{}, false
+}
