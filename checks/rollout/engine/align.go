@@ -28,25 +28,17 @@ func Aligned(old, changed Made) (before, after Object, edited bool) {
 func AlignedView(old, changed Made) (before, after Object, edited bool) {
 	before = old.Object
 	after = changed.Object
-	name, _, _ := unstructured.NestedString(before, "metadata", "name")
-	after = withName(after, name, "metadata", "name")
+	poolName, _, _ := unstructured.NestedString(before, "metadata", "name")
+	after = withName(after, poolName, "metadata", "name")
 	for path, newTemplate := range changed.Templates {
-		fields := append(strings.Split(path, "."), "name")
-		oldTemplate, samePath := old.Templates[path]
-		if !samePath {
-			path = pathInOtherAPIVersion(path)
-			oldTemplate = old.Templates[path]
+		oldPath := path
+		if _, found := old.Templates[path]; !found {
+			oldPath = pathInOtherAPIVersion(path)
 		}
+		oldTemplate := old.Templates[oldPath]
 
-		// Both references get the same name first. The old name is reused if possible, because each
-		// renaming copies the maps on its path.
-		oldFields := append(strings.Split(path, "."), "name")
-		name, _, _ := unstructured.NestedString(before, oldFields...)
-		if name == "" || name == rotatedName {
-			name = originalName
-			before = withName(before, name, oldFields...)
-		}
-
+		var name string
+		before, name = ensureReferenceName(before, oldPath)
 		switch kind, _ := newTemplate["kind"].(string); {
 		case sameContent(oldTemplate, newTemplate): // the controller keeps the old template
 		case strings.HasSuffix(kind, "Template"): // it creates a template with a new name
@@ -54,10 +46,23 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 		default: // it edits the object in place
 			edited = true
 		}
-		after = withName(after, name, fields...)
+		after = withName(after, name, referenceNamePath(path)...)
 	}
 	return before, after, edited
 }
+
+// ensureReferenceName makes sure that the reference at path has a name other than rotatedName, and
+// returns that name. It keeps the existing one if it can, because renaming copies maps.
+func ensureReferenceName(o Object, path string) (_ Object, name string) {
+	namePath := referenceNamePath(path)
+	name, _, _ = unstructured.NestedString(o, namePath...)
+	if name == "" || name == rotatedName {
+		return withName(o, originalName, namePath...), originalName
+	}
+	return o, name
+}
+
+func referenceNamePath(path string) []string { return append(strings.Split(path, "."), "name") }
 
 // These names replace the random ones. Only whether two references are equal matters.
 const (

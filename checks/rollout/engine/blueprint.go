@@ -101,8 +101,7 @@ func statusVariables(class *clusterv1.ClusterClass) []clusterv1.ClusterClassStat
 	return out
 }
 
-// requiredTemplateRefs returns the references that a class must set: the infrastructure, the control
-// plane, then those of the workers.
+// requiredTemplateRefs returns the references that a class must set.
 func requiredTemplateRefs(spec *clusterv1.ClusterClassSpec) []*clusterv1.ClusterClassTemplateReference {
 	out := []*clusterv1.ClusterClassTemplateReference{&spec.Infrastructure.TemplateRef, &spec.ControlPlane.TemplateRef}
 	for i := range spec.Workers.MachineDeployments {
@@ -119,13 +118,12 @@ func requiredTemplateRefs(spec *clusterv1.ClusterClassSpec) []*clusterv1.Cluster
 
 // fillMissingRefs gives each undefined reference a name, so that its template is reported as missing.
 func fillMissingRefs(spec *clusterv1.ClusterClassSpec) {
-	const controlPlaneIndex = 1
-	for i, ref := range requiredTemplateRefs(spec) {
+	for _, ref := range requiredTemplateRefs(spec) {
 		if ref.IsDefined() {
 			continue
 		}
 		*ref = clusterv1.ClusterClassTemplateReference{APIVersion: wellknown.InfrastructureV1Beta2, Kind: "Template", Name: "without a name"}
-		if i == controlPlaneIndex {
+		if ref == &spec.ControlPlane.TemplateRef {
 			ref.APIVersion = wellknown.ControlPlaneV1Beta2
 			ref.Kind = "KubeadmControlPlaneTemplate"
 		}

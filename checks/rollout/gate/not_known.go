@@ -17,8 +17,14 @@ var notKnown = Rule{Meta: model.Meta{
 	Fails:  withoutBaseObject(example("--no-rollout", "v1.32.4", "")),
 	Passes: withoutBaseObject(example("--no-rollout", "v1.32.4", AllowAnnotation+": reviewed by hand")),
 }, Check: func(in *Input, out *model.Sink) {
-	// An unknown verdict fails if rollouts need permission, or if the worst case exceeds
-	// --max-machines.
+	in.reportUnknownPools(out)
+	in.reportUnrenderedChanges(out)
+	in.reportUnreadableChanges(out)
+}}
+
+// reportUnknownPools reports the pools of which it is unknown whether they roll, or how many machines
+// they have. That matters if rollouts need permission, or if the worst case exceeds --max-machines.
+func (in *Input) reportUnknownPools(out *model.Sink) {
 	mayExceed := in.MaxMachines != nil && in.worstCaseCount().mayExceed(*in.MaxMachines)
 	unknownFails := in.requiresPermission() || mayExceed
 
@@ -37,22 +43,26 @@ var notKnown = Rule{Meta: model.Meta{
 			out.Report(in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: "run with --base live to count the machines in the cluster"}))
 		}
 	}
+}
 
-	// Units are the changed HelmReleases and the like that could not be rendered. Each needs an approval.
+// reportUnrenderedChanges reports each changed HelmRelease, Kustomization or the like that could not be
+// rendered, unless an approval with a reason is recorded for it.
+func (in *Input) reportUnrenderedChanges(out *model.Sink) {
 	for _, u := range in.Units {
 		if approval := in.UnitApproval(u); approval.Reason == "" {
 			out.Report(approval.withProblem(u.finding()))
 		}
 	}
+}
 
-	// Unseen lists the changes that could not be read.
+func (in *Input) reportUnreadableChanges(out *model.Sink) {
 	for _, p := range in.Unseen {
 		out.Report(model.Finding{
 			Message: "it is unknown whether this change rolls machines: " + p.Message, RepeatedNote: p.Message, Position: p.Position,
 			Fix: &model.Fix{Description: cmp.Or(p.How, "render the manifests yourself, and pipe them to `check -f -`")},
 		})
 	}
-}}
+}
 
 // followNoteAdvice promises no missing input, because for some unknown verdicts no input would help.
 const followNoteAdvice = `follow the advice under "next" or "not evaluated"`

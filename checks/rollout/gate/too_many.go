@@ -20,13 +20,15 @@ var tooMany = Rule{Meta: model.Meta{
 		return
 	}
 
-	// First count the pools that certainly roll. If they are within the limit, uncertain ones may exceed it.
-	certain := in.certainCount()
-	if certain.machines <= *in.MaxMachines {
+	if certain := in.certainCount(); certain.machines > *in.MaxMachines {
+		in.reportCertainExcess(certain, out)
+	} else {
 		in.reportPossibleExcess(out)
-		return
 	}
+}}
 
+// reportCertainExcess reports that the pools which certainly roll have more machines than the limit.
+func (in *Input) reportCertainExcess(certain machineCount, out *model.Sink) {
 	for r := range in.causedRollouts {
 		if !r.Replaces() {
 			continue
@@ -43,7 +45,7 @@ var tooMany = Rule{Meta: model.Meta{
 		}
 
 		f := in.newFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
-		f.Subject = ""
+		f.Subject = "" // the finding is about the whole change
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}
 		if in.editsClass() {
 			f.Fix.Description = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md); or raise --max-machines"
@@ -51,7 +53,7 @@ var tooMany = Rule{Meta: model.Meta{
 		out.Report(f)
 		return // one finding is enough, at the first pool that rolls
 	}
-}}
+}
 
 // editsClass reports whether any pool rolls because its ClusterClass or one of its templates was edited.
 func (in *Input) editsClass() bool {
@@ -101,7 +103,7 @@ func (in *Input) reportPossibleExcess(out *model.Sink) {
 			f.Fix.Description = "run with --base live to count the machines in the cluster, or set replicas or the autoscaler's maximum on each pool"
 		}
 
-		f.Subject = ""
+		f.Subject = "" // the finding is about the whole change
 		out.Report(f)
 		return
 	}

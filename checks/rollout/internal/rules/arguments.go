@@ -25,17 +25,16 @@ const conflictSeverity = "The finding is an error if your change introduces the 
 
 // argumentConflict is a flag, feature gate or value that a component of a new machine refuses.
 type argumentConflict struct {
-	kubeflags.Conflict // its RefusedSince is the first minor that refuses the argument, or 0 if all do
-	process            provider.Process
-	// step is the index in Pool.Steps, which has a machine for each version of an upgrade.
-	step int
+	kubeflags.Conflict                  // its RefusedSince is the first minor that refuses the argument, or 0 if all do
+	process            provider.Process // the component that gets the argument, with its version
+	step               upgradeStep
 }
 
 // reportConflicts reports each conflict of one rule once, at the first upgrade step that has it.
 func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 	var reported map[string]bool
-	for step, spec := range p.Steps() {
-		for _, process := range spec.Arguments().Processes {
+	for step := range upgradeSteps(p) {
+		for _, process := range step.machine.Arguments().Processes {
 			for _, c := range process.Conflicts {
 				if c.Rule != rule || reported[c.Setting()] {
 					continue
@@ -50,58 +49,30 @@ func reportConflicts(rule string, p compare.Pool, out *model.Sink) {
 	}
 }
 
-// reportConflict reports a conflict, unless a variable or a script may still change the argument. An
-// unresolved variable such as ${MAX_PODS} has been replaced by a placeholder that is made from its name.
+// reportConflict reports a conflict, unless a variable or a script may still change the argument.
 func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
-	o, at := locateArgument(p, c)
-	if o != nil && namedAfterVariable(o, at, c.Name) {
+	source, at := locateArgument(p, c)
+	if source != nil && namedAfterVariable(source, at, c.Name) {
 		return
 	}
 	if valueFromVariable(p, c) || valueFromScript(p, c) {
 		return
 	}
 
-	f := conflictFinding(p, c, o, at)
+	f := conflictFinding(p, c, source, at)
 	if strings.Contains(c.Name, "/") {
-		// A patch may have copied the name of a pool into the key of a label.
-		ownName := p.WithOwnNames(p.Steps()[c.step], c.Name)
+		// This is the key of a label, into which a patch may have copied a pool's name. Equal pools are
+		// generated once, so that name may be another pool's.
+		ownName := p.WithOwnNames(c.step.machine, c.Name)
 		f.Subject = strings.ReplaceAll(f.Subject, c.Name, ownName)
 		f.Message = strings.ReplaceAll(f.Message, c.Name, ownName)
 	}
 	out.Report(f)
 }
 
-// namedAfterVariable reports whether a flag's name is only the placeholder of an unresolved variable.
-func namedAfterVariable(o *model.Object, at model.Value, name string) bool {
-	return slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool {
-		namesField := v.Use == model.ReplacedByName && v.Field == at.Path()
-		return namesField && strings.Contains(name, model.NameForVariable(v.Name))
-	})
-}
-
-// valueFromVariable reports whether a refused value may be only the placeholder of an unresolved variable.
-func valueFromVariable(p compare.Pool, c argumentConflict) bool {
-	for _, o := range []*model.Object{p.Object, p.Class(), p.BootstrapTemplate(), p.After().Bootstrap.Manifest} {
-		if o == nil {
-			continue
-		}
-		for _, v := range o.Placeholders {
-			if v.Use == model.ReplacedByName && c.ValueHas(model.NameForVariable(v.Name)) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// valueFromScript reports whether a bootstrap command replaces a word of the refused value with sed.
-func valueFromScript(p compare.Pool, c argumentConflict) bool {
-	return c.Rule == kubeflags.RefusedValueRule && slices.ContainsFunc(newMachine(p.Steps()[c.step]).SedReplacedWords(), c.ValueHas)
-}
-
-// conflictFinding returns the finding for a conflict. at is the argument's position in o, which is nil
-// if unknown.
-func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at model.Value) model.Finding {
+// conflictFinding returns the finding for a conflict. source is the object that sets the argument, or nil
+// if that is unknown, and at is the argument in it.
+func conflictFinding(p compare.Pool, c argumentConflict, source *model.Object, at model.Value) model.Finding {
 	outcome := c.outcome(p)
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Advice))
 	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
@@ -114,12 +85,12 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 	}
 
 	switch {
-	case o == p.Object:
+	case source == p.Object:
 		f.Field = at.Path()
-		f.Position = o.At(at)
-	case o != nil:
-		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, o.Kind, o.Name, c.Advice)
-		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(at), Message: "sets " + c.Name}}
+		f.Position = source.At(at)
+	case source != nil:
+		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, source.Kind, source.Name, c.Advice)
+		f.Related = []model.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(at), Message: "sets " + c.Name}}
 		if p.InTopology() && c.RefusedSince != 0 {
 			f.Fix.Description += ". If older Clusters of the ClusterClass still need the argument, set it in a patch whose enabledIf compares the Kubernetes version, so that only those Clusters get it"
 		}
@@ -129,7 +100,7 @@ func conflictFinding(p compare.Pool, c argumentConflict, o *model.Object, at mod
 
 // outcome returns the start of the message, which says what fails.
 func (c argumentConflict) outcome(p compare.Pool) string {
-	spec := p.Steps()[c.step]
+	spec := c.step.machine
 	if c.process.Component.OnlyForInit && !p.IsCreated() {
 		return initFailsMessage(p, spec)
 	}

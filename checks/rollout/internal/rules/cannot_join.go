@@ -22,54 +22,34 @@ var cannotJoin = Rule{Meta: model.Meta{
 	Source: "docs/providers.md lists each setting with its source",
 	Fails:  sample.Update(exampleOnAmazonLinux2023("EKSConfigTemplate"), exampleOnAmazonLinux2023("NodeadmConfigTemplate")),
 	Passes: sample.Update(exampleOnAmazonLinux2023("NodeadmConfigTemplate"), exampleOnAmazonLinux2023("EKSConfigTemplate")),
-}, Check: func(change *compare.Change, out *model.Sink) {
-	// An obstacle is a known setting that keeps machines from joining, and a Match is its occurrence in
-	// a machine. Steps has a machine for each version of an upgrade. oncePerSpec caches a function's results.
+}, Check: checkJoinObstacles}
+
+// checkJoinObstacles compares each pool's new machines with the providers' table of obstacles: settings
+// that are known to keep a machine from joining, such as an EKSConfig on Amazon Linux 2023.
+func checkJoinObstacles(change *compare.Change, out *model.Sink) {
 	obstaclesOf := oncePerSpec(func(spec *compare.MachineSpec) []provider.Match {
 		if spec.IncompleteClass {
 			return nil // a missing template looks like an empty one, and an extension may change any setting
 		}
-		return newMachine(spec).Obstacles()
+		return toProviderMachine(spec).Obstacles()
 	})
-	oldMachine := oncePerSpec(newMachine)
+	describe := oncePerSpec(toProviderMachine)
 
 	for p := range change.AffectedPools() {
 		reported := map[*provider.Obstacle]bool{}
-		for step, spec := range p.Steps() {
-			for _, match := range obstaclesOf(spec) {
+		for step := range upgradeSteps(p) {
+			for _, match := range obstaclesOf(step.machine) {
 				if reported[match.Obstacle] {
 					continue // an earlier step of the upgrade has it
 				}
 				reported[match.Obstacle] = true
 
-				if severity, report := obstacleSeverity(p, match, oldMachine(p.Before())); report {
+				if severity, report := obstacleSeverity(p, match, describe(p.Before())); report {
 					out.Report(obstacleFinding(p, step, severity, match))
 				}
 			}
 		}
 	}
-}}
-
-func newMachine(spec *compare.MachineSpec) *provider.NewMachine {
-	return &provider.NewMachine{
-		Version:        spec.Version,
-		Owner:          spec.Owner.Kind,
-		Bootstrap:      machinePart(spec.Bootstrap),
-		Infrastructure: machinePart(spec.Infrastructure),
-		Cluster:        machinePart(spec.Cluster),
-		Arguments:      spec.Arguments(),
-	}
-}
-
-func machinePart(part compare.Part) provider.MachinePart {
-	out := provider.MachinePart{Kind: part.Kind}
-	if part.Known() {
-		out.Read = part.Field
-	}
-	if part.Manifest != nil {
-		out.Name = part.Manifest.Name
-	}
-	return out
 }
 
 // obstacleSeverity decides whether and how to report an obstacle, given old, a machine from before the
@@ -82,7 +62,8 @@ func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMac
 	before := match.LikelihoodFor(old)
 	if match.Likelihood == provider.Likely {
 		// If existing machines run with the setting, something compensates for it.
-		return model.Warning, before < provider.Likely
+		hadSetting := before == provider.Likely || before == provider.Certain
+		return model.Warning, !hadSetting
 	}
 
 	oldIsKnown := knowsBootstrap(p.Before()) && len(old.Arguments.Unreadable) == 0
@@ -93,13 +74,13 @@ func obstacleSeverity(p compare.Pool, match provider.Match, old *provider.NewMac
 	return model.Warning, true
 }
 
-func obstacleFinding(p compare.Pool, step int, severity model.Severity, match provider.Match) model.Finding {
+func obstacleFinding(p compare.Pool, step upgradeStep, severity model.Severity, match provider.Match) model.Finding {
 	f := p.Finding(p.VersionField(), obstacleOutcome(p, step, match)+": "+match.FillInFlag(match.Because))
 	f.Severity = severity
 	f.Subject = strings.TrimSpace(f.Subject + " " + match.Setting)
 	f.Fix = &model.Fix{Description: match.FillInFlag(match.Remedy)}
 
-	config := p.Steps()[step].Bootstrap.Manifest
+	config := step.machine.Bootstrap.Manifest
 	if config == nil {
 		return f
 	}
@@ -116,8 +97,8 @@ func obstacleFinding(p compare.Pool, step int, severity model.Severity, match pr
 }
 
 // obstacleOutcome returns the start of the message, which says what fails.
-func obstacleOutcome(p compare.Pool, step int, match provider.Match) string {
-	spec := p.Steps()[step]
+func obstacleOutcome(p compare.Pool, step upgradeStep, match provider.Match) string {
+	spec := step.machine
 	if match.FailingStage == provider.Init { // the setting breaks kubeadm init instead of joining
 		return "a new cluster with " + p.Title() + " at " + spec.Version.String() + " may not come up"
 	}

@@ -24,16 +24,18 @@ var controllerTooOld = Rule{Meta: model.Meta{
 	Source: "Cluster API pull requests 13664 and 13177",
 	Fails:  sample.Update(exampleWithController("v1.13.1", "v1.35.5"), exampleWithController("v1.13.1", "v1.35.4")),
 	Passes: sample.Update(exampleWithController("v1.13.2", "v1.35.5"), exampleWithController("v1.13.2", "v1.35.4")),
-}, Check: eachControllerConflict(provider.ControllerTooOld, func(c controllerConflict, out *model.Sink) {
-	// c is a known incompatibility between the controller's release and a Kubernetes version in the
-	// pool's upgrade. Steps has a machine for each version, and c.step is the first that is affected.
+}, Check: eachControllerConflict(provider.ControllerTooOld, reportOldController)}
+
+// reportOldController reports a pool whose Kubernetes version is known to need a newer controller. The
+// old controller fails at one of two stages: when kubeadm init creates a cluster, or during an upgrade.
+func reportOldController(c controllerConflict, out *model.Sink) {
 	p := c.pool
-	spec := p.Steps()[c.step]
+	spec := c.step.machine
 	upgrade := "the upgrade of " + p.Title() + " to " + spec.Version.String()
 
 	var f model.Finding
 	switch {
-	case c.FailingStage == provider.Init && p.IsCreated(): // kubeadm init fails; the other stage is an upgrade
+	case c.FailingStage == provider.Init && p.IsCreated():
 		f = c.finding(describeMachinesAt(p, c.step)+" would not start", causedByChange)
 	case c.FailingStage == provider.Init:
 		f = c.finding(initFailsMessage(p, spec), notCausedByChange)
@@ -54,7 +56,7 @@ var controllerTooOld = Rule{Meta: model.Meta{
 
 	f.Subject = strings.TrimSpace(f.Subject + " " + string(c.FailingStage)) // one version can have several incompatibilities
 	out.Report(f)
-})}
+}
 
 // alreadyUpgraded reports whether the control plane runs an affected version before the change. Its
 // status takes precedence, because an earlier upgrade may not have finished.

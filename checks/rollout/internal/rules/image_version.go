@@ -29,9 +29,10 @@ var imageVersion = Rule{Meta: model.Meta{
 			continue
 		}
 
-		for step, spec := range p.Steps() { // a machine for each version of an upgrade
+		for step := range upgradeSteps(p) {
+			spec := step.machine
 			image := imageOf(spec)
-			if image.versionInName != "" && kubeletSource(spec) != provider.KubeletInstalled {
+			if image.wrongVersion != "" && !installsKubeletAtBoot(spec) {
 				out.Report(misnamedImageFinding(p, step, image))
 				break
 			}
@@ -47,20 +48,23 @@ var imageVersion = Rule{Meta: model.Meta{
 
 // machineImage is what a machine's infrastructure template says about its image.
 type machineImage struct {
-	// versionInName is set if the image's name, in nameField, has another version than the machine.
-	nameField, versionInName string
-	fixed                    provider.Image // the image, if the template names one instead of looking it up by version
+	// fixed is the image that the template names, as with ami.id. It is zero if the image is looked up by version.
+	fixed provider.Image
+	// wrongVersion is the Kubernetes version in the image's name, if that is not the machine's version.
+	wrongVersion string
+	// nameField is the path of that name.
+	nameField string
 }
 
 func readImage(spec *compare.MachineSpec) machineImage {
 	infrastructure := spec.Infrastructure
 	image := machineImage{fixed: provider.FixedImageOf(infrastructure.Kind, infrastructure.Field)}
-	image.nameField, image.versionInName = provider.OtherImageVersion(infrastructure.Kind, infrastructure.Field, spec.Version)
+	image.nameField, image.wrongVersion = provider.OtherImageVersion(infrastructure.Kind, infrastructure.Field, spec.Version)
 	return image
 }
 
-func kubeletSource(spec *compare.MachineSpec) provider.KubeletSource {
-	return newMachine(spec).KubeletSource()
+func installsKubeletAtBoot(spec *compare.MachineSpec) bool {
+	return toProviderMachine(spec).KubeletSource() == provider.KubeletInstalled
 }
 
 func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
@@ -78,7 +82,7 @@ func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provide
 
 	// If the name has another version than the old one, an earlier change already selected the new image.
 	_, otherVersion := provider.OtherImageVersion(spec.Infrastructure.Kind, spec.Infrastructure.Field, p.Before().Version)
-	return otherVersion == "" && kubeletSource(spec) == provider.KubeletInImage
+	return otherVersion == "" && toProviderMachine(spec).KubeletSource() == provider.KubeletInImage
 }
 
 // hasUnsetVariable reports whether a field holds the placeholder of an unresolved variable. o may be nil.
@@ -88,17 +92,17 @@ func hasUnsetVariable(o *model.Object, field string) bool {
 	})
 }
 
-func misnamedImageFinding(p compare.Pool, step int, image machineImage) model.Finding {
-	return imageFinding(p, step, image.nameField, "an image whose name contains the version "+image.versionInName)
+func misnamedImageFinding(p compare.Pool, step upgradeStep, image machineImage) model.Finding {
+	return imageFinding(p, step, image.nameField, "an image whose name contains the version "+image.wrongVersion)
 }
 
-func sameImageFinding(p compare.Pool, step int, image provider.Image) model.Finding {
+func sameImageFinding(p compare.Pool, step upgradeStep, image provider.Image) model.Finding {
 	return imageFinding(p, step, image.Field, "the same image as at "+p.Before().Version.String()+", so they would still get kubelet "+p.Before().Version.String())
 }
 
 // imageFinding does not quote the image: it may be a URL with credentials.
-func imageFinding(p compare.Pool, step int, field, image string) model.Finding {
-	spec := p.Steps()[step]
+func imageFinding(p compare.Pool, step upgradeStep, field, image string) model.Finding {
+	spec := step.machine
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s would boot %s (see %s in the %s)", describeMachinesAt(p, step), image, field, spec.Infrastructure.Kind))
 	f.Fix = &model.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
 	if o := spec.Infrastructure.Manifest; o != nil {

@@ -1,8 +1,6 @@
 package rules
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -15,8 +13,8 @@ import (
 type controllerConflict struct {
 	*provider.Incompatibility
 	pool compare.Pool
-	// step is the index of the first affected version in the pool's upgrade (Pool.Steps).
-	step int
+	// step is the first affected version in the pool's upgrade.
+	step upgradeStep
 	// release is the controller's release after the change. It is affected, or else unknown.
 	oldRelease, release install.ProviderRelease
 }
@@ -46,8 +44,11 @@ func controllerConflicts(change *compare.Change, rule string) []controllerConfli
 
 		covers := oncePerSpec(func(spec *compare.MachineSpec) bool { return coversMachine(row, spec) })
 		for p := range change.AffectedPools() {
-			if step := slices.IndexFunc(p.Steps(), covers); step >= 0 {
-				conflicts = append(conflicts, controllerConflict{Incompatibility: row, pool: p, step: step, oldRelease: oldRelease, release: release})
+			for step := range upgradeSteps(p) {
+				if covers(step.machine) {
+					conflicts = append(conflicts, controllerConflict{Incompatibility: row, pool: p, step: step, oldRelease: oldRelease, release: release})
+					break
+				}
 			}
 		}
 	}

@@ -28,8 +28,8 @@ var invalidPatch = Rule{Meta: model.Meta{
 
 	for p := range change.AffectedPools() {
 		var reported []provider.InvalidText
-		for step, spec := range p.Steps() { // a machine for each version of an upgrade
-			for _, text := range invalidIn(spec) {
+		for step := range upgradeSteps(p) {
+			for _, text := range invalidIn(step.machine) {
 				untouched := p.Rolls == compare.No && slices.Contains(invalidIn(p.Before()), text) // an old fault, and no rollout
 				if untouched || slices.Contains(reported, text) {
 					continue
@@ -41,8 +41,8 @@ var invalidPatch = Rule{Meta: model.Meta{
 	}
 }}
 
-func invalidPatchFinding(p compare.Pool, step int, text provider.InvalidText) model.Finding {
-	spec := p.Steps()[step]
+func invalidPatchFinding(p compare.Pool, step upgradeStep, text provider.InvalidText) model.Finding {
+	spec := step.machine
 	outcome := "new machines of " + p.Title() + " may not start"
 	if text.OnlyForInit && !p.IsCreated() {
 		outcome = initFailsMessage(p, spec)

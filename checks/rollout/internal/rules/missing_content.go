@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
@@ -18,40 +17,6 @@ import (
 //
 // and the change renames the Secret's key from hosts to config. Nothing rolls, but the next machine
 // cannot be created. A Secret that neither state has is not reported, because something else may create it.
-
-// dataObject is a Secret or ConfigMap with its known keys.
-type dataObject struct {
-	// object is the Secret or ConfigMap itself, or a SealedSecret or ExternalSecret that creates it.
-	object *model.Object
-	keys   []string
-	// complete is false if it may have more keys.
-	complete bool
-}
-
-func (d dataObject) certainlyLacks(key string) bool {
-	if key == "" || !d.complete {
-		return false
-	}
-	return !slices.Contains(d.keys, key)
-}
-
-func dataObjectsOf(side compare.State) map[model.Reference]dataObject {
-	out := map[model.Reference]dataObject{}
-	for _, gk := range kinds.SecretAndConfigMapKinds {
-		for _, o := range side.List(gk, "") {
-			data := dataObject{object: o}
-			data.keys, data.complete = kinds.DataKeys(o)
-
-			// If a dump of a cluster has both a Secret and the object that creates it, the creator's
-			// keys count. If both are manifests, either may win, so the keys are uncertain.
-			if other, twice := out[kinds.SecretOf(o)]; twice && !ownership.IsFromCluster(other.object) {
-				data.complete = false
-			}
-			out[kinds.SecretOf(o)] = data
-		}
-	}
-	return out
-}
 
 // contentRef is a Secret or ConfigMap, or one of its keys.
 type contentRef struct {
@@ -79,24 +44,8 @@ type missingContent struct {
 // secretsCheck holds the Secrets and ConfigMaps before and after the change.
 type secretsCheck struct {
 	change        *compare.Change
-	before, after map[model.Reference]dataObject
+	before, after map[model.Reference]secretOrConfigMap
 	referencesOf  func(*compare.MachineSpec) []provider.ContentReference
-}
-
-// contentReferences lists the Secrets and ConfigMaps that a machine's bootstrap configuration reads.
-// Without such a configuration, it looks in the pool itself.
-func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
-	config := spec.Bootstrap
-	if config.Kind == "" {
-		config = spec.Owner
-	}
-	return provider.ContentReferences(config.Kind, config.Field)
-}
-
-// contentOf resolves a reference for one pool. Equal pools share a spec, which may have another pool's names.
-func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) contentRef {
-	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.WithOwnNames(spec, ref.Name)}
-	return contentRef{name, p.WithOwnNames(spec, ref.Key)}
 }
 
 // findMissing lists the Secrets, ConfigMaps and keys that a pool reads, but that are missing after the change.
@@ -132,7 +81,23 @@ func (s secretsCheck) findMissing(p compare.Pool) []missingContent {
 	return out
 }
 
-func (s secretsCheck) definedTwice(data dataObject) bool {
+// contentReferences lists the Secrets and ConfigMaps that a machine's bootstrap configuration reads.
+// Without such a configuration, it looks in the pool itself.
+func contentReferences(spec *compare.MachineSpec) []provider.ContentReference {
+	config := spec.Bootstrap
+	if config.Kind == "" {
+		config = spec.Owner
+	}
+	return provider.ContentReferences(config.Kind, config.Field)
+}
+
+// contentOf resolves a reference for one pool. Equal pools share a spec, which may have another pool's names.
+func contentOf(p compare.Pool, spec *compare.MachineSpec, ref provider.ContentReference) contentRef {
+	name := model.Reference{GroupKind: model.GroupKind{Kind: ref.Kind}, Namespace: cmp.Or(ref.Namespace, p.Namespace), Name: p.WithOwnNames(spec, ref.Name)}
+	return contentRef{name, p.WithOwnNames(spec, ref.Key)}
+}
+
+func (s secretsCheck) definedTwice(data secretOrConfigMap) bool {
 	_, twice := s.change.OtherDefinitions()[data.object]
 	return twice
 }

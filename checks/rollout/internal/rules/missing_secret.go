@@ -26,7 +26,7 @@ var missingSecret = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("config")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
 	Passes: sample.Update([]string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}, []string{exampleControlPlaneWithFile, exampleMirrorSecret("hosts")}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	s := secretsCheck{change: change, before: dataObjectsOf(change.Before), after: dataObjectsOf(change.After), referencesOf: oncePerSpec(contentReferences)}
+	s := secretsCheck{change: change, before: secretsAndConfigMapsIn(change.Before), after: secretsAndConfigMapsIn(change.After), referencesOf: oncePerSpec(contentReferences)}
 	if len(s.before)+len(s.after) == 0 {
 		return
 	}
@@ -51,8 +51,8 @@ var missingSecret = Rule{Meta: model.Meta{
 
 	// Report each removed Secret or key once, with all the pools that read it.
 	for _, readers := range lists.GroupBy(removed, func(found missingContent) contentRef { return found.contentRef }) {
-		if f, selected := s.removalFinding(readers); selected {
-			out.Report(f)
+		if s.isSelected(readers) {
+			out.Report(s.removalFinding(readers))
 		}
 	}
 }}
@@ -63,23 +63,22 @@ func exampleMirrorSecret(key string) string {
 	return model.ExampleObject("v1", "Secret", "mirror", "stringData:\n  "+key+": registry.example.com\n")
 }
 
-// removalFinding returns a finding about removed content that names the pools which read it. selected
-// is false if the user's filters select neither the content nor any of those pools.
-func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding, selected bool) {
+// manifestOf returns the object that loses a key, or its old version if it is deleted.
+func (s secretsCheck) manifestOf(lost contentRef) *model.Object {
+	return cmp.Or(s.after[lost.Reference].object, s.before[lost.Reference].object)
+}
+
+// isSelected reports whether the user's filters select the removed content, or a pool that reads it.
+func (s secretsCheck) isSelected(readers []missingContent) bool {
+	return s.change.Selects(s.manifestOf(readers[0].contentRef)) ||
+		slices.ContainsFunc(readers, func(r missingContent) bool { return s.change.Selects(r.pool.Object) })
+}
+
+// removalFinding reports one removed Secret, ConfigMap or key. readers has an item for each pool that reads it.
+func (s secretsCheck) removalFinding(readers []missingContent) model.Finding {
 	lost := readers[0].contentRef
-	old := s.before[lost.Reference].object
-	o := cmp.Or(s.after[lost.Reference].object, old)
-
-	selected = s.change.Selects(o)
-	certain := false
-	var names []string
-	for _, reader := range readers {
-		p := reader.pool
-		selected = selected || s.change.Selects(p.Object)
-		certain = certain || !p.HasExternalPatches()
-		names = append(names, shortPoolName(p))
-	}
-
+	o := s.manifestOf(lost)
+	names := lists.Map(readers, func(r missingContent) string { return shortPoolName(r.pool) })
 	slices.Sort(names)
 
 	f := model.Finding{
@@ -91,12 +90,14 @@ func (s secretsCheck) removalFinding(readers []missingContent) (_ model.Finding,
 	}
 
 	// If the old state is a live Secret, others may have written the key, and applying a manifest keeps it.
-	keyOfLiveObject := lost.key != "" && ownership.IsFromCluster(old)
+	keyOfLiveObject := lost.key != "" && ownership.IsFromCluster(s.before[lost.Reference].object)
 	mayStay := keyOfLiveObject && !kinds.MakesSecret(o.GroupKind())
-	if mayStay || !certain {
+	// An external patch may remove the reference.
+	certainlyRead := slices.ContainsFunc(readers, func(r missingContent) bool { return !r.pool.HasExternalPatches() })
+	if mayStay || !certainlyRead {
 		f.Severity = model.Warning
 	}
-	return f, selected
+	return f
 }
 
 // alreadyMissingFinding reports a pool that reads a key which was already missing before the change.
@@ -118,14 +119,14 @@ func (s secretsCheck) alreadyMissingFinding(found missingContent) model.Finding 
 		}
 	}
 
-	if !s.changeIntroduces(found) {
+	if !s.changeAddsReference(found) {
 		f.Severity = model.Warning
 	}
 	return f
 }
 
-// changeIntroduces reports whether it is certain that the change makes the pool read a missing key.
-func (s secretsCheck) changeIntroduces(found missingContent) bool {
+// changeAddsReference reports whether it is certain that the change makes the pool read a missing key.
+func (s secretsCheck) changeAddsReference(found missingContent) bool {
 	p := found.pool
 	before := p.Before()
 	switch {

@@ -26,7 +26,8 @@ var noImageForVersion = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(func(spec *compare.MachineSpec) missingImage { return findMissingImage(spec, spec.Version) })
 	for p := range change.AffectedPools() {
-		for step, spec := range p.Steps() { // a machine for each version of an upgrade
+		for step := range upgradeSteps(p) {
+			spec := step.machine
 			// A missing template looks like one that selects the default.
 			if spec.IncompleteClass && !p.HasExternalPatches() {
 				continue
@@ -51,6 +52,8 @@ type missingImage struct {
 	certain bool
 }
 
+// findMissingImage looks a machine up in the providers' table of incompatibilities. For example, there
+// is no image for amiType AL2_x86_64 at v1.33.0.
 func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Version) missingImage {
 	infrastructure := spec.Infrastructure
 	if !infrastructure.Known() {
@@ -65,6 +68,7 @@ func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Versi
 			continue
 		}
 
+		// The row's condition fails with an error if it reads the control plane, and that is missing.
 		matches, err := row.MatchesSpecs(specOf(infrastructure), specOf(spec.Cluster))
 		needsControlPlane := err != nil && !spec.Cluster.Known()
 		if matches || needsControlPlane {
@@ -96,9 +100,9 @@ func inheritedVersion(p compare.Pool, spec *compare.MachineSpec) version.Version
 	return version.ParseOrZero(text)
 }
 
-func missingImageFinding(p compare.Pool, step int, missing missingImage) model.Finding {
+func missingImageFinding(p compare.Pool, step upgradeStep, missing missingImage) model.Finding {
 	row := missing.incompatibility
-	spec := p.Steps()[step]
+	spec := step.machine
 	machines := describeMachinesAt(p, step)
 	if inherited := inheritedVersion(p, spec); !inherited.IsZero() {
 		machines = "new machines of " + p.Title() + " at the control plane's version " + inherited.String()
@@ -129,13 +133,13 @@ func introducesMissingImage(p compare.Pool, row *provider.Incompatibility) bool 
 	before := p.Before()
 	switch {
 	case p.HasExternalPatches():
-		return false
+		return false // a runtime extension may select another image
 	case p.IsCreated(), p.EndsUpgradeDeferral():
 		return true
 	case before.Version.IsZero():
 		return false
 	case !row.CoversKubernetes(before.Version):
-		return true
+		return true // the old version had an image
 	case !before.Infrastructure.Known(), before.IncompleteClass:
 		return false
 	}

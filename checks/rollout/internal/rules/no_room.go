@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -52,13 +51,13 @@ var noRoom = Rule{Meta: model.Meta{
 	stocks := stock.Count(change, needingMachines)
 	for _, p := range needingMachines {
 		size := stock.Size(p)
-		d, known := demandOf(p, size)
-		if !known || size == 0 {
+		demand, needsMachines := demandOf(p, size)
+		if !needsMachines || size == 0 {
 			continue
 		}
 
 		for _, use := range stocks.UsedBy(p) {
-			if f, short := shortageFinding(p, size, d, use); short {
+			if f, short := shortageFinding(p, size, demand, use); short {
 				out.Report(f)
 			}
 		}
@@ -74,56 +73,15 @@ type machineDemand struct {
 	purpose string
 }
 
-func demandOf(p compare.Pool, size int) (_ machineDemand, known bool) {
+// demandOf says why a pool needs machines. A rollout whose strategy is unknown counts only if the pool also grows.
+func demandOf(p compare.Pool, size int) (_ machineDemand, needsMachines bool) {
 	if p.IsCreated() {
 		return machineDemand{purpose: "to be created"}, true
 	}
-	if s, known := strategyOf(p, size); known && replacesMachines(p) {
+	if s, known := surgeStrategyOf(p, size); known && replacesMachines(p) {
 		return machineDemand{strategy: s, purpose: "to replace its machines"}, true
 	}
 	return machineDemand{purpose: "to scale up"}, stock.Grows(p)
-}
-
-// exampleOnBareMetal returns a control plane of three machines, and some hosts.
-func exampleOnBareMetal(release string, hosts int) []string {
-	out := []string{
-		strings.Replace(sample.ControlPlane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
-		model.ExampleObject(wellknown.InfrastructureV1Beta1, "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
-	}
-	for i := range hosts {
-		out = append(out, model.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", "host-"+strconv.Itoa(i), "spec:\n  online: true\n"))
-	}
-	return out
-}
-
-// surgeStrategy is the order in which a pool replaces a machine.
-type surgeStrategy struct {
-	// createsFirst is true if no old machine is deleted before a new one is ready.
-	createsFirst bool
-	// alternative is how to delete first, or why that is not possible.
-	alternative string
-}
-
-// quorumSize is the least size at which a control plane survives deleting a machine first.
-const quorumSize = 3
-
-func strategyOf(p compare.Pool, size int) (_ surgeStrategy, known bool) {
-	owner := p.After().Owner
-	createsFirst := poolspec.DecodedStrategy(owner.Kind, owner.Field).Unavailable(size) == 0
-	if owner.Kind == compare.MachineDeploymentKind.Kind {
-		return surgeStrategy{createsFirst: createsFirst, alternative: "if you set maxSurge: 0 and maxUnavailable: 1, the rollout would delete an old machine first and need no spare"}, true
-	}
-
-	surge, described := provider.SurgeOf(owner.Kind)
-	switch {
-	case !described:
-		return surgeStrategy{}, false
-	case surge.Setting() == "":
-		return surgeStrategy{createsFirst: true, alternative: "a " + owner.Kind + " cannot delete an old machine first"}, true
-	case size < quorumSize:
-		return surgeStrategy{createsFirst: true, alternative: "if you set " + surge.Setting() + ", the rollout would need no spare, but that setting requires at least 3 replicas"}, true
-	}
-	return surgeStrategy{createsFirst: createsFirst, alternative: "if you set " + surge.Setting() + ", the rollout would delete an old machine first and need no spare"}, true
 }
 
 // shortageFinding reports a pool whose peak need for hosts or addresses exceeds what other pools leave. A
@@ -166,4 +124,16 @@ func shortageFinding(p compare.Pool, size int, demand machineDemand, use stock.U
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Get("spec")), Message: "defines the addresses"}}
 	}
 	return f, true
+}
+
+// exampleOnBareMetal returns a control plane of three machines, and some hosts.
+func exampleOnBareMetal(release string, hosts int) []string {
+	out := []string{
+		strings.Replace(sample.ControlPlane{Version: release}.YAML(), "DockerMachineTemplate", "Metal3MachineTemplate", 1),
+		model.ExampleObject(wellknown.InfrastructureV1Beta1, "Metal3MachineTemplate", "prod-1", "spec:\n  template:\n    spec:\n      image: {url: 'http://images.example/node.raw', checksum: 'http://images.example/node.sum'}\n"),
+	}
+	for i := range hosts {
+		out = append(out, model.ExampleObject("metal3.io/v1alpha1", "BareMetalHost", "host-"+strconv.Itoa(i), "spec:\n  online: true\n"))
+	}
+	return out
 }

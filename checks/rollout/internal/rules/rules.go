@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
 // Rule is one rule about a change.
@@ -93,29 +92,4 @@ func oncePerSpec[T any](read func(*compare.MachineSpec) T) func(*compare.Machine
 		}
 		return found
 	}
-}
-
-func describeMachinesAt(p compare.Pool, step int) string {
-	return "new machines of " + describePoolAt(p, step)
-}
-
-func newReplicasNoun(spec *compare.MachineSpec) string {
-	if runsAsPods(spec) {
-		return "new pods"
-	}
-	return "new machines"
-}
-
-func runsAsPods(spec *compare.MachineSpec) bool {
-	return !provider.ControlPlane(spec.Owner.Group, spec.Owner.Kind).HasMachines()
-}
-
-// describePoolAt names a pool with its version at one step of its upgrade.
-func describePoolAt(p compare.Pool, step int) string {
-	steps := p.Steps()
-	at := steps[step].Version.String()
-	if step < len(steps)-1 {
-		at += " (an intermediate version of the upgrade)"
-	}
-	return p.Title() + " at " + at
 }

@@ -30,14 +30,20 @@ var templateEdited = Rule{Meta: model.Meta{
 	}
 
 	reportImageLookupChanges(change, out)
-	for _, o := range classInfrastructureTemplates(change) { // a topology rotates templates, so only a refusal matters
+	reportEditedClassTemplates(change, out)
+}}
+
+// reportEditedClassTemplates reports the edits of a ClusterClass's templates that the provider may refuse.
+// An accepted edit is no problem, because the topology controller copies the template under a new name.
+func reportEditedClassTemplates(change *compare.Change, out *model.Sink) {
+	for _, o := range classInfrastructureTemplates(change) {
 		if f, ok := contentEditFinding(change, o); ok && compare.RefusalRisk(o.GroupKind()) != "" {
 			f.Message = "the content of " + o.Kind + " " + o.Name + " is edited in place: " + compare.RefusalRisk(o.GroupKind()) + "; in that case, the Clusters of the ClusterClass keep the old template"
 			f.Fix = &model.Fix{Description: "create a template with a new name and refer to it in the ClusterClass"}
 			out.Report(f)
 		}
 	}
-}}
+}
 
 // standalonePoolObjects lists the pools that no topology generates. It includes pools that are only in
 // the base (the old state), because they may use an edited template.
@@ -91,7 +97,7 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	}
 
 	f, ok := contentEditFinding(change, changed)
-	if !ok || change.FollowsBootstrapConfig(owner) {
+	if !ok || change.FollowsBootstrapConfig(owner) { // some providers do replace machines for such an edit
 		return
 	}
 

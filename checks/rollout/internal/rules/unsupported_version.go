@@ -40,11 +40,13 @@ type productRelease struct {
 // releaseChange is the release that manages a pool's machines, before and after the change.
 type releaseChange struct{ before, after productRelease }
 
+// checkClusterAPISupport checks each pool against the release of the controller that configures its
+// machines: kubeadm's control plane or bootstrap provider, or else the core controller.
 func checkClusterAPISupport(change *compare.Change, out *model.Sink) {
 	oldCore, _ := install.CoreReleases(change.Base) // the oldest release of the core controller
 	core, _ := install.CoreReleases(change.New)
 	if core.Version.IsZero() {
-		core = oldCore
+		core = oldCore // the changed manifests do not install Cluster API, so the release stays
 	}
 
 	coreReleases := releaseChange{clusterAPIRelease(oldCore), clusterAPIRelease(core)}
@@ -93,44 +95,6 @@ func objectsWithControllerConflict(change *compare.Change) map[*model.Object]boo
 		}
 	}
 	return objects
-}
-
-func checkTalosSupport(change *compare.Change, out *model.Sink) {
-	releaseOf := oncePerSpec(func(spec *compare.MachineSpec) provider.TalosRelease {
-		if spec.IncompleteClass {
-			return provider.TalosRelease{}
-		}
-		return newMachine(spec).TalosRelease()
-	})
-	imageOf := oncePerSpec(readImage)
-	changesImage := func(p compare.Pool) bool {
-		return imageOf(p.Before()).fixed != imageOf(p.After()).fixed
-	}
-
-	for p := range change.AffectedPools() {
-		after := releaseOf(p.After())
-		if after.Version.IsZero() {
-			continue
-		}
-
-		before := releaseOf(p.Before())
-		releases := releaseChange{talosRelease(before), talosRelease(after)}
-		sameLowerBound := after.IsLowerBound && version.SameText(before.Version, after.Version) // only "at least this Talos" is known
-		if sameLowerBound && changesImage(p) {
-			releases.after.Newest = 0 // the new image may be a later Talos
-		}
-		if releases.leavesRange(p) {
-			out.Report(releases.after.finding(p))
-		}
-	}
-}
-
-func talosRelease(r provider.TalosRelease) productRelease {
-	title := "Talos " + r.Version.MinorString() + " (according to " + r.FoundIn + ")"
-	if r.IsLowerBound {
-		title = "Talos " + r.Version.MinorString() + " (according to " + r.FoundIn + "; the machines may run a later release)"
-	}
-	return productRelease{Support: provider.Talos.Supports(r.Version), product: provider.Talos, title: title}
 }
 
 // leavesRange reports whether the change takes a pool out of the supported range, or further out.

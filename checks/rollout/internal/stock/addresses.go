@@ -37,6 +37,9 @@ func (s *addressStock) addDemand(p compare.Pool) {
 	}
 }
 
+// usedBy says, for each IP pool that p's machines take addresses from, how many are left for p. The
+// manifests show what other machines will need, and the IP pool's status shows what they hold now. The
+// higher number counts.
 func (s *addressStock) usedBy(p compare.Pool) []Use {
 	claims := s.claimsOf(p, p.After(), s.change.After)
 	if len(claims) == 0 {
@@ -62,26 +65,27 @@ func occurrences(claims []*ipPool, ips *ipPool) int {
 	return len(lists.Filter(claims, func(other *ipPool) bool { return other == ips }))
 }
 
-// claimsOf returns the known IP pool of each address that a machine takes, in the old or the new state.
-func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, side compare.State) []*ipPool {
+// claimsOf returns the IP pool of each address that one machine takes. An IP pool is listed twice if it
+// gives the machine two addresses, and not at all if its size is unknown.
+func (s *addressStock) claimsOf(p compare.Pool, spec *compare.MachineSpec, state compare.State) []*ipPool {
 	template := spec.Infrastructure
-	claims, described := provider.ClaimsOf(template.Kind) // where this kind of template refers to IP pools
+	fields, described := provider.ClaimsOf(template.Kind) // where this kind of template refers to IP pools
 	if !described || spec.IncompleteClass {
 		return nil
 	}
 
-	if claims.Via.Kind != "" { // the references are in another object, such as a Metal3DataTemplate
-		ref, _ := templateField(template, claims.Via.Field).(map[string]any)
+	if fields.Via.Kind != "" { // the references are in another object, such as a Metal3DataTemplate
+		ref, _ := templateField(template, fields.Via.Field).(map[string]any)
 		name, _ := ref["name"].(string)
-		template = compare.PartOf(side.Find(model.GroupKind{Group: template.Group, Kind: claims.Via.Kind}, p.Namespace, p.WithOwnNames(spec, name)))
+		template = compare.PartOf(state.Find(model.GroupKind{Group: template.Group, Kind: fields.Via.Kind}, p.Namespace, p.WithOwnNames(spec, name)))
 	}
 
 	var out []*ipPool
-	for _, ref := range claims.PoolReferences(template.Field) {
+	for _, ref := range fields.PoolReferences(template.Field) {
 		out = append(out, s.ipPoolByName(ref.Kind, p.Namespace, p.WithOwnNames(spec, ref.Name)))
 	}
 
-	for _, addresses := range claims.ClusterPools {
+	for _, addresses := range fields.ClusterPools {
 		out = append(out, s.ipPoolFromClusterSpec(p, addresses))
 	}
 	return lists.Filter(out, func(ips *ipPool) bool { return ips != nil })
@@ -122,11 +126,11 @@ func (s *addressStock) ipPoolByName(kind, namespace, name string) *ipPool {
 
 // find looks in all namespaces if ref has none, because manifests of a cluster-scoped kind get the
 // default namespace.
-func find(side compare.State, ref model.Reference) *model.Object {
+func find(state compare.State, ref model.Reference) *model.Object {
 	if ref.Namespace != "" {
-		return side.Find(ref.GroupKind, ref.Namespace, ref.Name)
+		return state.Find(ref.GroupKind, ref.Namespace, ref.Name)
 	}
-	for _, o := range side.List(ref.GroupKind, "") {
+	for _, o := range state.List(ref.GroupKind, "") {
 		if o.Name == ref.Name {
 			return o
 		}
@@ -134,10 +138,11 @@ func find(side compare.State, ref model.Reference) *model.Object {
 	return nil
 }
 
-// ipPoolFromClusterSpec finds an IP pool that the provider makes from the infrastructure of the pool's Cluster.
+// ipPoolFromClusterSpec finds an IP pool that has no manifest, because the provider makes it from a field
+// of the infrastructure cluster, such as ipv4Config of a ProxmoxCluster. addresses describes that field.
 func (s *addressStock) ipPoolFromClusterSpec(p compare.Pool, addresses provider.ClusterAddresses) *ipPool {
 	cluster := p.After().Cluster
-	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil { // the field Unless turns the IP pool off
+	if cluster.Kind != addresses.Kind || cluster.Field("spec", addresses.Unless) != nil { // that field lets machines use other IP pools
 		return nil
 	}
 

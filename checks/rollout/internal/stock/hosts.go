@@ -20,24 +20,27 @@ var hostKinds = []hostKind{
 	{GroupKind: capacity.HardwareKind, plural: "Hardware objects", anyNamespace: true},
 }
 
-// scope returns the namespace in which hosts and pools are matched, or "" for all.
-func (k hostKind) scope(namespace string) string {
+// searchNamespace returns where a machine of the given namespace looks for hosts, or "" for everywhere.
+func (k hostKind) searchNamespace(namespace string) string {
 	if k.anyNamespace {
 		return ""
 	}
 	return namespace
 }
 
-// hostStock counts the usable hosts of one kind, and how many of them the pools of machines need. Its
-// maps are keyed by scope: a namespace, or "" for hosts that all namespaces share.
+// hostStock counts the usable hosts of one kind, and how many of them the pools of machines need. Call
+// addDemand for every pool first. usedBy then says what the others leave for one of them.
 type hostStock struct {
-	kind  hostKind
-	hosts map[string][]*capacity.Host
-	// selectionsBySelector caches the matching hosts by scope, then by the text of the selector. A scope
-	// has an entry only if it has a host, usable or not.
-	selectionsBySelector map[string]map[string]*hostSelection
+	kind hostKind
+	// byNamespace has an entry for each search namespace with a host, usable or not.
+	byNamespace map[string]*namespaceHosts
 	// unlistable is true if the hosts could not be listed in the cluster.
 	unlistable bool
+}
+
+type namespaceHosts struct {
+	usable     []*capacity.Host
+	selections map[string]*hostSelection // by the text of the selector
 }
 
 // hostSelection is the hosts that a selector matches.
@@ -48,31 +51,30 @@ type hostSelection struct {
 }
 
 func newHostStock(change *compare.Change, kind hostKind) *hostStock {
-	s := &hostStock{kind: kind, hosts: map[string][]*capacity.Host{}, selectionsBySelector: map[string]map[string]*hostSelection{}}
+	s := &hostStock{kind: kind, byNamespace: map[string]*namespaceHosts{}}
 	for _, problem := range change.Base.Problems() {
 		s.unlistable = s.unlistable || problem.Kind == kind.GroupKind
 	}
 
 	for _, o := range change.After.List(kind.GroupKind, "") {
 		host, usable := capacity.ReadHost(o, change.Before.Find(kind.GroupKind, o.Namespace, o.Name))
-		scope := kind.scope(o.Namespace)
-		if s.selectionsBySelector[scope] == nil {
-			s.selectionsBySelector[scope] = map[string]*hostSelection{}
+		namespace := kind.searchNamespace(o.Namespace)
+		if s.byNamespace[namespace] == nil {
+			s.byNamespace[namespace] = &namespaceHosts{selections: map[string]*hostSelection{}}
 		}
 		if usable {
-			s.hosts[scope] = append(s.hosts[scope], &host)
+			s.byNamespace[namespace].usable = append(s.byNamespace[namespace].usable, &host)
 		}
 	}
 	return s
 }
 
 // selectionOf returns the hosts that a machine can take. It is nil if the machine needs no host of this
-// kind, or none is known in its scope.
+// kind, or none is known in its namespace.
 func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *hostSelection {
-	scope := s.kind.scope(p.Namespace)
-	selections := s.selectionsBySelector[scope]
+	candidates := s.byNamespace[s.kind.searchNamespace(p.Namespace)]
 	claims, _ := provider.ClaimsOf(spec.Infrastructure.Kind)
-	if selections == nil || claims.HostKind != s.kind.Kind {
+	if candidates == nil || claims.HostKind != s.kind.Kind {
 		return nil
 	}
 	if !spec.Infrastructure.Known() || spec.IncompleteClass {
@@ -85,15 +87,15 @@ func (s *hostStock) selectionOf(p compare.Pool, spec *compare.MachineSpec) *host
 	}
 
 	text := selector.String()
-	if selections[text] == nil {
-		selections[text] = &hostSelection{hosts: map[*capacity.Host]bool{}}
-		for _, host := range s.hosts[scope] {
+	if candidates.selections[text] == nil {
+		candidates.selections[text] = &hostSelection{hosts: map[*capacity.Host]bool{}}
+		for _, host := range candidates.usable {
 			if selector.Matches(host) {
-				selections[text].hosts[host] = true
+				candidates.selections[text].hosts[host] = true
 			}
 		}
 	}
-	return selections[text]
+	return candidates.selections[text]
 }
 
 // withOwnNames applies Pool.WithOwnNames to every string in v, because spec may have been generated for an
@@ -164,7 +166,7 @@ func (s *hostSelection) overlap(other *hostSelection) (inside, outside int) {
 // others, then it needs at least two of the selected ones.
 func (s *hostStock) wantedByOthers(p compare.Pool, selected *hostSelection) int {
 	sum := 0
-	for _, other := range s.selectionsBySelector[s.kind.scope(p.Namespace)] {
+	for _, other := range s.byNamespace[s.kind.searchNamespace(p.Namespace)].selections {
 		machines := other.machines
 		if other == selected {
 			machines -= Size(p)

@@ -1,0 +1,69 @@
+package stock
+
+import (
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+)
+
+// Size returns the minimum number of machines that a pool has after the change.
+func Size(p compare.Pool) int {
+	size := p.Size()
+	minSize, err := strconv.Atoi(size.Min.Text())
+	autoscaled := err == nil
+	if replicas, hasReplicas := size.Replicas.Int(); hasReplicas && !autoscaled {
+		return replicas
+	}
+	if p.Machines != nil {
+		return max(*p.Machines, minSize)
+	}
+	if autoscaled || len(p.Object.Placeholders) > 0 { // with an unresolved variable, the size may be 0
+		return minSize
+	}
+	return 1 // the default of the webhooks
+}
+
+// Grows reports whether the change creates a pool, or raises its replicas or its autoscaler's minimum.
+func Grows(p compare.Pool) bool {
+	if p.IsCreated() {
+		return true
+	}
+	if p.Old == nil {
+		return false
+	}
+
+	old := oldDeclaredSize(p)
+	replicas, hasReplicas := old.Replicas.Int()
+	minSize, err := strconv.Atoi(old.Min.Text())
+	if !hasReplicas && err != nil {
+		return false // the base does not show a size
+	}
+	return Size(p) > max(replicas, minSize)
+}
+
+func oldDeclaredSize(p compare.Pool) poolspec.Size {
+	if p.InTopology() {
+		return poolspec.SizeIn(p.TopologyEntry(p.Old))
+	}
+	return poolspec.SizeOf(p.Old)
+}
+
+// oldSize is how many machines a pool has at most before the change.
+func oldSize(p compare.Pool) int {
+	if p.Old == nil {
+		return 0
+	}
+
+	replicas, hasReplicas := oldDeclaredSize(p).Replicas.Int()
+	if !hasReplicas {
+		replicas = Size(p)
+	}
+
+	// An unfinished rollout may already have created its surge machine.
+	if observed := p.Observed(); observed != nil {
+		running, _ := observed.Get("status", "replicas").Int()
+		return max(replicas, running)
+	}
+	return replicas
+}
