@@ -78,7 +78,7 @@ func copyTemplates(b *scope.ClusterBlueprint) {
 
 // stabilizeTemplateNames replaces the random suffix of generated templates. The controller keeps
 // the name of a template until its content changes, so a patch that reads
-// builtin.machineDeployment.infrastructureRef.name must see the same one on both sides.
+// builtin.machineDeployment.infrastructureRef.name must see the same one before and after.
 func stabilizeTemplateNames(state *scope.ClusterState) {
 	setSuffix := func(template *unstructured.Unstructured, suffix string) {
 		if template != nil {

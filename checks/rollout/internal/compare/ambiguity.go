@@ -1,8 +1,6 @@
 package compare
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting definitions.
 func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEvaluated, found bool) {

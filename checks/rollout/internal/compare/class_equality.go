@@ -1,8 +1,6 @@
 package compare
 
-import (
-	"reflect"
-)
+import "reflect"
 
 func (m *assessment) isClassUnchanged(t *topology) bool {
 	name := classOf(t.new)
@@ -30,7 +28,7 @@ func (t *topology) classAppearsOrDisappears() bool {
 	return t.before.hasClass() != t.after.hasClass()
 }
 
-// sameContent reports whether a class and its templates are the same on both sides.
+// sameContent reports whether a class and its templates are the same before and after.
 func (m *assessment) sameContent(oldClass, newClass *blueprint) bool {
 	if len(oldClass.classAndTemplates) != len(newClass.classAndTemplates) {
 		return false

@@ -78,7 +78,7 @@ func (m *assessment) danglingReferenceNotes() []model.NotEvaluated {
 	}}
 }
 
-// mayExist reports whether either side has an object, or could not read its kind. A manifest without a
+// mayExist reports whether the old or the new state has an object, or could not read its kind. A manifest without a
 // namespace matches any namespace.
 func (m *assessment) mayExist(ref model.Reference) bool {
 	for _, s := range []*model.Snapshot{m.New, m.Base} {

@@ -21,7 +21,7 @@
 //
 //   - A standalone pool is written as an object. Its old and new objects are compared (standalone.go).
 //   - A generated pool is an entry of a Cluster's spec.topology. Its objects are generated for each
-//     side from a blueprint, which is a ClusterClass with its templates, and are then compared
+//     state from a blueprint, which is a ClusterClass with its templates, and are then compared
 //     (topology_outcome.go). If the base has the real object too, that object is called observed.
 //
 // Cluster API's own code compares MachineDeployments and KubeadmControlPlanes. All other kinds are

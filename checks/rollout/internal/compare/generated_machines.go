@@ -26,56 +26,56 @@ func (t *topology) machineSpecBuilder(state *topologyState) *machineSpecBuilder 
 }
 
 // machineSpec returns an empty spec if the pool was not generated.
-func (r *machineSpecBuilder) machineSpec(key poolKey) *MachineSpec {
-	if representative, ok := r.state.representatives[key]; ok {
+func (b *machineSpecBuilder) machineSpec(key poolKey) *MachineSpec {
+	if representative, ok := b.state.representatives[key]; ok {
 		key = representative
 	}
-	if r.specs[key] == nil {
-		r.specs[key] = r.read(key)
+	if b.specs[key] == nil {
+		b.specs[key] = b.read(key)
 	}
-	return r.specs[key]
+	return b.specs[key]
 }
 
-func (r *machineSpecBuilder) read(key poolKey) *MachineSpec {
-	generated, ok := r.state.generatedPool(key)
+func (b *machineSpecBuilder) read(key poolKey) *MachineSpec {
+	generated, ok := b.state.generatedPool(key)
 	if !ok {
 		return &noMachine
 	}
 
-	s := &MachineSpec{Version: version.ParseOrZero(r.state.version(key)), IncompleteClass: !r.state.isFullyGenerated()}
-	if !r.state.hasClass() { // the class is unknown, so the generated objects are placeholders
+	s := &MachineSpec{Version: version.ParseOrZero(b.state.version(key)), IncompleteClass: !b.state.isFullyGenerated()}
+	if !b.state.hasClass() { // the class is unknown, so the generated objects are placeholders
 		return s
 	}
-	if r.copiesNames { // a pool that shares the spec must put its own names in place of these
-		s.names = &poolNames{cluster: r.state.cluster.Name, pool: key.pool}
+	if b.copiesNames { // a pool that shares the spec must put its own names in place of these
+		s.names = &poolNames{cluster: b.state.cluster.Name, pool: key.pool}
 	}
 
-	s.Owner = r.part(generated.Object, perPoolFields...)
-	s.Cluster = r.clusterSettings()
+	s.Owner = b.part(generated.Object, perPoolFields...)
+	s.Cluster = b.clusterSettings()
 	s.Bootstrap = s.Owner // a control plane holds its own bootstrap configuration
 	for path, template := range generated.Templates {
 		if path == bootstrapRef {
-			s.Bootstrap = r.part(template)
+			s.Bootstrap = b.part(template)
 		} else {
-			s.Infrastructure = r.part(template)
+			s.Infrastructure = b.part(template)
 		}
 	}
 	return s
 }
 
 // clusterSettings is the managed control plane, or else the infrastructure of the Cluster.
-func (r *machineSpecBuilder) clusterSettings() Part {
-	controlPlane := r.state.generated.ControlPlane
+func (b *machineSpecBuilder) clusterSettings() Part {
+	controlPlane := b.state.generated.ControlPlane
 	if _, kind := provider.GroupKind(controlPlane.Object); provider.IsManaged(kind) {
-		return r.part(controlPlane.Object)
+		return b.part(controlPlane.Object)
 	}
-	return r.part(controlPlane.Cluster)
+	return b.part(controlPlane.Cluster)
 }
 
 // part wraps a generated object for a MachineSpec, without some fields. Equal settings are stored once.
-func (r *machineSpecBuilder) part(o engine.Object, without ...string) Part {
-	p := r.sharedSettings.part(o, without...)
-	if r.state.unpatched { // without the patches, the settings would be wrong
+func (b *machineSpecBuilder) part(o engine.Object, without ...string) Part {
+	p := b.sharedSettings.part(o, without...)
+	if b.state.unpatched { // without the patches, the settings would be wrong
 		p.settings = nil
 	}
 	return p

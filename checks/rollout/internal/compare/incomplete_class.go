@@ -19,7 +19,7 @@ func (t *topology) dependsOnMissingParts(p *pool, comparison generatedComparison
 		needsImage := versionsDiffer(before.Object, after.Object) && description.ImageField != ""
 		lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
 		return !t.canRuleOutRollout(p) || lacksImage
-	case comparison.replaces: // the pool may only seem to roll, because one side lacks a template
+	case comparison.replaces: // the pool may only seem to roll, because one state lacks a template
 		return !t.rollsRegardlessOfTemplates(p, before, after)
 	case comparison.mayReplace && p.isWorkerEntry():
 		return true

@@ -1,10 +1,8 @@
 package compare
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
-// itemPair is one item of a list on both sides. It is absent on one side if it is added or removed.
+// itemPair is one item of the old and the new list. old is absent if it is added, and new if it is removed.
 type itemPair struct{ old, new model.Value }
 
 // pairItems matches the items of two lists of maps: by a unique key such as name, or else by position

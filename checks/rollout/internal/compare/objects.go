@@ -94,7 +94,7 @@ func specOf(o engine.Object) engine.Object {
 	return spec
 }
 
-// isEdited reports whether an object exists on both sides with different content.
+// isEdited reports whether an object exists before and after with different content.
 func isEdited(old, changed *model.Object) bool {
 	bothExist := old != nil && changed != nil
 	return bothExist && !Same(old, changed)

@@ -8,7 +8,7 @@ import (
 )
 
 // anyVersion is a version that Cluster API's code can parse. It never appears in output,
-// because it is equal on both sides.
+// because it is equal before and after.
 const anyVersion = "v1.33.0"
 
 // withPlaceholderVersions makes two objects comparable whose version is the same unresolved variable,
@@ -46,7 +46,7 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 	return &out
 }
 
-// isSharedVersion reports whether an unresolved variable is a version, in the same field on the other side too.
+// isSharedVersion reports whether an unresolved variable is a version, in the same field of other too.
 func isSharedVersion(p model.Placeholder, other *model.Object) bool {
 	if p.Use != model.Unsubstituted || !strings.HasSuffix(p.Field, ".version") {
 		return false

@@ -73,7 +73,7 @@ func (o outcome) scheduled(due time.Time, how string) outcome {
 
 func (o outcome) replacesNowOrLater() bool { return o.rolls == Yes || !o.due.IsZero() }
 
-// writeTo is the only place that assigns a verdict's Rolls, How, Due and Because.
+// writeTo assigns a verdict's Rolls, How, Due and Because together, so that they stay consistent.
 func (o outcome) writeTo(r *Rollout) {
 	r.Rolls, r.How, r.Due, r.Because = o.rolls, o.how, o.due, o.causes
 	if o.machines != nil {

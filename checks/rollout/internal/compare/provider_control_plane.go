@@ -6,7 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// compareControlPlane returns the outcome for a control plane other than kubeadm's.
+// compareControlPlane says what a change does to the machines of a control plane other than kubeadm's,
+// such as an RKE2ControlPlane. The provider's data file describes which fields replace them.
 func (m *assessment) compareControlPlane(p *pool) outcome {
 	c := &providerChange{description: provider.ControlPlane(p.Group, p.Kind)}
 	c.old.Object, c.new.Object = m.trackObject(c, p.old, p.new)

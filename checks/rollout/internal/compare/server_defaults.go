@@ -11,7 +11,7 @@ import (
 
 // withoutServerDefaults removes from the base the fields that the API server or providers' webhooks
 // filled in. Applying a manifest that lacks them does not remove them, so they are no change. Cluster
-// API's own kinds are skipped, because both sides get their known defaults.
+// API's own kinds are skipped, because both states get their known defaults.
 func withoutServerDefaults(base, desired *model.Snapshot) *model.Snapshot {
 	var out []*model.Object
 	for _, gk := range desired.Kinds() {

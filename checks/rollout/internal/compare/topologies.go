@@ -1,7 +1,7 @@
 package compare
 
-// addTopologies evaluates the Clusters of the input, and the Clusters of the base whose class or
-// templates change.
+// addTopologies evaluates every Cluster with spec.topology that the change reaches: those in the new
+// manifests, and existing ones whose ClusterClass or templates are edited. Other Clusters are only admitted.
 func (m *assessment) addTopologies() {
 	for _, c := range m.New.List(ClusterKind, "") {
 		old, _ := m.Base.Get(ClusterKind, c.Namespace, c.Name)

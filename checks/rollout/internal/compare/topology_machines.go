@@ -49,9 +49,9 @@ func (t *topology) intermediateMachines() map[poolKey][]*MachineSpec {
 		}
 
 		atStep.generate()
-		reader := t.machineSpecBuilder(&atStep)
+		builder := t.machineSpecBuilder(&atStep)
 		for _, key := range keys {
-			out[key] = append(out[key], reader.machineSpec(key))
+			out[key] = append(out[key], builder.machineSpec(key))
 		}
 	}
 	return out

@@ -12,7 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// Pool is a control plane, MachineDeployment or MachinePool on both sides of a change. A standalone
+// Pool is a control plane, MachineDeployment or MachinePool before and after a change. A standalone
 // pool is written as an object; any other is generated from a Cluster's topology.
 type Pool struct {
 	// Rollout is the verdict: whether machines are replaced, how, how many, and why.
@@ -161,7 +161,7 @@ func (p Pool) Entry() model.Value {
 	return p.pool.entry
 }
 
-// Class is the ClusterClass after the change. It is nil for a standalone pool, and if neither side has it.
+// Class is the ClusterClass after the change. It is nil for a standalone pool, and if nthe old or the new state has it.
 func (p Pool) Class() *model.Object {
 	if !p.InTopology() || p.pool.topology.after.blueprint == nil {
 		return nil
