@@ -1,122 +1,108 @@
 package admission
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/policy"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
 
-// comparison collects what the admission policies and `check` each find in one object's change.
-type comparison struct {
-	objectResult
-	options     *admissionTestOptions
-	object, old *model.Object
-	// policiesForKind apply to the object's kind. evaluatedPolicies are those whose conditions match
-	// too.
-	policiesForKind, evaluatedPolicies []policy.Policy
-	policiesExemptingUser              []policy.Policy
-}
-
-// rowFor returns the row of c.Rules for a finding's rule and subject, and adds the row if necessary.
-func (c *comparison) rowFor(f model.Finding) *ruleResult {
-	if f.Subject == c.object.Kind+"/"+c.object.Name {
-		f.Subject = ""
+// compareWithCheck lists the rules that the admission policies or `check` find violated by the change of
+// one object, and explains each rule that only one of them finds. The two can disagree because a policy
+// sees only the old and the new object, while `check` also sees the objects around it.
+func (o *admissionTestOptions) compareWithCheck(change objectChange, policies []policyResult, checkFindings []model.Finding) []ruleResult {
+	var table ruleTable
+	for _, f := range checkFindings {
+		table.rowFor(f, change.after).Check = true
 	}
-	for i := range c.Rules {
-		if r := &c.Rules[i]; r.Rule == f.Rule && r.Subject == f.Subject {
-			return r
+	for _, p := range policies {
+		for _, f := range p.findings {
+			table.rowFor(f, change.after).Admission = true
 		}
 	}
-	c.Rules = append(c.Rules, ruleResult{Rule: f.Rule, Subject: f.Subject})
-	return &c.Rules[len(c.Rules)-1]
-}
+	if !slices.ContainsFunc(table.rows, ruleResult.differs) {
+		return table.rows
+	}
 
-// runPolicy evaluates a policy on the request w, and records its messages and the rules that it flags.
-func (c *comparison) runPolicy(ctx context.Context, p policy.Policy, program *policy.Program, w policy.Write) error {
-	c.Object = c.object.Ref()
-	c.policiesForKind = append(c.policiesForKind, p)
-	verdict, err := program.Judge(ctx, w)
-	if err != nil {
-		return err
-	}
-	if !verdict.Judged {
-		// The policy does not match the request. If it matches for an anonymous user, this user is
-		// exempt.
-		w.User, w.Groups = "", nil
-		verdict, err = program.Judge(ctx, w)
-		if verdict.Judged {
-			c.policiesExemptingUser = append(c.policiesExemptingUser, p)
-			return nil
-		}
-		return err
-	}
-	c.evaluatedPolicies = append(c.evaluatedPolicies, p)
-	c.Messages = append(c.Messages, verdict.Refusals...)
-	c.Refused = c.Refused || len(verdict.Refusals) > 0 && !p.Warns
-	list, err := program.Found(ctx, w, p.Rules)
-	for _, f := range list {
-		c.rowFor(f).Admission = true
-	}
-	return err
-}
-
-func (c *comparison) explainDifferences() {
-	var isolated []model.Finding
-	if slices.ContainsFunc(c.Rules, func(r ruleResult) bool { return r.Admission != r.Check }) {
-		isolated = c.checkInIsolation()
-	}
-	for i := range c.Rules {
-		r := &c.Rules[i]
-		if r.Admission == r.Check {
+	isolated := o.checkInIsolation(change)
+	for i, row := range table.rows {
+		if !row.differs() {
 			continue
 		}
-		foundInIsolation := slices.ContainsFunc(isolated, func(f model.Finding) bool { return f.Rule == r.Rule && f.Subject == r.Subject })
-		r.Because = c.whyTheyDiffer(r, foundInIsolation)
+		foundInIsolation := slices.ContainsFunc(isolated, func(f model.Finding) bool { return f.Rule == row.Rule && f.Subject == row.Subject })
+		if row.Admission {
+			table.rows[i].Because = whyCheckMisses(foundInIsolation)
+		} else {
+			table.rows[i].Because = o.whyPoliciesMiss(row.Rule, policies, foundInIsolation)
+		}
 	}
+	return table.rows
+}
+
+func (r ruleResult) differs() bool { return r.Admission != r.Check }
+
+// ruleTable has one row for each rule and subject. A subject is a part of the object, such as one
+// worker pool of a Cluster, or "" for the whole object.
+type ruleTable struct{ rows []ruleResult }
+
+// rowFor returns the row for a finding about object, and adds the row if necessary.
+func (t *ruleTable) rowFor(f model.Finding, object *model.Object) *ruleResult {
+	if f.Subject == object.Kind+"/"+object.Name {
+		f.Subject = ""
+	}
+	for i := range t.rows {
+		if row := &t.rows[i]; row.Rule == f.Rule && row.Subject == f.Subject {
+			return row
+		}
+	}
+	t.rows = append(t.rows, ruleResult{Rule: f.Rule, Subject: f.Subject})
+	return &t.rows[len(t.rows)-1]
 }
 
 // checkInIsolation runs `check` on only the old and the new object, which is all that a policy sees.
-func (c *comparison) checkInIsolation() []model.Finding {
+// If its result then changes, the other objects are the reason for the disagreement.
+func (o *admissionTestOptions) checkInIsolation(change objectChange) []model.Finding {
 	empty := model.NewBuilder().Snapshot()
-	before := cli.Base{Kind: cli.BaseNone, Snapshot: empty}
-	if c.old != nil {
-		before = cli.Base{Kind: cli.BaseFiles, Snapshot: empty.With(c.old)}
+	base := cli.Base{Kind: cli.BaseNone, Snapshot: empty}
+	if change.before != nil {
+		base = cli.Base{Kind: cli.BaseFiles, Snapshot: empty.With(change.before)}
 	}
-	return c.options.runCheck(empty.With(c.object), before)
+	return o.runCheck(empty.With(change.after), base)
 }
 
-// whyTheyDiffer explains why only one of the policies and `check` flags the rule r. foundInIsolation is
-// true if `check` flags it even without the other objects of the base (the previous state).
-func (c *comparison) whyTheyDiffer(r *ruleResult, foundInIsolation bool) string {
-	hasRule := func(p policy.Policy) bool {
-		return slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == r.Rule })
+func whyCheckMisses(foundInIsolation bool) string {
+	if foundInIsolation {
+		return "check sees other objects in the base, which show that the rule is not violated"
 	}
-	if r.Admission {
-		if foundInIsolation {
-			return "check sees other objects in the base, which show that the rule is not violated"
-		}
-		return "check has no such rule, or lacks the input to find this violation"
-	}
-	i := slices.IndexFunc(c.policiesForKind, hasRule)
+	return "check has no such rule, or lacks the input to find this violation"
+}
+
+func (o *admissionTestOptions) whyPoliciesMiss(rule string, policies []policyResult, foundInIsolation bool) string {
+	withRule := lists.Filter(policies, func(r policyResult) bool { return hasRule(r.policy, rule) })
+	matches := lists.Map(withRule, func(r policyResult) requestMatch { return r.match })
 	switch {
-	case i < 0:
-		for _, p := range policy.Catalog(c.options.Options) {
-			if hasRule(p) {
+	case len(withRule) == 0:
+		for _, p := range policy.Catalog(o.Options) {
+			if hasRule(p, rule) {
 				return "the policy " + p.Name + " has this rule"
 			}
 		}
 		return "the rule needs more than the old and the new object"
-	case slices.ContainsFunc(c.policiesExemptingUser, hasRule):
+	case slices.Contains(matches, userExempt):
 		return "the policy exempts this user"
-	case !slices.ContainsFunc(c.evaluatedPolicies, hasRule):
+	case !slices.Contains(matches, requestMatched):
 		return "the change touches no field that the policy checks"
 	case !foundInIsolation:
 		return "the violation shows only in other objects of the base, which a policy cannot read"
 	}
-	missingInput, _, _ := strings.Cut(c.policiesForKind[i].Beyond, ":") // Beyond says what a policy cannot check.
-	return missingInput
+	// Beyond is a text such as "this policy does not check the ClusterClass; ...".
+	limitation, _, _ := strings.Cut(withRule[0].policy.Beyond, ":")
+	return limitation
+}
+
+func hasRule(p policy.Policy, id string) bool {
+	return slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == id })
 }

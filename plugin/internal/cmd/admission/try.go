@@ -83,20 +83,28 @@ func (o *admissionTestOptions) Complete(names []string) error {
 			return err
 		}
 		o.programs = append(o.programs, program)
-		o.limits.NoRollout = o.limits.NoRollout || p.Name == "rollouts"
+		if p.Name == "rollouts" {
+			o.limits.NoRollout = true // This policy is the counterpart of `check --no-rollout`.
+		}
 	}
 	return nil
 }
 
-// runCheck runs the rules of `check` on the objects as written, which is how a policy sees them. It
-// includes the Clusters whose class changes (Affected), and base b is the previous state.
-func (o *admissionTestOptions) runCheck(desired *model.Snapshot, b cli.Base) []model.Finding {
+// runCheck runs the rules of `check` on the objects as written, which is how a policy sees them.
+func (o *admissionTestOptions) runCheck(desired *model.Snapshot, base cli.Base) []model.Finding {
 	options := evaluate.Options{
-		Settings: topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
-		Limits:   o.limits, Selects: func(*model.Object) bool { return true }, IncludeAffectedClusters: true,
-		Now: o.input.Clock, NowGiven: o.input.Now != "",
+		Settings:                topology.Settings{Profile: o.Profile, Gates: topology.Gates{topology.PinningGate: true}},
+		Limits:                  o.limits,
+		Selects:                 func(*model.Object) bool { return true },
+		IncludeAffectedClusters: true,
+		Now:                     o.input.Clock,
+		NowGiven:                o.input.Now != "",
 	}
-	return evaluate.FindingsAsWritten(desired, b.Snapshot, pipeline.Mode{Live: b.Kind == cli.BaseLive, Prune: b.Kind != cli.BaseFiles}, options)
+	mode := pipeline.Mode{
+		Live:  base.Kind == cli.BaseLive,
+		Prune: base.Kind != cli.BaseFiles, // An object that only the files of --base have is not deleted.
+	}
+	return evaluate.FindingsAsWritten(desired, base.Snapshot, mode, options)
 }
 
 // objectResult is what the policies and `check` find in one object's change.
@@ -119,33 +127,9 @@ type ruleResult struct {
 
 // Run evaluates every object that a policy applies to.
 func (o *admissionTestOptions) Run(ctx context.Context) error {
-	opts := o.input.FileOptions()
-	opts.Kinds = checkrun.ReadsKind
-	opts.Inputs = new(coverage.Inputs)
-	desired, err := source.Load(ctx, opts)
+	desired, base, err := o.loadChange(ctx)
 	if err != nil {
 		return err
-	}
-	o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
-
-	base, err := o.base.Load(ctx, &o.input, opts, desired)
-	if err != nil {
-		return err
-	}
-	if base.Kind == cli.BaseFiles {
-		if err := checkrun.RequireBase(o.base.Bases, base.Snapshot); err != nil {
-			return err
-		}
-		o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
-	}
-
-	read := model.WithoutEmptyStatus
-	if base.Kind == cli.BaseRef {
-		read = model.AsManifest
-	}
-	desired = model.MapObjects(desired, read)
-	if base.Snapshot != nil {
-		base.Snapshot = model.MapObjects(base.Snapshot, read)
 	}
 
 	findings := o.runCheck(desired, base)
@@ -171,6 +155,41 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 	return nil
 }
 
+// loadChange reads the objects after and before the change.
+func (o *admissionTestOptions) loadChange(ctx context.Context) (*model.Snapshot, cli.Base, error) {
+	opts := o.input.FileOptions()
+	opts.Kinds = checkrun.ReadsKind
+	opts.Inputs = new(coverage.Inputs) // Each load records here which files gave no object.
+	desired, err := source.Load(ctx, opts)
+	if err != nil {
+		return nil, cli.Base{}, err
+	}
+	o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
+
+	base, err := o.base.Load(ctx, &o.input, opts, desired)
+	if err != nil {
+		return nil, cli.Base{}, err
+	}
+	if base.Kind == cli.BaseFiles {
+		if err := checkrun.RequireBase(o.base.Bases, base.Snapshot); err != nil {
+			return nil, cli.Base{}, err
+		}
+		o.input.WarnOfSkippedInputs(opts.Inputs.Lost())
+	}
+
+	// Files may have been saved from a cluster, so a status with content is kept. A git revision is a
+	// desired state, in which no status counts.
+	cleanStatus := model.WithoutEmptyStatus
+	if base.Kind == cli.BaseRef {
+		cleanStatus = model.AsManifest
+	}
+	desired = model.MapObjects(desired, cleanStatus)
+	if base.Snapshot != nil {
+		base.Snapshot = model.MapObjects(base.Snapshot, cleanStatus)
+	}
+	return desired, base, nil
+}
+
 func (o *admissionTestOptions) coveredResources() string {
 	var out []string
 	for _, p := range o.policies {
@@ -181,57 +200,6 @@ func (o *admissionTestOptions) coveredResources() string {
 		}
 	}
 	return strings.Join(out, ", ")
-}
-
-// evaluateObject compares the policies with `check` for one object. It returns nil if none applies.
-func (o *admissionTestOptions) evaluateObject(ctx context.Context, obj *model.Object, base cli.Base, findings []model.Finding) (*objectResult, error) {
-	write := policy.Write{User: *o.Config.Impersonate, Groups: *o.Config.ImpersonateGroup}
-	var err error
-	if write.New, err = policy.Stored(obj); err != nil {
-		return nil, err
-	}
-	var old *model.Object
-	if base.Snapshot != nil {
-		old, _ = base.Snapshot.Get(obj.GroupKind(), obj.Namespace, obj.Name)
-	}
-	if old != nil {
-		if write.Old, err = policy.Stored(old); err != nil {
-			return nil, err
-		}
-	}
-	// Record what `check` found for this object, and then what each policy finds.
-	c := comparison{options: o, object: obj, old: old}
-	for _, f := range findings {
-		if f.Object != nil && *f.Object == *obj.Ref() && (f.Severity == model.Error || o.isInWarningPolicy(f)) {
-			c.rowFor(f).Check = true
-		}
-	}
-	for i, p := range o.policies {
-		var ok bool
-		if write.Resource, ok = p.Resource(obj.GroupKind()); !ok {
-			continue
-		}
-		for _, side := range []*model.Object{obj, old} {
-			if side != nil && side.Version() != write.Resource.Version {
-				return nil, fmt.Errorf("%s: %s is %s, but the policies see the converted object: give it as %s",
-					report.Place(side.At(side.Value)), report.About(side.Ref(), ""), side.Version(), write.Resource.Version)
-			}
-		}
-		if err := c.runPolicy(ctx, p, o.programs[i], write); err != nil {
-			return nil, fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
-		}
-	}
-	if c.policiesForKind == nil {
-		return nil, nil
-	}
-	c.explainDifferences()
-	return &c.objectResult, nil
-}
-
-func (o *admissionTestOptions) isInWarningPolicy(f model.Finding) bool {
-	return slices.ContainsFunc(o.policies, func(p policy.Policy) bool {
-		return p.Warns && slices.ContainsFunc(p.Rules, func(m model.Meta) bool { return m.ID == f.Rule })
-	})
 }
 
 func (o *admissionTestOptions) print(results []objectResult) error {
