@@ -15,9 +15,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// The Argo CD preflight of an ApplicationSet is a Helm chart with a folder of approvals for each
-// Application: CHART/approvals/APPLICATION. This file calls that an application folder. The preflight
-// of an Application sees only the approvals in its own folder.
+// A preflight Job checks an Argo CD Application before each sync. The Applications of an ApplicationSet
+// get that Job from one shared Helm chart, which each of them lists in spec.sources:
+//
+//	CHART/
+//	  templates/
+//	  approvals/
+//	    APPLICATION-1/approval-*.yaml
+//	    APPLICATION-2/approval-*.yaml
+//
+// The chart gives each Application only the approvals in its own "application folder", so `approve`
+// must write each approval into the right one.
 
 // isApplicationDir reports whether dir is an application folder. It need not exist yet.
 func isApplicationDir(dir string) bool {
@@ -44,42 +52,44 @@ func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
 	}
 
 	repository := run.Policy.Repository()
-	for _, unit := range change.Units.Head {
-		if unit.Kind != manifest.Application.Kind || unit.Definition == nil {
+	for _, app := range change.Units.Head {
+		if app.Kind != manifest.Application.Kind || app.Definition == nil {
 			continue
 		}
-		for _, source := range unit.Definition.Get("spec", "sources").Items() {
+		for _, source := range app.Definition.Get("spec", "sources").Items() {
 			if source.Get("helm", "releaseName").Text() != hooks.SharedHookRelease {
 				continue
 			}
-			inRepository := filepath.Join(source.Get("path").Text(), hooks.SharedApprovalsDir, unit.Name)
+			inRepository := filepath.Join(source.Get("path").Text(), hooks.SharedApprovalsDir, app.Name)
 			dir := workdir.RelativePath(filepath.Join(repository, inRepository))
 			if filepath.IsLocal(inRepository) && isApplicationDir(dir) && acceptsApprovalsIn(run, dir) {
-				dirs[unit.Key()] = dir
+				dirs[app.Key()] = dir
 			}
 		}
 	}
 	return dirs
 }
 
-// deliveredDir returns the folder for an approval file of an Application that has an application folder,
-// and "" for any other unit. If the Application alone already delivers that file from a source of its
-// own, the file stays there: that folder may have reviewers, and a source fails if its folder is gone.
-func deliveredDir(run *gateRun, desired *model.Snapshot, unit, fileName string) string {
-	applicationDir := run.applicationDirs[unit]
+// deliveredDir returns the folder from which an approval file reaches an Application, which is given as
+// "Kind/namespace/name". It returns "" if there is no application folder for it.
+//
+// If the Application alone already delivers that file from another of its sources, the file stays there:
+// that folder may have reviewers, and a source fails if its folder is gone.
+func deliveredDir(run *gateRun, desired *model.Snapshot, application, fileName string) string {
+	applicationDir := run.applicationDirs[application]
 	if applicationDir == "" {
 		return ""
 	}
 
-	unitsByDir := map[string][]string{}
+	readersByDir := map[string][]string{}
 	for _, object := range desired.Every(approval.Kind) {
 		if approval.IsManifest(object) && filepath.Base(object.Origin.File) == fileName {
 			dir := workdir.RelativePath(filepath.Dir(object.Origin.File))
-			unitsByDir[dir] = append(unitsByDir[dir], object.Origin.Unit)
+			readersByDir[dir] = append(readersByDir[dir], object.Origin.Unit)
 		}
 	}
-	for _, dir := range slices.Sorted(maps.Keys(unitsByDir)) {
-		isOwnDir := slices.Equal(lists.Distinct(unitsByDir[dir]), []string{unit})
+	for _, dir := range slices.Sorted(maps.Keys(readersByDir)) {
+		isOwnDir := slices.Equal(lists.Distinct(readersByDir[dir]), []string{application})
 		if isOwnDir && acceptsApprovalsIn(run, dir) && workdir.IsRegularFile(filepath.Join(dir, fileName)) {
 			return dir
 		}
@@ -87,7 +97,7 @@ func deliveredDir(run *gateRun, desired *model.Snapshot, unit, fileName string) 
 	return applicationDir
 }
 
-// whyNotInDir says why the approval of a pool or unit is of no use in dir, if that is an application
+// whyNotInDir says why the approval is of no use in dir, if that is an application
 // folder. It returns "" if the approval may go there.
 func whyNotInDir(needed neededApproval, dir string) string {
 	if dir == "" || !isApplicationDir(dir) {
@@ -99,11 +109,11 @@ func whyNotInDir(needed neededApproval, dir string) string {
 
 	absolute, _ := filepath.Abs(dir) // isApplicationDir has resolved it.
 	problem := ""
-	for _, unit := range needed.units {
-		if !strings.HasPrefix(unit, manifest.Application.Kind+"/") {
+	for _, key := range needed.deliveredBy {
+		if !strings.HasPrefix(key, manifest.Application.Kind+"/") {
 			continue
 		}
-		application := filepath.Base(unit)
+		application := filepath.Base(key)
 		if application == filepath.Base(absolute) {
 			return ""
 		}

@@ -1,5 +1,3 @@
-// Package approve is the `approve` command. It runs `check` on a change, and writes an approval into a
-// ConfigMap file for each pool that would roll. An approval has a digest of the state that it approves.
 package approve
 
 import (
@@ -7,25 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -117,7 +108,7 @@ func (o *approveOptions) hasDigestArgs() bool {
 func (o *approveOptions) hasWindow() bool { return o.notBefore != "" || o.until != "" }
 
 // Validate checks the reason and the window.
-func (o *approveOptions) Validate() (err error) {
+func (o *approveOptions) Validate() error {
 	o.reason = strings.TrimSpace(o.reason)
 	switch {
 	case o.removeExpired && (o.reason != "" || len(o.pools) > 0 || o.hasWindow()):
@@ -133,54 +124,13 @@ func (o *approveOptions) Validate() (err error) {
 	case mask.Text(o.reason) != o.reason:
 		return errors.New("--reason seems to contain a credential, and would be committed: remove it")
 	}
-	now := o.flags.Input.Clock
-	if o.windowStart, err = parseWindowTime("--not-before", o.notBefore, now, 0); err != nil {
+	if err := o.parseWindow(); err != nil {
 		return err
 	}
-	if o.windowEnd, err = parseWindowTime("--until", o.until, cmp.Or(o.windowStart, now), 24*time.Hour); err != nil {
-		return err
-	}
-	switch {
-	case o.until != "" && !o.windowEnd.After(o.windowStart):
-		return errors.New("--until must be later than --not-before")
-	case o.until != "" && !o.windowEnd.After(now):
-		return fmt.Errorf("--until %s is in the past", o.until)
-	case o.hasDigestArgs():
-		return nil
+	if o.hasDigestArgs() {
+		return nil // No change is compared, so the flags that name one are not needed.
 	}
 	return o.flags.Validate()
-}
-
-// parseWindowTime parses a time, a duration after from, or a date. A date means midnight UTC plus
-// dateOffset. Empty text gives the zero time.
-func parseWindowTime(flag, text string, from time.Time, dateOffset time.Duration) (time.Time, error) {
-	if t, err := time.Parse(time.RFC3339, text); err == nil || text == "" {
-		return t.UTC(), nil
-	}
-	if day, err := time.Parse(time.DateOnly, text); err == nil {
-		return day.Add(dateOffset), nil
-	}
-	if d, err := parseDuration(text); err == nil {
-		return from.Add(d).Truncate(time.Second), nil
-	}
-	return time.Time{}, fmt.Errorf("%s %q: use a time such as 2030-03-02T22:00:00Z, a date such as 2030-03-02, or a duration such as 4h or 7d", flag, text)
-}
-
-var leadingDays = regexp.MustCompile(`^(\d{1,4})d(\d.*)?$`)
-
-// parseDuration is time.ParseDuration with days of 24 hours, as in 7d or 1d12h.
-func parseDuration(text string) (time.Duration, error) {
-	m := leadingDays.FindStringSubmatch(text)
-	if m == nil {
-		return time.ParseDuration(text)
-	}
-	days, _ := strconv.Atoi(m[1]) // The pattern matches only digits.
-	return time.ParseDuration(strconv.Itoa(24*days) + "h" + m[2])
-}
-
-// approvalPlan lists the pools and units (Kustomizations, HelmReleases, ...) that a run covers.
-type approvalPlan struct {
-	toWrite, alreadyApproved []approvalRecord
 }
 
 // Run evaluates the change and records the approvals.
@@ -194,21 +144,16 @@ func (o *approveOptions) Run(ctx context.Context) error {
 		return err
 	}
 
-	var extraFiles []string
-	if o.removeExpired {
-		extraFiles = run.Policy.ApprovalFiles(run.Policy.Repository())
-	}
-	store, err := openApprovalStore(run, o.dir, extraFiles)
+	store, err := o.openStore(ctx, run, plan)
 	if err != nil {
 		return err
 	}
-	dirs := append(lists.Map(plan.toWrite, store.dirFor), store.dir)
-	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, dirs...)
 
 	for i := range plan.toWrite {
 		r := &plan.toWrite[i]
 		r.Reason, r.NotBefore, r.Until = o.reason, o.windowStart, o.windowEnd
 	}
+	// If everything is approved already, --dir asks to move the approvals there.
 	if len(plan.toWrite) == 0 && o.dir != "" {
 		plan = planMoveToDir(plan.alreadyApproved, store)
 	}
@@ -220,7 +165,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if o.removeExpired {
 		store.dropExpired(o.flags.Input.Clock)
 	} else if o.flags.Base.Ref != "" {
-		store.dropObsolete(run.targets)
+		store.dropObsolete(run.managementClusters)
 	}
 
 	edits, err := store.edits()
@@ -238,13 +183,29 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	return nil
 }
 
+// openStore reads the approval files that the run may edit.
+func (o *approveOptions) openStore(ctx context.Context, run *gateRun, plan approvalPlan) (*approvalStore, error) {
+	var extraFiles []string
+	if o.removeExpired {
+		extraFiles = run.Policy.ApprovalFiles(run.Policy.Repository())
+	}
+	store, err := openApprovalStore(run, o.dir, extraFiles)
+	if err != nil {
+		return nil, err
+	}
+	// A new approval is numbered above the earlier ones of its pool, even those that only git still has.
+	dirs := append(lists.Map(plan.toWrite, store.dirFor), store.dir)
+	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, dirs...)
+	return store, nil
+}
+
 // gateRun is the result of running `check` on the change. ledger indexes the existing approvals.
 type gateRun struct {
 	checkrun.Request
 	ledger *approval.Ledger
-	// targets has one entry per management cluster. It and report are empty if no change is compared.
-	report  *report.Check
-	targets []*approval.Matcher
+	// report and managementClusters are empty if no change is compared.
+	report             *report.Check
+	managementClusters []*approval.Matcher
 	// applicationDirs has, by Application, the folder of approvals that its preflight delivers.
 	applicationDirs map[string]string
 }
@@ -275,126 +236,7 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	run := &gateRun{Request: req, ledger: result.Ledger, report: result.Report, targets: result.Evaluation.Gate.Targets}
+	run := &gateRun{Request: req, ledger: result.Ledger, report: result.Report, managementClusters: result.Evaluation.Gate.Targets}
 	run.applicationDirs = applicationDirs(run, result.Change)
 	return run, nil
-}
-
-func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
-	switch {
-	case o.removeExpired:
-		return approvalPlan{}, nil
-	case o.hasDigestArgs():
-		records, err := o.recordsFromDigests()
-		return approvalPlan{toWrite: records}, err
-	}
-	return o.planFromChange(run)
-}
-
-// planMoveToDir moves existing approvals to --dir, with their reasons and windows. A preflight asks for
-// that if the approvals are not among the manifests that it sees.
-func planMoveToDir(approved []approvalRecord, store *approvalStore) approvalPlan {
-	var plan approvalPlan
-	for _, r := range approved {
-		old, found := store.findReplaced(r)
-		if !found || filepath.Dir(workdir.RelativePath(old.Position.File)) == store.dir {
-			plan.alreadyApproved = append(plan.alreadyApproved, r)
-			continue
-		}
-		r.Reason, r.NotBefore, r.Until = old.Reason, old.NotBefore, old.Until
-		plan.toWrite = append(plan.toWrite, r)
-	}
-	return plan
-}
-
-// neededApproval is a pool or unit that needs an approval.
-type neededApproval struct {
-	approval.Subject
-	existing gate.Approval
-	// pool and units are empty for a unit.
-	pool poolname.Pool
-	// units deliver the pool, after and before the change.
-	units []string
-}
-
-func neededApprovals(target *approval.Matcher) []neededApproval {
-	var out []neededApproval
-	for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
-		pool := poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool}
-		out = append(out, neededApproval{Subject: target.PoolSubject(r), existing: target.Change.Approval(r), pool: pool, units: target.DefiningUnits(r)})
-	}
-	for _, u := range target.Change.Units {
-		out = append(out, neededApproval{Subject: target.UnitSubject(u), existing: target.Change.UnitApproval(u)})
-	}
-	return out
-}
-
-// planFromChange plans an approval for each selected pool or unit that needs one.
-func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
-	var plan approvalPlan
-	byTarget := lists.Map(run.targets, neededApprovals)
-	all := slices.Concat(byTarget...)
-	selectors := selectorsOf(o.pools, all)
-	for i, target := range run.targets {
-		// Find the namespaces that still have objects other than approvals after the change.
-		namespaceInUse := map[string]bool{}
-		for _, obj := range target.Change.New.All() {
-			namespaceInUse[obj.Namespace] = namespaceInUse[obj.Namespace] || !approval.IsManifest(obj)
-		}
-		for _, needed := range byTarget[i] {
-			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
-			if len(o.pools) > 0 && !isNamed {
-				continue
-			}
-			if problem := whyNotInDir(needed, o.dir); problem != "" {
-				fmt.Fprintln(o.ErrOut, report.Clean("Left out "+needed.ID+": "+problem+"."))
-				continue
-			}
-			record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
-			if len(needed.units) > 0 {
-				record.deliveredDir = deliveredDir(run, target.Change.New, needed.units[0], record.fileName())
-			}
-			// Put the approval into the pool's namespace, unless the change may delete that namespace.
-			if needed.Action == approval.Replace || namespaceInUse[needed.Namespace] {
-				record.namespace = needed.Namespace
-			}
-			// A valid approval is kept, unless the user names its pool or gives a window.
-			if needed.existing.Reason == "" || isNamed || o.hasWindow() {
-				plan.toWrite = append(plan.toWrite, record)
-				continue
-			}
-			record.Reason = needed.existing.Reason
-			plan.alreadyApproved = append(plan.alreadyApproved, record)
-		}
-		for _, p := range target.Change.Unseen { // These changes could not be read.
-			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(p.Message)))
-		}
-	}
-
-	for _, by := range selectors {
-		if !slices.ContainsFunc(all, by.selects) {
-			ids := lists.Map(all, func(s neededApproval) string { return s.ID })
-			return plan, fmt.Errorf("%q names nothing that this change rolls; the change needs approval for: %s", by.text, cmp.Or(lists.JoinAtMost(ids, cli.DefaultLimit), "nothing"))
-		}
-	}
-	if slices.ContainsFunc(run.report.Findings(), func(f *model.Finding) bool {
-		return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
-	}) {
-		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
-	}
-	return plan, nil
-}
-
-func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
-	var records []approvalRecord
-	for _, arg := range o.pools {
-		subject, digest, _ := strings.Cut(arg, "@")
-		e := approval.Entry{Subject: subject, Digest: digest, Reason: o.reason}
-		if err := e.Validate(); err != nil {
-			return nil, fmt.Errorf("%q is not POOL@DIGEST as a preflight Job prints it: %w", arg, err)
-		}
-		parts := strings.Split(subject, "/") // parts[1] is the namespace, and parts[2] names the ConfigMap.
-		records = append(records, approvalRecord{Entry: e, namespace: parts[1], configMapName: approval.ManifestName("", parts[1], parts[2])})
-	}
-	return records, nil
 }

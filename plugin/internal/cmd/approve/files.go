@@ -2,12 +2,16 @@ package approve
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // fileEdit is the new content of a file; nil removes the file.
@@ -16,15 +20,17 @@ type fileEdit struct {
 	data []byte
 }
 
+func (e fileEdit) removesFile() bool { return e.data == nil }
+
 func (e fileEdit) String() string {
-	if e.data == nil {
+	if e.removesFile() {
 		return e.name + " (removed)"
 	}
 	return e.name
 }
 
 func (e fileEdit) apply() error {
-	if e.data == nil {
+	if e.removesFile() {
 		return os.Remove(e.name)
 	}
 	if err := os.MkdirAll(filepath.Dir(e.name), 0o755); err != nil {
@@ -47,4 +53,32 @@ func applyFileEdits(edits []fileEdit) error {
 		undo = append(undo, fileEdit{e.name, before})
 	}
 	return nil
+}
+
+// approvalFile is a file that holds one approval ConfigMap and nothing else.
+type approvalFile struct {
+	dir      string
+	manifest []byte
+	entries  []approval.Entry
+	exists   bool
+	// edited is true once an entry was added or dropped.
+	edited bool
+}
+
+func (f *approvalFile) read(name string) (err error) {
+	if f.manifest, err = workdir.ReadWorkTree(name); err != nil {
+		return err
+	}
+	docs, err := source.ParseDocuments(name, f.manifest, source.Limits{})
+	if err != nil {
+		return err
+	}
+	if len(docs) == 1 {
+		if o := model.ObjectOf(docs[0].Value, model.Origin{File: name}); approval.IsManifest(o) {
+			f.exists = true
+			f.entries, err = approval.Decode(o)
+			return err
+		}
+	}
+	return fmt.Errorf("%s holds something other than one approval ConfigMap: move that file, or choose another folder with --dir", name)
 }

@@ -40,13 +40,24 @@ func kustomizationEdits(edits []fileEdit) ([]fileEdit, error) {
 	return out, nil
 }
 
-// kustomizationFor returns the kustomization that must list an approval file, or "". That is the
-// nearest one, unless a folder in between has manifests that it does not list, which something else
-// must deliver.
+// kustomizationFor returns the kustomization that must follow an edit of an approval file, or "".
 func kustomizationFor(e fileEdit) string {
 	dir := filepath.Dir(e.name)
+	if e.removesFile() {
+		return nearestKustomization(dir)
+	}
+	return kustomizationDelivering(dir)
+}
+
+// kustomizationDelivering returns the kustomization that should list a new file in dir, or "". That is
+// the nearest one, unless a folder on the way has manifests and it lists no file of that folder:
+//
+//	kustomization.yaml   resources: [a/cluster.yaml]
+//	a/cluster.yaml       A new file in a/ is added to the resources.
+//	b/cluster.yaml       A new file in b/ is not, since something else must deliver b/.
+func kustomizationDelivering(dir string) string {
 	name := nearestKustomization(dir)
-	if name == "" || filepath.Dir(name) == dir || e.data == nil {
+	if name == "" || filepath.Dir(name) == dir {
 		return name
 	}
 
@@ -119,7 +130,7 @@ func (o *approveOptions) warnIfNotDelivered(dir string) {
 	if _, inChart := enclosingChart(dir); inChart || o.dir == "" || hasOtherManifests(dir) || isApplicationDir(dir) {
 		return
 	}
-	if kustomizationFor(fileEdit{name: filepath.Join(dir, "approval.yaml"), data: []byte{}}) != "" {
+	if kustomizationDelivering(filepath.Clean(dir)) != "" {
 		return
 	}
 	fmt.Fprintln(o.ErrOut, report.Clean("note: no kustomization lists "+dir+". An Argo CD preflight sees these approvals only if the Application reads that folder, for example with directory.recurse."))

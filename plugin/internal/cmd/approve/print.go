@@ -83,7 +83,7 @@ func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
 	// Collect the releases that render the chart. An object's Origin names its template and its
 	// release.
 	var releases []string
-	for _, target := range run.targets {
+	for _, target := range run.managementClusters {
 		for _, obj := range target.Change.New.All() {
 			relative, err := filepath.Rel(chart, workdir.RelativePath(obj.Origin.File))
 			if err == nil && filepath.IsLocal(relative) && obj.Origin.Template != "" {

@@ -19,7 +19,7 @@ func updateResources(text, dir string, edits []fileEdit) ([]byte, error) {
 		file, _ := workdir.PathWithin(dir, e.name)
 
 		var err error
-		if edited, err = setListed(edited, file, e.data != nil); err != nil {
+		if edited, err = setListed(edited, file, !e.removesFile()); err != nil {
 			return nil, err
 		}
 	}

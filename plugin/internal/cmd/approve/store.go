@@ -13,11 +13,9 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
 // approvalRecord is an approval entry, with the namespace and name of the ConfigMap that stores it.
@@ -30,18 +28,12 @@ type approvalRecord struct {
 
 func (r approvalRecord) fileName() string { return r.configMapName + ".yaml" }
 
-// approvalFile is a file that holds one approval ConfigMap and nothing else.
-type approvalFile struct {
-	dir      string
-	manifest []byte
-	entries  []approval.Entry
-	exists   bool
-	// edited is true once an entry was added or dropped.
-	edited bool
-}
-
-// approvalStore edits approval files in memory. A subject is the pool or unit that an entry approves,
-// and a target is the management cluster that has it.
+// approvalStore edits the repository's approval files in memory. Callers put and drop entries, and then
+// write what edits returns.
+//
+// An entry approves one state of its Subject, usually a pool, in its Target, a management cluster. It
+// is "used up" once it is merged: it stays in its file, but does not count as an approval that a later
+// change has given.
 type approvalStore struct {
 	// ledger has the existing approvals, and knows which of them an earlier change has used up.
 	ledger *approval.Ledger
@@ -50,7 +42,7 @@ type approvalStore struct {
 	dirIsExplicit bool
 	files         map[string]*approvalFile
 	// filesBySubject and fileByName index the files that existed before this run. fileByName leaves
-	// out the application folders, each of which may have a file of the same name.
+	// out the folders that belong to one Argo CD Application, since each may have a file of that name.
 	filesBySubject map[string][]*approvalFile
 	fileByName     map[string]*approvalFile
 	// dropped are the entries that were replaced or removed.
@@ -69,7 +61,7 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approval
 	if !acceptsApprovalsIn(run, s.dir) {
 		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, run.Policy.OnlyApprovalsDir())
 	}
-	s.needsApproval = neededSubjects(run.targets)
+	s.needsApproval = neededSubjects(run.managementClusters)
 
 	inDir, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // An invalid pattern matches nothing.
 	for _, name := range slices.Concat(run.ledger.Files(), inDir, extraFiles) {
@@ -78,15 +70,19 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approval
 		}
 		// Skip approvals in rendered output or among other manifests: they cannot be rewritten.
 		if f, err := s.open(workdir.RelativePath(name)); err == nil && f.exists {
-			if !isApplicationDir(f.dir) {
-				s.fileByName[filepath.Base(name)] = f
-			}
-			for _, e := range f.entries {
-				s.filesBySubject[e.Subject] = append(s.filesBySubject[e.Subject], f)
-			}
+			s.index(filepath.Base(name), f)
 		}
 	}
 	return s, nil
+}
+
+func (s *approvalStore) index(baseName string, f *approvalFile) {
+	if !isApplicationDir(f.dir) {
+		s.fileByName[baseName] = f
+	}
+	for _, e := range f.entries {
+		s.filesBySubject[e.Subject] = append(s.filesBySubject[e.Subject], f)
+	}
 }
 
 // acceptsApprovalsIn reports whether the setting approvalsDir, if there is one, includes dir.
@@ -95,9 +91,9 @@ func acceptsApprovalsIn(run *gateRun, dir string) bool {
 	return required == "" || isInside(required, dir)
 }
 
-func neededSubjects(targets []*approval.Matcher) map[subjectInTarget]bool {
+func neededSubjects(managementClusters []*approval.Matcher) map[subjectInTarget]bool {
 	out := map[subjectInTarget]bool{}
-	for _, target := range targets {
+	for _, target := range managementClusters {
 		for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
 			out[subjectInTarget{target.PoolSubject(r).ID, target.Change.Target}] = true
 		}
@@ -117,6 +113,7 @@ func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 	}
 }
 
+// open returns the file at a path, which is empty if it does not exist yet. It reads each file once.
 func (s *approvalStore) open(name string) (*approvalFile, error) {
 	if f := s.files[name]; f != nil {
 		return f, nil
@@ -129,24 +126,6 @@ func (s *approvalStore) open(name string) (*approvalFile, error) {
 	}
 	s.files[name] = f
 	return f, nil
-}
-
-func (f *approvalFile) read(name string) (err error) {
-	if f.manifest, err = workdir.ReadWorkTree(name); err != nil {
-		return err
-	}
-	docs, err := source.ParseDocuments(name, f.manifest, source.Limits{})
-	if err != nil {
-		return err
-	}
-	if len(docs) == 1 {
-		if o := model.ObjectOf(docs[0].Value, model.Origin{File: name}); approval.IsManifest(o) {
-			f.exists = true
-			f.entries, err = approval.Decode(o)
-			return err
-		}
-	}
-	return fmt.Errorf("%s holds something other than one approval ConfigMap: move that file, or choose another folder with --dir", name)
 }
 
 func (s *approvalStore) drop(f *approvalFile, obsolete func(approval.Entry) bool) []approval.Entry {
@@ -203,13 +182,8 @@ func (s *approvalStore) put(r approvalRecord) error {
 	if f.manifest == nil {
 		f.manifest = approval.NewManifest(cmp.Or(r.namespace, "default"), r.configMapName)
 	}
-	// Two files must not define the same ConfigMap. The chart renames those of an application folder.
-	old := s.fileByName[r.fileName()]
-	if old != nil && old != f && !isApplicationDir(f.dir) {
-		f.entries = append(f.entries, old.entries...)
-		old.entries = nil
-		old.edited = true
-	}
+	s.mergeFileOfSameName(r.fileName(), f)
+
 	// Renew numbers the new entry above those that it replaces, so that it does not count as used up.
 	replaced := s.ledger.Entries(r.Subject, r.Target)
 	for _, holder := range append(withoutOtherApplications(s.filesBySubject[r.Subject], f), f) {
@@ -220,24 +194,48 @@ func (s *approvalStore) put(r approvalRecord) error {
 	return nil
 }
 
-// dropObsolete removes the entries whose digest no longer matches their pool. To avoid merge conflicts,
-// an entry that an earlier change has used up stays if its file needs no other edit. The exception is a
-// deletion without digests of manifests (Sources), which would also allow deleting a recreated pool.
-func (s *approvalStore) dropObsolete(targets []*approval.Matcher) {
-	for _, target := range targets {
-		for _, r := range target.Change.Rollouts {
-			subject := target.PoolSubject(r)
-			for _, f := range s.filesBySubject[subject.ID] {
-				s.drop(f, func(e approval.Entry) bool {
-					coversRecreatedPool := e.Action == approval.Delete && len(e.Sources) == 0
-					mayDrop := f.edited || !s.ledger.IsUsedUp(e) || coversRecreatedPool
-					isForPool := e.Subject == subject.ID && e.Target == subject.Target
-					// An entry without an action has a hook's digest, which only that hook can verify.
-					return mayDrop && isForPool && e.Action != "" && approval.IsObsolete(e, subject)
-				})
+// mergeFileOfSameName moves the entries of a file of the same name in another folder into f, because
+// both files would define the same ConfigMap. The folder of an Application needs no such move: the chart
+// that delivers it renames its ConfigMaps.
+func (s *approvalStore) mergeFileOfSameName(baseName string, f *approvalFile) {
+	old := s.fileByName[baseName]
+	if old == nil || old == f || isApplicationDir(f.dir) {
+		return
+	}
+	f.entries = append(f.entries, old.entries...)
+	old.entries = nil
+	old.edited = true
+}
+
+// dropObsolete removes the entries that approve another state of their pool than the one after the change.
+func (s *approvalStore) dropObsolete(managementClusters []*approval.Matcher) {
+	for _, management := range managementClusters {
+		for _, r := range management.Change.Rollouts {
+			pool := management.PoolSubject(r)
+			for _, f := range s.filesBySubject[pool.ID] {
+				s.drop(f, func(e approval.Entry) bool { return s.isWorthDropping(f, e) && isObsoleteFor(pool, e) })
 			}
 		}
 	}
+}
+
+// isWorthDropping reports whether an obsolete entry should leave its file. A used-up entry is normally
+// harmless, so it does not justify an edit that could cause a merge conflict.
+func (s *approvalStore) isWorthDropping(f *approvalFile, e approval.Entry) bool {
+	if f.edited || !s.ledger.IsUsedUp(e) {
+		return true
+	}
+	// Without digests of the pool's manifests, this approval would also allow deleting a recreated pool.
+	return e.Action == approval.Delete && len(e.Sources) == 0
+}
+
+func isObsoleteFor(pool approval.Subject, e approval.Entry) bool {
+	if e.Subject != pool.ID || e.Target != pool.Target {
+		return false
+	}
+	// `approve POOL@DIGEST` records no action. Only the Job that printed the digest can verify it.
+	hasDigestOfJob := e.Action == ""
+	return !hasDigestOfJob && approval.IsObsolete(e, pool)
 }
 
 // edits returns the changes to approval files, and to the kustomizations that list them.

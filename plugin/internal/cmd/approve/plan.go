@@ -1,0 +1,179 @@
+package approve
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// approvalPlan lists the approvals that a run writes, and those that it leaves as they are.
+type approvalPlan struct {
+	toWrite, alreadyApproved []approvalRecord
+}
+
+// plan decides which approvals to write. It changes no file.
+func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
+	switch {
+	case o.removeExpired:
+		return approvalPlan{}, nil
+	case o.hasDigestArgs():
+		records, err := o.recordsFromDigests()
+		return approvalPlan{toWrite: records}, err
+	}
+	return o.planFromChange(run)
+}
+
+// planFromChange plans every approval that the change needs, or only those that the arguments name. A
+// valid approval is kept, unless the user names its pool or gives a maintenance window.
+func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
+	neededByCluster := lists.Map(run.managementClusters, neededApprovals)
+	allNeeded := slices.Concat(neededByCluster...)
+	selectors := selectorsOf(o.pools, allNeeded)
+
+	var plan approvalPlan
+	for i, management := range run.managementClusters {
+		desired := management.Change.New
+		namespaces := namespacesInUse(desired)
+		for _, needed := range neededByCluster[i] {
+			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
+			if len(o.pools) > 0 && !isNamed {
+				continue
+			}
+			if problem := whyNotInDir(needed, o.dir); problem != "" {
+				fmt.Fprintln(o.ErrOut, report.Clean("Left out "+needed.ID+": "+problem+"."))
+				continue
+			}
+
+			record := newRecord(run, desired, needed, namespaces)
+			if needed.isApproved() && !isNamed && !o.hasWindow() {
+				record.Reason = needed.existing.Reason
+				plan.alreadyApproved = append(plan.alreadyApproved, record)
+			} else {
+				plan.toWrite = append(plan.toWrite, record)
+			}
+		}
+		for _, unreadable := range management.Change.Unseen {
+			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(unreadable.Message)))
+		}
+	}
+
+	if err := requireMatches(selectors, allNeeded); err != nil {
+		return plan, err
+	}
+	if slices.ContainsFunc(run.report.Findings(), failsDespiteApproval) {
+		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
+	}
+	return plan, nil
+}
+
+// neededApproval is a pool that the change may roll or delete. It can also be a HelmRelease or the like
+// that the change edits and that cannot be rendered; pool and deliveredBy are then empty.
+type neededApproval struct {
+	approval.Subject
+	existing gate.Approval
+	pool     poolname.Pool
+	// deliveredBy names what applies the pool, such as an Argo CD Application: first after the change,
+	// then before it.
+	deliveredBy []string
+}
+
+func (n neededApproval) isApproved() bool { return n.existing.Reason != "" }
+
+func neededApprovals(management *approval.Matcher) []neededApproval {
+	var out []neededApproval
+	for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
+		out = append(out, neededApproval{
+			Subject:     management.PoolSubject(r),
+			existing:    management.Change.Approval(r),
+			pool:        poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool},
+			deliveredBy: management.DefiningUnits(r),
+		})
+	}
+	for _, unrendered := range management.Change.Units {
+		out = append(out, neededApproval{Subject: management.UnitSubject(unrendered), existing: management.Change.UnitApproval(unrendered)})
+	}
+	return out
+}
+
+// newRecord chooses the ConfigMap for an approval. The pools of one Cluster, their owner, share one.
+func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
+	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
+	if len(needed.deliveredBy) > 0 {
+		record.deliveredDir = deliveredDir(run, desired, needed.deliveredBy[0], record.fileName())
+	}
+	// Put the approval into the pool's namespace, unless the change may delete that namespace.
+	if needed.Action == approval.Replace || namespaceInUse[needed.Namespace] {
+		record.namespace = needed.Namespace
+	}
+	return record
+}
+
+// namespacesInUse returns the namespaces that have objects other than approvals.
+func namespacesInUse(objects *model.Snapshot) map[string]bool {
+	inUse := map[string]bool{}
+	for _, obj := range objects.All() {
+		if !approval.IsManifest(obj) {
+			inUse[obj.Namespace] = true
+		}
+	}
+	return inUse
+}
+
+// requireMatches fails if an argument selects nothing, as after a typo.
+func requireMatches(selectors []selector, needed []neededApproval) error {
+	for _, by := range selectors {
+		if !slices.ContainsFunc(needed, by.selects) {
+			ids := lists.Map(needed, func(n neededApproval) string { return n.ID })
+			return fmt.Errorf("%q names nothing that this change rolls; the change needs approval for: %s", by.text, cmp.Or(lists.JoinAtMost(ids, cli.DefaultLimit), "nothing"))
+		}
+	}
+	return nil
+}
+
+func failsDespiteApproval(f *model.Finding) bool {
+	return f.Severity == model.Error && f.Suppressed == nil && !gate.Approvable(f.Rule)
+}
+
+// recordsFromDigests reads the arguments POOL@DIGEST, which the user has copied from the log of the
+// preflight Job that blocked a Flux or Argo CD sync.
+func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
+	var records []approvalRecord
+	for _, arg := range o.pools {
+		subject, digest, _ := strings.Cut(arg, "@")
+		e := approval.Entry{Subject: subject, Digest: digest, Reason: o.reason}
+		if err := e.Validate(); err != nil {
+			return nil, fmt.Errorf("%q is not POOL@DIGEST as a preflight Job prints it: %w", arg, err)
+		}
+		parts := strings.Split(subject, "/")
+		namespace, owner := parts[1], parts[2] // The kind comes first.
+		records = append(records, approvalRecord{Entry: e, namespace: namespace, configMapName: approval.ManifestName("", namespace, owner)})
+	}
+	return records, nil
+}
+
+// planMoveToDir moves existing approvals to --dir, with their reasons and windows. A preflight asks for
+// that if the approvals are not among the manifests that it sees.
+func planMoveToDir(approved []approvalRecord, store *approvalStore) approvalPlan {
+	var plan approvalPlan
+	for _, r := range approved {
+		old, found := store.findReplaced(r)
+		if !found || filepath.Dir(workdir.RelativePath(old.Position.File)) == store.dir {
+			plan.alreadyApproved = append(plan.alreadyApproved, r)
+			continue
+		}
+		r.Reason, r.NotBefore, r.Until = old.Reason, old.NotBefore, old.Until
+		plan.toWrite = append(plan.toWrite, r)
+	}
+	return plan
+}
