@@ -22,7 +22,7 @@ type Flags struct {
 	Output cli.OutputOptions
 
 	options      checkrun.Options
-	rendering    checkrun.Input
+	renderInput  checkrun.Input
 	schemas      checkrun.Schemas
 	maxMinorSkew int
 	maxMachines  int
@@ -104,19 +104,19 @@ func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 		"Only hosts that your manifests used before the change are contacted.")
 	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "allow --fetch to contact this host too\n"+
 		"For example, give charts.example.com or *.example.com.")
-	fs.BoolVar(&f.rendering.FetchStrict, "fetch-strict", false, "follow referrals only to hosts that are allowed\n"+
+	fs.BoolVar(&f.renderInput.FetchStrict, "fetch-strict", false, "follow referrals only to hosts that are allowed\n"+
 		"This covers redirects, token services and chart indexes. A host is allowed if your manifests already used it, or --fetch-allow names it.")
-	fs.StringArrayVar(&f.rendering.Sources, "source", nil, "read a git or chart repository from a local copy, as URL=PATH")
+	fs.StringArrayVar(&f.renderInput.Sources, "source", nil, "read a git or chart repository from a local copy, as URL=PATH")
 	fs.StringArrayVar(&f.options.Unrelated, "unrelated", nil, "declare that the add-ons that match this glob create no machines\n"+
 		"The glob matches charts, HelmReleases, Kustomizations and Applications, which then need not be rendered. Separate several globs with commas.")
-	fs.StringArrayVar(&f.rendering.Values, "values", nil, "Helm values file for charts that no HelmRelease or Application installs")
-	fs.StringArrayVar(&f.rendering.Lookup, "lookup", nil, "file with the objects for Helm's lookup function\n"+
+	fs.StringArrayVar(&f.renderInput.Values, "values", nil, "Helm values file for charts that no HelmRelease or Application installs")
+	fs.StringArrayVar(&f.renderInput.Lookup, "lookup", nil, "file with the objects for Helm's lookup function\n"+
 		"Its format is that of kubectl get -o yaml.")
-	fs.StringVar(&f.rendering.Capabilities.KubeVersion, "kube-version", "", "Kubernetes version of the management cluster, which Helm charts see in .Capabilities")
-	fs.StringSliceVar(&f.rendering.Capabilities.APIVersions, "api-versions", nil, "additional API versions that Helm charts see in .Capabilities")
-	fs.BoolVar(&f.rendering.Prune, "prune", false, "treat a pool that the input lacks as deleted\n"+
+	fs.StringVar(&f.renderInput.Capabilities.KubeVersion, "kube-version", "", "Kubernetes version of the management cluster, which Helm charts see in .Capabilities")
+	fs.StringSliceVar(&f.renderInput.Capabilities.APIVersions, "api-versions", nil, "additional API versions that Helm charts see in .Capabilities")
+	fs.BoolVar(&f.renderInput.Prune, "prune", false, "treat a pool that the input lacks as deleted\n"+
 		"Use this flag if the input is the complete desired state.")
-	fs.BoolVar(&f.rendering.ChangedOnly, "changed-only", false, "save time by rendering and reporting only the manifests that the change can affect")
+	fs.BoolVar(&f.renderInput.ChangedOnly, "changed-only", false, "save time by rendering and reporting only the manifests that the change can affect")
 }
 
 func (f *Flags) defineEvaluation(fs *pflag.FlagSet) {

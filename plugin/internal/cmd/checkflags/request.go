@@ -2,7 +2,6 @@ package checkflags
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -10,97 +9,73 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// Complete resolves the flags, and takes from the settings each value whose flag was not given.
-func (f *Flags) Complete() error {
-	if f.Base.Ref != "" && !f.Input.FromFiles() {
-		root, _ := workdir.RepositoryRoot() // Outside a repository, reading the base fails later.
-		f.Input.Filenames = []string{root}
+// Request builds the request for a run that passes or fails a change. Call Complete, Validate and
+// ResolveRef first, and pass the result of Options, with any limits that the command adds.
+//
+// The policy takes the settings file at --base-ref into account as well as the current one. Otherwise a
+// pull request could pass by removing `noRollout: true` from that file.
+func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
+	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
+	f.warnOfChecksSetting()
+	policy, err := checkrun.NewPolicy(ctx, options, f.Input.SettingsRevisions(), f.Base.Ref)
+	req := f.newRequest(ctx, policy)
+	if err == nil && len(f.workloads) > 0 {
+		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.unusedStdin())
 	}
-	if err := errors.Join(f.Input.Complete(), f.Input.ReadVariables(), f.completeBase(), f.validateCheckGroups()); err != nil {
-		return err
-	}
-
-	var err error
-	if f.options, err = f.Options().WithSettings(f.Input.Loaded); err != nil {
-		return err
-	}
-	f.isSelected, err = f.selectionPredicate()
-	return err
+	return req, err
 }
 
-func (f *Flags) validateCheckGroups() error {
-	if f.allFlags.Changed("checks") && len(f.checkGroups) == 0 {
-		return errors.New("--checks is empty: name groups, such as render,lint")
-	}
-	for _, group := range f.checkGroups {
-		if !slices.Contains(checkrun.GroupNames, group) {
-			return fmt.Errorf("--checks %q: use %s", group, strings.Join(checkrun.GroupNames, ", "))
-		}
-	}
-	return nil
+// UngatedRequest builds the request for a command that only needs to know which pools roll, and does
+// not pass or fail the change.
+func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
+	policy, err := checkrun.NewUngatedPolicy(ctx, f.Options(), f.Input.SettingsRevisions(), f.Base.Ref)
+	req := f.newRequest(ctx, policy)
+	req.VerdictsOnly = true
+	return req, err
 }
 
-// completeBase takes the base from the settings if no flag names one.
-func (f *Flags) completeBase() error {
-	s, err := f.Input.Settings()
-	if err != nil {
-		return err
-	}
-	given := f.allFlags.Changed("base") || f.allFlags.Changed("base-ref")
-	if given || s.Base == nil {
-		return nil
-	}
+func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun.Request {
+	input := f.renderInput
+	input.Files = f.Input.FileOptions()
+	input.Placeholders = f.Input.Placeholders
+	input.Version = f.Input.Build.Version
+	input.Commit = f.Input.Build.Commit
 
-	if len(s.Base.Objects) > 0 {
-		return fmt.Errorf("%s: the setting base.objects works only in the KRM function (fn): use base.files instead", s.File)
+	return checkrun.Request{
+		Policy:       policy,
+		Source:       f.baseSource(ctx),
+		Input:        input,
+		Checks:       f.checkGroups,
+		Schemas:      f.schemas,
+		Selects:      f.isSelected,
+		Selectors:    f.selectors(),
+		Affected:     f.affected,
+		Now:          f.Input.Clock,
+		NowGiven:     f.Input.Now != "",
+		Suppressions: f.Output.Suppressions(),
+		ApproveArgs:  f.approveArgs,
+		Cluster:      f.Input.Connection(),
+		Log:          f.Input.ErrOut,
 	}
-	for _, file := range s.Base.Files {
-		f.Base.Bases = append(f.Base.Bases, checkrun.BaseFileArgument(s.Path(file)))
-	}
-	return nil
 }
 
-// selectionPredicate combines the namespace and the selectors that choose the clusters to report.
-func (f *Flags) selectionPredicate() (func(*model.Object) bool, error) {
-	namespace := f.Input.SelectedNamespace()
-	matches, err := f.Input.Matcher()
-	return func(obj *model.Object) bool {
-		return (namespace == "" || obj.Namespace == namespace) && (matches == nil || matches(obj))
-	}, err
-}
-
-// Validate checks the ranges of the flags, and that they fit together.
-func (f *Flags) Validate() error {
-	if f.maxMinorSkew < 0 {
-		return fmt.Errorf("--max-minor-skew %d: give 0 or more", f.maxMinorSkew)
+// baseSource returns where the previous state comes from. Hint adds advice if it cannot be read.
+func (f *Flags) baseSource(ctx context.Context) checkrun.Source {
+	switch f.Base.Kind() {
+	case cli.BaseRef:
+		return checkrun.Revisions{} // The policy has the revision.
+	case cli.BaseFiles:
+		return checkrun.Files{Base: f.Base.Bases, Hint: func(err error) error { return f.Base.SuggestRef(ctx, err) }}
+	case cli.BaseLive:
+		return checkrun.Cluster{Hint: func(err error) error { return f.Base.SuggestOffline(ctx, &f.Input, err) }}
+	default:
+		return checkrun.Files{} // With --base none, nothing exists yet.
 	}
-	if f.maxMachines < 0 {
-		return fmt.Errorf("--max-machines %d: give 0 or more", f.maxMachines)
-	}
-	if f.rendering.Prune && f.Base.Kind() == cli.BaseLive {
-		return errors.New("--prune needs --base FILE or --base-ref: a live cluster also has objects from other sources, which would all count as deleted")
-	}
-	if !f.Input.FromFiles() {
-		return errors.New("nothing to compare: use --base-ref origin/main for the changes of this repository, or name manifests with --filename or --kustomize")
-	}
-	return errors.Join(f.Base.Validate(&f.Input), f.Output.Validate(), f.validateSchemas())
-}
-
-func (f *Flags) validateSchemas() error {
-	switch {
-	case f.schemas.ServerDryRun && f.Base.Kind() != cli.BaseLive:
-		return errors.New("--server-dry-run needs the cluster as the base: use --base live")
-	case slices.Contains(f.schemas.CRDs, "-"), slices.Contains(f.schemas.CRDs, ""):
-		return errors.New("--crds needs the path of a file or directory")
-	}
-	return nil
 }
 
 // Options returns the values of the flags, and in Given which of them the user set. After Complete and
@@ -118,6 +93,7 @@ func (f *Flags) Options() checkrun.Options {
 
 	o.Given = map[string]bool{}
 	f.allFlags.VisitAll(func(flag *pflag.Flag) { o.Given[flag.Name] = flag.Changed })
+	// 0 is a valid limit, so these stay unset without their flags.
 	if o.Given["max-minor-skew"] {
 		o.Topology.MaxMinorSkew = &f.maxMinorSkew
 	}
@@ -174,64 +150,3 @@ func (f *Flags) warnOfChecksSetting() {
 
 // ResolveRef resolves a range in --base-ref to its merge base. Call it before Request.
 func (f *Flags) ResolveRef(ctx context.Context) error { return f.Base.ResolveRef(ctx, &f.Input) }
-
-// Request builds the request for a gate, a run that passes or fails the change. Its policy combines the
-// options with the settings of both revisions, so that a change cannot weaken its own gate.
-func (f *Flags) Request(ctx context.Context, options checkrun.Options) (checkrun.Request, error) {
-	f.Input.WarnOfUnusedSettings(append(slices.Clone(f.Input.Filenames), f.Input.Kustomize))
-	f.warnOfChecksSetting()
-	policy, err := checkrun.NewPolicy(ctx, options, f.Input.SettingsRevisions(), f.Base.Ref)
-	req := f.newRequest(ctx, policy)
-	if err == nil && len(f.workloads) > 0 {
-		req.Workloads, err = req.Cluster.Workloads(f.workloads, f.unusedStdin())
-	}
-	return req, err
-}
-
-// UngatedRequest builds the request for a command that only needs to know which pools roll, and does
-// not pass or fail the change.
-func (f *Flags) UngatedRequest(ctx context.Context) (checkrun.Request, error) {
-	policy, err := checkrun.NewUngatedPolicy(ctx, f.Options(), f.Input.SettingsRevisions(), f.Base.Ref)
-	req := f.newRequest(ctx, policy)
-	req.VerdictsOnly = true
-	return req, err
-}
-
-func (f *Flags) newRequest(ctx context.Context, policy checkrun.Policy) checkrun.Request {
-	input := f.rendering
-	input.Files = f.Input.FileOptions()
-	input.Placeholders = f.Input.Placeholders
-	input.Version = f.Input.Build.Version
-	input.Commit = f.Input.Build.Commit
-
-	return checkrun.Request{
-		Policy:       policy,
-		Source:       f.baseSource(ctx),
-		Input:        input,
-		Checks:       f.checkGroups,
-		Schemas:      f.schemas,
-		Selects:      f.isSelected,
-		Selectors:    f.selectors(),
-		Affected:     f.affected,
-		Now:          f.Input.Clock,
-		NowGiven:     f.Input.Now != "",
-		Suppressions: f.Output.Suppressions(),
-		ApproveArgs:  f.approveArgs,
-		Cluster:      f.Input.Connection(),
-		Log:          f.Input.ErrOut,
-	}
-}
-
-// baseSource returns where the previous state comes from. Hint adds advice if it cannot be read.
-func (f *Flags) baseSource(ctx context.Context) checkrun.Source {
-	switch f.Base.Kind() {
-	case cli.BaseRef:
-		return checkrun.Revisions{}
-	case cli.BaseFiles:
-		return checkrun.Files{Base: f.Base.Bases, Hint: func(err error) error { return f.Base.SuggestRef(ctx, err) }}
-	case cli.BaseLive:
-		return checkrun.Cluster{Hint: func(err error) error { return f.Base.SuggestOffline(ctx, &f.Input, err) }}
-	default:
-		return checkrun.Files{}
-	}
-}
