@@ -1,0 +1,167 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"golang.org/x/term"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// WriteReports finishes (seals) doc, writes it to every destination, and prints a summary to standard
+// error. It returns an ExitError if doc calls for an exit code other than 0.
+func (o *OutputOptions) WriteReports(doc report.Document) error {
+	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
+		check.Mask(o.Variables.Mask)
+	}
+	doc.Seal()
+	for _, t := range o.Destinations {
+		if err := o.writeReport(t, doc); err != nil {
+			return err
+		}
+	}
+	o.printSummary(doc)
+	if code := o.ExitCode(doc); code != ExitOK {
+		return ExitError{code}
+	}
+	return nil
+}
+
+// SuppressAndWrite marks the suppressed findings of doc, and then calls WriteReports.
+func (o *OutputOptions) SuppressAndWrite(doc report.Document, inputs suppression.RunInputs) error {
+	if err := o.Suppress(doc, inputs); err != nil {
+		return err
+	}
+	return o.WriteReports(doc)
+}
+
+func (o *OutputOptions) writeReport(dest Destination, doc report.Document) error {
+	c := o.ReportContext()
+	if dest.File == "-" {
+		c.Style = o.Style()
+	}
+	c.Style.Limit = o.Limit
+	c.Style.Complete = o.RequireComplete
+
+	render := func(w io.Writer) error {
+		if err := dest.Format.Report(w, doc, c); err != nil {
+			return fmt.Errorf("write %s report: %w", dest.Format.Name, err)
+		}
+		return nil
+	}
+	if !o.Variables.Secret() {
+		return o.writeTo(dest, render)
+	}
+
+	// Some ${NAME} variables have secret values. Render into memory first, so that they can be masked.
+	var buf bytes.Buffer
+	if err := render(&buf); err != nil {
+		return err
+	}
+	return o.writeTo(dest, func(w io.Writer) error {
+		_, err := io.WriteString(w, report.MaskOutput(buf.Bytes(), o.Variables.Mask))
+		return err
+	})
+}
+
+func (o *OutputOptions) writeTo(dest Destination, write func(io.Writer) error) error {
+	if dest.File == "-" {
+		return workdir.Buffered(o.Out, write)
+	}
+	return workdir.StreamFile(dest.File, write)
+}
+
+// printSummary prints the summary line to standard error, if standard output gets a format that people
+// read.
+func (o *OutputOptions) printSummary(doc report.Document) {
+	if check, ok := doc.(*report.Check); ok {
+		// On a terminal, the user has just seen the verdict. A log may capture only one of the streams,
+		// so there the summary repeats it.
+		check.VerdictShown = isTerminal(o.Out) && isTerminal(o.ErrOut)
+	}
+
+	s, ok := doc.(interface{ SummaryLine() string })
+	isForPeople := func(d Destination) bool {
+		return d.File == "-" && slices.Contains([]string{"table", "wide", "github"}, d.Format.Name)
+	}
+	if ok && slices.ContainsFunc(o.Destinations, isForPeople) {
+		summary := o.Variables.Mask(s.SummaryLine())
+		if isTerminal(o.Out) && isTerminal(o.ErrOut) {
+			lines := lists.Map(strings.Split(summary, "\n"), func(line string) string { return o.Style().Wrap(line, "", "  ") })
+			summary = strings.Join(lines, "\n")
+		}
+		o.warnOfAssumption(doc)
+		fmt.Fprintln(o.ErrOut, summary)
+	}
+}
+
+// warnOfAssumption prints what the verdict assumes. Only -o github needs this, because GitHub
+// annotations have no place for it.
+func (o *OutputOptions) warnOfAssumption(doc report.Document) {
+	check, ok := doc.(*report.Check)
+	if !ok || o.Format != "github" {
+		return
+	}
+	if assumption := check.Assumption(); assumption != "" {
+		fmt.Fprintln(o.ErrOut, o.Variables.Mask(report.Clean("the verdict assumes that "+assumption)))
+	}
+}
+
+// ReportContext returns what a report format needs in addition to the document.
+func (o *OutputOptions) ReportContext() report.Context {
+	c := report.Context{
+		Rules: catalog.Rules(), Version: o.Build.Version, FailOn: o.FailOn, Compact: o.compact,
+		Owner: report.Owner{Name: os.Getenv("JOB_NAME"), UID: os.Getenv("JOB_UID")},
+	}
+	if dir, err := os.Getwd(); err == nil {
+		c.Dir = dir
+	}
+	return c
+}
+
+// Style returns the width and colour for standard output. With --color auto, NO_COLOR and TERM=dumb
+// switch colour off.
+func (o *OutputOptions) Style() report.Style {
+	style := report.Style{Color: o.Color == "always"}
+	file, ok := o.Out.(*os.File)
+	if !ok || !term.IsTerminal(int(file.Fd())) {
+		return style
+	}
+	if w, _, err := term.GetSize(int(file.Fd())); err == nil {
+		style.Width = w
+	}
+	if o.Color == "auto" {
+		style.Color = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
+	}
+	return style
+}
+
+// Outcome applies --fail-on and --require-complete to doc.
+func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
+	policy := coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
+	return policy.Decide(doc.Findings(), doc.NotEvaluated())
+}
+
+// ExitCode returns the exit code for the outcome of doc.
+func (o *OutputOptions) ExitCode(doc report.Document) int {
+	switch o.Outcome(doc).Status {
+	case coverage.Passed:
+		return ExitOK
+	case coverage.Incomplete:
+		return ExitIncomplete
+	case coverage.Failed:
+		return ExitFindings
+	default:
+		return ExitFailed
+	}
+}
