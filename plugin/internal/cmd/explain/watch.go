@@ -11,8 +11,10 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
@@ -81,7 +83,9 @@ func (o *Options) runWatch(ctx context.Context) error {
 		return err
 	}
 	defer watch.Close()
-	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, printer: &changePrinter{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", maxNames: o.Limit}}
+
+	printer := &changePrinter{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", maxNames: o.Limit}
+	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, printer: printer}
 	if o.metricsAddress != "" {
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
@@ -105,7 +109,8 @@ func (o *Options) runWatch(ctx context.Context) error {
 	return nil
 }
 
-// start runs the first poll. With an exporter, a failure is not fatal, so that it can be reported.
+// start runs the first poll. A kubeconfig that cannot be loaded is always fatal. A failed poll is not if
+// metrics are served, so that Prometheus can scrape the failure.
 func (w *watcher) start(ctx context.Context) error {
 	if _, err := live.Open(w.Config); err != nil {
 		return err
@@ -132,27 +137,32 @@ func (w *watcher) publishPoll() error {
 	if note := w.watch.Note(); note != "" {
 		w.printToStderr("warning: " + note)
 	}
-	// Refusals are denied list requests. Those of the first poll only cause a warning, and a later one
-	// makes the poll fail.
-	for _, p := range reading.Refusals {
-		if slices.Contains(w.unreadableKinds, p.Kind.Kind) {
-			continue
-		}
-		if w.printer.polls > 0 {
-			// A starting API server refuses lists for a moment. Do not report the missing pools as
-			// gone.
-			w.printError(errors.New(p.Message))
-			return nil
-		}
-		w.printToStderr("warning: " + report.Clean(p.Message) + ": " + p.How)
+
+	// A kind that the user may not list at the first poll only causes a warning. A later denial may come
+	// from an API server that is starting, so skip that poll instead of reporting its pools as gone.
+	newlyDenied := lists.Filter(reading.Refusals, func(p model.Problem) bool { return !slices.Contains(w.unreadableKinds, p.Kind.Kind) })
+	isFirstPoll := w.printer.polls == 0
+	if len(newlyDenied) > 0 && !isFirstPoll {
+		w.printError(errors.New(newlyDenied[0].Message))
+		return nil
 	}
+	for _, denied := range newlyDenied {
+		w.printToStderr("warning: " + report.Clean(denied.Message) + ": " + denied.How)
+	}
+
 	if w.lastError != "" {
 		w.lastError = ""
 		w.printToStderr(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
 	}
 	w.unreadableKinds = reading.Unreadable
-	all, shown := make([]pool.Status, len(reading.Pools)), make(map[pool.ID]bool, len(reading.Pools))
-	for i, p := range reading.Pools {
+	return w.printChanges(reading.Pools)
+}
+
+// printChanges passes on all pools, so that one which leaves a filter such as --health is not "gone".
+func (w *watcher) printChanges(pools []explainrun.WatchedPool) error {
+	all := make([]pool.Status, len(pools))
+	shown := make(map[pool.ID]bool, len(pools))
+	for i, p := range pools {
 		all[i] = p.Status
 		if p.Shown {
 			shown[p.ID] = true
