@@ -40,44 +40,54 @@ func completedKinds() []completedKind {
 	}
 }
 
-// completePools completes pool arguments as kubectl does. After a kind, as in "md/" or "md ", it offers
-// the names of that kind. Otherwise it offers the names of all pools, and prefixes such as "md/".
+// completePools completes pool arguments as kubectl does:
+//
+//	explain md/<tab>        md/NAME for each MachineDeployment
+//	explain md <tab>        NAME for each MachineDeployment
+//	explain <tab>           the names of all pools, and prefixes such as md/
+//	explain NAMESPACE/<tab> nothing
 func (o *Options) completePools(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	word, _, hasSlash := strings.Cut(typed, "/")
-	if !hasSlash && len(args) > 0 {
-		word = args[0]
-	}
-	namedKinds, isKind := poolname.ParseKinds(word)
-	kindGiven := isKind && (hasSlash || len(args) > 0)
-	prefix := ""
-	if hasSlash {
-		prefix = word + "/"
-	}
-
-	kinds := slices.DeleteFunc(completedKinds(), func(k completedKind) bool {
-		if kindGiven {
-			return !slices.Contains(namedKinds, strings.ToLower(k.Kind))
+	offer := func(kinds []completedKind, prefix string) []string {
+		var out []string
+		for _, name := range o.objectNames(cmd.Context(), kinds) {
+			if strings.HasPrefix(prefix+name, typed) && !slices.Contains(args, prefix+name) {
+				out = append(out, prefix+name)
+			}
 		}
-		// Offer nothing after NAMESPACE/, and otherwise only pools.
-		return hasSlash || k.GroupKind == pools.ClusterKind || k.GroupKind == nodepool.HostedClusterKind
-	})
-	var out []string
-	for _, name := range o.objectNames(cmd.Context(), kinds) {
-		if strings.HasPrefix(prefix+name, typed) && !slices.Contains(args, prefix+name) {
-			out = append(out, prefix+name)
-		}
+		return out
 	}
 
 	directive := cobra.ShellCompDirectiveNoFileComp
-	if !kindGiven && !hasSlash {
-		for _, k := range completedKinds() {
-			if strings.HasPrefix(k.shortName, typed) {
-				out = append(out, k.shortName+"/")
-				directive |= cobra.ShellCompDirectiveNoSpace
-			}
+	if word, _, hasSlash := strings.Cut(typed, "/"); hasSlash {
+		kinds, _ := kindsNamedBy(word)
+		return offer(kinds, word+"/"), directive
+	}
+	if len(args) > 0 {
+		if kinds, isKind := kindsNamedBy(args[0]); isKind {
+			return offer(kinds, ""), directive
+		}
+	}
+
+	out := offer(lists.Filter(completedKinds(), completedKind.isPool), "")
+	for _, k := range completedKinds() {
+		if strings.HasPrefix(k.shortName, typed) {
+			out = append(out, k.shortName+"/")
+			directive |= cobra.ShellCompDirectiveNoSpace
 		}
 	}
 	return out, directive
+}
+
+func kindsNamedBy(word string) (kinds []completedKind, isKind bool) {
+	names, isKind := poolname.ParseKinds(word)
+	if !isKind {
+		return nil, false
+	}
+	return lists.Filter(completedKinds(), func(k completedKind) bool { return slices.Contains(names, strings.ToLower(k.Kind)) }), true
+}
+
+func (k completedKind) isPool() bool {
+	return k.GroupKind != pools.ClusterKind && k.GroupKind != nodepool.HostedClusterKind
 }
 
 // objectNames returns the names of the objects of these kinds, from the cluster or the input files.
