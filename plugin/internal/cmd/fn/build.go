@@ -16,6 +16,7 @@ import (
 	kyaml "sigs.k8s.io/kustomize/kyaml/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -45,42 +46,62 @@ func needsFinishing(item model.Value) bool {
 	return annotations.Get(kustomizeIDKey).Exists() && annotations.Get(localConfigKey).Exists()
 }
 
-// finishBuild does what kustomize does only after the last function: it adds hash suffixes, updates
-// name references and drops local configuration. It runs kustomize on the items, whose annotations
-// carry the state of the build. It fills c.builtItems, and returns the built items as YAML.
-func (c *invocation) finishBuild(resourceList []byte) ([]byte, error) {
+// finishedBuild is what `kustomize build` will print.
+type finishedBuild struct {
+	items []builtItem
+	// listYAML has the same objects under the key "items".
+	listYAML []byte
+	// guessedReferences is true if objects are renamed, and it is only assumed that references follow.
+	guessedReferences bool
+}
+
+// finishBuild predicts what kustomize prints. kustomize calls a function before its last steps, which
+// add hash suffixes, update name references and drop local configuration. With a namePrefix, for
+// example, the function gets a renamed template, but a MachineDeployment that still refers to the old
+// name. Checked as they are, those items would have a broken reference.
+//
+// The items' annotations carry the state of the build, so running kustomize on them finishes it.
+func (c *invocation) finishBuild(resourceList []byte) (finishedBuild, error) {
 	if !slices.ContainsFunc(c.inputItems, needsFinishing) {
-		for _, item := range c.inputItems {
-			c.builtItems = append(c.builtItems, builtItem{item, item})
-		}
-		return resourceList, nil
+		unchanged := lists.Map(c.inputItems, func(item model.Value) builtItem { return builtItem{Value: item, original: item} })
+		return finishedBuild{items: unchanged, listYAML: resourceList}, nil
 	}
+
 	// Reuse the name references and variables of the kustomizations on disk. If some cannot be read,
 	// assume that the references of Cluster API and HyperShift objects follow a rename.
 	config := readBuildConfig(".")
 	if config.incomplete {
-		c.guessedReferences = slices.ContainsFunc(c.inputItems, isRenamed)
 		config.configurations = append(config.configurations, assumedReferenceConfig(c.inputItems))
 	}
-	built, err := runKustomize(c.outputNodes, config)
+	listYAML, err := buildList(c.outputNodes, config)
+	if err != nil {
+		return finishedBuild{}, err
+	}
+	items, err := pairWithInput(listYAML, c.inputItems)
+	return finishedBuild{items: items, listYAML: listYAML, guessedReferences: config.incomplete && slices.ContainsFunc(c.inputItems, isRenamed)}, err
+}
+
+// buildList runs kustomize on the items, and returns its output under the key "items".
+func buildList(items []*kyaml.RNode, config buildConfig) ([]byte, error) {
+	built, err := runKustomize(items, config)
 	if err != nil && len(config.vars) > 0 {
 		// A variable that is unique in its own base may be ambiguous in the whole build.
 		config.vars = nil
-		built, err = runKustomize(c.outputNodes, config)
+		built, err = runKustomize(items, config)
 	}
 	if err != nil {
 		// Omit kustomize's message: it quotes whole objects, which may be Secrets.
 		return nil, errors.New("kustomize cannot resolve the names of the items: build without the function to see why")
 	}
-	items := make([]*yaml.Node, 0, built.Size())
+	nodes := make([]*yaml.Node, 0, built.Size())
 	for _, r := range built.Resources() {
-		items = append(items, r.YNode())
+		nodes = append(nodes, r.YNode())
 	}
-	resourceList, err = yaml.Marshal(map[string][]*yaml.Node{"items": items})
+	listYAML, err := yaml.Marshal(map[string][]*yaml.Node{"items": nodes})
 	if err != nil {
 		return nil, fmt.Errorf("encode the built items: %w", err)
 	}
-	return resourceList, c.readBuilt(resourceList)
+	return listYAML, nil
 }
 
 func isRenamed(item model.Value) bool {
@@ -92,20 +113,22 @@ func isRenamed(item model.Value) bool {
 	return original != "" && original != item.Get("metadata", "name").Text()
 }
 
-// readBuilt fills c.builtItems, and pairs each object with its input item by the annotation indexKey.
-func (c *invocation) readBuilt(resourceList []byte) error {
-	docs, err := source.ParseDocuments("<stdin>", resourceList, source.Limits{})
+// pairWithInput finds the input item of each built object, by the annotation indexKey.
+func pairWithInput(listYAML []byte, input []model.Value) ([]builtItem, error) {
+	docs, err := source.ParseDocuments("<stdin>", listYAML, source.Limits{})
 	if err != nil {
-		return err
+		return nil, err
 	}
+	var items []builtItem
 	for _, item := range docs[0].Get("items").Items() {
 		index, err := strconv.Atoi(item.Get("metadata", "annotations", indexKey).Text())
-		if err != nil || index >= len(c.inputItems) {
-			return errors.New("<stdin>: an item of the ResourceList is a list of objects")
+		if err != nil || index >= len(input) {
+			// kustomize unpacks a List, whose members did not get the annotation.
+			return nil, errors.New("<stdin>: an item of the ResourceList is a list of objects")
 		}
-		c.builtItems = append(c.builtItems, builtItem{item, c.inputItems[index]})
+		items = append(items, builtItem{Value: item, original: input[index]})
 	}
-	return nil
+	return items, nil
 }
 
 // runKustomize builds a kustomization in memory that has the items as its resources.

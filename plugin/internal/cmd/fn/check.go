@@ -15,8 +15,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// manifestGroups are the groups of rules that `check` runs on the items, the function's input objects.
-// From "render", `check` has only the rules about how YAML is written, such as repeated keys.
+// checkChange runs `check` inside the KRM function. It compares the items of the ResourceList with the
+// previous state in spec.base of the functionConfig.
+//
+// Users can select groups of rules, as with `checks: [topology]`. The selection does not apply here if a
+// setting such as noRollout gates rollouts, because a pool that no rule examined could then roll.
+func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
+	if !req.Policy.IsGated() {
+		req.PoolsOptional = call.isConfiguredForOtherChecks()
+		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
+		if len(req.Groups) == 0 {
+			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
+		}
+	}
+	result, err := checkrun.Run(ctx, req)
+	if err != nil {
+		return nil, err
+	}
+	return result.Report, nil
+}
+
+// manifestGroups are the values of spec.checks that the code of the `check` command handles. Of "render"
+// it has only the rules about how YAML is written, such as repeated keys; checkRenderVersions has the rest.
 var manifestGroups = []string{"topology", "machinepool", "nodepool", "render"}
 
 // newRequest builds the request of `check -f -`, with the functionConfig as its settings.
@@ -59,26 +79,9 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 	}, nil
 }
 
-// checkChange compares the items with the base, the previous state that the functionConfig names.
-func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
-	// Run only the groups that the settings select, unless rollouts are limited or need approval
-	// (IsGated): that takes the verdict of every pool.
-	if !req.Policy.IsGated() {
-		req.PoolsOptional = call.isConfiguredForOtherChecks()
-		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
-		if len(req.Groups) == 0 {
-			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
-		}
-	}
-	result, err := checkrun.Run(ctx, req)
-	if err != nil {
-		return nil, err
-	}
-	return result.Report, nil
-}
-
-// isConfiguredForOtherChecks reports whether the function is used for render versions or modules, so
-// that items without pools are no fault.
+// isConfiguredForOtherChecks reports whether the user runs the function for something other than machine
+// pools: to catch a missing version bump, or to lint Terraform modules. A build without pools is then
+// no sign of a mistake.
 func (c *invocation) isConfiguredForOtherChecks() bool {
 	switch {
 	case len(c.settings.Checks) > 0:

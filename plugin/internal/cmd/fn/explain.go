@@ -26,9 +26,9 @@ var noPoolToExplain = model.NotEvaluated{
 	ID: "input", Because: "the items and the base have no pool to explain", How: "give a dump of the management cluster as spec.base.files",
 }
 
-// explainPools runs `explain` on the items (the function's input) and the base (the previous state),
-// and adds the state of each pool to call.poolStates. If both have an object, the copy from a cluster is
-// used, because only that has a status.
+// explainPools runs `explain` inside the KRM function. Manifests have no status, so the user supplies
+// objects saved from the cluster as spec.base, and those take precedence over items of the same name.
+// It returns the findings, and adds the health of every pool to call.infoResults.
 func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call *invocation) (groupResult, error) {
 	doc, err := o.explainReport(ctx, call)
 	if err != nil {
@@ -39,20 +39,29 @@ func (o *fnOptions) explainPools(ctx context.Context, _ *checkrun.Request, call 
 		result.Findings = append(result.Findings, *f)
 	}
 	entry := coverage.Entry{Check: coverage.PoolStates, Result: coverage.Result{Examined: doc.Count()}, IfNoSubject: noPoolToExplain}
-	for _, p := range doc.Pools { // These are HyperShift NodePools.
-		state := newPoolState(p.Object, pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment), p.Candidates)
-		// kustomize shows only the message, not the tags.
-		state.message = strings.TrimSuffix(state.message, ".") + ". Secrets: " + secretstate.Of(p).String() + "."
-		call.poolStates = append(call.poolStates, state)
+	call.infoResults = append(call.infoResults, infoResultsOf(doc)...)
+	return groupResult{found: result, coverage: entry}, nil
+}
 
-		for _, secret := range p.Verdicts {
-			call.poolStates = append(call.poolStates, newSecretState(p.Object, secret))
+// infoResultsOf describes each HyperShift NodePool and its ignition Secrets, and each Cluster API pool.
+func infoResultsOf(doc *report.Explain) []infoResult {
+	var results []infoResult
+	for _, nodePool := range doc.Pools {
+		status := pool.New(nodePool.Object, nodePool.ClusterName, string(nodePool.State), nodePool.Health().Assessment)
+		info := poolHealthInfo(nodePool.Object, status, nodePool.Candidates)
+		// kustomize shows only the message, not the tags.
+		info.message = strings.TrimSuffix(info.message, ".") + ". Secrets: " + secretstate.Of(nodePool).String() + "."
+		results = append(results, info)
+
+		for _, secret := range nodePool.Verdicts {
+			results = append(results, secretInfo(nodePool.Object, secret))
 		}
 	}
-	for _, p := range doc.ClusterPools { // These are Cluster API pools.
-		call.poolStates = append(call.poolStates, newPoolState(p.Object, pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment), p.Candidates))
+	for _, capiPool := range doc.ClusterPools {
+		status := pool.New(capiPool.Object, capiPool.Cluster, string(capiPool.State), capiPool.Health().Assessment)
+		results = append(results, poolHealthInfo(capiPool.Object, status, capiPool.Candidates))
 	}
-	return groupResult{found: result, coverage: entry}, nil
+	return results
 }
 
 // explainReport runs `explain -f - -f BASE`.
@@ -61,6 +70,7 @@ func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*repor
 	if err != nil {
 		return nil, err
 	}
+	// The real standard input is consumed, so explain gets its own, with the items and any inline base.
 	sh := *o.Shared
 	sh.In = bytes.NewReader(slices.Concat(call.builtListYAML, []byte("\n---\n"), baseObjects))
 	if len(call.settings.Set)+len(call.settings.SetFrom) == 0 {
@@ -82,8 +92,8 @@ func (o *fnOptions) explainReport(ctx context.Context, call *invocation) (*repor
 	return answer.Report, err
 }
 
-// poolState is an informational result about a pool or one of its Secrets.
-type poolState struct {
+// infoResult is an informational result about a pool or one of its Secrets.
+type infoResult struct {
 	pool *model.ObjectRef
 	// topic is "state" or "secret".
 	topic   string
@@ -91,13 +101,14 @@ type poolState struct {
 	tags    map[string]string
 }
 
-// newPoolState describes a pool's health. candidates are the states that the evidence leaves possible.
-func newPoolState[State ~string](o *model.Object, status pool.Status, candidates []State) poolState {
+// poolHealthInfo describes a pool's health. candidates are the states that the evidence leaves possible.
+func poolHealthInfo[State ~string](o *model.Object, status pool.Status, candidates []State) infoResult {
 	names := lists.Map(candidates, func(s State) string { return string(s) })
-	s := poolState{
+	s := infoResult{
 		pool: o.Ref(), topic: "state", message: string(status.Health) + ": " + status.Summary,
 		tags: map[string]string{"health": string(status.Health), "state": status.State, "candidates": strings.Join(names, ",")},
 	}
+	// health.Manifest only says that the object has no status.
 	if cause := status.Cause; cause != nil && cause.Reason != health.Manifest {
 		s.message += " Cause: " + cause.Line
 		s.tags["reason"] = cause.Reason
@@ -105,10 +116,10 @@ func newPoolState[State ~string](o *model.Object, status pool.Status, candidates
 	return s
 }
 
-// newSecretState describes what will happen to a NodePool's Secret (its Fate), and why.
-func newSecretState(o *model.Object, secret nodepool.Verdict) poolState {
+// secretInfo says whether HyperShift keeps or removes a NodePool's Secret, and why.
+func secretInfo(o *model.Object, secret nodepool.Verdict) infoResult {
 	fate := wording.SecretFate(string(secret.Fate), secret.Observed)
-	s := poolState{
+	s := infoResult{
 		pool: o.Ref(), topic: "secret", message: secret.Name + " " + fate + ": " + strings.Join(secret.Because, "; "),
 		tags: map[string]string{"secret": secret.Name, "verdict": string(secret.Fate)},
 	}
@@ -118,10 +129,10 @@ func newSecretState(o *model.Object, secret nodepool.Verdict) poolState {
 	return s
 }
 
-func (s poolState) result() *framework.Result {
+func (s infoResult) result() *framework.Result {
 	return &framework.Result{Message: s.message, Severity: framework.Info, ResourceRef: resourceRef(s.pool), Tags: s.tags}
 }
 
-func (s poolState) line() string {
+func (s infoResult) line() string {
 	return s.topic + " " + s.pool.Kind + " " + s.pool.Namespace + "/" + s.pool.Name + ": " + s.message
 }

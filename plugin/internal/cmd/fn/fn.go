@@ -1,4 +1,3 @@
-// Package fn is the `fn` command, a KRM function that runs the checks of the other commands.
 package fn
 
 import (

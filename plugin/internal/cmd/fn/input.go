@@ -22,24 +22,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// invocation holds the input and the state of one call of the function.
+// invocation is one call of the KRM function by kustomize or kpt.
 type invocation struct {
+	// settings come from the functionConfig and from --config.
 	settings *config.Loaded
-	emit     string
-	// inputItems are the input objects for the rules. outputNodes are the same objects, to write back.
-	inputItems  []model.Value
+	// emit says whether the output repeats the items: emitItems or emitNone.
+	emit string
+
+	// inputItems are the items of the ResourceList as they were received.
+	inputItems []model.Value
+	// outputNodes are the same items with their comments and style, which rw writes back.
 	outputNodes []*kyaml.RNode
 	rw          *kio.ByteReadWriter
-	// builtItems are the objects as kustomize will print them: renamed, without local configuration.
-	builtItems        []builtItem
-	sourceFiles       sourceFiles
-	guessedReferences bool
-	// builtListYAML has builtItems as one List, without the annotations of kustomize and kpt.
+
+	// built has the items as kustomize will print them: renamed, and without local configuration.
+	built finishedBuild
+	// builtListYAML is the input of the checks: the built items without temporary annotations.
 	builtListYAML []byte
-	// modules maps the name of each module tree to the ConfigMap that holds it.
+	sourceFiles   sourceFiles
+
+	// modules has the ConfigMaps in which lintModules found Terraform modules, by module name.
 	modules map[string]*model.Object
-	// poolStates are the informational results of the explain group.
-	poolStates []poolState
+	// infoResults are the informational results that explainPools adds.
+	infoResults []infoResult
 }
 
 // maxInputBytes is the limit of any YAML document that is parsed in one piece, as a ResourceList is.
@@ -48,25 +53,12 @@ const maxInputBytes = 32 << 20
 // readInvocation parses the input twice: with size limits for the rules, and with kyaml for the output,
 // which keeps comments and style.
 func (o *fnOptions) readInvocation() (*invocation, error) {
-	data, err := workdir.ReadAtMost(o.In, maxInputBytes)
-	if len(data) > maxInputBytes {
-		return nil, fmt.Errorf("standard input is larger than %d MiB, the limit for a ResourceList: split the build, or pipe its output to `check -f -`", maxInputBytes>>20)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read standard input: %w", err)
-	}
-	if data, err = inputfile.Text("standard input", data); err != nil {
-		return nil, err
-	}
-	docs, err := source.ParseDocuments("<stdin>", data, source.Limits{})
+	data, err := o.readStdin()
 	if err != nil {
 		return nil, err
 	}
-	if len(docs) != 1 || docs[0].Get("kind").Text() != kio.ResourceListKind {
-		return nil, fmt.Errorf("standard input is not a %s: functions are called by kustomize or kpt; for a plain stream use check -f -", kio.ResourceListKind)
-	}
-	root := docs[0].Value
-	if err := validateResourceList(root); err != nil {
+	root, err := parseResourceList(data)
+	if err != nil {
 		return nil, err
 	}
 
@@ -90,12 +82,34 @@ func (o *fnOptions) readInvocation() (*invocation, error) {
 	if call.outputNodes, err = call.rw.Read(); err != nil {
 		return nil, errors.New("<stdin>: not a valid ResourceList")
 	}
-	if data, err = call.finishBuild(data); err != nil {
+	if call.built, err = call.finishBuild(data); err != nil {
 		return nil, err
 	}
-	call.sourceFiles = indexSourceFiles(call.builtItems)
-	call.builtListYAML, err = manifestList(data)
+	call.sourceFiles = indexSourceFiles(call.built.items)
+	call.builtListYAML, err = manifestList(call.built.listYAML)
 	return call, err
+}
+
+func (o *fnOptions) readStdin() ([]byte, error) {
+	data, err := workdir.ReadAtMost(o.In, maxInputBytes)
+	if len(data) > maxInputBytes {
+		return nil, fmt.Errorf("standard input is larger than %d MiB, the limit for a ResourceList: split the build, or pipe its output to `check -f -`", maxInputBytes>>20)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read standard input: %w", err)
+	}
+	return inputfile.Text("standard input", data)
+}
+
+func parseResourceList(data []byte) (model.Value, error) {
+	docs, err := source.ParseDocuments("<stdin>", data, source.Limits{})
+	if err != nil {
+		return model.Value{}, err
+	}
+	if len(docs) != 1 || docs[0].Get("kind").Text() != kio.ResourceListKind {
+		return model.Value{}, fmt.Errorf("standard input is not a %s: functions are called by kustomize or kpt; for a plain stream use check -f -", kio.ResourceListKind)
+	}
+	return docs[0].Value, validateResourceList(docs[0].Value)
 }
 
 // orchestratorPrefixes start the temporary annotations of the orchestrator, kustomize or kpt.
@@ -166,7 +180,7 @@ func (c *invocation) baseInput() (names []string, stdin []byte, err error) {
 // validateResourceList rejects ambiguous or malformed items, which might otherwise pass unchecked.
 func validateResourceList(root model.Value) error {
 	for _, d := range model.RepeatedKeys(root, model.Origin{File: "<stdin>"}) {
-		if !strings.ContainsAny(d.Path, ".[") {
+		if isTopLevel := !strings.ContainsAny(d.Path, ".["); isTopLevel {
 			return fmt.Errorf("<stdin>:%d: key %s appears twice, first in line %d", d.Second.Line, d.Path, d.First.Line)
 		}
 	}

@@ -14,18 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// noteLines lists the checks that were not evaluated. Routine notes share one line with only their ids,
-// and notes that a finding repeats are left out. The KRM results have all notes in full.
+// noteLines formats the notes about checks that lacked input, for standard error:
+//
+//	not evaluated ID (KIND NAMESPACE/NAME): REASON
+//	  fix: REMEDY
+//	not evaluated for lack of input: ID, ID (KIND NAMESPACE/NAME); see `kubectl rollout-pin rules explain ID`
+//
+// The last line gathers the routine notes, which do not affect the verdict. A note that a finding repeats
+// is left out. With the setting requireComplete, notes can fail the build, so all get the long form.
 func (c *invocation) noteLines(doc *report.Check, notes []model.NotEvaluated) []string {
 	if doc.RequireComplete {
 		return groupedNotes(notes)
 	}
 
-	nodePools := doc.NodePools
+	// A note is important if it is why a NodePool's rollout cannot be predicted. Without spec.base, the
+	// previous state, none can be predicted anyway.
+	predictions := doc.NodePools
 	if !c.hasBase() {
-		nodePools = nil // Their verdicts are unknown for lack of a base, and not because of these notes.
+		predictions = nil
 	}
-	important, routine := evidence.Fold(notes, nodePools) // Routine notes do not affect the verdict.
+	important, routine := evidence.Fold(notes, predictions)
 	lines := groupedNotes(evidence.NotInFindings(important, doc.Findings(), report.Place))
 	if len(routine) == 0 {
 		return lines
@@ -59,7 +67,7 @@ func remedyOf(n model.NotEvaluated) string {
 	return ""
 }
 
-// routineText names the ids of notes, and the objects that each group of ids is about.
+// routineText lists the ids of notes. Ids that are about the same objects share one list of them.
 func routineText(notes []model.NotEvaluated) string {
 	if len(notes) == 0 {
 		return ""

@@ -4,16 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
-	"io/fs"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
-
-	"github.com/go-openapi/jsonpointer"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -26,11 +19,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// orchestratorFields match the annotations of kustomize, kpt and this function, which are ignored.
-var orchestratorFields = render.Globs(append(lists.Map(orchestratorPrefixes, func(prefix string) string {
-	return "/metadata/annotations/" + jsonpointer.Escape(prefix) + "*"
-}), "/metadata/annotations/rollout-pin.dev~1checked"))
-
 var noRenderPin = model.NotEvaluated{
 	ID:      "base",
 	Rules:   []string{"render/missing-bump"},
@@ -38,9 +26,12 @@ var noRenderPin = model.NotEvaluated{
 	How:     "give spec.renderPin in the functionConfig, or a RenderPin among the items",
 }
 
-// checkRenderVersions reports rendered output that changed without a bump of its version, in two ways.
-// It compares all items with a RenderPin (a stored version and fingerprint), and each item that has a
-// version annotation with its counterpart in the base (the previous build).
+// checkRenderVersions reports items that changed although their version was not raised. Some charts and
+// operators replace machines only for a new version, so such a change would never reach the machines.
+// Users record the version in either or both of two ways:
+//
+//   - An annotation on an item, which is compared with the same object in spec.base, the previous build.
+//   - A RenderPin, which stores one version and the digests of the whole build.
 func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Request, call *invocation) (groupResult, error) {
 	pin, name, err := o.findRenderPin(ctx, call)
 	if err != nil {
@@ -52,21 +43,24 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 		return groupResult{}, err
 	}
 
+	// The coverage entry counts what was compared, so that comparing nothing is not taken for a pass.
 	entry := coverage.Entry{Check: coverage.RenderVersions, IfNoSubject: noRenderPin}
+	annotatedItems := versions.Subjects
 	switch {
 	case pin != nil:
-		versions.Subjects++       // Subjects counts the pins and the versioned items.
-		base, _ := readBaseOnce() // After an error the base is empty, so it will not match the pin.
-		if err := call.compareWithPin(ctx, pin, name, base, &versions.Result); err != nil {
+		base, _ := readBaseOnce() // The base only adds detail to the findings about a pin.
+		found, err := call.compareWithPin(ctx, pin, name, base)
+		if err != nil {
 			return groupResult{}, err
 		}
-	case versions.Subjects > 0 && !call.hasBase():
+		versions.Merge(found)
+		entry.Result.Examined = annotatedItems + 1
+	case annotatedItems > 0 && !call.hasBase():
 		versions.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
-		versions.Subjects = 0
-	case !call.isGroupListed("render"):
-		entry.Result.NotNeeded = true // The user did not ask for this group, so it may have nothing to check.
+	default:
+		entry.Result.Examined = annotatedItems
+		entry.Result.NotNeeded = !call.isGroupListed("render") // Unless the user asked, there may be nothing to check.
 	}
-	entry.Result.Examined = versions.Subjects
 	entry.Result.Gaps = coverage.NewGaps(coverage.Subject, versions.NotEvaluated...)
 
 	doc := &report.Render{}
@@ -75,7 +69,7 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 	if len(doc.Result.Findings) == 0 {
 		return groupResult{found: doc.Result, coverage: entry}, nil
 	}
-	items := source.Memory(lists.Map(call.builtItems, builtItem.Node), req.Input.Files.Namespace, nil)
+	items := source.Memory(lists.Map(call.built.items, builtItem.Node), req.Input.Files.Namespace, nil)
 	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
 	return groupResult{found: doc.Result, coverage: entry}, err
 }
@@ -112,7 +106,11 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 	}
 	alignNamespaces(base, head, cmp.Or(namespace, "default"))
 	if !c.isGroupListed("render") {
-		base = withoutLiveObjects(base, &out.Result)
+		for _, o := range lists.Filter(base, isVersionedLiveObject) {
+			out.Merge(renderNotCompared(o.Ref(), "the object has a render version, but its base comes from a cluster and not from rendered manifests",
+				"give the previous build as the base, or list render under checks to compare anyway"))
+		}
+		base = slices.DeleteFunc(slices.Clone(base), isVersionedLiveObject)
 	}
 
 	bases := byOccurrence(base)
@@ -129,8 +127,8 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 
 func hasVersion(o *model.Object) bool { return rendercheck.HasVersion(o.Value) }
 
-// alignNamespaces makes base objects write or omit the default namespace as their head (new) versions
-// do, so that they match. Head stays unchanged, as stored baselines depend on it.
+// alignNamespaces pairs an object that omits the default namespace with one that spells it out. It edits
+// the base and not head, the new build, because users' baseline files refer to the objects of head.
 func alignNamespaces(base, head []*model.Object, namespace string) {
 	resolved := func(o *model.Object) model.Reference {
 		ref := o.Reference()
@@ -149,21 +147,12 @@ func alignNamespaces(base, head []*model.Object, namespace string) {
 	}
 }
 
-// withoutLiveObjects drops versioned objects from a cluster, whose defaults would look like changes.
-func withoutLiveObjects(base []*model.Object, out *model.Result) []*model.Object {
-	var rendered []*model.Object
-	for _, o := range base {
-		if hasVersion(o) && model.IsExport(o) {
-			out.Merge(renderNotCompared(o.Ref(), "the object has a render version, but its base comes from a cluster and not from rendered manifests",
-				"give the previous build as the base, or list render under checks to compare anyway"))
-			continue
-		}
-		rendered = append(rendered, o)
-	}
-	return rendered
-}
+// isVersionedLiveObject reports whether an object with a version was saved from a cluster. The defaults
+// that the API server has added to it would look like changes.
+func isVersionedLiveObject(o *model.Object) bool { return hasVersion(o) && model.IsExport(o) }
 
-// byOccurrence puts the nth object of each name under key n. A kpt package may repeat a name.
+// byOccurrence splits objects into sets with unique names, because a kpt package may repeat a name. The
+// objects a, b, a become {0: [a, b], 1: [a]}, so that the second a is compared with the base's second a.
 func byOccurrence(objects []*model.Object) map[int][]*model.Object {
 	out := map[int][]*model.Object{}
 	seen := map[model.Reference]int{}
@@ -200,84 +189,4 @@ func readObjects(ctx context.Context, names []string, stdin []byte) ([]*model.Ob
 		}
 	}
 	return out, nil
-}
-
-// compareWithPin adds to out the findings about the built items (Head) against the pin's stored state.
-func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name string, base []*model.Object, out *model.Result) error {
-	if len(pin.Spec.Cases) != 1 {
-		return fmt.Errorf("%s: the items of a function are one render: the pin must have one case, not %d", name, len(pin.Spec.Cases))
-	}
-	version, err := readVersion(ctx, pin, name)
-	items := lists.Map(c.builtItems, func(item builtItem) model.Value { return item.Value })
-	comparison := &render.Comparison{
-		Head: render.NewSide(version, err, pinnedOutput(pin, items)), Pinned: pin.Pinned, HasPin: true,
-		PinCommand: "`kubectl rollout-pin render-version pin` over the built stream",
-	}
-	if comparison.Verdict() == render.MissingBump {
-		comparison.Base = baseMatchingPin(pin, base)
-	}
-	out.Merge(model.Run(render.Rules(), comparison))
-	return nil
-}
-
-// readVersion reads the version from the file that a pin names, relative to the file that holds the pin.
-// Earlier releases looked in the working directory, so that remains the fallback.
-func readVersion(ctx context.Context, pin *render.Pin, pinFile string) (render.Version, error) {
-	var reader rendercheck.Reader
-	version, err := reader.Version(ctx, filepath.Dir(pinFile), pinFile, pin.Spec.VersionFrom)
-	if errors.Is(err, fs.ErrNotExist) {
-		return reader.Version(ctx, ".", pinFile, pin.Spec.VersionFrom)
-	}
-	return version, err
-}
-
-// baseMatchingPin returns the base if it matches the pin, or else nil. Unlike the pin's digests, the
-// base can show which fields changed.
-func baseMatchingPin(pin *render.Pin, objects []*model.Object) *render.Side {
-	values := lists.Map(objects, func(o *model.Object) model.Value { return o.Value })
-	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
-	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
-		return nil
-	}
-	return base
-}
-
-// pinnedOutput converts a build, without the RenderPin itself, to the form that the pin fingerprints.
-func pinnedOutput(pin *render.Pin, build []model.Value) []render.Output {
-	docs := lists.FilterMap(build, func(v model.Value) (render.Document, bool) { return render.Document{Root: v}, !render.IsPin(v) })
-	opts := pin.Options()
-	opts.Ignore = slices.Concat(orchestratorFields, opts.Ignore)
-
-	output := render.Case{Name: pin.Spec.Cases[0].Name, Renders: []render.Render{docs}}.Merge(opts)
-	output.Single = false // Suppress the warning that asks for a second render: a function gets only one.
-	return []render.Output{output}
-}
-
-// findRenderPin returns the pin that the functionConfig names or contains, or else the last among the
-// items, or nil. name identifies it in errors.
-func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *render.Pin, name string, err error) {
-	node := call.settings.RenderPin
-	if node != nil && node.Kind == yaml.ScalarNode {
-		text, err := source.ReadFile(ctx, "", node.Value)
-		if err != nil {
-			return nil, "", err
-		}
-		pin, err := rendercheck.ParsePin(node.Value, text)
-		return pin, node.Value, err
-	}
-	name = call.originOf("renderPin")
-	for _, item := range call.inputItems {
-		if node == nil && render.IsPin(item) {
-			node, name = item.Node(), "RenderPin "+item.Get("metadata", "name").Text()
-		}
-	}
-	if node == nil {
-		return nil, "", nil
-	}
-	text, err := yaml.Marshal(node)
-	if err != nil {
-		return nil, "", fmt.Errorf("%s: %w", name, err)
-	}
-	pin, err = render.ParseItemsPin(name, text)
-	return pin, name, err
 }

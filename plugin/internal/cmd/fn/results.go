@@ -19,7 +19,7 @@ import (
 // results converts the report to KRM function results. It omits field values, which may be secret.
 func (c *invocation) results(doc *report.Check) framework.Results {
 	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
-	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.poolStates, poolState.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
+	return slices.Concat(lists.Map(unsuppressed, c.findingResult), lists.Map(c.infoResults, infoResult.result), lists.Map(doc.NotEvaluated(), notEvaluatedResult))
 }
 
 func notEvaluatedResult(n model.NotEvaluated) *framework.Result {

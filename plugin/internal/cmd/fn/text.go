@@ -30,14 +30,14 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 			lines = append(lines, "  fix: "+report.Clean(fix))
 		}
 	}
-	for _, s := range c.poolStates {
+	for _, s := range c.infoResults {
 		lines = append(lines, report.Clean(s.line()))
 	}
 	if assumption := doc.Assumption(); assumption != "" {
 		lines = append(lines, "assumes: "+report.Clean(assumption))
 	}
 	lines = append(lines, c.noteLines(doc, notes)...)
-	if c.guessedReferences {
+	if c.built.guessedReferences {
 		lines = append(lines, "note: some kustomizations of the build cannot be read, so the function assumes that when kustomize "+
 			"renames a Cluster API or HyperShift object, it also updates the references to that object")
 	}
@@ -48,32 +48,35 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
 }
 
-// verdict returns the verdict line, and the notes about checks that lacked input which the line omits.
-// Without a base (a previous state) everything looks new, so the line then says nothing about machines.
-// It is empty only for a run that passes, and in which nothing is missing.
+// verdict returns the headline of the report, and the notes on skipped checks that must still be listed
+// below it. The headline is empty only for a run that passes, and in which nothing is missing.
+//
+// With spec.base, the previous state, it is the headline of `check`, which says what happens to machines.
+// Without that, every pool looks new, so the headline speaks only of errors and of what was checked.
 func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (string, []model.NotEvaluated) {
 	notes := doc.NotEvaluated()
-	if c.hasBase() && doc.Verdict() != "" {
+	failure := failureText(doc, outcome)
+	switch {
+	case c.hasBase() && doc.Verdict() != "":
 		return doc.Verdict(), notes
-	}
-
-	if slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase) {
-		return withCaveat(failureText(doc, outcome), doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
-	}
-
-	// Without a gate, the missing base is not why a build fails, so only the notes mention it.
-	if failure := failureText(doc, outcome); failure != "" {
-		return withCaveat(failure, doc), notes
-	}
-	if c.passesWithoutBase(doc) {
+	case slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase):
+		return withIncompleteChecks(failure, doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
+	case failure != "": // A missing base is not why the build fails, so only the notes mention it.
+		return withIncompleteChecks(failure, doc), notes
+	case c.passesWithoutBase(doc):
 		return c.verdictWithoutBase(doc)
+	default:
+		return incompleteChecksText(doc, outcome), notes
 	}
+}
 
-	caveat := coverage.Of(doc).Caveat()
-	if caveat == "" && outcome.Status != coverage.Passed {
-		return "not everything was evaluated", notes
+// incompleteChecksText says which checks could not examine all of their input, or returns "".
+func incompleteChecksText(doc *report.Check, outcome coverage.Outcome) string {
+	text := coverage.Of(doc).Caveat()
+	if text == "" && outcome.Status != coverage.Passed {
+		return "not everything was evaluated"
 	}
-	return caveat, notes
+	return text
 }
 
 // failureText counts the errors or, without any, the other findings that fail the run. It returns "" if

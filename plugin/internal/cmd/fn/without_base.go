@@ -13,8 +13,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Without a base (the previous state), the function sees only the build. It cannot tell whether the
-// change that led to this build is accepted: a pin that was lowered looks like any other.
+// verdictWithoutBase returns the headline for a build that passesWithoutBase, and the notes on skipped
+// checks that the headline does not cover.
+//
+// If the functionConfig has no spec.base, the function does not know the previous state. It can tell
+// whether the workers' Kubernetes versions are within the allowed skew of their control plane. It cannot
+// tell whether the change lowered a version or replaces machines. The headline must claim no more.
+func (c *invocation) verdictWithoutBase(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
+	otherNotes := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
+
+	checked := "the versions in this build are within the allowed skew"
+	if slices.ContainsFunc(otherNotes, mayHideSkew) || c.lacksControlPlaneVersion(doc) {
+		checked = "this build has no errors, but some of its versions could not be compared"
+	}
+	return withIncompleteChecks(checked, doc) + ". The change itself was not checked: set spec.base.", otherNotes
+}
+
+// passesWithoutBase reports whether the rules that need no base ran, and found neither an error nor
+// too much skew.
+func (c *invocation) passesWithoutBase(doc *report.Check) bool {
+	if doc.RequireComplete {
+		return false
+	}
+	if !c.settings.Evaluates("topology") || !c.settings.Evaluates("nodepool") {
+		return false
+	}
+
+	if !lacksOnlyBase(doc) {
+		return false
+	}
+
+	// A skew finding counts even if it is suppressed.
+	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
+}
+
+// lacksOnlyBase reports whether the base is the only input that the prediction of rollouts lacked.
+// Anything else means that pools are missing or unreadable.
+func lacksOnlyBase(doc *report.Check) bool {
+	var missing []model.NotEvaluated
+	for _, extent := range []coverage.GapExtent{coverage.Subject, coverage.Part, coverage.Whole} {
+		missing = append(missing, coverage.Of(doc).Gaps(coverage.Rollouts, extent)...)
+	}
+	return len(missing) == 1 && checkrun.LacksBase(missing[0])
+}
 
 // isSkewRule reports whether a rule compares the versions in the build, which takes no base.
 func isSkewRule(id string) bool {
@@ -33,42 +74,9 @@ func (c *invocation) blocksForLackOfBase(f *model.Finding) bool {
 	return !c.hasBase() && f.Suppressed == nil && gate.Approvable(f.Rule)
 }
 
-// passesWithoutBase reports whether the rules that need no base ran, and found neither an error nor
-// too much skew.
-func (c *invocation) passesWithoutBase(doc *report.Check) bool {
-	if doc.RequireComplete {
-		return false
-	}
-	if !c.settings.Evaluates("topology") || !c.settings.Evaluates("nodepool") {
-		return false
-	}
-
-	// The missing base must be the only gap (unchecked part) in the prediction of rollouts, whatever
-	// its extent. Any other gap means that pools are missing or unreadable.
-	record := coverage.Of(doc)
-	gaps := slices.Concat(record.Gaps(coverage.Rollouts, coverage.Subject), record.Gaps(coverage.Rollouts, coverage.Part), record.Gaps(coverage.Rollouts, coverage.Whole))
-	if len(gaps) != 1 || !checkrun.LacksBase(gaps[0]) {
-		return false
-	}
-
-	// A skew finding counts even if it is suppressed.
-	return !slices.ContainsFunc(doc.Findings(), func(f *model.Finding) bool { return f.Severity == model.Error || isSkewRule(f.Rule) })
-}
-
-// verdictWithoutBase returns the verdict for a run that passesWithoutBase, and the notes that must
-// still be listed.
-func (c *invocation) verdictWithoutBase(doc *report.Check) (verdict string, notes []model.NotEvaluated) {
-	otherNotes := slices.DeleteFunc(slices.Clone(doc.NotEvaluated()), checkrun.LacksBase)
-
-	checked := "the versions in this build are within the allowed skew"
-	if slices.ContainsFunc(otherNotes, mayHideSkew) || c.lacksControlPlaneVersion(doc) {
-		checked = "this build has no errors, but some of its versions could not be compared"
-	}
-	return withCaveat(checked, doc) + ". The change itself was not checked: set spec.base.", otherNotes
-}
-
-// withCaveat adds the checks other than that of rollouts which could not examine all of their input.
-func withCaveat(verdict string, doc *report.Check) string {
+// withIncompleteChecks appends which checks could not examine all of their input. It leaves out the prediction of
+// rollouts, which is always incomplete without a base.
+func withIncompleteChecks(verdict string, doc *report.Check) string {
 	caveat := coverage.Of(doc).Without(coverage.Rollouts).Caveat()
 	if caveat == "" {
 		return verdict
@@ -76,7 +84,8 @@ func withCaveat(verdict string, doc *report.Check) string {
 	return verdict + "; " + caveat
 }
 
-// mayHideSkew reports whether a note may mean that some versions were not compared.
+// mayHideSkew reports whether a note is about a skipped skew rule, or about a ${VARIABLE} without a
+// value, which might be a version.
 func mayHideSkew(n model.NotEvaluated) bool {
 	return n.ID == "placeholder" || slices.ContainsFunc(n.Rules, isSkewRule)
 }
@@ -88,20 +97,21 @@ func (c *invocation) lacksControlPlaneVersion(doc *report.Check) bool {
 		return true
 	}
 
-	hasControlPlane := map[[2]string]bool{}
+	hasControlPlane := map[clusterKey]bool{}
 	unversioned := c.controlPlanesWithoutVersion()
 	for _, r := range doc.Rollouts {
 		// An item without a namespace gets the default namespace in the report.
 		isUnversioned := unversioned[objectKey{r.Kind, r.Namespace, r.Name}] || unversioned[objectKey{r.Kind, "", r.Name}]
 		if strings.HasSuffix(r.Kind, "ControlPlane") && !isUnversioned {
-			hasControlPlane[[2]string{r.Namespace, r.Cluster}] = true
+			hasControlPlane[clusterKey{r.Namespace, r.Cluster}] = true
 		}
 	}
 
 	for _, r := range doc.Rollouts {
 		isWorker := r.Kind == "MachineDeployment" || r.Kind == "MachinePool"
+		// Pool names an entry of a Cluster's spec.topology, which has a version to compare with.
 		isOutsideTopology := isWorker && r.Pool == ""
-		if isOutsideTopology && !hasControlPlane[[2]string{r.Namespace, r.Cluster}] {
+		if isOutsideTopology && !hasControlPlane[clusterKey{r.Namespace, r.Cluster}] {
 			return true
 		}
 	}
@@ -110,11 +120,13 @@ func (c *invocation) lacksControlPlaneVersion(doc *report.Check) bool {
 
 type objectKey struct{ kind, namespace, name string }
 
+type clusterKey struct{ namespace, name string }
+
 // controlPlanesWithoutVersion returns the control planes in the build that have no spec.version. A
 // managed control plane may leave it to the cloud.
 func (c *invocation) controlPlanesWithoutVersion() map[objectKey]bool {
 	unversioned := map[objectKey]bool{}
-	for _, item := range c.builtItems {
+	for _, item := range c.built.items {
 		kind := item.Find("kind").Text()
 		if strings.HasSuffix(kind, "ControlPlane") && item.Find("spec", "version").Text() == "" {
 			key := objectKey{kind, item.Find("metadata", "namespace").Text(), item.Find("metadata", "name").Text()}
