@@ -2,25 +2,18 @@
 package lint
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -126,7 +119,7 @@ func (o *Options) Complete(args []string) error {
 	if len(args) == 0 && !o.FromFiles() && len(o.plans) == 0 {
 		o.Dirs = []string{"."}
 	}
-	o.InputOptions.Recursive = true
+	o.InputOptions.Recursive = true // --recursive is about modules. Manifests are always read recursively.
 	return errors.Join(o.InputOptions.Complete(), o.ReadVariables())
 }
 
@@ -179,93 +172,4 @@ func (o *Options) validateFix() error {
 		return errors.New("--fix requires at least one module directory")
 	}
 	return nil
-}
-
-// Run lints and writes the report. A module that cannot be read fails the run, but not the report.
-func (o *Options) Run(ctx context.Context) error {
-	if o.strict && o.FailOn != "info" {
-		o.FailOn = "warning"
-	}
-	if o.diff {
-		o.Destinations = slices.DeleteFunc(o.Destinations, func(t cli.Destination) bool { return t.File == "-" })
-	}
-	o.warnOfUnknownRules()
-
-	// A tree is the files of one named folder, and may contain several modules.
-	trees, failures := modulelint.ReadTrees(o.Dirs)
-	modules, err := o.linter().Modules(trees)
-	failures = errors.Join(failures, err)
-	if o.fix {
-		if modules, err = o.fixModules(trees, modules); err != nil {
-			return errors.Join(failures, err)
-		}
-	}
-
-	doc := &report.Lint{ShowUnknown: o.showUnknown, Contract: o.contract, Role: o.role}
-	doc.Name = "lint"
-	reported := map[string]bool{} // Modules that share a file report its findings once.
-	for _, m := range modules {
-		m.AddTo(doc, reported)
-	}
-
-	planCoverage, err := o.lintPlans(doc, modules)
-	if err != nil {
-		return errors.Join(failures, err)
-	}
-	snapshot, manifestCoverage, err := o.lintManifests(ctx, doc)
-	failures = errors.Join(failures, err)
-	if failures != nil && len(doc.Modules) == 0 && snapshot == nil {
-		return failures
-	}
-
-	// The report says what was checked, so that checking nothing is not a pass.
-	record := slices.Concat(o.moduleCoverage(trees, modules), planCoverage, manifestCoverage)
-	record.AddTo(doc, &doc.Result)
-	err = o.SuppressAndWrite(doc, suppression.RunInputs{Clock: o.Clock, Snapshots: []*model.Snapshot{snapshot}, Comments: modulelint.Comments(modules), Symptoms: modulelint.Symptoms(modules)})
-	if failures == nil {
-		return err
-	}
-	// A failure overrides the exit code of the findings.
-	var exit cli.ExitError
-	if err != nil && !errors.As(err, &exit) {
-		failures = errors.Join(failures, err)
-	}
-	return failures
-}
-
-// moduleCoverage notes each named folder in which no pool module was checked. It returns nil if the
-// user named no folder.
-func (o *Options) moduleCoverage(trees []*module.Tree, modules []*modulelint.Module) coverage.Record {
-	if len(o.Dirs) == 0 {
-		return nil
-	}
-
-	const how = "name a module's own folder, without --recursive"
-	var missed []model.NotEvaluated
-	for _, tree := range trees {
-		if !slices.ContainsFunc(modules, func(m *modulelint.Module) bool { return m.Tree.Name == tree.Name }) {
-			missed = append(missed, model.NotEvaluated{ID: "input", Because: "no pool module was checked in " + tree.Name, How: how})
-		}
-	}
-	return coverage.Record{{
-		Check:       coverage.Modules,
-		Result:      coverage.Result{Examined: len(modules), Gaps: coverage.NewGaps(coverage.Subject, missed...)},
-		IfNoSubject: model.NotEvaluated{ID: "input", Because: "no pool module was read", How: how},
-	}}
-}
-
-// warnOfUnknownRules only warns, because the command line may have been written for another linter.
-func (o *Options) warnOfUnknownRules() {
-	for _, id := range o.allowWarnings {
-		if !slices.ContainsFunc(catalog.Rules(), func(m model.Meta) bool { return m.ID == id }) {
-			fmt.Fprintf(o.InputOptions.ErrOut, "--allow-warning: no rule has the id %s\n", report.Clean(id))
-		}
-	}
-}
-
-func (o *Options) linter() modulelint.Linter {
-	return modulelint.Linter{
-		Runtime: module.Runtime(o.Runtime), RuntimeExplicit: o.runtimeGiven, Recursive: o.Recursive,
-		Ignore: o.Ignore, AllowWarnings: o.allowWarnings, Log: o.InputOptions.ErrOut,
-	}
 }

@@ -12,14 +12,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// lintManifests checks the manifests of --filename or --kustomize. Without them it returns nil.
+// lintManifests checks the MachinePools in --filename or --kustomize, and adds the findings to doc. It
+// returns the objects, and a record of what was and was not examined. Without those flags, both are nil.
 func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.Snapshot, coverage.Record, error) {
 	if !o.FromFiles() {
 		return nil, nil, nil
 	}
 	opts := o.FileOptions()
 	opts.Kinds = manifest.Reads
-	opts.Inputs = new(coverage.Inputs)
+	opts.Inputs = new(coverage.Inputs) // Load records here which files gave no object.
 	snapshot, err := source.Load(ctx, opts)
 	if err != nil {
 		return nil, nil, err
@@ -32,6 +33,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 	}
 	doc.Result.Merge(manifest.Evaluate(&manifest.Input{New: snapshot, Clock: o.Clock, ClockKnown: o.Now != ""}))
 	doc.Result.Merge(model.Result{Findings: model.DuplicateKeyFindings(snapshot.All())})
+	// A field with a ${VARIABLE} that has no value cannot be judged, so report the variable instead.
 	doc.Result.Findings = model.WithoutPlaceholders(doc.Result.Findings, snapshot.All())
 	doc.Result.Merge(model.PlaceholderFindings(snapshot.All()))
 
@@ -39,11 +41,9 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 		Check:       coverage.Manifests,
 		IfNoSubject: model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"},
 	}
-	entry.Result.Gaps = slices.Concat(
-		coverage.NewGaps(coverage.Part, unlintedModules...),
-		coverage.NewGaps(coverage.Part, opts.Inputs.Lost().Notes()...),
-		coverage.NewGaps(coverage.Subject, checkrun.UnreadFileNotes(snapshot.Problems())...),
-	)
+	skippedInputs := coverage.NewGaps(coverage.Part, slices.Concat(unlintedModules, opts.Inputs.Lost().Notes())...)
+	unreadableFiles := coverage.NewGaps(coverage.Subject, checkrun.UnreadFileNotes(snapshot.Problems())...)
+	entry.Result.Gaps = slices.Concat(skippedInputs, unreadableFiles)
 	if hasPools {
 		entry.Result.Examined = snapshot.Objects()
 	}

@@ -17,8 +17,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// fixInMemory returns the modules with their automatic fixes applied, and writes no file. It skips the
-// fixes that cause new findings, and returns a message for each in refused.
+// fixInMemory returns the Terraform modules with their automatic fixes applied, and writes no file.
+//
+// A fix can cause a new finding, even in another module that shares the file. So the modules that share
+// files are fixed together and linted again. If the result is worse, bisection finds the fixes to leave
+// out, and refused has a message for each.
 func (o *Options) fixInMemory(modules []*modulelint.Module, suppressor suppress.Suppressor) (fixed []*modulelint.Module, refused []string) {
 	groups := groupBySharedFiles(modules)
 	parallel.Each(parallel.Processors, groups, func(_ int, group *fixGroup) {
@@ -51,62 +54,58 @@ type findingKey struct{ rule, subject, file string }
 
 func keyOf(f *model.Finding) findingKey { return findingKey{f.Rule, f.Subject, f.File} }
 
+// groupBySharedFiles puts modules into one group if they read the same file, as when both call one child
+// module. Groups are transitive: if A shares a file with B, and B another with C, all three form a group.
 func groupBySharedFiles(modules []*modulelint.Module) []*fixGroup {
-	group := make([]int, len(modules)) // The group number of each module.
-	firstReader := map[string]int{}    // The first module that reads each file.
+	groupOf := make([]*fixGroup, len(modules))
+	firstReader := map[string]int{} // By file name, the index of the first module that reads it.
 	for i, m := range modules {
-		group[i] = i
-		m.Loaded.Walk(func(part *module.Module) {
-			for _, f := range part.Files {
-				other, shared := firstReader[f.Name]
-				if !shared {
+		groupOf[i] = &fixGroup{}
+		m.Loaded.Walk(func(called *module.Module) {
+			for _, f := range called.Files {
+				if other, shared := firstReader[f.Name]; shared {
+					replaceGroup(groupOf[:i+1], groupOf[i], groupOf[other])
+				} else {
 					firstReader[f.Name] = i
-					continue
-				}
-				// Merge the group of module i into the group of the other module.
-				for k, old := 0, group[i]; k <= i; k++ {
-					if group[k] == old {
-						group[k] = group[other]
-					}
 				}
 			}
 		})
 	}
 
-	byNumber := map[int]*fixGroup{}
-	var out []*fixGroup
-	for i, m := range modules {
-		r := byNumber[group[i]]
-		if r == nil {
-			r = &fixGroup{}
-			byNumber[group[i]] = r
-			out = append(out, r)
-		}
-		r.before = append(r.before, m)
-		r.after = r.before
+	for i, group := range groupOf {
+		group.before = append(group.before, modules[i])
+		group.after = group.before
 	}
-	return out
+	return lists.Distinct(groupOf)
 }
 
-func (r *fixGroup) initiallyFixable() []findingKey {
-	return lists.Distinct(lists.Map(r.fixable(r.before), keyOf))
+func replaceGroup(groups []*fixGroup, old, replacement *fixGroup) {
+	for i := range groups {
+		if groups[i] == old {
+			groups[i] = replacement
+		}
+	}
+}
+
+func (g *fixGroup) initiallyFixable() []findingKey {
+	return lists.Distinct(lists.Map(g.fixable(g.before), keyOf))
 }
 
 // tryFixes applies more fixes. If they make the modules worse, it bisects them to find the bad ones.
-func (r *fixGroup) tryFixes(candidates []findingKey) {
+func (g *fixGroup) tryFixes(candidates []findingKey) {
 	if len(candidates) == 0 {
 		return
 	}
-	attempted := slices.Concat(r.applied, candidates)
-	after, regression := r.fixRepeatedly(attempted)
+	attempted := slices.Concat(g.applied, candidates)
+	after, regression := g.fixRepeatedly(attempted)
 	switch {
 	case regression == "":
-		r.applied, r.after = attempted, after
+		g.applied, g.after = attempted, after
 	case len(candidates) == 1:
-		r.refused = append(r.refused, fmt.Sprintf("%s: %s for %s is not fixed, because that would lead to %s", candidates[0].file, candidates[0].rule, candidates[0].subject, regression))
+		g.refused = append(g.refused, fmt.Sprintf("%s: %s for %s is not fixed, because that would lead to %s", candidates[0].file, candidates[0].rule, candidates[0].subject, regression))
 	default:
-		r.tryFixes(candidates[:len(candidates)/2])
-		r.tryFixes(candidates[len(candidates)/2:])
+		g.tryFixes(candidates[:len(candidates)/2])
+		g.tryFixes(candidates[len(candidates)/2:])
 	}
 }
 
@@ -115,26 +114,26 @@ const maxFixRounds = 20
 
 // fixRepeatedly fixes the wanted findings, and any that those fixes uncover, starting from the original
 // modules. If the result is worse, regression says how.
-func (r *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Module, regression string) {
-	excluded := slices.DeleteFunc(r.initiallyFixable(), func(f findingKey) bool { return slices.Contains(wanted, f) })
-	after = r.before
+func (g *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Module, regression string) {
+	excluded := slices.DeleteFunc(g.initiallyFixable(), func(f findingKey) bool { return slices.Contains(wanted, f) })
+	after = g.before
 	for range maxFixRounds {
-		toFix := lists.Filter(r.fixable(after), func(f *model.Finding) bool { return !slices.Contains(excluded, keyOf(f)) })
+		toFix := lists.Filter(g.fixable(after), func(f *model.Finding) bool { return !slices.Contains(excluded, keyOf(f)) })
 		next, err := applyFixes(after, lists.Map(toFix, func(f *model.Finding) *model.Fix { return f.Fix }))
 		if err != nil {
 			return nil, err.Error()
 		}
 		if next == nil {
-			break
+			break // No file changed.
 		}
-		r.options.linter().Check(next)
+		g.options.linter().Check(next) // This fills in Result and Err of each module.
 		if i := slices.IndexFunc(next, func(m *modulelint.Module) bool { return m.Err != nil }); i >= 0 {
 			return nil, next[i].Err.Error()
 		}
 		after = next
 	}
 	for i, m := range after {
-		if f := firstRegression(r.before[i], m); f != nil {
+		if f := firstRegression(g.before[i], m); f != nil {
 			return nil, f.Rule + " for " + f.Subject
 		}
 	}
@@ -142,9 +141,9 @@ func (r *fixGroup) fixRepeatedly(wanted []findingKey) (after []*modulelint.Modul
 }
 
 // fixable returns the findings that have edits, and are neither suppressed nor based on assumptions.
-func (r *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
+func (g *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
 	return lists.FlatMap(modules, func(m *modulelint.Module) []*model.Finding {
-		suppressor := r.suppressor
+		suppressor := g.suppressor
 		suppressor.Comments = m.Comments()
 		findings := report.Pointers(slices.Clone(m.Result.Findings))
 		suppressor.Apply(findings)
@@ -154,20 +153,28 @@ func (r *fixGroup) fixable(modules []*modulelint.Module) []*model.Finding {
 	})
 }
 
-// firstRegression returns the first finding that the fixes added or made more severe, or nil. It allows
-// a variable or output to get a milder finding of another rule, as when a fix declares it.
+// firstRegression returns the first finding that the fixes added or made more severe, or nil.
 func firstRegression(before, after *modulelint.Module) *model.Finding {
-	i := slices.IndexFunc(after.Result.Findings, func(f model.Finding) bool {
-		isDeclaration := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")
-		return !slices.ContainsFunc(before.Result.Findings, func(old model.Finding) bool {
-			milderBy := f.Severity.Rank() - old.Severity.Rank()
-			return old.Subject == f.Subject && (old.Rule == f.Rule && milderBy >= 0 || isDeclaration && milderBy > 0)
-		})
-	})
-	if i < 0 {
-		return nil
+	for i, f := range after.Result.Findings {
+		if !slices.ContainsFunc(before.Result.Findings, func(old model.Finding) bool { return isNoWorseThan(f, old) }) {
+			return &after.Result.Findings[i]
+		}
 	}
-	return &after.Result.Findings[i]
+	return nil
+}
+
+// isNoWorseThan reports whether f is the old finding again, or a milder one that took its place.
+func isNoWorseThan(f, old model.Finding) bool {
+	if f.Subject != old.Subject {
+		return false
+	}
+	milderBy := f.Severity.Rank() - old.Severity.Rank() // Errors rank first.
+	if f.Rule == old.Rule {
+		return milderBy >= 0
+	}
+	// Once a fix has declared a missing variable or output, another rule may have a remark about it.
+	isDeclaration := strings.HasPrefix(f.Subject, "var.") || strings.HasPrefix(f.Subject, "output.")
+	return isDeclaration && milderBy > 0
 }
 
 // applyFixes returns edited, unevaluated copies of the modules, or nil if no file changes.

@@ -14,23 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// unreadModules reports Terraform modules in the folders of --filename, which reads only manifests. It
-// fails if the user evidently meant to lint them: the folder is a module, or has nothing else.
+// unreadModules catches `lint -f DIR` where the user meant `lint DIR`. The flag reads only manifests, so
+// the Terraform modules in DIR would seem to pass without being linted.
+//
+// It fails if DIR itself is such a module, or if the run has nothing else to check. Otherwise it returns
+// a note for each MachinePool module below DIR. hasPools says whether the manifests have a MachinePool.
 func (o *Options) unreadModules(hasPools bool) ([]model.NotEvaluated, error) {
-	nothingElse := !hasPools && len(o.Dirs) == 0
+	nothingElseToCheck := !hasPools && len(o.Dirs) == 0
 	var out []model.NotEvaluated
 	for _, name := range o.Filenames {
 		for _, dir := range o.moduleFolders(name) {
 			if o.isLintedDir(dir) {
 				continue
 			}
-			if !nothingElse && !isPoolModule(dir) {
+			if !nothingElseToCheck && !isPoolModule(dir) {
 				continue
 			}
 			if dir == filepath.Clean(name) {
 				return nil, fmt.Errorf("%s is a module, and --filename reads only manifests: use lint %s", dir, dir)
 			}
-			if nothingElse {
+			if nothingElseToCheck {
 				return nil, fmt.Errorf("%s holds modules and no MachinePool, and --filename reads only manifests: use lint %s --recursive", name, name)
 			}
 			out = append(out, model.NotEvaluated{
@@ -80,6 +83,10 @@ func isPoolModule(dir string) bool {
 		return false
 	}
 	m, err := module.Load(tree, ".", module.RuntimeOf(tree, ".", module.Terraform))
+	if err != nil {
+		return false
+	}
 	const requireClearSigns = true // The user did not name this folder.
-	return err == nil && machinepool.NoPool(m, contract.V1Alpha1(), requireClearSigns) == ""
+	whyNoPool := machinepool.NoPool(m, contract.V1Alpha1(), requireClearSigns)
+	return whyNoPool == ""
 }
