@@ -2,16 +2,12 @@ package approve
 
 import (
 	"fmt"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -71,50 +67,4 @@ func describeWindow(start, end time.Time) string {
 		text += " until " + end.UTC().Format(time.RFC3339)
 	}
 	return text
-}
-
-// warnOfSharedChart warns if dir belongs to a chart with several releases. Each would deliver
-// the same ConfigMap, which Helm refuses and Argo CD reports as a shared resource.
-func (o *approveOptions) warnOfSharedChart(run *gateRun, dir string) {
-	chart, found := enclosingChart(dir)
-	if !found {
-		return
-	}
-	// Collect the releases that render the chart. An object's Origin names its template and its
-	// release.
-	var releases []string
-	for _, target := range run.managementClusters {
-		for _, obj := range target.Change.New.All() {
-			relative, err := filepath.Rel(chart, workdir.RelativePath(obj.Origin.File))
-			if err == nil && filepath.IsLocal(relative) && obj.Origin.Template != "" {
-				release := obj.Origin.Unit
-				if obj.Origin.By == "" {
-					release = "" // No HelmRelease or Application installs the chart.
-				}
-				releases = append(releases, release)
-			}
-		}
-	}
-	var problem string
-	switch releases = lists.SortedUnique(releases); {
-	case len(releases) > 1:
-		problem = "is shared by " + lists.JoinAtMost(releases, cli.DefaultLimit) + ", and each of them"
-	case len(releases) == 0 || run.Input.ChangedOnly: // Some releases may not have been rendered.
-		problem = "may be shared by several releases, and each of them"
-	default:
-		return
-	}
-	fmt.Fprintln(o.ErrOut, report.Clean("warning: the chart "+chart+" "+problem+
-		" would apply the same approval ConfigMap: keep the approvals in a folder that only one HelmRelease or Application reads"))
-}
-
-func enclosingChart(dir string) (chart string, found bool) {
-	dir, err := filepath.Abs(dir)
-	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		chart = filepath.Dir(dir)
-		if filepath.Base(dir) == "templates" && workdir.IsRegularFile(filepath.Join(chart, discover.ChartFile)) {
-			return workdir.RelativePath(chart), true
-		}
-	}
-	return "", false
 }
