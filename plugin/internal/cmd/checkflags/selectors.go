@@ -9,8 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 )
 
-// selectors returns one Selector for each selection flag that was given, so that a flag that matches
-// nothing can be reported. Choices lists the values that would match an object.
+// selectors returns one Selector for each selection flag that was given. With a typo such as
+// `--namespace prdo`, check would examine nothing. Matches lets it notice that no object matches a flag,
+// and Choices returns the values that would match an object, to suggest instead.
 func (f *Flags) selectors() []checkrun.Selector {
 	var out []checkrun.Selector
 	if namespace := f.Input.SelectedNamespace(); namespace != "" {
