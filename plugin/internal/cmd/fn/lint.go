@@ -18,7 +18,9 @@ var noModuleToLint = model.NotEvaluated{
 	ID: "input", Because: "no Terraform module for a MachinePool was found to lint", How: "list the module's folder under spec.modules, or add a ConfigMap of its .tf files to the items",
 }
 
-// lintModules lints the Terraform modules in the functionConfig's folders and in ConfigMap items.
+// lintModules runs `lint` inside the KRM function. A Terraform module can be in a folder that spec.modules
+// names, or in a ConfigMap of .tf files among the items. Those ConfigMaps are saved in call.modules, so
+// that a result can point to the key that holds the file.
 func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *invocation) (groupResult, error) {
 	linter := modulelint.Linter{Runtime: module.Terraform, Ignore: req.Policy.Options().Ignore, Log: o.ErrOut}
 	inFolders, err := lintFolders(linter, lists.Distinct(call.settings.Modules), call.originOf("modules"))
@@ -38,6 +40,8 @@ func (o *fnOptions) lintModules(_ context.Context, req *checkrun.Request, call *
 
 	modules := slices.Concat(inFolders, inItems)
 	doc := modulelint.Report(modules)
+
+	// Record what was not linted, so that the report does not count it as passed.
 	var missed []model.NotEvaluated
 	for _, m := range nonPoolModules {
 		missed = append(missed, model.NotEvaluated{ID: "input", Object: m.ConfigMap.Ref(), Because: m.Err.Error(), How: "if the ConfigMap is meant to hold a MachinePool module, declare the input variables that the Terraform provider's contract requires"})
