@@ -1,7 +1,6 @@
 package onboard
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -14,6 +13,41 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
+
+// advice returns where a past commit would have been blocked, and what its author would have had to do.
+// `init` prints both, so that a team can judge the CI check before turning it on. Of the findings that
+// block the commit, only the first counts.
+func (outcome CheckOutcome) advice(findings []*model.Finding, parent string) (file, remedy string) {
+	if manifestErr, ok := errors.AsType[*manifest.Error](outcome.Err); ok {
+		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore if it affects no machines"
+	}
+	if len(findings) == 0 {
+		return "", "check out the commit, and run `kubectl rollout-pin check --no-rollout --base-ref " + parent + "` for details"
+	}
+	return fileAndLine(findings[0].Position), outcome.remedyFor(findings[0])
+}
+
+func (outcome CheckOutcome) remedyFor(f *model.Finding) string {
+	switch {
+	case outcome.result() == NeedsDownload:
+		return "run `kubectl rollout-pin init --fetch`"
+	case outcome.ClusterctlTemplates[f.File]:
+		return evaluate.IgnoreTemplate(f.File)
+	case f.Rule == "rollout/not-allowed":
+		return "if you want to replace or delete these machines, " + approveAdvice
+	case isUnknownEffect(f) && (outcome.isCausedByParent(f) || f.Fix == nil):
+		return "review the change, and " + approveAdvice // No known edit of the commit would help.
+	case f.Fix != nil && f.Fix.Description != "":
+		return f.Fix.Description
+	}
+	rule, _ := catalog.Lookup(f.Rule)
+	return rule.Fix
+}
+
+// isCausedByParent reports whether a finding exists because the parent commit could not be rendered.
+func (outcome CheckOutcome) isCausedByParent(f *model.Finding) bool {
+	return slices.ContainsFunc(outcome.Unrendered, func(part evaluate.Gap) bool { return part.InBase && part.Causes(f) })
+}
 
 const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
 
@@ -32,42 +66,11 @@ func (c Commit) remedyKey() remedyKey {
 }
 
 // needsRelease reports whether the first failure is about a Helm values file that no release uses.
-func (a CheckOutcome) needsRelease() bool {
-	if len(a.Failing) == 0 || a.result() != NotKnown {
+func (outcome CheckOutcome) needsRelease() bool {
+	if len(outcome.Failing) == 0 || outcome.result() != NotKnown {
 		return false
 	}
-	return slices.Contains(a.UnusedValuesFiles, a.Failing[0].File)
-}
-
-// advice returns the location of the first finding that blocks a commit, and what to do about it.
-func (a CheckOutcome) advice(findings []*model.Finding, parent string) (file, remedy string) {
-	if manifestErr, ok := errors.AsType[*manifest.Error](a.Err); ok {
-		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore if it affects no machines"
-	}
-	if len(findings) == 0 {
-		return "", "check out the commit, and run `kubectl rollout-pin check --no-rollout --base-ref " + parent + "` for details"
-	}
-	first := findings[0]
-	file = fileAndLine(first.Position)
-	rule, _ := catalog.Lookup(first.Rule)
-	remedy = rule.Fix
-	if first.Fix != nil {
-		remedy = cmp.Or(first.Fix.Description, remedy)
-	}
-	// A gap is a part of a revision that could not be rendered.
-	parentCannotRender := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.InBase && g.Causes(first) })
-	effectIsUnknown := first.Rule == notKnownRule
-	switch {
-	case a.result() == NeedsDownload:
-		remedy = "run `kubectl rollout-pin init --fetch`"
-	case a.ClusterctlTemplates[first.File]:
-		remedy = evaluate.IgnoreTemplate(first.File)
-	case first.Rule == "rollout/not-allowed":
-		remedy = "if you want to replace or delete these machines, " + approveAdvice
-	case effectIsUnknown && (parentCannotRender || first.Fix == nil):
-		remedy = "review the change, and " + approveAdvice // No known edit of the commit would help.
-	}
-	return file, remedy
+	return slices.Contains(outcome.UnusedValuesFiles, outcome.Failing[0].File)
 }
 
 func fileAndLine(at model.Position) string {

@@ -13,15 +13,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -155,8 +152,8 @@ func (o *setupOptions) findRepository(ctx context.Context) error {
 	return err
 }
 
-// Run replays recent commits through the gate (`check --require-approval`), lists the pools and the
-// unreadable parts of the work tree (the survey) and, with --write, writes the settings and the CI job.
+// Run tries the gate, `check --require-approval`, on the recent commits, and lists the pools of the work
+// tree. With --write, it then creates the settings file and the CI job.
 func (o *setupOptions) Run(ctx context.Context) error {
 	ctx, done := context.WithCancel(ctx) // Canceling ends the git processes.
 	defer done()
@@ -178,52 +175,16 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	}
 	result.Proposals = Propose(result.Survey, commits)
 
-	// Add a note for each thing that the user must know or do before relying on the gate.
-	result.Notes = append(result.Notes, result.toolWarnings...)
-	if len(result.clusterctlTemplates) > 0 {
-		result.Notes = append(result.Notes, result.templatesNote())
-	}
-	o.setup.ReleaseWithoutPins = r.mask(result.releaseWithoutPins())
-	if o.setup.ReleaseWithoutPins != "" && o.flags.Input.SettingsRevisions().Current.Profile != string(topology.Released) {
-		result.Notes = append(result.Notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so the settings need `profile: released`. "+
-			"If init --write creates the settings file, the file gets that line.")
-	}
+	result.Releases = result.releases
+	o.setup.adaptTo(result.Survey, r.mask)
+	result.hasReleaseNote = result.hasOnlyValuesFiles()
 
-	// Helm releases that a script installs must be declared in the setting "releases". Propose complete
-	// entries if possible, and otherwise point to a values file that nothing reads.
-	o.setup.NoPoolsFound = result.isEmpty()
-	if len(result.releases) > 0 {
-		result.Releases = result.releases
-		o.setup.Releases = lists.Map(result.releases, Release.yamlEntry)
-		result.Notes = append(result.Notes, releasesNote(o.setup.Releases))
-	} else if o.setup.NoPoolsFound && len(result.unreadValues) > 0 {
-		o.setup.UnusedValuesFile = likelyValuesFile(result.unreadValues)
-		result.hasReleaseNote = true
-		result.Notes = append(result.Notes, "No Kustomization, HelmRelease or Application reads "+lists.JoinAtMost(result.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
-			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
-	}
-
-	if historyNote != "" {
-		result.Notes = append(result.Notes, historyNote)
-	}
-	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
-		result.Notes = append(result.Notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
-	}
+	result.Notes = append(result.Notes, o.repositoryNotes(result.Survey)...)
+	result.Notes = append(result.Notes, r.replayNotes(historyNote)...)
 	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
 		return err
 	}
-	if len(o.setup.Checks) > 0 {
-		result.Notes = append(result.Notes, checksNote(o.setup.Checks))
-	}
-	if result.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
-		result.Notes = append(result.Notes, result.crdsNote())
-	}
-	if sources := r.request.Input.Sources; o.write && len(sources) > 0 {
-		result.Notes = append(result.Notes, r.mask(sourcesNote(sources)))
-	}
-	if o.write && r.request.Input.FetchStrict {
-		result.Notes = append(result.Notes, "The CI job does not use --fetch-strict yet. Add that flag to the job's arguments.")
-	}
+	result.Notes = append(result.Notes, o.jobNotes(result.Survey, r.request.Input, r.mask)...)
 
 	if err := o.writeIfAsked(ctx, result); err != nil {
 		return err
@@ -237,22 +198,14 @@ func (o *setupOptions) Run(ctx context.Context) error {
 	return result.Print(o.Out, style)
 }
 
-// checksNote explains why the CI job runs more checks than the replay did.
-func checksNote(groups []string) string {
-	subjects := map[string]string{checkrun.RenderGroup: "a RenderPin", checkrun.LintGroup: "a Terraform module for a MachinePool"}
-	found := lists.Map(groups, func(group string) string { return subjects[group] })
-	flag := "--checks " + strings.Join(groups, ",")
-	return "The repository has " + strings.Join(found, " and ") + ", so a new CI job runs with " + flag + ". The commits above were replayed without that flag. To try the flag, run `check --base-ref HEAD " + flag + "`."
-}
-
-// sourcesNote explains that the CI job gets no local --source copies, which a pull request could edit.
-func sourcesNote(pairs []string) string {
-	urls := lists.Map(pairs, func(pair string) string {
-		url, _, _ := strings.Cut(pair, "=")
-		return fetch.NormalizeURL(url)
-	})
-	return "The CI job does not have your local copies of " + strings.Join(lists.SortedUnique(urls), ", ") + ", and downloads them instead. " +
-		"If the downloads need a login, add a login step to the job. If CI cannot reach these URLs, add a step that provides local copies for --source."
+// adaptTo sets the parts of the settings file that depend on what the repository contains.
+func (s *Setup) adaptTo(survey Survey, hideSecrets func(string) string) {
+	s.ReleaseWithoutPins = hideSecrets(survey.releaseWithoutPins())
+	s.NoPoolsFound = survey.isEmpty()
+	s.Releases = lists.Map(survey.releases, Release.yamlEntry)
+	if survey.hasOnlyValuesFiles() {
+		s.UnusedValuesFile = likelyValuesFile(survey.unreadValues)
+	}
 }
 
 // likelyValuesFile returns the first file with "values" in its name, or else the first file.

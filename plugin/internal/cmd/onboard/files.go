@@ -8,7 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"github.com/fluxcd/pkg/sourceignore"
@@ -16,43 +15,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
-
-// The CI systems.
-const (
-	GitHub = "github"
-	GitLab = "gitlab"
-	// NoCI writes only the settings.
-	NoCI = "none"
-)
-
-// DetectCI guesses the CI system from a repository's files, or else its remote. It may return "".
-func DetectCI(ctx context.Context, root string) string {
-	hasGitHub, hasGitLab := exists(root, ".github/workflows"), exists(root, gitlabPipeline)
-	host := ""
-	if remotes := (git.Repository{Dir: root}).Remotes(ctx); len(remotes) > 0 {
-		url, _ := git.Run(ctx, root, "config", "--get", "remote."+remotes[0]+".url") // After an error, host stays empty.
-		host = fetch.Host(url)
-	}
-	switch {
-	case hasGitLab && !hasGitHub:
-		return GitLab
-	case hasGitHub && !hasGitLab:
-		return GitHub
-	case strings.Contains(host, GitLab):
-		return GitLab
-	case strings.Contains(host, GitHub):
-		return GitHub
-	}
-	return ""
-}
-
-func exists(root, name string) bool {
-	_, err := os.Lstat(filepath.Join(root, name))
-	return err == nil
-}
 
 // Setup describes the settings file and the CI job that `init --write` creates.
 type Setup struct {
@@ -64,7 +28,8 @@ type Setup struct {
 	DefaultBranch string
 	// These settings were given as flags of `init`.
 	Unrelated, IgnorePaths, FetchAllow []string
-	Proposals                          []Proposal
+	// Proposals name what could not be rendered, and might be exempted with the setting "unrelated".
+	Proposals []Proposal
 	// Checks are the groups of --checks for which the repository has files.
 	Checks []string
 	// ReleaseWithoutPins is the installed Cluster API release, if it lacks worker version pins.
@@ -118,6 +83,40 @@ func (s Setup) Write() (files []File, notes []string, err error) {
 		notes = append(notes, hiddenFromFluxNote)
 	}
 	return files, append(notes, s.nextSteps(root, files, pipeline)...), nil
+}
+
+// The CI systems.
+const (
+	GitHub = "github"
+	GitLab = "gitlab"
+	// NoCI writes only the settings.
+	NoCI = "none"
+)
+
+// DetectCI guesses the CI system from a repository's files, or else its remote. It may return "".
+func DetectCI(ctx context.Context, root string) string {
+	hasGitHub, hasGitLab := exists(root, ".github/workflows"), exists(root, gitlabPipeline)
+	host := ""
+	if remotes := (git.Repository{Dir: root}).Remotes(ctx); len(remotes) > 0 {
+		url, _ := git.Run(ctx, root, "config", "--get", "remote."+remotes[0]+".url") // After an error, host stays empty.
+		host = fetch.Host(url)
+	}
+	switch {
+	case hasGitLab && !hasGitHub:
+		return GitLab
+	case hasGitHub && !hasGitLab:
+		return GitHub
+	case strings.Contains(host, GitLab):
+		return GitLab
+	case strings.Contains(host, GitHub):
+		return GitHub
+	}
+	return ""
+}
+
+func exists(root, name string) bool {
+	_, err := os.Lstat(filepath.Join(root, name))
+	return err == nil
 }
 
 // plannedFiles returns the settings file, the job, and the job's other files, in this order.
@@ -179,115 +178,47 @@ func removeWritten(root *os.Root, files []File) (err error) {
 	return err
 }
 
-// nextSteps tells the user what is left to do. files[0] is the settings file, and files[1] the CI job.
+// nextSteps tells the user what is left to do. files are in the order of plannedFiles.
 func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []string {
+	settings := files[0]
+	var job File
+	if s.CI != NoCI {
+		job = files[1]
+	}
+
 	var steps []string
-	if settings := files[0]; !settings.Written {
+	if !settings.Written {
 		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags. With gateScaleDown: true, the gate also stops a scale to zero.")
 	} else if len(s.Proposals) > 0 {
 		steps = append(steps, "In "+settings.Path+", init proposed some charts or folders as comments under `unrelated:`. If you know that one of them creates no machines, uncomment its line, so that its changes pass the gate without an approval.")
 	}
-	newJob := s.CI != NoCI && files[1].Written
-	if newJob {
-		steps = append(steps, s.Plugin.installNote(s.CI, files[1].Path))
+	if job.Written {
+		steps = append(steps, s.Plugin.installNote(s.CI, job.Path))
 	}
-	if !newJob && len(s.Checks) > 0 {
+	if !job.Written && len(s.Checks) > 0 {
 		steps = append(steps, "Check that your job runs check with "+s.gateFlags()+".")
 	}
 	switch s.CI {
 	case GitHub:
-		steps = append(steps, s.finalStep(newJob, "make the job \"rollouts\" a required check of the default branch"))
+		steps = append(steps, s.finalStep(job, "make the job \"rollouts\" a required check of the default branch"))
 	case GitLab:
-		if newJob {
+		if job.Written {
 			steps = append(steps, pipeline.placementNote())
 		}
 		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
 			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
 		}
-		steps = append(steps, s.finalStep(newJob, "switch on \"Pipelines must succeed\" for merge requests"))
+		steps = append(steps, s.finalStep(job, "switch on \"Pipelines must succeed\" for merge requests"))
 	}
 	return steps
 }
 
-func (s Setup) finalStep(newJob bool, enforce string) string {
+func (s Setup) finalStep(job File, enforce string) string {
 	if s.NoPoolsFound {
 		return "The job protects no pool yet. Do not rely on the job until init finds your pools."
 	}
-	if newJob && !s.Plugin.isKnown() {
+	if job.Written && !s.Plugin.isKnown() {
 		return "Do not commit or require the job until it can run: it would block every change."
 	}
 	return "Commit the files, and " + enforce + "."
-}
-
-func (s Setup) settings() string {
-	var b strings.Builder
-	b.WriteString(`# Settings of kubectl rollout-pin. "kubectl rollout-pin config print" lists all of them.
-
-# Fail a change that may replace or delete machines, until "kubectl rollout-pin approve" has recorded it.
-noRollout: true
-
-# Count a scale to zero, a smaller control plane and other risky scale-downs as deletions too.
-gateScaleDown: true
-
-# Download remote charts and sources, from the hosts that the base revision uses.
-fetch: true
-`)
-	if s.ReleaseWithoutPins != "" {
-		fmt.Fprintf(&b, "\n# Cluster API %s does not support worker version pins. Remove this when you install a release that does.\nprofile: released\n", s.ReleaseWithoutPins)
-	}
-	if len(s.Releases) > 0 {
-		writeReleases(&b, s.Releases)
-	}
-	if s.UnusedValuesFile != "" {
-		fmt.Fprintf(&b, `
-# Helm releases that are installed by hand or by a script. Fill in an entry for each cluster.
-# releases:
-# - name: NAME
-#   namespace: NAMESPACE
-#   repository: URL
-#   chart: CHART
-#   version: VERSION
-#   values: [%q]
-`, s.UnusedValuesFile)
-	}
-	writeList(&b, "fetchAllow", s.FetchAllow)
-	writeList(&b, "ignorePaths", s.IgnorePaths)
-	writeList(&b, "unrelated", s.Unrelated)
-	if len(s.Proposals) == 0 {
-		return b.String()
-	}
-	b.WriteString(`
-# The entries below could not be rendered, so any change to them fails the gate. Uncomment an entry
-# only if you know that it creates no machines. The gate then passes its changes unexamined.
-`)
-	if len(s.Unrelated) == 0 {
-		b.WriteString("# unrelated:\n")
-	}
-	for _, p := range s.Proposals {
-		fmt.Fprintf(&b, "# - %s%s\n", strconv.Quote(p.Glob), p.trailingComment())
-	}
-	return b.String()
-}
-
-func writeList(b *strings.Builder, name string, items []string) {
-	if len(items) > 0 {
-		fmt.Fprintf(b, "\n%s:\n", name)
-	}
-	for _, item := range items {
-		fmt.Fprintf(b, "- %s\n", strconv.Quote(item))
-	}
-}
-
-func (p Proposal) trailingComment() string {
-	var parts []string
-	if p.Blocked > 0 {
-		parts = append(parts, "blocked "+plural.Count(p.Blocked, "commit"))
-	}
-	if p.NeedsDownload {
-		parts = append(parts, "needed only if it cannot be downloaded")
-	}
-	if len(parts) == 0 {
-		return ""
-	}
-	return " # " + strings.Join(parts, "; ")
 }

@@ -51,7 +51,7 @@ type gitlabConfig struct {
 }
 
 func readGitLabConfig(repository fs.FS) *gitlabConfig {
-	c := &gitlabConfig{visited: []string{gitlabJob}}
+	c := &gitlabConfig{visited: []string{gitlabJob}} // Our own job says nothing about the user's.
 	if _, err := fs.Stat(repository, gitlabPipeline); err == nil {
 		c.addFile(repository, gitlabPipeline)
 	}
@@ -89,7 +89,7 @@ func (c *gitlabConfig) addFile(repository fs.FS, name string) {
 	if include := root.Get("include"); include.Present() && !include.IsList() {
 		includes = []model.Value{include}
 	}
-	// A later include overrides an earlier one.
+	// A later include overrides an earlier one. Here the first value is kept, so go backwards.
 	for _, include := range slices.Backward(includes) {
 		c.addInclude(repository, include)
 	}
@@ -145,13 +145,19 @@ func runsInMergeRequests(job model.Value) bool {
 	return rulesAllowMergeRequests(job.Get("rules"))
 }
 
-// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run.
+// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run. As in
+// GitLab, the first rule that applies decides:
+//
+//	{if: $CI_PIPELINE_SOURCE == "merge_request_event"}               yes
+//	{if: $CI_PIPELINE_SOURCE == "merge_request_event", when: never}  no
+//	{when: always}                                                   yes
+//	{if: $CI_COMMIT_BRANCH}                                          the next rule decides
 func rulesAllowMergeRequests(rules model.Value) bool {
 	for _, rule := range rules.Items() {
 		condition := rule.Get("if").Text()
 		never := rule.Get("when").Text() == "never"
 		mentionsMergeRequests := strings.Contains(condition, "merge_request_event") || strings.Contains(condition, "CI_MERGE_REQUEST_")
-		hasOtherTerms := strings.Contains(condition, "&&") || strings.Contains(condition, "CI_MERGE_REQUEST_")
+		mayMatchOnlySome := strings.Contains(condition, "&&") || strings.Contains(condition, "CI_MERGE_REQUEST_")
 		switch {
 		case rule.IsList(): // This is a !reference, or a list from an anchor.
 			if rulesAllowMergeRequests(rule) {
@@ -159,7 +165,7 @@ func rulesAllowMergeRequests(rules model.Value) bool {
 			}
 		case !rule.IsMap(), excludesMergeRequests.MatchString(condition):
 			// The rule does not apply to merge requests.
-		case never && mentionsMergeRequests && !hasOtherTerms:
+		case never && mentionsMergeRequests && !mayMatchOnlySome:
 			return false
 		case !never && (mentionsMergeRequests || condition == ""):
 			return true
@@ -175,6 +181,7 @@ func (s Setup) gitlabFiles(config *gitlabConfig) ([]File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("job template: %w", err)
 	}
+	// Copy the hidden job .rollout-pin from the shipped file, for the generated job to extend.
 	_, template, _ := strings.Cut(string(text), "\n.rollout-pin:\n")
 	rules := map[pipelineKind]string{
 		mergeRequestPipelines: inMergeRequests, branchPipelines: inBranches, unknownPipelines: inMergeRequests + inBranches,

@@ -1,20 +1,13 @@
 package onboard
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
 // Result is the outcome of the gate (`check --require-approval`) for a past commit.
@@ -91,94 +84,4 @@ func LastCommits(ctx context.Context, dir string, n int) (commits []Commit, note
 		note = "The repository has only its first commit, so there is nothing to replay."
 	}
 	return commits, note, nil
-}
-
-// CheckOutcome is the raw result of running `check` on a commit.
-type CheckOutcome struct {
-	// Err is set if the run would have ended with exit code 2.
-	Err     error
-	Verdict string
-	// Rolls is true if a pool is certain to be replaced or deleted.
-	Rolls bool
-	// Failing are the findings that fail the run.
-	Failing []*model.Finding
-	Gaps    []evaluate.Gap // The parts that could not be rendered.
-	// UnusedValuesFiles are failing Helm values files that may lack an entry in the setting "releases".
-	UnusedValuesFiles []string
-	// ClusterctlTemplates is a set of file names.
-	ClusterctlTemplates map[string]bool
-	// NotEvaluated says why the effect on some pools is unknown.
-	NotEvaluated []model.NotEvaluated
-	// Incomplete is true if the run fails only under requireComplete.
-	Incomplete bool
-	NewHosts   []string
-}
-
-// notKnownRule reports a change whose effect is unknown. Findings of other rules are "certain".
-const notKnownRule = "rollout/not-known"
-
-// Record stores the outcome in the commit. mask hides the values of Secrets.
-func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
-	c.Result = outcome.result()
-	c.Verdict = mask(outcome.Verdict)
-	c.NewHosts = lists.Map(outcome.NewHosts, mask)
-	if outcome.Err != nil {
-		c.Reasons = []string{mask(outcome.Err.Error())}
-	}
-	if outcome.Incomplete {
-		c.Reasons = []string{"something was not evaluated, and the setting requireComplete is on"}
-	}
-	// List the certain findings first. Distinct removes their second copy.
-	certain := lists.Filter(outcome.Failing, func(f *model.Finding) bool { return f.Rule != notKnownRule })
-	for _, f := range slices.Concat(certain, outcome.Failing) {
-		c.Reasons = append(c.Reasons, mask(f.Rule+": "+outcome.messageWithReason(f)))
-	}
-	c.Reasons = lists.Distinct(c.Reasons)
-	if c.Result != Passes {
-		file, next := outcome.advice(slices.Concat(certain, outcome.Failing), ShortID(c.Parent))
-		c.File, c.Next = mask(strings.TrimPrefix(file, c.Parent+":")), mask(next)
-		c.needsRelease = len(certain) == 0 && outcome.needsRelease()
-	}
-	for _, gap := range outcome.Gaps {
-		if gap.Blocks() && c.Result != Passes {
-			c.unrelatedGlobs = append(c.unrelatedGlobs, unrelatedGlobs(gap.Unit.Unit, gap.Gap)...)
-		}
-	}
-}
-
-// messageWithReason returns a finding's message. If a pool's verdict is unknown, it adds the reason.
-func (a CheckOutcome) messageWithReason(f *model.Finding) string {
-	causedByGap := slices.ContainsFunc(a.Gaps, func(g evaluate.Gap) bool { return g.Causes(f) })
-	if f.Rule != notKnownRule || f.Object == nil || causedByGap {
-		return f.Message
-	}
-
-	notes := lists.Filter(a.NotEvaluated, func(n model.NotEvaluated) bool {
-		return n.Object != nil && n.Object.Reference() == f.Object.Reference()
-	})
-	switch {
-	case len(notes) == 0:
-		return f.Message + " (" + a.Verdict + ")" // The note is about an object that the pool uses.
-	case f.RepeatedNote != "":
-		return f.Message
-	}
-	return cmp.Or(f.Statement, f.Message) + ": " + notes[0].Because
-}
-
-func (a CheckOutcome) result() Result {
-	isCertain := func(f *model.Finding) bool { return f.Rule != notKnownRule }
-	needsDownload := func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, fetch.ErrDisabled) }
-	switch {
-	case a.Err != nil:
-		return Invalid
-	case len(a.Failing) == 0 && !a.Incomplete:
-		return Passes
-	case a.Rolls:
-		return Rolls
-	case slices.ContainsFunc(a.Failing, isCertain):
-		return Invalid
-	case slices.ContainsFunc(a.Gaps, needsDownload):
-		return NeedsDownload
-	}
-	return NotKnown
 }

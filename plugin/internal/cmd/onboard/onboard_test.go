@@ -33,10 +33,10 @@ func TestResult(t *testing.T) {
 	}{
 		"an approved rollout": {CheckOutcome{Rolls: true}, Passes},
 		"a broken build":      {CheckOutcome{Err: errors.New("broken")}, Invalid},
-		"a rollout and a gap": {CheckOutcome{Rolls: true, Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, Rolls},
-		"a refusal and a gap": {CheckOutcome{Failing: []*model.Finding{unknown, refused}, Gaps: []evaluate.Gap{offline}}, Invalid},
-		"a changed chart":     {CheckOutcome{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{offline}}, NeedsDownload},
-		"an unchanged chart":  {CheckOutcome{Failing: []*model.Finding{unknown}, Gaps: []evaluate.Gap{harmless}}, NotKnown},
+		"a rollout and a gap": {CheckOutcome{Rolls: true, Failing: []*model.Finding{unknown}, Unrendered: []evaluate.Gap{offline}}, Rolls},
+		"a refusal and a gap": {CheckOutcome{Failing: []*model.Finding{unknown, refused}, Unrendered: []evaluate.Gap{offline}}, Invalid},
+		"a changed chart":     {CheckOutcome{Failing: []*model.Finding{unknown}, Unrendered: []evaluate.Gap{offline}}, NeedsDownload},
+		"an unchanged chart":  {CheckOutcome{Failing: []*model.Finding{unknown}, Unrendered: []evaluate.Gap{harmless}}, NotKnown},
 		"incomplete evidence": {CheckOutcome{Incomplete: true}, NotKnown},
 	} {
 		assert.Equal(t, test.want, test.result(), name)
@@ -84,7 +84,7 @@ func TestKustomizationOfPoolsThatPatchesARemotePartIsNotProposed(t *testing.T) {
 		units := pipelinetest.Units(t, pipelinetest.Options(), kustomization+"-- site/a.yaml --\n"+head+"\nmetadata: {name: a}\n")
 		u := units[len(units)-1]
 		require.Len(t, u.Objects, 1, head)
-		assert.Equal(t, want, proposedGlob(u, actionableGaps(u)[0], units), head)
+		assert.Equal(t, want, proposedGlob(u, actionableProblems(u)[0], units), head)
 	}
 }
 
@@ -146,7 +146,7 @@ func TestEachRemedyIsPrintedOnce(t *testing.T) {
 func TestNoCommitCanRepairItsBase(t *testing.T) {
 	finding := &model.Finding{Rule: notKnownRule, Fix: &model.Fix{Description: "repair the file"}}
 	next := func(gap evaluate.Gap) string {
-		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Gaps: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
+		_, next := CheckOutcome{Failing: []*model.Finding{finding}, Unrendered: []evaluate.Gap{gap}}.advice([]*model.Finding{finding}, "parent")
 		return next
 	}
 	assert.Equal(t, "repair the file", next(evaluate.Gap{}))

@@ -9,11 +9,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// Proposal is a candidate for the setting "unrelated", which exempts a unit (a chart, Kustomization,
-// ...) that cannot be rendered. Only a person can confirm that the unit makes no machines.
+// Proposal is a candidate for the setting "unrelated".
+//
+// Suppose that a HelmRelease installs an add-on from a registry that CI cannot reach. Nothing proves that
+// it creates no machines, so each edit of it needs an approval. A glob under "unrelated" that matches the
+// chart or the HelmRelease lifts that need. A wrong glob would hide rollouts, so `init` only proposes it.
 type Proposal struct {
 	Glob string `json:"glob"`
-	// Blocked counts the replayed commits that the unit blocked.
+	// Blocked counts the replayed commits that the unrendered part blocked.
 	Blocked int `json:"blockedCommits"`
 	// NeedsDownload is true if downloads may make the entry unnecessary.
 	NeedsDownload bool `json:"needsDownload,omitempty"`
@@ -38,7 +41,7 @@ func Propose(s Survey, commits []Commit) []Proposal {
 	return out
 }
 
-// machineNamePattern suggests that a unit makes machines. A match prevents a proposal.
+// machineNamePattern suggests that a chart or release makes machines. A match prevents a proposal.
 var machineNamePattern = regexp.MustCompile(`(?i)(^|[^a-z])(clusters?|cap[a-z]{1,3}|machines?|pools?|node-?pools?|hypershift|hosted\w*|kubernetes|workers?)($|[^a-z])`)
 
 // kubernetesOrgURL matches a URL prefix in which the word "kubernetes" is no sign of machines.
@@ -47,21 +50,18 @@ var kubernetesOrgURL = regexp.MustCompile(`^(https://)?(github|raw\.githubuserco
 // plainName matches the name of a chart, but not a path such as ".".
 var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// unrelatedGlobs returns the entries that would exempt a gap (a part that was not rendered), narrowest
-// first. It returns none if the setting would not help, or the unit may make machines.
-func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
-	if gap.Cause == render.MattersIfChanged || !gap.Advice.MayBeUnrelated { // A latent gap leaves the output usable.
+// unrelatedGlobs returns the globs that would exempt the missing part of u, which is a HelmRelease,
+// Kustomization or the like. The narrowest comes first: the name of the missing chart, then the names of
+// u itself. It returns none if the setting would not help, or if u may create machines.
+func unrelatedGlobs(u *render.Unit, missing render.Gap) []string {
+	outputIsUsable := missing.Cause == render.MattersIfChanged
+	if outputIsUsable || !missing.Advice.MayBeUnrelated || mayCreateMachines(u, missing) {
 		return nil
 	}
-	if machineNamePattern.MatchString(u.Name + " " + kubernetesOrgURL.ReplaceAllString(gap.Name, "")) {
-		return nil
-	}
-	if u.ValuesShowMachines() {
-		return nil
-	}
+
 	var globs []string
-	if plainName.MatchString(gap.Name) {
-		globs = append(globs, gap.Name)
+	if plainName.MatchString(missing.Name) {
+		globs = append(globs, missing.Name)
 	}
 	if u.LeadsToPools() {
 		return globs // The missing chart may be unrelated, but not the whole unit.
@@ -75,20 +75,26 @@ func unrelatedGlobs(u *render.Unit, gap render.Gap) []string {
 	return append(globs, globEscaper.Replace(u.Kind+"/"+u.Name))
 }
 
-// proposedGlob returns the narrowest entry that exempts a gap and matches no other unit, or "".
-func proposedGlob(u *render.Unit, gap render.Gap, all []*render.Unit) string {
+// mayCreateMachines guesses from names and Helm values, since there is no output to look at.
+func mayCreateMachines(u *render.Unit, missing render.Gap) bool {
+	names := u.Name + " " + kubernetesOrgURL.ReplaceAllString(missing.Name, "")
+	return machineNamePattern.MatchString(names) || u.ValuesShowMachines()
+}
+
+// proposedGlob returns the narrowest of unrelatedGlobs that would exempt nothing else by accident, or "".
+func proposedGlob(u *render.Unit, missing render.Gap, all []*render.Unit) string {
 	var others []*render.Unit
 	for _, other := range all {
 		// Each management cluster may have its own copy of a unit.
-		isCopy := other.ID == u.ID && slices.Equal(unrelatedGlobs(other, gap), unrelatedGlobs(u, gap))
-		// A child inherits the entry, which excuses nothing of one that is rendered.
+		isCopy := other.ID == u.ID && slices.Equal(unrelatedGlobs(other, missing), unrelatedGlobs(u, missing))
+		// The glob also covers what u deploys, which is harmless if that was rendered in full.
 		isRenderedChild := other.IsWithin(u) && len(other.Gaps) == 0 && !other.Pending
 		if isCopy || isRenderedChild {
 			continue
 		}
 		others = append(others, other)
 	}
-	for _, glob := range unrelatedGlobs(u, gap) {
+	for _, glob := range unrelatedGlobs(u, missing) {
 		if !slices.ContainsFunc(others, func(other *render.Unit) bool { return other.NamedBy(glob) }) {
 			return glob
 		}

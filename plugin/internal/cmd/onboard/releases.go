@@ -13,7 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// Release is a proposed entry for the setting "releases", which gives a Helm chart its values.
+// Release is a proposed entry for the setting "releases".
+//
+// A repository may hold a chart that a person or a script installs, so that no HelmRelease or Application
+// gives its values. If the default values render no pool, no rollout can be predicted for an edit of the
+// chart. The entry supplies values, and `init` proposes those of the chart's tests or examples.
 type Release struct {
 	Name      string `json:"name"`
 	Namespace string `json:"namespace"`
@@ -22,8 +26,8 @@ type Release struct {
 	Values []string `json:"values"`
 }
 
-// proposeRelease proposes an entry for a chart (u) that has templates of pools, but needs values to
-// render them. mask hides secret values. A chart that the user has exempted (Excluded) gets none.
+// proposeRelease returns an entry if u is a chart that has templates of pools but needs values to render
+// them, and that the user has not excluded. mask hides secret values.
 func proposeRelease(u *render.Unit, mask func(string) string) (Release, bool) {
 	if u.Excluded || !needsValues(u) || !u.ShowsPools() {
 		return Release{}, false
@@ -57,10 +61,11 @@ func (r Release) yamlEntry() string {
 // needsValues reports whether a chart fails to render for lack of valid values, or renders no pool.
 func needsValues(u *render.Unit) bool {
 	if u.Rendered() {
-		return !target.HoldsPools(u, target.ShapesMachines(nil))
+		builtInMachineKinds := target.ShapesMachines(nil)
+		return !target.HoldsPools(u, builtInMachineKinds)
 	}
-	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool {
-		return gap.Cause == render.LacksValues || gap.Cause == render.RejectsValues
+	return slices.ContainsFunc(u.Gaps, func(problem render.Gap) bool {
+		return problem.Cause == render.LacksValues || problem.Cause == render.RejectsValues
 	})
 }
 

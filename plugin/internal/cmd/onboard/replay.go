@@ -75,7 +75,7 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 		doc.Mask(req.Mask)
 	}
 	doc.Seal()
-	outcome := CheckOutcome{Verdict: doc.Verdict(), Gaps: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
+	outcome := CheckOutcome{Verdict: doc.Verdict(), Unrendered: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
 	outcome.UnusedValuesFiles = evaluate.UndeclaredValues(doc.Changes)
 	outcome.ClusterctlTemplates = evaluate.ClusterctlTemplates(result.Change)
 	outcome.NotEvaluated = doc.Result.NotEvaluated
@@ -95,9 +95,9 @@ func rollsMachines(doc *report.Check) bool {
 }
 
 func (r *replayer) survey(ctx context.Context) (Survey, error) {
-	side, err := r.history.WorkTree(ctx)
+	workTree, err := r.history.WorkTree(ctx)
 	if err != nil {
 		return Survey{}, err
 	}
-	return NewSurvey(side, r.request.Policy.MachineKinds(), r.mask), nil
+	return NewSurvey(workTree, r.request.Policy.MachineKinds(), r.mask), nil
 }

@@ -1,0 +1,87 @@
+package onboard
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+)
+
+// repositoryNotes returns the first notes at the end of the report of `init`. They name what the gate,
+// the CI job that blocks unapproved rollouts, cannot judge in this repository without the user's help.
+func (o *setupOptions) repositoryNotes(survey Survey) []string {
+	notes := slices.Clone(survey.toolWarnings)
+	if len(survey.clusterctlTemplates) > 0 {
+		notes = append(notes, survey.templatesNote())
+	}
+	if o.setup.ReleaseWithoutPins != "" && o.flags.Input.SettingsRevisions().Current.Profile != string(topology.Released) {
+		notes = append(notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so the settings need `profile: released`. "+
+			"If init --write creates the settings file, the file gets that line.")
+	}
+	if len(o.setup.Releases) > 0 {
+		notes = append(notes, releasesNote(o.setup.Releases))
+	}
+	if survey.hasOnlyValuesFiles() {
+		notes = append(notes, "No Kustomization, HelmRelease or Application reads "+lists.JoinAtMost(survey.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
+			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
+	}
+	return notes
+}
+
+// hasOnlyValuesFiles reports whether Helm values files that nothing reads are the only sign of clusters.
+// A script probably passes them to Helm, so the user must declare those releases in the settings.
+func (s Survey) hasOnlyValuesFiles() bool {
+	return len(s.releases) == 0 && s.isEmpty() && len(s.unreadValues) > 0
+}
+
+// replayNotes says what limited the trial of the gate on past commits.
+func (r *replayer) replayNotes(whyFewerCommits string) []string {
+	var notes []string
+	if whyFewerCommits != "" {
+		notes = append(notes, whyFewerCommits)
+	}
+	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
+		notes = append(notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
+	}
+	return notes
+}
+
+// jobNotes says what the CI job still needs, and how it differs from that trial.
+func (o *setupOptions) jobNotes(survey Survey, input checkrun.Input, hideSecrets func(string) string) []string {
+	var notes []string
+	if len(o.setup.Checks) > 0 {
+		notes = append(notes, checksNote(o.setup.Checks))
+	}
+	if survey.usesProviders() && len(o.flags.Input.SettingsRevisions().Current.CRDs) == 0 {
+		notes = append(notes, survey.crdsNote())
+	}
+	if o.write && len(input.Sources) > 0 {
+		notes = append(notes, hideSecrets(sourcesNote(input.Sources)))
+	}
+	if o.write && input.FetchStrict {
+		notes = append(notes, "The CI job does not use --fetch-strict yet. Add that flag to the job's arguments.")
+	}
+	return notes
+}
+
+// checksNote explains why the CI job runs more checks than the replay did.
+func checksNote(groups []string) string {
+	subjects := map[string]string{checkrun.RenderGroup: "a RenderPin", checkrun.LintGroup: "a Terraform module for a MachinePool"}
+	found := lists.Map(groups, func(group string) string { return subjects[group] })
+	flag := "--checks " + strings.Join(groups, ",")
+	return "The repository has " + strings.Join(found, " and ") + ", so a new CI job runs with " + flag + ". The commits above were replayed without that flag. To try the flag, run `check --base-ref HEAD " + flag + "`."
+}
+
+// sourcesNote explains that the CI job gets no local --source copies, which a pull request could edit.
+func sourcesNote(pairs []string) string {
+	urls := lists.Map(pairs, func(pair string) string {
+		url, _, _ := strings.Cut(pair, "=")
+		return fetch.NormalizeURL(url)
+	})
+	return "The CI job does not have your local copies of " + strings.Join(lists.SortedUnique(urls), ", ") + ", and downloads them instead. " +
+		"If the downloads need a login, add a login step to the job. If CI cannot reach these URLs, add a step that provides local copies for --source."
+}

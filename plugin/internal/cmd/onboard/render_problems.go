@@ -1,0 +1,58 @@
+package onboard
+
+import (
+	"errors"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+)
+
+// addRenderProblems records what could not be rendered of u, a chart, HelmRelease, Kustomization or the
+// like, and what the user can do about that. For a chart that renders pools only with values, the remedy
+// is a proposed entry for the setting "releases".
+func (s *Survey) addRenderProblems(u *target.Unit, all []*render.Unit, mask func(string) string) {
+	release, lacksValues := proposeRelease(u.Unit, mask)
+	if lacksValues {
+		s.addRelease(release)
+	}
+	for _, problem := range actionableProblems(u.Unit) {
+		if lacksValues {
+			problem.Advice.SetText(declareReleaseAdvice)
+		}
+		s.Unreadable = append(s.Unreadable, newUnreadable(u, problem, proposedGlob(u.Unit, problem, all), mask))
+	}
+}
+
+// actionableProblems returns the problems in rendering u that a user can act on now.
+func actionableProblems(u *render.Unit) []render.Gap {
+	var others, downloads []render.Gap
+	for _, problem := range u.Gaps {
+		switch {
+		case problem.Excluded: // The user has exempted it.
+		case problem.Cause == render.MattersIfChanged && !u.NotApplied: // The unit is applied, and usable until that part changes.
+		case errors.Is(problem.Err, fetch.ErrDisabled):
+			downloads = append(downloads, problem)
+		default:
+			others = append(others, problem)
+		}
+	}
+	if len(downloads) > 0 {
+		return downloads // The other problems may be caused by the missing downloads.
+	}
+	return others
+}
+
+func newUnreadable(u *target.Unit, problem render.Gap, glob string, mask func(string) string) Unreadable {
+	out := Unreadable{
+		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
+		Position: problem.Position, Reason: mask(problem.Reason), Remedy: mask(problem.Advice.Text()),
+		NeedsDownload: errors.Is(problem.Err, fetch.ErrDisabled),
+	}
+	out.File = mask(out.File)
+	// A glob that contains a secret is not proposed.
+	if mask(glob) == glob {
+		out.unrelatedGlob = glob
+	}
+	return out
+}
