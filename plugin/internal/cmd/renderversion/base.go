@@ -14,21 +14,32 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// readBase reads the base (the previous output) to compare with, or returns nil if there is none. If
-// that output is unavailable, the base's pin (its stored digests) is used, and whyIncomplete says so.
-func (o *renderCheckOptions) readBase(ctx context.Context, pin *render.Pin) (side *render.Side, whyIncomplete string, err error) {
-	if o.baseRef != "" {
-		return o.readBaseRevision(ctx, pin)
-	}
-	if len(o.bases) == 0 || o.bases[0] == "none" {
-		return nil, "", nil
-	}
-	side, err = o.readBaseCheckout(ctx, pin)
-	return side, "", err
+// previousOutput is the rendered output, with its version, that --base or --base-ref names.
+type previousOutput struct {
+	// side is nil if there is nothing to compare with.
+	side *render.Side
+	// whyIncomplete is set if the output at --base-ref could not be read. side then has at most the
+	// digests from the pin file of that revision.
+	whyIncomplete string
 }
 
-func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.Pin) (*render.Side, error) {
-	file := o.paths.pinFile(o.bases[0], "")
+// readBase reads the previous output for `render-version check`. The digests in the current pin file,
+// renderpin.yaml, show whether the output has changed. Only the previous output shows which fields did.
+func (o *renderCheckOptions) readBase(ctx context.Context, currentPin *render.Pin) (previousOutput, error) {
+	switch {
+	case o.baseRef != "":
+		return o.readBaseRevision(ctx, currentPin)
+	case len(o.bases) == 0 || o.bases[0] == "none":
+		return previousOutput{}, nil
+	}
+	side, err := o.readBaseCheckout(ctx, currentPin)
+	return previousOutput{side: side}, err
+}
+
+// readBaseCheckout reads the output in another checkout. --base names its pin file, or the folder. That
+// folder lacks the file if the change adds it, and the current pin file then says what to render there.
+func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, currentPin *render.Pin) (*render.Side, error) {
+	file := o.paths.pinFile(o.bases[0], workTree)
 	info, err := os.Stat(file.Name)
 	isFolder := err == nil && info.IsDir()
 	if isFolder {
@@ -41,47 +52,60 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, pin *render.P
 		return nil, err
 	}
 
-	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
+	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, workTree), currentPin, file, basePin)
 	switch {
 	case baseHasNoPin && base.Side == nil:
 		return nil, cmp.Or(base.Unavailable, err)
-	case base.Unavailable != nil: // A checkout must have its output. Read it again to get the error.
+	case base.Unavailable != nil:
+		// The user named this checkout for its output, so do not settle for its stored digests. Reading
+		// the output directly gives the error to show.
 		return file.Reader.PinnedSide(ctx, file.Name, basePin)
 	}
 	return base.Side, nil
 }
 
-func (o *renderCheckOptions) readBaseRevision(ctx context.Context, pin *render.Pin) (side *render.Side, whyIncomplete string, err error) {
+// readBaseRevision reads the output at a git revision. Generated output is often not committed, so its
+// absence is no error: the digests in the pin file of that revision then stand in for it.
+func (o *renderCheckOptions) readBaseRevision(ctx context.Context, currentPin *render.Pin) (previousOutput, error) {
 	ref, err := source.MergeBase(ctx, o.pinFile, o.baseRef)
 	if err != nil {
-		return nil, "", fmt.Errorf("--base-ref: %w", err)
+		return previousOutput{}, fmt.Errorf("--base-ref: %w", err)
 	}
 	file := o.paths.pinFile(o.pinFile, ref)
 	basePin, err := file.Reader.Pin(ctx, file.Name)
 	if err != nil && !errors.Is(err, source.ErrAbsent) {
-		return nil, "", err
+		return previousOutput{}, err
 	}
 
-	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, ""), pin, file, basePin)
+	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, workTree), currentPin, file, basePin)
 	hasNoStoredDigests := basePin != nil && basePin.Pinned == nil
 	if hasNoStoredDigests && base.Damaged() {
-		// Without a stored pin there is no fallback, so report why the base cannot be read.
-		side, err = file.Reader.PinnedSide(ctx, file.Name, basePin)
-		return side, "", err
+		// A file or the version is unreadable, and nothing can stand in. Read it directly, to report why.
+		side, err := file.Reader.PinnedSide(ctx, file.Name, basePin)
+		return previousOutput{side: side}, err
+	}
+	return previousOutput{side: base.Side, whyIncomplete: o.whyIncomplete(base)}, ctx.Err()
+}
+
+func (o *renderCheckOptions) whyIncomplete(base rendercheck.Base) string {
+	canCompare := base.Side != nil
+	if base.Unavailable == nil {
+		if canCompare {
+			return ""
+		}
+		return o.baseRef + " has no " + o.pinFile + ": the output is compared only with the current pin file"
 	}
 
 	unavailable := fmt.Sprintf("the output at %s is unavailable (%v)", o.baseRef, base.Unavailable)
-	switch {
-	case base.Side == nil && base.Unavailable == nil:
-		whyIncomplete = o.baseRef + " has no " + o.pinFile + ": the output is compared only with the current pin file"
-	case base.Side == nil:
-		whyIncomplete = unavailable + " and was not pinned"
-	case base.Unavailable != nil:
-		whyIncomplete = unavailable + ", so the output is compared with that revision's pin file, which cannot show the changed paths"
+	if canCompare {
+		return unavailable + ", so the output is compared with that revision's pin file, which cannot show the changed paths"
 	}
-	return base.Side, whyIncomplete, ctx.Err()
+	return unavailable + " and was not pinned"
 }
 
 func (o *renderPathOptions) pinFile(name, revision string) rendercheck.PinFile {
 	return rendercheck.PinFile{Name: name, Reader: o.reader(revision)}
 }
+
+// workTree takes the place of a git revision, to read the files on disk.
+const workTree = ""

@@ -5,18 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 const defaultPinFile = "renderpin.yaml"
@@ -49,7 +43,7 @@ func (o *renderPathOptions) validate() error {
 	return errors.Join(render.Globs(o.ignorePaths).Validate(), render.Globs(o.secretPaths).Validate())
 }
 
-// reader returns a reader for a git revision or, for "", the work tree.
+// reader returns a reader for a git revision or for workTree.
 func (o *renderPathOptions) reader(revision string) rendercheck.Reader {
 	return rendercheck.Reader{
 		Revision: revision, Ignore: o.ignorePaths, Secret: o.secretPaths, OpenEmbedded: o.openEmbedded,
@@ -106,11 +100,12 @@ func (o *renderCheckOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var whyIncomplete string
-	if c.Base, whyIncomplete, err = o.readBase(ctx, pin); err != nil {
+	previous, err := o.readBase(ctx, pin)
+	if err != nil {
 		return err
 	}
-	return o.reportComparison(c, whyIncomplete)
+	c.Base = previous.side
+	return o.reportComparison(c, previous.whyIncomplete)
 }
 
 // compareWithPin reads the pin file and the current output (the head), and compares the two.
@@ -118,7 +113,7 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 	if _, err := os.Stat(o.pinFile); errors.Is(err, os.ErrNotExist) {
 		return nil, nil, fmt.Errorf("%s: no such file; create it with `kubectl rollout-pin render-version init`", o.pinFile)
 	}
-	reader := o.paths.reader("")
+	reader := o.paths.reader(workTree)
 	pin, err := reader.Pin(ctx, o.pinFile)
 	if err != nil {
 		return nil, nil, err
@@ -130,87 +125,8 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 
 	c := rendercheck.AgainstPin(o.pinFile, pin, head)
 	if o.paths.openEmbedded || len(o.paths.ignorePaths) > 0 {
+		// These flags change the digests, and the stored ones were computed without them.
 		c.HeadWithoutFlags, err = reader.WithoutFlags().PinnedSide(ctx, o.pinFile, pin)
 	}
 	return pin, c, err
-}
-
-// reportComparison writes the report. whyIncomplete is set if the output of --base-ref was not read. If
-// that leaves no base at all, the check counts as incomplete.
-func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplete string) error {
-	doc := renderDocument(o.Command, c)
-	missingBaseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
-	if whyIncomplete != "" && c.Base == nil {
-		recordCoverage(doc, missingBaseNote)
-		return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
-	}
-	recordCoverage(doc)
-
-	// Here the verdict stands, and a note only says why the changed paths cannot be listed.
-	switch {
-	case whyIncomplete != "" && doc.BaseFingerprint != doc.HeadFingerprint:
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, missingBaseNote)
-	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
-		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
-			ID: "base", Because: "the pin file stores only digests, so it cannot show the changed paths",
-			How: "run `render-version check` with --base-ref REVISION or --base PATH",
-		})
-	}
-	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
-}
-
-// recordCoverage records what was compared, so that comparing nothing does not count as a pass.
-func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
-	nothingCompared := model.NotEvaluated{
-		ID: "input", Because: "no document is on both sides", How: "check the paths, and that the command that renders them succeeded",
-	}
-	compared := coverage.Result{
-		Examined: doc.Summary.Objects,
-		Gaps:     coverage.NewGaps(coverage.Subject, slices.Concat(doc.Result.NotEvaluated, notCompared)...),
-	}
-	if doc.Verdict != render.OK {
-		compared.Examined++ // A verdict counts even if all output has disappeared.
-	}
-	record := coverage.Record{{Check: coverage.RenderVersions, Result: compared, IfNoSubject: nothingCompared}}
-	record.AddTo(doc, &doc.Result)
-}
-
-// renderDocument builds the report that compares the new output with the base, or else with the pin.
-func renderDocument(command string, c *render.Comparison) *report.Render {
-	base := c.Base
-	if base == nil && c.Pinned != nil {
-		base = c.Pinned.Side()
-	}
-	doc := &report.Render{
-		Verdict: c.Verdict(), BaseVersion: integerVersion(base), HeadVersion: integerVersion(c.Head),
-		SemanticVersion: semanticVersions(base, c.Head), HeadFingerprint: c.Head.Digests.Fingerprint,
-	}
-	if base != nil {
-		head := c.HeadAgainst(base) // This leaves out the parts that an older pin does not record.
-		doc.BaseFingerprint, doc.HeadFingerprint = base.Digests.Fingerprint, head.Digests.Fingerprint
-		doc.Changes = head.ChangesSince(base)
-	}
-	doc.Name = command
-	doc.Chart = c.Chart
-	doc.PinOnly = c.Base == nil && c.Pinned != nil
-	doc.Result = model.Run(render.Rules(), c)
-	for _, o := range c.Head.Outputs {
-		doc.Summary.Objects += len(o.Documents)
-	}
-	return doc
-}
-
-func integerVersion(side *render.Side) *int64 {
-	if side == nil || side.VersionErr != nil || side.Version.Semantic != "" {
-		return nil
-	}
-	return &side.Version.Number
-}
-
-func semanticVersions(base, head *render.Side) report.SemanticVersionPair {
-	versions := report.SemanticVersionPair{Head: head.Version.Semantic}
-	if base != nil {
-		versions.Base = base.Version.Semantic
-	}
-	return versions
 }

@@ -124,20 +124,21 @@ func (o *renderDiffOptions) Validate() error {
 	return errors.Join(o.paths.validate(), o.OutputOptions.Validate())
 }
 
-// Run compares and reports.
+// Run compares the old output, base, with the new one, head.
 func (o *renderDiffOptions) Run(ctx context.Context) error {
-	base, basePin, err := o.readSide(ctx, o.base)
+	base, err := o.readOperand(ctx, o.base)
 	if err != nil {
 		return err
 	}
-	head, headPin, err := o.readSide(ctx, o.head)
+	head, err := o.readOperand(ctx, o.head)
 	if err != nil {
 		return err
 	}
-	if basePin != nil && headPin != nil {
-		// Also render the base with the sets of inputs (cases) that only the new pin has.
-		basePin.side = rendercheck.WithNewCases(ctx, basePin.side, headPin.file, headPin.pin, basePin.file, basePin.pin)
-		base = basePin.side.Outputs
+	bothArePinFiles := base.isPinFile() && head.isPinFile()
+	if bothArePinFiles {
+		// If the new pin file adds a case, such as another values file, render the old chart with it too.
+		base.versioned = rendercheck.WithNewCases(ctx, base.versioned, head.pinFile, head.pin, base.pinFile, base.pin)
+		base.outputs = base.versioned.Outputs
 	}
 
 	var doc *report.Render
@@ -145,53 +146,64 @@ func (o *renderDiffOptions) Run(ctx context.Context) error {
 	// The source of the versions decides whether the output is compared as a whole, or by object.
 	switch {
 	case o.hasVersionFlags:
-		doc = o.compareAsWhole(render.NewSide(o.baseVersion.version, nil, base), render.NewSide(o.headVersion.version, nil, head))
-	case basePin != nil && headPin != nil:
-		doc = o.compareAsWhole(basePin.side, headPin.side)
+		doc = o.compareAsWhole(render.NewSide(o.baseVersion.version, nil, base.outputs), render.NewSide(o.headVersion.version, nil, head.outputs))
+	case bothArePinFiles:
+		doc = o.compareAsWhole(base.versioned, head.versioned)
 	case o.versionFrom != "":
-		doc = o.compareByConfigMapVersion(base, head)
+		doc = o.compareByConfigMapVersion(base.outputs, head.outputs)
 	default:
-		doc, notCompared = o.compareByObject(base, head)
+		doc, notCompared = o.compareByObject(base.outputs, head.outputs)
 	}
 	recordCoverage(doc, notCompared...)
 	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
-// pinnedSide is a side that is given as a RenderPin.
-type pinnedSide struct {
-	file rendercheck.PinFile
-	pin  *render.Pin
-	side *render.Side
+// operand is the argument OLD or NEW: rendered files, or a pin file that says how to get them.
+type operand struct {
+	// outputs has one element for rendered files, and one for each case of a pin file.
+	outputs []render.Output
+
+	// These are set only for a pin file. versioned has the outputs together with their version.
+	pinFile   rendercheck.PinFile
+	pin       *render.Pin
+	versioned *render.Side
 }
 
-// readSide reads the old or the new render. The second result is nil unless name is a RenderPin.
-func (o *renderDiffOptions) readSide(ctx context.Context, name string) ([]render.Output, *pinnedSide, error) {
-	reader := o.paths.reader("")
+func (op operand) isPinFile() bool { return op.pin != nil }
+
+func (o *renderDiffOptions) readOperand(ctx context.Context, name string) (operand, error) {
+	reader := o.paths.reader(workTree)
 	reader.Stdin = o.In
 	docs, err := reader.Render(ctx, name)
 	if err != nil {
-		return nil, nil, err
+		return operand{}, err
 	}
 	if len(docs) == 1 && render.IsPin(docs[0].Root) {
-		pin, err := reader.Pin(ctx, docs[0].File)
-		if err != nil {
-			return nil, nil, err
-		}
-		side, err := reader.PinnedSide(ctx, docs[0].File, pin)
-		if err != nil {
-			return nil, nil, err
-		}
-		return side.Outputs, &pinnedSide{o.paths.pinFile(docs[0].File, ""), pin, side}, nil
+		return o.readPinOperand(ctx, reader, docs[0].File)
 	}
+
 	opts := reader.Options(render.Options{})
 	if !o.hasVersionFlags {
 		opts = o.parsedVersionKey.Options(opts) // Ignore the version itself, and the server's fields.
 	}
+	// Treat the files like the only case of a pin file.
 	var singleCase render.Case
 	if err := reader.AddRender(ctx, &singleCase, name, docs); err != nil {
-		return nil, nil, err
+		return operand{}, err
 	}
-	return []render.Output{singleCase.Merge(opts)}, nil, nil // Merge reduces the renders of a case to one output.
+	return operand{outputs: []render.Output{singleCase.Merge(opts)}}, nil
+}
+
+func (o *renderDiffOptions) readPinOperand(ctx context.Context, reader rendercheck.Reader, file string) (operand, error) {
+	pin, err := reader.Pin(ctx, file)
+	if err != nil {
+		return operand{}, err
+	}
+	versioned, err := reader.PinnedSide(ctx, file, pin)
+	if err != nil {
+		return operand{}, err
+	}
+	return operand{outputs: versioned.Outputs, pinFile: o.paths.pinFile(file, workTree), pin: pin, versioned: versioned}, nil
 }
 
 func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Render {
@@ -199,6 +211,8 @@ func (o *renderDiffOptions) compareAsWhole(base, head *render.Side) *report.Rend
 	return renderDocument(o.Command, c)
 }
 
+// compareByConfigMapVersion reads one version for all objects from a ConfigMap among them. It takes that
+// key out of the output, so that a bump alone does not count as a change.
 func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output) *report.Render {
 	key, _ := render.ParseConfigMapKey(o.versionFrom) // Validate has checked it.
 	side := func(outputs []render.Output, file string) *render.Side {
@@ -211,6 +225,8 @@ func (o *renderDiffOptions) compareByConfigMapVersion(base, head []render.Output
 	return o.compareAsWhole(side(base, o.base), side(head, o.head))
 }
 
+// compareByObject is for objects that each carry their own version, at --version-key. The worst verdict
+// of an object becomes that of the report. The notes are about the objects that could not be compared.
 func (o *renderDiffOptions) compareByObject(base, head []render.Output) (*report.Render, []model.NotEvaluated) {
 	wholeOutput := &render.Comparison{
 		Head: render.NewSide(render.Version{}, nil, head), Base: render.NewSide(render.Version{}, nil, base),

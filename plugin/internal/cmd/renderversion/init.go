@@ -1,20 +1,15 @@
 package renderversion
 
 import (
-	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -25,9 +20,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
-
-// chartLabelGlob matches the label helm.sh/chart. It repeats the chart's version, so it is ignored.
-const chartLabelGlob = "/**/helm.sh~1chart"
 
 // renderInitOptions are the flags of `render-version init`. A case is one set of inputs, and a render
 // is the output for it. Fields that differ between two renders of a case are random, and are not
@@ -88,13 +80,7 @@ func (o *renderInitOptions) Validate() error {
 	if _, err := os.Lstat(o.pinFile); err == nil {
 		return fmt.Errorf("%s already exists: update it with `render-version pin`, or name another file with -c", o.pinFile)
 	}
-	// `init DIR`, and `init` inside a chart, can only mean that chart.
-	dir := cmp.Or(cmp.Or(o.renders...), ".")
-	_, err := os.Stat(filepath.Join(dir, "Chart.yaml"))
-	if err == nil && o.chart.Path == "" && len(o.renders) < 2 && len(o.cases) == 0 {
-		o.chart.Path = dir
-		o.renders = nil
-	}
+	o.inferChart()
 	switch hasChart := o.chart.Path != ""; {
 	case hasChart && len(o.renders) > 0:
 		return fmt.Errorf("--chart takes no arguments: for a values file, use --values %s", o.renders[0])
@@ -104,6 +90,21 @@ func (o *renderInitOptions) Validate() error {
 		return errors.New("nothing to pin: give --chart DIR, or two files rendered with different secrets")
 	}
 	return o.renderCheckOptions.Validate()
+}
+
+// inferChart reads `init DIR`, and `init` inside a chart, as `init --chart DIR`.
+func (o *renderInitOptions) inferChart() {
+	if o.chart.Path != "" || len(o.renders) > 1 || len(o.cases) > 0 {
+		return
+	}
+	dir := "."
+	if len(o.renders) == 1 && o.renders[0] != "" {
+		dir = o.renders[0]
+	}
+	if _, err := os.Stat(filepath.Join(dir, "Chart.yaml")); err == nil {
+		o.chart.Path = dir
+		o.renders = nil
+	}
 }
 
 // Run renders the output and writes the pin file, which stores its version and digests.
@@ -159,94 +160,4 @@ func withUnequalFieldsAsWarning(result model.Result, pinFile model.Position) mod
 	})
 	result.NotEvaluated = slices.Delete(result.NotEvaluated, i, i+1)
 	return result
-}
-
-func (o *renderInitOptions) pinText() ([]byte, error) {
-	spec := render.PinSpec{IgnorePaths: o.paths.ignorePaths, SecretPaths: o.paths.secretPaths, OpenEmbedded: o.paths.openEmbedded}
-	var casesErr, versionErr error
-	spec.Cases, casesErr = o.pinCases()
-	spec.VersionFrom, versionErr = o.versionSource()
-	folder, err := filepath.Abs(cmp.Or(o.chart.Path, filepath.Dir(o.pinFile)))
-	if err := cmp.Or(casesErr, versionErr, err); err != nil {
-		return nil, err
-	}
-	if chart := o.chart; chart.Path != "" {
-		chart.Path = o.relativeToPin(chart.Path)
-		// Store the default, so that a new release of this program renders the same output.
-		chart.KubeVersion = cmp.Or(chart.KubeVersion, helm.DefaultKubeVersion())
-		spec.Chart = &chart
-		spec.IgnorePaths = append(spec.IgnorePaths, chartLabelGlob)
-	}
-	text := bytes.NewBufferString("# Check with `kubectl rollout-pin render-version check`. When the output changes,\n" +
-		"# raise the version and run `kubectl rollout-pin render-version pin`.\n")
-	encoder := yaml.NewEncoder(text)
-	encoder.SetIndent(2)
-	err = encoder.Encode(render.Pin{APIVersion: render.PinAPIVersion, Kind: render.PinKind, Metadata: render.PinMeta{Name: filepath.Base(folder)}, Spec: spec})
-	return text.Bytes(), err
-}
-
-// pinCases returns the cases, the sets of inputs whose output is pinned. It numbers duplicate names.
-func (o *renderInitOptions) pinCases() ([]render.PinCase, error) {
-	var cases []render.PinCase
-	add := func(name string, files []string) {
-		c := render.PinCase{Name: name, Renders: lists.Map(files, o.relativeToPin)}
-		for n := 2; slices.ContainsFunc(cases, func(other render.PinCase) bool { return other.Name == c.Name }); n++ {
-			c.Name = fmt.Sprintf("%s-%d", name, n)
-		}
-		if o.chart.Path != "" {
-			c.Values, c.Renders = c.Renders, nil
-		}
-		cases = append(cases, c)
-	}
-	for _, text := range o.cases {
-		name, files, ok := strings.Cut(text, "=")
-		if !ok || name == "" {
-			return nil, fmt.Errorf("--case %s: use NAME=FILE,FILE", text)
-		}
-		add(name, strings.FieldsFunc(files, func(r rune) bool { return r == ',' }))
-	}
-	for _, files := range o.valuesFiles() {
-		last := filepath.Base(files[len(files)-1])
-		add(strings.TrimSuffix(strings.TrimSuffix(last, filepath.Ext(last)), "-values"), files)
-	}
-	if len(cases) == 0 || len(o.renders) > 0 {
-		add("default", o.renders)
-	}
-	return cases, nil
-}
-
-// valuesFiles lists the files of each unnamed case of a chart.
-func (o *renderInitOptions) valuesFiles() [][]string {
-	if o.chart.Path == "" || len(o.values)+len(o.cases) > 0 {
-		return lists.Map(o.values, func(files string) []string { return strings.Split(files, ",") })
-	}
-	found, _ := fs.Glob(os.DirFS(o.chart.Path), "ci/*-values.yaml") // The pattern is valid.
-	return lists.Map(found, func(name string) []string { return []string{filepath.Join(o.chart.Path, name)} })
-}
-
-func (o *renderInitOptions) versionSource() (render.VersionFrom, error) {
-	from := o.versionFrom
-	if from == "" && o.chart.Path == "" {
-		return render.VersionFrom{Value: yaml.Node{Kind: yaml.ScalarNode, Value: "1"}}, nil
-	}
-	from = cmp.Or(from, filepath.Join(o.chart.Path, "Chart.yaml")+":version")
-	colon := strings.LastIndex(from, ":")
-	if colon < 1 || colon == len(from)-1 {
-		return render.VersionFrom{}, fmt.Errorf("--version-from %s: use FILE.go:CONSTANT or FILE.yaml:FIELD", from)
-	}
-	file, name := o.relativeToPin(from[:colon]), from[colon+1:]
-	if filepath.Ext(file) == ".go" {
-		return render.VersionFrom{GoConst: &render.GoConstSource{File: file, Name: name}}, nil
-	}
-	return render.VersionFrom{Field: &render.FieldSource{File: file, Path: name}}, nil
-}
-
-// relativeToPin returns a path relative to the pin file or, if that is impossible, unchanged.
-func (o *renderInitOptions) relativeToPin(name string) string {
-	dir, dirErr := filepath.Abs(filepath.Dir(o.pinFile))
-	absolute, nameErr := filepath.Abs(name)
-	if relative, err := filepath.Rel(dir, absolute); cmp.Or(dirErr, nameErr, err) == nil {
-		return filepath.ToSlash(relative)
-	}
-	return name
 }

@@ -50,6 +50,7 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 	}
 	switch c.Verdict() {
 	case render.VersionUnreadable, render.UnequalBundles, render.VersionLowered:
+		// No reason excuses a bad version, or renders of the same inputs that have different documents.
 		return o.refuse(c)
 	case render.MissingBump:
 		if o.allowUnbumped == "" {
@@ -57,30 +58,33 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 		}
 		fmt.Fprintln(o.ErrOut, "note: the output changed without a new version, so Helm releases or machines that already have this version may keep the old output")
 	}
-	state := c.Head.Pinned()
-	state.Unbumped = o.unbumpedReason(c)
+	pinned := c.Head.Pinned()
+	pinned.Unbumped = o.unbumpedReason(c)
 	text, err := workdir.ReadText(o.pinFile)
 	if err != nil {
 		return err
 	}
-	if text, err = o.paths.reader("").StoreFlags(text, pin); err != nil {
+	if text, err = o.paths.reader(workTree).StoreFlags(text, pin); err != nil {
 		return fmt.Errorf("%s: %w", o.pinFile, err)
 	}
-	doc, err := o.savePin(text, c, state)
+	doc, err := o.savePin(text, c, pinned)
 	if err != nil {
 		return err
 	}
 	return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 }
 
-// unbumpedReason returns the reason to store for output that changed without a version bump. A stored
-// reason is kept until the output changes. --allow-unbumped is accepted even if the pin shows no
-// missing bump, because with a first pin or a new case only a comparison with the base shows it.
+// unbumpedReason returns the reason that the pin file gives for a change without a version bump:
+//
+//   - If the output is as stored, a stored reason stays.
+//   - If the version was raised, no reason is needed.
+//   - Otherwise it is that of --allow-unbumped, even if the pin file shows no missing bump. A new file or
+//     a new values file has no digests yet, but `check --base-ref` can still find its output changed.
 func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	switch c.Verdict() {
 	case render.OK: // The output is as pinned.
 		return cmp.Or(c.Pinned.Unbumped, o.allowUnbumped)
-	case render.StalePin, render.NeedlessBump:
+	case render.StalePin, render.NeedlessBump: // The pin file is out of date, but no bump is missing.
 		if c.Head.Version.Text() != c.Pinned.Side().Version.Text() {
 			return "" // The version was raised.
 		}
@@ -88,14 +92,15 @@ func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
 	return o.allowUnbumped
 }
 
-// savePin writes the pin file as text with a new pinned state, and returns the report of that state.
-func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state render.Pinned) (*report.Render, error) {
+// savePin puts the version and digests of pinned into text, and writes that as the pin file. It returns
+// the report that `render-version check` would now give.
+func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, pinned render.Pinned) (*report.Render, error) {
 	for _, output := range c.Head.Outputs {
 		if len(output.Documents) == 0 {
 			return nil, fmt.Errorf("%s: case %s has no documents to pin: check its renders or values", o.pinFile, output.Case)
 		}
 	}
-	updated, err := render.SetPinned(text, state)
+	updated, err := render.SetPinned(text, pinned)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", o.pinFile, err)
 	}
@@ -104,7 +109,7 @@ func (o *renderCheckOptions) savePin(text []byte, c *render.Comparison, state re
 			return nil, err
 		}
 	}
-	c.Pinned = &state
+	c.Pinned = &pinned
 	doc := renderDocument(o.Command, c)
 	doc.Pinned = o.pinFile
 	return doc, nil

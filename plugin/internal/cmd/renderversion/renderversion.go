@@ -1,4 +1,3 @@
-// Package renderversion is the `render-version` command.
 package renderversion
 
 import (
