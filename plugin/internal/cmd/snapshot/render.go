@@ -1,26 +1,18 @@
 package snapshot
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"path"
 	"slices"
 
-	"go.yaml.in/yaml/v3"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
-	gatesnapshot "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -35,22 +27,17 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	}
 	var inputs coverage.Inputs
 	req.Input.Files.Inputs = &inputs
-	side, err := checkrun.Render(ctx, req)
+	workTree, err := checkrun.Render(ctx, req)
 	if err != nil {
 		return nil, err
 	}
-	for _, unit := range side.Selected() {
-		for _, gap := range unit.Gaps { // A gap is a part that could not be rendered.
-			isKustomizeInput := o.Kustomize != "" && unit.Definition == nil // No Flux or Argo CD object defines it.
-			if isKustomizeInput || pipeline.IsFatalGap(unit, gap) {
-				return nil, pipeline.Fault(unit, gap)
-			}
-		}
+	if err := o.firstRenderError(workTree); err != nil {
+		return nil, err
 	}
 	// Warn of the inputs that gave no object, which suggests that the command that made them failed.
 	o.WarnOfSkippedInputs(inputs.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
-	rendered := side.Snapshot()
+	rendered := workTree.Snapshot()
 	for _, problem := range rendered.Problems() {
 		if !problem.Idle { // An idle file is not applied to any cluster.
 			o.warnOfOmission(problem.File + ": " + problem.Message + "; " + problem.How)
@@ -65,6 +52,21 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	return stored, nil
 }
 
+// firstRenderError returns the first problem in rendering a chart, kustomization or the like that must
+// stop the command. With --kustomize, every problem of that kustomization itself does.
+func (o *snapshotOptions) firstRenderError(workTree *pipeline.Side) error {
+	for _, part := range workTree.Selected() {
+		definedByFluxOrArgoCD := part.Definition != nil
+		isKustomizeInput := o.Kustomize != "" && !definedByFluxOrArgoCD
+		for _, problem := range part.Gaps {
+			if isKustomizeInput || pipeline.IsFatalGap(part, problem) {
+				return pipeline.Fault(part, problem)
+			}
+		}
+	}
+	return nil
+}
+
 func (o *snapshotOptions) warnOfOmission(text string) {
 	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask("warning: not in the snapshot: "+text)))
 }
@@ -77,61 +79,4 @@ func omittedInstallations(rendered, stored *model.Snapshot) []*install.Installat
 		in := install.Of(object)
 		return in, in != nil && !slices.Contains(kept, object.Reference())
 	})
-}
-
-// prepareForStorage keeps the objects that the hook reads, and removes secret values from them.
-func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *mask.Secrets) *model.Snapshot {
-	objects = lists.Filter(objects, func(object *model.Object) bool { return desired.Reads(object.GroupKind()) })
-	// Skip the objects of the previous snapshot, which the application delivers too.
-	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
-		objects = manifests
-	}
-	isSecret := secretMatcher(objects, secrets)
-	b := model.NewBuilder()
-	seen := map[model.Reference]*model.Object{}
-	for _, object := range objects {
-		if other := seen[object.Reference()]; other != nil && kinds.DescribesMachines(object.GroupKind()) && !manifest.Equal(other, object) {
-			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(fmt.Sprintf(
-				"warning: %s %s/%s is defined more than once, and the snapshot holds only one of the definitions; pass only the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
-		}
-		seen[object.Reference()] = object
-		object = o.withPlaceholders(object)
-		if len(object.Duplicates) == 0 { // Run refuses an object with duplicate keys.
-			// Copy the flags of Kubernetes components from ClusterClass patches into an annotation,
-			// because LeaveOut then replaces scripts and secrets by checksums.
-			object = desired.LeaveOut(gatesnapshot.WithArguments(object, secrets.Contains), isSecret)
-		}
-		b.Add(object)
-	}
-	return b.Snapshot()
-}
-
-func isFromSnapshot(o *model.Object) bool {
-	_, marked := o.Annotation(format.VersionAnnotation)
-	return marked
-}
-
-// withPlaceholders puts variables such as ${NAME} back in place of two kinds of values: guessed ones,
-// which the hook may know better, and secret ones, because a snapshot is committed to git.
-func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
-	if len(object.Duplicates) > 0 || len(object.Placeholders) == 0 && !o.Variables.Secret() {
-		return object
-	}
-	edited := manifest.EditedCopy(object, func(root *yaml.Node) {
-		manifest.VisitScalars(object.Value, func(v model.Value) {
-			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
-				manifest.SetAt(root, manifest.SplitPath(v.Path()), manifest.StringNode(masked))
-			}
-		})
-		// A placeholder is a use of a variable. It is guessed if the input gave the variable no value.
-		for _, p := range object.Placeholders {
-			guessed := p.Use == model.DefaultUsed || p.Use == model.ReplacedByName || p.Use == model.FieldDropped
-			if p.Field != "" && (p.Secret || guessed && !object.Follow(p.Field).IsMap()) {
-				manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
-			}
-		}
-	})
-	edited.Name = edited.Get("metadata", "name").Text()
-	edited.Namespace = cmp.Or(edited.Get("metadata", "namespace").Text(), edited.Namespace)
-	return edited
 }

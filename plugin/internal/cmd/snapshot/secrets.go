@@ -12,9 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// secretMatcher returns a predicate for the texts that a snapshot replaces by a checksum. A secret
-// value that is also a name in the manifests is kept, because replacing it would change which patches
-// apply.
+// secretMatcher returns a predicate for the texts that a snapshot of the manifests replaces by a checksum.
+//
+// A text that contains an unmistakable secret value is always replaced. A secret that is a plain word
+// counts only if it is the whole text. Such a word may also happen to be the name of a class or a
+// variable. It is then kept, because replacing it would change which ClusterClass patches apply.
 func secretMatcher(objects []*model.Object, secrets *mask.Secrets) func(text string) bool {
 	identifiers := sync.OnceValue(func() map[string]bool { return identifiersOf(objects) })
 	return func(text string) bool {
@@ -33,6 +35,7 @@ var (
 	templateLiteral = regexp.MustCompile("\"([^\"]+)\"|`([^`]+)`")
 )
 
+// identifiersOf returns the names in the objects, and the string literals in ClusterClass patches.
 func identifiersOf(objects []*model.Object) map[string]bool {
 	identifiers := map[string]bool{}
 	for _, o := range objects {
