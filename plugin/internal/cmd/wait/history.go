@@ -21,9 +21,16 @@ const maxNearbyCommits = 15
 // maxPaths keeps the command line of git short.
 const maxPaths = 200
 
-// history lists the commits around the change. If the cluster matches neither the base nor the change,
-// they are rendered to find out whether it is behind or ahead.
-func (o *changeOptions) history(ctx context.Context, base string, inputs []string) arrival.History {
+// history lists the commits around the awaited change:
+//
+//	... older commits ... base ... commits of the change ... HEAD ... merged since ...
+//	\___________________ Earlier __________________________/          \___ Later ___/
+//
+// If a live field has the value of neither base nor HEAD, wait renders these commits to find that value.
+// An earlier commit means that the cluster is behind, and a later one that it is past the change.
+//
+// usedFiles are the files that the manifests of --filename refer to.
+func (o *changeOptions) history(ctx context.Context, base string, usedFiles []string) arrival.History {
 	if base == "" {
 		return arrival.History{}
 	}
@@ -36,12 +43,12 @@ func (o *changeOptions) history(ctx context.Context, base string, inputs []strin
 		return arrival.History{}
 	}
 
-	return readHistory(ctx, git.Repository{Dir: dir}, base, relevantPaths(dir, inputPaths, inputs))
+	return readHistory(ctx, git.Repository{Dir: dir}, base, relevantPaths(dir, inputPaths, usedFiles))
 }
 
 // relevantPaths returns git pathspecs for the named paths and the files that they use, without
 // Markdown. In any doubt, as with a glob, it selects the whole repository.
-func relevantPaths(dir string, named, inputs []string) []string {
+func relevantPaths(dir string, named, usedFiles []string) []string {
 	const noMarkdown = ":(exclude)*.md"
 	everything := []string{".", noMarkdown}
 	top, err := filepath.Abs(dir)
@@ -50,7 +57,7 @@ func relevantPaths(dir string, named, inputs []string) []string {
 	}
 
 	var paths []string
-	for _, name := range slices.Concat(named, inputs) {
+	for _, name := range slices.Concat(named, usedFiles) {
 		absolute, err := filepath.Abs(name)
 		if err != nil {
 			return everything
@@ -82,38 +89,41 @@ func relevantPaths(dir string, named, inputs []string) []string {
 
 // readHistory lists the commits that touch the paths: all since the base, and the nearest others.
 func readHistory(ctx context.Context, clone git.Repository, base string, paths []string) arrival.History {
-	head := firstParentCommits(ctx, clone, nil, "--max-count=1", "HEAD")
-	if len(head) == 0 {
+	newest := firstParentCommits(ctx, clone, nil, "--max-count=1", "HEAD")
+	if len(newest) == 0 {
 		return arrival.History{Shallow: true}
 	}
+	head := newest[0]
 
 	base = clone.Commit(ctx, base)
 	// Dirty means that the change is uncommitted, so HEAD counts as an earlier commit.
 	h := arrival.History{
-		Head:  head[0],
-		Dirty: base == head[0].ID || source.Differs(ctx, "HEAD", clone.Dir),
+		Head:  head,
+		Dirty: base == head.ID || source.Differs(ctx, "HEAD", clone.Dir),
 	}
-	h.FindLater = func(ctx context.Context) []arrival.Commit { return laterCommits(ctx, clone, head[0].ID, paths) }
+	// The clone may get more commits while wait runs, so this search can be repeated.
+	h.FindLater = func(ctx context.Context) []arrival.Commit { return laterCommits(ctx, clone, head.ID, paths) }
 	h.Later = h.FindLater(ctx)
 	h.Precedes = func(ctx context.Context, commit string) bool {
 		// A shallow clone may not connect the base with HEAD.
-		return commit == base || relateCommits(ctx, clone, commit, head[0].ID) == synced.Contains
+		return commit == base || relateCommits(ctx, clone, commit, head.ID) == synced.Contains
 	}
 
 	sinceBase := len(firstParentCommits(ctx, clone, paths, base+"..HEAD"))
 	limit := sinceBase + maxNearbyCommits
+	// One commit more than the limit shows whether the list is truncated.
 	commits := firstParentCommits(ctx, clone, paths, "--max-count="+strconv.Itoa(limit+1), "HEAD")
 	// A partial clone may lack the trees that git needs to filter by path.
 	h.Shallow = len(commits) == 0 || clone.Shallow(ctx)
 	h.Truncated = len(commits) > limit
 	for i, commit := range commits[:min(len(commits), limit)] {
 		commit.AfterBase = i < sinceBase
-		if h.Dirty || commit.ID != head[0].ID {
+		if h.Dirty || commit.ID != head.ID {
 			h.Earlier = append(h.Earlier, commit)
 		}
 	}
 	if !h.Shallow && !h.Truncated {
-		// All commits of the paths are listed, so the parent of the oldest has none of the input.
+		// All commits of the paths are listed, so the parent of the oldest is from before they existed.
 		h.BeforeInput.ID = clone.Commit(ctx, commits[len(commits)-1].ID+"^")
 	}
 	h.SameFiles = commitsOfChangedFiles(ctx, clone, base, paths)

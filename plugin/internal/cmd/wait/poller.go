@@ -3,11 +3,8 @@ package wait
 import (
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
@@ -77,19 +74,31 @@ func (r *poller) poll(ctx context.Context) (*pollResult, error) {
 	return out, nil
 }
 
-// pollSelection reports on the pools that names and selectors select.
+// pollSelection reports on the pools that names and selectors select, as in `wait cluster/shop`.
+//
+// Right after an edit of a Cluster or its ClusterClass, a pool still looks Healthy, because the
+// controllers have not passed the edit on. The tracer finds such delays, so that the pool is waited for.
 func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *explainrun.Observation) (*pollResult, error) {
 	if observed.NotFound == nil {
 		r.selectionMatched = true
 	}
-	if !r.selectionMatched && r.revision == nil {
+	commitMayAddPool := r.revision != nil
+	if !r.selectionMatched && !commitMayAddPool {
 		return nil, permanentError{observed.NotFound}
 	}
-	// Find each pool's delay: how far the controllers have passed on the latest edit of its Cluster or
-	// class.
-	in := propagation.Input{Snapshot: observed.Snapshot, Now: now, Pools: poolsOf(observed.Pools), FullySelected: observed.FullySelected, PartlySelected: observed.PartlySelected, Fetch: r.fetch}
+
 	selectedByName := !observed.OpenEnded
-	in.NeedsPool = selectedByName || len(observed.Pools) == 0 // If so, wait until a selected Cluster has a pool.
+	in := propagation.Input{
+		Snapshot: observed.Snapshot,
+		Now:      now,
+		Pools:    poolsOf(observed.Pools),
+		Fetch:    r.fetch,
+		// These are the Clusters of which all or some pools are selected.
+		FullySelected:  observed.FullySelected,
+		PartlySelected: observed.PartlySelected,
+		// If this is true, a selected Cluster is waited for until it has a pool.
+		NeedsPool: selectedByName || len(observed.Pools) == 0,
+	}
 	delays, err := r.tracer.Trace(ctx, in)
 	if err != nil {
 		return nil, err
@@ -104,20 +113,22 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	if r.revision == nil {
 		return out, nil
 	}
-	caveat, err := r.awaitRevision(ctx, out, observed, delays.Inputs)
-	switch {
-	case err != nil:
+	status, err := r.readSyncStatus(ctx, now, observed, delays.Inputs)
+	if err != nil {
 		return nil, err
-	case out.whyUnsynced != "": // The commit is not applied yet.
+	}
+	switch {
+	case status.whyUnsynced != "":
+		out.whyUnsynced = status.whyUnsynced
 		r.revision.confirming = false
-	case r.revision.confirming: // Two polls in a row found it applied.
-		r.revision = nil
-		r.revisionCaveat = caveat
-	default:
-		// The commit appears to be applied. Confirm that with fresh data.
+	case !r.revision.confirming:
+		// The commit is applied, but the pools may have been read before it was. Poll once more, afresh.
 		r.revision.confirming = true
 		r.observer.Refresh()
 		return r.poll(ctx)
+	default: // That second poll agrees, so later polls need not ask again.
+		r.revision = nil
+		r.revisionCaveat = status.caveat
 	}
 	return out, nil
 }
@@ -126,44 +137,6 @@ func poolsOf(observed []explainrun.Observed) []propagation.Pool {
 	return lists.Map(observed, func(p explainrun.Observed) propagation.Pool {
 		return propagation.Pool{Object: p.Object, Cluster: p.Cluster}
 	})
-}
-
-// checkUnreadableKinds fails if a needed kind could not be listed, because missing pools would look
-// like success. It allows a user to have access to only one of HyperShift and Cluster API.
-func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes []string, err error) {
-	// FullySelected and PartlySelected are the Clusters of which all or some pools are selected.
-	r.sawClusterAPI = r.sawClusterAPI || len(observed.FullySelected)+len(observed.PartlySelected) > 0
-	for _, p := range observed.Pools {
-		hosted := p.Object.GroupKind() == nodepool.NodePoolKind
-		r.sawHyperShift = r.sawHyperShift || hosted
-		r.sawClusterAPI = r.sawClusterAPI || !hosted
-	}
-	for _, p := range observed.Snapshot.Problems() {
-		var needed bool
-		switch {
-		case p.Kind == nodepool.NodePoolKind, p.Kind == nodepool.HostedClusterKind:
-			needed = r.sawHyperShift || !r.sawClusterAPI
-		case isClusterAPIOwner(p.Kind):
-			needed = r.sawClusterAPI || !r.sawHyperShift
-		default:
-			continue
-		}
-		if needed {
-			return nil, fmt.Errorf("%s: %s", p.Message, p.How)
-		}
-		if observed.OpenEnded { // The pools are selected by namespace or labels, not by name.
-			notes = append(notes, p.Message+", so they are not waited for")
-		}
-	}
-	return notes, nil
-}
-
-func isClusterAPIOwner(kind model.GroupKind) bool {
-	switch kind {
-	case pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
-		return true
-	}
-	return kind.Group == pools.KubeadmPlaneKind.Group
 }
 
 // fetch reads single objects. Forbidden reads are recorded in the snapshot's Problems.

@@ -30,6 +30,7 @@ type printer struct {
 	// clusterFlags are added to suggested commands, so that they read the same cluster.
 	clusterFlags string
 
+	// These hold what was printed already, so that a poll prints only what is new.
 	lastPools               []pool.Status
 	lastUnsynced, lastError string
 	printed                 map[string]bool
@@ -111,18 +112,29 @@ func (p *printer) eventsSinceLastPoll(r *pollResult) []feed.Event {
 	var out []feed.Event
 	if r.whyUnsynced != p.lastUnsynced {
 		p.lastUnsynced = r.whyUnsynced
-		message := "the commit is applied"
-		switch {
-		case r.whyUnsynced != "":
-			message = r.whyUnsynced
-		case r.revisionCaveat != "":
-			message = "the commit is assumed to be applied"
-		}
-		out = append(out, feed.Event{Type: feed.Revision, Message: message})
+		out = append(out, feed.Event{Type: feed.Revision, Message: revisionMessage(r)})
 	}
 	if r.whyUnsynced != "" {
 		return out
 	}
+	return append(out, p.poolEvents(r)...)
+}
+
+// revisionMessage says whether Flux or Argo CD has applied the commit of --revision.
+func revisionMessage(r *pollResult) string {
+	switch {
+	case r.whyUnsynced != "":
+		return r.whyUnsynced
+	case r.revisionCaveat != "":
+		return "the commit is assumed to be applied"
+	}
+	return "the commit is applied"
+}
+
+// poolEvents returns the changes of the pools since the last call. A Cluster is listed only in place of
+// the pools that it has yet to create, so it is not "gone" when it leaves the list.
+func (p *printer) poolEvents(r *pollResult) []feed.Event {
+	var out []feed.Event
 	now := lists.Map(r.all(), func(s poolStatus) pool.Status { return s.Status })
 	for _, c := range pool.Diff(p.lastPools, now) {
 		switch {
@@ -167,8 +179,8 @@ func (p *printer) printFailures(failures []poolStatus) error {
 	var lines []string
 	for _, s := range failures {
 		lines = append(lines, s.ID.String()+" "+s.String())
-		for _, link := range s.Chain {
-			lines = append(lines, "  so "+link.Line)
+		for _, consequence := range s.Chain {
+			lines = append(lines, "  so "+consequence.Line)
 		}
 		for _, advice := range s.Advice {
 			lines = append(lines, "  "+advice)
@@ -195,7 +207,8 @@ func clusterFlagsOf(config *genericclioptions.ConfigFlags) string {
 
 var plainWord = regexp.MustCompile(`^[\w./:@-]+$`)
 
-// finish prints the result and its details. It returns an ExitError unless the exit code is 0.
+// finish prints the result and its details, and returns an ExitError unless the exit code is 0. If a part
+// of the change could not be evaluated, unknown pools may still roll, so a success becomes a failure.
 func (p *printer) finish(code int, result string, lines []string) error {
 	p.display.clear()
 	if len(p.unevaluated) > 0 && code == cli.ExitOK {

@@ -65,32 +65,43 @@ func relateCommits(ctx context.Context, clone git.Repository, awaited, id string
 	return synced.Contains
 }
 
-// awaitRevision sets out.whyUnsynced until the commit is applied to the pools and to inputs, the
-// objects that they use. If after syncGracePeriod it can only assume that, it returns a caveat.
-func (r *poller) awaitRevision(ctx context.Context, out *pollResult, observed *explainrun.Observation, inputs []*model.Object) (caveat string, err error) {
-	answer, err := r.checkCommit(ctx, out.at, observed, inputs)
+// syncStatus says whether the commit of --revision is applied. The zero value means that it provably is.
+type syncStatus struct {
+	// whyUnsynced is set while the commit is still waited for.
+	whyUnsynced string
+	// caveat is set if the commit is only assumed to be applied.
+	caveat string
+}
+
+// readSyncStatus finds out whether the commit is applied to the pools, and to the objects that they use.
+//
+// The status of Flux and Argo CD cannot always tell. If the pools come from another branch, it may never
+// show the commit. If they depend on substituteFrom, an update may follow although it shows the commit.
+// After syncGracePeriod, the first case is an error, and the second counts as applied, with a caveat.
+func (r *poller) readSyncStatus(ctx context.Context, now time.Time, observed *explainrun.Observation, usedObjects []*model.Object) (syncStatus, error) {
+	answer, err := r.checkCommit(ctx, now, observed, usedObjects)
 	if err != nil {
-		return "", err
+		return syncStatus{}, err
 	}
-	if rev := r.revision; rev.state != answer.State {
-		rev.state = answer.State
-		rev.stateSince = out.at
+	if r.revision.state != answer.State {
+		r.revision.state = answer.State
+		r.revision.stateSince = now
 	}
+
 	reason := observed.Redact(answer.Reason)
-	gracePeriodOver := out.at.Sub(r.revision.stateSince) >= syncGracePeriod
 	unproven := "cannot prove that the commit has arrived: " + reason + "; " + useFilenameAdvice
 	switch {
-	case answer.State == synced.Applied: // There is nothing to wait for.
+	case answer.State == synced.Applied:
+		return syncStatus{}, nil
 	case answer.State == synced.Pending:
-		out.whyUnsynced = reason
-	case !gracePeriodOver:
-		out.whyUnsynced = unproven
-	case answer.State == synced.Unprovable: // The status may never show the commit.
-		return "", permanentError{fmt.Errorf("--revision: %s", unproven)}
-	default: // The commit is applied, but something that records no commit may still follow.
-		return fmt.Sprintf("--revision waited for %s, and %s", syncGracePeriod, unproven), nil
+		return syncStatus{whyUnsynced: reason}, nil
+	case now.Sub(r.revision.stateSince) < syncGracePeriod:
+		return syncStatus{whyUnsynced: unproven}, nil
+	case answer.State == synced.Unprovable:
+		return syncStatus{}, permanentError{fmt.Errorf("--revision: %s", unproven)}
+	default:
+		return syncStatus{caveat: fmt.Sprintf("--revision waited for %s, and %s", syncGracePeriod, unproven)}, nil
 	}
-	return "", nil
 }
 
 // listGitOpsObjects lists the objects of Flux and Argo CD. Forbidden reads become Problems.
@@ -103,14 +114,16 @@ func (r *poller) listGitOpsObjects(ctx context.Context, fluxNamespaces []string)
 }
 
 // checkCommit asks the Flux or Argo CD objects that deliver the pools whether they applied the commit.
-func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *explainrun.Observation, inputs []*model.Object) (synced.Answer, error) {
+func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *explainrun.Observation, usedObjects []*model.Object) (synced.Answer, error) {
 	in := synced.Input{Now: now}
-	in.Objects = slices.Concat(lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object }), observed.FullySelected, inputs)
+	pools := lists.Map(observed.Pools, func(p explainrun.Observed) *model.Object { return p.Object })
+	selectedClusters := observed.FullySelected
+	in.Objects = slices.Concat(pools, selectedClusters, usedObjects)
 	switch {
 	case !r.selectionMatched:
 		in.Scope = synced.WantedPoolMissing // Any Flux or Argo CD object may deliver the missing pool.
 	case observed.OpenEnded, r.observer.SelectsClusters():
-		in.Scope = synced.MorePoolsMayAppear // A new pool would be selected too.
+		in.Scope = synced.MorePoolsMayAppear // A namespace, label or Cluster would select a new pool too.
 	}
 
 	fluxNamespaces := lists.SortedUnique(synced.Namespaces(in.Objects))
@@ -118,15 +131,16 @@ func (r *poller) checkCommit(ctx context.Context, now time.Time, observed *expla
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	values, err := r.fetch(ctx, synced.ConfigMaps(gitOpsObjects, in.Objects), nil)
+	valuesConfigMaps, err := r.fetch(ctx, synced.ConfigMaps(gitOpsObjects, in.Objects), nil)
 	if err != nil {
 		return synced.Answer{}, err
 	}
-	in.Snapshot = gitOpsObjects.With(values.All()...)
+	in.Snapshot = gitOpsObjects.With(valuesConfigMaps.All()...)
 	answer, err := r.revision.Check(in)
 
 	for _, p := range gitOpsObjects.Problems() {
-		// If some Flux objects are unreadable, the others could report the commit too early.
+		// A forbidden list may be why Check failed. And if some Flux objects are unreadable, the others
+		// could report the commit too early.
 		mayHideFluxObjects := len(fluxNamespaces) > 0 && strings.HasSuffix(p.Kind.Group, ".fluxcd.io")
 		if !synced.IsOptionalKind(p.Kind) && (err != nil || mayHideFluxObjects) {
 			return answer, fmt.Errorf("--revision: %s: grant the role in gitops/rbac/wait.yaml", p.Message)

@@ -11,8 +11,12 @@ import (
 
 const announceSearchAfter = 5 * time.Second
 
-// historySearch renders past or later commits, to compare each with the awaited change.
+// historySearch renders commits near the change that `wait` waits for. If a live field has neither its
+// old nor its new value, the commit with that value shows whether the cluster is behind or ahead.
+//
+// Most polls need no search. So the first render of a poll opens it, and the poll closes it afterwards.
 type historySearch struct {
+	// series compares the manifests of the change with any other commit.
 	series checkrun.Series
 	// deadline is the end of --timeout, or zero.
 	deadline time.Time

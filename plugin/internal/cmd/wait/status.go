@@ -52,16 +52,18 @@ func newPoolStatus(p explainrun.Observed, d propagation.Delay, redact func(strin
 	}
 
 	s = s.withDelay(d, redact)
+	isPaused := s.Health == health.Suspended && s.Hold == health.HoldPaused
 	switch {
 	case s.Health == health.Healthy:
 		s.waitState = healthy
-	case s.Health == health.Suspended && s.Hold == health.HoldPaused && d.Stage == propagation.Arrived && !s.Pending:
+	case isPaused && d.Stage == propagation.Arrived && !s.Pending:
 		s.waitState = idle
 	}
 	return s
 }
 
-// waitsForPeople reports whether a pool has work left, but is suspended until a person acts.
+// waitsForPeople reports whether a pool has work left, but is suspended until a person unpauses it,
+// deletes its machines under the strategy OnDelete, or stops deferring its upgrade.
 func (s poolStatus) waitsForPeople() bool {
 	if s.waitState != unfinished || s.Health != health.Suspended {
 		return false
@@ -72,33 +74,54 @@ func (s poolStatus) waitsForPeople() bool {
 	return slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
 }
 
-// withDelay corrects the health for an edit of an owner that has not reached the pool. An edit that no
-// controller has looked at yet (Unseen) may break a healthy pool or repair a failing one, so both count
-// as Progressing. One that the controllers are working on (Underway) only affects a healthy pool.
+// withDelay corrects the health for an edit that has not reached the pool. For example, after an edit of
+// a Cluster's topology, its MachineDeployment looks Healthy until the topology controller has updated it.
+// d says at which object the edit is held up. redact hides secret values in the message.
 func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) poolStatus {
-	looksHealthy := s.Health == health.Healthy || s.Health == ""
-	failing := s.Failing()
 	s.delay = d
-	switch {
-	case d.Stage == propagation.Failed && s.Health != health.Suspended && !failing: // The edit cannot reach the pool.
-		s.Health, s.WaitingFor = health.Stuck, ""
-		s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
-	case d.Stage == propagation.Paused && looksHealthy:
-		s.Health, s.Hold, s.WaitingFor = health.Suspended, health.HoldPaused, "the pause to end"
-		s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
-	case d.Stage == propagation.Unseen && (looksHealthy || failing), d.Stage == propagation.Underway && looksHealthy:
-		s.Health, s.WaitingFor = health.Progressing, d.Object+": "+redact(d.Message)
-		s.Cause = nil
-	case d.Stage == propagation.Unseen && d.GracePeriod == 0 && s.Health != health.Deleting: // Only name the delay.
-		s.WaitingFor = d.Object + ": " + redact(d.Message)
-		if s.Health == health.Progressing {
-			s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.
+	looksHealthy := s.Health == health.Healthy || s.Health == "" // A pool that does not exist yet has none.
+
+	switch d.Stage {
+	case propagation.Arrived: // The health already describes the latest edit.
+	case propagation.Failed: // A controller cannot pass the edit on.
+		if s.Health != health.Suspended && !s.Failing() {
+			s = s.withHealth(health.Stuck)
+			s.Cause = &pool.Cause{Object: d.Object, Reason: d.Reason, Text: redact(d.Message)}
 		}
-		return s
-	default:
-		return s
+	case propagation.Paused:
+		if looksHealthy {
+			s = s.withHealth(health.Suspended)
+			s.Hold = health.HoldPaused
+			s.WaitingFor = "the pause to end"
+			s.Cause = &pool.Cause{Object: d.Object, Reason: "Paused", Text: redact(d.Message)}
+		}
+	case propagation.Underway: // The controllers are working on the edit, so a failure is current.
+		if looksHealthy {
+			s = s.withHealth(health.Progressing)
+			s.WaitingFor = d.Object + ": " + redact(d.Message)
+		}
+	case propagation.Unseen: // No controller has looked at the edit, which may break or repair the pool.
+		isFixedWait := d.GracePeriod != 0
+		if looksHealthy || s.Failing() {
+			s = s.withHealth(health.Progressing)
+			s.WaitingFor = d.Object + ": " + redact(d.Message)
+		} else if !isFixedWait && s.Health != health.Deleting {
+			// The pool is waited for anyway, so only name the delay.
+			s.WaitingFor = d.Object + ": " + redact(d.Message)
+			if s.Health == health.Progressing {
+				s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.
+			}
+		}
 	}
-	s.Since, s.Chain, s.Advice = time.Time{}, nil, nil
+	return s
+}
+
+// withHealth sets the health, and clears everything that explained the previous one.
+func (s poolStatus) withHealth(h health.Health) poolStatus {
+	s.Health = h
+	s.Since = time.Time{}
+	s.WaitingFor = ""
+	s.Cause, s.Chain, s.Advice = nil, nil, nil
 	return s
 }
 

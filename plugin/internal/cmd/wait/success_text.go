@@ -1,0 +1,93 @@
+package wait
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+)
+
+// successText returns what `wait` prints after the poll in which everything is done. The result counts
+// the pools, as in "2 pools are Healthy, 1 pool is gone". The lines name whatever makes the success mean
+// less than "every pool has the change and is Healthy now".
+func (p *progress) successText(r *pollResult) (result string, lines []string) {
+	var parts []string
+	if len(r.differences) > 0 {
+		parts = append(parts, "the cluster differs from the files (pass --base-ref to wait until a change is applied)")
+		lines = append(lines, r.differences...)
+	}
+	deletedEarly := p.deletedBeforeUpdate(r)
+	for _, name := range deletedEarly {
+		lines = append(lines, "deleted, although the change does not delete this pool: "+name)
+	}
+
+	disappeared := len(p.seenPools) - len(r.pools)
+	for _, count := range []struct {
+		n    int
+		what string
+	}{
+		{len(deletedEarly), "gone and never got the change"},
+		{len(r.poolsIn(healthy)), "Healthy"},
+		{len(r.poolsIn(idle)), "paused with nothing pending"},
+		{len(r.poolsIn(leftWaiting)), "left waiting by design"},
+		{disappeared - len(deletedEarly) + r.alreadyDeleted, "gone"},
+	} {
+		if count.n > 0 {
+			parts = append(parts, countPools(count.n)+" "+count.what)
+		}
+	}
+	for _, s := range r.poolsIn(leftWaiting) {
+		lines = append(lines, "not waited for: "+s.ID.String()+" "+s.String())
+	}
+	for _, s := range r.poolsIn(healthy) {
+		if s.Health != health.Healthy {
+			lines = append(lines, "was Healthy after the edit: "+s.ID.String()+" "+s.String())
+		}
+	}
+	if r.revisionCaveat != "" {
+		lines = append(lines, r.revisionCaveat)
+	}
+	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.successRemarks...)
+}
+
+// rememberForSuccessText records what the last poll will no longer show: the pools that are gone by
+// then, and the fixed waits that have ended.
+func (p *progress) rememberForSuccessText(s poolStatus) {
+	p.seenPools[s.ID] = true
+	if s.keptByChange && !p.updatedByChange[s.ID] {
+		p.updatedByChange[s.ID] = s.waitState == healthy || s.waitState == idle
+	}
+	if d := s.delay; d.GracePeriod > 0 {
+		remark := fmt.Sprintf("waited up to %s after an edit of %s, because no controller reports when such an edit has reached the pools", d.GracePeriod, d.Object)
+		if !slices.Contains(p.successRemarks, remark) {
+			p.successRemarks = append(p.successRemarks, remark)
+		}
+	}
+}
+
+// deletedBeforeUpdate names the pools that somebody deleted before their machines had the change.
+func (p *progress) deletedBeforeUpdate(r *pollResult) []string {
+	gone := maps.Clone(p.updatedByChange)
+	for _, s := range r.pools {
+		delete(gone, s.ID)
+	}
+
+	var names []string
+	for id, received := range gone {
+		if !received {
+			names = append(names, id.String())
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func countPools(n int) string {
+	if n == 1 {
+		return "1 pool is"
+	}
+	return fmt.Sprintf("%d pools are", n)
+}
