@@ -61,16 +61,16 @@ var providers = map[model.GroupKind]struct{ label, crd string }{
 // detectControllers returns the release of the controller for a kind of pool, or nil if the input does
 // not show it. It tries the user's option, the controller's Deployment, clusterctl's inventory and the
 // CRD.
-func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
+func (index *indexedInput) detectControllers(gk model.GroupKind) *Controllers {
 	provider, known := providers[gk]
 	if !known {
 		return nil
 	}
-	if f.Controllers != "" {
-		return controllersOfRelease(f.Controllers, "as given")
+	if index.Controllers != "" {
+		return controllersOfRelease(index.Controllers, "as given")
 	}
 
-	for _, o := range f.List(deploymentKind, "") {
+	for _, o := range index.List(deploymentKind, "") {
 		if label, _ := o.Label(providerLabel); label != provider.label && o.Reference() != Managers()[gk] {
 			continue
 		}
@@ -79,13 +79,13 @@ func (f *fleet) detectControllers(gk model.GroupKind) *Controllers {
 		}
 	}
 
-	for _, o := range f.List(clusterctlProviderKind, "") {
+	for _, o := range index.List(clusterctlProviderKind, "") {
 		if c := controllersOfRelease(o.Get("version").Text(), "Provider "+o.Namespace+"/"+o.Name); c != nil && o.Name == provider.label {
 			return c
 		}
 	}
 
-	crd, ok := f.Get(crdKind, "", provider.crd)
+	crd, ok := index.Get(crdKind, "", provider.crd)
 	if !ok {
 		return nil
 	}
@@ -125,9 +125,14 @@ func controllersOfRelease(release, basis string) *Controllers {
 	return &Controllers{Version: withVPrefix(release), Age: age, Basis: basis}
 }
 
+// controllersMatchEngine reports whether the running controllers are known to be of the built-in release.
+func (p *Pool) controllersMatchEngine() bool { return p.Controllers.hasAge(Same) }
+
 func (c *Controllers) hasAge(age string) bool { return c != nil && c.Age == age }
 
-// predictControllerUpgrade sets UpgradeRolls. Releases differ only in how they compare KubeadmConfigs.
+// predictControllerUpgrade sets UpgradeRolls. Releases of Cluster API compare KubeadmConfigs differently,
+// so an upgrade of the controllers alone can replace machines. It will if the engine finds a difference
+// on a Machine that the running controllers call up to date.
 func (p *Pool) predictControllerUpgrade() {
 	c := p.Controllers
 	isKubeadm := p.Object.GroupKind() == KubeadmPlaneKind
@@ -139,9 +144,9 @@ func (p *Pool) predictControllerUpgrade() {
 	switch {
 	case c.Age == Newer:
 		c.UpgradeRolls = nodepool.Unknown
-	case len(p.fieldsOutdatedOnlyForEngine) > 0:
+	case len(p.comparison.fieldsOutdatedOnlyForEngine) > 0:
 		c.UpgradeRolls = nodepool.Yes
-	case p.comparedAllMachines && !slices.ContainsFunc(p.machines, lacksConfig):
+	case p.comparison.countedAllOutdated && !slices.ContainsFunc(p.machines, lacksConfig):
 		c.UpgradeRolls = nodepool.No
 	default:
 		c.UpgradeRolls = nodepool.Unknown

@@ -34,20 +34,26 @@ func (p *Pool) correctWithStatusCounters(compared []comparedMachine) {
 	case hasCounter && reported == found.upToDate:
 		decideUndecided(compared, nodepool.No)
 	}
-	if p.Controllers.hasAge(Same) {
+	if p.controllersMatchEngine() {
 		return
 	}
 
-	statusAcceptsConfigs := hasCounter && reported >= withoutDifference+found.onlyConfigDiffers
+	counterIgnoresConfigs := hasCounter && reported >= withoutDifference+found.onlyConfigDiffers
+	p.acceptIgnoredConfigDifferences(compared, counterIgnoresConfigs)
+	if hasCounter && withoutDifference == len(compared) && reported < len(compared) {
+		markOldestAsOutdated(compared, reported)
+	}
+}
+
+// acceptIgnoredConfigDifferences marks as up to date the Machines that differ only in their KubeadmConfig,
+// if the running controller does not mind. A Machine's own condition says so, or else the counter.
+func (p *Pool) acceptIgnoredConfigDifferences(compared []comparedMachine, counterIgnoresConfigs bool) {
 	for i := range compared {
 		m := &compared[i]
-		controllerAccepts := m.reportedUpToDate == nodepool.Yes || (m.reportedUpToDate == nodepool.Unknown && statusAcceptsConfigs)
+		controllerAccepts := m.reportedUpToDate == nodepool.Yes || (m.reportedUpToDate == nodepool.Unknown && counterIgnoresConfigs)
 		if controllerAccepts && onlyKubeadmConfigDiffers(m.differences) {
 			p.markUpToDateDespiteEngine(m)
 		}
-	}
-	if hasCounter && withoutDifference == len(compared) && reported < len(compared) {
-		markOldestAsOutdated(compared, reported)
 	}
 }
 
@@ -116,9 +122,9 @@ func markOldestAsOutdated(compared []comparedMachine, upToDate int) {
 // markUpToDateDespiteEngine marks a Machine as up to date that only the engine would replace, and records
 // the fields that differ.
 func (p *Pool) markUpToDateDespiteEngine(m *comparedMachine) {
-	p.machinesOutdatedOnlyForEngine++
+	p.comparison.machinesOutdatedOnlyForEngine++
 	for _, d := range m.differences {
-		p.fieldsOutdatedOnlyForEngine = append(p.fieldsOutdatedOnlyForEngine, d.Path)
+		p.comparison.fieldsOutdatedOnlyForEngine = append(p.comparison.fieldsOutdatedOnlyForEngine, d.Path)
 	}
 	m.upToDate = nodepool.Yes
 	m.differences = nil

@@ -2,11 +2,13 @@ package pools
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -17,7 +19,8 @@ var counterNames = map[string][]string{
 	"availableReplicas": {"availableReplicas", "readyReplicas"},
 }
 
-// statusCounter returns a counter of the status, or nil if it is not reported.
+// statusCounter returns a replica counter of a Cluster API object of any API version, or nil if it is not
+// reported. name is the counter's name in v1beta2.
 func statusCounter(o *model.Object, name string) *int {
 	n := reportedCounter(o, name)
 	if n != nil && name == "availableReplicas" && o.GroupKind() == MachinePoolKind {
@@ -93,25 +96,29 @@ func valueOrZero(n *int) int {
 	return *n
 }
 
-// capAtReadyNodes caps a MachinePool's available replicas at its number of ready Nodes. Without
-// Machines, v1beta2 reports all instances as available, whereas the v1beta1 counters count Nodes.
+// capAtReadyNodes corrects the available replicas of a MachinePool. If its provider creates no Machines,
+// the v1beta2 counter calls every instance available, even one that never joined the cluster. The
+// v1beta1 counters and status.nodeRefs are about Nodes, so they limit it.
 func capAtReadyNodes(pool *model.Object, available int) int {
 	status := pool.Find("status")
-	v1beta1Status := status.Find("deprecated", "v1beta1")
-	if pool.Version() != "v1beta2" {
-		if !status.Find("v1beta2").Exists() {
-			return available // it is already the v1beta1 counter
-		}
+	var v1beta1Status model.Value
+	switch {
+	case pool.Version() == "v1beta2":
+		v1beta1Status = status.Find("deprecated", "v1beta1")
+	case status.Find("v1beta2").Exists():
 		v1beta1Status = status
+	default:
+		return available // it is already the v1beta1 counter
 	}
 
-	// The v1beta1 counters omit a zero. Their availableReplicas is not updated once all Nodes are
-	// ready.
+	// readyReplicas comes first, because availableReplicas is not updated once all Nodes are ready.
+	ready := cmp.Or(v1beta1Status.Find("readyReplicas").Count(), v1beta1Status.Find("availableReplicas").Count())
 	unavailable, _ := v1beta1Status.Find("unavailableReplicas").Int()
-	if ready := cmp.Or(v1beta1Status.Find("readyReplicas").Count(), v1beta1Status.Find("availableReplicas").Count()); ready != nil {
+	switch {
+	case ready != nil:
 		available = min(available, *ready)
-	} else if unavailable > 0 {
-		available = 0
+	case unavailable > 0:
+		available = 0 // the status is written, and v1beta1 omits a zero
 	}
 
 	nodes := status.Find("nodeRefs")
@@ -119,4 +126,27 @@ func capAtReadyNodes(pool *model.Object, available int) int {
 		available = min(available, len(nodes.Items()))
 	}
 	return available
+}
+
+// sortedVersionCounts returns the nonzero counts, the oldest version first.
+func sortedVersionCounts(count map[string]int) []Running {
+	out := []Running{}
+	for _, text := range slices.Sorted(maps.Keys(count)) {
+		if count[text] > 0 {
+			out = append(out, Running{text, count[text]})
+		}
+	}
+
+	slices.SortStableFunc(out, func(a, b Running) int {
+		x := version.ParseOrZero(a.Version)
+		y := version.ParseOrZero(b.Version)
+		switch {
+		case version.Older(x, y, version.IgnoreBuild):
+			return -1
+		case version.Older(y, x, version.IgnoreBuild):
+			return 1
+		}
+		return 0
+	})
+	return out
 }

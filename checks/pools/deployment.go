@@ -16,7 +16,7 @@ import (
 // compareMachineDeployment counts the outdated machines of a MachineDeployment from its MachineSets,
 // and finds why they are outdated.
 func (p *Pool) compareMachineDeployment() {
-	complete := p.fleet.Complete(machineSetKind, p.Namespace)
+	complete := p.inputHasAll(machineSetKind)
 	if !complete && len(p.machineSets) == 0 {
 		p.noteMissingMachineSets("the input has no MachineSets of this MachineDeployment, so its machines cannot be compared with its template")
 		return
@@ -43,22 +43,22 @@ func (p *Pool) compareMachineDeployment() {
 		return
 	}
 
-	p.comparedAllMachines = true
-	p.totalMachines = total
+	p.comparison.countedAllOutdated = true
+	p.comparison.totalMachines = total
 	p.countMachines(sets)
 	p.recordMachineStates(total)
 	if sets.Current == "" {
-		p.outdatedNewestObject = newestObject(p.machineSets)
+		p.comparison.outdatedNewestObject = newestObject(p.machineSets)
 	}
 }
 
 // machineCountOf is how many machines a MachineSet has. Its counter can lag behind its Machines.
 func (p *Pool) machineCountOf(set *model.Object) int {
-	return max(reportedReplicas(set), len(p.fleet.children(machineKind, set)))
+	return max(reportedReplicas(set), len(p.input.children(machineKind, set)))
 }
 
 func (p *Pool) noteMissingMachineSets(because string) {
-	p.noteMissing("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
+	p.noteMissingInput("pool-machinesets", because, "add the MachineSets of namespace "+p.Namespace+" to the input: kubectl get machinesets -n "+p.Namespace+" -o yaml")
 }
 
 // matchMachineSets uses Cluster API's own code to find the current MachineSet, and how the others
@@ -122,7 +122,7 @@ func (p *Pool) countMachines(sets engine.Sets) {
 	availabilityKnown := true
 	for _, set := range p.machineSets {
 		n := p.machineCountOf(set)
-		machines := p.fleet.children(machineKind, set)
+		machines := p.input.children(machineKind, set)
 		if set.Name == sets.Current {
 			p.markUpToDate(set)
 			upToDate = n - min(n, countWhere(machines, isUpdatingInPlace))
@@ -135,8 +135,8 @@ func (p *Pool) countMachines(sets engine.Sets) {
 		available += valueOrZero(ready)
 	}
 
-	old := p.totalMachines - upToDate
-	p.rolloutStarted = sets.Current != ""
+	old := p.comparison.totalMachines - upToDate
+	p.comparison.rolloutStarted = sets.Current != ""
 	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &old
 	if availabilityKnown {
@@ -178,7 +178,7 @@ func sortHistory(list []Revision) {
 // recordMachineStates records whether the input has all Machines, and how many are deleting or updating
 // in place.
 func (p *Pool) recordMachineStates(total int) {
-	p.hasAllMachines = p.fleet.Complete(machineKind, p.Namespace) || len(p.machines) >= total
-	p.deletingMachines = countWhere(p.machines, isDeleting)
-	p.updatingInPlace = countWhere(p.machines, isUpdatingInPlace)
+	p.comparison.sawAllMachineObjects = p.inputHasAll(machineKind) || len(p.machines) >= total
+	p.comparison.deletingMachines = countWhere(p.machines, isDeleting)
+	p.comparison.updatingInPlace = countWhere(p.machines, isUpdatingInPlace)
 }

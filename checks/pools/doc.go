@@ -10,8 +10,8 @@
 //     fills in the pool's comparison, its counts (Rollout) and the causes of its rollout (Why).
 //  2. It looks for an upgrade that the Cluster's topology has yet to write to the pool, and for what
 //     that upgrade waits (topology.go, wait_reasons.go).
-//  3. Package health finds what is overdue or blocked (health.go).
-//  4. It derives the State from all three (explain.go), and runs the rules.
+//  3. Package health finds what is overdue or blocked (health_input.go).
+//  4. It derives the State from all three (state.go), and runs the rules.
 //
 // The engine may be of another release than the controllers in the cluster, and may disagree with them.
 // A managed control plane, such as that of EKS, has no Machines.

@@ -29,14 +29,12 @@ var endless = model.Rule[*Pool]{Meta: model.Meta{
 
 const endlessFix = "Pause the pool to stop the replacements. Then set the differing field in the pool's spec to the value that new machines get, or stop the webhook or controller that changes the field."
 
-// endlessFaults returns a fault if even the newest machine, created after the last edit, is out of
-// date. The pool is then Stuck, although it keeps replacing machines.
+// endlessFaults returns a fault if even the newest Machine or MachineSet is out of date. In the example
+// above, the spec asks for certificatesDir /etc/pki and was never edited, yet a new Machine has /pki.
+// The health assessment takes the fault, marks the pool as Stuck, and hands it to the rule.
 func (p *Pool) endlessFaults() []health.Fault {
-	newest := p.outdatedNewestObject
-	// Find a cause of the rollout (in p.Why) that a newly created machine should not have.
-	causeIndex := slices.IndexFunc(p.Why, func(c Cause) bool {
-		return !isScheduledRolloutField(c.Path) && !strings.HasPrefix(c.Path, "spec.topology")
-	})
+	newest := p.comparison.outdatedNewestObject
+	causeIndex := slices.IndexFunc(p.Why, isUnexpectedOnNewMachine)
 	if newest == nil || causeIndex < 0 {
 		return nil
 	}
@@ -47,21 +45,38 @@ func (p *Pool) endlessFaults() []health.Fault {
 		return nil
 	}
 
-	var format string
-	generation, _ := p.Object.Get("metadata", "generation").Int()
-	// The minute covers a controller that acted on a cached copy of the previous spec.
-	switch edited := conditions.FieldEditedAt(p.Object, "spec"); {
-	case generation == 1, !edited.IsZero() && createdAt(newest).Sub(edited) > time.Minute:
-		format = "the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)"
-	case edited.IsZero() && p.replacedAllWithoutProgress():
-		format = "the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed"
-	default:
+	path := p.Why[causeIndex].Path
+	message, isEndless := p.describeEndlessRollout(newest, path)
+	if !isEndless {
 		return nil
 	}
-
-	path := p.Why[causeIndex].Path
-	c := health.Condition{Reason: "EndlessRollout", Message: fmt.Sprintf(format, newest.Kind+"/"+newest.Name, path), Value: fieldAt(p.Object, path)}
+	c := health.Condition{Reason: "EndlessRollout", Message: message, Value: fieldAt(p.Object, path)}
 	return []health.Fault{{Step: health.UpdateMachines, Object: p.Object, Condition: c, Remedy: endlessFix}}
+}
+
+// isUnexpectedOnNewMachine is false for the causes of a rollout that can apply to a correctly created
+// machine: a date that has passed, and an upgrade that is still only in the Cluster's topology.
+func isUnexpectedOnNewMachine(c Cause) bool {
+	return !isScheduledRolloutField(c.Path) && !strings.HasPrefix(c.Path, "spec.topology")
+}
+
+// describeEndlessRollout rules out the harmless explanation, which is that the user edited the spec
+// again after newest was created. path is the field in which newest differs.
+func (p *Pool) describeEndlessRollout(newest *model.Object, path string) (message string, isEndless bool) {
+	name := newest.Kind + "/" + newest.Name
+	generation, _ := p.Object.Get("metadata", "generation").Int()
+	neverEdited := generation == 1
+	editedAt := conditions.FieldEditedAt(p.Object, "spec")
+	editTimeKnown := !editedAt.IsZero()
+	// The minute covers a controller that acted on a cached copy of the previous spec.
+	createdAfterEdit := editTimeKnown && createdAt(newest).Sub(editedAt) > time.Minute
+	switch {
+	case neverEdited, createdAfterEdit:
+		return fmt.Sprintf("the rollout will not end: %s was created after the last change to the spec and is already out of date (%s)", name, path), true
+	case !editTimeKnown && p.replacedAllWithoutProgress():
+		return fmt.Sprintf("the rollout will not end, unless the spec has just changed again: %s was created during this rollout and is already out of date (%s); add --show-managed-fields to kubectl get to see when the spec changed", name, path), true
+	}
+	return "", false
 }
 
 // createdByThisRollout reports whether o was created during the current rollout. An older machine can
@@ -71,6 +86,7 @@ func (p *Pool) createdByThisRollout(o *model.Object) bool {
 	if began := p.rolloutBegan(); !began.IsZero() {
 		return began.Sub(createdAt(o)) < firstConditionsDelay
 	}
+	// Without a recorded start, any recent object counts.
 	return !p.timer.Reached(createdAt(o).Add(maxGapInRollout))
 }
 
@@ -83,7 +99,7 @@ func isScheduledRolloutField(path string) bool {
 // machines, none of which is up to date.
 func (p *Pool) replacedAllWithoutProgress() bool {
 	began := p.rolloutBegan()
-	if began.IsZero() || p.outdatedCount() != p.totalMachines {
+	if began.IsZero() || p.outdatedCount() != p.comparison.totalMachines {
 		return false
 	}
 

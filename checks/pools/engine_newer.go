@@ -23,20 +23,20 @@ var engineNewer = model.Rule[*Pool]{Meta: model.Meta{
 	Fails:  example(sampleControlPlane, ", featureGates: {ControlPlaneKubeletLocalMode: true}", ""),
 	Passes: example(sampleControlPlane),
 }, Check: func(p *Pool, out *model.Sink) {
-	if len(p.fieldsOutdatedOnlyForEngine) == 0 {
+	if len(p.comparison.fieldsOutdatedOnlyForEngine) == 0 {
 		return
 	}
 	if p.isInState(Deleting) || p.Controllers.hasAge(Newer) {
 		return
 	}
 
-	fields := lists.SortedUnique(p.fieldsOutdatedOnlyForEngine)
+	fields := lists.SortedUnique(p.comparison.fieldsOutdatedOnlyForEngine)
 	from := ""
 	if p.Controllers != nil && p.Controllers.Version != "" {
 		from = " from " + p.Controllers.Version
 	}
 
-	machines := plural.Count(p.machinesOutdatedOnlyForEngine, "control plane machine")
+	machines := plural.Count(p.comparison.machinesOutdatedOnlyForEngine, "control plane machine")
 	out.Report(p.newFinding(objectField{p.Object, p.Object.Follow(fields[0])}, fmt.Sprintf(
 		"an upgrade of Cluster API%s to %s would roll %s of %s that the running controllers consider up to date, because the newer release finds that their KubeadmConfig differs in %s",
 		from, engine.Version, machines, cmp.Or(p.Cluster, p.Name), strings.Join(fields, ", "))))

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -55,7 +54,7 @@ func (p *Pool) nextSteps() []string {
 // Headline says what the pool is doing, and names its worst problem if it has one.
 func (p *Pool) Headline() string {
 	headline := health.Headline(p.Health().Assessment)
-	if p.comparesOnlyVersion() {
+	if p.comparison.isOfManagedControlPlane() {
 		headline += " " + p.providerVersionText()
 	}
 	return headline
@@ -64,7 +63,7 @@ func (p *Pool) Headline() string {
 // initExplanation fills in what needs no comparison of machines.
 func (p *Pool) initExplanation() {
 	p.Engine = "cluster-api " + engine.Version
-	p.Controllers = p.fleet.detectControllers(p.Object.GroupKind())
+	p.Controllers = p.input.detectControllers(p.Object.GroupKind())
 	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
 	p.Rollout = Progress{How: p.rolloutStrategy(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
 	p.Applied = p.appliedFrom()
@@ -86,8 +85,8 @@ func (p *Pool) compareMachines() {
 		p.compareControlPlane()
 	}
 
-	if upgrade := p.findPendingVersion(); upgrade != nil {
-		p.pendingVersion = upgrade
+	if upgrade := p.findPendingTopologyUpgrade(); upgrade != nil {
+		p.pendingTopologyUpgrade = upgrade
 		p.Versions.Wanted = upgrade.To
 		p.Why = append(p.Why, *upgrade)
 	}
@@ -96,14 +95,14 @@ func (p *Pool) compareMachines() {
 
 func (p *Pool) assessHealth() {
 	in := p.healthInput()
-	in.ReportOf = p.fleet.healthOfAwaitedPool
+	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}
 
 	if p.lacksCluster() {
-		p.noteMissing("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether the Cluster is paused or being deleted",
+		p.noteMissingInput("pool-cluster", "the input does not contain Cluster "+p.Cluster+", so it is unknown whether the Cluster is paused or being deleted",
 			"add the Cluster to the input: kubectl get clusters -n "+p.Namespace+" -o yaml")
 	}
 }
@@ -115,7 +114,7 @@ func (p *Pool) lacksCluster() bool {
 		return false
 	}
 	reportsPause := conditions.Of(p.Object).Get("Paused").Type != ""
-	return !reportsPause && !p.fleet.Complete(ClusterKind, p.Namespace)
+	return !reportsPause && !p.inputHasAll(ClusterKind)
 }
 
 func (p *Pool) wantedVersion() string {
@@ -150,96 +149,3 @@ func (p *Pool) findPause() (by objectField, ok bool) {
 }
 
 func (p *Pool) outdatedCount() int { return valueOrZero(p.Rollout.Old) }
-
-// candidateStates returns the states that fit the evidence, the most likely first.
-func (p *Pool) candidateStates() []State {
-	_, paused := p.findPause()
-	hasWork := p.health.Moves() // machines have to be created, replaced or deleted
-	availabilityUnknown := p.Rollout.Available == nil && !p.comparesOnlyVersion()
-	switch {
-	case p.isPoolOrClusterDeleting():
-		return []State{Deleting}
-	case paused:
-		return []State{Paused}
-	case len(p.BlockedBy) > 0:
-		return []State{Blocked}
-	case !p.comparedAllMachines:
-		return p.statesWithoutFullComparison()
-	case !hasWork && availabilityUnknown:
-		p.noteMissingMachines("neither the status nor the Machines in the input say how many machines are available")
-		return []State{Settled, Scaling}
-	case !hasWork:
-		return []State{Settled}
-	}
-
-	s := p.progressState()
-	mayBeBlocked := s == RollingOut || s == Scaling
-	if !p.hasAllMachines && mayBeBlocked {
-		p.noteMissingMachines("some Machines of the pool are not in the input, so a blocker may be missed")
-		return []State{s, Blocked}
-	}
-	return []State{s}
-}
-
-// progressState returns the state of a pool that has work to do and is not blocked.
-func (p *Pool) progressState() State {
-	nothingToReplace := p.outdatedCount() == 0 || p.Rollout.How == rollout.OnDelete
-	switch {
-	case len(p.WaitingFor) > 0 && nothingToReplace:
-		return Waiting
-	case p.outdatedCount() > 0 && p.rolloutStarted, p.providerIsUpdating:
-		return RollingOut
-	case p.outdatedCount() > 0, p.pendingVersion != nil:
-		return WillRoll
-	}
-	return Scaling
-}
-
-// statesWithoutFullComparison returns the possible states of a pool whose machines could not all be
-// compared. An outdated machine or the counters in the status can still rule some out.
-func (p *Pool) statesWithoutFullComparison() []State {
-	rolling := []State{RollingOut, WillRoll, Blocked}
-	if len(p.WaitingFor) > 0 || p.Rollout.How == rollout.OnDelete {
-		rolling = []State{Waiting, Blocked}
-	}
-
-	switch {
-	case p.hasPendingChange():
-		return rolling
-	case p.health.Moves(): // machines are being created or deleted
-		return append([]State{Scaling}, rolling...)
-	}
-	return slices.Concat([]State{Settled, Scaling}, rolling)
-}
-
-func (p *Pool) isRolloutActive() nodepool.Answer {
-	underWay := p.outdatedCount() > 0 && p.rolloutStarted
-	switch {
-	case p.isInState(Undetermined, Blocked) && !p.comparedAllMachines:
-		return nodepool.Unknown
-	case p.providerIsUpdating && p.isInState(RollingOut):
-		return nodepool.Yes
-	case underWay && slices.Contains([]State{RollingOut, Blocked, Undetermined}, p.State):
-		return nodepool.Yes
-	}
-	return nodepool.No
-}
-
-func (p *Pool) isRolloutComplete() nodepool.Answer {
-	switch {
-	case p.isInState(Blocked):
-		return nodepool.No
-	case p.comparedAllMachines && p.comparesOnlyVersion():
-		if p.providerIsUpdating {
-			return nodepool.No
-		}
-		return nodepool.Yes
-	case !p.comparedAllMachines, p.Rollout.Desired == nil:
-		return nodepool.Unknown
-	case p.Rollout.Available == nil && p.outdatedCount() == 0:
-		return nodepool.Unknown
-	case p.health.Moves():
-		return nodepool.No
-	}
-	return nodepool.Yes
-}

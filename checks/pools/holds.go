@@ -12,34 +12,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// waitsByDesign returns the pool's holds: the reasons for which it waits on purpose, such as a pause.
+// waitsByDesign returns a Hold for each reason for which the pool stands still on purpose, so that it is
+// not reported as stuck. While machines are being created or deleted, only a pause counts: a deferred
+// upgrade, for example, does not excuse a scale-up that hangs.
 func (p *Pool) waitsByDesign() []health.Hold {
-	var out []health.Hold
+	var holds []health.Hold
 	if pausedBy, paused := p.findPause(); paused {
-		c := conditions.Of(p.Object).Get("Paused")
-		pause := health.Condition{Reason: "Paused", Message: "it is paused (" + pausedBy.value.Path() + ")"}
-		if c.True() {
-			pause.Changed = c.Changed
-		}
-		out = append(out, health.Hold{
-			Kind: health.HoldPaused, Object: pausedBy.object, Condition: pause, Until: "the pause of " + pausedBy.object.Kind + "/" + pausedBy.object.Name + " to end",
-			Advice: "to continue, remove " + pausedBy.value.Path() + " from " + pausedBy.object.Kind + " " + pausedBy.object.Name,
-		})
+		holds = append(holds, p.pauseHold(pausedBy))
 	}
 
-	waitingFor := p.WaitingFor
-	onDeleteWithoutReason := len(waitingFor) == 0 && p.Rollout.How == rollout.OnDelete
-	if onDeleteWithoutReason && p.hasPendingChange() {
-		waitingFor = []string{ForDeletion} // only the counters show the outdated machines
+	reasons := p.WaitingFor
+	if len(reasons) == 0 && p.Rollout.How == rollout.OnDelete && p.hasPendingChange() {
+		// WaitingFor lacks this reason if only the status counters show the outdated machines.
+		reasons = []string{ForDeletion}
 	}
 	if p.isReplacingOrScaling() {
-		return out
+		return holds
 	}
+	return append(holds, lists.Map(reasons, p.holdFor)...)
+}
 
-	for _, reason := range waitingFor {
-		out = append(out, p.holdFor(reason))
+func (p *Pool) pauseHold(pausedBy objectField) health.Hold {
+	o, field := pausedBy.object, pausedBy.value.Path()
+	pause := health.Condition{Reason: "Paused", Message: "it is paused (" + field + ")"}
+	if c := conditions.Of(p.Object).Get("Paused"); c.True() {
+		pause.Changed = c.Changed
 	}
-	return out
+	return health.Hold{
+		Kind:      health.HoldPaused,
+		Object:    o,
+		Condition: pause,
+		Until:     "the pause of " + o.Kind + "/" + o.Name + " to end",
+		Advice:    "to continue, remove " + field + " from " + o.Kind + " " + o.Name,
+	}
 }
 
 // isReplacingOrScaling reports whether machines are created or deleted, even if another change waits.
@@ -47,16 +52,16 @@ func (p *Pool) isReplacingOrScaling() bool {
 	if p.Rollout.How != rollout.OnDelete && p.outdatedCount() > 0 {
 		return true
 	}
-	if p.deletingMachines > 0 {
+	if p.comparison.deletingMachines > 0 {
 		return true
 	}
 
-	countsMachines := p.comparedAllMachines && !p.comparesOnlyVersion()
-	return countsMachines && p.totalMachines < valueOrZero(p.Rollout.Desired)
+	countsMachines := p.comparison.countedAllOutdated && !p.comparison.isOfManagedControlPlane()
+	return countsMachines && p.comparison.totalMachines < valueOrZero(p.Rollout.Desired)
 }
 
 // holdFor describes one of the reasons in WaitingFor. All but ForDeletion delay an upgrade that the
-// Cluster's topology requests (pendingVersion). Hold.Until completes the sentence "it waits for".
+// Cluster's topology requests. Hold.Until completes the sentence "it waits for".
 func (p *Pool) holdFor(reason string) health.Hold {
 	switch reason {
 	case ForDeletion:
@@ -75,7 +80,7 @@ func (p *Pool) holdFor(reason string) health.Hold {
 		return p.pendingUpgradeHold(p.otherUpgradingWorkers(), "the other pools to finish this step of the upgrade", "the upgrade takes several steps of one minor version each")
 	case ForHook:
 		h := p.topologyConditionHold("the upgrade continues when the lifecycle hook in the Cluster's TopologyReconciled condition stops blocking")
-		h.Ends = h.Condition.Changed.Add(p.fleet.Clock.Limit(health.TopologyLimit))
+		h.Ends = h.Condition.Changed.Add(p.input.Clock.Limit(health.TopologyLimit))
 		return h
 	}
 	return p.topologyConditionHold("the topology controller has put the upgrade on hold: see the Cluster's TopologyReconciled condition")
@@ -83,9 +88,9 @@ func (p *Pool) holdFor(reason string) health.Hold {
 
 // pendingUpgradeHold describes an upgrade that waits for other pools.
 func (p *Pool) pendingUpgradeHold(others []*model.Object, until, advice string) health.Hold {
-	c := health.Condition{Reason: "UpgradePending", Message: "its upgrade to " + p.pendingVersion.To + " waits for " + until}
-	if p.pendingVersion.By != nil {
-		c.Changed = parseTime(p.pendingVersion.By.At)
+	c := health.Condition{Reason: "UpgradePending", Message: "its upgrade to " + p.pendingTopologyUpgrade.To + " waits for " + until}
+	if p.pendingTopologyUpgrade.By != nil {
+		c.Changed = parseTime(p.pendingTopologyUpgrade.By.At)
 	}
 	return health.Hold{Kind: health.HoldOthersFirst, Object: p.Object, Condition: c, Others: others, Until: until, Advice: advice}
 }

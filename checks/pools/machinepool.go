@@ -18,18 +18,16 @@ func (p *Pool) compareMachinePool() {
 	}
 
 	if reportedTotal := statusCounter(p.Object, "replicas"); reportedTotal == nil || total < *reportedTotal {
-		const because = "the input does not show which version the MachinePool's machines run"
-		if len(p.machines) > 0 || len(p.Object.Get("status", "nodeRefs").Items()) == 0 {
-			p.noteMissingMachines(because)
-			return
-		}
-		p.noteMissing("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
+		p.noteUnknownMachineVersions()
 		return
 	}
 
 	p.recordMachineStates(total)
-	p.markUpToDate(p.machines...) // even outdated ones, so that health waits for all of them
-	p.hasAllMachines = true       // most providers have no Machines, and replace instances on their own
+	// The provider replaces instances on its own, and most providers create no Machines. So no Machine
+	// counts as missing, and the health assessment must wait for all that exist, even outdated ones.
+	p.comparison.sawAllMachineObjects = true
+	p.markUpToDate(p.machines...)
+
 	upToDate := 0
 	for v, n := range running {
 		if sameCoreVersion(v, p.Versions.Wanted) {
@@ -38,9 +36,9 @@ func (p *Pool) compareMachinePool() {
 	}
 
 	old := total - upToDate
-	p.comparedAllMachines = true
-	p.totalMachines = total
-	p.rolloutStarted = upToDate > 0
+	p.comparison.countedAllOutdated = true
+	p.comparison.totalMachines = total
+	p.comparison.rolloutStarted = upToDate > 0
 	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &old
 	p.Rollout.Available = availableCount(p.Object, p.machines, total)
@@ -49,9 +47,24 @@ func (p *Pool) compareMachinePool() {
 	newest := newestObject(p.machines)
 	joined := newest != nil && hasNode(newest)
 	if joined && !sameCoreVersion(runningVersionOf(newest), p.Versions.Wanted) {
-		p.outdatedNewestObject = newest
+		p.comparison.outdatedNewestObject = newest
 	}
 	p.Versions.Running = sortedVersionCounts(running)
+	p.addOldestVersionAsCause()
+}
+
+func (p *Pool) noteUnknownMachineVersions() {
+	const because = "the input does not show which version the MachinePool's machines run"
+	hasOnlyNodes := len(p.machines) == 0 && len(p.Object.Get("status", "nodeRefs").Items()) > 0
+	if !hasOnlyNodes {
+		p.noteMissingMachines(because)
+		return
+	}
+	p.noteMissingInput("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
+}
+
+// addOldestVersionAsCause explains the rollout by the oldest running version that is not the wanted one.
+func (p *Pool) addOldestVersionAsCause() {
 	for _, v := range p.Versions.Running {
 		if !sameCoreVersion(v.Version, p.Versions.Wanted) {
 			p.addCauses(engine.Differences("spec.template.spec.version", v.Version, p.Versions.Wanted))
@@ -85,7 +98,7 @@ func (p *Pool) countMachinesByVersion() map[string]int {
 	}
 
 	for _, ref := range p.Object.Get("status", "nodeRefs").Items() {
-		if node, ok := p.fleet.Get(nodeKind, "", ref.Get("name").Text()); ok {
+		if node, ok := p.input.Get(nodeKind, "", ref.Get("name").Text()); ok {
 			out[node.Get("status", "nodeInfo", "kubeletVersion").Text()]++
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// isManaged reports whether a control plane runs without Machines: in a cloud service, or as pods.
-func (p *Pool) isManaged() bool {
+// isManagedControlPlane reports whether a control plane runs without Machines: in a cloud service, or as pods.
+func (p *Pool) isManagedControlPlane() bool {
 	if len(p.machines) > 0 || p.Object.GroupKind() == KubeadmPlaneKind {
 		return false
 	}
@@ -24,16 +24,16 @@ func (p *Pool) isManaged() bool {
 // no Machines.
 func (p *Pool) compareManagedControlPlane() {
 	p.Rollout.Desired = nil // any replicas are pods
-	p.managedPlaneVersion = p.Object.Get("status", "version").Text()
-	if p.managedPlaneVersion == "" {
+	p.comparison.managedPlaneVersion = p.Object.Get("status", "version").Text()
+	if p.comparison.managedPlaneVersion == "" {
 		p.noteMissingMachines("the control plane has no Machines, and its status does not say which version it runs")
 		return
 	}
 
-	p.comparedAllMachines = true
-	p.rolloutStarted = true
-	p.hasAllMachines = true
-	running := version.ParseOrZero(p.managedPlaneVersion)
+	p.comparison.countedAllOutdated = true
+	p.comparison.rolloutStarted = true
+	p.comparison.sawAllMachineObjects = true
+	running := version.ParseOrZero(p.comparison.managedPlaneVersion)
 	wanted := version.ParseOrZero(p.Versions.Wanted)
 	unreadable := running.IsZero() || wanted.IsZero()
 	if unreadable || p.runsWantedVersion() {
@@ -42,22 +42,22 @@ func (p *Pool) compareManagedControlPlane() {
 	// A cloud may upgrade beyond the spec by itself. A control plane that runs as pods (it has
 	// replicas) is newer only if the spec was lowered.
 	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
-		p.providerIsUpdating = true
-		p.addCauses(engine.Differences("spec.version", p.managedPlaneVersion, p.Versions.Wanted))
+		p.comparison.providerIsUpdating = true
+		p.addCauses(engine.Differences("spec.version", p.comparison.managedPlaneVersion, p.Versions.Wanted))
 	}
 }
 
 // runsWantedVersion also accepts any patch release of a spec that names only the minor version.
 func (p *Pool) runsWantedVersion() bool {
-	return sameCoreVersion(p.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
+	return sameCoreVersion(p.comparison.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.comparison.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
 }
 
 func (p *Pool) providerVersionText() string {
 	switch {
 	case p.Versions.Wanted == "":
-		return "The provider runs " + p.managedPlaneVersion + "."
+		return "The provider runs " + p.comparison.managedPlaneVersion + "."
 	case p.runsWantedVersion():
-		return "The provider runs " + p.managedPlaneVersion + ", as the spec requests."
+		return "The provider runs " + p.comparison.managedPlaneVersion + ", as the spec requests."
 	}
-	return "The provider runs " + p.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
+	return "The provider runs " + p.comparison.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
 }

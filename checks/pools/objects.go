@@ -13,7 +13,7 @@ import (
 
 // resolveRef returns the referenced object, or nil if the input lacks it.
 func (p *Pool) resolveRef(ref model.Value) *model.Object {
-	o, _ := p.fleet.Get(model.RefKind(ref), p.Namespace, ref.Get("name").Text())
+	o, _ := p.input.Get(model.RefKind(ref), p.Namespace, ref.Get("name").Text())
 	return o
 }
 
@@ -68,3 +68,6 @@ func formatTime(t time.Time) string {
 	}
 	return t.UTC().Format(time.RFC3339)
 }
+
+// inputHasAll reports whether the input is known to have every object of a kind in the pool's namespace.
+func (p *Pool) inputHasAll(gk model.GroupKind) bool { return p.input.Complete(gk, p.Namespace) }

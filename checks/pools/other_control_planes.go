@@ -11,25 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// providerInfo returns this tool's rules for the control plane's kind: which edits replace its
-// machines.
-func (p *Pool) providerInfo() *provider.Kind { return provider.ControlPlane(p.Object.Group(), p.Kind) }
-
-// comparisonTime returns the time at which to compare a control plane's Machine, which matters only for
-// scheduled rollouts and expiring certificates. It registers those deadlines with the timer.
-func (p *Pool) comparisonTime(m *model.Object) time.Time {
-	for _, field := range p.providerInfo().Fields(provider.Scheduled, "") {
-		p.timer.Expect(fieldAt(p.Object, "spec."+field).Time())
-	}
-	days, _ := fieldAt(p.Object, "spec.rollout.before.certificatesExpiryDays").Int()
-	renewal := m.Find("status", "certificatesExpiryDate").Time().AddDate(0, 0, -days)
-	return p.timer.NowFor(fieldAt(p.Object, "spec.rollout.after").Time(), renewal)
-}
-
-// compareNonKubeadmMachine compares a Machine with its control plane by the rules of that provider.
-// Some providers apply a difference without a new Machine, and set no condition for that. Such a Machine
-// is added to the pool's count of in-place updates.
-func (p *Pool) compareNonKubeadmMachine(m *model.Object) ([]engine.Difference, machineInput) {
+// compareNonKubeadmMachine returns a Machine's differences from a control plane such as RKE2's or K3s's,
+// and whether the input had the objects that the comparison needs.
+func (p *Pool) compareNonKubeadmMachine(m *model.Object) ([]engine.Difference, relatedObjects) {
 	changes, complete := p.providerInfo().Outdated(objectData(p.Object), provider.Machine{
 		Machine: objectData(m),
 		Config:  objectData(p.resolveRef(m.Get("spec", "bootstrap", "configRef"))),
@@ -41,17 +25,23 @@ func (p *Pool) compareNonKubeadmMachine(m *model.Object) ([]engine.Difference, m
 		changes = slices.DeleteFunc(changes, func(c provider.Change) bool { return c.Topic == provider.Bootstrap })
 	}
 
+	p.countUnreportedInPlaceUpdate(m, changes)
+	differences := lists.Map(changes, differenceOf)
+	if !complete {
+		return differences, relatedUnknown
+	}
+	return differences, relatedPresent
+}
+
+// countUnreportedInPlaceUpdate counts a Machine whose changes the provider applies without replacing it,
+// and without setting a condition. Machines that do have the condition are counted already.
+func (p *Pool) countUnreportedInPlaceUpdate(m *model.Object, changes []provider.Change) {
 	needsReplacement := slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace })
 	withoutReplacement := len(changes) > 0 && !needsReplacement
 	if withoutReplacement && !isUpdatingInPlace(m) {
-		p.updatingInPlace++
-		p.rolloutStarted = p.rolloutStarted || isStatusCurrent(p.Object)
+		p.comparison.updatingInPlace++
+		p.comparison.rolloutStarted = p.comparison.rolloutStarted || isStatusCurrent(p.Object)
 	}
-	differences := lists.Map(changes, differenceOf)
-	if !complete {
-		return differences, inputIncomplete
-	}
-	return differences, inputComplete
 }
 
 // differenceOf hides the values of the bootstrap configuration, as they may be secret.
@@ -71,4 +61,20 @@ func (p *Pool) reportedUpToDate(m *model.Object) bool {
 		return isStatusCurrent(p.Object) && c.True()
 	}
 	return isStatusCurrent(p.Object) && valueOrZero(statusCounter(p.Object, "upToDateReplicas")) == len(p.machines)
+}
+
+// providerInfo returns this tool's rules for the control plane's kind: which edits replace its
+// machines.
+func (p *Pool) providerInfo() *provider.Kind { return provider.ControlPlane(p.Object.Group(), p.Kind) }
+
+// comparisonTime returns the current time for comparing a Machine with its control plane. A Machine can
+// become outdated without an edit, when a scheduled rollout or the renewal of its certificates is due.
+// The timer is told those moments, so that a watch explains the pool again then.
+func (p *Pool) comparisonTime(m *model.Object) time.Time {
+	for _, field := range p.providerInfo().Fields(provider.Scheduled, "") {
+		p.timer.Expect(fieldAt(p.Object, "spec."+field).Time())
+	}
+	days, _ := fieldAt(p.Object, "spec.rollout.before.certificatesExpiryDays").Int()
+	renewal := m.Find("status", "certificatesExpiryDate").Time().AddDate(0, 0, -days)
+	return p.timer.NowFor(fieldAt(p.Object, "spec.rollout.after").Time(), renewal)
 }

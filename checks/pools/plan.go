@@ -9,16 +9,16 @@ import (
 )
 
 // rolloutPlan returns the stage of the pool's rollout and the work that remains, for the health
-// assessment. pendingVersion is an upgrade that the Cluster's topology has yet to write to the pool.
+// assessment.
 func (p *Pool) rolloutPlan() health.Plan {
 	plan := health.Plan{
 		Stage:    p.stage(),
-		Replaced: max(p.outdatedCount()-p.updatingInPlace, 0),
-		InPlace:  p.updatingInPlace,
+		Replaced: max(p.outdatedCount()-p.comparison.updatingInPlace, 0),
+		InPlace:  p.comparison.updatingInPlace,
 		Waits:    lists.Map(p.WaitingFor, p.holdFor),
 	}
-	if p.pendingVersion != nil {
-		plan.Version = p.pendingVersion.To
+	if p.pendingTopologyUpgrade != nil {
+		plan.Version = p.pendingTopologyUpgrade.To
 	}
 
 	plan.Scheduled, plan.ScheduledBy = p.scheduledRollout()
@@ -26,7 +26,7 @@ func (p *Pool) rolloutPlan() health.Plan {
 }
 
 func (p *Pool) stage() health.Stage {
-	if !p.comparedAllMachines {
+	if !p.comparison.countedAllOutdated {
 		return health.StageUnknown
 	}
 
@@ -37,9 +37,9 @@ func (p *Pool) stage() health.Stage {
 		return health.AboutToBegin
 	case state != RollingOut:
 		return health.NoRollout
-	case !p.hasAllMachines:
+	case !p.comparison.sawAllMachineObjects:
 		return health.StageUnknown // a Machine that the input lacks may block it
-	case p.providerIsUpdating:
+	case p.comparison.providerIsUpdating:
 		return health.ByProvider
 	}
 	return health.Running

@@ -25,9 +25,9 @@ func (p *Pool) newFinding(at objectField, message string) model.Finding {
 // hasPendingChange reports whether machines, or a managed control plane, have yet to get the desired
 // spec.
 func (p *Pool) hasPendingChange() bool {
-	if p.comparedAllMachines {
-		outdated := p.outdatedCount() > 0 || p.providerIsUpdating
-		return outdated || p.pendingVersion != nil
+	if p.comparison.countedAllOutdated {
+		outdated := p.outdatedCount() > 0 || p.comparison.providerIsUpdating
+		return outdated || p.pendingTopologyUpgrade != nil
 	}
 	if len(p.Why) > 0 {
 		return true

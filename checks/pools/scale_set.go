@@ -7,54 +7,49 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
-// infrastructurePool is the provider's object behind a MachinePool, nil for other pools
-// and when the input lacks it.
-func (p *Pool) infrastructurePool() *model.Object {
-	if p.Object.GroupKind() != MachinePoolKind {
-		return nil
-	}
-	return p.resolveRef(p.infrastructureRef())
-}
-
-func (p *Pool) infrastructureRef() model.Value {
-	return p.Object.Get("spec", "template", "spec", "infrastructureRef")
-}
-
-// compareScaleSetModel also counts as outdated the instances that have the right Kubernetes version but
-// an old model (Azure's term for a scale set's image, size and so on).
+// compareScaleSetModel corrects the counts of a MachinePool on Azure, after its machines were compared
+// by Kubernetes version. A new image or VM size changes the scale set's "model", and replaces instances
+// although their version stays. If the model shows more outdated instances, its count wins.
 func (p *Pool) compareScaleSetModel() {
 	ref := p.infrastructureRef()
-	infra := p.infrastructurePool()
-	oldModelCount := countWhere(p.machines, p.hasOldModel)
-	conditionShowsOldModel := false
-	if infra != nil {
-		c := conditions.Of(infra).Get("ScaleSetModelUpdated")
-		oldModelCount = max(oldModelCount, countOldModelInstances(infra))
-		conditionShowsOldModel = c.False()
-	} else if ref.Get("kind").Text() == "AzureMachinePool" {
-		p.noteMissing("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
+	scaleSet := p.infrastructurePool()
+	if scaleSet == nil && ref.Get("kind").Text() == "AzureMachinePool" {
+		p.noteMissingInput("pool-machines", "the AzureMachinePool is not in the input, so instances of an old scale set model may be missed",
 			"add it to the input: kubectl get azuremachinepools,azuremachinepoolmachines -n "+p.Namespace+" -o yaml")
 	}
 
-	onlyConditionShowsIt := conditionShowsOldModel && p.outdatedCount() == 0
-	if oldModelCount <= p.outdatedCount() && !onlyConditionShowsIt {
+	oldVersionCount := p.outdatedCount()
+	oldModelCount := p.countOldModelInstances(scaleSet)
+	modelIsUpdating := scaleSet != nil && conditions.Of(scaleSet).Get("ScaleSetModelUpdated").False()
+	versionsMissRollout := oldModelCount > oldVersionCount || (modelIsUpdating && oldVersionCount == 0)
+	if !versionsMissRollout {
 		return
 	}
 
-	p.rolloutStarted = true
+	p.comparison.rolloutStarted = true
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
-	if oldModelCount == 0 || !p.comparedAllMachines { // the number of outdated machines is unknown
-		p.providerIsUpdating = true
+	if oldModelCount == 0 || !p.comparison.countedAllOutdated { // the number of outdated machines is unknown
+		p.comparison.providerIsUpdating = true
 		p.Rollout.UpToDate = nil
 		p.Rollout.Old = nil
 		return
 	}
 
-	upToDate := max(0, p.totalMachines-oldModelCount)
+	upToDate := max(0, p.comparison.totalMachines-oldModelCount)
 	p.Rollout.UpToDate = &upToDate
 	p.Rollout.Old = &oldModelCount
+}
+
+// countOldModelInstances takes the higher count of the Machines and the AzureMachinePool, which may be nil.
+func (p *Pool) countOldModelInstances(scaleSet *model.Object) int {
+	inMachines := countWhere(p.machines, p.hasOldModel)
+	if scaleSet == nil {
+		return inMachines
+	}
+	isOld := func(instance model.Value) bool { return poolspec.IsFalse(instance.Get("latestModelApplied")) }
+	return max(inMachines, countWhere(scaleSet.Get("status", "instances").Items(), isOld))
 }
 
 // hasOldModel reports whether a Machine's instance lacks the latest model. Azure omits the
@@ -71,6 +66,15 @@ func (p *Pool) hasOldModel(m *model.Object) bool {
 	return instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready"))
 }
 
-func countOldModelInstances(infra *model.Object) int {
-	return countWhere(infra.Get("status", "instances").Items(), func(v model.Value) bool { return poolspec.IsFalse(v.Get("latestModelApplied")) })
+// infrastructurePool is the provider's object behind a MachinePool, nil for other pools
+// and when the input lacks it.
+func (p *Pool) infrastructurePool() *model.Object {
+	if p.Object.GroupKind() != MachinePoolKind {
+		return nil
+	}
+	return p.resolveRef(p.infrastructureRef())
+}
+
+func (p *Pool) infrastructureRef() model.Value {
+	return p.Object.Get("spec", "template", "spec", "infrastructureRef")
 }

@@ -10,9 +10,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// findPendingVersion returns an upgrade that the Cluster's topology requests, and that the topology
+// findPendingTopologyUpgrade returns an upgrade that the Cluster's topology requests, and that the topology
 // controller has not written to the pool's spec yet. It returns nil if there is none.
-func (p *Pool) findPendingVersion() *Cause {
+func (p *Pool) findPendingTopologyUpgrade() *Cause {
 	if !p.inTopology() {
 		return nil
 	}
@@ -42,9 +42,9 @@ func (p *Pool) versionPin() model.Value {
 		return pin
 	}
 
-	release := install.Release{Version: version.ParseOrZero(p.fleet.Controllers)}
+	release := install.Release{Version: version.ParseOrZero(p.input.Controllers)}
 	if release.Version.IsZero() {
-		release, _ = install.CoreReleases(p.fleet.Snapshot)
+		release, _ = install.CoreReleases(p.input.Snapshot)
 	}
 	if release.IgnoresPins() {
 		return model.Value{}
@@ -97,5 +97,5 @@ func (p *Pool) controlPlane() *model.Object {
 
 // workers are the MachineDeployments of the Cluster.
 func (p *Pool) workers() []*model.Object {
-	return p.fleet.deploymentsByCluster[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
+	return p.input.deploymentsByCluster[model.Reference{GroupKind: ClusterKind, Namespace: p.Namespace, Name: p.Cluster}]
 }

@@ -13,18 +13,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// waitReasons returns why the controllers wait by design before they replace the pool's machines. Most
-// reasons are about p.pendingVersion: a version that the Cluster's topology requests, and that the
-// topology controller has not written to the pool yet. That controller upgrades the control plane
-// first, and then a few worker pools at a time. ForChain is an upgrade over several minor versions, in
-// which the two take turns.
+// waitReasons returns why the controllers wait by design before they replace the pool's machines. After
+// the user raises spec.topology.version, the topology controller hands the version out in turns:
+//
+//	ForControlPlane    a worker pool waits until the control plane runs the version
+//	ForConcurrency     it then waits while too many other worker pools upgrade
+//	ForHold, ForDefer  an annotation in the topology keeps it at its version
+//	ForChain           over several minor versions, the control plane and the workers alternate
+//
+// Only ForDeletion needs no topology: with OnDelete, the user has to delete the outdated machines.
 func (p *Pool) waitReasons() []string {
 	var reasons []string
 	if p.Rollout.How == rollout.OnDelete && p.outdatedCount() > 0 {
 		reasons = append(reasons, ForDeletion)
 	}
 	switch {
-	case p.pendingVersion == nil:
+	case p.pendingTopologyUpgrade == nil:
 		return reasons
 	case p.isControlPlane():
 		if p.workersLagControlPlane() {
@@ -84,13 +88,13 @@ func (p *Pool) controlPlaneWaitReasons() []string {
 		return nil
 	}
 
-	wanted := version.ParseOrZero(p.pendingVersion.To)
+	wanted := version.ParseOrZero(p.pendingTopologyUpgrade.To)
 	specVersion := version.ParseOrZero(controlPlane.Get("spec", "version").Text())
 	runningVersion := version.ParseOrZero(controlPlane.Get("status", "version").Text())
 	switch {
 	case version.Older(specVersion, wanted, version.IgnoreBuild):
 		out := []string{ForControlPlane}
-		if wanted.Minor()-version.ParseOrZero(p.pendingVersion.From).Minor() > 1 {
+		if wanted.Minor()-version.ParseOrZero(p.pendingTopologyUpgrade.From).Minor() > 1 {
 			out = append(out, ForChain)
 		}
 		return out
@@ -105,7 +109,7 @@ func (p *Pool) controlPlaneWaitReasons() []string {
 func (p *Pool) workersLagControlPlane() bool {
 	controlPlaneVersion := version.ParseOrZero(p.Object.Get("spec", "version").Text())
 	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
-		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.fleet.isUpgrading(o)
+		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.input.isUpgrading(o)
 	})
 }
 
@@ -126,13 +130,13 @@ func (p *Pool) atUpgradeConcurrencyLimit() bool {
 }
 
 func (p *Pool) otherUpgradingWorkers() []*model.Object {
-	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.fleet.isUpgrading(o) })
+	return lists.Filter(p.workers(), func(o *model.Object) bool { return o != p.Object && p.input.isUpgrading(o) })
 }
 
 // isUpgrading reports whether a MachineDeployment has machines of another version than its spec.
-func (f *fleet) isUpgrading(md *model.Object) bool {
+func (index *indexedInput) isUpgrading(md *model.Object) bool {
 	wanted := md.Get("spec", "template", "spec", "version").Text()
-	return slices.ContainsFunc(f.children(machineSetKind, md), func(set *model.Object) bool {
+	return slices.ContainsFunc(index.children(machineSetKind, md), func(set *model.Object) bool {
 		return reportedReplicas(set) > 0 && set.Get("spec", "template", "spec", "version").Text() != wanted
 	})
 }

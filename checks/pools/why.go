@@ -1,13 +1,11 @@
 package pools
 
 import (
-	"maps"
-	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -68,8 +66,8 @@ func fieldAt(o *model.Object, path string) model.Value {
 // input has both.
 func (p *Pool) templateContentDifferences(path string, d engine.Difference) []string {
 	gk := model.RefKind(fieldAt(p.Object, path))
-	old, hasOld := p.fleet.Get(gk, p.Namespace, d.From)
-	wanted, hasWanted := p.fleet.Get(gk, p.Namespace, d.To)
+	old, hasOld := p.input.Get(gk, p.Namespace, d.From)
+	wanted, hasWanted := p.input.Get(gk, p.Namespace, d.To)
 	if !hasOld || !hasWanted {
 		return nil
 	}
@@ -83,64 +81,6 @@ func contentDifferences(old, wanted *model.Object) []string {
 	return lists.Map(list, func(d engine.Difference) string { return d.Path })
 }
 
-// lastEditor returns the manager of a field that wrote the object most recently, or nil if
-// managedFields has none.
-func lastEditor(o *model.Object, path string) *Editor {
-	var out *Editor
-	for _, entry := range o.Get("metadata", "managedFields").Items() {
-		if entry.Get("subresource").Text() != "" {
-			continue
-		}
-
-		fields := entry.Get("fieldsV1")
-		if !manages(fields, path) && !manages(fields, v1beta1Paths.Replace(path)) {
-			continue
-		}
-
-		e := &Editor{Manager: entry.Get("manager").Text(), At: entry.Get("time").Text()}
-		if out == nil || e.At > out.At {
-			out = e
-		}
-	}
-	return out
-}
-
-// manages reports whether a manager's fieldsV1 covers a path. A field without children covers
-// everything below it.
-func manages(fields model.Value, path string) bool {
-	for key := range strings.SplitSeq(path, ".") {
-		key, _, isListItem := strings.Cut(key, "[")
-		next := fields.Get("f:" + key)
-		if !next.Present() {
-			return false
-		}
-		if isListItem || next.Blank() {
-			return true
-		}
-		fields = next
-	}
-	return true
-}
-
-// sortedVersionCounts returns the nonzero counts, the oldest version first.
-func sortedVersionCounts(count map[string]int) []Running {
-	out := []Running{}
-	for _, text := range slices.Sorted(maps.Keys(count)) {
-		if count[text] > 0 {
-			out = append(out, Running{text, count[text]})
-		}
-	}
-
-	slices.SortStableFunc(out, func(a, b Running) int {
-		x := version.ParseOrZero(a.Version)
-		y := version.ParseOrZero(b.Version)
-		switch {
-		case version.Older(x, y, version.IgnoreBuild):
-			return -1
-		case version.Older(y, x, version.IgnoreBuild):
-			return 1
-		}
-		return 0
-	})
-	return out
+func causeAt(o *model.Object, path string) Cause {
+	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(fieldAt(o, path))}, By: lastEditor(o, path)}
 }

@@ -6,11 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // WhyOfNodePool returns the edits for which an explained NodePool rolls or is about to, with their
@@ -21,7 +17,8 @@ import (
 //	ConfigMap NAME      its data was written within a minute of the rollout's start
 func WhyOfNodePool(p *nodepool.Pool) []Cause {
 	out := []Cause{}
-	if p.Ended() || !p.Hashes.Completed.Set() {
+	hasEverRolledOut := p.Hashes.Completed.Set()
+	if p.Ended() || !hasEverRolledOut {
 		return out // creating a pool's first machines is not a rollout
 	}
 
@@ -48,10 +45,6 @@ func showsUpdate(updatingConfig nodepool.Condition) bool {
 	return updatingConfig.True() || updatingConfig.Reason == nodepool.InPlaceFailed
 }
 
-// rollsOnAnyPayloadChange is true for an operator that may also roll nodes for content that it adds
-// by itself, such as the image of their API server proxy. Newer operators postpone such changes.
-func rollsOnAnyPayloadChange(p *nodepool.Pool) bool { return !p.Operator.DualHash() }
-
 func changesRelease(p *nodepool.Pool) bool {
 	from := p.Versions.Completed
 	to := p.Versions.Requested
@@ -69,10 +62,6 @@ func withoutRepeats(causes []Cause) []Cause {
 		}
 	}
 	return out
-}
-
-func causeAt(o *model.Object, path string) Cause {
-	return Cause{Cause: rollout.Cause{Path: path, Position: o.At(fieldAt(o, path))}, By: lastEditor(o, path)}
 }
 
 // templateCauses returns the causes of a rollout to a new machine template, by comparing the completed
@@ -103,7 +92,9 @@ func templateCauses(p *nodepool.Pool) []Cause {
 	if changesRelease(p) {
 		return []Cause{c}
 	}
-	return append([]Cause{c}, editsNear(lastWrites(p.Object, "spec.platform"), []time.Time{condition.Changed}, slowOperatorReactionTime)...)
+	// Without a new release, a write of spec.platform at about that time is the best remaining guess.
+	writesAtStart := editsNear(lastWrites(p.Object, "spec.platform"), []time.Time{condition.Changed}, slowOperatorReactionTime)
+	return append([]Cause{c}, writesAtStart...)
 }
 
 func templateDifferences(p *nodepool.Pool, completed, wanted string) []string {
@@ -129,90 +120,4 @@ func setsTemplateField(p *nodepool.Pool, paths []string) bool {
 		}
 	}
 	return false
-}
-
-// configCauses returns the edits that probably changed the nodes' configuration. It prefers those that
-// hashes prove, and then those made when the rollout started.
-func configCauses(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
-	if _, changed := p.AppendedEndpoint(); changed { // only the operator's hash formula has changed
-		return []Cause{{Cause: rollout.Cause{
-			Path: wording.OperatorFormula, From: p.Hashes.RolloutBaseline.Value, To: p.Hashes.RolloutWithoutVersion.Value,
-			Position: p.Object.At(p.Object.Get("metadata", "annotations", hosted.RolloutKeysOf(p.Object).Baseline)),
-		}}}
-	}
-
-	provenClusterEdits := changedClusterFields(p)
-	if !showsUpdate(updatingConfig) && len(provenClusterEdits) > 0 {
-		return provenClusterEdits
-	}
-
-	explainedByRelease := changesRelease(p) && rollsOnAnyPayloadChange(p) // the release brings a new proxy image
-	explained := len(provenClusterEdits) > 0 || explainedByRelease
-
-	edits := poolConfigWrites(p, updatingConfig)
-	if len(provenClusterEdits) == 0 {
-		edits = append(edits, clusterConfigWrites(p)...)
-	}
-	starts := rolloutStarts(p, updatingConfig)
-	if atStart := editsNear(edits, starts, operatorReactionTime); explained || len(atStart) > 0 {
-		return append(provenClusterEdits, atStart...)
-	}
-	if near := editsNear(edits, starts, slowOperatorReactionTime); len(near) > 0 {
-		return near
-	}
-
-	// managedFields keeps only a manager's last write, so a later write can hide the edit.
-	later := lists.Filter(edits, func(c Cause) bool { return len(starts) > 0 && parseTime(c.By.At).After(starts[0]) })
-	if len(later) > 0 {
-		return later
-	}
-	return causesWithoutRecordedEdit(p, updatingConfig)
-}
-
-// payloadPath is the Path of a Cause that is a new payload, and no field. Scripts match it in JSON reports.
-const payloadPath = "ignition payload"
-
-// causesWithoutRecordedEdit names the new payload itself as the cause, preceded by an upgrade of the
-// operator if the health assessment found one.
-func causesWithoutRecordedEdit(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cause {
-	c := Cause{Cause: rollout.Cause{Path: payloadPath, Position: p.Object.At(updatingConfig.Value)}}
-	deployed := p.Hashes.Deployed
-	completed := p.Hashes.Completed
-	if deployed.Set() && deployed.Value != completed.Value {
-		c.From = completed.Value
-		c.To = deployed.Value
-	}
-
-	for _, link := range p.Health().Assessment.Chain {
-		if link.Reason == "ControllerUpgraded" {
-			return []Cause{{Cause: rollout.Cause{Path: wording.OperatorUpgrade, Position: link.Object.At(link.Object.Get("spec"))}}, c}
-		}
-	}
-	return []Cause{c}
-}
-
-// rolloutStarts returns the times at which the operator reacted to a change, the earliest first.
-// Without any, it uses the operator's last recorded activity, after which an unseen change was made.
-func rolloutStarts(p *nodepool.Pool, updatingConfig nodepool.Condition) []time.Time {
-	var out []time.Time
-	if showsUpdate(updatingConfig) {
-		out = append(out, updatingConfig.Changed)
-	}
-	if deployed := p.Hashes.Deployed; deployed.Set() && !p.Hashes.Completed.Is(deployed.Value) {
-		for _, set := range p.Revisions {
-			if set.Hash == deployed.Value {
-				out = append(out, createdAt(set.Object))
-			}
-		}
-	}
-
-	if s, ok := p.Secret(nodepool.UserDataSecret, p.EffectiveHash); ok && !p.Hashes.Completed.Is(p.EffectiveHash) {
-		out = append(out, s.Created)
-	}
-	if len(out) == 0 {
-		out = append(out, p.Pass.At)
-	}
-	out = slices.DeleteFunc(out, time.Time.IsZero)
-	slices.SortFunc(out, time.Time.Compare)
-	return out
 }

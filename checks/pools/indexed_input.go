@@ -1,0 +1,105 @@
+package pools
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
+
+// indexedInput indexes a snapshot, to find the objects that belong to each pool.
+type indexedInput struct {
+	Input
+	childrenByOwner      map[childrenKey][]*model.Object
+	clusters             model.Clusters
+	deploymentsByCluster map[model.Reference][]*model.Object
+	relations            health.Relations
+	// healthReports caches the results of healthOfAwaitedPool, as functions by object.
+	healthReports sync.Map
+}
+
+// childrenKey identifies an owner's children of one kind.
+type childrenKey struct{ childKind, namespace, ownerKind, ownerName string }
+
+func indexInput(in Input) *indexedInput {
+	index := &indexedInput{Input: in, childrenByOwner: map[childrenKey][]*model.Object{}, clusters: model.FindClusters(in.Snapshot), deploymentsByCluster: map[model.Reference][]*model.Object{}}
+	for _, gk := range []model.GroupKind{machineSetKind, machineKind} {
+		for _, o := range in.List(gk, "") {
+			kind, name := ownerOf(o)
+			if deployment, ok := o.Label(wellknown.MachineDeploymentNameLabel); ok && kind == machineSetKind.Kind {
+				// A Machine shows its blocker even when its MachineSet is not in the input.
+				if _, found := in.Get(machineSetKind, o.Namespace, name); !found {
+					kind = MachineDeploymentKind.Kind
+					name = deployment
+				}
+			}
+
+			key := childrenKey{gk.Kind, o.Namespace, kind, name}
+			index.childrenByOwner[key] = append(index.childrenByOwner[key], o)
+		}
+	}
+
+	for _, o := range in.List(MachineDeploymentKind, "") {
+		key := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: index.clusters.Of(o)}
+		index.deploymentsByCluster[key] = append(index.deploymentsByCluster[key], o)
+	}
+	return index
+}
+
+// ownerLabels name the owner if a dump lacks the owner references.
+var ownerLabels = []struct{ label, kind string }{
+	{wellknown.MachineSetNameLabel, "MachineSet"},
+	{wellknown.MachineDeploymentNameLabel, "MachineDeployment"},
+	{wellknown.MachinePoolNameLabel, "MachinePool"},
+	{"cluster.x-k8s.io/control-plane-name", KubeadmPlaneKind.Kind},
+}
+
+func ownerOf(o *model.Object) (kind, name string) {
+	refs := o.Get("metadata", "ownerReferences").Items()
+	for _, ref := range refs {
+		if poolspec.IsTrue(ref.Get("controller")) || len(refs) == 1 {
+			return ref.Get("kind").Text(), ref.Get("name").Text()
+		}
+	}
+
+	for _, l := range ownerLabels {
+		if name, ok := o.Label(l.label); ok && l.kind != o.Kind {
+			return l.kind, name
+		}
+	}
+	return "", ""
+}
+
+// isControlPlaneKind excludes HyperShift's control planes, which are reported with their NodePools.
+func (index *indexedInput) isControlPlaneKind(gk model.GroupKind) bool {
+	if gk.Group == wellknown.HyperShiftGroup || gk.Kind == "" {
+		return false
+	}
+	hasControlPlaneName := gk.Group == wellknown.ControlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
+	return hasControlPlaneName || index.clusters.Controls(gk)
+}
+
+func (index *indexedInput) children(child model.GroupKind, o *model.Object) []*model.Object {
+	return index.childrenByOwner[childrenKey{child.Kind, o.Namespace, o.Kind, o.Name}]
+}
+
+func (index *indexedInput) newPool(o *model.Object) *Pool {
+	p := &Pool{Object: o, timer: clock.New(index.Now), input: index}
+	p.Kind = o.Kind
+	p.Namespace = o.Namespace
+	p.Name = o.Name
+	p.Context = o.Origin.Context
+	p.Cluster = index.clusters.Of(o)
+	p.Entry, _ = o.Label(entryLabels[o.GroupKind()]) // its name in the Cluster's topology
+	p.cluster, _ = index.Get(ClusterKind, o.Namespace, p.Cluster)
+	p.machineSets = index.children(machineSetKind, o)
+	p.machines = index.children(machineKind, o)
+	for _, set := range p.machineSets {
+		p.machines = append(p.machines, index.children(machineKind, set)...)
+	}
+	return p
+}
