@@ -52,16 +52,22 @@ func (c *Change) aboveControlPlaneFinding(p *Pool, limit version.Version) model.
 		f.Message += " (the two versions differ only in their pre-release or build suffix)"
 	}
 
-	observed := []version.Version{c.To(), c.controlPlane.desiredVersion, c.controlPlane.lowestRunning} // To is the new topology version
-	pinIsAbove := func(v version.Version) bool { return !v.IsZero() && version.Newer(p.pin, v, c.pinComparisonMode()) }
-	// If only the old manifest's version is exceeded, the real cluster may already be further.
-	if c.baseIsManifest && !slices.ContainsFunc(observed, pinIsAbove) {
+	if c.exceedsOnlyOldManifest(p.pin) {
 		f = markAssumed(f)
 	}
 
-	unpinnedPools := c.poolNames(func(other *Pool) bool { return other.existsOnBothSides() && !other.isPinned() })
+	unpinnedPools := c.poolNames(func(other *Pool) bool { return other.existsBeforeAndAfter() && !other.isPinned() })
 	if len(unpinnedPools) > 0 && version.Newer(p.pin, c.To(), version.BuildTags) {
 		return withAdvice(f, "raise spec.topology.version to at least %s first, and set this pin only after the control plane runs that version. To keep %s from being upgraded too, pin each to its current version beforehand", p.pin, abbreviateNames(unpinnedPools))
 	}
 	return withAdvice(f, "raise spec.topology.version to at least %s first, and set this pin only after the control plane runs that version", p.pin)
+}
+
+// exceedsOnlyOldManifest reports whether the only evidence against a pin is the topology version in a
+// manifest from before the change. The real control plane may have been upgraded since.
+func (c *Change) exceedsOnlyOldManifest(pin version.Version) bool {
+	newTopologyVersion := c.To()
+	certain := []version.Version{newTopologyVersion, c.controlPlane.desiredVersion, c.controlPlane.lowestRunning}
+	pinIsAbove := func(v version.Version) bool { return !v.IsZero() && version.Newer(pin, v, c.pinComparisonMode()) }
+	return c.baseIsManifest && !slices.ContainsFunc(certain, pinIsAbove)
 }

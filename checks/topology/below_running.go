@@ -18,7 +18,7 @@ var pinBelowRunning = Rule{Meta: model.Meta{
 }, Check: func(c *Change, out *model.Sink) {
 	c.noteMissingWorkersIfNeeded(out, func(p *Pool) bool { return p.isFirstPin() || p.isPinChanged() })
 	for _, p := range c.Pools {
-		if !p.isPinned() || !p.existsOnBothSides() {
+		if !p.isPinned() || !p.existsBeforeAndAfter() {
 			continue
 		}
 		if running, assumed := c.runningVersion(p); !assumed && version.Older(p.pin, running, version.BuildTags) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 // MostPinned is how many pinned pools of a Cluster fit the API server's CEL cost budget, with a margin.
@@ -20,6 +19,7 @@ const MostPinned = 500
 //	ceilings            the versions that the control plane has during the change
 //	persisted           the old pin of each old pool
 //	pinned              the entries that have or had a pin
+//	tooMany             whether pinned has more than MostPinned entries; pools is then empty
 //	pools               those entries, with the new and old pin (pin, old) and more; see celPoolRecords
 //	unsettled           the signs of an unfinished upgrade
 func CELVariables(profile Profile) []model.Variable {
@@ -53,58 +53,9 @@ func CELChanges() string {
 	return fmt.Sprintf("oldObject == null || object%[1]s != oldObject%[1]s || %[2]s != %[3]s", version, relevantFields("object"), relevantFields("oldObject"))
 }
 
-// celUnsettled lists the signs of an unfinished upgrade on the Cluster itself. A policy cannot see the
-// pools' objects, so it also reads the TopologyReconciled condition.
-func celUnsettled() string {
-	signs := celList(
-		"'"+afterClusterUpgrade+"' in "+celHooks+".split(',') ? 'the hook "+afterClusterUpgrade+" is pending' : ''",
-		"[object, oldObject].exists(o, '"+stepAnnotation+"' in o.?metadata.?annotations.orValue({})) ? 'an upgrade is in progress' : ''",
-		"size(oldObject.?status.?controlPlane.?upgradePlan.orValue([])) > 0 ? 'the control plane has steps left' : ''",
-		"size(oldObject.?status.?workers.?upgradePlan.orValue([])) > 0 ? 'the workers have steps left' : ''",
-	)
-
-	const isOutdated = "v != '' && variables.from != '' && semver(v.substring(1)).isLessThan(semver(variables.from.substring(1)))"
-	controlPlane := celStatusVersions("controlPlane") + ".map(v, " + isOutdated + ", 'the control plane still runs ' + v)"
-	// The status includes pinned workers, which may be older without any upgrade in progress.
-	const hadNoPins = "variables.persisted.all(id, variables.persisted[id] == '')"
-	workers := "(" + hadNoPins + " ? " + celStatusVersions("workers") + ".map(v, " + isOutdated + ", 'workers still run ' + v) : [])"
-
-	reportsUpgrade := "c.type == 'TopologyReconciled' && c.status == 'False' && c.reason.matches('" + unsettledReasons.String() + "')"
-	condition := "oldObject.?status.?conditions.orValue([]).map(c, " + reportsUpgrade + ", 'the topology is not reconciled (' + string(c.reason) + ')')"
-
-	return fmt.Sprintf("!variables.updates ? [] : (%s + %s + %s + %s).filter(s, s != '')", signs, controlPlane, workers, condition)
-}
-
-// celHooks falls back to the old annotation, because a write without it does not complete the hook.
-const celHooks = "string(object.?metadata.?annotations[?'" + hooksAnnotation + "'].orValue(oldObject.?metadata.?annotations[?'" + hooksAnnotation + "'].orValue('')))"
-
 // celForEachPinnedPool returns a CEL expression that lists a message for each pool that meets the condition.
 func celForEachPinnedPool(condition, sentence string) string {
 	return "variables.pools.map(p, " + condition + ", string(p.id) + ': ' + " + sentence + ")"
-}
-
-// celTooFar is true if a worker has another major than the control plane, or is too many minors behind.
-func celTooFar(controlPlane, worker string) string {
-	return fmt.Sprintf("%[1]s - %[2]s > %[3]d || %[2]s - %[1]s > 2147483647", controlPlane, worker, version.MaxSkew)
-}
-
-// celLeftBehind is true if the new topology version is too far above the pool's lowest version, within
-// one major.
-var celLeftBehind = fmt.Sprintf("(variables.to != '' && variables.from != '' && variables.to != variables.from && (p.pin != '' || p.old != '') && "+
-	"variables.toMinor - p.lowest > %d && variables.toMinor - p.lowest <= 2147483647)", version.MaxSkew)
-
-// celSkewed is true if a pin of the pool p and a topology version that it meets during the change are
-// too far apart.
-func celSkewed() string {
-	const (
-		noMajorDowngrade = "variables.fromMinor - variables.toMinor <= 2147483647"
-		// If the new pin is too high as well, pin/above-control-plane reports the pool.
-		onlyOldPinTooHigh = "(p.oldMinor > variables.toMinor && !p.above)"
-	)
-	newPinAndNewVersion := "variables.to != '' && " + noMajorDowngrade + " && (" + celTooFar("variables.toMinor", "p.minor") + ")"
-	newPinAndOldVersion := "variables.from != '' && (" + celTooFar("variables.fromMinor", "p.minor") + ")"
-	oldPinAndNewVersion := "variables.to != '' && p.old != '' && (" + celTooFar("variables.toMinor", "p.oldMinor") + " || " + onlyOldPinTooHigh + ")"
-	return fmt.Sprintf("(p.pin != '' && ((%s) || (%s) || (%s)))", newPinAndNewVersion, newPinAndOldVersion, oldPinAndNewVersion)
 }
 
 // Enforced lists the rules that an admission policy can enforce, with their CEL for the profile.

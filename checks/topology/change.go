@@ -34,12 +34,14 @@ type Change struct {
 	topologyAdded, topologyRemoved bool
 	// onlyClassChanges is true if the input has the Cluster's class, but not the Cluster.
 	onlyClassChanges bool
-	// baseIsManifest is true if no API server has stored the old Cluster, so that it has no status.
-	baseIsManifest bool
-	// baseIsLive is true if the base was read from a cluster. Objects saved to a file are neither.
-	baseIsLive bool
-	// baseUnknown is true when the Cluster looks new only because there is no base.
-	baseUnknown bool
+
+	// The base is the state before the change. It can be:
+	//
+	//	manifests, as in git           baseIsManifest  no status, and the real cluster may differ
+	//	read from a cluster            baseIsLive      an object that it lacks does not exist
+	//	saved from a cluster to files  none of these   has status, but may lack objects
+	//	not given                      baseUnknown     the Cluster only looks new
+	baseIsManifest, baseIsLive, baseUnknown bool
 
 	controlPlane      ControlPlane
 	class             *Class // nil if unknown
@@ -52,16 +54,18 @@ type Change struct {
 	oldestCAPIRelease install.Release
 	newestCAPIRelease install.Release
 
-	// representative, if set, is a change that differs only in names, and is evaluated instead.
-	// representativeManifests maps its manifests to those of this change.
+	// In a fleet of Clusters that differ only in their names, the rules run for the first one. That is
+	// the representative of the others, and has none itself. representativeManifests translates the
+	// positions of its findings to the manifests of this change.
 	representative          *Change
 	representativeManifests model.Twins
 
+	// These are computed once, because several rules read them.
 	stability       stability
 	versionRefusals []refusal
 	plan            plan.Plan
 	planErr         error
-	plannable       bool // false if the versions are too incomplete to compute plan and planErr
+	plannerRan      bool // false if the versions are too incomplete to compute plan and planErr
 }
 
 // From returns the old topology version, or zero.
@@ -89,7 +93,7 @@ func (c *Change) isCreate() bool { return c.Old == nil }
 
 // involvesPins reports whether any pool has a pinned version before or after the change.
 func (c *Change) involvesPins() bool {
-	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.isClusterManaged() })
+	return slices.ContainsFunc(c.Pools, func(p *Pool) bool { return !p.isNeverPinned() })
 }
 
 // hasPins reports whether any pool is pinned after the change.

@@ -16,7 +16,7 @@ var classVersionRemoved = Rule{Meta: model.Meta{
 	Fails:  example(sampleArgs, []string{classYAML(sampleClass, "v1.32.1", "v1.33.0")}, cluster("v1.32.1", "md-0@v1.31.4").stored(), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
 	Passes: example(sampleArgs, []string{classYAML(sampleClass, "v1.31.4", "v1.32.1", "v1.33.0")}, cluster("v1.32.1", "md-0@v1.31.4").stored(), classYAML(sampleClass, "v1.31.4", "v1.32.1")),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !p.existsOnBothSides() || !p.isPinned() {
+	if !p.existsBeforeAndAfter() || !p.isPinned() {
 		return
 	}
 	if !c.classRemovesVersion(p.pin) {

@@ -67,7 +67,7 @@ func TestWhatCannotBePlanned(t *testing.T) {
 		{wanted: wanted, base: cluster("v1.31.4", "md-0@latest").stored(), planned: true, told: true},
 	} {
 		c, got := evaluate(t, gateOn(), []string{v.wanted.manifest()}, v.base)
-		assert.Equal(t, []bool{v.planned, v.told}, []bool{c.plannable, slices.Contains(missing(got), baseNotLiveNoteID)}, "%v %s", v.wanted, v.base)
+		assert.Equal(t, []bool{v.planned, v.told}, []bool{c.plannerRan, slices.Contains(missing(got), baseNotLiveNoteID)}, "%v %s", v.wanted, v.base)
 	}
 }
 

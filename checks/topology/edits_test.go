@@ -144,7 +144,7 @@ func TestNextEditsPassTheRules(t *testing.T) {
 		}
 		proposals++
 		now, moved := from, map[string]bool{}
-		for _, e := range plan.NextEdits(change.planInputIfPlannable(), true) {
+		for _, e := range plan.NextEdits(change.planInputOrZero(), true) {
 			next := now.apply(e)
 			stepChange, step := judge(t, now, next)
 			require.False(t, step.Refused, "from %v: %s\nof %v\n%v", now, e, out.NextEdits, step.Findings)

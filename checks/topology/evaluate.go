@@ -15,9 +15,11 @@ type Outcome struct {
 	Plan []plan.Step
 	// Held names the pools that a pinned version or an annotation keeps from the new version.
 	Held []string
-	// Stalled says where a chained upgrade stops, "" when it does not.
+	// Stalled is set if Plan ends before the new version and waits for the user, for example because a
+	// deferred pool would fall too far behind. It says where the upgrade stops.
 	Stalled string
-	// Undecided names the missing input without which the steps are unknown, or is empty.
+	// Undecided is set if this tool cannot compute Plan, for example for an upgrade over two minors
+	// whose ClusterClass was not given. It says what the steps depend on.
 	Undecided string
 	// Conditional is true if input that a check lacked could change the plan, or refuse it.
 	Conditional bool
@@ -25,7 +27,8 @@ type Outcome struct {
 	Headroom *int
 	// Stays has the version and the reason for each pool in Held.
 	Stays []Stay
-	// Stuck says what happens if admission accepts a change that the controller cannot plan, or is empty.
+	// Stuck is set if admission accepts the change, but Cluster API's own controller finds no plan, as
+	// from v1.31.4 to v1.31.4-rc.1. It says what the controller does then.
 	Stuck string
 	// Refused is true if any error rejects the whole Cluster.
 	Refused bool
@@ -53,7 +56,7 @@ func (e *Evaluator) Evaluate(c *Change) Outcome {
 	out.Held = c.plan.Held
 	out.Headroom = c.plan.Headroom
 	out.Stays = c.heldPools()
-	if c.plannable && c.planErr == nil {
+	if c.plannerRan && c.planErr == nil {
 		out.Plan = c.plan.Steps
 		out.Stalled = c.plan.Stall.String()
 	}

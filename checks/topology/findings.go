@@ -19,16 +19,16 @@ func (c *Change) newFinding(v model.Value, format string, args ...any) model.Fin
 // a removed pool, it points at the old manifest.
 func (c *Change) pinFinding(p *Pool, format string, args ...any) model.Finding {
 	e := p.entry()
-	side := c.New
+	manifest := c.New
 	if p.New == nil {
-		side = c.Old
+		manifest = c.Old
 	}
 	v := e.Get("version")
 	f := c.poolFinding(p, v, format, args...)
 	if !v.Present() {
 		v = e.Value
 	}
-	f.Position = side.At(v)
+	f.Position = manifest.At(v)
 	return f
 }
 

@@ -20,18 +20,26 @@ var headroom = Rule{Meta: model.Meta{
 	CEL: celForEachPinnedPool("p.pin != '' && variables.toMinor - p.minor == 3 && !"+celLeftBehind+" && !"+celSkewed(),
 		"'the pin ' + p.pin + ' is 3 minor versions behind ' + variables.to + ': the next minor upgrade is refused until the pin is raised'"),
 }, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if p.isHeldByAnnotation() && c.isHeldBehind(p) {
-		if c.changesVersion() && !version.SameNormalForm(c.heldVersion(p), c.From()) {
-			return // this change is already that next upgrade, and another rule refuses it
-		}
-		f := c.heldPoolFinding(p, "the upgrade of %s is deferred at %s, so Cluster API would refuse any further upgrade of the Cluster until the pool also runs the Cluster's version, %s", p, c.heldVersion(p), c.To())
-		out.Report(withAdvice(f, "%s before the next upgrade of the Cluster", p.catchUpAdvice(c.To().MinorString())))
-		return
+	switch {
+	case p.isHeldByAnnotation() && c.isHeldBehind(p):
+		c.reportBlockingDeferral(p, out)
+	case p.isPinned():
+		c.reportPinNearSkewLimit(p, out)
 	}
+})}
 
-	if !p.isPinned() {
-		return
+func (c *Change) reportBlockingDeferral(p *Pool, out *model.Sink) {
+	wasAlreadyBehind := !version.SameNormalForm(c.heldVersion(p), c.From())
+	if c.changesVersion() && wasAlreadyBehind {
+		return // this change is already that next upgrade, and another rule refuses it
 	}
+	f := c.heldPoolFinding(p, "the upgrade of %s is deferred at %s, so Cluster API would refuse any further upgrade of the Cluster until the pool also runs the Cluster's version, %s", p, c.heldVersion(p), c.To())
+	out.Report(withAdvice(f, "%s before the next upgrade of the Cluster", p.catchUpAdvice(c.To().MinorString())))
+}
+
+// reportPinNearSkewLimit reports a pin that allows at most one more minor upgrade. A pin of v1.31.0 allows
+// one more if the Cluster's new version is v1.33, and none at v1.34. Beyond that, the skew rules refuse it.
+func (c *Change) reportPinNearSkewLimit(p *Pool, out *model.Sink) {
 	if c.To().IsZero() || !version.SameMajor(p.pin, c.To()) {
 		return
 	}
@@ -52,4 +60,4 @@ var headroom = Rule{Meta: model.Meta{
 		f.Severity = model.Info
 		out.Report(withAdvice(f, "raise the pin to at least %s before you upgrade the Cluster to %s", version.MinorOf(major, minor+2-version.MaxSkew), version.MinorOf(major, minor+2)))
 	}
-})}
+}

@@ -9,10 +9,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A pool is held if a pin (its own version) or the annotation defer-upgrade or
-// hold-upgrade-sequence keeps it from the topology version. The skew rules treat these alike.
-
-// heldVersion returns the version at which a pool is held, or zero. c.To is the new topology version.
+// heldVersion returns the version at which a pool stays while the Cluster upgrades, or zero if it follows.
+// For an upgrade from v1.31.4 to v1.32.1 (c.To):
+//
+//	machineDeployments:
+//	- name: md-0
+//	  version: v1.31.0  # held at this pinned version
+//	- name: md-1        # held at the version that it runs now
+//	  metadata: {annotations: {topology.cluster.x-k8s.io/defer-upgrade: ""}}
+//
+// The annotation hold-upgrade-sequence holds all later entries too.
 func (c *Change) heldVersion(p *Pool) version.Version {
 	if !p.isHeldByAnnotation() {
 		return p.pin
@@ -71,7 +77,7 @@ func (c *Change) skipPreflightAdvice(p *Pool, checks ...string) string {
 
 // isHeldByAnnotation reports whether an annotation holds an existing pool without a pin.
 func (p *Pool) isHeldByAnnotation() bool {
-	return p.existsOnBothSides() && !p.isPinned() && p.New.upgradeHeld
+	return p.existsBeforeAndAfter() && !p.isPinned() && p.New.upgradeHeld
 }
 
 // holderSuffix names the earlier entry whose hold-upgrade-sequence holds e, as in " of

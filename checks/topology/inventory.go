@@ -163,15 +163,8 @@ func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 		return ControlPlane{}
 	}
 	ref := c.Get("spec", "controlPlaneRef")
-	// A manifest in git has no references, but a stored Cluster gets them once its objects exist.
-	if !ref.Exists() && (inv.live || c.Get("spec", "infrastructureRef").Exists()) {
-		return ControlPlane{versionProblem: "the Cluster has no controlPlaneRef, so its control plane has not been created yet"}
-	}
 	if !ref.Exists() {
-		if o := inv.controlPlanes[clusterKey{c.Namespace, c.Name}]; o != nil {
-			return newControlPlane(o)
-		}
-		return ControlPlane{}
+		return inv.unreferencedControlPlane(c)
 	}
 
 	kind, name := model.RefKind(ref), ref.Get("name").Text()
@@ -181,6 +174,19 @@ func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 		return newControlPlane(o)
 	case !ok && inv.base.Complete(kind, c.Namespace):
 		return ControlPlane{versionProblem: kind.Kind + "/" + name + ", to which controlPlaneRef points, does not exist"}
+	}
+	return ControlPlane{}
+}
+
+// unreferencedControlPlane handles a Cluster without a controlPlaneRef. A stored Cluster gets that
+// reference once the object exists. A manifest in git never has one, so there the cluster label decides.
+func (inv *inventory) unreferencedControlPlane(c *Cluster) ControlPlane {
+	isStored := inv.live || c.Get("spec", "infrastructureRef").Exists()
+	if isStored {
+		return ControlPlane{versionProblem: "the Cluster has no controlPlaneRef, so its control plane has not been created yet"}
+	}
+	if o := inv.controlPlanes[clusterKey{c.Namespace, c.Name}]; o != nil {
+		return newControlPlane(o)
 	}
 	return ControlPlane{}
 }

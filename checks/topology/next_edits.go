@@ -28,10 +28,10 @@ func (c *Change) nextEdits(findings []model.Finding) []string {
 	if len(unavoidable) > 0 {
 		return lists.Map(unavoidable, fixErrorStep)
 	}
-	if !c.plannable {
+	if !c.plannerRan {
 		return nil
 	}
-	return plan.Sentences(plan.NextEdits(c.planInputIfPlannable(), c.stability.isStable()))
+	return plan.Sentences(plan.NextEdits(c.planInputOrZero(), c.stability.isStable()))
 }
 
 func fixErrorStep(f model.Finding) string {

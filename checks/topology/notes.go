@@ -9,7 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A note tells the user that a check lacked input, and how to supply it. These are the ids of the notes.
+// A note tells the user that a check lacked input, and how to supply it. Most ask for more objects in
+// --base, the state before the change. These are the ids of the notes.
 const (
 	controlPlaneNoteID   = "control-plane-version"
 	workerVersionsNoteID = "running-worker-version"
@@ -22,8 +23,6 @@ const (
 	bootstrapKindNoteID  = "bootstrap-kind"
 	baseNotLiveNoteID    = "persisted-is-live"
 )
-
-var notesIrrelevantToPlan = map[string]bool{bootstrapKindNoteID: true}
 
 func (c *Change) newNote(id, advice, format string, args ...any) model.NotEvaluated {
 	text := fmt.Sprintf(format, args...)
@@ -104,9 +103,9 @@ func (c *Change) manifestBaseNote() model.NotEvaluated {
 		"the state before the change (the base) is a manifest without status, so the real cluster is assumed to match that manifest")
 }
 
-// noteMissingWorkersIfNeeded adds a note if the base may lack the object of a pool that concerns accepts.
-func (c *Change) noteMissingWorkersIfNeeded(out *model.Sink, concerns func(*Pool) bool) {
-	if slices.ContainsFunc(c.Pools, func(p *Pool) bool { return concerns(p) && c.isWorkerUnknown(p) }) {
+// noteMissingWorkersIfNeeded adds a note if the base may lack the object of a relevant pool.
+func (c *Change) noteMissingWorkersIfNeeded(out *model.Sink, isRelevant func(*Pool) bool) {
+	if slices.ContainsFunc(c.Pools, func(p *Pool) bool { return isRelevant(p) && c.isWorkerUnknown(p) }) {
 		c.noteMissingWorkers(out)
 	}
 }
@@ -130,8 +129,12 @@ func (c *Change) noteMissingControlPlane(out *model.Sink) {
 }
 
 func (c *Change) noteMissingClass(out *model.Sink) {
-	known := c.class != nil || (c.isClassMissing() && !c.isCreate()) // without its class, an update is refused anyway
-	if !known && c.Kind != Unchanged {
+	if c.class != nil {
+		return
+	}
+	// An update is refused anyway if its class is known not to exist.
+	refused := c.isClassMissing() && !c.isCreate()
+	if !refused && c.Kind != Unchanged {
 		out.Skip(c.missingClassNote())
 	}
 }
@@ -139,7 +142,7 @@ func (c *Change) noteMissingClass(out *model.Sink) {
 // notesAffectPlan reports whether the input that the notes ask for could change the plan.
 func (c *Change) notesAffectPlan(notes []model.NotEvaluated) bool {
 	hasUpgrade := len(c.plan.Steps) > 0 || c.whyStepsUnknown() != ""
-	return hasUpgrade && slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return !notesIrrelevantToPlan[n.ID] })
+	return hasUpgrade && slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return n.ID != bootstrapKindNoteID })
 }
 
 // noteUnknownStability adds a note if an upgrade in progress cannot be ruled out.

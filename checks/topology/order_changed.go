@@ -15,7 +15,7 @@ var orderChanged = Rule{Meta: model.Meta{
 	for _, kind := range workerKinds {
 		previousIndex := -1
 		for _, p := range c.Pools {
-			if p.Lane != kind.Lane || !p.existsOnBothSides() {
+			if p.Lane != kind.Lane || !p.existsBeforeAndAfter() {
 				continue
 			}
 			if p.Old.index < previousIndex {

@@ -103,9 +103,9 @@ func (c *Change) controlPlaneKind() string {
 	if c.controlPlane.Object != nil {
 		return c.controlPlane.Kind
 	}
-	for _, side := range []*Cluster{c.Old, c.New} {
-		if side != nil && side.Get("spec", "controlPlaneRef", "kind").Present() {
-			return side.Get("spec", "controlPlaneRef", "kind").Text()
+	for _, cluster := range []*Cluster{c.Old, c.New} {
+		if cluster != nil && cluster.Get("spec", "controlPlaneRef", "kind").Present() {
+			return cluster.Get("spec", "controlPlaneRef", "kind").Text()
 		}
 	}
 	if c.class == nil {

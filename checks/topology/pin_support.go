@@ -8,9 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// disablePinsIfUnsupported switches to the profile Released, which ignores the pinned versions of
-// pools, if the controller or the CRD does not support them. The plan then upgrades pinned pools like
-// any other. The user can also choose that profile with --profile released.
+// disablePinsIfUnsupported handles a manifest that pins a pool's version, a proposed feature, for an
+// installation of Cluster API that does not have it. The pool would be upgraded like any other, so the
+// check switches to the profile Released, whose rules ignore pins. There are thus three ways to that
+// profile, which effectOfPin tells apart: the CRD, the controller's release, and --profile released.
 func (c *Change) disablePinsIfUnsupported() {
 	if c.oldestCAPIRelease.IgnoresPins() || c.crdLacksPins() {
 		c.Profile = Released
@@ -72,7 +73,7 @@ func (c *Change) pinAlternativeAdvice(p *Pool) string {
 		return "remove version from the pool's entry in the Cluster; to keep the pool on its version during an upgrade, annotate the entry with " + wellknown.DeferUpgradeAnnotation
 	}
 	others := c.poolNames(func(other *Pool) bool {
-		return other.existsOnBothSides() && !version.Newer(other.New.pin.Version, c.To(), version.BuildTags)
+		return other.existsBeforeAndAfter() && !version.Newer(other.New.pin.Version, c.To(), version.BuildTags)
 	})
 	if len(others) == 0 {
 		return "remove version from the pool's entry in the Cluster, and set spec.topology.version to " + pin.String()

@@ -1,20 +1,16 @@
 package topology
 
 import (
-	"errors"
-	"fmt"
 	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // makePlan computes the steps of the upgrade from c.From to c.To, the old and the new topology version.
-// It leaves c.plannable false if the topology is added, or a version is missing, invalid or unresolved.
+// The planner does not run if the topology is added, or a version is missing, invalid or unresolved.
 func (c *Change) makePlan() {
 	hasUnresolvedPin := slices.ContainsFunc(c.New.entries, func(e *Entry) bool { return e.pin.isPlaceholder })
 	if c.topologyAdded || hasUnresolvedPin {
@@ -25,12 +21,12 @@ func (c *Change) makePlan() {
 	if fromUnreadable || c.To().IsZero() {
 		return
 	}
-	c.plannable = true
+	c.plannerRan = true
 	c.plan, c.planErr = plan.Compute(c.planInput())
 }
 
-func (c *Change) planInputIfPlannable() plan.Input {
-	if !c.plannable {
+func (c *Change) planInputOrZero() plan.Input {
+	if !c.plannerRan {
 		return plan.Input{}
 	}
 	return c.planInput()
@@ -40,7 +36,7 @@ func (c *Change) planInputIfPlannable() plan.Input {
 // returns the old topology version, and assumed is true.
 func (c *Change) currentControlPlaneVersion() (v version.Version, assumed bool) {
 	switch {
-	case !c.plannable:
+	case !c.plannerRan:
 		return v, false
 	case !c.controlPlane.isKnown():
 		return c.From(), true
@@ -94,70 +90,4 @@ func (c *Change) concurrency() int {
 		return 1
 	}
 	return max(1, n)
-}
-
-// unplannableError returns why the topology controller cannot plan the upgrade, or nil.
-func (c *Change) unplannableError() error {
-	if c.plannable && errors.Is(c.planErr, plan.ErrUnplannable) {
-		return c.planErr
-	}
-	return nil
-}
-
-// whyStepsUnknown says which missing input the upgrade steps depend on, or returns "".
-func (c *Change) whyStepsUnknown() string {
-	switch {
-	case !c.plannable || !errors.Is(c.planErr, plan.ErrUndecided):
-		return ""
-	case c.class == nil:
-		return c.unknownClassMessage()
-	}
-	return "the upgrade plan extension of ClusterClass " + c.New.class.String() + " decides the steps of the upgrade; " + c.describeIntermediateMinors()
-}
-
-// unknownClassMessage describes an upgrade over several minors whose class is unknown.
-func (c *Change) unknownClassMessage() string {
-	return "the upgrade is refused unless ClusterClass " + c.New.class.String() + " lists the versions in between; if it lists them, " + c.describeIntermediateMinors()
-}
-
-func (c *Change) describeIntermediateMinors() string {
-	current, _ := c.currentControlPlaneVersion()
-	to := c.To()
-	first := current.Minor() + 1
-	last := to.Minor() - 1
-	if first == last {
-		return fmt.Sprintf("the control plane would be upgraded to %s and then to %s", version.MinorOf(to.Major(), first), to)
-	}
-	return fmt.Sprintf("the control plane would be upgraded through every minor version from %s to %s, and then to %s", version.MinorOf(to.Major(), first), version.MinorOf(to.Major(), last), to)
-}
-
-// manualReplacement says why a pool's machines must be replaced by hand (paused or OnDelete), and where
-// that is set. The reason is empty if a controller replaces them. The entry takes precedence over the
-// class, and the class over the existing object.
-func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
-	if p.New == nil || poolspec.SizeIn(p.New.Value).ScaledToZero() {
-		return model.Value{}, ""
-	}
-	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
-		return v, "paused"
-	}
-	sources := []model.Value{p.New.Value}
-	if c.class != nil {
-		sources = append(sources, c.class.workerClasses[entryKey{p.Lane, p.New.class}])
-	}
-	if p.worker != nil {
-		if poolspec.OwnPause(p.worker.Object).Active() {
-			return model.Value{}, "paused"
-		}
-		sources = append(sources, p.worker.Get("spec"))
-	}
-	if strategy := poolspec.StrategyOf("MachineDeployment", sources...); strategy.OnDelete() {
-		return strategy.Type.At, "set to the strategy " + poolspec.OnDelete
-	}
-	return model.Value{}, ""
-}
-
-func (c *Change) needsManualReplacement(p *Pool) bool {
-	_, reason := c.manualReplacement(p)
-	return reason != ""
 }

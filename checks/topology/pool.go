@@ -11,7 +11,7 @@ type Pool struct {
 	// Lane is the kind: MachineDeployment or MachinePool.
 	Lane     plan.Lane
 	Name     string
-	Old, New *Entry // nil where the side does not have it
+	Old, New *Entry // Old is nil for an added pool, and New for a removed one
 	// oldPin and pin are zero if absent or invalid, and under a profile without pins.
 	oldPin, pin version.Version
 	worker      *Worker // the pool's existing object, nil if unknown
@@ -21,7 +21,7 @@ type Pool struct {
 // String is the subject of findings, "MachineDeployment/md-0".
 func (p *Pool) String() string { return p.Lane.String() + "/" + p.Name }
 
-func (p *Pool) existsOnBothSides() bool { return p.Old != nil && p.New != nil }
+func (p *Pool) existsBeforeAndAfter() bool { return p.Old != nil && p.New != nil }
 
 // entry returns the new entry, or the old one of a removed pool.
 func (p *Pool) entry() *Entry {
@@ -35,8 +35,8 @@ func (p *Pool) entry() *Entry {
 func (p *Pool) isPinned() bool  { return !p.pin.IsZero() }
 func (p *Pool) wasPinned() bool { return !p.oldPin.IsZero() }
 
-// isClusterManaged reports whether the pool follows the topology version before and after the change.
-func (p *Pool) isClusterManaged() bool { return !p.isPinned() && !p.wasPinned() }
+// isNeverPinned reports whether the pool follows the topology version before and after the change.
+func (p *Pool) isNeverPinned() bool { return !p.isPinned() && !p.wasPinned() }
 
 // pinEdit is what a change does to a pin.
 type pinEdit int

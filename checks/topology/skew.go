@@ -23,7 +23,7 @@ var pinSkew = Rule{Meta: model.Meta{
 }, Check: func(c *Change, out *model.Sink) {
 	if c.Kind == Update && c.hasPins() {
 		c.noteMissingControlPlane(out)
-		c.noteMissingWorkersIfNeeded(out, func(p *Pool) bool { return p.existsOnBothSides() && p.isPinned() })
+		c.noteMissingWorkersIfNeeded(out, func(p *Pool) bool { return p.existsBeforeAndAfter() && p.isPinned() })
 	}
 	for _, p := range c.Pools {
 		if !p.isPinned() {

@@ -25,7 +25,7 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 	if !c.changesVersion() || p.New == nil {
 		return
 	}
-	if p.isClusterManaged() {
+	if p.isNeverPinned() {
 		return
 	}
 	running, assumed := c.runningVersion(p)
@@ -35,6 +35,7 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 	}
 	if version.SameMajor(c.To(), lowest) && version.Skew(c.To(), lowest) > version.MaxSkew {
 		f := c.leftBehindFinding(p, lowest)
+		// Without the pool's object, its running version is only taken from the old manifest.
 		dependsOnRunningVersion := version.SameText(lowest, running) && !p.wasPinned()
 		out.Report(markIfVersionAssumed(f, assumed && dependsOnRunningVersion))
 	}
@@ -48,7 +49,7 @@ func (c *Change) leftBehindFinding(p *Pool, lowest version.Version) model.Findin
 	}
 
 	f := c.pinFinding(p, "%s %s, %d minor versions behind the Cluster's new version %s, but at most %d are allowed", p, state, version.Skew(c.To(), lowest), c.To(), version.MaxSkew)
-	at, ok := plan.FirstViolation(c.planInputIfPlannable(), lowest)
+	at, ok := plan.FirstViolation(c.planInputOrZero(), lowest)
 	if ok && !version.SameNormalForm(at, c.To()) {
 		f.Message += fmt.Sprintf(". The control plane would exceed that limit as soon as it reaches %s", at)
 	}

@@ -1,17 +1,15 @@
 package topology
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// stability says whether an upgrade of the cluster is still in progress. It follows Cluster API's
-// webhook, which refuses a new version until then.
+// stability says whether the previous upgrade of a Cluster is still in progress. Until it ends, Cluster
+// API's webhook refuses a new topology version, and an edit of a pool's pinned version. Each reason is a
+// part of a message, such as "is at v1.31.4 and has not reached v1.32.1 yet".
 type stability struct {
 	// controlPlaneReason says why the control plane is not stable, or is empty.
 	controlPlaneReason string
@@ -24,7 +22,8 @@ type stability struct {
 	poolReasons map[*Pool]string
 	// orphans are unstable worker objects that the old topology no longer has.
 	orphans []orphanedWorker
-	// unpinnedReasons and pinnedReasons describe the unstable pools without and with a pin.
+	// unpinnedReasons and pinnedReasons repeat the two fields above, with the names of the pools. An
+	// unstable pool without a pin means that the Cluster is upgrading. A pinned pool rolls on its own.
 	unpinnedReasons, pinnedReasons []string
 	// missingInput names the objects that the check needs and was not given, such as "Machines".
 	missingInput []string
@@ -66,7 +65,8 @@ func (c *Change) checkStability() stability {
 		s.unpinnedReasons = append(s.unpinnedReasons, orphan.String()+" "+orphan.reason)
 	}
 
-	// The condition cannot tell a pinned pool, which may roll, from the others, so the objects take precedence.
+	// TopologyReconciled may be False only because a pinned pool rolls, which does not block other pools.
+	// So it is ignored if the objects show which pools are upgrading.
 	upgradingPoolsKnown := len(s.missingInput) == 0 && len(s.poolReasons) > 0
 	if !upgradingPoolsKnown {
 		s.conditionReason = c.Old.upgradeInCondition()
@@ -81,46 +81,6 @@ func (s *stability) addUnstablePool(p *Pool, reason string) {
 	} else {
 		s.unpinnedReasons = append(s.unpinnedReasons, p.String()+" "+reason)
 	}
-}
-
-// upgradeSigns reads the annotations and status that controllers write on the Cluster.
-func (c *Change) upgradeSigns() []string {
-	var signs []string
-	if c.New.isHookPending(afterClusterUpgrade) {
-		signs = append(signs, "the lifecycle hook "+afterClusterUpgrade+" of the previous upgrade is pending")
-	}
-	if step, ok := c.New.annotation(stepAnnotation); ok {
-		signs = append(signs, fmt.Sprintf("an upgrade is in progress, at step %s", step))
-	}
-	for _, part := range []string{"controlPlane", "workers"} {
-		if steps := c.Old.Get("status", part, "upgradePlan").Items(); len(steps) > 0 {
-			signs = append(signs, fmt.Sprintf("the Cluster's status.%s.upgradePlan still has %d steps", part, len(steps)))
-		}
-		// The status includes pinned workers, which may be older without any upgrade in progress.
-		if part == "workers" && slices.ContainsFunc(c.Pools, (*Pool).wasPinned) {
-			continue
-		}
-		for _, v := range c.statusVersions(part) {
-			if !v.IsZero() && version.Older(v, c.From(), version.IgnoreBuild) {
-				signs = append(signs, fmt.Sprintf("the Cluster's status.%s.versions still lists %s", part, v))
-			}
-		}
-	}
-	return signs
-}
-
-// unsettledReasons matches the reasons of TopologyReconciled during an upgrade.
-var unsettledReasons = regexp.MustCompile(`Pending$|Deferred$|^ClusterUpgrading$|^LifecycleHookBlocking$`)
-
-// upgradeInCondition describes TopologyReconciled if it reports an unfinished upgrade, or returns "".
-func (c *Cluster) upgradeInCondition() string {
-	description := ""
-	for _, condition := range c.topologyConditions() {
-		if condition.False() && unsettledReasons.MatchString(condition.Reason) {
-			description = "the Cluster's condition TopologyReconciled is False (" + condition.Reason + ")"
-		}
-	}
-	return description
 }
 
 // unstableOrphans checks worker objects whose entry was removed, because the webhook lists

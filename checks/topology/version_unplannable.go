@@ -37,7 +37,7 @@ func checkUnplannable(c *Change, out *model.Sink) {
 		return
 	}
 	f := c.newFinding(c.New.version.Value, "%s%s", c.admissionPrefix(), c.stuckMessage())
-	poolVersionsAssumed := slices.ContainsFunc(c.planInputIfPlannable().Pools, func(p plan.Pool) bool { return p.Assumed })
+	poolVersionsAssumed := slices.ContainsFunc(c.planInputOrZero().Pools, func(p plan.Pool) bool { return p.Assumed })
 	if _, assumed := c.currentControlPlaneVersion(); assumed || poolVersionsAssumed {
 		f = markAssumed(f)
 	}

@@ -1,8 +1,6 @@
 package topology
 
-import (
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-)
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 const withTopologyChangeID = "pin/with-topology-change"
 
@@ -20,7 +18,7 @@ var withTopologyChange = Rule{Meta: model.Meta{
 	if !c.changesVersion() {
 		return
 	}
-	if !p.existsOnBothSides() || !p.isPinEdited() {
+	if !p.existsBeforeAndAfter() || !p.isPinEdited() {
 		return
 	}
 

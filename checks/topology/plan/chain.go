@@ -1,57 +1,14 @@
 package plan
 
-import (
-	"errors"
-	"fmt"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
-)
-
-// ErrUnplannable is wrapped by the errors about changes that admission would
-// accept and the topology controller could then not plan.
-var ErrUnplannable = errors.New("the topology controller cannot plan this change")
-
-// ErrUndecided is wrapped by the errors about changes whose steps depend on a missing class or on an extension.
-var ErrUndecided = errors.New("the steps are unknown")
-
-// ErrStranded is wrapped together with ErrUnplannable if the controller does not notice that it has no
-// plan for the workers. It upgrades the control plane completely, and only then stops reconciling.
-var ErrStranded = errors.New("the workers stay behind")
-
-// planError says why a change has no plan.
-type planError struct {
-	kind   error
-	reason string
-}
-
-func (e *planError) Error() string { return e.kind.Error() + ": " + e.reason }
-
-func (e *planError) Unwrap() error { return e.kind }
-
-// Reason returns the message of an error from Compute without the wrapped error's text.
-func Reason(err error) string {
-	if e, ok := errors.AsType[*planError](err); ok {
-		return e.reason
-	}
-	return err.Error()
-}
-
-func undecidedError(format string, args ...any) error {
-	return &planError{kind: ErrUndecided, reason: fmt.Sprintf(format, args...)}
-}
-
-func strandedError(format string, args ...any) error {
-	kind := fmt.Errorf("%w: %w", ErrUnplannable, ErrStranded)
-	return &planError{kind: kind, reason: fmt.Sprintf(format, args...)}
-}
-
-func unplannableError(format string, args ...any) error {
-	return &planError{kind: ErrUnplannable, reason: fmt.Sprintf(format, args...)}
-}
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 
 // controlPlaneSteps lists the versions that the control plane goes through after its current one
-// (in.ControlPlane), up to the new topology version (in.To). Like the topology controller, it takes
-// them from the kubernetesVersions of the ClusterClass.
+// (in.ControlPlane), up to the new topology version (in.To). It cannot skip a minor, so the topology
+// controller takes the newest patch of each from the kubernetesVersions of the ClusterClass:
+//
+//	the upgrade      v1.31.0 to v1.33.0
+//	the class lists  v1.31.0, v1.31.4, v1.32.0, v1.32.1, v1.33.0
+//	the steps        v1.32.1, v1.33.0
 func controlPlaneSteps(in Input) ([]version.Version, error) {
 	if version.SameNormalForm(in.ControlPlane, in.To) {
 		return nil, nil
@@ -64,7 +21,7 @@ func controlPlaneSteps(in Input) ([]version.Version, error) {
 
 	current := in.ControlPlane
 	for _, step := range steps {
-		if order := version.Compare(step, current, version.BuildTags); order == version.Less || order == version.Equal {
+		if !isUpgrade(current, step) {
 			return nil, unplannableError("the control plane would have to go to %s, which is not newer than its previous version, %s", step, current)
 		}
 		if step.Minor() > current.Minor()+1 {
@@ -78,6 +35,12 @@ func controlPlaneSteps(in Input) ([]version.Version, error) {
 	return steps, nil
 }
 
+// isUpgrade reports whether to is newer than from, or a build that has no order relative to it.
+func isUpgrade(from, to version.Version) bool {
+	order := version.Compare(to, from, version.BuildTags)
+	return order != version.Less && order != version.Equal
+}
+
 // allStepsKnown reports whether the class is known and no extension can add steps.
 func allStepsKnown(in Input) bool { return in.ClassKnown && !in.Extension }
 
@@ -86,8 +49,11 @@ func candidateSteps(in Input) ([]version.Version, error) {
 	if !version.SameMajor(in.ControlPlane, in.To) {
 		return nil, unplannableError("%s and %s have different major versions", in.ControlPlane, in.To)
 	}
-	if in.Extension || !in.ClassKnown || len(in.ClassVersions) == 0 {
-		if allStepsKnown(in) && in.To.Minor() > in.ControlPlane.Minor()+1 {
+	if !allStepsKnown(in) {
+		return []version.Version{in.To}, nil
+	}
+	if len(in.ClassVersions) == 0 {
+		if in.To.Minor() > in.ControlPlane.Minor()+1 {
 			return nil, unplannableError("the ClusterClass lists no kubernetesVersions, so the control plane cannot go from %s to %s, which is more than one minor version", in.ControlPlane, in.To)
 		}
 		return []version.Version{in.To}, nil
@@ -121,64 +87,4 @@ func newestVersionPerMinor(in Input) []version.Version {
 		}
 	}
 	return out
-}
-
-// workerSteps lists the versions that the workers go through: one whenever they would be three minors
-// behind, and then To. lowest is the lowest version of the unpinned pools, or zero if there are none.
-func workerSteps(in Input, steps []version.Version, lowest version.Version) ([]version.Version, error) {
-	if lowest.IsZero() || version.SameNormalForm(lowest, in.To) {
-		return nil, nil
-	}
-	out, err := intermediateWorkerSteps(in.To, append([]version.Version{in.ControlPlane}, steps...), lowest)
-	if err != nil {
-		return nil, err
-	}
-	out = append(out, in.To)
-	if order := version.Compare(out[0], lowest, version.BuildTags); order == version.Less || order == version.Equal {
-		return nil, unplannableError("the workers already run %s, which is not older than their next version, %s", lowest, out[0])
-	}
-	return out, nil
-}
-
-// intermediateWorkerSteps picks the control plane versions that are 3, 6, ... minors above the lowest worker.
-func intermediateWorkerSteps(to version.Version, controlPlaneVersions []version.Version, lowest version.Version) ([]version.Version, error) {
-	var out []version.Version
-	nextMinor := lowest.Minor() + version.MaxSkew
-	for _, v := range controlPlaneVersions {
-		if v.Minor() == nextMinor && nextMinor < to.Minor() {
-			out = append(out, v)
-			nextMinor += version.MaxSkew
-		}
-	}
-	if nextMinor < to.Minor() {
-		return nil, strandedError("the workers at %s must first be upgraded to %s, but the upgrade of the control plane includes no such version",
-			lowest, version.MinorOf(to.Major(), nextMinor))
-	}
-	return out, nil
-}
-
-// lowestUnpinnedVersion returns the lowest version of the pools that follow the topology.
-func lowestUnpinnedVersion(in Input) version.Version {
-	var low version.Version
-	for _, p := range in.Pools {
-		if !p.followsTopology() || p.Running.IsZero() {
-			continue
-		}
-		if low.IsZero() || isLower(p.Running, low, in.ControlPlane) {
-			low = p.Running
-		}
-	}
-	return low
-}
-
-// isLower compares two versions. If their builds have no order, the one that the control plane does not
-// run counts as lower.
-func isLower(v, than, controlPlane version.Version) bool {
-	switch version.Compare(v, than, version.BuildTags) {
-	case version.Less:
-		return true
-	case version.Unordered:
-		return !version.SameNormalForm(v, controlPlane)
-	}
-	return false
 }

@@ -29,14 +29,14 @@ const notRaised = -1
 
 // shortestPath finds the fewest edits to the stop end, by breadth-first search.
 func (s *editSearch) shortestPath(start searchState, end int) ([]searchState, bool) {
-	limits := s.minorLimits()
+	maxMinorAfterRaiseAt := s.minorLimits()
 	previous := map[searchState]searchState{start: start}
 	for queue := []searchState{start}; len(queue) > 0; queue = queue[1:] {
 		state := queue[0]
 		if state.stop == end {
 			return tracePath(previous, state), true
 		}
-		for _, to := range s.neighbours(state, end, limits) {
+		for _, to := range s.neighbours(state, end, maxMinorAfterRaiseAt) {
 			if _, seen := previous[to]; !seen {
 				previous[to] = state
 				queue = append(queue, to)
@@ -48,15 +48,15 @@ func (s *editSearch) shortestPath(start searchState, end int) ([]searchState, bo
 
 // neighbours returns the states that one edit can reach. The farthest come first, so that of equally
 // short paths the one with the earliest progress wins.
-func (s *editSearch) neighbours(state searchState, end int, limits map[int]int) []searchState {
+func (s *editSearch) neighbours(state searchState, end int, maxMinorAfterRaiseAt map[int]int) []searchState {
 	var out []searchState
 	for to := end; to > state.stop; to-- {
-		if s.stops[to].Minor() <= limits[state.pinsRaisedAt] && s.canUpgradeDirectly(state.stop, to) {
+		if s.stops[to].Minor() <= maxMinorAfterRaiseAt[state.pinsRaisedAt] && s.canUpgradeDirectly(state.stop, to) {
 			out = append(out, searchState{stop: to, pinsRaisedAt: state.pinsRaisedAt})
 		}
 	}
 	// Raising the pins here is a move only if it allows a higher minor.
-	if state.pinsRaisedAt < state.stop && limits[state.stop] > limits[state.pinsRaisedAt] {
+	if state.pinsRaisedAt < state.stop && maxMinorAfterRaiseAt[state.stop] > maxMinorAfterRaiseAt[state.pinsRaisedAt] {
 		out = append(out, searchState{stop: state.stop, pinsRaisedAt: state.stop})
 	}
 	return out
@@ -64,11 +64,11 @@ func (s *editSearch) neighbours(state searchState, end int, limits map[int]int) 
 
 // minorLimits returns the highest topology minor that the pins allow, for each value of pinsRaisedAt.
 func (s *editSearch) minorLimits() map[int]int {
-	limits := map[int]int{notRaised: s.minorLimit(notRaised)}
+	maxMinorAfterRaiseAt := map[int]int{notRaised: s.minorLimit(notRaised)}
 	for stop := range s.stops {
-		limits[stop] = s.minorLimit(stop)
+		maxMinorAfterRaiseAt[stop] = s.minorLimit(stop)
 	}
-	return limits
+	return maxMinorAfterRaiseAt
 }
 
 func (s *editSearch) minorLimit(pinsRaisedAt int) int {
@@ -95,38 +95,4 @@ func tracePath(previous map[searchState]searchState, state searchState) []search
 	}
 	slices.Reverse(path)
 	return path
-}
-
-// raisePinsFor raises pins at the start of path: those that would fall too far behind before the next
-// raise, and those that can reach their final version. Raising others would cause needless rollouts.
-func (s *editSearch) raisePinsFor(path []searchState) []PinEdit {
-	topology := s.stops[path[0].stop]
-	highestMinor := s.highestMinorBeforeNextRaise(path)
-	var out []PinEdit
-	for i := range s.groups {
-		group := &s.groups[i]
-		to := group.highestPinAt(topology)
-		if !group.isPinned() || group.isPinnedAt(to) {
-			continue
-		}
-		reachesFinal := version.SameText(to.Version, group.finalPin.Version)
-		fallsTooFarBehind := highestMinor-group.currentPin.Minor() > version.MaxSkew
-		if reachesFinal || fallsTooFarBehind {
-			out = append(out, group.setPin(to))
-		}
-	}
-	return out
-}
-
-// highestMinorBeforeNextRaise returns how far path upgrades the topology before it raises pins again,
-// or 0 if it does not upgrade it.
-func (s *editSearch) highestMinorBeforeNextRaise(path []searchState) int {
-	highest := 0
-	for _, state := range path[1:] {
-		if state.pinsRaisedAt != path[0].pinsRaisedAt {
-			break
-		}
-		highest = s.stops[state.stop].Minor()
-	}
-	return highest
 }

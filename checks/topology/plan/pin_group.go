@@ -107,3 +107,6 @@ func (group *pinGroup) setPin(to Choice) PinEdit {
 }
 
 func (group *pinGroup) unpin() PinEdit { return group.setPin(Choice{}) }
+
+// canBePinnedOnTheWay reports whether the topology passes through the version of an added pin.
+func (group *pinGroup) canBePinnedOnTheWay() bool { return group.firstPinStop != noIntermediateStop }

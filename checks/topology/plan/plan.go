@@ -62,7 +62,7 @@ func topologyUpgradeSteps(in Input) ([]Step, *Stall, error) {
 		return chainedUpgradeSteps(in)
 	case len(released) > 0:
 		step, stall := workerUpgradeStep(in, released, in.To)
-		return appendStep(nil, step), stall, nil
+		return appendUnlessEmpty(nil, step), stall, nil
 	}
 	return nil, nil, nil
 }
@@ -87,7 +87,7 @@ func chainedUpgradeSteps(in Input) ([]Step, *Stall, error) {
 		switch next {
 		case upgradeWorkers:
 			step, stall := workerUpgradeStep(in, in.Pools, in.ControlPlane)
-			out = appendStep(out, step)
+			out = appendUnlessEmpty(out, step)
 			if stall != nil {
 				return out, stall, nil
 			}
@@ -176,8 +176,8 @@ func withPoolsUpgraded(pools []Pool, at version.Version) []Pool {
 	return out
 }
 
-// appendStep leaves out a step without pools.
-func appendStep(steps []Step, s Step) []Step {
+// appendUnlessEmpty leaves out a step without pools.
+func appendUnlessEmpty(steps []Step, s Step) []Step {
 	if len(s.MachineDeployments) == 0 && len(s.MachinePools) == 0 {
 		return steps
 	}

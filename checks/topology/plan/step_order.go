@@ -8,31 +8,35 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// orderSteps combines the steps of the topology upgrade with the other steps. Raised pins and deletions
-// start at once. New pools start at once too, unless the control plane upgrades: then they wait until
-// it is stable, and are never created if the upgrade stalls.
+// orderSteps puts all steps of a change in the order in which the topology controller takes them.
+// upgradeSteps are those for the topology version. Deletions, and pools whose pinned version changes,
+// start at once beside them. So do new pools, unless the control plane upgrades: then they wait until it
+// is stable. Step.Parallel means that a step runs at the same time as the one before it.
 func orderSteps(in Input, upgradeSteps []Step, stall *Stall) []Step {
-	added := newPoolSteps(in)
+	pinRaises := pinRaiseSteps(in)
+	creations := newPoolSteps(in)
+	deletions := appendUnlessEmpty(nil, deletionStep(in))
 	upgradesControlPlane := slices.ContainsFunc(upgradeSteps, func(s Step) bool { return s.Target == ControlPlane })
-
-	out := pinRaiseSteps(in)
 	if !upgradesControlPlane {
-		out = append(out, added...)
+		return startTogether(slices.Concat(pinRaises, creations, deletions), upgradeSteps)
 	}
-	out = markParallel(appendStep(out, deletionStep(in)))
-	if len(upgradeSteps) > 0 && len(out) > 0 {
+
+	steps := startTogether(slices.Concat(pinRaises, deletions), upgradeSteps)
+	if stall != nil || len(creations) == 0 {
+		return steps // a stalled upgrade never gets to the new pools
+	}
+	creations = markParallel(creations)
+	// If the upgrade ends with the workers, the control plane is already stable during that step.
+	creations[0].Parallel = steps[len(steps)-1].Target == Workers
+	return append(steps, creations...)
+}
+
+// startTogether joins two lists so that all immediate steps run beside the first upgrade step.
+func startTogether(immediate, upgradeSteps []Step) []Step {
+	if len(immediate) > 0 && len(upgradeSteps) > 0 {
 		upgradeSteps[0].Parallel = true
 	}
-
-	out = append(out, upgradeSteps...)
-	if upgradesControlPlane && stall == nil {
-		added = markParallel(added)
-		if len(added) > 0 {
-			added[0].Parallel = out[len(out)-1].Target == Workers // the control plane is stable during the last workers' step
-		}
-		out = append(out, added...)
-	}
-	return out
+	return append(markParallel(immediate), upgradeSteps...)
 }
 
 // markParallel marks all steps but the first to run at the same time as the step before them.
@@ -47,7 +51,8 @@ func markParallel(steps []Step) []Step {
 // because upgrade-concurrency applies only to unpinned pools.
 func pinRaiseSteps(in Input) []Step {
 	return stepsByVersion(in.Pools, func(p *Pool) (version.Version, bool) {
-		return p.Pin, p.Presence == Kept && p.isPinned() && !version.SameText(p.Pin, p.OldPin) && !version.SameText(p.Pin, p.Running)
+		hasNewPin := p.Presence == Kept && p.isPinned() && !version.SameText(p.Pin, p.OldPin)
+		return p.Pin, hasNewPin && !version.SameText(p.Pin, p.Running)
 	})
 }
 
