@@ -24,12 +24,16 @@ func checksum(path, text string) string {
 	return checksumPrefix + hex.EncodeToString(sum[:2])
 }
 
-// pathNode is a YAML node with its path.
+// pathNode is a YAML node with its place in the manifest. For the value in
+//
+//	spec: {env: [{name: PASSWORD, value: example}]}
+//
+// path is "spec.env[0].value", and keys is [spec env PASSWORD value].
 type pathNode struct {
 	*yaml.Node
+	// path goes into the checksum.
 	path string
-	// keys are the keys of the path, without list indexes. In a pair such as {name: a, value: b}, "a"
-	// comes before "value".
+	// keys decide whether the value looks secret, so they include the name of a name-value pair.
 	keys []string
 }
 
@@ -45,7 +49,7 @@ func (p pathNode) isPrivate(o *model.Object) bool {
 		return mask.CredentialNumber(parent, name, p.Value)
 	case tag != "!!str":
 		return false
-	case p.keys[0] == "data": // the files of a NodePool
+	case p.keys[0] == "data": // a ConfigMap with files for a NodePool's nodes
 		return true
 	}
 	return mask.Field{Group: o.Group(), Kind: o.Kind, Path: p.keys, Text: p.Value}.Private()
@@ -77,7 +81,8 @@ func (p pathNode) forEachScalar(visit func(pathNode)) {
 	case yaml.MappingNode:
 		for field := range slices.Chunk(p.Content, 2) {
 			key := field[0].Value
-			pathNode{field[1], tree.Join(p.path, key), slices.Concat(p.keys, p.siblingNames(key), []string{key})}.forEachScalar(visit)
+			keys := slices.Concat(p.keys, p.siblingNames(key), []string{key})
+			pathNode{Node: field[1], path: tree.Join(p.path, key), keys: keys}.forEachScalar(visit)
 		}
 	}
 }

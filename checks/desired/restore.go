@@ -10,7 +10,9 @@ import (
 )
 
 // Restore undoes Reduce, which replaced possibly secret values by checksums. It takes the values from
-// base, the existing objects. A checksum without a match stays, and so compares as changed.
+// base, the existing objects. If a stored template has a checksum in place of a script, and the existing
+// template has a script with that checksum at the same path, the script is put back. A checksum without
+// a match stays, and so compares as changed.
 func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 	restored, _ := RestoreMatching(wanted, base)
 	return restored

@@ -2,13 +2,10 @@ package suppress
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // BaselineEntry suppresses findings that existed when the baseline file was written.
@@ -37,7 +34,7 @@ type baselineKey struct{ fingerprint, folder string }
 
 func (e BaselineEntry) key() baselineKey { return baselineKey{e.Fingerprint, e.Folder} }
 
-const defaultBaselineReason = "was there when the baseline was written"
+func (e BaselineEntry) acceptedFindings() int { return max(e.Count, 1) }
 
 // harmlessValue matches the values that may go into a fingerprint: versions, numbers and booleans.
 // Anything else could be a secret, which even a hash could reveal.
@@ -69,7 +66,7 @@ func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 		about := s.locate(f)
 		id := baselineKey{baselineFingerprint(f, about.object), about.folder}
 		if e, ok := entries[id]; ok {
-			e.Count = max(e.Count, 1) + 1
+			e.Count = e.acceptedFindings() + 1
 			continue
 		}
 
@@ -97,101 +94,4 @@ func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 
 func aboutSuppressions(rule string) bool {
 	return slices.ContainsFunc(Rules(), func(m model.Meta) bool { return m.ID == rule })
-}
-
-// entriesByFingerprint indexes a baseline.
-type entriesByFingerprint map[string][]*BaselineEntry
-
-func (s Suppressor) unexpiredEntries() entriesByFingerprint {
-	out := entriesByFingerprint{}
-	for i, e := range s.Baseline {
-		if !expired(e.Until, s.Clock) {
-			out[e.Fingerprint] = append(out[e.Fingerprint], &s.Baseline[i])
-		}
-	}
-	return out
-}
-
-// matchingEntries returns the entries that accept a finding, those for its own folder first.
-func (s Suppressor) matchingEntries(entries entriesByFingerprint, f *model.Finding, about located) []*BaselineEntry {
-	withValueOf := func(o *model.Object) []*BaselineEntry {
-		return lists.FlatMap(baselineFingerprints(*f, o), func(id string) []*BaselineEntry { return entries[id] })
-	}
-	own := withValueOf(about.object)
-	// Releases up to v0.11.0 wrote no folder, and hashed the value of the first object with the name.
-	older := withValueOf(s.firstWithName(f.Object))
-
-	return slices.Concat(
-		lists.Filter(own, func(e *BaselineEntry) bool { return e.Folder != "" && about.isIn(e.Folder) }),
-		lists.Filter(slices.Concat(older, own), func(e *BaselineEntry) bool { return e.Folder == "" }),
-	)
-}
-
-// suppressByBaseline suppresses up to Count findings for each entry.
-func (run *suppressionRun) suppressByBaseline(findings []*model.Finding) {
-	if len(run.Baseline) == 0 {
-		return
-	}
-
-	type counter struct {
-		entry  *BaselineEntry
-		folder string
-	}
-	uses := map[counter]int{}
-	entries := run.unexpiredEntries()
-	for _, f := range findings {
-		for _, e := range run.matchingEntries(entries, f, run.locate(f)) {
-			key := counter{entry: e}
-			if identity.CountsOnce(f) {
-				key.folder = f.Folder
-			}
-			if uses[key] >= max(e.Count, 1) {
-				continue
-			}
-
-			uses[key]++
-			run.usedBaseline[e.key()] = true
-			if f.Suppressed == nil {
-				f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, defaultBaselineReason), Until: e.Until, By: "baseline"}
-			}
-			break
-		}
-	}
-}
-
-// baselineFindings reports the entries that have expired or match no finding.
-func (run *suppressionRun) baselineFindings() []model.Finding {
-	var out []model.Finding
-	for i, e := range run.Baseline {
-		var f *model.Finding
-		switch {
-		case expired(e.Until, run.Clock):
-			f = suppressionExpired.Finding(fmt.Sprintf("the baseline entry for %s expired on %s, so it no longer suppresses the finding", e.description(), e.Until))
-		case !run.usedBaseline[e.key()] && run.allEvaluated([]string{e.Rule}):
-			f = baselineStale.Finding(fmt.Sprintf("the baseline file has an entry for %s, but that finding no longer occurs", e.description()))
-		default:
-			continue
-		}
-		f.Subject = fmt.Sprintf("entries[%d]", i)
-		f.Position = e.Position
-		f.Order = i
-		out = append(out, *f)
-	}
-	return out
-}
-
-func (e BaselineEntry) description() string {
-	out := e.Rule
-	if e.Object != nil {
-		out += " of " + e.Object.Kind + " " + e.Object.Namespace + "/" + e.Object.Name
-	} else if e.File != "" {
-		out += " in " + e.File
-	}
-	if e.Folder != "" {
-		out += " in " + e.Folder
-	}
-	if e.Subject != "" {
-		out += ", " + e.Subject
-	}
-	return out
 }

@@ -12,54 +12,70 @@ import (
 // This file finds the object whose labels, annotations and baseline entries decide about a finding. If
 // dev/ and prod/ both have a pool shop/web, that must be the pool of the finding's own folder.
 
-// located is what a finding is about.
-type located struct {
+// locatedObject is what a finding is about.
+type locatedObject struct {
 	// object is nil if the finding has no object, or the input lacks it.
-	object  *model.Object
+	object *model.Object
+	// cluster is the management cluster, which is named after its folder in the repository.
 	cluster identity.Cluster
-	// folder is the name of the cluster if the object's name occurs in several, and otherwise empty.
+	// folder is what reports and baselines record of the cluster: "prod" for the pool above, and nothing
+	// if the name of the object is unique.
 	folder string
 }
 
 // isIn reports whether the object belongs to the management cluster that a baseline entry names.
-func (l located) isIn(folder string) bool {
+func (l locatedObject) isIn(folder string) bool {
 	if l.folder != "" {
 		return l.folder == folder
 	}
 	return l.cluster.Name() == folder || l.cluster.LiesIn(folder)
 }
 
-func (s Suppressor) locate(f *model.Finding) located {
+// locate finds the object of a finding. s.Identities has one object of a name for each management
+// cluster that has it, whereas a snapshot can return only one.
+func (s Suppressor) locate(f *model.Finding) locatedObject {
 	if f.Object == nil {
-		return located{}
+		return locatedObject{}
 	}
-
-	switch named := s.Identities.Named(f.Object); len(named) {
-	case 0: // The input is plain files, or the finding is about a part of a deleted Cluster.
-		found := located{object: s.firstWithName(f.Object), folder: f.Folder}
-		if found.object != nil {
-			found.cluster.Path = path.Dir(found.object.Origin.File)
-		}
-		return found
+	switch sameName := s.Identities.Named(f.Object); len(sameName) {
+	case 0:
+		return s.locateByFile(f)
 	case 1:
-		return located{object: s.firstWithName(f.Object), cluster: named[0].Cluster}
+		return locatedObject{object: s.firstWithName(f.Object), cluster: sameName[0].Cluster}
+	default:
+		return s.locateAmongClusters(f)
 	}
+}
 
-	candidates := s.Identities.Candidates(f)
-	var found located
-	if len(candidates) == 1 {
-		found.cluster = candidates[0].Cluster
-		found.folder = found.cluster.Name()
-	}
-	// A finding about a deleted pool has no API version. The pool's old annotations do not allow its deletion.
-	if f.Object.APIVersion != "" {
-		found.object = ifSameMetadata(lists.Map(candidates, s.Identities.Version))
+// locateByFile is for an object whose management cluster is unknown, because the input is plain files, or
+// the object is a part of a deleted Cluster. The directory of its file stands for the cluster.
+func (s Suppressor) locateByFile(f *model.Finding) locatedObject {
+	found := locatedObject{object: s.firstWithName(f.Object), folder: f.Folder}
+	if found.object != nil {
+		found.cluster.Path = path.Dir(found.object.Origin.File)
 	}
 	return found
 }
 
-// ifSameMetadata returns the first object if it makes no difference which one a finding is about, or else nil.
-func ifSameMetadata(objects []*model.Object) *model.Object {
+// locateAmongClusters is for a name that several management clusters have. The finding's folder or file
+// normally leaves one candidate. If not, an annotation in dev/ must not suppress a finding in prod/.
+func (s Suppressor) locateAmongClusters(f *model.Finding) locatedObject {
+	candidates := s.Identities.Candidates(f)
+	var found locatedObject
+	if len(candidates) == 1 {
+		found.cluster = candidates[0].Cluster
+		found.folder = found.cluster.Name()
+	}
+	if isAboutDeletedPool := f.Object.APIVersion == ""; isAboutDeletedPool {
+		return found // the pool's old annotations do not allow its deletion
+	}
+	manifests := lists.Map(candidates, s.Identities.Version)
+	found.object = firstIfSameMetadata(manifests)
+	return found
+}
+
+// firstIfSameMetadata returns the first object if it makes no difference which one a finding is about, or else nil.
+func firstIfSameMetadata(objects []*model.Object) *model.Object {
 	if slices.Contains(objects, nil) {
 		return nil
 	}
@@ -86,26 +102,4 @@ func (s Suppressor) firstWithName(ref *model.ObjectRef) *model.Object {
 		}
 	}
 	return nil
-}
-
-// coveredObjects lists the objects that the report is about, in all management clusters.
-func (s Suppressor) coveredObjects() []located {
-	var all []located
-	if len(s.Snapshots) > 0 && s.Snapshots[0] != nil {
-		for _, o := range s.Snapshots[0].All() {
-			if len(s.Identities.Named(o.Ref())) == 0 {
-				all = append(all, located{object: o})
-			}
-		}
-	}
-	for _, sameName := range s.Identities.ByName() {
-		for _, o := range lists.Filter(sameName, func(o identity.Object) bool { return o.Reported && o.New != nil }) {
-			found := located{object: o.New, cluster: o.Cluster}
-			if len(sameName) > 1 {
-				found.folder = o.Cluster.Name()
-			}
-			all = append(all, found)
-		}
-	}
-	return lists.Filter(all, func(l located) bool { return s.Covers == nil || s.Covers(l.object) })
 }

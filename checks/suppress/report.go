@@ -64,7 +64,7 @@ func (run *suppressionRun) appliesToThisRun(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(l located) bool { return entry.Object.matches(l.object.Ref(), l.object) })
+	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(l locatedObject) bool { return entry.Object.matches(l.object.Ref(), l.object) })
 }
 
 // checkSuppression returns the problem with one suppression, or nil.

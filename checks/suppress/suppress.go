@@ -176,7 +176,7 @@ type suppressionRun struct {
 	usedAnnotation   map[annotationID]bool
 	usedBaseline     map[baselineKey]bool
 	unevaluatedRules func() map[string]bool
-	objectsInReport  []located
+	objectsInReport  []locatedObject
 }
 
 func (run *suppressionRun) suppressByAnnotation(f *model.Finding, o *model.Object) {

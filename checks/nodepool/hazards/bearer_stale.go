@@ -1,8 +1,6 @@
 package hazards
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/internal/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
@@ -29,8 +27,10 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", sampleSettled+staleUserData, userDataItemStart, sampleToken+userDataItemStart),
 	Passes: example("", sampleSettled+freshUserData, userDataItemStart, sampleToken+userDataItemStart),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads) // the health assessment finds rejected tokens
+	// A token that is rejected already affects the pool's health, so the health assessment has found it.
+	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads)
 
+	// The previous token still works, but only until the next rotation.
 	for _, u := range readableUserData(p, out) {
 		at := u.Secret.Object.Get("metadata", "name")
 		switch u.Bearer {
@@ -48,20 +48,16 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 // readableUserData returns the user-data Secrets in use whose content is readable, and notes the others
 // as missing.
 func readableUserData(p *nodepool.Pool, out *model.Sink) []nodepool.Inspected {
-	if p.Ended() {
+	if isDeletingOrUnsupported(p) {
 		return nil
 	}
-	return slices.DeleteFunc(p.UserData(), func(u nodepool.Inspected) bool {
-		if u.State != payload.Readable {
+	var readable []nodepool.Inspected
+	for _, userData := range p.UserData() {
+		if userData.State == payload.Readable {
+			readable = append(readable, userData)
+		} else {
 			noteMissingPayloads(p, out)
 		}
-		return u.State != payload.Readable
-	})
-}
-
-// noteMissingPayloads adds a not-evaluated note if the user asked for payloads.
-func noteMissingPayloads(p *nodepool.Pool, out *model.Sink) {
-	if p.Params.Payloads {
-		out.Skip(missingPayloads(p))
 	}
+	return readable
 }

@@ -18,7 +18,7 @@ var blocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails: example("", samplePool, "  conditions:\n", "  conditions:\n"+
 		conditionItem("ValidReleaseImage", "False", "ValidationFailed", "failed to look up release image")),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	for _, stop := range p.Health().Ruled(health.OperatorReconcile) {
 		f := p.Health().Finding(stop, stop.Message)
 		f.Subject = stop.Condition.Type

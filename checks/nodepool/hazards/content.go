@@ -28,7 +28,7 @@ type hashedContent struct {
 // checkContent reports a finding if the content has changed since the operator generated the effective
 // payload (the ignition configuration whose Secrets it maintains).
 func checkContent(p *nodepool.Pool, out *model.Sink, content hashedContent) {
-	if p.Ended() || p.EffectiveHash == "" {
+	if isDeletingOrUnsupported(p) || p.EffectiveHash == "" {
 		return
 	}
 	if p.HostedCluster == nil {

@@ -20,7 +20,7 @@ var controlPlaneImageRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  managementExample("A", cpoHash1, cpoPayload1, cpoHash2, cpoPayload2),
 	Passes: managementExample("A", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Ended() || p.Outdated != nodepool.Yes { // it is deleted or unsupported, or no rollout is due
+	if isDeletingOrUnsupported(p) || p.Outdated != nodepool.Yes {
 		return
 	}
 	if !controlPlaneImageOnly(p) {
@@ -51,7 +51,7 @@ func clusterUpdated(p *nodepool.Pool, version string) bool {
 // controlPlaneImageOnly reports whether the payloads differ only in the image of the control plane
 // operator's container.
 func controlPlaneImageOnly(p *nodepool.Pool) bool {
-	if !managementOnly(p) {
+	if !onlyOperatorContentDiffers(p) {
 		return false
 	}
 

@@ -21,7 +21,7 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"availableReplicas: 2, upToDateReplicas: 2}", "availableReplicas: 2, updatedReplicas: 2, v1beta2: {upToDateReplicas: 2, availableReplicas: 2}}"),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	replacesMachines := p.Automated && p.UpgradeType != "InPlace"
-	if !replacesMachines || p.Ended() {
+	if !replacesMachines || isDeletingOrUnsupported(p) {
 		return
 	}
 	if p.Workload == nil {
@@ -33,8 +33,11 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 
 	v1beta1Complete, v1beta2Complete, hasBoth := completionByCounters(p.Workload)
 	disagree := hasBoth && v1beta1Complete != v1beta2Complete
-	if !disagree || conditions.AnyKubeletDiffers(p.Workload.Object) { // that makes upToDateReplicas wrong
+	if !disagree {
 		return
+	}
+	if conditions.AnyKubeletDiffers(p.Workload.Object) {
+		return // a kubelet that reports another version than the spec makes upToDateReplicas wrong
 	}
 
 	message := "the MachineDeployment's v1beta1 counters show a complete rollout, but its v1beta2 counters (upToDateReplicas) do not"
@@ -52,14 +55,19 @@ var countersDisagree = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	out.Report(f)
 }}
 
-// completionByCounters reports whether the workload is complete according to its v1beta1 and its
-// v1beta2 counters. A v1beta1 object has the latter in status.v1beta2 (the Native fields of Counters).
-// hasBoth is false if the workload has only one set.
+// completionByCounters reports whether each set of counters shows a complete rollout. hasBoth is false
+// if the MachineDeployment has only one set. Where they are depends on its API version:
+//
+//	API version  v1beta1 counters           v1beta2 counters
+//	v1beta1      status                     status.v1beta2 (the Native fields of Counters)
+//	v1beta2      status.deprecated.v1beta1  status
 func completionByCounters(w *nodepool.Workload) (v1beta1Complete, v1beta2Complete, hasBoth bool) {
 	status := w.Object.Get("status")
 	c := w.Counters
+	topLevelComplete := allEqualDesired(c, c.Updated, c.Total, c.Available)
 	if w.Object.Version() != "v1beta2" {
-		return allEqualDesired(c, c.Updated, c.Total, c.Available), allEqualDesired(c, c.NativeUpdated, c.NativeAvailable), c.HasNative
+		v1beta2Complete = allEqualDesired(c, c.NativeUpdated, c.NativeAvailable)
+		return topLevelComplete, v1beta2Complete, c.HasNative
 	}
 
 	legacy := status.Get("deprecated", "v1beta1")
@@ -68,7 +76,7 @@ func completionByCounters(w *nodepool.Workload) (v1beta1Complete, v1beta2Complet
 	if updated == nil && available == nil {
 		return false, false, false
 	}
-	return allEqualDesired(c, updated, available), allEqualDesired(c, c.Updated, c.Total, c.Available), true
+	return allEqualDesired(c, updated, available), topLevelComplete, true
 }
 
 // allEqualDesired reports whether all counts are present and equal spec.replicas.

@@ -24,9 +24,9 @@ var expiredLingering = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T08:00:00Z")),
 	Passes: example("", sampleSettled+
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T12:00:00Z")),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	for _, s := range p.Secrets {
-		if !s.Expired(p.Timer().NowFor(s.Expires)) || isEffective(p, s) {
+		if !s.Expired(p.Timer().NowFor(s.Expires)) || isMaintainedByOperator(p, s) {
 			continue
 		}
 		out.Report(lingeringTokenFinding(p, s))

@@ -22,7 +22,7 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled+
 		secretItem("token-workers-334d04d7", "2026-08-01T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T12:30:00Z")+
 		secretItem("token-workers-7419af7f", "2026-08-02T09:00:00Z", "ignition-token-expiration-timestamp: 2026-09-20T11:00:00Z")),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	postponed := postponedTokens(p)
 	if len(postponed) < 2 {
 		noteMissingSecrets(p, out)
@@ -42,7 +42,7 @@ var expiryPushed = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 func postponedTokens(p *nodepool.Pool) []*nodepool.Secret {
 	var out []*nodepool.Secret
 	for _, s := range p.Secrets {
-		if !s.Marked || isEffective(p, s) { // it has no expiry annotation, or is still maintained
+		if hasExpiryAnnotation := s.Marked; !hasExpiryAnnotation || isMaintainedByOperator(p, s) {
 			continue
 		}
 		if s.Expires.IsZero() || s.Created.IsZero() {

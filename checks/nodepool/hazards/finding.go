@@ -46,8 +46,8 @@ func expiryAnnotation(s *nodepool.Secret) model.Value {
 	return s.Object.Get("metadata", "annotations", nodepool.AnnotationExpiry)
 }
 
-// isEffective reports whether a Secret belongs to the payload that the operator maintains.
-func isEffective(p *nodepool.Pool, s *nodepool.Secret) bool {
+// isMaintainedByOperator reports whether a Secret belongs to the payload that the operator maintains.
+func isMaintainedByOperator(p *nodepool.Pool, s *nodepool.Secret) bool {
 	return p.EffectiveHash != "" && s.Hash == p.EffectiveHash
 }
 

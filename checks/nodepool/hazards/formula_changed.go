@@ -19,7 +19,7 @@ var formulaChanged = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "HyperShift pull requests 8698, 9797 and 9818",
 	Fails:  formulaExample("2862414f", "a9ac72f5"),
 	Passes: formulaExample("2862414f", "f907c476"),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	endpoint, changed := p.AppendedEndpoint()
 	if !changed {
 		return

@@ -20,44 +20,52 @@ var formulaOnlyDrift = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
 	Passes: example("--assume hash=8d3fc104", sampleCluster+samplePool+sampleWorkload, "4.18.5", "4.23.1",
 		"ConfigUpdatePending, status: \"False\"", "ConfigUpdatePending, status: \"True\", reason: ManagementConfigDrift"),
-}, Check: func(p *nodepool.Pool, out *model.Sink) {
-	// Deployed is the hash that an earlier operator wrote to the MachineDeployment, and Current is the one
-	// that the operator computes now. No object records Current while its rollout is postponed.
-	hashes := p.Hashes
-	versions := p.Versions
-	defersPayloadOfUnknownHash := p.State == nodepool.ManagementDrift && !hashes.Current.Known
-	if defersPayloadOfUnknownHash && p.Params.Payloads { // the user passed --payloads
+}, Check: checkFormulaOnlyDrift}
+
+// checkFormulaOnlyDrift compares the hash that an earlier operator wrote to the MachineDeployment with the
+// one that the operator computes now.
+func checkFormulaOnlyDrift(p *nodepool.Pool, out *model.Sink) {
+	oldHash, newHash := p.Hashes.Deployed, p.Hashes.Current
+	// No object records the new hash while the operator postpones its rollout.
+	rolloutIsPostponed := p.State == nodepool.ManagementDrift
+	if rolloutIsPostponed && !newHash.Known && p.Params.Payloads {
 		out.Skip(missingHash(p))
 		return
 	}
 
-	bothSet := hashes.Current.Set() && hashes.Deployed.Set()
-	differ := bothSet && hashes.Current.Value != hashes.Deployed.Value
-	if p.Ended() || !differ {
+	hashChanged := newHash.Set() && oldHash.Set() && newHash.Value != oldHash.Value
+	if isDeletingOrUnsupported(p) || !hashChanged {
 		return
 	}
 	if p.HostedCluster == nil {
 		out.Skip(missingCluster(p))
 		return
 	}
-
-	older, okOld := payload.ParseHash(hashes.Deployed.Value)
-	newer, okNew := payload.ParseHash(hashes.Current.Value)
-	if !okOld || !okNew {
-		return
-	}
-
-	sameRelease := versions.Requested.Set() && versions.Requested.Value == versions.Deployed.Value
-	if !sameRelease || len(p.Payload.Difference) > 0 {
-		return
-	}
-	// A formula is the list of inputs that one build of the operator hashes.
-	if olderFormula, ok := payload.FormulaOnly(older, newer, p.Formulas(versions.Requested.Value)); ok {
+	if olderFormula, ok := findOlderFormula(p, oldHash.Value, newHash.Value); ok {
 		out.Report(markAssumed(p, newFinding(p, p.Object, p.Object.Get("status", "conditions"), fmt.Sprintf(
 			"the hash of the nodes' payload changed from %s to %s, but its content appears to be the same. The HyperShift operator only computes the hash differently now (%s)",
-			hashes.Deployed.Value, hashes.Current.Value, formulaNote(olderFormula)))))
+			oldHash.Value, newHash.Value, formulaNote(olderFormula)))))
 	}
-}}
+}
+
+// findOlderFormula returns how the old hash was computed, if both hashes are of the same content. The
+// operator hashes the machine configuration, followed by inputs that depend on its build: its formula.
+// The hash, FNV, can be run backwards. If stripping one known formula from the old hash and another
+// from the new hash leaves the same value, the configuration is the same.
+func findOlderFormula(p *nodepool.Pool, oldHash, newHash string) (payload.Variant, bool) {
+	older, okOld := payload.ParseHash(oldHash)
+	newer, okNew := payload.ParseHash(newHash)
+	if !okOld || !okNew {
+		return payload.Variant{}, false
+	}
+
+	release := p.Versions.Requested
+	sameRelease := release.Set() && release.Value == p.Versions.Deployed.Value
+	if !sameRelease || len(p.Payload.Difference) > 0 {
+		return payload.Variant{}, false
+	}
+	return payload.FormulaOnly(older, newer, p.Formulas(release.Value))
+}
 
 func formulaNote(olderFormula payload.Variant) string {
 	if olderFormula.Present() { // it is the latest known formula

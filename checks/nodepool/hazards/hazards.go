@@ -31,11 +31,10 @@ var hazards = []model.Rule[*nodepool.Pool]{
 	ignitionNotReached, machinesStuck,
 }
 
-// unlessEnded wraps a check so that it skips pools that are being deleted or whose operator is
-// unsupported.
-func unlessEnded(check func(p *nodepool.Pool, out *model.Sink)) func(*nodepool.Pool, *model.Sink) {
+// unlessDeletingOrUnsupported wraps a check so that it skips pools that have no rollout state.
+func unlessDeletingOrUnsupported(check func(p *nodepool.Pool, out *model.Sink)) func(*nodepool.Pool, *model.Sink) {
 	return func(p *nodepool.Pool, out *model.Sink) {
-		if !p.Ended() {
+		if !isDeletingOrUnsupported(p) {
 			check(p, out)
 		}
 	}

@@ -17,7 +17,7 @@ var ignitionNotReached = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails: example("", samplePool, "  clusterName: demo\n", "  clusterName: demo\n  replicas: 2\n", "  conditions:\n", "  conditions:\n"+
 		"  - {type: ReachedIgnitionEndpoint, status: \"False\", reason: ignitionNotReached, lastTransitionTime: \"2026-09-20T07:00:00Z\", observedGeneration: 4}\n"),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	for _, problem := range p.Health().Ruled(health.FetchIgnition) {
 		out.Report(newFinding(p, p.Object, problem.At, "no new machine has reached the ignition server for "+p.Timer().Age(problem.Since, formatDuration)+
 			" (ReachedIgnitionEndpoint is False): check the instances' console logs and their network path to the ignition endpoint"))

@@ -16,7 +16,7 @@ var inPlaceFailure = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}",
 		"nodePoolTargetRolloutConfig: 9db67280", "nodePoolUpgradeInProgressFalse: 'node worker-1: disk full'"),
 	Passes: example("", samplePool+sampleWorkload, "kind: MachineDeployment", "kind: MachineSet", "  platform: {type: Azure}", "  platform: {type: Azure}\n  management: {upgradeType: InPlace}"),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	failures := p.Health().Ruled(health.UpdateMachines)
 	for _, failure := range failures {
 		f := p.Health().Finding(failure, "the in-place upgrade failed: "+nodepool.Quoted(failure.Message))

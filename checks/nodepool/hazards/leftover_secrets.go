@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
@@ -21,24 +22,14 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "NodePool Rollout State Machine, Secret Janitor",
 	Fails:  example("", sampleWithOldUserData, "{type: Azure}", "{type: KubeVirt}"),
 	Passes: example("", sampleWithOldUserData),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
-	var leftovers []model.Related
-	var first *nodepool.Secret
-	for _, v := range p.Verdicts {
-		s, ok := p.SecretNamed(v.Name)
-		if !ok || v.Fate != nodepool.Leftover {
-			continue
-		}
-		if first == nil {
-			first = s
-		}
-		leftovers = append(leftovers, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier payload"))
-	}
-
-	if first != nil {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
+	if leftovers := findLeftovers(p); len(leftovers) > 0 {
+		first := leftovers[0]
 		f := newFinding(p, first.Object, first.Object.Get("metadata", "name"), plural.Are(len(leftovers), "Secret")+
 			" left over from earlier payloads, because "+whyNotCleanedUp(p)+". Run `explain secret/NAME` to see whether a Secret is safe to delete")
-		f.Related = leftovers
+		for _, s := range leftovers {
+			f.Related = append(f.Related, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier payload"))
+		}
 		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: kubectl rollout-pin explain secret/" + first.Name + " -n " + p.ControlPlaneNamespace}
 		out.Report(f)
 	}
@@ -47,6 +38,14 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Skip(missingSecretUsers(p))
 	}
 })}
+
+// findLeftovers returns the Secrets that nothing uses or removes. p.Verdicts predicts the fate of each Secret.
+func findLeftovers(p *nodepool.Pool) []*nodepool.Secret {
+	return lists.FilterMap(p.Verdicts, func(v nodepool.Verdict) (*nodepool.Secret, bool) {
+		secret, exists := p.SecretNamed(v.Name)
+		return secret, exists && v.Fate == nodepool.Leftover
+	})
+}
 
 // whyNotCleanedUp names the versions with which old Secrets accumulate on the cluster's platform.
 func whyNotCleanedUp(p *nodepool.Pool) string {
@@ -57,12 +56,15 @@ func whyNotCleanedUp(p *nodepool.Pool) string {
 	return "the HyperShift operator (v0.1.80 or later) does not clean up old Secrets on " + p.ClusterPlatform
 }
 
-// mayHaveMoreLeftovers reports whether a Secret stays forever, and the input may lack what uses it.
+// mayHaveMoreLeftovers reports whether a Secret could not be judged. It is left over only if no Machine or
+// MachineSet uses it, and that takes complete lists of both.
 func mayHaveMoreLeftovers(p *nodepool.Pool) bool {
-	if nodepool.JanitorWorks(p) != nodepool.No || (p.Has.Machines && p.Has.Revisions) {
+	operatorSkipsCleanup := nodepool.JanitorWorks(p) == nodepool.No
+	hasAllMachinesAndSets := p.Has.Machines && p.Has.Revisions
+	if !operatorSkipsCleanup || hasAllMachinesAndSets {
 		return false
 	}
 
-	isUndecided := func(v nodepool.Verdict) bool { return v.Observed && v.Fate == nodepool.UnknownFate }
-	return slices.ContainsFunc(p.Verdicts, isUndecided)
+	existsButUndecided := func(secret nodepool.Verdict) bool { return secret.Observed && secret.Fate == nodepool.UnknownFate }
+	return slices.ContainsFunc(p.Verdicts, existsButUndecided)
 }

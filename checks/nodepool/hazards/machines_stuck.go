@@ -16,7 +16,7 @@ var machinesStuck = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails: example("", sampleSettled+"---\n"+machineList+machineItem("workers-1", "user-data-workers-c3481e6f",
 		"  status: {conditions: [{type: InfrastructureReady, status: \"False\", message: quota exceeded}]}\n")),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	var blockers []model.Related
 	for _, b := range p.Health().Blockers {
 		if !b.IsDrain() {

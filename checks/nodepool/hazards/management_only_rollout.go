@@ -22,17 +22,17 @@ var managementOnlyRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: managementExample("C", haproxyHash1, haproxyPayload1, haproxyHash2, haproxyPayload2),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	rolls := p.State == nodepool.Rolling || p.State == nodepool.WillRoll
-	if p.Operator.Value != nodepool.GenerationA || !rolls {
+	if !rollsOnEveryPayloadChange(p) || !rolls {
 		return
 	}
 	if v := p.Versions; v.Requested.Set() && !v.Completed.Is(v.Requested.Value) {
 		return // the new release brings its own proxy image
 	}
-	if p.Payload.From == "" {
+	if payloadsWereCompared := p.Payload.From != ""; !payloadsWereCompared {
 		noteMissingPayloads(p, out)
 		return
 	}
-	if managementOnly(p) {
+	if onlyOperatorContentDiffers(p) {
 		out.Report(markAssumed(p, newFinding(p, p.Object, model.Value{}, "the nodes roll only because HyperShift itself changed their payload: "+
 			strings.Join(lists.Map(p.Payload.Difference, managementChangeText), "; "))))
 	}
@@ -49,8 +49,8 @@ func managementChangeText(c payload.Change) string {
 	return "in " + c.Document + ", " + strings.Join(images, " and ")
 }
 
-// managementOnly reports whether the payloads differ only in content that the operator adds.
-func managementOnly(p *nodepool.Pool) bool {
+// onlyOperatorContentDiffers reports whether the payloads differ only in content that the operator adds.
+func onlyOperatorContentDiffers(p *nodepool.Pool) bool {
 	return len(p.Payload.Difference) > 0 &&
 		!slices.ContainsFunc(p.Payload.Difference, func(c payload.Change) bool { return c.Class != payload.Management })
 }

@@ -126,3 +126,10 @@ func noteMissingSecrets(p *nodepool.Pool, out *model.Sink) {
 		out.Skip(missingSecrets(p))
 	}
 }
+
+// noteMissingPayloads says that the data of Secrets was unavailable, if the user asked for it with --payloads.
+func noteMissingPayloads(p *nodepool.Pool, out *model.Sink) {
+	if p.Params.Payloads {
+		out.Skip(missingPayloads(p))
+	}
+}

@@ -17,7 +17,7 @@ var orphanSecret = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "NodePool Rollout State Machine, Secret Janitor",
 	Fails:  example("", sampleSettled+secretItem("user-data-workers-334d04d7", "2026-08-01T09:00:00Z")),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	for i, v := range p.Verdicts {
 		s, ok := p.SecretNamed(v.Name)
 		if !ok || !isOrphan(p, v, s) {

@@ -17,7 +17,7 @@ var payloadHashMismatch = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "HyperShift calculation of the payload hash",
 	Fails:  payloadExample("c3481e6f", userPayload),
 	Passes: payloadExample(userHash, userPayload),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	anyReadable := false
 	for _, examined := range p.Payload.Examined {
 		if examined.State != payload.Readable || !p.InUse(examined.Secret) {

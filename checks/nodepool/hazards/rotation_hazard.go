@@ -27,12 +27,13 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		"dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-8d3fc104", "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	deployed := p.Evidence.Hashes.Deployed
-	deployedIsRefreshed := deployed.Is(p.EffectiveHash)
-	if p.Ended() || deployed.Absent() || deployedIsRefreshed {
+	// A user data Secret is named after the hash of its payload.
+	bootHash := p.Evidence.Hashes.Deployed // the Secret that the MachineDeployment references
+	refreshedHash := p.EffectiveHash       // the Secret whose token the operator refreshes
+	if isDeletingOrUnsupported(p) || bootHash.Absent() || bootHash.Is(refreshedHash) {
 		return
 	}
-	if !deployed.Known {
+	if !bootHash.Known {
 		out.Skip(missingWorkload(p))
 		return
 	}
@@ -45,13 +46,14 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		out.Report(markAssumed(p, newFinding(p, w.Object, w.Object.Get("spec", "template", "spec", "bootstrap", "dataSecretName"), fmt.Sprintf(
 			"new machines will fail to boot within 11 hours unless the pool's rollout completes first, so make sure that the rollout is not stuck or paused. "+
 				"New machines boot with payload %s, but the HyperShift operator renews only the token for %s",
-			deployed.Value, effectiveName(p)))))
+			bootHash.Value, refreshedPayloadName(p)))))
 	}
 }}
 
 // stillBootsDeployedPayload returns whether machines may still be created with the payload that the
 // MachineDeployment references, although the operator refreshes the token of another one. That is so
-// during an unfinished rollout, and in the state CompletedDrift:
+// during an unfinished rollout, and in the state CompletedDrift, in which the operator maintains the
+// Secrets of the last completed rollout:
 //
 //	MachineDeployment       user-data-workers-8d3fc104  new machines boot from this Secret
 //	last completed rollout  user-data-workers-c3481e6f  the operator refreshes only this one
@@ -72,7 +74,7 @@ func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
 	return nodepool.Unknown
 }
 
-func effectiveName(p *nodepool.Pool) string {
+func refreshedPayloadName(p *nodepool.Pool) string {
 	if p.EffectiveHash == "" {
 		return "a newer payload"
 	}

@@ -21,7 +21,7 @@ var secretNamePattern = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	w := p.Workload
 	if w == nil {
 		notInInput := p.Automated && !p.Has.Workload
-		if notInInput && !p.Ended() {
+		if notInInput && !isDeletingOrUnsupported(p) {
 			out.Skip(missingWorkload(p))
 		}
 		return

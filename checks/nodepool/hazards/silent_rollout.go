@@ -17,7 +17,7 @@ var silentRollout = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Fails:  example("", samplePool+sampleWorkload, "upToDateReplicas: 2", "upToDateReplicas: 1"),
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
-	if p.Ended() || !p.Automated {
+	if isDeletingOrUnsupported(p) || !p.Automated {
 		return
 	}
 
@@ -45,13 +45,16 @@ func likelySilentRolloutReason(p *nodepool.Pool) string {
 		return "the machine template changed"
 	}
 
-	bothSet := hashes.Deployed.Set() && hashes.Completed.Set()
+	payloadMayBeOutdated := p.Outdated != nodepool.No
+	recordsStartedRollout := hashes.InProgress.Set()
+	// The MachineDeployment references another payload than the one that last reached all nodes.
+	rollsToOtherPayload := hashes.Deployed.Set() && hashes.Completed.Set() && hashes.Deployed.Value != hashes.Completed.Value
 	switch {
-	case p.Operator.Value == nodepool.GenerationA && p.Outdated != nodepool.No:
+	case rollsOnEveryPayloadChange(p) && payloadMayBeOutdated:
 		return "the HostedCluster's proxy or image configuration changed, which this HyperShift operator does not report in these conditions"
-	case hashes.InProgress.Set(): // the pool still records a started rollout
+	case recordsStartedRollout:
 		return "a change was reverted, and the nodes roll back to the configuration of the last completed rollout"
-	case bothSet && hashes.Deployed.Value != hashes.Completed.Value:
+	case rollsToOtherPayload:
 		return "an older HyperShift operator started the rollout, or that a change was reverted"
 	}
 	return "a change was reverted, or that someone edited " + p.WorkloadName() + " directly"

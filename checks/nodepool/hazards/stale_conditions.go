@@ -19,14 +19,15 @@ var staleConditions = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Source: "HyperShift NodePool conditions; observedGeneration and managedFields of the Kubernetes API",
 	Fails:  example("", samplePool, "UpdatingConfig, status: \"False\", observedGeneration: 4", "UpdatingConfig, status: \"False\", observedGeneration: 3"),
 	Passes: example("", samplePool),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
+	unseenEdit := p.Pass.InputEdited // describes an edit of the HostedCluster or a ConfigMap after the last reconcile
 	blocking := p.Conditions.Blocking()
 	switch old, at := oldConditions(p); {
 	case len(old) > 0:
 		out.Report(newFinding(p, p.Object, at, "the HyperShift operator has not updated "+conditionNames(old)+
 			" since the NodePool was last edited, so the status may not show the effect of that edit; run explain again after the operator has reconciled the NodePool"))
-	case p.Pass.InputEdited != "":
-		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"), p.Pass.InputEdited+", so the NodePool's conditions do not show yet whether this edit rolls the nodes"))
+	case unseenEdit != "":
+		out.Report(newFinding(p, p.Object, p.Object.Get("status", "conditions"), unseenEdit+", so the NodePool's conditions do not show yet whether this edit rolls the nodes"))
 	case len(blocking) > 0:
 		out.Report(newFinding(p, p.Object, blocking[0].Value, "the HyperShift operator stops reconciling at the failing condition "+blocking[0].Type+", so the NodePool's other conditions may be out of date"))
 	}
@@ -50,7 +51,7 @@ func conditionNames(types []string) string {
 func oldConditions(p *nodepool.Pool) (types []string, first model.Value) {
 	for _, c := range p.Conditions {
 		old := c.ObservedGeneration != 0 && !p.Fresh(c)
-		if !old || p.Suspended(c.Type) {
+		if !old || p.Suspended(c.Type) { // the operator does not write some conditions during a pause
 			continue
 		}
 		if conditions.IsNeverRewritten(conditions.Condition(c), p.Object) {

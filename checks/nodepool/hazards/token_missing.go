@@ -16,6 +16,6 @@ var tokenMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	CEL:    celDeleted("token"),
 	Fails:  example("", sampleSettled, "name: token-workers-c3481e6f", "name: token-workers-00000000"),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/token-missing", missingSecrets)
 })}

@@ -18,7 +18,7 @@ var userDataMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	CEL:    celDeleted("user-data"),
 	Fails:  example("", sampleSettled, "dataSecretName: user-data-workers-c3481e6f", "dataSecretName: user-data-workers-7419af7f"),
 	Passes: example("", sampleSettled),
-}, Check: unlessEnded(func(p *nodepool.Pool, out *model.Sink) {
+}, Check: unlessDeletingOrUnsupported(func(p *nodepool.Pool, out *model.Sink) {
 	reportFaults(p, out, "nodepool/user-data-missing", missingSecrets)
 	if p.Automated && !p.Has.Machines {
 		out.Skip(missingMachines(p))

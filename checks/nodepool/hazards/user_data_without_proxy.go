@@ -17,7 +17,7 @@ var userDataWithoutProxy = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleCluster+sampleSettled+freshUserData),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	switch {
-	case p.Ended(): // rules skip a deleted or unsupported pool
+	case isDeletingOrUnsupported(p): // nothing to check
 	case p.HostedCluster == nil:
 		if p.Params.Payloads {
 			out.Skip(missingCluster(p))

@@ -16,7 +16,7 @@ var workloadMissing = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", samplePool+sampleWorkload),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	missing := p.Automated && p.Workload == nil
-	if !missing || p.Ended() {
+	if !missing || isDeletingOrUnsupported(p) {
 		return
 	}
 
