@@ -21,38 +21,40 @@ const DefaultApprovalsDir = "rollout-approvals"
 // PlaceholderReason is the reason in the printed approve commands, for the user to replace.
 const PlaceholderReason = "WHY"
 
-// Approvals are the rollout approvals that a Source has besides those among its rendered manifests.
+// Approvals are the files with which reviewers allow rollouts. `kubectl rollout-pin approve` writes them
+// to the approvals folder or, with --dir, among the manifests.
 type Approvals struct {
-	// Ledger is the set of known approvals, at first those of the approvals folder. With OnlyLedger,
-	// approvals in other folders do not count.
-	Ledger     *approval.Ledger
+	// Ledger is the set of known approvals, at first those of the approvals folder.
+	Ledger *approval.Ledger
+	// OnlyLedger is true if approvals among the manifests do not count, as with the setting approvalsDir.
 	OnlyLedger bool
-	// DeliveredFrom is the --dir in the approve commands that a hook prints.
+	// DeliveredFrom is the --dir in the approve commands that a Flux or Argo CD hook prints.
 	DeliveredFrom string
 	// NeedsFetch is true if approve must download a source to see the pools that the hook sees.
 	NeedsFetch bool
 
-	// desired and base are the approvals in other folders, after and before the change.
-	desired, base []*model.Object
+	// These are the approvals among the manifests, after and before the change.
+	inHeadManifests, inBaseManifests []*model.Object
 	// enforceWindows makes an approval count only within its time window. Flux and Argo CD hooks set it.
 	enforceWindows bool
 }
 
-// gateApprovals returns the approvals that count in this run. It first adds those from other folders to
-// the ledger.
+// gateApprovals returns the approvals that count in this run, and adds those among the manifests to the
+// ledger. The ledger also gets those of the base, to tell which approvals the change adds.
 func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
-		Mask: req.Mask, CountOnly: req.ApproveArgs != nil,
+		Mask:      req.Mask,
+		CountOnly: req.ApproveArgs != nil, // approveCommands then needs no digests of the pending rollouts
 	}
 	if !req.Policy.IsGated() {
 		return out, nil
 	}
-	a.Ledger.AddBase(a.base)
+	a.Ledger.AddBase(a.inBaseManifests)
 	if a.OnlyLedger {
 		return out, nil
 	}
-	return out, a.Ledger.Add(a.desired)
+	return out, a.Ledger.Add(a.inHeadManifests)
 }
 
 // addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
@@ -62,7 +64,7 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
 	if len(gateResult.ApprovedUnits) > 0 {
-		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), fewNames)+".")
+		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), maxNamesInMessage)+".")
 	}
 	if len(gateResult.Windows) > 0 {
 		last := slices.MaxFunc(gateResult.Windows, time.Time.Compare).UTC().Format(time.RFC3339)
@@ -75,8 +77,12 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 	}
 }
 
-// approveCommands returns the commands that would approve the pending rollouts. A hook or KRM function
-// has no ApproveArgs (the flags that name its input), so it suggests the last commit, or exact digests.
+// approveCommands returns the commands that would approve the pending rollouts. On the command line, that
+// is approve with the arguments of this check. A hook or KRM function has no such arguments, and offers
+// two alternatives:
+//
+//	kubectl rollout-pin approve -f . --base-ref HEAD~1 --reason 'WHY'
+//	kubectl rollout-pin approve POOL@DIGEST --reason 'WHY'
 func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
 	command := func(args ...string) string {
 		if a.DeliveredFrom != "" {

@@ -1,28 +1,22 @@
 package checkrun
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// ReadApprovals reads the approvals folders of the work tree. It reads none unless rollouts are limited
-// or need approval.
+// ReadApprovals reads the approval files in the approvals folder, which is rollout-approvals/ unless the
+// setting approvalsDir names another. It reads none unless rollouts are limited or need approval.
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
 	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
@@ -41,6 +35,8 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 		return a, err
 	}
 
+	// The setting approvalsDir excludes other folders, and approve counts only the folder of the input's
+	// own repository.
 	if a.OnlyLedger || p.isApproveCommand {
 		return a, nil
 	}
@@ -52,8 +48,8 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 // `check -f ../fleet`.
 func (p Policy) addFoldersOfOtherRepository(ctx context.Context, ledger *approval.Ledger) error {
 	// The input's repository may have its own approvals folder.
-	if p.inputApprovalsDir != "" {
-		if err := p.addFolder(ctx, ledger, p.inputApprovalsDir); err != nil {
+	if p.otherRepositoryApprovalsDir != "" {
+		if err := p.addFolder(ctx, ledger, p.otherRepositoryApprovalsDir); err != nil {
 			return err
 		}
 	}
@@ -67,25 +63,16 @@ func (p Policy) addFoldersOfOtherRepository(ctx context.Context, ledger *approva
 	return p.addFolder(ctx, ledger, filepath.Join(workingRepository, DefaultApprovalsDir))
 }
 
-// fillLedger adds the approvals folder to the ledger. Approval files among the inputs are added later,
-// and are only validated here.
+// fillLedger adds the approvals folder to the ledger, the set of known approvals. Approval files below
+// inputs, the paths of -f and -k, are only validated: they join the ledger when the manifests are rendered.
 func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs []string) error {
 	dir := p.ApprovalsDir()
 	ledger.History = p.ApprovalHistory(ctx, ledger, dir)
 	if p.baseRef != "" {
 		inputs = nil // checkApprovalFiles validates them, from git's file list
 	}
-	for _, name := range p.ApprovalFiles(inputs...) {
-		text, err := workdir.ReadWorkTree(name)
-		if err != nil {
-			return err
-		}
-		if !approval.IsFileName(name) && !bytes.Contains(text, []byte(approval.Label)) {
-			continue
-		}
-		if err := approval.CheckFile(name, text, approvalParser()); err != nil {
-			return err
-		}
+	if err := checkApprovalsOnDisk(p.ApprovalFiles(inputs...)); err != nil {
+		return err
 	}
 	return p.addFolder(ctx, ledger, dir)
 }
@@ -109,109 +96,4 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 		ledger.AddBase(lists.Map(before.Every(approval.Kind), model.AsManifest))
 	}
 	return ledger.Add(current.Every(approval.Kind))
-}
-
-// checkApprovalFiles validates the files in the work tree that the approve command wrote.
-func (p Policy) checkApprovalFiles(head *pipeline.Side) error {
-	if !p.IsGated() || p.OnlyApprovalsDir() != "" {
-		return nil
-	}
-	for _, g := range head.Graphs {
-		for _, name := range g.Tree.Files(".") {
-			if !approval.IsFileName(name) || !g.Selected(name) || g.Ignored(name) {
-				continue
-			}
-			text, err := g.Tree.ReadFile(name)
-			if err != nil {
-				continue // the reader of the input reports that
-			}
-			if err := approval.CheckFile(g.Display(name), text, approvalParser()); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-func approvalParser() manifest.Parser {
-	options, _ := source.Options{}.Pipeline()
-	return options.Parse
-}
-
-// ApprovalFiles lists the manifests in the approvals folder, and the files below the inputs
-// that approve wrote.
-func (p Policy) ApprovalFiles(inputs ...string) []string {
-	files := filesBelow(p.ApprovalsDir(), func(name string) bool { return slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(name)) })
-	if p.OnlyApprovalsDir() != "" {
-		return files
-	}
-	_, input := source.Options{Ignore: p.options.Ignore}.Pipeline()
-	for _, dir := range inputs {
-		files = append(files, filesBelow(dir, func(name string) bool {
-			return approval.IsFileName(name) && !input.Ignored(filepath.ToSlash(name))
-		})...)
-	}
-	return lists.Distinct(files)
-}
-
-// filesBelow lists the wanted files below dir. It skips errors, which the reader of the input reports.
-func filesBelow(dir string, wanted func(name string) bool) []string {
-	var files []string
-	_ = filepath.WalkDir(dir, func(name string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil, d.IsDir() && d.Name() == ".git":
-			return fs.SkipDir
-		case d.Type().IsRegular() && wanted(name):
-			files = append(files, name)
-		}
-		return nil
-	})
-	return files
-}
-
-// ApprovalHistory returns a function for Ledger.History, which finds the approvals that were removed before
-// the base revision. Otherwise `git revert` could bring one back, and use it a second time. It searches dirs
-// and the folders that hold approvals now. A shallow clone has fewer commits, which is not an error.
-func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, dirs ...string) func() []*model.Object {
-	if p.baseRef == "" {
-		return nil
-	}
-	return func() []*model.Object {
-		// List the commits that modify or delete an approval file. With the whole file as context, each
-		// patch contains its previous version. The other options override the user's git configuration.
-		args := []string{
-			"-c", "log.follow=false", "-c", "diff.suppressBlankEmpty=false", "log", "--format=", "--patch", "--unified=1000000", "--diff-filter=DM", "-Gsubject: ",
-			"--no-renames", "--no-color", "--no-ext-diff", "--no-textconv", "--no-show-signature", "--no-relative", "--end-of-options", p.baseRef, "--",
-		}
-		searched := slices.Concat(lists.Map(ledger.Files(), filepath.Dir), dirs, []string{p.ApprovalsDir()})
-		root, _ := workdir.RepositoryOf(p.ApprovalsDir())
-		for _, folder := range lists.SortedUnique(lists.Map(searched, workdir.RelativePath)) {
-			if inside, ok := workdir.PathWithin(root, folder); ok {
-				args = append(args, path.Join(inside, "approval-*.yaml"))
-			}
-		}
-		patches, _ := git.Run(ctx, root, args...)
-		var manifests []*model.Object
-		for _, text := range oldHunkTexts(patches) {
-			manifests = append(manifests, approvalParser()("approval.yaml", text, 0).Objects...)
-		}
-		return manifests
-	}
-}
-
-// oldHunkTexts returns the text that each hunk of a unified diff replaces.
-func oldHunkTexts(patches string) [][]byte {
-	var texts [][]byte
-	inHunk := false
-	for line := range strings.Lines(patches) {
-		switch {
-		case strings.HasPrefix(line, "@@"):
-			texts, inHunk = append(texts, nil), true
-		case strings.HasPrefix(line, "diff "):
-			inHunk = false
-		case inHunk && strings.ContainsAny(line[:1], " -"):
-			texts[len(texts)-1] = append(texts[len(texts)-1], line[1:]...)
-		}
-	}
-	return texts
 }

@@ -8,14 +8,9 @@ import (
 
 	versions "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/modulelint"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 )
 
 // contentSource is a Source that supports --checks.
@@ -25,25 +20,17 @@ type contentSource interface {
 	contents(ctx context.Context, r reader, firstRead *comparison) (*contents, error)
 }
 
-// contents are the objects and files of a change, as the groups of --checks need them.
+// contents is the input of `--checks render,lint,explain`. The rollout check reads only the kinds that affect
+// machines, but these groups need all objects, and also files that are no manifests.
 type contents struct {
 	objects []objectChange
 	// baseIsLive is true if the base (the state before the change) is the cluster, which is not read yet.
 	baseIsLive bool
 	// plainBase is the base, if that is a dump or plain manifests.
-	plainBase   *model.Snapshot
+	plainBase *model.Snapshot
+	// folders are searched for Terraform modules and RenderPin files.
 	folders     []folder
 	unreadParts []unreadPart
-}
-
-// objectChange is a rendered object (head) with its previous version (base), which is nil if the name
-// is new.
-type objectChange struct {
-	head, base *render.Object
-	// cluster is the zero value for plain manifests.
-	cluster identity.Cluster
-	// removed are the deleted objects of which head may be a renamed version.
-	removed []*render.Object
 }
 
 // unreadPart is a part of the change that --checks cannot examine, and how to fix that.
@@ -91,6 +78,7 @@ func (s Files) objectContents(ctx context.Context, r reader, first *comparison) 
 	return r.contentsOf(again.change), nil
 }
 
+// contents reads only the proposed manifests. Each group asks the cluster for what it needs.
 func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*contents, error) {
 	all, err := Files{chartCluster: r.Cluster}.contents(ctx, r, first)
 	if err != nil {
@@ -100,6 +88,7 @@ func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*cont
 	return all, nil
 }
 
+// contents renders the revision that Flux or Argo CD is about to apply.
 func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents, error) {
 	rendering, err := r.newRenderer(ctx, r.Cluster)
 	if err != nil {
@@ -155,110 +144,10 @@ func brokenFiles(change *pipeline.Change) []unreadPart {
 
 		_, text := file.Texts()
 		wasChecked := before != nil && slices.ContainsFunc(before.Objects, hasVersionOrModule)
-		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey))
+		namesVersion := !after.Template && bytes.Contains(text, []byte(versions.DefaultVersionKey)) // a template need not parse
 		if wasChecked || namesVersion {
 			out = append(out, unreadPart{name + ", which does not parse", "fix the file, or exclude it with --ignore if it affects no machines"})
 		}
 	}
 	return out
-}
-
-// removedObjects are the objects that their unit no longer renders. A ConfigMap with a hash in its name,
-// for example, is removed with every edit, and must still be compared with its successor.
-type removedObjects struct {
-	byUnit    map[*target.Unit][]*render.Object
-	byCluster map[target.Key][]*render.Object
-}
-
-func findRemovedObjects(entries []*target.Entry) removedObjects {
-	removed := removedObjects{byUnit: map[*target.Unit][]*render.Object{}, byCluster: map[target.Key][]*render.Object{}}
-	for _, e := range entries {
-		for _, old := range e.RenderedInBase {
-			if !staysInUnit(old, e) && hasVersionOrModule(old.Object.Object) {
-				removed.byUnit[old.Unit] = append(removed.byUnit[old.Unit], old.Object)
-				removed.byCluster[e.Target] = append(removed.byCluster[e.Target], old.Object)
-			}
-		}
-	}
-	return removed
-}
-
-// renameCandidates returns the objects that a unit of the head may have renamed: its own or, if the unit
-// is new, those of any unit of its cluster.
-func (r removedObjects) renameCandidates(u *target.Unit, cluster target.Key) []*render.Object {
-	if u.OtherSide == nil {
-		return r.byCluster[cluster]
-	}
-	return r.byUnit[u.OtherSide]
-}
-
-// staysInUnit reports whether the unit that rendered an object in the base still does in the head.
-func staysInUnit(old target.DeliveredObject, e *target.Entry) bool {
-	return slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.OtherSide == old.Unit })
-}
-
-// pairInUnits pairs the objects that Kustomizations, charts and other units render. An entry has every
-// copy of one object in one cluster, before and after the change.
-func pairInUnits(entries []*target.Entry) []objectChange {
-	removed := findRemovedObjects(entries)
-	var out []objectChange
-	for _, e := range entries {
-		for _, m := range e.RenderedInHead {
-			if !m.Unit.SelectedOnEitherSide() {
-				continue
-			}
-			out = append(out, objectChange{
-				head:    m.Object,
-				cluster: pipeline.ClusterOfOutput(m.Unit),
-				base:    baseVersionOf(m, e),
-				removed: removed.renameCandidates(m.Unit, e.Target),
-			})
-		}
-	}
-	return out
-}
-
-// baseVersionOf returns the object from the same unit in the base, or else from a unit that no longer
-// renders it. It returns nil for an additional copy of an object.
-func baseVersionOf(head target.DeliveredObject, e *target.Entry) *render.Object {
-	var moved *render.Object
-	for _, base := range e.RenderedInBase {
-		if base.Unit == head.Unit.OtherSide {
-			return base.Object
-		}
-		if staysInUnit(base, e) {
-			continue
-		}
-		if moved == nil || manifest.Equal(base.Object.Object, head.Object.Object) {
-			moved = base.Object
-		}
-	}
-	return moved
-}
-
-// pairByName pairs each object with the object of the same name in state, the content of one cluster.
-func pairByName(objects []objectChange, state []*model.Object) []objectChange {
-	delivered := map[model.Reference]bool{}
-	for _, o := range objects {
-		delivered[o.head.Reference()] = true
-	}
-
-	byName := map[model.Reference]*render.Object{}
-	var removed []*render.Object
-	for _, o := range state {
-		if delivered[o.Reference()] {
-			byName[o.Reference()] = &render.Object{Object: o}
-		} else if hasVersionOrModule(o) {
-			removed = append(removed, &render.Object{Object: o})
-		}
-	}
-	return lists.Map(objects, func(o objectChange) objectChange {
-		return objectChange{head: o.head, cluster: o.cluster, base: byName[o.head.Reference()], removed: removed}
-	})
-}
-
-// hasVersionOrModule reports whether the render or lint check examines an object. Both follow it
-// through a rename.
-func hasVersionOrModule(o *model.Object) bool {
-	return rendercheck.HasVersion(o.Value) || modulelint.ContainsModule(o)
 }

@@ -5,26 +5,18 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
-	rendering "github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 )
 
-// renderChecks is the result of the render check, with the suppressions after (head) and before (base)
-// the change.
-type renderChecks struct {
-	rendercheck.Result
-	head, base suppression.RunInputs
-}
-
-// checkRender checks that rendered output changes only with a version bump. It covers the objects that
-// have a render version (a marker of that version) before or after the change, and the RenderPins
-// (files with fingerprints of output).
+// checkRender runs `--checks render`. Some tools update machines only when the version of their configuration
+// changes, so an edit without a version bump never reaches them. Users declare that version in two ways:
+//
+//   - An object has the annotation rollout-pin.dev/render-version, which covers that object.
+//   - A RenderPin file names the version of a chart or generator, and stores a fingerprint of its output.
 func (r reader) checkRender(ctx context.Context, all *contents) (groupResult, error) {
 	objects := all.objects
 	var unread model.Result
@@ -63,7 +55,7 @@ func (r reader) checkRender(ctx context.Context, all *contents) (groupResult, er
 		Examined: out.Subjects + len(out.Findings), // a finding may be about a removed pin
 		Gaps:     coverage.NewGaps(coverage.Subject, out.NotEvaluated...),
 	}
-	return groupResult{Result: model.Result{Findings: out.Findings}, coverage: examined, headSuppressions: out.head, baseSuppressions: out.base}, nil
+	return groupResult{Result: model.Result{Findings: out.Findings}, coverage: examined, headSuppressions: out.headSuppressions, baseSuppressions: out.baseSuppressions}, nil
 }
 
 // checkPins checks the RenderPins of a folder before (base) and after (head) the change. Their charts
@@ -84,59 +76,6 @@ func (r reader) checkPins(ctx context.Context, f folder, charts renderer) (rende
 		base = rendercheck.Checkout{Pins: f.pins(f.base), Place: f.base.pin}
 	}
 	return rendercheck.Pins(ctx, head, base)
-}
-
-// CheckVersions runs the render check on plain objects, such as the items of the KRM function.
-func CheckVersions(head, base []*model.Object) (rendercheck.Result, error) {
-	objects := lists.Map(head, func(o *model.Object) objectChange { return objectChange{head: &rendering.Object{Object: o}} })
-	found, err := checkVersions(pairByName(objects, base))
-	return found.Result, err
-}
-
-// checkVersions compares each versioned object with its previous version, following renames.
-func checkVersions(objects []objectChange) (renderChecks, error) {
-	var out renderChecks
-	heads := model.NewBuilder()
-	bases := model.NewBuilder()
-	for _, o := range objects {
-		base := o.base
-		if base == nil {
-			base = rendercheck.Renamed(o.head, o.removed)
-		}
-
-		hadVersion := base != nil && rendercheck.HasVersion(base.Value)
-		if !hadVersion && !rendercheck.HasVersion(o.head.Value) {
-			continue
-		}
-		out.Subjects++
-		if base == nil {
-			continue
-		}
-
-		found, err := rendercheck.Object(o.head, base)
-		if err != nil {
-			return out, err
-		}
-
-		// Findings use the new name, so the previous version gets that name too, for looking up
-		// suppressions.
-		before := *base.Object
-		before.Name = o.head.Name
-		heads.Add(o.head.Object)
-		bases.Add(&before)
-
-		if o.cluster != (identity.Cluster{}) {
-			out.head.Identities = append(out.head.Identities, identity.Object{Cluster: o.cluster, New: o.head.Object, Old: &before})
-			for i := range found.Findings {
-				found.Findings[i].Folder = o.cluster.Name()
-			}
-		}
-		out.Merge(found)
-	}
-
-	out.head.Snapshots = []*model.Snapshot{heads.Snapshot()}
-	out.base.Snapshots = []*model.Snapshot{bases.Snapshot()}
-	return out, nil
 }
 
 // notesForUnreadObjects returns "not evaluated" notes for Secrets and refused objects, whose live
@@ -160,7 +99,7 @@ func notesForUnreadObjects(manifests, refused []*model.Object) model.Result {
 		}
 	}
 	if len(unversioned) > 0 {
-		names := lists.JoinAtMost(lists.SortedUnique(unversioned), fewNames)
+		names := lists.JoinAtMost(lists.SortedUnique(unversioned), maxNamesInMessage)
 		out.Merge(rendercheck.NotCompared(nil, "the API server denies access to objects of "+names+", so the removal of a render version there would go unnoticed", grant))
 	}
 	return out

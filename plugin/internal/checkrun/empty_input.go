@@ -20,7 +20,43 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file detects input that is empty because of a failed render or a wrong path.
+// emptyInputProblems keeps an input without manifests from passing as "no pool rolls":
+//
+//	kustomize build typo | kubectl rollout-pin check -f -    the pipe is empty
+//	kubectl rollout-pin check -f docs                        the folder is the wrong one
+//
+// It returns a problem for each empty file or pipe, or else one for the whole input.
+func (r reader) emptyInputProblems(inputs coverage.Inputs, change *pipeline.Change) []model.Problem {
+	empty := lists.Map(inputs.With(coverage.Blank, coverage.EmptyList), problemOf)
+	if len(empty) > 0 {
+		return empty
+	}
+
+	if hasNoDocuments(change) && !change.SelectsFile(r.isFileForExtraChecks) {
+		return []model.Problem{noManifests("the input", coverage.CheckTheCommand)}
+	}
+	if r.VerdictsOnly {
+		return nil // the caller wants no report, and says itself that it found no pool
+	}
+
+	// The repository may have manifests, but none below the paths of -f.
+	pathsHaveContent := !change.SelectsNothing() || change.SelectsFile(r.isFileForExtraChecks)
+	if pathsHaveContent {
+		return nil
+	}
+	what := "the input"
+	if names := r.inputs(); len(names) == 1 && names[0] != "." {
+		what = names[0]
+	}
+	return []model.Problem{noManifests(what, "name the folder of the clusters with --filename")}
+}
+
+// hasNoDocuments reports whether not even one YAML document was read. It is false between git revisions,
+// where the change may delete the last manifest.
+func hasNoDocuments(change *pipeline.Change) bool {
+	proposed := change.Scopes[0].Desired
+	return proposed.Objects() == 0 && proposed.Stats().Documents == 0 && !change.ComparesRevisions()
+}
 
 // maxProbeSize is the size from which a file is assumed to have content.
 const maxProbeSize = 256 << 10
@@ -35,6 +71,7 @@ func probeFiles(ctx context.Context, names []string) (coverage.Inputs, error) {
 			continue
 		}
 
+		// Parse the file without keeping any object. The parser records in content what it has seen.
 		var content coverage.Inputs
 		_, in := source.Options{Filenames: []string{name}, Kinds: func(model.GroupKind) bool { return false }, Workers: 1, Inputs: &content}.Pipeline()
 		switch _, err := in.Stream(ctx); {
@@ -49,34 +86,6 @@ func probeFiles(ctx context.Context, names []string) (coverage.Inputs, error) {
 
 func isManifestName(name string) bool {
 	return slices.Contains([]string{".yaml", ".yml", ".json"}, strings.ToLower(filepath.Ext(name)))
-}
-
-// emptyInputProblems returns a problem for each empty file or pipe, or else for the whole input if it has
-// nothing to check.
-func (r reader) emptyInputProblems(inputs coverage.Inputs, change *pipeline.Change) []model.Problem {
-	empty := lists.Map(inputs.With(coverage.Blank, coverage.EmptyList), problemOf)
-	if len(empty) > 0 {
-		return empty
-	}
-
-	// The input is empty if no document was read. Between git revisions that is valid, since the change
-	// may delete the last manifest.
-	desired := change.Scopes[0].Desired
-	readNothing := desired.Objects() == 0 && desired.Stats().Documents == 0
-	if readNothing && !change.ComparesRevisions() && !change.SelectsFile(r.isFileForExtraChecks) {
-		return []model.Problem{noManifests("the input", coverage.CheckTheCommand)}
-	}
-
-	// Documents were read, but the named paths may still hold no manifests. A command that wants only
-	// verdicts (VerdictsOnly) reports that itself.
-	if r.VerdictsOnly || !change.SelectsNothing() || change.SelectsFile(r.isFileForExtraChecks) {
-		return nil
-	}
-	what := "the input"
-	if names := r.inputs(); len(names) == 1 && names[0] != "." {
-		what = names[0]
-	}
-	return []model.Problem{noManifests(what, "name the folder of the clusters with --filename")}
 }
 
 // failedRenders lists the files of a folder that hold an error message in the place of manifests.
@@ -98,6 +107,8 @@ func noManifests(what, how string) model.Problem {
 	return model.Problem{Evidence: "empty-input", Message: what + " contains no manifests", How: how}
 }
 
+// isFileForExtraChecks reports whether --checks examines a file that is no manifest: a Terraform module or a
+// RenderPin.
 func (r reader) isFileForExtraChecks(tree *revision.Tree, name string) bool {
 	if r.runsGroup(LintGroup) && module.IsModuleFile(name) {
 		return true

@@ -66,8 +66,8 @@ func readLookupFile(ctx context.Context, ref, origin, name string) (render.File,
 	return file, nil
 }
 
-// decodeLookup validates a --lookup file. It decodes the file only if it is invalid as saved, so that
-// stored digests stay the same.
+// decodeLookup validates a --lookup file. It converts an encoding such as UTF-16 only if the file is invalid
+// as saved, because approvals store a digest of its bytes.
 func decodeLookup(f *render.File) error {
 	if chart.CheckLookup(*f) == nil {
 		return nil

@@ -1,94 +1,29 @@
 package checkrun
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
-// Options are the choices that a flag or a setting can make.
-type Options struct {
-	// Profile (the version of Cluster API's rules for per-pool versions) and FeatureGates are the
-	// flags' text. WithSettings parses them into Topology.
-	Profile, FeatureGates string
-	Topology              topology.Settings
-	Limits                gate.Limits
-	// GateScaleDown makes a risky scale-down count as a deletion. It has no effect without a limit.
-	GateScaleDown bool
-
-	FailOn          string
-	RequireComplete bool
-	// Ignore are globs of paths that are not read.
-	Ignore []string
-
-	// Fetch allows downloads, and FetchAllow names further hosts. Unrelated are globs of charts and
-	// Kustomizations that the user declares to make no machines.
-	Fetch                 bool
-	FetchAllow, Unrelated []string
-
-	// Inputs are the paths that the user named. Approvals belong to their repository.
-	Inputs []string
-
-	// Given has the names of the flags on the command line. These override the settings file of both
-	// revisions.
-	Given map[string]bool
-}
-
-// WithSettings fills in the profile, the feature gates and the limits from the settings file, unless a
-// flag sets them.
-func (o Options) WithSettings(s *config.Loaded) (Options, error) {
-	if !o.Given["profile"] {
-		o.Profile = cmp.Or(s.Profile, string(topology.CAEP))
-	}
-	if !o.Given["feature-gates"] {
-		o.FeatureGates = s.Gates()
-	}
-	if !o.Given["max-minor-skew"] {
-		o.Topology.MaxMinorSkew = s.MaxMinorSkew
-	}
-	if !o.Given["no-rollout"] {
-		o.Limits.NoRollout = settings.Enabled(s.NoRollout)
-	}
-	if !o.Given["max-machines"] {
-		o.Limits.MaxMachines = s.MaxMachines
-	}
-	if !o.Given["gate-scale-down"] {
-		o.GateScaleDown = settings.Enabled(s.GateScaleDown)
-	}
-
-	var err error
-	if o.Topology.Profile, err = topology.ParseProfile(o.Profile); err != nil {
-		return o, fmt.Errorf("--profile: %w", err)
-	}
-	if o.Topology.Gates, err = topology.ParseGates(o.FeatureGates); err != nil {
-		return o, fmt.Errorf("--feature-gates: %w", err)
-	}
-	return o, nil
-}
-
-// Policy says what passes the gate (the check that fails on unapproved rollouts). It combines the flags
-// with the settings files of the work tree and of the base revision, before any input is read.
+// Policy says which changes pass. It combines the flags with .rollout-pin.yaml. A pull request can edit that
+// file, so the policy has two versions of it: that of the work tree, and that of the base revision.
 type Policy struct {
-	options   Options
+	options Options
+	// revisions reads the settings of any git revision. Its Current is that of the work tree.
 	revisions *settings.Revisions
-	// baseRef is the git revision to compare with, or "". base holds its settings, or else the current
-	// ones.
+	// baseRef is the git revision of --base-ref, or "".
 	baseRef string
-	base    *config.Loaded
+	// base has the settings of baseRef or, without one, those of the work tree.
+	base *config.Loaded
 	// baseProblem says what was ignored of an invalid settings file of the base, or is "".
 	baseProblem string
 
@@ -99,9 +34,8 @@ type Policy struct {
 	// baseTrust holds the base's suppressions. It is nil unless the change can edit an active gate's
 	// settings.
 	baseTrust *baseTrust
-	// inputApprovalsDir is the setting approvalsDir of the input's repository, if that is not the
-	// working directory's.
-	inputApprovalsDir string
+	// otherRepositoryApprovalsDir is, for `check -f ../fleet`, the setting approvalsDir of that repository.
+	otherRepositoryApprovalsDir string
 	// isApproveCommand is set by ForApproving.
 	isApproveCommand bool
 }
@@ -133,37 +67,13 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 		p.baseTrust.baseline = baselineAt(ctx, baseRef, p.base)
 		p.baseTrust.warnings = p.withoutWarningsThatBlockRepair(ctx, p.baseTrust.warnings)
 	}
-	p.inputApprovalsDir = p.findInputApprovalsDir(ctx)
+	p.otherRepositoryApprovalsDir = p.findOtherRepositoryApprovalsDir(ctx)
 	return p, nil
 }
 
-// findInputApprovalsDir reads approvalsDir from the settings of the input's own repository. It returns
-// "" if the user chose the settings or a folder: an input must not add a second folder then.
-func (p Policy) findInputApprovalsDir(ctx context.Context) string {
-	workingRepository, _ := workdir.RepositoryRoot()
-	root := p.Repository()
-	switch {
-	case !p.IsGated(), root == workingRepository:
-		return ""
-	case p.revisions.FromConfigFlag, p.OnlyApprovalsDir() != "":
-		return ""
-	}
-	return settings.ApprovalsDirOf(ctx, root, p.options.Inputs, p.baseRef)
-}
-
-// ForApproving returns the policy for writing approvals. If the input is in another repository, only
-// the approvals that its gate reads count. A folder that the user chose overrides that repository's
-// setting.
-func (p Policy) ForApproving(chosenDir string) Policy {
-	p.isApproveCommand = true
-	if chosenDir != "" {
-		p.inputApprovalsDir = ""
-	}
-	return p
-}
-
-// NewUngatedPolicy returns the policy for a command that is not a gate. The settings fetch, fetchAllow
-// and unrelated still come from the base revision.
+// NewUngatedPolicy returns the policy for a command that enforces no limit on rollouts. The settings fetch,
+// fetchAllow and unrelated still come from the base revision, so that a change cannot choose what is
+// downloaded or skipped.
 func NewUngatedPolicy(ctx context.Context, options Options, revisions *settings.Revisions, baseRef string) (Policy, error) {
 	base, err := revisions.At(ctx, baseRef)
 	if err != nil {
@@ -192,39 +102,6 @@ func (p Policy) MachineKinds() []kinds.Link { return p.machineKinds }
 
 // IsGated reports whether rollouts are limited or need approval.
 func (p Policy) IsGated() bool { return p.options.Limits.Active() }
-
-// OnlyApprovalsDir returns the setting approvalsDir. If it is set, approvals in other folders do not
-// count.
-func (p Policy) OnlyApprovalsDir() string {
-	if p.isApproveCommand && p.inputApprovalsDir != "" {
-		return p.inputApprovalsDir
-	}
-	return cmp.Or(p.base.Path(p.base.ApprovalsDir), p.currentApprovalsDir())
-}
-
-// ApprovalsDir returns the folder that is always searched for approvals.
-func (p Policy) ApprovalsDir() string {
-	return cmp.Or(p.OnlyApprovalsDir(), filepath.Join(p.Repository(), DefaultApprovalsDir))
-}
-
-// Repository returns the root of the git repository that has all inputs. If there is none, as for a
-// pipe, it returns that of the working directory.
-func (p Policy) Repository() string {
-	workingRepository, _ := workdir.RepositoryRoot()
-
-	var roots []string
-	for _, name := range p.options.Inputs {
-		root, found := workdir.RepositoryOf(name)
-		if !found {
-			return workingRepository
-		}
-		roots = append(roots, root)
-	}
-	if len(lists.SortedUnique(roots)) != 1 {
-		return workingRepository
-	}
-	return roots[0]
-}
 
 // allowsHost reports whether --fetch-allow or the setting fetchAllow matches a host.
 func (p Policy) allowsHost(host string) bool {

@@ -2,26 +2,15 @@ package checkrun
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"sync"
 
-	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -38,40 +27,25 @@ type Input struct {
 	// Sources are local copies of repositories, as URL=PATH.
 	Sources []string
 
+	// These are the flags --fetch-strict, --prune and --changed-only.
 	FetchStrict, Prune, ChangedOnly bool
 	// Version and Commit identify this program in the cache of renders.
 	Version, Commit string
 }
 
-// ReadsKind reports whether any rule of `check` reads a kind. Product kinds are those of tools such as
-// Rancher that generate Cluster API objects, and NodeManager kinds those of tools such as Karpenter.
-func ReadsKind(gk model.GroupKind) bool {
-	switch role := kinds.RoleOf(gk); {
-	case role == kinds.Product, role == kinds.NodeManager, gk == live.InputProviderKind:
-		return true
-	case kinds.IsHost(gk), capacity.IsCountedKind(gk), kinds.InProductGroup(gk), manifest.IsNamespace(gk), manifest.MakesSecret(gk):
-		return true
-	case manifest.DefinesUnit(gk), gk == manifest.XRD, rollout.Misplaced(gk), install.IsInstallerKind(gk):
-		return true
-	}
-	return topology.Needs(gk) || poolmanifest.Reads(gk) || predict.Reads(gk) || rollout.Reads(gk)
-}
-
-// IsMachinePoolKind reports whether the MachinePool rules can check a kind by itself.
-func IsMachinePoolKind(gk model.GroupKind) bool {
-	return poolmanifest.Reads(gk) && gk.Kind != "Cluster" && gk.Kind != "ClusterClass"
-}
-
-// reader turns a request into inputs for package pipeline, for both sides of the change. A run may read
-// its input several times, each with a copy of the reader.
+// reader reads the manifests of a Request. A fleet is large, so the first read keeps only the kinds that
+// can affect machines, and with --changed-only it skips the unchanged Kustomizations and HelmReleases. A later
+// step that needs more copies the reader, widens the copy, and reads again.
 type reader struct {
 	*Request
 	// referencedKinds are further kinds to read, because the first read found references to them.
 	referencedKinds []kinds.Link
-	hasPipe         bool
-	// readsEveryKind is true in the read for --checks. stdin buffers standard input for that read.
+	// hasPipe is true if -f or --base names standard input or a named pipe.
+	hasPipe bool
+	// readsEveryKind keeps the kinds that cannot affect machines too, as --checks needs.
 	readsEveryKind bool
-	stdin          []byte
+	// stdin is a copy of standard input, if that may be read again.
+	stdin []byte
 	// rendersEveryUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
 	// Kustomization.
 	rendersEveryUnit bool
@@ -121,36 +95,24 @@ func (r reader) canReadAgain() bool {
 	return true
 }
 
-// machineKinds returns the extra kinds that can affect machines, by the settings or by a reference.
-func (r reader) machineKinds() []kinds.Link {
-	return slices.Concat(r.Policy.machineKinds, r.referencedKinds)
-}
-
-func (r reader) readsKind(gk model.GroupKind) bool {
-	switch {
-	case r.readsEveryKind, kinds.LooksLikePart(gk): // a part is a template or configuration of machines
-		return true
-	case r.hasPipe && kinds.MayBePart(gk): // a pipe cannot be read again if a pool refers to it
-		return true
-	}
-	return ReadsKind(gk) || kinds.AnyHasKind(r.machineKinds(), gk)
-}
-
 func (r reader) sourceOptions() source.Options {
 	files := r.Input.Files
 	files.Ignore = r.Policy.options.Ignore
 	files.Kinds = r.readsKind
-	files.Follow = true
+	files.Follow = true // Flux and Argo CD objects elsewhere in the repository may apply the input
 	if r.stdin != nil {
 		files.Stdin = bytes.NewReader(r.stdin)
 	}
 	return files
 }
 
-func (r reader) mode() pipeline.Mode {
+func (r reader) compareOptions() pipeline.Mode {
 	return pipeline.Mode{
-		Prune: r.Input.Prune, ChangedOnly: r.changedOnly(),
-		OnlySelected: !r.Affected, Strict: r.Input.Files.Kustomize != "", IsNamedFile: r.isNamedFile,
+		Prune:        r.Input.Prune,
+		ChangedOnly:  r.changedOnly(),
+		OnlySelected: !r.Affected,
+		Strict:       r.Input.Files.Kustomize != "",
+		IsNamedFile:  r.isNamedFile,
 	}
 }
 
@@ -171,82 +133,5 @@ func (r reader) isNamedFile(file string) bool {
 	return slices.ContainsFunc(r.Input.Files.Filenames, func(name string) bool { return name == "-" || filepath.Clean(name) == filepath.Clean(file) })
 }
 
-// inputAt returns the pipeline input for files. It adds the Helm values, lookup files and configured
-// Helm releases as they are in the git revision ref ("" for the work tree).
-func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (in pipeline.Input, err error) {
-	_, in = files.Pipeline()
-	if in.Values, err = valuesAt(ctx, ref, r.Input.Values); err != nil {
-		return in, err
-	}
-	if in.Lookup, err = r.lookupAt(ctx, ref); err != nil {
-		return in, err
-	}
-	in.Releases, err = releasesAt(ctx, r.Policy.revisions, ref)
-	return in, err
-}
-
-// revisionInput returns the pipeline input for a base revision, with that revision's variables.
-func (r reader) revisionInput(ctx context.Context, ref string) (in pipeline.Input, err error) {
-	files := r.sourceOptions()
-	if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
-		return in, err
-	}
-	in, err = r.inputAt(ctx, files, ref)
-	in.NoteURL = r.trustURL
-	return in, err
-}
-
-func (r reader) variablesAt(ctx context.Context, ref string) (*source.Variables, error) {
-	return r.Input.Placeholders.ValuesAt(ctx, r.Policy.revisions, ref, r.Input.Files.Variables)
-}
-
-// valuesAt reads the --values files of a revision. It converts UTF-16 files to UTF-8, and leaves others
-// byte for byte, since stored approvals contain digests of those bytes.
-func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
-	files, err := filesAt(ctx, ref, "--values", names)
-	if err != nil {
-		return nil, err
-	}
-
-	for i, f := range files {
-		if !inputfile.IsUTF16(f.Text) {
-			continue
-		}
-		// A damaged file of the base stays as it is, so that a change which repairs it can pass.
-		text, err := inputfile.Text(f.Name, f.Text)
-		if err == nil {
-			files[i].Text = text
-		} else if ref == "" {
-			return nil, fmt.Errorf("--values: %w", err)
-		}
-	}
-	return files, nil
-}
-
-// filesAt reads files at a revision ("" for the work tree). flag names them in errors.
-func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.File, error) {
-	var files []render.File
-	for _, name := range names {
-		text, err := fileAt(ctx, ref, name)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", flag, err)
-		}
-		files = append(files, render.File{Name: filepath.ToSlash(filepath.Clean(name)), Text: text})
-	}
-	return files, nil
-}
-
-func fileAt(ctx context.Context, ref, name string) ([]byte, error) {
-	text, err := source.ReadFile(ctx, ref, name)
-	inWorkTree := ref == ""
-	switch {
-	case inWorkTree && err == nil:
-		_, err = inputfile.Text(name, text) // only validates: the bytes are part of a unit's digest
-		return text, err
-	case inWorkTree, err == nil:
-		return text, err
-	case source.Tracked(ctx, name):
-		return text, nil // The change adds the file, so it counts as empty in the base.
-	}
-	return workdir.ReadWorkTree(name) // An untracked file is the same for both sides.
-}
+// maxPipedBytes bounds standard input that is kept for a second reading.
+const maxPipedBytes = 1 << 30

@@ -11,15 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 )
 
-// releasesAt returns the Helm releases that the settings declare at a revision ("" for the work tree).
+// releasesAt returns the Helm releases that the settings declare at a revision.
 func releasesAt(ctx context.Context, revisions *settings.Revisions, ref string) ([]render.Release, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
-	// If the change adds the settings file, the base has no releases.
-	added := ref != "" && s == revisions.Current
-	if added && !revisions.FromConfigFlag {
+	// InputAt falls back to the current settings for a revision without a settings file. Such a revision has
+	// no releases, unless --config names a file for all revisions.
+	fellBackToCurrent := ref != workTreeRef && s == revisions.Current
+	if fellBackToCurrent && !revisions.FromConfigFlag {
 		return nil, nil
 	}
 	return releasesOf(s), nil

@@ -29,7 +29,8 @@ type renderer struct {
 
 // newRenderer prepares rendering and downloads. If cluster is not nil, Helm charts may query it.
 func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (renderer, error) {
-	// Without a base revision, the setting is that of the work tree, whose invalid globs are not skipped.
+	// The setting unrelated and its flag have globs of the charts that need no download. Invalid globs in a
+	// base revision were dropped when it was read, so only those of the work tree fail here.
 	if err := settings.CheckUnrelated(r.Policy.base); err != nil {
 		return renderer{}, err
 	}
@@ -120,7 +121,7 @@ func Render(ctx context.Context, req Request) (*pipeline.Side, error) {
 	if err != nil {
 		return nil, err
 	}
-	in, err := r.inputAt(ctx, r.sourceOptions(), "")
+	in, err := r.inputAt(ctx, r.sourceOptions(), workTreeRef)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func needsRepairNote(r pipeline.Repair, gaps []evaluate.Gap) bool {
 // repairNote describes repairs whose searches ended alike.
 func repairNote(repairs []pipeline.Repair) string {
 	names := lists.Distinct(lists.Map(repairs, func(r pipeline.Repair) string { return r.Unit.String() }))
-	start := "The build of " + lists.JoinAtMost(names, fewNames) + " fails in the base revision"
+	start := "The build of " + lists.JoinAtMost(names, maxNamesInMessage) + " fails in the base revision"
 
 	switch repairs[0].Search {
 	case pipeline.Found:

@@ -11,8 +11,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// fewNames is how many names a note lists.
-const fewNames = 5
+// maxNamesInMessage is how many names a note lists.
+const maxNamesInMessage = 5
 
 // newReport builds the report of `check` from the compared input and the verdicts about it.
 func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *report.Check {

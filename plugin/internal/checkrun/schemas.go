@@ -84,11 +84,11 @@ func (a *apiServer) notes(ctx context.Context) []string {
 func (a *apiServer) schemaNotes() []string {
 	var notes []string
 	if len(a.withoutSchema) > 0 && !a.ServerDryRun {
-		kinds := lists.JoinAtMost(lists.SortedUnique(a.withoutSchema), fewKinds)
+		kinds := lists.JoinAtMost(lists.SortedUnique(a.withoutSchema), maxKindsInMessage)
 		notes = append(notes, "No schema to validate "+kinds+": pass the CRDs with --crds, or list their files in the setting crds.")
 	}
 	return notes
 }
 
-// fewKinds is how many kinds a note lists.
-const fewKinds = 3
+// maxKindsInMessage is how many kinds a note lists.
+const maxKindsInMessage = 3

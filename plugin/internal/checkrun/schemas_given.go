@@ -32,42 +32,43 @@ func (a *apiServer) loadCRDs(ctx context.Context) error {
 	return a.readSetting(ctx)
 }
 
-// readSetting reads the setting crds and its files from the base revision, because a change could
-// otherwise hide a refusal or a rollout by editing a schema. New entries apply only if rollouts are not
-// limited.
+// readSetting reads the files of the setting crds. It prefers the base revision, because a pull request could
+// otherwise hide a refusal or a rollout by editing a schema.
 func (a *apiServer) readSetting(ctx context.Context) error {
 	p := a.policy
 	inBase := crdPaths(p.base)
 	current := crdPaths(p.revisions.Current)
 
 	for _, path := range lists.Distinct(slices.Concat(inBase, current)) {
-		from := crdSource{origin: crdsSetting, path: path}
-		isNew := !slices.Contains(inBase, path)
-		if isNew && !p.appliesNewCRDs() {
-			continue
+		var useWorkTree bool
+		switch {
+		case !slices.Contains(inBase, path): // the change adds the entry
+			useWorkTree = p.appliesNewCRDs()
+		case a.tryBaseRevision(ctx, path):
+			a.readFromBase = append(a.readFromBase, path)
+		default: // there is no base revision, git does not track the file, or the change repairs it
+			useWorkTree = slices.Contains(current, path)
 		}
 
-		if !isNew && p.baseRef != "" {
-			if err := a.readCRDs(ctx, from.at(p.baseRef)); err == nil {
-				a.readFromBase = append(a.readFromBase, path)
-				continue
+		if useWorkTree {
+			if err := a.readCRDs(ctx, crdSource{origin: crdsSetting, path: path}); err != nil {
+				return err
 			}
-		}
-
-		// Fall back to the work tree: git may not track the file, or the change may repair it.
-		if !slices.Contains(current, path) {
-			continue
-		}
-		if err := a.readCRDs(ctx, from); err != nil {
-			return err
 		}
 	}
 	return nil
 }
 
+// tryBaseRevision loads the CRDs that the base revision has at path, and reports whether there were any.
+func (a *apiServer) tryBaseRevision(ctx context.Context, path string) bool {
+	ref := a.policy.baseRef
+	return ref != "" && a.readCRDs(ctx, crdSource{origin: crdsSetting, path: path, revision: ref}) == nil
+}
+
 func crdPaths(s *config.Loaded) []string { return lists.Map(s.CRDs, s.Path) }
 
-// appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged.
+// appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged. It does only if
+// rollouts are limited neither now nor by the settings of the base revision.
 func (p Policy) appliesNewCRDs() bool { return !p.IsGated() && p.baseTrust == nil }
 
 // defersCRDs reports whether the change has edits of the setting crds or its files that apply only
@@ -96,11 +97,6 @@ type crdSource struct {
 	origin, path string
 	// revision is "" for the work tree.
 	revision string
-}
-
-func (s crdSource) at(revision string) crdSource {
-	s.revision = revision
-	return s
 }
 
 // read returns the CRDs that can affect machines. It is an error if there are none.

@@ -24,23 +24,27 @@ type Selector struct {
 	Choices func(*model.Object) []string
 }
 
-// checkSelectors catches a typo in a selector: one that matches no object while it excludes changes. A
-// selector that matches any object is trusted, since one team's job must pass when another team's pools
-// change. A typo is an error if it hides a change from a gate or from a command that acts on the verdicts.
-// Otherwise it gets a note.
+// checkSelectors catches a typo in a selector. Suppose that a pool in the namespace team-a changes:
+//
+//	--namespace team-b   matches other objects. It is trusted, since the job of that team must pass.
+//	--namespace taem-a   matches nothing, and would let the rollout pass unseen.
+//
+// A typo is an error if rollouts are limited, or if the command acts on the result (VerdictsOnly). Otherwise
+// it gets a note.
 func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result) ([]model.NotEvaluated, error) {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
 	})
-	controllers := advisory.Changed(evaluation.Findings) // these may roll pools that do not change
-	if len(excluded)+len(controllers) == 0 {
+	// A new version of a controller may roll pools whose manifests do not change.
+	changedControllers := advisory.Changed(evaluation.Findings)
+	if len(excluded)+len(changedControllers) == 0 {
 		return nil, nil
 	}
 
 	var notes []model.NotEvaluated
 	isGenerated := generatedByHyperShift(objectsOf(input.first.change))
 	for _, s := range req.Selectors {
-		found, others, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })
+		found, allObjects, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })
 		if err != nil {
 			return nil, err
 		}
@@ -49,12 +53,12 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		}
 
 		problem := fmt.Sprintf("%s %q matches no object", s.Flag, s.Value)
-		if slices.ContainsFunc(others, s.Matches) {
+		if slices.ContainsFunc(allObjects, s.Matches) {
 			problem += " except those that HyperShift generates"
 		}
-		choices := lists.FlatMap(slices.DeleteFunc(slices.Clone(others), isGenerated), s.Choices)
+		choices := lists.FlatMap(slices.DeleteFunc(slices.Clone(allObjects), isGenerated), s.Choices)
 		how := unknownNameAdvice(s.Value, choices)
-		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, others), evaluate.Change.Title), controllers)
+		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, allObjects), evaluate.Change.Title), changedControllers)
 		switch {
 		case len(hiddenChanges) == 0: // only auxiliary kinds change, so a note is enough
 		case req.VerdictsOnly:

@@ -6,8 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
-// Series compares the input of a run with further git revisions, without evaluating the changes. It
-// keeps the run's policy, such as the allowed hosts.
+// Series repeats the comparison of a finished Run with other git revisions as the base. It returns only the
+// changed objects, without deciding whether pools roll. It keeps the run's policy, such as the allowed hosts.
 type Series struct {
 	reader reader
 }
@@ -21,6 +21,7 @@ func (s Series) Open(ctx context.Context) (func(revision string) (*pipeline.Chan
 		return nil, err
 	}
 
+	// The cache remembers what add-on HelmReleases contain, so that they need not be rendered again.
 	rendering.options.Summaries = r.summaryCache(rendering.downloads)
 
 	shared := pipeline.NewSeries(rendering.options)
@@ -38,7 +39,7 @@ func (s Series) compare(ctx context.Context, shared *pipeline.Series, revision s
 	r := s.reader
 	r.Request = &req
 
-	head, err := r.inputAt(ctx, r.sourceOptions(), "")
+	head, err := r.inputAt(ctx, r.sourceOptions(), workTreeRef)
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +52,7 @@ func (s Series) compare(ctx context.Context, shared *pipeline.Series, revision s
 		return nil, err
 	}
 
-	mode := r.mode()
+	mode := r.compareOptions()
 	mode.ChangedOnly = true
 	return revisions.Compare(mode)
 }

@@ -18,7 +18,7 @@ import (
 // base revision, so nothing else uses the change's values, and they would fail only after the merge.
 func (p Policy) checkSettingsEdits(ctx context.Context) error {
 	if p.base == p.revisions.Current {
-		return nil
+		return nil // there is no earlier version of the settings
 	}
 
 	if err := p.revisions.CheckAddedValues(ctx, p.baseRef); err != nil {
@@ -33,6 +33,7 @@ func (p Policy) checkSettingsEdits(ctx context.Context) error {
 	return p.checkNewApprovalsDir(ctx)
 }
 
+// checkAddedLookupFiles validates the new entries of the setting lookup, which answer Helm's lookup function.
 func (p Policy) checkAddedLookupFiles(ctx context.Context) error {
 	inBase := lookupPaths(p.base)
 	for _, name := range lookupPaths(p.revisions.Current) {
@@ -40,8 +41,8 @@ func (p Policy) checkAddedLookupFiles(ctx context.Context) error {
 			continue
 		}
 
-		// A missing file fails no comparison after the merge either. Only CI may have it.
-		_, err := readLookupFile(ctx, "", lookupSetting, name)
+		// A missing file is accepted, as it will be after the merge, since CI may generate it.
+		_, err := readLookupFile(ctx, workTreeRef, lookupSetting, name)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -82,8 +83,9 @@ func (p Policy) changesApprovalsDir() bool {
 	return p.base.ApprovalsDir != "" && p.base.Path(p.base.ApprovalsDir) != p.currentApprovalsDir()
 }
 
-// withoutWarningsThatBlockRepair logs a warning about a relaxed setting instead of returning it, if the
-// base's value is invalid and the warning would fail the run. No change could otherwise repair it.
+// withoutWarningsThatBlockRepair lets a change repair the settings. Suppose that the setting crds names a
+// file that does not exist. Removing the entry gets the warning "the change relaxes the setting crds", so
+// with --fail-on warning it could never be merged. Such a warning is only logged.
 func (p Policy) withoutWarningsThatBlockRepair(ctx context.Context, warnings []model.Finding) []model.Finding {
 	var kept []model.Finding
 	for _, warning := range warnings {
@@ -113,7 +115,7 @@ func (p Policy) dropsUsableCRDs(ctx context.Context) bool {
 		if slices.Contains(current, path) {
 			continue
 		}
-		for _, revision := range []string{p.baseRef, ""} {
+		for _, revision := range []string{p.baseRef, workTreeRef} {
 			if _, err := (crdSource{origin: crdsSetting, path: path, revision: revision}).read(ctx); err == nil {
 				return true
 			}

@@ -87,7 +87,7 @@ func unreadKindsProblem(unread []kinds.Link) model.Problem {
 	names := lists.Map(unread, func(l kinds.Link) string { return strings.TrimPrefix(l.Kind+"."+l.Group, ".") })
 	return model.Problem{
 		Evidence: "input",
-		Message:  "a pool, a Cluster, or an unrendered Flux or Argo CD object depends on objects of " + lists.JoinAtMost(names, fewNames) + ", which were not read from the pipe",
+		Message:  "a pool, a Cluster, or an unrendered Flux or Argo CD object depends on objects of " + lists.JoinAtMost(names, maxNamesInMessage) + ", which were not read from the pipe",
 		How:      "name these kinds in the setting machineKinds, or pass files instead of a pipe",
 	}
 }

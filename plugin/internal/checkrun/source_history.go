@@ -14,7 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// History renders the past commits of a folder, with the settings of the work tree. Downloads and
+// History renders the past commits of a folder, so that each can be checked as if it were a pull request
+// under today's settings. The caller opens it once, and calls Run with a Commit for each. Downloads and
 // unchanged output are reused between commits.
 type History struct {
 	// ctx ends the git processes, which outlive the run of one commit.
@@ -35,8 +36,8 @@ func OpenHistory(ctx context.Context, req Request) (*History, error) {
 	return h, h.openForKinds(nil)
 }
 
-// openForKinds opens the history with a parser that also keeps referencedKinds (further kinds that
-// pools refer to). It does nothing if they are the same as before.
+// openForKinds prepares the rendering of commits. The parser drops the kinds that no rule needs. If a pool turns
+// out to refer to one, it is passed in referencedKinds, and the history is opened anew with a parser that keeps it.
 func (h *History) openForKinds(referencedKinds []kinds.Link) error {
 	if h.commits != nil && slices.Equal(referencedKinds, h.reader.referencedKinds) {
 		return nil
@@ -56,7 +57,7 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 	if err := h.openForKinds(nil); err != nil {
 		return nil, err
 	}
-	in, err := h.input(ctx, "", new(sync.Map))
+	in, err := h.input(ctx, workTreeRef, new(sync.Map))
 	if err != nil {
 		return nil, err
 	}
@@ -67,14 +68,14 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 // RefusedHosts returns the hosts from which a download was not allowed.
 func (h *History) RefusedHosts() []string { return h.renderer.downloads.Refused() }
 
-// input returns the pipeline input for a revision ("" for the work tree). It trusts the revision's
+// input returns the pipeline input for a revision. It trusts the revision's
 // download hosts, since the revision was merged, and adds them to hosts.
 func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pipeline.Input, err error) {
 	r := h.reader
 	currentSettings := r.Policy.revisions.Current
 
 	files := r.sourceOptions()
-	if ref != "" && len(currentSettings.SetFrom) > 0 { // files supply the values of ${NAME} placeholders
+	if ref != workTreeRef && len(currentSettings.SetFrom) > 0 { // files supply the values of ${NAME} placeholders
 		if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
 			return in, err
 		}
@@ -132,7 +133,7 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	approvals := Approvals{Ledger: approval.NewLedger(), desired: revisions.Head.Approvals(), base: revisions.Base.Approvals()}
+	approvals := Approvals{Ledger: approval.NewLedger(), inHeadManifests: revisions.Head.Approvals(), inBaseManifests: revisions.Base.Approvals()}
 
 	change, err := revisions.Compare(pipeline.Mode{ChangedOnly: true})
 	if err != nil {

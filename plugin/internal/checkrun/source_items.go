@@ -32,7 +32,7 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	base, err := s.loadBase(ctx, r, w.options)
+	base, err := s.loadBase(ctx, r, w.renderer.options)
 	if err != nil {
 		return nil, err
 	}
@@ -41,10 +41,11 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
+	// A HelmRelease that was exported with `kubectl get` is rendered only if it differs from the base.
 	if head, base, err = pipeline.RenderEditedExports(head, base); err != nil {
 		return nil, err
 	}
-	change, err := pipeline.Compare(head, base, r.mode())
+	change, err := pipeline.Compare(head, base, r.compareOptions())
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +53,7 @@ func (s Items) compare(ctx context.Context, r reader) (*comparison, error) {
 	c := r.newComparison(w, change)
 	c.rereading = rereadable // the items are in memory, although they pose as standard input
 	c.baseUnknown = base == nil
-	c.approvals.DeliveredFrom = cmp.Or(r.Policy.OnlyApprovalsDir(), ".")
+	c.approvals.DeliveredFrom = cmp.Or(r.Policy.OnlyApprovalsDir(), ".") // the --dir of the suggested approve command
 	return c, nil
 }
 
@@ -65,8 +66,8 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 	files := r.sourceOptions()
 	files.Filenames = s.Base
 	files.Stdin = bytes.NewReader(s.BaseList)
-	files.Follow = false
-	in, err := r.inputAt(ctx, files, "")
+	files.Follow = false // read only these files, and not the rest of their repository
+	in, err := r.inputAt(ctx, files, workTreeRef)
 	if err != nil {
 		return nil, err
 	}
@@ -81,8 +82,9 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 	return base, nil
 }
 
+// finish notes a missing base, even if the items have no pool that would need one.
 func (Items) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
-	if c.baseUnknown { // also where pools are optional
+	if c.baseUnknown {
 		doc.Merge(model.Result{NotEvaluated: []model.NotEvaluated{noBaseNote}})
 	}
 }

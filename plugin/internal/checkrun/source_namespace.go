@@ -54,7 +54,7 @@ func wrongNamespaceProblem(o *model.Object, others []string) model.Problem {
 		Position: o.At(o.Get("metadata", "name")),
 		Evidence: "input",
 		Message: report.Clean(fmt.Sprintf("%s %s has no namespace, so it would be created in namespace %s, but the cluster has an object of that name in %s",
-			o.Kind, o.Name, o.Namespace, lists.JoinAtMost(others, fewNames))),
+			o.Kind, o.Name, o.Namespace, lists.JoinAtMost(others, maxNamesInMessage))),
 		How: "pass --namespace " + others[0] + ", or set metadata.namespace if you want to create a new object",
 	}
 }

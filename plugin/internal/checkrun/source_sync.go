@@ -29,13 +29,15 @@ type NextSync struct {
 	Files *revision.Tree
 }
 
-// Sync is a Source (the two sides of a change) for a hook: it compares what Flux or Argo CD is about to
-// apply with the live cluster.
+// Sync is the Source for a preflight hook, a Job that runs before Flux or Argo CD syncs. It compares what is
+// about to be applied with the live cluster.
 type Sync struct {
 	Controller Controller
 
-	next         *NextSync
-	plan         *hooks.Plan
+	// compare sets these, for the later steps of the run.
+	next *NextSync
+	plan *hooks.Plan
+	// recordSecret adds a value to those that the output masks.
 	recordSecret func(name, value string)
 }
 
@@ -73,10 +75,16 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 
 	approvals := s.next.Approvals
 	approvals.enforceWindows = true
-	// The hook's RBAC role permits no second read with more kinds. A sync without pools is not an error
-	// if it skips unchanged HelmReleases (IdleReleases), or applies only what pools depend on.
-	c := &comparison{change: change, approvals: approvals, downloads: rendering.downloads, rereading: readOnce, absentAPIs: absentAPIs}
-	c.poolsElsewhere = plan.IdleReleases > 0 || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies)
+	skipsUnchangedReleases := plan.IdleReleases > 0
+	c := &comparison{
+		change:     change,
+		approvals:  approvals,
+		downloads:  rendering.downloads,
+		absentAPIs: absentAPIs,
+		rereading:  readOnce, // the hook's RBAC role permits no second read with more kinds
+		// In these cases, a sync without pools is no sign that the hook is in the wrong place.
+		poolsElsewhere: skipsUnchangedReleases || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies),
+	}
 	return c, nil
 }
 
@@ -86,13 +94,15 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
 	return slices.ContainsFunc(s.Desired.All(), func(o *model.Object) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
-			return s.Used(o)
+			return s.Used(o) // a NodePool's machine configuration is in ConfigMaps
 		}
 		return kinds.ShapesMachines(o, r.machineKinds())
 	})
 }
 
+// finish completes the report, and masks the secret values that the sync replaces. The report would
+// otherwise print them as old values.
 func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
 	doc.Seal()
-	s.plan.ConcealReplaced(c.change, s.recordSecret) // mask the secret values that the sync replaces
+	s.plan.ConcealReplaced(c.change, s.recordSecret)
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
@@ -58,9 +57,13 @@ func (o Options) deferredSettings(before, current *config.Loaded) []deferredSett
 	return out
 }
 
-// enforceBaseSettings warns of each setting that the change relaxes. If the base forbids rollouts or
-// approvals are required, it also restores the base's value. Flags on the command line (Given) always
-// win. The baseTrust is nil if there is only one version of the settings, or no limit.
+// enforceBaseSettings decides what happens if the change relaxes a setting:
+//
+//	rollouts are not limited, before or after            the edit applies; the baseTrust is nil
+//	the base has noRollout, or approvals are required    a warning, and the base's value applies
+//	there is another limit, such as maxMachines          a warning, and the edit applies
+//
+// A flag on the command line always wins. Without a base revision, before and current are the same pointer.
 func (o Options) enforceBaseSettings(before, current *config.Loaded) (Options, *baseTrust) {
 	flagAllowsRollouts := o.Given["no-rollout"] && !o.Limits.NoRollout
 	baseForbidsRollouts := settings.Enabled(before.NoRollout) && !flagAllowsRollouts
@@ -106,96 +109,6 @@ func (p Policy) baseOverridesChange() bool {
 		return p.baseTrust.baseWins
 	}
 	return p.options.Limits.RequireApproval
-}
-
-// relaxation says whether the change loosens a setting, and how to restore the base's value.
-type relaxation struct {
-	setting, flag string
-	relaxed       bool
-	restore       func(*Options)
-}
-
-// relaxations has an entry for each setting that can weaken the gate.
-func (o Options) relaxations(before, current *config.Loaded) []relaxation {
-	dropped := func(was, is *bool) bool { return settings.Enabled(was) && !settings.Enabled(is) }
-	raised := func(was, is *int) bool { return was != nil && (is == nil || *is > *was) }
-	strictness := func(s *config.Loaded) int {
-		return slices.Index([]string{"never", "error", "warning", "info"}, cmp.Or(s.FailOn, "error"))
-	}
-	profile := func(s *config.Loaded) string { return cmp.Or(s.Profile, string(topology.CAEP)) }
-	newPaths := lists.Filter(current.IgnorePaths, func(glob string) bool { return !slices.Contains(before.IgnorePaths, glob) })
-	dropsCRDs := slices.ContainsFunc(before.CRDs, func(path string) bool { return !slices.Contains(current.CRDs, path) })
-	alreadyEnforced := func(*Options) {} // NewPolicy and readSetting take these from the base in any case
-	return []relaxation{
-		{
-			setting: "requireApproval", flag: "require-approval",
-			relaxed: dropped(before.RequireApproval, current.RequireApproval),
-			restore: alreadyEnforced,
-		},
-		{
-			setting: "gateScaleDown", flag: "gate-scale-down",
-			relaxed: dropped(before.GateScaleDown, current.GateScaleDown),
-			restore: alreadyEnforced,
-		},
-		{
-			setting: "noRollout", flag: "no-rollout",
-			relaxed: dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval,
-			restore: func(o *Options) { o.Limits.NoRollout = true },
-		},
-		{
-			setting: "requireComplete", flag: "require-complete",
-			relaxed: dropped(before.RequireComplete, current.RequireComplete),
-			restore: func(o *Options) { o.RequireComplete = true },
-		},
-		{
-			setting: "maxMachines", flag: "max-machines",
-			relaxed: raised(before.MaxMachines, current.MaxMachines),
-			restore: func(o *Options) { o.Limits.MaxMachines = before.MaxMachines },
-		},
-		{
-			setting: "maxMinorSkew", flag: "max-minor-skew",
-			relaxed: raised(before.MaxMinorSkew, current.MaxMinorSkew),
-			restore: func(o *Options) { o.Topology.MaxMinorSkew = before.MaxMinorSkew },
-		},
-		{
-			setting: "failOn", flag: "fail-on",
-			relaxed: strictness(current) < strictness(before),
-			restore: func(o *Options) { o.FailOn = cmp.Or(before.FailOn, "error") },
-		},
-		// Any change of the profile or the feature gates counts as relaxing. Ignoring per-pool versions
-		// hides the rollouts that they cause, and honoring them hides those that they prevent.
-		{
-			setting: "profile", flag: "profile",
-			relaxed: profile(current) != profile(before),
-			restore: func(o *Options) {
-				o.Profile = profile(before)
-				o.Topology.Profile = topology.Profile(o.Profile)
-			},
-		},
-		{
-			setting: "featureGates", flag: "feature-gates",
-			relaxed: current.Gates() != before.Gates(),
-			restore: func(o *Options) {
-				o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // The base's invalid gates were skipped.
-			},
-		},
-		{
-			setting: "crds",
-			relaxed: dropsCRDs,
-			restore: alreadyEnforced,
-		},
-		{
-			setting: "ignorePaths",
-			relaxed: len(newPaths) > 0,
-			restore: func(o *Options) {
-				for _, glob := range newPaths { // once each: --ignore may give the same glob
-					if i := slices.Index(o.Ignore, glob); i >= 0 {
-						o.Ignore = slices.Delete(o.Ignore, i, i+1)
-					}
-				}
-			},
-		},
-	}
 }
 
 func weakenedGateFinding(message, subject string, at model.Position, baseOverrides bool) model.Finding {

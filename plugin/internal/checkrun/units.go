@@ -4,7 +4,6 @@ import (
 	"path"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	targets "github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
@@ -13,8 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// reportedUnits lists the units of a change, such as its HelmReleases and Kustomizations, and says which
-// of them change and which could not be rendered.
+// reportedUnits returns the report's list of HelmReleases, Kustomizations, folders of manifests and other
+// units. It says which of them change, and which could not be rendered. Each gap is an unrendered part of
+// a unit, such as a chart that was not downloaded. A gap blocks if it may hide a rollout.
 func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
 	gapsByUnit := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range gaps {
@@ -23,23 +23,16 @@ func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
 		}
 	}
 
-	var entries []report.Unit
+	// OtherSide links the versions of a unit before (Base) and after (Head) the change.
 	removed := lists.Filter(change.Units.Base, func(u *targets.Unit) bool { return u.OtherSide == nil })
+
+	var entries []report.Unit
 	for _, u := range targets.DeliveredUnits(slices.Concat(change.Units.Head, removed)) {
 		gapsOfBothSides := slices.Concat(gapsByUnit[u], gapsByUnit[u.OtherSide])
 		if !isListed(u, gapsOfBothSides) {
 			continue
 		}
-
-		entry := unitEntry(u, gapsOfBothSides)
-		switch {
-		case entry.Rendered, !entry.Changed:
-		case !change.HasBase():
-			entry.Changed = false // there is nothing that it could differ from
-		case !slices.ContainsFunc(gapsOfBothSides, evaluate.Gap.Blocks):
-			entry.Skipped = true // it cannot affect machines
-		}
-		if entry.Changed || !change.ChangedOnly {
+		if entry := unitEntry(u, gapsOfBothSides, change); entry.Changed || !change.ChangedOnly {
 			entries = append(entries, entry)
 		}
 	}
@@ -70,45 +63,44 @@ func joinEqualEntries(entries []report.Unit) []report.Unit {
 	return out
 }
 
-// needsGapNote reports whether a part that could not be rendered gets a "not evaluated" note.
-func (req *Request) needsGapNote(g evaluate.Gap, change *pipeline.Change) bool {
-	switch {
-	case g.Excluded: // by the user
-		return false
-	case g.Blocks(): // it fails the gate
-		return true
-	case g.Changed: // an applied unit that was compared with a base, and does not block, cannot affect machines
-		return g.Unit.NotApplied || !change.HasBase()
+// unitEntry returns the report's entry for a unit.
+func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
+	entry := renderState(u, gaps, change)
+	entry.Kind = u.Kind
+	entry.Namespace = u.Namespace
+	entry.Name = u.Name
+	entry.Target = u.Target.String()
+	if len(gaps) > 0 {
+		entry.Reason = mainGap(gaps).Reason
+	} else if u.Kind == string(discover.Manifests) {
+		entry.Name = path.Dir(u.Name) // readable files are listed by their folder
 	}
-	hasFluxOrArgoObject := g.Unit.Definition != nil
-	return req.Policy.options.RequireComplete && !hasFluxOrArgoObject
+	return entry
 }
 
-func gapNote(g evaluate.Gap) model.NotEvaluated {
-	if def := g.Unit.Definition; def != nil {
-		return model.NotEvaluated{ID: "patched", Object: def.Ref(), Because: g.Message, How: g.Advice.Text()}
-	}
-	return UnreadFileNotes([]model.Problem{{Position: g.Position, Message: g.Message, How: g.Advice.Text()}})[0]
-}
-
-// unitEntry returns the report's entry for a unit. A Pending unit is one that was never rendered.
-func unitEntry(u *targets.Unit, gaps []evaluate.Gap) report.Unit {
-	out := report.Unit{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Target.String(), Changed: u.Changed(), Rendered: !u.Pending, Skipped: u.Pending}
+// renderState returns the flags of a unit's entry. Skipped means that what was not rendered was left out
+// on purpose, or cannot affect machines.
+func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
 	if len(gaps) == 0 {
-		if u.Kind == string(discover.Manifests) {
-			out.Name = path.Dir(u.Name)
+		if u.Pending { // nothing needed its output
+			return report.Unit{Changed: u.Changed() && change.HasBase(), Skipped: true}
 		}
-		return out
+		return report.Unit{Changed: u.Changed(), Rendered: true}
 	}
-	// Describe the first blocking gap, or else the first gap.
-	g := gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
-	out.Reason, out.Skipped = g.Reason, g.Excluded
 
-	// A unit with gaps counts as rendered if its change lies wholly in the part that did render.
-	// Otherwise it counts as changed only if the gap is affected by the change.
-	out.Rendered = u.Changed() && !g.Changed && !g.Blocks() && len(u.Objects) > 0
-	if !out.Rendered {
-		out.Changed = g.Changed
+	gap := mainGap(gaps)
+	excludedByUser := gap.Excluded
+	onlyRenderedPartChanges := u.Changed() && !gap.Changed && !gap.Blocks() && len(u.Objects) > 0
+	switch {
+	case onlyRenderedPartChanges:
+		return report.Unit{Changed: true, Rendered: true, Skipped: excludedByUser}
+	case gap.Changed && change.HasBase():
+		return report.Unit{Changed: true, Skipped: excludedByUser || !gap.Blocks()}
 	}
-	return out
+	return report.Unit{Skipped: excludedByUser}
+}
+
+// mainGap returns the first gap that may hide a rollout, or else the first of all.
+func mainGap(gaps []evaluate.Gap) evaluate.Gap {
+	return gaps[max(0, slices.IndexFunc(gaps, evaluate.Gap.Blocks))]
 }

@@ -5,125 +5,136 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// attempt is a comparison in which some units are rendered although --unrelated names them.
-type attempt struct {
-	*comparison
-	tried map[render.ID]bool
-	// result is the evaluation, unless that failed with evaluationErr.
-	result        *evaluate.Result
-	evaluationErr error
-}
-
-// evaluateTryingUnrelated evaluates a comparison, and tests the claims of --unrelated that it relied on.
-// It returns the comparison that counts, with its evaluation.
+// evaluateTryingUnrelated evaluates a change, and tests the user's claim that the HelmReleases and other
+// units in --unrelated create no machines. With --unrelated platform, and an edit of that HelmRelease:
 //
-// With --unrelated platform, an edit of that HelmRelease's values is first excused without its chart.
-// Then the change is evaluated again with the chart, from --source, the cache or --fetch. That second
-// result counts only if it shows more (see showsMoreThan). So a failed download, an unknown effect or a
-// finding about the add-on itself stays excused.
+//  1. The change is evaluated without downloading the chart of platform. The edit passes unchecked.
+//  2. It is evaluated again with the chart, from --source, the cache or --fetch.
+//  3. The second result is returned only if it shows more about machines, such as a rollout.
+//
+// So a failed download, or a finding about the add-on itself, does not fail the check.
 func (req *Request) evaluateTryingUnrelated(ctx context.Context, c *comparison) (*comparison, *evaluate.Result, error) {
-	excused, err := req.evaluate(ctx, c)
+	result, err := req.evaluate(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	chosen, err := req.chooseAttempt(ctx, attempt{comparison: c, result: excused})
+	chosen, err := req.chooseAttempt(ctx, attempt{comparison: c, result: result})
 	if err != nil {
 		return nil, nil, err
 	}
 	return chosen.comparison, chosen.result, cmp.Or(chosen.evaluationErr, ctx.Err())
 }
 
-// chooseAttempt renders only the skipped units that matter, so that the other add-ons stay excused.
-func (req *Request) chooseAttempt(ctx context.Context, first attempt) (attempt, error) {
-	candidates := first.unitsToTry()
-	all, err := req.tryUnits(ctx, first, candidates)
-	if err != nil || len(candidates) == 0 {
-		return first, err
-	}
-	if all.evaluationErr == nil && !all.showsMoreThan(first) {
-		return first, nil
-	}
-
-	fewer := first
-	if len(candidates) > 1 {
-		if fewer, err = req.tryDecisiveUnits(ctx, first, all, candidates); err != nil {
-			return first, err
-		}
-	}
-	if all.showsMoreThan(fewer) {
-		return all, nil // there is only one unit, or the effect needs several together
-	}
-	return fewer, nil
+// attempt is one evaluation of the change, with downloads for none, some or all of the unrelated units.
+type attempt struct {
+	comparison *comparison
+	// tried has the unrelated units whose download was tried.
+	tried  map[render.ID]bool
+	result *evaluate.Result
+	// evaluationErr is set instead of result. It fails the run only if this attempt is chosen.
+	evaluationErr error
 }
 
-// tryDecisiveUnits returns the attempt with those candidates that show more than the first attempt when
-// each is tried alone. The error of one add-on thus cannot hide a deletion by another.
-func (req *Request) tryDecisiveUnits(ctx context.Context, first, all attempt, candidates []render.ID) (attempt, error) {
+// chooseAttempt returns the attempt that downloads only the units which affect machines, so that the
+// true add-ons stay unchecked. withNone is the evaluation without any of these downloads.
+func (req *Request) chooseAttempt(ctx context.Context, withNone attempt) (attempt, error) {
+	candidates := withNone.unitsToTry()
+	if len(candidates) == 0 {
+		return withNone, nil
+	}
+
+	withAll, err := req.tryUnits(ctx, withNone, candidates)
+	if err != nil {
+		return attempt{}, err
+	}
+	if withAll.evaluationErr == nil && !withAll.showsMoreThan(withNone) {
+		return withNone, nil // nothing contradicts the user's claim
+	}
+
+	withSome := withNone
+	if len(candidates) > 1 {
+		if withSome, err = req.tryDecisiveUnits(ctx, withNone, withAll, candidates); err != nil {
+			return attempt{}, err
+		}
+	}
+	if withAll.showsMoreThan(withSome) {
+		return withAll, nil // there is only one unit, or the effect needs several together
+	}
+	return withSome, nil
+}
+
+// tryDecisiveUnits tries each candidate alone, and returns the attempt with all those that made a
+// difference. The error of one add-on thus cannot hide a deletion by another.
+func (req *Request) tryDecisiveUnits(ctx context.Context, withNone, withAll attempt, candidates []render.ID) (attempt, error) {
 	var decisive []render.ID
 	var lastDecisive attempt
 	for _, id := range candidates {
-		alone, err := req.tryUnits(ctx, first, []render.ID{id})
+		alone, err := req.tryUnits(ctx, withNone, []render.ID{id})
 		if err != nil {
-			return first, err
+			return attempt{}, err
 		}
-		if alone.showsMoreThan(first) {
+		if alone.showsMoreThan(withNone) {
 			decisive = append(decisive, id)
 			lastDecisive = alone
 		}
 	}
 
+	// Reuse an attempt that has exactly these units.
 	switch len(decisive) {
 	case 1:
 		return lastDecisive, nil
 	case len(candidates):
-		return all, nil
+		return withAll, nil
 	}
-	return req.tryUnits(ctx, first, decisive)
+	return req.tryUnits(ctx, withNone, decisive)
 }
 
-// unitsToTry lists the changed units that were skipped. It omits one that was not excused but passes
-// the gate, because its approval is for the unrendered unit.
+// unitsToTry lists the changed units whose download was skipped. It omits those whose change is approved,
+// because the approval is for the unrendered unit.
 func (a attempt) unitsToTry() []render.ID {
 	approved := map[render.ID]bool{}
-	for _, g := range a.result.Gaps {
-		if g.Blocks() && !a.refuses(g) {
-			approved[g.Unit.ID] = true
+	for _, unrendered := range a.result.Gaps {
+		if a.isApproved(unrendered) {
+			approved[unrendered.Unit.ID] = true
 		}
 	}
-	return lists.Distinct(lists.FilterMap(pipeline.ChangedSkippedUnits(a.change), func(u *render.Unit) (render.ID, bool) {
+	return lists.Distinct(lists.FilterMap(a.skippedUnits(), func(u *render.Unit) (render.ID, bool) {
 		return u.ID, !approved[u.ID]
 	}))
 }
 
-func (a attempt) refuses(g evaluate.Gap) bool {
-	return slices.ContainsFunc(a.result.Findings, func(f model.Finding) bool { return g.Causes(&f) })
+// isApproved reports whether an unrendered part may roll machines, and yet no finding refuses it.
+func (a attempt) isApproved(unrendered evaluate.Gap) bool {
+	isRefusal := func(f model.Finding) bool { return unrendered.Causes(&f) }
+	return unrendered.Blocks() && !slices.ContainsFunc(a.result.Findings, isRefusal)
 }
 
-// tryUnits repeats the first attempt with some of its skipped units, and with the units that those define.
-func (req *Request) tryUnits(ctx context.Context, first attempt, ids []render.ID) (attempt, error) {
+func (a attempt) skippedUnits() []*render.Unit {
+	return pipeline.ChangedSkippedUnits(a.comparison.change)
+}
+
+// tryUnits evaluates the change with downloads for the given units. A downloaded chart may itself render
+// HelmReleases that are skipped, so the downloads continue until no new one appears.
+func (req *Request) tryUnits(ctx context.Context, withNone attempt, ids []render.ID) (attempt, error) {
 	if len(ids) == 0 {
-		return first, nil
+		return withNone, nil
 	}
 	staysSkipped := map[render.ID]bool{}
-	for _, u := range pipeline.ChangedSkippedUnits(first.change) {
+	for _, u := range withNone.skippedUnits() {
 		staysSkipped[u.ID] = !slices.Contains(ids, u.ID)
 	}
 
-	next := attempt{comparison: first.comparison, tried: map[render.ID]bool{}}
+	next := attempt{comparison: withNone.comparison, tried: map[render.ID]bool{}}
 	for {
-		units := lists.Filter(pipeline.ChangedSkippedUnits(next.change), func(u *render.Unit) bool { return !staysSkipped[u.ID] && !next.tried[u.ID] })
+		units := lists.Filter(next.skippedUnits(), func(u *render.Unit) bool { return !staysSkipped[u.ID] && !next.tried[u.ID] })
 		if len(units) == 0 {
 			next.result, next.evaluationErr = req.evaluate(ctx, next.comparison)
 			return next, nil
@@ -133,29 +144,14 @@ func (req *Request) tryUnits(ctx context.Context, first attempt, ids []render.ID
 		}
 
 		var err error
-		if next.comparison, err = next.withDownloads(units); err != nil {
+		if next.comparison, err = next.comparison.withDownloads(units); err != nil {
 			return attempt{}, err
 		}
 	}
 }
 
-// showsMoreThan reports whether an attempt has pools, a rollout or a deletion that the other lacks, or
-// renders a unit for whose absence the other fails the gate.
-func (a attempt) showsMoreThan(other attempt) bool {
-	if revealsPools(other.change, a.change, a.tried) {
-		return true
-	}
-	if a.evaluationErr != nil || other.evaluationErr != nil {
-		return false
-	}
-	isResolved := func(g evaluate.Gap) bool { return g.Blocks() && a.rendersCompletely(g.Unit.ID) }
-	return replacesMoreMachines(other.result, a.result) || slices.ContainsFunc(other.result.Gaps, isResolved)
-}
-
-func (a attempt) rendersCompletely(id render.ID) bool {
-	return a.tried[id] && !slices.ContainsFunc(a.result.Gaps, func(g evaluate.Gap) bool { return g.Unit.ID == id })
-}
-
+// withDownloads renders and compares again, with the remote charts and sources of some units. If the base
+// is the live cluster, that is read again too, for the objects that the units add.
 func (c *comparison) withDownloads(units []*render.Unit) (*comparison, error) {
 	if c.compareWithCluster != nil {
 		head, err := pipeline.HeadWithDownloads(c.change, units)
@@ -169,48 +165,4 @@ func (c *comparison) withDownloads(units []*render.Unit) (*comparison, error) {
 	second := *c
 	second.change = change
 	return &second, err
-}
-
-// revealsPools reports whether the tried units, or units that only they define, show more pools in the
-// second comparison than in the first.
-func revealsPools(first, second *pipeline.Change, tried map[render.ID]bool) bool {
-	known := map[render.ID]bool{}
-	for _, u := range slices.Concat(first.Units.Head, first.Units.Base) {
-		known[u.ID] = true
-	}
-
-	countSigns := func(c *pipeline.Change) (signs int) {
-		for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
-			isDownloaded := tried[u.ID] || !known[u.ID] && u.Parent != nil && tried[u.Parent.ID]
-			if isDownloaded && u.ShowsPools() {
-				signs++ // its chart may have pools without rendering any
-				signs += len(lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) }))
-			}
-		}
-		return signs
-	}
-	return countSigns(second) > countSigns(first)
-}
-
-// replacesMoreMachines reports whether the second evaluation has a certain rollout, deletion or
-// scale-down that the first lacks.
-func replacesMoreMachines(first, second *evaluate.Result) bool {
-	type effect struct {
-		pool        verdict.Key
-		folder, how string
-		rolls       rollout.Answer
-		shrinks     bool
-	}
-	effectOf := func(p verdict.Pool) effect {
-		return effect{verdict.KeyOf(p.Rollout), p.Folder, p.How, p.Rolls, p.ScaledDown > 0}
-	}
-
-	known := map[effect]bool{}
-	for _, p := range first.Pools() {
-		known[effectOf(p)] = true
-	}
-	return slices.ContainsFunc(second.Pools(), func(p verdict.Pool) bool {
-		losesMachines := p.Replaces() && gate.NeedsApproval(*p.Rollout) || p.ScaledDown > 0
-		return losesMachines && !known[effectOf(p)]
-	})
 }

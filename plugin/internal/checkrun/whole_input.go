@@ -6,11 +6,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -24,6 +20,7 @@ import (
 //
 // Reading everything is slow, so it is done only if such a question comes up.
 type wholeInput struct {
+	// first is the comparison from which the report is made.
 	first *comparison
 	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
 	// if that is impossible or not needed.
@@ -66,64 +63,6 @@ func (in *wholeInput) addReadOfAllUnits(ctx context.Context, r reader) {
 	})
 }
 
-// maySkipPools reports whether --changed-only may have skipped pools. If the first comparison shows
-// none, it compares all units to be sure.
-func (in *wholeInput) maySkipPools() bool {
-	if in.first.change.MaySkipPools() {
-		return true
-	}
-	if in.compareAllOffline == nil {
-		return false
-	}
-
-	all, err := in.compareAllOffline()
-	if err != nil {
-		return false
-	}
-	return slices.ContainsFunc(all.Units.Head, hasUnfetchedSource) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
-}
-
-// isKnownToHavePools reports whether the input is known to have objects that affect machines. If downloads are
-// allowed, a source that was not fetched counts too, since a full run would render it.
-func (in *wholeInput) isKnownToHavePools(mayDownload bool) bool {
-	if changeHasPools(in.first.change) {
-		return true
-	}
-	if in.compareAllOffline == nil {
-		return false
-	}
-
-	all, err := in.compareAllOffline()
-	if err != nil {
-		return true // an unchanged unit fails to render, and may have pools
-	}
-	return changeHasPools(all) || mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
-}
-
-func changeHasPools(change *pipeline.Change) bool {
-	for _, u := range change.Units.Head {
-		if u.Content == render.AnyContent {
-			continue // its content is unknown, as for a remote chart, so only its rendered objects count
-		}
-		if u.Selected && u.Content.Has(manifest.Clusters|manifest.Machines) {
-			return true
-		}
-	}
-	return slices.ContainsFunc(reportedObjects(change), kinds.MachineRelated)
-}
-
-// hasUnfetchedSource reports whether a selected unit (such as a Kustomization) needs a remote base or
-// submodule that is not available.
-func hasUnfetchedSource(u *target.Unit) bool {
-	return u.Selected && slices.ContainsFunc(u.Gaps, func(g render.Gap) bool { return g.Cause == render.Unavailable })
-}
-
-// reportedObjects returns the proposed objects that the report covers, in all management clusters
-// (Scopes).
-func reportedObjects(change *pipeline.Change) []*model.Object {
-	return lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return lists.Filter(s.Desired.All(), s.Reports) })
-}
-
 // search reports whether any object is wanted. If none is, others has all objects, for suggestions.
 func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, others []*model.Object, err error) {
 	for _, read := range in.readsByCost {
@@ -163,6 +102,7 @@ func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
 	return again.change, nil
 }
 
+// objectsOf returns every object that was read or rendered, before and after the change, with repetitions.
 func objectsOf(change *pipeline.Change) []*model.Object {
 	var objects []*model.Object
 	for _, s := range change.Scopes {

@@ -1,0 +1,80 @@
+package checkrun
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// rolloutCoverage says whether the rollout check did its job. An empty report has two possible causes:
+//
+//	check -f clusters   The change concerns no pool. The check was not needed, and passes.
+//	check -f docs       The user named the wrong folder. The check counts as not evaluated.
+//
+// selectorNotes are about flags such as --namespace that match nothing.
+func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
+	switch {
+	case len(selectorNotes) > 0:
+		return coverage.Missed(selectorNotes...)
+	case req.PoolsOptional && doc.Empty():
+		return coverage.Result{NotNeeded: true}
+	case input.first.baseUnknown:
+		return coverage.Missed(noBaseNote)
+	case !doc.Empty(): // even the answer "unknown" counts, since it names what it lacks
+		return coverage.Result{Examined: 1}
+	case req.mayHaveUnseenPools(input, evaluation.Gaps):
+		return coverage.Result{NotNeeded: true}
+	}
+	return req.coverageByKinds(input.first.change)
+}
+
+// mayHaveUnseenPools reports whether an empty report is plausible, because the pools may be in a part of the
+// input that was not rendered, such as a remote chart, or that --changed-only skipped.
+func (req *Request) mayHaveUnseenPools(input *wholeInput, unrendered []evaluate.Gap) bool {
+	if input.first.poolsElsewhere {
+		return true // another Kustomization or Application applies the pools
+	}
+	if changesOtherFolders(input.first.change) && !input.isKnownToHavePools(req.Policy.options.Fetch) {
+		return false // the wrong folder is more likely than pools in an unrendered add-on
+	}
+	return slices.ContainsFunc(unrendered, mayHidePools) || input.maySkipPools()
+}
+
+// changesOtherFolders reports whether files change outside the named paths, which may roll pools.
+func changesOtherFolders(change *pipeline.Change) bool {
+	for _, file := range change.Files {
+		if file.Selected() || file.Ignored() {
+			continue
+		}
+		if !file.IsDocumentation() && !file.IsSettings() {
+			return true
+		}
+	}
+	return false
+}
+
+// mayHidePools reports whether an unrendered part is changed, or belongs to a Flux or Argo CD object.
+func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
+
+// coverageByKinds decides by the kinds in the input, for a report without verdicts. The result is empty
+// if there is no pool, class or template.
+func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
+	objects := reportedObjects(change)
+	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
+	switch {
+	case len(objects) > 0 && len(selected) == 0:
+		return coverage.Missed(nothingSelectedNote)
+	case slices.ContainsFunc(selected, IsMachinePoolKind):
+		return coverage.Result{Examined: 1}
+	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
+		return coverage.Missed(unusedTemplatesNote)
+	}
+	return coverage.Result{}
+}

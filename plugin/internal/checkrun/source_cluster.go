@@ -1,0 +1,59 @@
+package checkrun
+
+import (
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+)
+
+// Cluster is the Source for `check -f clusters --base live`. It compares the proposed manifests, the head,
+// with the objects in the management cluster.
+type Cluster struct {
+	pathSource
+	// Hint adds advice to the error about a cluster that cannot be read.
+	Hint func(error) error
+}
+
+func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
+	w, err := r.openWorkTree(ctx, r.sourceOptions(), r.Cluster)
+	if err != nil {
+		return nil, err
+	}
+	head, err := w.load(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	// A HelmRelease that was exported with `kubectl get` is rendered only if it differs from the live one.
+	stored, err := r.Cluster.Counterparts(ctx, pipeline.UnrenderedExports(head))
+	if err != nil {
+		return nil, s.Hint(err)
+	}
+	if head, _, err = pipeline.RenderEditedExports(head, &pipeline.Side{Plain: stored}); err != nil {
+		return nil, err
+	}
+	return s.compareHead(ctx, r, w, head)
+}
+
+// compareHead reads the live counterparts of a rendered head, and compares the two.
+func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *pipeline.Side) (*comparison, error) {
+	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.machineKinds())
+	if err != nil {
+		return nil, s.Hint(err)
+	}
+
+	mode := r.compareOptions()
+	mode.Live = true
+	change, err := pipeline.Compare(head, &pipeline.Side{Plain: state.Snapshot}, mode)
+	if err != nil {
+		return nil, err
+	}
+
+	c := r.newComparison(w, change)
+	// A chart that is downloaded later may render further objects, whose live state is needed too.
+	c.compareWithCluster = func(other *pipeline.Side) (*comparison, error) { return s.compareHead(ctx, r, w, other) }
+	c.absentAPIs = state.AbsentAPIs
+	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
+	return c, nil
+}

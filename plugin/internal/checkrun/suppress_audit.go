@@ -1,0 +1,78 @@
+package checkrun
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// auditSuppressions catches a pull request that suppresses its own failing findings. It clears the marks of
+// the suppressed findings on copies, and applies only the suppressions that existed before the change, inBase.
+// Each finding that is left gets a warning. If the base forbids rollouts, or approvals are required, it also
+// loses its suppression, and fails the check.
+func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunInputs) ([]model.Finding, error) {
+	suppressed := lists.Filter(doc.Findings(), req.Policy.needsAudit)
+	if len(suppressed) == 0 || req.Suppressions.WriteBaseline != "" {
+		return nil, nil
+	}
+
+	trusted, err := req.trustedSuppressor(inBase)
+	if err != nil {
+		return nil, err
+	}
+	judgedByBase := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
+		unsuppressed := *f
+		unsuppressed.Suppressed = nil
+		return &unsuppressed
+	})
+	trusted.Apply(judgedByBase)
+
+	onlyBaseCounts := req.Policy.baseOverridesChange()
+	var warnings []model.Finding
+	for i, f := range suppressed {
+		if judgedByBase[i].Suppressed != nil {
+			continue
+		}
+		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
+		warning.Object = f.Object
+		warning.Folder = f.Folder
+		warnings = append(warnings, warning)
+		if onlyBaseCounts {
+			f.Suppressed = nil
+		}
+	}
+	return warnings, nil
+}
+
+// needsAudit reports whether a finding is suppressed, and would otherwise fail a gated check.
+func (p Policy) needsAudit(f *model.Finding) bool {
+	switch {
+	case f.Suppressed == nil:
+		return false
+	case gate.Enforces(f.Rule): // a limit on rollouts, such as --no-rollout
+		return true
+	case p.baseRef == "", !p.IsGated():
+		return false
+	}
+	// Audit every failing finding: a change that admission refuses has no rollout verdict, so
+	// suppressing that refusal would let its rollout pass the gate.
+	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
+}
+
+// trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
+func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Suppressor, error) {
+	s, err := req.Suppressions.Suppressor("check", inBase)
+	s.Identities = s.Identities.BeforeChange()
+
+	// The setting ignore and the baseline file come from the base revision, unless --baseline names the file.
+	if trust := req.Policy.baseTrust; trust != nil {
+		s.Ignores = trust.ignores
+		if !req.Policy.options.Given["baseline"] {
+			s.Baseline = trust.baseline
+		}
+	}
+	return s, err
+}

@@ -1,0 +1,91 @@
+package checkrun
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// showsMoreThan compares two evaluations of one change. For a, more charts were downloaded, although the
+// user declared them --unrelated to machines. The downloads were needed if they
+//
+//   - contain pools,
+//   - cause a rollout, a deletion or a scale-down, or
+//   - render a HelmRelease or other unit that fails the check for as long as it is unrendered.
+func (a attempt) showsMoreThan(other attempt) bool {
+	if revealsPools(other.comparison.change, a.comparison.change, a.tried) {
+		return true
+	}
+	if a.evaluationErr != nil || other.evaluationErr != nil {
+		return false
+	}
+	if replacesMoreMachines(other.result, a.result) {
+		return true
+	}
+	return slices.ContainsFunc(other.result.Gaps, func(unrendered evaluate.Gap) bool {
+		return unrendered.Blocks() && a.rendersCompletely(unrendered.Unit.ID)
+	})
+}
+
+func (a attempt) rendersCompletely(id render.ID) bool {
+	return a.tried[id] && !slices.ContainsFunc(a.result.Gaps, func(g evaluate.Gap) bool { return g.Unit.ID == id })
+}
+
+// revealsPools reports whether the tried units, or units that only they define, show more pools in the
+// second comparison than in the first.
+func revealsPools(first, second *pipeline.Change, tried map[render.ID]bool) bool {
+	known := map[render.ID]bool{}
+	for _, u := range slices.Concat(first.Units.Head, first.Units.Base) {
+		known[u.ID] = true
+	}
+
+	isFromDownload := func(u *target.Unit) bool {
+		isNewChild := !known[u.ID] && u.Parent != nil && tried[u.Parent.ID]
+		return tried[u.ID] || isNewChild
+	}
+	return countSignsOfPools(second, isFromDownload) > countSignsOfPools(first, isFromDownload)
+}
+
+// countSignsOfPools counts the included units that have pools, and their objects that shape machines. A
+// unit counts by itself, because its chart may have templates for pools without rendering any.
+func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int {
+	signs := 0
+	for _, u := range slices.Concat(c.Units.Head, c.Units.Base) {
+		if include(u) && u.ShowsPools() {
+			machineObjects := lists.Filter(u.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
+			signs += 1 + len(machineObjects)
+		}
+	}
+	return signs
+}
+
+// replacesMoreMachines reports whether the second evaluation has a certain rollout, deletion or
+// scale-down that the first lacks.
+func replacesMoreMachines(first, second *evaluate.Result) bool {
+	type effect struct {
+		pool        verdict.Key
+		folder, how string
+		rolls       rollout.Answer
+		shrinks     bool
+	}
+	effectOf := func(p verdict.Pool) effect {
+		return effect{verdict.KeyOf(p.Rollout), p.Folder, p.How, p.Rolls, p.ScaledDown > 0}
+	}
+
+	known := map[effect]bool{}
+	for _, p := range first.Pools() {
+		known[effectOf(p)] = true
+	}
+	return slices.ContainsFunc(second.Pools(), func(p verdict.Pool) bool {
+		losesMachines := p.Replaces() && gate.NeedsApproval(*p.Rollout) || p.ScaledDown > 0
+		return losesMachines && !known[effectOf(p)]
+	})
+}
