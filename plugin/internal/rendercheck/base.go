@@ -1,16 +1,12 @@
 package rendercheck
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"path/filepath"
-	"slices"
 	"sync/atomic"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -47,8 +43,12 @@ func (b Base) Damaged() bool {
 	return b.origin == renderedWithoutVersion || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
 }
 
-// ReadBase renders the base for a pin. If the change adds the pin, basePin is nil and base is where the
-// pin would be in the base.
+// ReadBase returns the output before a change, for one RenderPin file. A pin names a chart or rendered files,
+// and lists cases, which are sets of inputs such as Helm values. head and pin are the file and its content after
+// the change, and base and basePin before it. If the change adds the file, basePin is nil.
+//
+// The change may edit the pin too. The base then gets the pin's new options and cases, so that those edits do
+// not look like changed output.
 func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) Base {
 	headPin := &loadedPin{head, pin}
 	if basePin == nil {
@@ -64,22 +64,6 @@ func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, 
 		out.Side = WithNewCases(ctx, out.Side, head, pin, base, basePin)
 	}
 	return out
-}
-
-// WithNewCases adds to the base's output, side, the cases that only the head has, by rendering their
-// inputs with the base's renderer.
-func WithNewCases(ctx context.Context, side *render.Side, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) *render.Side {
-	cases := lists.Filter(pin.Spec.Cases, func(c render.PinCase) bool {
-		_, has := side.Digests.Documents[c.Name]
-		return !has
-	})
-
-	headPin := &loadedPin{head, pin}
-	added, _ := headPin.renderCasesWithBaseRenderer(ctx, &loadedPin{base, basePin}, cases) // the rules report cases that stay missing
-	if len(added) == 0 {
-		return side
-	}
-	return render.NewSide(side.Version, side.VersionErr, slices.Concat(side.Outputs, added))
 }
 
 // renderAsBase renders a pin of the base. A failure is recorded instead of returned, so that a change
@@ -107,57 +91,13 @@ func (p *loadedPin) renderAsBase(ctx context.Context) Base {
 	}
 
 	if p.Pinned != nil {
-		out.Side = p.Pinned.Side()
+		out.Side = p.Pinned.Side() // fall back to the version and digests that the file stores
 	}
 	return out
 }
 
-// baseForNewPin applies a new pin to the base, whose renderer may already have had a version.
-func (p *loadedPin) baseForNewPin(ctx context.Context, base PinFile) Base {
-	if !p.Spec.VersionFrom.Value.IsZero() {
-		return Base{} // the version is in the pin, so the base has none
-	}
-	version, err := base.Reader.Version(ctx, filepath.Dir(base.Name), base.Name, p.Spec.VersionFrom)
-	if err != nil {
-		return Base{}
-	}
-
-	outputs, err := p.renderCasesWithBaseRenderer(ctx, &loadedPin{base, p.Pin}, p.Spec.Cases)
-	if len(outputs) == 0 {
-		return Base{Unavailable: err}
-	}
-	return Base{Side: render.NewSide(version, nil, outputs)}
-}
-
-// renderCasesWithBaseRenderer renders cases of this pin with the base's renderer. It returns the outputs
-// of those that succeed, and the first failure.
-func (p *loadedPin) renderCasesWithBaseRenderer(ctx context.Context, base *loadedPin, cases []render.PinCase) (outputs []render.Output, failure error) {
-	reader := base.Reader
-	reader.pinWithNewCases = &p.PinFile // the cases' values files are read from the head
-
-	pin := *p.Pin
-	if pin.Spec.Chart != nil && base.Spec.Chart != nil {
-		chart := *pin.Spec.Chart
-		chart.Path = base.Spec.Chart.Path
-		pin.Spec.Chart = &chart
-	}
-
-	for _, c := range cases {
-		pin.Spec.Cases = []render.PinCase{c}
-		side, err := reader.readCommittedSide(ctx, base.Name, &pin)
-		switch {
-		case err != nil:
-			failure = cmp.Or(failure, err)
-		case len(side.Outputs[0].Unequal) > 0:
-			failure = cmp.Or(failure, fmt.Errorf("case %s: its renders have different documents", c.Name))
-		default:
-			outputs = append(outputs, side.Outputs...)
-		}
-	}
-	return outputs, failure
-}
-
-// readCommittedSide is like PinnedSide, but fails if some pinned documents are not committed.
+// readCommittedSide reads the version and output that a pin names. It fails if only a part of the rendered
+// files is committed, since the others would look as if the change added them.
 func (r Reader) readCommittedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
 	base, err := r.PinnedSide(ctx, name, pin)
 	if err == nil && pin.Spec.Chart == nil {
@@ -170,8 +110,9 @@ func (r Reader) readCommittedSide(ctx context.Context, name string, pin *render.
 // Secrets.
 func checkCommitted(base *render.Side, pinned *render.Pinned) error {
 	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
-		return nil
+		return nil // the stored digests, if any, are for another version
 	}
+	// An older pin omits scripts and other files, which must not make up for missing documents.
 	documentsThatPinCovers := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
 	for _, output := range documentsThatPinCovers.Outputs {
 		if len(output.Documents) < len(pinned.Documents[output.Case]) {

@@ -5,18 +5,22 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
-	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// chartCases renders the Helm chart of the pin in dir once for each case.
+// chartCases renders the Helm chart that a RenderPin file in dir names, once for each of its cases:
+//
+//	spec:
+//	  chart: {path: chart}
+//	  cases:
+//	  - {name: worker, values: [worker.yaml]}
+//
+// It also finds the templates that are empty in every case, since a change of those would go unnoticed.
 func (r Reader) chartCases(ctx context.Context, dir string, spec render.PinSpec) (rendered, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // stops the git process
@@ -65,6 +69,8 @@ type missingDependencyError struct{ error }
 
 func (missingDependencyError) Is(target error) bool { return target == helm.ErrNotVendored }
 
+// fetchDependency returns the archive of a dependency that is not in charts/. Without a resolver, it looks
+// only in the download cache.
 func (r Reader) fetchDependency(ctx context.Context, d helm.Dependency) ([]byte, error) {
 	if r.Dependencies != nil {
 		archive, err := r.Dependencies(ctx, d)
@@ -81,8 +87,9 @@ func (r Reader) fetchDependency(ctx context.Context, d helm.Dependency) ([]byte,
 	return archive, nil
 }
 
-// readValues reads a values file. For a case that the change adds or removes, the file comes from the
-// side that has the case.
+// readValues reads a values file of a case, normally from the same revision as the chart. There are two
+// exceptions. To render a new case with the old chart, the file comes from after the change. To check a deleted
+// RenderPin against the new chart, a file that was deleted with it comes from before the change.
 func (r Reader) readValues(ctx context.Context, dir string, chart *render.PinChart, file string) ([]byte, error) {
 	// The chart's defaults are a part of the renderer, even if a case names them.
 	isCaseInput := filepath.Clean(file) != filepath.Join(chart.Path, "values.yaml")
@@ -114,72 +121,8 @@ func (r Reader) chartValues(ctx context.Context, dir string, chart *render.PinCh
 	return merged, nil
 }
 
-// chartTree is the file system from which a pin's chart is loaded: the pin's repository, or the disk if
-// there is none.
-type chartTree struct {
-	files fs.FS
-	// dir is the pin's folder as the user wrote it, and prefix its path in files.
-	dir, prefix string
-}
-
-func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
-	if r.Artifact != nil {
-		return chartTree{files: r.Artifact, dir: dir, prefix: dir}, nil
-	}
-
-	tree := chartTree{dir: dir}
-	top, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel")
-	// Outside a git repository, read from the disk.
-	if err != nil && r.Revision == "" {
-		absolute, err := filepath.Abs(dir)
-		if err != nil {
-			return tree, err
-		}
-		root := filepath.VolumeName(absolute) + string(filepath.Separator)
-		tree.files = os.DirFS(root)
-		tree.prefix, err = filepath.Rel(root, absolute)
-		return tree, err
-	}
-
-	tree.prefix, err = git.Run(ctx, dir, "rev-parse", "--show-prefix")
-	if err != nil {
-		return tree, err
-	}
-
-	// The working tree includes ignored files, because `helm dependency build` writes some.
-	tree.files = repofs.Directory(top)
-	if r.Revision != "" {
-		tree.files, err = repofs.Commit(ctx, top, r.Revision)
-	}
-	return tree, err
-}
-
-func (t chartTree) load(ctx context.Context, chartPath string, remote helm.Resolver) (*helm.Chart, error) {
-	name := filepath.ToSlash(filepath.Join(t.prefix, chartPath))
-	if !fs.ValidPath(name) {
-		return nil, fmt.Errorf("the chart %s is outside the pin's repository; keep the pin with the chart", chartPath)
-	}
-	return helm.Load(ctx, t.files, name, remote)
-}
-
-func (t chartTree) displayPath(name string) string {
-	relative, err := filepath.Rel(t.prefix, name)
-	if err != nil {
-		return name
-	}
-	return filepath.Join(t.dir, relative)
-}
-
-// withDisplayPath makes the file of an error relative to the working directory.
-func (t chartTree) withDisplayPath(err error) error {
-	if e, ok := helm.AsFault(err); ok && e.File != "" {
-		e.File = t.displayPath(e.File)
-	}
-	return err
-}
-
-// rendersWithTwoRandomSeeds returns a release's documents under two sets of random values, so that
-// generated secrets can be recognized.
+// rendersWithTwoRandomSeeds returns a release's documents twice. The two differ only where a template calls a
+// function such as randAlphaNum, which is how generated secrets are recognized and left out of the comparison.
 func (t chartTree) rendersWithTwoRandomSeeds(out *helm.Output) ([]render.Render, error) {
 	var first, second render.Render
 	for _, m := range out.Manifests {

@@ -19,13 +19,17 @@ const maxFileSize = 16 << 20
 
 var ignoredFileNames = []string{".git", ".gitignore", ".gitkeep", ".gitattributes", ".DS_Store"}
 
-// AddRender adds one render (the output of one run of the renderer) to c: its documents, and the other
-// files at name, such as scripts.
+// AddRender adds the output of one run of a generator to c. name is the file or folder that the generator wrote,
+// and docs are the YAML and JSON documents in it, which the caller has read. AddRender reads the other files, such
+// as user-data.sh, since their changes need a version bump too.
 func (r Reader) AddRender(ctx context.Context, c *render.Case, name string, docs render.Render) error {
 	files, searched, err := r.nonManifestFiles(ctx, name, docs)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
+
+	// c.Files is either nil, or has one entry for each of c.Renders. So the earlier renders get empty entries
+	// when the first one that can have other files is added.
 	if searched && c.Files == nil {
 		c.Files = make([][]render.File, len(c.Renders))
 	}
@@ -59,6 +63,7 @@ func (r Reader) nonManifestFiles(ctx context.Context, name string, docs render.R
 	isTextFile := statErr == nil && info.Mode().IsRegular() && !structured && !isManifest(name) && !isArchive(name)
 	if isTextFile {
 		data, err := r.readFile(ctx, name)
+		// The name is fixed, so that the renders a.sh and b.sh count as copies of one file.
 		return []render.File{{Name: "text", Data: data}}, true, err
 	}
 	return nil, false, nil
@@ -103,8 +108,10 @@ func filesBelow(tree fs.FS, root string) ([]render.File, error) {
 			return err
 		case skipped && entry.IsDir():
 			return fs.SkipDir
-		case skipped, entry.IsDir(), isManifest(name) && !hidden:
+		case skipped, entry.IsDir():
 			return nil
+		case isManifest(name) && !hidden:
+			return nil // it was already read as YAML or JSON documents
 		}
 		files = append(files, readOtherFile(folder, name, entry))
 		return nil

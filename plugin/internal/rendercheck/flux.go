@@ -13,33 +13,43 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 )
 
-// sentManifest is a manifest as its GitOps controller sends it to the API server, prepared for
-// comparison with the stored object.
-type sentManifest struct {
-	content any
-	// uncertainFields are those that the manifest leaves to a default, and whose stored value may not
-	// be that default.
-	uncertainFields []string
-	// defaultedStructs are sent empty and filled in by the API server.
-	defaultedStructs []string
-}
-
-// asSent mimics Flux's kustomize-controller, which converts an object of a built-in kind to its Go type
-// and back. That drops some zero values and adds others, so Flux owns fields that no manifest had.
+// asSent returns a manifest as the API server would receive it, for comparison with the stored object.
+//
+// Flux's kustomize-controller converts an object of a built-in kind to its Go type and back. That adds zero
+// values, which the API server replaces with defaults. Flux then owns fields that no manifest had:
+//
+//	             manifest       Flux sends                  stored
+//	Service      {port: 80}     {port: 80, targetPort: 0}   {port: 80, targetPort: 80}
+//	Deployment   no strategy    strategy: {}                strategy: {type: RollingUpdate, ...}
+//
+// An unchanged manifest must not look as if it removed those fields. For an object that Flux does not
+// manage, the manifest is returned as it is.
 func asSent(manifest, stored *model.Object) (sentManifest, error) {
 	content, err := manifest.Plain()
-	out := sentManifest{content: content}
 	byFlux := slices.ContainsFunc(ownership.Managers(stored), func(m ownership.Manager) bool { return m.Name == "kustomize-controller" })
 	if err != nil || !byFlux {
-		return out, err
+		return sentManifest{content: content}, err
+	}
+	typed, ok := throughGoType(manifest, content)
+	if !ok {
+		return sentManifest{content: content}, nil
 	}
 
-	if typed, ok := throughGoType(manifest, content); ok {
-		delete(typed, "status")
-		out.content = typed
-		out.fillDefaults(typed, manifest.Value, stored.Value)
-	}
-	return out, nil
+	delete(typed, "status")
+	sent := sentManifest{content: typed}
+	sent.fillDefaults(typed, manifest.Value, stored.Value)
+	return sent, nil
+}
+
+// sentManifest is the result of asSent.
+type sentManifest struct {
+	// content has the stored values in place of the zero scalars that the Go type added.
+	content any
+	// uncertainFields are the paths of those scalars whose stored value may not be the default. With
+	// {port: 80, targetPort: 8080} in the cluster, the change may have removed targetPort from the manifest.
+	uncertainFields []string
+	// defaultedStructs are the paths of structs that are sent empty, such as spec.strategy.
+	defaultedStructs []string
 }
 
 // throughGoType returns false for a custom kind, and for content that does not fit the type.
@@ -56,52 +66,66 @@ func throughGoType(o *model.Object, content any) (map[string]any, bool) {
 	return object, err == nil
 }
 
-// fillDefaults sets the fields that the Go type added to content to their stored values, so that they
-// do not count as changes. written is the same place in the user's manifest, and stored in the cluster.
-func (s *sentManifest) fillDefaults(content any, written, stored model.Value) {
-	switch content := content.(type) {
+// fillDefaults walks one place in three versions of an object: as Flux sends it, as the user has written
+// it, and as the cluster stores it. It edits sent, so that the fields that Flux adds do not count as changes.
+func (s *sentManifest) fillDefaults(sent any, written, stored model.Value) {
+	switch sent := sent.(type) {
 	case []any:
 		writtenItems := written.Items()
 		storedItems := stored.Items()
-		for i := range min(len(content), len(writtenItems), len(storedItems)) {
-			s.fillDefaults(content[i], writtenItems[i], storedItems[i])
+		for i := range min(len(sent), len(writtenItems), len(storedItems)) {
+			s.fillDefaults(sent[i], writtenItems[i], storedItems[i])
 		}
 	case map[string]any:
-		for key := range content {
-			s.fillField(content, key, written, stored)
+		for key := range sent {
+			if written.Get(key).Present() {
+				s.fillDefaults(sent[key], written.Get(key), stored.Get(key))
+			} else {
+				s.fillAddedField(sent, key, stored)
+			}
 		}
-		// Flux sets the protocol of ports, which is a part of their key.
-		isPort := stored.Get("port").Present() || stored.Get("containerPort").Present()
-		lacksProtocol := isPort && content["protocol"] == nil && strings.HasSuffix(stored.Path(), "]")
-		if lacksProtocol && stored.Get("protocol").Text() == "TCP" {
-			content["protocol"] = "TCP"
+		// Flux sets the protocol of ports, because server-side apply uses it as a part of their key.
+		if sent["protocol"] == nil && isTCPPort(stored) {
+			sent["protocol"] = "TCP"
 		}
 	}
 }
 
-// fillField is fillDefaults for one key of a map.
-func (s *sentManifest) fillField(content map[string]any, key string, written, stored model.Value) {
+// fillAddedField handles a key of sent that the user has not written, and that the Go type has added.
+func (s *sentManifest) fillAddedField(sent map[string]any, key string, stored model.Value) {
 	storedField := stored.Get(key)
 	switch {
-	case written.Get(key).Present():
-		s.fillDefaults(content[key], written.Get(key), storedField)
-	case storedField.IsMap() && !strings.Contains(storedField.Path(), "["): // a list may be owned as a whole
-		s.defaultedStructs = append(s.defaultedStructs, storedField.Path())
-	case storedField.IsScalar() && content[key] != nil:
-		isDefault := key == "targetPort" && storedField.Text() == stored.Get("port").Text()
-		if !isDefault && fmt.Sprint(content[key]) != storedField.Text() {
+	case storedField.IsMap():
+		// A list may be owned as a whole, so inside one, a default cannot be told from an applied value.
+		if isInList := strings.Contains(storedField.Path(), "["); !isInList {
+			s.defaultedStructs = append(s.defaultedStructs, storedField.Path())
+		}
+	case storedField.IsScalar() && sent[key] != nil:
+		isKnownDefault := key == "targetPort" && storedField.Text() == stored.Get("port").Text()
+		if !isKnownDefault && fmt.Sprint(sent[key]) != storedField.Text() {
 			s.uncertainFields = append(s.uncertainFields, storedField.Path())
 		}
-		content[key], _ = storedField.Plain() // it came from JSON
+		sent[key], _ = storedField.Plain() // a scalar from JSON always decodes
 	}
 }
 
-// allUncertainFields adds the uncertain fields of the last applied manifest, except those inside
-// defaultedStructs.
+// isTCPPort reports whether v is an item in the ports of a Service or container, with the protocol TCP.
+func isTCPPort(v model.Value) bool {
+	if !v.Get("port").Present() && !v.Get("containerPort").Present() {
+		return false
+	}
+	isListItem := strings.HasSuffix(v.Path(), "]")
+	return isListItem && v.Get("protocol").Text() == "TCP"
+}
+
+// allUncertainFields returns the paths of all fields that the change may edit unnoticed. applied is the
+// previous manifest as recovered from the stored object. Its Doubtful fields may have been applied or
+// defaulted, except inside a struct that Flux sends empty, where they are taken to be defaults.
 func (s *sentManifest) allUncertainFields(applied ownership.Applied) []string {
 	out := slices.Clone(s.uncertainFields)
-	for _, field := range applied.Doubtful { // these differ, but may be defaults or edits by others
-		if !slices.ContainsFunc(s.defaultedStructs, func(parent string) bool { return strings.HasPrefix(field, parent+".") }) {
+	for _, field := range applied.Doubtful {
+		containsField := func(parent string) bool { return strings.HasPrefix(field, parent+".") }
+		if !slices.ContainsFunc(s.defaultedStructs, containsField) {
 			out = append(out, field)
 		}
 	}

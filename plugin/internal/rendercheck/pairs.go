@@ -5,8 +5,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// Pairs is like render.Objects, but also covers objects that move to another API version. Their fields
-// cannot be compared, but their render versions can.
+// Pairs matches the objects before (base) and after (head) a change, so that the rules can check that each
+// changed object has a higher render version.
+//
+// It adds to render.Objects the objects that move to another API version, as from v1beta1 to v1beta2. Their
+// fields cannot be compared. A lowered render version is still an error, and one that is not raised gets a note.
 func Pairs(base, head render.Output, key render.VersionKey) (pairs []*render.Comparison, notCompared model.Result) {
 	pairs = render.Objects(base, head, key)
 

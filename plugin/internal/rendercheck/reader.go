@@ -35,6 +35,35 @@ type Reader struct {
 	pinWithNewCases *PinFile
 }
 
+// PinnedSide reads the version and the output that the RenderPin file at name points to:
+//
+//	spec:
+//	  versionFrom: {value: 7}
+//	  cases:
+//	  - name: worker                # one set of inputs
+//	    renders: [a.yaml, b.yaml]   # its output, generated twice with different secrets
+//
+// The renders of a case are merged into one output without the secrets. An unreadable version is recorded in
+// the result, for a rule to report, while an unreadable render is an error.
+func (r Reader) PinnedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
+	dir := filepath.Dir(name)
+	out, err := r.cases(ctx, dir, pin.Spec)
+	if err != nil {
+		return nil, err
+	}
+	if len(out.unusedTemplates) > 0 && r.UnusedTemplates != nil {
+		r.UnusedTemplates(out.unusedTemplates)
+	}
+
+	outputs := lists.Map(out.cases, func(c render.Case) render.Output {
+		output := c.Merge(r.Options(pin.Options()))
+		output.ChartFiles = out.chartFiles
+		return output
+	})
+	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
+	return render.NewSide(version, err, outputs), nil
+}
+
 // Options returns o with the reader's options added.
 func (r Reader) Options(o render.Options) render.Options {
 	o.Ignore = append(append(render.Globs{}, o.Ignore...), r.Ignore...)
@@ -86,27 +115,6 @@ func (r Reader) Pin(ctx context.Context, name string) (*render.Pin, error) {
 		return nil, err
 	}
 	return ParsePin(name, data)
-}
-
-// PinnedSide reads the version and the renders that a pin names. An unreadable version is recorded in
-// the side, while an unreadable render is an error.
-func (r Reader) PinnedSide(ctx context.Context, name string, pin *render.Pin) (*render.Side, error) {
-	dir := filepath.Dir(name)
-	out, err := r.cases(ctx, dir, pin.Spec)
-	if err != nil {
-		return nil, err
-	}
-	if len(out.unusedTemplates) > 0 && r.UnusedTemplates != nil {
-		r.UnusedTemplates(out.unusedTemplates)
-	}
-
-	outputs := lists.Map(out.cases, func(c render.Case) render.Output {
-		output := c.Merge(r.Options(pin.Options()))
-		output.ChartFiles = out.chartFiles
-		return output
-	})
-	version, err := r.Version(ctx, dir, name, pin.Spec.VersionFrom)
-	return render.NewSide(version, err, outputs), nil
 }
 
 // rendered holds the renders of each case of a pin.
