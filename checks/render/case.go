@@ -3,8 +3,6 @@ package render
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -21,8 +19,12 @@ type Document struct {
 // Render is the output of one run of the renderer: its non-empty documents in order.
 type Render []Document
 
-// Case is the output for one set of inputs, rendered once for each set of secrets. Values that differ
-// between its renders are taken to be secrets, so a single render reveals none.
+// Case is what a chart or generator outputs for one set of inputs. It is rendered several times with different
+// secrets, and the values that differ between the renders are taken to be the secrets:
+//
+//	                  Renders[0]    Renders[1]    Output, after Merge
+//	/spec/hostname    worker-1      worker-1      worker-1
+//	/spec/joinToken   secret-of-a   secret-of-b   a secret, without its value
 type Case struct {
 	Name    string
 	Renders []Render
@@ -55,28 +57,6 @@ type Output struct {
 	incomparableFiles []string
 }
 
-// Content is one document of an output.
-type Content struct {
-	// Label is Kind/namespace/name, or #N by position.
-	Label string
-	// Entries are the document's flattened values, sorted by path.
-	Entries []Entry
-	// Object and Position are those of the first render.
-	Object *model.ObjectRef
-	model.Position
-
-	// identity matches the document across renders, and is hashed: the API version and Label, or the position.
-	identity string
-	root     model.Value
-	// isFile is true for a file that is not a manifest.
-	isFile bool
-	// unequalFields are the paths that only some renders have.
-	unequalFields []string
-}
-
-// isUnnamed reports whether the document is not a Kubernetes object, so that only its position identifies it.
-func (c Content) isUnnamed() bool { return c.Object == nil && !c.isFile }
-
 // Merge combines the renders of a case into one Output. It matches documents by apiVersion, kind,
 // namespace and name, or else by position, and keeps a value only if all renders agree on it.
 func (c Case) Merge(o Options) Output {
@@ -98,6 +78,7 @@ func (c Case) Merge(o Options) Output {
 			continue
 		}
 		out.Documents = append(out.Documents, mergeCopies(copies))
+		// Kubernetes objects lose their comments, but documents that are embedded in them do not.
 		if copies[0].Object == nil || o.OpenEmbedded {
 			out.mayHaveFirstLines = true
 		}
@@ -107,59 +88,4 @@ func (c Case) Merge(o Options) Output {
 	slices.Sort(out.Unequal)
 	slices.SortFunc(out.Documents, func(a, b Content) int { return cmp.Compare(a.identity, b.identity) })
 	return out
-}
-
-// contents flattens the documents of a render.
-func (r Render) contents(o Options) []Content {
-	out := make([]Content, 0, len(r))
-	seen := map[string]int{}
-	for i, doc := range r.expandLists() {
-		c := Content{Position: doc.Position, root: doc.Root}
-		c.identify(i, seen)
-		if c.Object != nil {
-			doc.FirstLine = "" // the API server never sees it
-		}
-		c.Entries = flatten(doc, o)
-		mask(c.Entries, doc.Root, o.SecretPaths)
-		out = append(out, c)
-	}
-	return out
-}
-
-// expandLists replaces each List, as kubectl prints them, with its items.
-func (r Render) expandLists() Render {
-	return lists.FlatMap(r, func(doc Document) []Document {
-		v := doc.Root
-		isList := strings.HasSuffix(v.Get("kind").Text(), "List") && v.Get("items").IsList()
-		if !isList || v.Get("metadata", "name").Exists() {
-			return []Document{doc}
-		}
-		return lists.Map(v.Get("items").Items(), func(item model.Value) Document {
-			return Document{Root: item.Alone(), Position: model.Position{File: doc.File, Line: item.Line(), Column: item.Column()}}
-		})
-	})
-}
-
-// identify sets the identity, Label and Object of the document at index. seen counts repeated
-// identities.
-func (c *Content) identify(index int, seen map[string]int) {
-	o := model.ObjectOf(c.root, model.Origin{})
-	if o.APIVersion == "" || o.Kind == "" || o.Name == "" {
-		c.Label = positionLabel(index)
-		c.identity = positionIdentity(index)
-		return
-	}
-
-	c.Object = o.Ref()
-	c.Label = o.Kind + "/" + o.Name
-	if o.Namespace != "" {
-		c.Label = o.Kind + "/" + o.Namespace + "/" + o.Name
-	}
-
-	c.identity = o.APIVersion + "/" + c.Label
-	seen[c.identity]++
-	if n := seen[c.identity]; n > 1 {
-		c.Label += "#" + strconv.Itoa(n)
-		c.identity += "#" + strconv.Itoa(n)
-	}
 }

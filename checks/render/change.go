@@ -30,8 +30,8 @@ type Change struct {
 	embedded
 }
 
-// embedded says whether a hidden value is a document, whose fields Options.OpenEmbedded would compare.
-// The alias keeps the name of the field out of the public API.
+// embedded records that a hidden value is itself a YAML or JSON document, whose fields --open-embedded would
+// compare one by one. Change embeds it under this alias, so that it has no further exported field.
 type embedded = masking.Embedded
 
 // The kinds of change.
@@ -41,8 +41,9 @@ const (
 	Changed = "changed"
 )
 
-// Diff lists what differs, sorted by case, document and path. An added or
-// removed document or case is one change per document.
+// Diff lists what differs between the old and the new output, sorted by case, document and path. Each Output is
+// for one case, a set of inputs such as Helm values. An added or removed document or case is one change per
+// document.
 func Diff(base, head []Output) []Change {
 	var out []Change
 	for _, name := range caseNames(base, head) {
@@ -112,7 +113,7 @@ func diffEntries(caseName string, base, head Content, level detailLevel) []Chang
 			}
 		}
 
-		isTextFile := head.isFile && c.Path == ""
+		isTextFile := head.isFile && c.Path == "" // a script is one value, and is never shown
 		if level == withValues && !isTextFile {
 			c.setValues(before, after)
 		}

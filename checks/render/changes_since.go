@@ -8,7 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Moved returns the documents whose digests differ from those stored in the pin.
+// Moved lists the documents of the new output whose digests differ from those stored in the RenderPin file.
+// Despite its name, it is about changed content, not about positions.
 func (c *Comparison) Moved() []Change {
 	if c.Pinned == nil {
 		return nil
@@ -16,7 +17,9 @@ func (c *Comparison) Moved() []Change {
 	return c.HeadAgainst(c.Pinned.Side()).ChangesSince(c.Pinned.Side())
 }
 
-// ChangesSince lists the changed paths, or only the changed documents if base is a pin.
+// ChangesSince lists how the rendered output s differs from an earlier one. If base has its documents, each change
+// is a field, such as /spec/hostname of NodeConfig/worker. A base from a RenderPin file has only a digest of
+// each document, so each change is then a whole document.
 func (s *Side) ChangesSince(base *Side) []Change { return s.changesSince(base, withValues) }
 
 func (s *Side) changesSince(base *Side, level detailLevel) []Change {

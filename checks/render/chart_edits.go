@@ -13,7 +13,7 @@ import (
 //	{{- end }}
 func (c *Comparison) unseenChartEdits() []string {
 	before, after := c.Base.chartFiles(), c.Head.chartFiles()
-	if before == nil || after == nil || c.outputChangeSince(c.Base) == rendererChanged {
+	if before == nil || after == nil || c.outputChangeSince(c.Base) == outputDiffers {
 		return nil
 	}
 	return lists.Filter(sortedKeyUnion(before, after), func(name string) bool { return before[name] != after[name] })

@@ -27,8 +27,9 @@ func (k ConfigMapKey) matches(c Content) bool {
 		c.Object.Name == k.Name && c.Object.Namespace == k.Namespace
 }
 
-// Take reads the render version from the key, and returns the outputs without that key, which does not
-// count as output.
+// Take is for a generator that writes its own version into a key of a ConfigMap. It returns that version, and
+// the outputs without the key, so that raising the version does not itself count as changed output. If several
+// outputs have the ConfigMap, the last one gives the version.
 func (k ConfigMapKey) Take(outputs []Output) (Version, []Output, error) {
 	version, err := Version{}, fmt.Errorf("there is no ConfigMap %s/%s", k.Namespace, k.Name)
 	var rest []Output

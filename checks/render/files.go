@@ -24,8 +24,9 @@ type File struct {
 // filesPointer followed by a file's name is the path by which Options.Ignore excludes the file.
 const filesPointer = "/files/"
 
-// addFiles adds each file as a document. renders has the files of each run of the renderer; the runs
-// differ only in their secrets, so content on which they disagree is left out.
+// addFiles adds the scripts and other files that a generator wrote to its output, each as one document. renders
+// has the files of each run of the generator. The runs differ only in their secrets, so content on which they
+// disagree is left out. A file of which more than the secrets is lost is listed in incomparableFiles.
 func (out *Output) addFiles(renders [][]File, o Options) {
 	out.hasFiles = renders != nil
 	files := lists.Filter(slices.Concat(renders...), func(f File) bool { return !o.Ignore.Match(filesPointer + f.Name) })

@@ -20,8 +20,8 @@ func withFix(f model.Finding, action string) model.Finding {
 	return f
 }
 
-// decidingSide returns the earlier state that the verdict comes from: the base (the output before the
-// change) or the pin (the stored fingerprint of accepted output).
+// decidingSide returns the earlier state that a finding is about, and its name for the message. The new output is
+// compared with both the base revision and the record in the RenderPin file, and the worse verdict counts.
 func (c *Comparison) decidingSide() (base *Side, description string) {
 	if c.Base != nil && c.againstBase() == c.Verdict() {
 		return c.Base, "the base"
@@ -29,7 +29,8 @@ func (c *Comparison) decidingSide() (base *Side, description string) {
 	return c.Pinned.Side(), "the record in the RenderPin file"
 }
 
-// withCaseName adds the name of its case to the label of a document, unless there is no other case.
+// withCaseName says in the label of a document which case, or set of inputs, rendered it. With only one case,
+// that is left out.
 func (c *Comparison) withCaseName(name, label string) string {
 	if name != "" && c.hasCaseOtherThan(name) {
 		return label + " for the set of inputs named " + name
@@ -55,8 +56,8 @@ func (c *Comparison) hasCaseOtherThan(name string) bool {
 // maxNamed is how many documents a message names, and how many fields of each.
 const maxNamed = 3
 
-// changesText returns a sentence to append to a message, which names the documents and fields that
-// differ from an earlier side. A pin records no fields.
+// changesText returns a sentence to append to a message, such as ". What changed: /spec/hostname in
+// NodeConfig/worker". Against a RenderPin, which stores only digests, it names no fields.
 func (c *Comparison) changesText(earlier *Side) string {
 	changes := c.HeadAgainst(earlier).changesSince(earlier, pathsOnly)
 

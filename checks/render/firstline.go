@@ -29,8 +29,8 @@ func firstLineAbove(lines [][]byte, contentLine int, isFirstDocument bool) strin
 	return firstline.Of(bytes.Join(above, nil))
 }
 
-// withoutFirstLines returns the side without first lines, for comparison with older pins, which do not
-// cover them.
+// withoutFirstLines returns the rendered output hashed without first lines. Earlier releases hashed it that
+// way, so this is what the fingerprints in their RenderPin files must be compared with.
 func (s *Side) withoutFirstLines() *Side {
 	if !s.hasFirstLines() {
 		return s

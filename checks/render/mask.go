@@ -12,8 +12,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// mask marks the entries (the values of a flattened document, by JSON pointer) that must not be shown:
-// the content of Secrets, the given paths, and whatever package masking hides.
+// mask sets Masked on the values of a flattened document that a report must not print: the content of Secrets,
+// the paths that the user named, and whatever looks like a credential. That depends on the context of a value:
+//
+//	/data/token    on the kind of the object around it, which may be nested in another
+//	/env/0/value   on the name beside it, such as DB_PASSWORD in /env/0/name
 func mask(entries []Entry, root model.Value, paths Globs) {
 	names := namesBesideValues(entries)
 	objects := objectsIn(entries, root)

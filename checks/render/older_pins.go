@@ -6,8 +6,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A pin stores digests of the output as it was hashed when the pin was written. The head (the new
-// output) must be hashed in the same way, or unchanged output would seem to need a new version:
+// A pin, or RenderPin file, stores digests of the output as it was hashed when the pin was written. The
+// head (the new output) must be hashed in the same way, or unchanged output would seem to
+// need a new version:
 //
 //   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
 //   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.
@@ -19,17 +20,24 @@ func (c *Comparison) HeadAgainst(base *Side) *Side {
 	return c.partCoveredBy(base, c.headHashedLike(base))
 }
 
-// headHashedLike chooses between the head as it is hashed with the command's flags, and without them.
+// headHashedLike chooses between the two hashes of the new output: c.Head, with flags such as --open-embedded,
+// and c.HeadWithoutFlags, with only the options in the RenderPin file. Stored digests normally need the latter.
 func (c *Comparison) headHashedLike(earlier *Side) *Side {
 	switch {
 	case c.HeadWithoutFlags == nil:
 		return c.Head // no flag changes the hashes
 	case !earlier.hasOnlyDigests():
 		return c.Head // the earlier output was read with the same flags
-	case c.partCoveredBy(earlier, c.Head.limitedToCasesOf(earlier)).sameFingerprint(earlier):
-		return c.Head // an earlier release wrote the pin with these flags, and did not store them
+	case c.wasPinnedWithSameFlags(earlier):
+		return c.Head
 	}
 	return c.HeadWithoutFlags
+}
+
+// wasPinnedWithSameFlags recognizes a pin from an earlier release, which hashed with the flags but did not
+// store them. The only sign is that hashing with today's flags reproduces its fingerprint.
+func (c *Comparison) wasPinnedWithSameFlags(pin *Side) bool {
+	return c.partCoveredBy(pin, c.Head.limitedToCasesOf(pin)).sameFingerprint(pin)
 }
 
 // comparedHead returns the head as it is compared with the base, or else with the pin.

@@ -20,6 +20,43 @@ import (
 //
 // This file recognizes B and C by their content, so that the report names only X.
 
+// realign takes the digests of the pin and of the new output, by labels such as "#3". It returns both
+// without the documents that only moved, and with the same label for both versions of a changed document.
+func realign(pinned, head map[string]string, documents []Content) (before, after map[string]string) {
+	match := matchByContent(pinned, lists.Filter(documents, Content.isUnnamed))
+	after = maps.Clone(head)
+	for _, label := range match.unchangedLabels {
+		delete(after, label)
+	}
+
+	before = map[string]string{}
+	for _, doc := range match.changed {
+		// A kind and name tell the user more than a position, unless another document has them too.
+		label := cmp.Or(doc.kindAndName(), doc.Label)
+		if _, taken := after[label]; taken {
+			label = doc.Label
+		}
+		delete(after, doc.Label)
+		after[label] = head[doc.Label]
+
+		// If the pin has an unmatched document in its place, the document was edited. Otherwise it is new.
+		if digest, ok := match.restOfPin[doc.labelInPin]; ok {
+			before[label] = digest
+			delete(match.restOfPin, doc.labelInPin)
+		}
+	}
+	maps.Copy(before, match.restOfPin)
+	return before, after
+}
+
+// contentMatch divides the new documents by whether the pin has their content.
+type contentMatch struct {
+	unchangedLabels []string          // #0, #2 and #3 in the example
+	changed         []changedDocument // X
+	// restOfPin has the pinned digests, by label, that none of the documents matched.
+	restOfPin map[string]string
+}
+
 // changedDocument is a document whose content the pin does not have.
 type changedDocument struct {
 	Content
@@ -27,43 +64,21 @@ type changedDocument struct {
 	labelInPin string
 }
 
-// realign takes the digests of the pin and of the new output, by labels such as "#3". It returns both
-// without the documents that only moved, and with the same label for both versions of a changed document.
-func realign(pinned, head map[string]string, documents []Content) (before, after map[string]string) {
-	unmatched := maps.Clone(pinned)
-	after = maps.Clone(head)
-
-	// Drop the documents that the pin has at a nearby position, and track how far positions have shifted.
-	var changedDocuments []changedDocument
-	shift := 0
-	for _, doc := range lists.Filter(documents, Content.isUnnamed) {
+func matchByContent(pinned map[string]string, documents []Content) contentMatch {
+	match := contentMatch{restOfPin: maps.Clone(pinned)}
+	shift := 0 // from the new position to the pinned one, at the last match: -1 after B
+	for _, doc := range documents {
 		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
-		if pinnedIndex, found := findPinned(unmatched, doc, index+shift); found {
-			shift = pinnedIndex - index
-			delete(unmatched, positionLabel(pinnedIndex))
-			delete(after, doc.Label)
+		pinnedIndex, found := findPinned(match.restOfPin, doc, index+shift)
+		if !found {
+			match.changed = append(match.changed, changedDocument{Content: doc, labelInPin: positionLabel(index + shift)})
 			continue
 		}
-		changedDocuments = append(changedDocuments, changedDocument{Content: doc, labelInPin: positionLabel(index + shift)})
+		shift = pinnedIndex - index
+		delete(match.restOfPin, positionLabel(pinnedIndex))
+		match.unchangedLabels = append(match.unchangedLabels, doc.Label)
 	}
-
-	// Give each changed document a readable label, and pair it with the pin's digest at its expected
-	// position.
-	before = map[string]string{}
-	for _, doc := range changedDocuments {
-		label := cmp.Or(doc.kindAndName(), doc.Label)
-		if _, taken := after[label]; taken {
-			label = doc.Label
-		}
-		delete(after, doc.Label)
-		after[label] = head[doc.Label]
-		if digest, ok := unmatched[doc.labelInPin]; ok {
-			before[label] = digest
-			delete(unmatched, doc.labelInPin)
-		}
-	}
-	maps.Copy(before, unmatched)
-	return before, after
+	return match
 }
 
 // maxShift bounds how far from its expected position a document is looked for in a pin.

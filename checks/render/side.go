@@ -8,20 +8,23 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Side is one state of a renderer in a comparison: its version and output. A side made from a pin (a
-// stored fingerprint) has Digests but no Outputs.
+// Side is one of the states that are compared: the version and output of a chart or generator before a change,
+// after it, or as a RenderPin file has recorded them. That file stores only hashes, so its Side has Digests but
+// no Outputs.
 type Side struct {
 	Version Version
 	// VersionErr says why the version cannot be read; the version is then meaningless.
 	VersionErr error
-	Outputs    []Output
-	Digests    Digests
+	// Outputs has one entry for each case, which is a set of inputs such as Helm values.
+	Outputs []Output
+	Digests Digests
 
 	// fingerprintWithoutChartLabel is empty unless the output has the helm.sh/chart label.
 	fingerprintWithoutChartLabel string
-	// coversOnlyManifests is set for a pin without "allFiles: true".
+	// coversOnlyManifests is set for a pin without "allFiles: true", whose hashes omit scripts and other files.
 	coversOnlyManifests bool
-	// mayLackFirstLines is set for a pin that does not say that it covers first lines.
+	// mayLackFirstLines is set for a pin without "firstLines: true", whose hashes may omit a leading
+	// comment such as #cloud-config.
 	mayLackFirstLines bool
 }
 
@@ -54,7 +57,8 @@ func withoutChartLabel(outputs []Output) (rest []Output, found bool) {
 	return rest, found
 }
 
-// sameOutputAs is like sameFingerprint, but ignores the chart label unless earlier is a pin.
+// sameOutputAs is like sameFingerprint, but ignores the label helm.sh/chart. That label has the chart's version,
+// so every bump would otherwise justify itself. It cannot be taken out of the hashes that a pin stores.
 func (s *Side) sameOutputAs(earlier *Side) bool {
 	if s.sameFingerprint(earlier) {
 		return true
@@ -83,7 +87,7 @@ func (s *Side) limitedToCasesOf(earlier *Side) *Side {
 	return s.withOutputs(lists.Filter(s.Outputs, earlier.hasCaseOf))
 }
 
-// sameFingerprint reports whether two sides have the same output.
+// sameFingerprint reports whether the hashes over the whole output are equal.
 func (s *Side) sameFingerprint(other *Side) bool {
 	return s.Digests.Fingerprint == other.Digests.Fingerprint
 }

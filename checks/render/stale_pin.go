@@ -22,7 +22,7 @@ var stalePinRule = model.Rule[*Comparison]{
 
 func stalePinMessage(c *Comparison) string {
 	pin := c.Pinned.Side()
-	if c.outputChangeSince(pin) == casesAdded {
+	if c.outputChangeSince(pin) == onlyCasesAdded {
 		return fmt.Sprintf("the RenderPin records no output for the new cases (%s): run %s; adding a case needs no new version", lists.JoinAtMost(c.Head.casesAddedSince(pin), maxNamed), c.PinCommand)
 	}
 	return fmt.Sprintf("the version was raised from %s to %s and the output changed, but the RenderPin was not updated: run %s%s",

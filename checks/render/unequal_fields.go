@@ -8,12 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// fieldsOfSomeCopies returns the outermost fields that only some copies of a document have. Each copy
-// comes from one render. If a control plane and a worker are given as renders of the same inputs, these
-// are fields such as /cluster/apiServer, whose values are then mistaken for secrets.
+// fieldsOfSomeCopies returns the outermost fields that only some copies of a document have. The copies should
+// come from the same inputs with different secrets, and whatever differs is left out as a secret. A user who gives
+// a control plane and a worker instead must be told that more is left out:
 //
-// If every copy has such a key in the same map, the keys themselves may be secrets, so they are
-// written as /tokens/*.
+//	only in the first copy   only in the second   result
+//	/cluster/apiServer                            /cluster/apiServer
+//	/tokens/abc              /tokens/xyz          /tokens/*
+//
+// In the second row, every copy has a key of its own, so the keys may be secrets and are not shown.
 func fieldsOfSomeCopies(copies []Content) []string {
 	copiesWith := map[string]int{}
 	for _, doc := range copies {
@@ -22,11 +25,14 @@ func fieldsOfSomeCopies(copies []Content) []string {
 		}
 	}
 
+	allCopiesHave := func(path string) bool { return copiesWith[path] == len(copies) }
+
 	var fields []string
 	copiesWithExtraKeyIn := map[string]int{}
 	for _, doc := range copies {
 		extra := lists.FilterMap(doc.Entries, func(e Entry) (string, bool) {
-			return e.Path, copiesWith[e.Path] < len(copies) && copiesWith[parentPath(e.Path)] == len(copies)
+			someCopyLacksIt := copiesWith[e.Path] < len(copies)
+			return e.Path, someCopyLacksIt && allCopiesHave(parentPath(e.Path))
 		})
 		fields = append(fields, extra...)
 		for _, parent := range lists.SortedUnique(lists.Map(extra, parentPath)) {

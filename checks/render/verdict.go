@@ -37,8 +37,16 @@ func Worst(list ...Verdict) Verdict {
 	return OK
 }
 
-// Comparison is the input of the rules. It compares the new version and output (Head) with the earlier
-// ones (Base), with a pin (the stored fingerprint of accepted output), or with both.
+// Comparison checks that a chart or generator changes its output only together with its version. It compares
+// the new version and output, Head, with those before the change, Base, with those that a RenderPin file has
+// recorded, Pinned, or with both:
+//
+//	version   output    against Base     against Pinned
+//	same      same      OK               OK
+//	same      differs   MissingBump      MissingBump
+//	raised    same      NeedlessBump     NeedlessBump
+//	raised    differs   OK               StalePin
+//	lowered   any       VersionLowered   VersionLowered
 type Comparison struct {
 	Head, Base *Side
 	// HeadWithoutFlags is set if flags such as --open-embedded changed how Head was hashed. It is the
@@ -82,11 +90,11 @@ func (c *Comparison) againstBase() Verdict {
 	case lowered:
 		return VersionLowered
 	case unbumped:
-		if output == rendererChanged && !c.pinAcceptsWithoutBump() {
+		if output == outputDiffers && !c.pinAcceptsWithoutBump() {
 			return MissingBump // running machines would never get the new output
 		}
 	case bumped:
-		if output == unchangedRendering {
+		if output == outputIsSame {
 			return NeedlessBump // machines would be updated for nothing
 		}
 	}
@@ -108,59 +116,26 @@ func (c *Comparison) againstPin() Verdict {
 	case lowered:
 		return VersionLowered
 	case unbumped:
-		if output == rendererChanged {
+		if output == outputDiffers {
 			return MissingBump
 		}
-		if output == casesAdded {
+		if output == onlyCasesAdded {
 			return StalePin
 		}
 	case bumped:
-		if output == rendererChanged || output == casesAdded {
+		if output == outputDiffers || output == onlyCasesAdded {
 			return StalePin
 		}
-		if output == unchangedRendering {
+		if output == outputIsSame {
 			return NeedlessBump
 		}
 	}
 	return OK
 }
 
-// outputChange is how the output of the head relates to an earlier one.
-type outputChange int
-
-const (
-	// rendererChanged means that the same inputs give other output.
-	rendererChanged outputChange = iota
-	unchangedRendering
-	// unchangedWhereCompared means that the compared part is the same. The rest may justify a bump.
-	unchangedWhereCompared
-	// casesAdded means that there are new cases (sets of inputs), and that the others render as before.
-	casesAdded
-)
-
-func (c *Comparison) outputChangeSince(earlier *Side) outputChange {
-	compared := c.HeadAgainst(earlier) // the head, without what the earlier side does not cover
-	if len(compared.casesAddedSince(earlier)) > 0 {
-		if compared.limitedToCasesOf(earlier).sameOutputAs(earlier) {
-			return casesAdded
-		}
-		return rendererChanged
-	}
-
-	isWholeHead := compared == c.Head || compared == c.HeadWithoutFlags
-	switch {
-	case !compared.sameOutputAs(earlier):
-		return rendererChanged
-	case !isWholeHead:
-		return unchangedWhereCompared
-	case c.HasPin && !compared.sameFingerprint(earlier):
-		return unchangedWhereCompared // only the chart's version label differs, which the pin covers
-	}
-	return unchangedRendering
-}
-
-// pinAcceptsWithoutBump reports whether the pin accepts exactly this output without a new version, and
-// gives a reason. An older pin cannot accept a change of first lines such as #cloud-config.
+// pinAcceptsWithoutBump reports whether the user has recorded exactly this output in the RenderPin, with a reason
+// under "unbumped" for keeping the version. The fingerprint of an older pin omits first lines such as
+// #cloud-config, so it is no consent to a change of those alone.
 func (c *Comparison) pinAcceptsWithoutBump() bool {
 	if c.Pinned == nil || c.Pinned.Unbumped == "" {
 		return false
@@ -184,7 +159,7 @@ func (c *Comparison) Skipped() int64 {
 		return 0
 	}
 
-	if c.outputChangeSince(earlier) != rendererChanged {
+	if c.outputChangeSince(earlier) != outputDiffers {
 		return 0
 	}
 	if earlier.Version.Semantic != "" || c.Head.Version.Semantic != "" {
@@ -207,7 +182,8 @@ func (c *Comparison) versionErr() error {
 	return nil
 }
 
-// Unequal names the documents that only some renders of a case have.
+// Unequal names the documents that are missing from some renders of the same inputs. Such renders, or bundles,
+// may differ only in their secrets.
 func (c *Comparison) Unequal() []string {
 	var out []string
 	for _, side := range c.sides() {
