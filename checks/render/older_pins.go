@@ -7,8 +7,8 @@ import (
 )
 
 // A pin, or RenderPin file, stores digests of the output as it was hashed when the pin was written. The
-// head (the new output) must be hashed in the same way, or unchanged output would seem to
-// need a new version:
+// head (the new output) must be hashed in the same way, or unchanged output would seem to need a new
+// version:
 //
 //   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
 //   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.

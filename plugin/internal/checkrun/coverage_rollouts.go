@@ -16,7 +16,7 @@ import (
 // rolloutCoverage says whether the rollout check did its job. An empty report has two possible causes:
 //
 //	check -f clusters   The change concerns no pool. The check was not needed, and passes.
-//	check -f docs       The user named the wrong folder. The check counts as not evaluated.
+//	check -f apps       The user named the wrong folder. The check counts as not evaluated.
 //
 // selectorNotes are about flags such as --namespace that match nothing.
 func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {

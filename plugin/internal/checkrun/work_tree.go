@@ -75,7 +75,7 @@ func expectsOnlyManifests(change *pipeline.Change) bool {
 }
 
 // judgeFilesWithoutObjects decides about the files that have content, but no Kubernetes object. Problems
-// fail the check, and notes do not. A line such as "error: not found" is valid YAML, so if rollouts are
+// fail the check, and notes do not. An error such as "message: not found" is valid YAML, so if rollouts are
 // limited, other data passes only under a name that explains it, such as values.yaml.
 func (r reader) judgeFilesWithoutObjects(files coverage.Inputs) (problems []model.Problem, notes []model.NotEvaluated) {
 	limitsRollouts := r.Policy.IsGated() && !r.VerdictsOnly
