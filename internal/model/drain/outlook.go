@@ -39,14 +39,13 @@ func (p *Plan) outlookOfBlock(o *Obstacle, podsWithVolumes []*pod) Outlook {
 	}
 
 	// The timeout ends the drain, but the Machine then waits for the volumes of the pods that remain.
-	// PodsLost means that the budget allows some evictions, but then waits for pods that cannot start again.
 	switch {
 	case len(podsWithVolumes) == 0:
 		return TimesOut
 	case maxPodsOnNodes(podsWithVolumes, p.KeptNodes) == len(podsWithVolumes):
 		return DependsOnMachine // all of them may be on Nodes that stay
 	case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
-		return AtRisk // the budget may allow the eviction of exactly those pods
+		return AtRisk // the budget allows some evictions, which may be those of the pods with volumes
 	}
 	return Blocked
 }

@@ -80,7 +80,7 @@ var knownProgramPatterns = []credentialPattern{
 	optionPattern("w", "ldap", "ipa-client-install"),
 	optionPattern("r", "suseconnect"),
 	optionPattern("cAX", "snmpget", "snmpwalk"),
-	// vault login SECRET, and pro attach SECRET
+	// vault login SECRET, and pro attach SECRET, unless SECRET is a plain word
 	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+capturedArgument, argumentUnlessPlainWord, "vault", "attach"),
 	// htpasswd -b /etc/users robot SECRET, htpasswd -nb robot SECRET, and wpa_passphrase office SECRET
 	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+skippedArgument+` `+capturedArgument, wholeArgument, "pass"),

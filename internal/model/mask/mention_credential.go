@@ -98,7 +98,7 @@ func (m mention) isCredentialInSentence(word string) bool {
 		isFlagOrPathOrSetting := strings.HasPrefix(word, "-") || strings.ContainsAny(word, "/=")
 		return !isFlagOrPathOrSetting
 	}
-	isShortID := len(word) <= minGeneratedLength // token d19f3a58 is kept
+	isShortID := len(word) <= minGeneratedLength // A payload's hash and a bootstrap token's id are not secret.
 	return !isShortID && !strings.ContainsAny(word, "./-:=") && strings.ContainsAny(word, digits)
 }
 

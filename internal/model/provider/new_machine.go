@@ -105,8 +105,7 @@ var dataExtensions = []string{".json", ".yaml", ".yml", ".toml", ".crt", ".pem",
 // placeholderPrefix begins the placeholder of a masked or hidden value.
 const placeholderPrefix = "rollout-pin.dev/"
 
-// hasUnreadableScriptOrArgument reports whether the machine has a script or an argument that cannot be searched, and
-// so may repair a bad setting unnoticed.
+// hasUnreadableScriptOrArgument reports whether something that cannot be searched may repair a bad setting.
 func (m *NewMachine) hasUnreadableScriptOrArgument() bool {
 	if len(m.Arguments.Unreadable) > 0 || strings.Contains(m.scripts(), placeholderPrefix) {
 		return true

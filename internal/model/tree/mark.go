@@ -6,42 +6,66 @@ import (
 	"strings"
 )
 
-// Mark appends a fingerprint of the document that ignores some nodes. Two documents with the same
-// fingerprint differ only in those nodes, and all others have the same columns and relative lines. ok
-// is false if the positions do not follow from the text.
+// Mark appends a fingerprint of the document that ignores some nodes, such as the name of a Cluster. Two
+// documents with the same fingerprint differ only in those nodes, and all others have the same columns
+// and relative lines. So the findings about one can be copied to the other.
+//
+// ok is false if the positions do not follow from the document's own text.
 func (t *Tree) Mark(buffer []byte, ignoredNodes ...int) (mark []byte, ok bool) {
-	if x := t.extra; x != nil {
-		if x.positions != nil || x.parent != nil {
-			return buffer, false
-		}
-		for _, text := range x.decodedTexts {
-			buffer = append(binary.AppendUvarint(buffer, uint64(len(text))), text...)
-		}
-		for _, shared := range x.sharedMaps {
-			buffer = append(binary.AppendUvarint(buffer, uint64(len(shared.text))), shared.text...)
-		}
+	if t.lacksSourceText() || t.isSharedMap() {
+		return buffer, false
 	}
+	buffer = t.appendValuesOutsideText(buffer)
+
+	// Each round appends the text before one ignored node. A last round appends the rest.
+	const noNode = -1
 	slices.Sort(ignoredNodes)
 	from, shifts := 0, t.positionShifts
-	// Append the text between the ignored nodes. The final -1 stands for the end of the text.
-	for _, i := range append(ignoredNodes, -1) {
+	for _, i := range append(ignoredNodes, noNode) {
 		ignoredStart, ignoredEnd := len(t.text), len(t.text)
-		if i >= 0 {
-			ignoredStart, ignoredEnd = int(t.nodes[i].offset), t.textEnd(t.nodes[t.Next(i)-1])
+		if i != noNode {
+			lastDescendant := t.nodes[t.Next(i)-1]
+			ignoredStart, ignoredEnd = int(t.nodes[i].offset), t.textEnd(lastDescendant)
 		}
-		// Text that was cut out still decides the positions after it.
+
+		// Text that was cut out, such as managedFields, still shifts the positions after it. The offset of
+		// a shift is made relative, so that the lengths of ignored nodes do not change it.
 		for ; len(shifts) > 0 && int(shifts[0].offset) <= ignoredEnd; shifts = shifts[1:] {
 			shift := shifts[0]
-			for _, n := range []int{max(0, min(int(shift.offset), ignoredStart)-from), int(shift.lines), int(shift.columns)} {
-				buffer = binary.AppendVarint(buffer, int64(n))
-			}
+			relativeOffset := max(0, min(int(shift.offset), ignoredStart)-from)
+			buffer = binary.AppendVarint(buffer, int64(relativeOffset))
+			buffer = binary.AppendVarint(buffer, int64(shift.lines))
+			buffer = binary.AppendVarint(buffer, int64(shift.columns))
 		}
+
 		buffer = append(append(buffer, t.text[from:ignoredStart]...), 0)
-		buffer = binary.AppendUvarint(buffer, uint64(strings.Count(t.text[ignoredStart:ignoredEnd], "\n")))
-		if rest := strings.TrimLeft(t.text[ignoredEnd:], `"' ,]}`); rest != "" && rest[0] != '\n' { // what follows has a column
-			buffer = binary.AppendUvarint(buffer, uint64(ignoredEnd-ignoredStart))
-		}
+		buffer = appendExtent(buffer, t.text[ignoredStart:ignoredEnd], t.text[ignoredEnd:])
 		from = ignoredEnd
 	}
 	return buffer, true
+}
+
+// appendValuesOutsideText appends what the tree stores apart: strings with escapes, and the blocks of
+// managedFields that it shares with other documents.
+func (t *Tree) appendValuesOutsideText(buffer []byte) []byte {
+	if t.extra == nil {
+		return buffer
+	}
+	for _, text := range t.extra.decodedTexts {
+		buffer = append(binary.AppendUvarint(buffer, uint64(len(text))), text...)
+	}
+	for _, shared := range t.extra.sharedMaps {
+		buffer = append(binary.AppendUvarint(buffer, uint64(len(shared.text))), shared.text...)
+	}
+	return buffer
+}
+
+// appendExtent appends how far an ignored text moves the nodes after it. Its length matters only if more
+// follows on its line, as after web in {name: web, labels: {}}.
+func appendExtent(buffer []byte, ignored, following string) []byte {
+	buffer = binary.AppendUvarint(buffer, uint64(strings.Count(ignored, "\n")))
+	if rest := strings.TrimLeft(following, `"' ,]}`); rest != "" && rest[0] != '\n' {
+		buffer = binary.AppendUvarint(buffer, uint64(len(ignored)))
+	}
+	return buffer
 }

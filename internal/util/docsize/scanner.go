@@ -149,7 +149,7 @@ func (s *scanner) scanFlowCollection(d *document, startDepth int) {
 			}
 			s.pos++
 			depth++
-		case depth > amongTopLevelKeys:
+		case depth > amongTopLevelKeys: // Only top-level scalars matter: a key, or the value of "kind".
 			s.scanScalar(flowStyle)
 		case expectsEntry:
 			d.currentTopLevelKey = s.scanScalar(flowStyle)

@@ -13,8 +13,8 @@ import (
 // what the instance reports. start is when the wait began.
 func explainMissingNode(in *Input, unmet Unmet, start time.Time) Unmet {
 	m := unmet.Object
-	if situation, link := unmatchedNode(m); situation != NoSpecialCase {
-		unmet.SpecialCase = situation
+	if specialCase, link := unmatchedNode(m); specialCase != NoSpecialCase {
+		unmet.SpecialCase = specialCase
 		unmet.Causes = []chain.Link{in.ChainReader().WithWarning(m.Node, link)}
 		return unmet
 	}

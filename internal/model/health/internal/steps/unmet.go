@@ -19,9 +19,9 @@ import (
 //	PoolEffect   What does it mean for the pool?   BlocksWork
 //	SpecialCase  Does it need special advice?      DrainOfDeadNode
 //
-// These are the combinations that occur. Each can become Overdue.
+// These are the combinations that occur:
 //
-//	ReportAs          State until then                    PoolEffect besides BlocksWork
+//	ReportAs          State unless Overdue                PoolEffect besides BlocksWork
 //	Blocking          WithinLimit or BlockingWithinLimit  any
 //	Stalled           WithinLimit or StartUnknown         BlocksNothing, ProvesPendingWork
 //	Unhealthy         WithinLimit                         BlocksNothing, ProvesPendingWork

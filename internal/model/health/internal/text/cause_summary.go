@@ -54,7 +54,7 @@ func SummarizeCause(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
 
 func blamesOtherObject(t *tree.Tree, diagnosis cause.Diagnosis) bool {
 	if diagnosis.Blamed.SpecialCase == steps.AwaitsHostedCluster {
-		return false // the sentence for this situation already names the HostedCluster
+		return false // the sentence for this special case already names the HostedCluster
 	}
 	return diagnosis.ExternalCause != nil && diagnosis.ExternalCause != t.Pool.Object
 }

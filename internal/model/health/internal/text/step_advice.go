@@ -16,7 +16,7 @@ func StepAdvice(t *tree.Tree, unmet steps.Unmet) string {
 	return expandPlaceholders(t, unmet, AdviceTemplate(t, unmet))
 }
 
-// Remedy returns the advice for a step's special situation, or "" if the default advice applies.
+// Remedy returns the advice for a step's special case, or "" if the default advice applies.
 func Remedy(t *tree.Tree, unmet steps.Unmet) string {
 	return expandPlaceholders(t, unmet, remedyTemplate(t, unmet))
 }
@@ -53,7 +53,7 @@ func AdviceTemplate(t *tree.Tree, unmet steps.Unmet) string {
 	return stepAdvice[unmet.Step]
 }
 
-// remedyTemplate returns the advice for a step's special situation, with its placeholders, or "".
+// remedyTemplate returns the advice for a step's special case, with its placeholders, or "".
 func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 	switch {
 	case unmet.Remedy != "":

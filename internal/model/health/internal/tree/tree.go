@@ -50,7 +50,7 @@ type Facts struct {
 	// Converged is true if a pool without machines runs the version that it should.
 	Converged bool
 	// ConditionsWithRules lists condition types of the pool that a rule for its kind reports, such as
-	// TopologyReconciled. The general handling of conditions skips them.
+	// a NodePool's ValidReleaseImage. The general handling of conditions skips them.
 	ConditionsWithRules []string
 }
 
