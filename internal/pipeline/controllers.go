@@ -14,7 +14,7 @@ import (
 // eu and us both have pools, and that eu/core.yaml installs Cluster API v1.11.0. The pools of us see:
 //
 //	v1.12.0  if us/core.yaml installs that;
-//	nothing  if eu and us each have their own Flux, and so are different clusters;
+//	nothing  if eu and us must be two clusters, as when each has its own Flux, or both define the same pool;
 //	v1.11.0  otherwise. The folders may be one cluster, so an upgrade in eu may roll them.
 //
 // copies are the objects of one name that install the controller, in all folders.

@@ -100,8 +100,8 @@ func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
 	}
 
 	candidates := pendingUnits(units, func(*target.Unit) bool { return true })
-	onlyMinorChanges := !slices.ContainsFunc(c.outcomes, changesPinnedCluster) && !slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
-	if onlyMinorChanges && shortcut.Allowed() {
+	onlyKubernetesUpgrades := !slices.ContainsFunc(c.outcomes, changesPinnedCluster) && !slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
+	if onlyKubernetesUpgrades && shortcut.Allowed() {
 		candidates = c.withoutUnrelatedByText(candidates)
 	}
 	return c.withoutUnusedAddOns(candidates)

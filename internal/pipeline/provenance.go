@@ -18,8 +18,8 @@ func dropServerFields(units []*render.Unit) {
 	}
 }
 
-// dropServerFieldsOfManifests is for other units. What a Flux or Argo CD object applies is a manifest. Any other file may
-// be a dump.
+// dropServerFieldsOfManifests is for units that are not from a git revision. What a Flux or Argo CD object
+// applies is a manifest. Any other file may be a dump, so it loses only an empty status.
 func dropServerFieldsOfManifests(units []*render.Unit) {
 	for _, u := range units {
 		if u.Definition != nil {

@@ -81,7 +81,7 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 }
 
 // checkRendered examines the gaps of a unit: the parts that could not be rendered, such as a remote chart.
-// The folder of --kustomize may have none. Elsewhere only a fatal gap is an error, unless Tolerant is set.
+// In the folder of --kustomize, every gap is an error. Elsewhere only a fatal one is, unless Tolerant is set.
 func (o Options) checkRendered(unit *render.Unit) error {
 	isNamedKustomization := o.Kustomize != "" && unit.Definition == nil
 	for _, gap := range unit.Gaps {

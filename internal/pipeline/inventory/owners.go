@@ -14,8 +14,10 @@ import (
 // Kinds are the kinds of the units that record in their status what they delivered.
 var Kinds = []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}
 
-// owner is a unit, such as a Kustomization, that the input, the cluster or an inventory (the list of
-// objects in a unit's status) names.
+// owner is a Kustomization, HelmRelease or other unit that may have applied objects of a cluster. Two
+// records show which ones: the tracking labels or annotations of each object, and the inventory, which is
+// the list of objects in the unit's status. They can disagree. If a Kustomization with prune: false stops
+// rendering a pool, the pool leaves the inventory but keeps its labels.
 type owner struct {
 	model.Reference
 	// stored is its definition in the cluster, or nil if that was not read.
@@ -38,6 +40,7 @@ type ownerIndex struct {
 	listed   []model.Reference
 }
 
+// findOwners indexes the units of the user's input, those in the cluster, and those that only an inventory lists.
 func findOwners(input []*render.Unit, cluster *model.Snapshot) (*ownerIndex, error) {
 	index := &ownerIndex{
 		byName: map[model.Reference]*owner{}, byRelease: map[release][]*owner{},

@@ -9,7 +9,7 @@
 //
 //  1. Files that stay in the repository but are no longer delivered are set aside (undelivered.go).
 //  2. Each unit gets a target (folders.go). A renamed folder keeps its target (renames.go).
-//  3. Each unit is paired with its peer. A unit of the base without a peer is removed,
+//  3. Each unit is paired with its peer (pairing.go). A unit of the base without a peer is removed,
 //     unless its parent is not built on the other side (hidden.go).
 //  4. Objects become entries, one for each name in each target (entries.go). An entry without
 //     a head object is no longer delivered; package apply says whether that deletes it.

@@ -41,16 +41,15 @@ func gapMayHavePools(u *render.Unit, gap render.Gap) bool {
 		return false // by --ignore or --unrelated
 	}
 	switch gap.Extent {
-	case render.AnyObjects:
-		return true
+	case render.OnlyListed, render.NothingApplied:
+		return false // it has only known objects, such as ConfigMaps, or reaches no cluster
 	case render.OnlyFields:
 		// The fields of generated Applications decide what those deploy.
 		outputIsUsable := gap.Cause == render.MattersIfChanged
 		return !outputIsUsable || u.Kind == manifest.ApplicationSet.Kind
-	case render.OnlyListed, render.NothingApplied:
-		// It has only known objects, such as ConfigMaps, or reaches no cluster.
+	case render.AnyObjects:
 	}
-	return false
+	return true
 }
 
 // MayDeliverPools reports whether a unit, or one below it, holds or may hide a pool.

@@ -73,8 +73,8 @@ func notFound(names []poolname.Ref, where string) error {
 	return fmt.Errorf("%s %w %s", strings.Join(texts, ", "), errNotFound, where)
 }
 
-// checkNamedMachinesAndSecrets fails if a named Machine or Secret is missing, a Machine has no pool, or both Secrets
-// and pools are named.
+// checkNamedMachinesAndSecrets fails if a named Machine or Secret is missing, a Machine has no pool, or
+// both Secrets and pools are named.
 func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
 	if len(sc.machinesAndSecrets.missing) > 0 {
 		part := sc.machinesAndSecrets.missing[0]

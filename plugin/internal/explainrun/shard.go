@@ -38,7 +38,8 @@ func newShardFilter(shard report.Shard, hostedClusters []*model.Object) *shardFi
 // includesCluster reports whether the objects of a cluster belong to the shard.
 //
 // The HostedCluster clusters/prod has its Machines in the namespace clusters-prod. To keep them together,
-// every cluster is hashed by the namespace that its hosted control plane has, or would have.
+// every cluster is hashed by the namespace that its hosted control plane has, or would have. Two
+// HostedClusters that share that namespace stay together, too.
 func (p *shardFilter) includesCluster(namespace, cluster string) bool {
 	switch {
 	case p == nil:

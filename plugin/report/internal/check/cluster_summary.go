@@ -112,7 +112,7 @@ func (s ClusterSummary) anyPoolRolls() bool {
 }
 
 // WhyNotPlanned says why the Cluster's change has no upgrade plan, or returns "". Pools can roll
-// although that change is refused, for example through a changed ClusterClass.
+// although that change is refused, for example through a changed ClusterClass. s.Change must not be nil.
 func (s ClusterSummary) WhyNotPlanned() string {
 	if s.Change.isRefusedByAdmission() && s.anyPoolRolls() {
 		return "refused: this change of the Cluster rolls nothing"

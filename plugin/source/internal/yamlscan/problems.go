@@ -19,7 +19,7 @@ type parserProblem struct {
 	// reportsParentLine means that the parser's line, such as the start of the enclosing map, may be far
 	// above the mistake.
 	reportsParentLine bool
-	// reportsLineBefore means that the parser's line is one too low.
+	// reportsLineBefore means that the parser names the line above the mistake.
 	reportsLineBefore bool
 }
 
