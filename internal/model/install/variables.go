@@ -19,7 +19,8 @@ const maxVariableLength = 16 << 10
 // name is in the one group that matched.
 var variableReference = regexp.MustCompile(`\$\((\w+)\)|\$\{(\w+)(?::?[-=?][^}]*)?\}|\$(\w+)`)
 
-var identifier = regexp.MustCompile(`\w+`)
+// expansionStart also matches the forms that are not substituted here, such as ${NAME%suffix}.
+var expansionStart = regexp.MustCompile(`\$[{(]*(\w+)`)
 
 // ConfigMaps holds the ConfigMaps from which containers take variables, by name.
 type ConfigMaps map[string]*model.Object
@@ -107,7 +108,9 @@ func (v shellVariables) set(name, value string) {
 func (v shellVariables) assign(name, written string) {
 	value := v.expand(written)
 	previous := v[name]
-	extendsPrevious := slices.Contains(identifier.FindAllString(written, -1), name)
+	extendsPrevious := slices.ContainsFunc(expansionStart.FindAllStringSubmatch(written, -1), func(match []string) bool {
+		return match[1] == name
+	})
 	if previous != "" && previous != value && !extendsPrevious {
 		value = markUnresolved("," + previous + "," + value)
 	}

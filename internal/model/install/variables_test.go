@@ -9,6 +9,7 @@ import (
 func TestSecondAssignmentKeepsTheFirstValue(t *testing.T) {
 	for written, want := range map[string]string{
 		"b":        markUnresolved(",a,b"),
+		"my/TAG":   markUnresolved(",a,my/TAG"),
 		"$TAG_B":   markUnresolved(",a,b"),
 		"${TAG}-1": "a-1",
 	} {
