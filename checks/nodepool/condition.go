@@ -25,7 +25,7 @@ const (
 // not because it finished.
 const InPlaceFailed = "InplaceUpgradeFailed"
 
-// conditionsWrittenLast are the conditions that no operator writes while the pool is paused.
+// conditionsWrittenLast come at the end of a reconcile, so a pause or a failed step leaves them stale.
 var conditionsWrittenLast = []string{UpdatingTemplate, "AutorepairEnabled", "Ready"}
 
 // Condition is one entry of status.conditions.

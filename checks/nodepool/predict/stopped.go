@@ -92,7 +92,7 @@ func (p *pool) stoppedByNonConfigField() bool {
 	_, releasePending := p.deployedVersion()
 	step := p.failingStepInBase()
 	if step == reconcile.Release {
-		return releasePending // otherwise the cause is elsewhere, as in the pull secret
+		return releasePending // otherwise the cause may be elsewhere, as in the pull secret
 	}
 	return step == reconcile.Management // spec.management is invalid
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // objectStore finds the objects that exist before a change, or those that exist after it. The store for
-// the old state has one layer. That for the new state has the changed manifests on top of the old objects.
+// the old state has one layer. The one for the new state has the changed manifests on top of the old objects.
 type objectStore struct {
 	// layers are searched in order, and the first match wins.
 	layers []*model.Snapshot

@@ -161,7 +161,7 @@ func (p Pool) Entry() model.Value {
 	return p.pool.entry
 }
 
-// Class is the ClusterClass after the change. It is nil for a standalone pool, and if nthe old or the new state has it.
+// Class is the ClusterClass after the change. It is nil for a standalone pool, and if the class is missing.
 func (p Pool) Class() *model.Object {
 	if !p.InTopology() || p.pool.topology.after.blueprint == nil {
 		return nil

@@ -8,7 +8,7 @@ import (
 )
 
 // upgradeStep is one Kubernetes version at which a pool creates machines. Most changes have one step. A
-// chained upgrade from v1.31 to v1.33 has two, because the machines at v1.32 must start too.
+// control plane that goes from v1.31 to v1.33 has two, because its machines at v1.32 must start too.
 type upgradeStep struct {
 	// machine is what a new machine is made from at this version.
 	machine *compare.MachineSpec
