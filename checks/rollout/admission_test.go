@@ -106,3 +106,9 @@ func TestClusterThatMustLeaveAClassFirstIsNamed(t *testing.T) {
 		})
 	}
 }
+
+func TestInvalidNameNamesItsFieldOnce(t *testing.T) {
+	invalid := strings.Replace(sample.Workers{}.YAML(), "name: prod-md-0", "name: Prod_0", 1)
+	_, text := messages(t, []string{invalid}, []string{sample.Workers{}.YAML()})
+	assert.Contains(t, text, "admission/refused MachineDeployment metadata.name: a lowercase RFC 1123 subdomain")
+}

@@ -41,7 +41,7 @@ func (m *assessment) admitNames() {
 				continue
 			}
 			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); !exists {
-				m.refuse(o, engine.Refusal{Field: "metadata.name", Message: "metadata.name: " + problems[0]})
+				m.refuse(o, engine.Refusal{Field: "metadata.name", Message: problems[0]})
 			}
 		}
 	}
