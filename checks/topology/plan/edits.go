@@ -90,6 +90,8 @@ func (p PinEdit) String() string {
 		return "remove the pin of " + pools
 	case p.From.IsZero():
 		return fmt.Sprintf("pin %s at %s", pools, p.To)
+	case !p.To.AnyPatch && version.Newer(p.From, p.To.Version, version.BuildTags): // a new cluster's pin is above its control plane
+		return fmt.Sprintf("pin %s at %s instead of %s", pools, p.To, p.From)
 	}
 	return fmt.Sprintf("raise %s from %s to %s", pools, p.From, p.To)
 }

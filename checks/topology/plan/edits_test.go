@@ -89,7 +89,7 @@ func TestNextEdits(t *testing.T) {
 		},
 		{
 			vector: vector{id: "V56", to: "1.35.0", create: true, pools: []string{"md-0 pin=1.31.0", "md-1 pin=1.36.0", "mp-0"}},
-			want:   []string{"create the cluster at v1.35.0; raise MachineDeployment/md-0 from v1.31.0 to v1.32.x; raise MachineDeployment/md-1 from v1.36.0 to v1.35.0"},
+			want:   []string{"create the cluster at v1.35.0; raise MachineDeployment/md-0 from v1.31.0 to v1.32.x; pin MachineDeployment/md-1 at v1.35.0 instead of v1.36.0"},
 		},
 		{vector: vector{id: "V02, no way down", from: "1.32.1", to: "1.31.4", pools: three}},
 		{vector: vector{id: "V39, no way down for a pool", from: "1.32.0", to: "1.32.0", pools: []string{"md-0 was=1.32.0 pin=1.31.0"}}},
