@@ -77,7 +77,8 @@ func (p *Pool) holdFor(reason string) health.Hold {
 	case ForControlPlane:
 		return p.pendingUpgradeHold([]*model.Object{p.controlPlane()}, "the upgrade of the control plane", "the pool upgrades when the control plane has finished upgrading")
 	case ForChain:
-		return p.pendingUpgradeHold(p.otherUpgradingWorkers(), "the other pools to finish this step of the upgrade", "the upgrade takes several steps of one minor version each")
+		others := lists.Filter(p.otherUpgradingWorkers(), p.isUnpinnedWorker)
+		return p.pendingUpgradeHold(others, "the other pools to finish this step of the upgrade", "the upgrade takes several steps of one minor version each")
 	case ForHook:
 		h := p.topologyConditionHold("the upgrade continues when the lifecycle hook in the Cluster's TopologyReconciled condition stops blocking")
 		h.Ends = h.Condition.Changed.Add(p.input.Clock.Limit(health.TopologyLimit))

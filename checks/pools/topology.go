@@ -34,10 +34,21 @@ func (p *Pool) findPendingTopologyUpgrade() *Cause {
 	}
 }
 
-// versionPin returns the pool's own version in the Cluster's topology. It is absent if the controllers
-// are known to ignore that field.
+// versionPin returns the pool's own version in the Cluster's topology.
 func (p *Pool) versionPin() model.Value {
-	pin := p.topologyEntry().Get("version")
+	return p.pinOf(p.topologyEntry(p.topologyListField(), p.Entry))
+}
+
+// isUnpinnedWorker reports whether a MachineDeployment of the pool's Cluster has no version of its own in the topology.
+func (p *Pool) isUnpinnedWorker(md *model.Object) bool {
+	name, _ := md.Label(entryLabels[MachineDeploymentKind])
+	return !p.pinOf(p.topologyEntry("machineDeployments", name)).Exists()
+}
+
+// pinOf returns the version in an entry of the topology. It is absent if the controllers are known to
+// ignore that field.
+func (p *Pool) pinOf(entry model.Value) model.Value {
+	pin := entry.Get("version")
 	if !pin.Exists() {
 		return pin
 	}
@@ -82,9 +93,9 @@ func (p *Pool) topologyListField() string {
 
 func (p *Pool) isControlPlane() bool { return p.topologyListField() == "" }
 
-func (p *Pool) topologyEntry() model.Value {
-	for _, e := range p.cluster.Get("spec", "topology", "workers", p.topologyListField()).Items() {
-		if p.Entry != "" && e.Get("name").Text() == p.Entry {
+func (p *Pool) topologyEntry(listField, name string) model.Value {
+	for _, e := range p.cluster.Get("spec", "topology", "workers", listField).Items() {
+		if name != "" && e.Get("name").Text() == name {
 			return e
 		}
 	}

@@ -105,11 +105,12 @@ func (p *Pool) controlPlaneWaitReasons() []string {
 }
 
 // workersLagControlPlane reports whether workers have to follow before the control plane
-// takes its next step.
+// takes its next step. It does not wait for a pinned pool, which upgrades on its own.
 func (p *Pool) workersLagControlPlane() bool {
 	controlPlaneVersion := version.ParseOrZero(p.Object.Get("spec", "version").Text())
 	return slices.ContainsFunc(p.workers(), func(o *model.Object) bool {
-		return version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.input.isUpgrading(o)
+		lags := version.Older(version.ParseOrZero(o.Get("spec", "template", "spec", "version").Text()), controlPlaneVersion, version.IgnoreBuild) || p.input.isUpgrading(o)
+		return lags && p.isUnpinnedWorker(o)
 	})
 }
 

@@ -22,3 +22,27 @@ status: {replicas: 2, readyReplicas: 2}
 	assert.Contains(t, summary(pool), "spec.topology.version")
 	assert.NotContains(t, pool.WaitingFor, ForConcurrency)
 }
+
+func TestControlPlaneWaitsOnlyForUnpinnedWorkers(t *testing.T) {
+	const olderWorkers = `---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata: {name: gpu, namespace: default, labels: {topology.cluster.x-k8s.io/deployment-name: gpu}}
+spec: {clusterName: shop, replicas: 1, template: {spec: {version: v1.31.0}}}
+`
+	for _, tt := range []struct {
+		name, entry    string
+		wantWaitingFor []string
+	}{
+		{name: "unpinned", entry: "{name: gpu}", wantWaitingFor: []string{ForChain}},
+		{name: "pinned", entry: "{name: gpu, version: v1.31.0}"},
+	} {
+		t.Run(tt.name, func(t *testing.T) {
+			controlPlane := explained(t, sampleControlPlane+olderWorkers,
+				"spec: {controlPlaneRef:", "spec: {topology: {version: v1.34.0, workers: {machineDeployments: ["+tt.entry+"]}}, controlPlaneRef:")
+
+			assert.Contains(t, summary(controlPlane), "spec.topology.version")
+			assert.ElementsMatch(t, tt.wantWaitingFor, controlPlane.WaitingFor)
+		})
+	}
+}
