@@ -50,6 +50,7 @@ func (m Module) Analyze() Result {
 	if m.Runs[0].Exhausted() {
 		a.markAllUnknown()
 	}
+	// A message that no resource was seen to use may have got its MIME-Version in a way that is unknown.
 	for _, header := range a.versionlessFragments {
 		a.VersionUnknown = a.VersionUnknown || !a.reachesResource[header]
 	}
@@ -59,8 +60,10 @@ func (m Module) Analyze() Result {
 // mayBuildMessage is a quick test for words of a multipart message, or for a path to a template outside
 // the folder.
 func mayBuildMessage(files map[string][]byte) bool {
+	// "ultipart/" matches both multipart/ and Multipart/.
+	words := []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive", "../"}
 	for _, content := range files {
-		for _, word := range []string{"cloudinit_config", "ultipart/", "ULTIPART/", "cloud-config-archive", "../"} {
+		for _, word := range words {
 			if bytes.Contains(content, []byte(word)) {
 				return true
 			}
@@ -70,23 +73,25 @@ func mayBuildMessage(files map[string][]byte) bool {
 }
 
 func mayBeUserData(name, text string) bool {
-	if isUserData(name) || name == "metadata" && text == trial.UnknownMark {
-		return true
-	}
-	return mayBeMessage(trial.DecodeText(text))
+	mayHaveUserDataKey := name == "metadata" && text == trial.UnknownMark
+	return isUserData(name) || mayHaveUserDataKey || mayBeMessage(trial.DecodeText(text))
 }
 
 func mayBeMessage(chars string) bool {
 	return strings.Contains(strings.ToLower(chars), "multipart/") || strings.Contains(chars, "#cloud-config-archive")
 }
 
+// analysis accumulates the Result over all texts of a module.
 type analysis struct {
 	Result
-	// versionlessFragments are the Content-Type headers of messages without MIME-Version in locals and
-	// outputs, where a later expression may still add it. reachesResource holds the headers of messages
-	// that were also seen in a resource.
+
+	// A message in a local or output may lack MIME-Version, because a later expression can add it. So
+	// only the argument of a resource is judged. A message is recognized there by its Content-Type line.
+
+	// versionlessFragments has that line for each local or output without MIME-Version.
 	versionlessFragments []string
-	reachesResource      map[string]bool
+	// reachesResource is true for the lines that were seen in the argument of a resource.
+	reachesResource map[string]bool
 }
 
 // visit checks one evaluated text of an argument, local or output.
@@ -106,6 +111,10 @@ func (a *analysis) visit(t siteText) {
 		a.checkText(locate(chars, t.value.Literals(), t.site.At), t.site.IsArgument)
 		return
 	}
+	a.addUndecidedChecks(probe)
+}
+
+func (a *analysis) addUndecidedChecks(probe *analysis) {
 	a.versionlessFragments = append(a.versionlessFragments, probe.versionlessFragments...)
 	a.MergeUnknown = a.MergeUnknown || probe.MergeUnknown
 	a.TypeUnknown = a.TypeUnknown || probe.TypeUnknown
@@ -124,61 +133,39 @@ func (a *analysis) markAllUnknown() {
 // resource's argument, and so the complete user data.
 func (a *analysis) checkText(t text, inResource bool) {
 	chars := t.String()
-	lines := t.lines()
-	lines = fromFirstVisible(lines)
-	message := parseMessage(lines)
-	switch {
-	case formatByFirstLine(lines) == archiveFormat:
-		message = Part{body: lines}
-	case strings.HasPrefix(firstLine(lines), "#") || !strings.HasPrefix(message.mediaType(), "multipart/"):
+	lines := fromFirstVisible(t.lines())
+	if formatByFirstLine(lines) == archiveFormat {
+		a.checkPayloadParts(Part{body: lines}, chars) // An archive has no headers.
 		return
-	default:
-		a.checkVersion(message, chars, inResource)
-		if inResource {
-			a.checkHeaderPosition(message, chars)
-		}
 	}
+
+	message := parseMessage(lines)
+	isScriptOrConfig := strings.HasPrefix(firstLine(lines), "#")
+	if isScriptOrConfig || !strings.HasPrefix(message.mediaType(), "multipart/") {
+		return
+	}
+	a.checkVersion(message, chars, inResource)
+	if inResource {
+		a.checkHeaderPosition(message, chars)
+	}
+	a.checkPayloadParts(message, chars)
+}
+
+// checkPayloadParts checks that cloud-init renders each part with the bootstrap data, and keeps its
+// lists when it merges the parts. chars is the text of the whole message.
+func (a *analysis) checkPayloadParts(message Part, chars string) {
 	parts := message.leafParts(0)
 	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
 		a.MergeUnknown, a.TypeUnknown = true, true // The payload is in the message, but its part was not found.
 	}
 	for n, part := range parts {
 		switch {
-		case part.isPayload(), part.mayBePayload():
-			a.checkType(parts, n)
+		case part.isCertainlyPayload(), part.mayBePayload():
+			a.checkRendering(parts, n)
 			a.checkMerge(parts, n)
 		case firstLine(part.contentLines()) == payloadMark:
-			a.checkType(parts, n)
+			// cloud-init does not take this part for a cloud-config, so nothing is merged.
+			a.checkRendering(parts, n)
 		}
-	}
-}
-
-func (a *analysis) checkHeaderPosition(message Part, chars string) {
-	at := message.contentTypeLine.start()
-	displaced := strings.IndexAny(chars, "\r\n") == 0 || message.contentTypeLine.indentation() > 0
-	if displaced && !slices.Contains(a.Displaced, at) {
-		a.Displaced = append(a.Displaced, at)
-	}
-}
-
-// versionHeaderLimit is how many bytes of user data cloud-init searches for MIME-Version.
-const versionHeaderLimit = 4096
-
-func (a *analysis) checkVersion(message Part, chars string, inResource bool) {
-	at := message.contentTypeLine.start()
-	header := strings.TrimSpace(message.contentTypeLine.chars)
-	a.reachesResource[header] = a.reachesResource[header] || inResource
-
-	// The real payload is long, so a header after it is beyond that limit.
-	head, _, _ := strings.Cut(chars[:min(len(chars), versionHeaderLimit)], payloadMark)
-	switch {
-	case strings.Contains(strings.ToLower(head), "mime-version:"):
-		return
-	case message.hasUnknownHeader:
-		a.VersionUnknown = true
-	case !inResource:
-		a.versionlessFragments = append(a.versionlessFragments, header)
-	case !slices.Contains(a.WithoutVersion, at):
-		a.WithoutVersion = append(a.WithoutVersion, at)
 	}
 }

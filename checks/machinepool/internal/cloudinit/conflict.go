@@ -41,23 +41,17 @@ const (
 
 // checkMerge records the conflicts between the payload's part and every other part.
 func (a *analysis) checkMerge(parts []Part, payloadIndex int) {
-	if lines := parts[payloadIndex].contentLines(); len(lines) > 1 && slices.ContainsFunc(lines[1:], func(l line) bool { return startsUnknown(l.chars) }) {
-		a.MergeUnknown = true // more parts may be inserted here
-	}
-	if parts[payloadIndex].isPayload() {
-		// If the module appends keys to the payload's own document, they override the payload's.
-		appended := Part{body: parts[payloadIndex].contentLines()[1:]}
-		const certain = true
-		a.recordConflicts(appended.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, certain)
-	}
+	payload := parts[payloadIndex]
+	a.checkLinesAfterPayload(payload)
 	for n, part := range parts {
 		format := part.format()
 		switch {
-		case n == payloadIndex, format == otherFormat, part.isPayload():
+		case n == payloadIndex, format == otherFormat, part.isCertainlyPayload():
 			continue
 		case format == patchFormat:
-			if n > payloadIndex {
-				a.recordConflicts(part.patchedKeys(), Conflict{PayloadLost: true, Later: part, Remedy: AppendInPatch}, parts[payloadIndex].isPayload())
+			if n > payloadIndex { // A JSON patch changes only what earlier parts have defined.
+				conflict := Conflict{PayloadLost: true, Later: part, Remedy: AppendInPatch}
+				a.recordConflicts(part.patchedKeys(), conflict, payload.isCertainlyPayload())
 			}
 		default:
 			a.checkPair(parts, n, payloadIndex)
@@ -65,8 +59,27 @@ func (a *analysis) checkMerge(parts []Part, payloadIndex int) {
 	}
 }
 
-func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
-	later := parts[max(modulePart, payloadIndex)]
+// checkLinesAfterPayload checks what the module appends to the payload's own YAML document, where a
+// repeated key overrides the payload's. The payload is a placeholder on the first line.
+func (a *analysis) checkLinesAfterPayload(payload Part) {
+	lines := payload.contentLines()
+	if len(lines) == 0 {
+		return
+	}
+	appended := lines[1:]
+	if slices.ContainsFunc(appended, func(l line) bool { return startsUnknown(l.chars) }) {
+		a.MergeUnknown = true // The unknown text may hold more parts.
+	}
+	if payload.isCertainlyPayload() {
+		const certain = true
+		a.recordConflicts(Part{body: appended}.keys(), Conflict{PayloadLost: true, Remedy: MoveToOwnPart}, certain)
+	}
+}
+
+// checkPair records the lists that are lost when cloud-init merges one of the module's parts with the
+// payload's. It does so by the mergers, such as list(append), that the later part asks for.
+func (a *analysis) checkPair(parts []Part, moduleIndex, payloadIndex int) {
+	later := parts[max(moduleIndex, payloadIndex)]
 	mergers := later.mergers()
 	if later.isInclude() {
 		mergers = nil // The merge type of the included text applies instead.
@@ -75,15 +88,15 @@ func (a *analysis) checkPair(parts []Part, modulePart, payloadIndex int) {
 	if outcome == bothKept {
 		return
 	}
-	c := Conflict{Later: later, PayloadLost: losesPayload(outcome, payloadIndex < modulePart), Remedy: AddMergeType}
+	c := Conflict{Later: later, PayloadLost: losesPayload(outcome, payloadIndex < moduleIndex), Remedy: AddMergeType}
 	switch {
 	case len(mergers) > 0:
 		c.Remedy = ChangeMergeType
 	case later.compressed() || later.inArchive:
 		c.Remedy = MergeInContent
 	}
-	certain := outcome != unknownOutcome && parts[modulePart].format() != unknownFormat && parts[payloadIndex].isPayload()
-	a.recordConflicts(parts[modulePart].keys(), c, certain)
+	certain := outcome != unknownOutcome && parts[moduleIndex].format() != unknownFormat && parts[payloadIndex].isCertainlyPayload()
+	a.recordConflicts(parts[moduleIndex].keys(), c, certain)
 }
 
 // losesPayload reports whether a merge drops the payload's list. An unknown outcome counts as that, the
@@ -103,17 +116,24 @@ func losesPayload(outcome mergeOutcome, payloadIsEarlier bool) bool {
 // uncertain, it sets MergeUnknown instead.
 func (a *analysis) recordConflicts(keys []key, c Conflict, certain bool) {
 	for _, k := range keys {
-		c.Key, c.At = k.name, k.at
-		existing := slices.IndexFunc(a.Conflicts, func(old Conflict) bool { return old.At == c.At && old.Key == c.Key })
+		isPayloadKey := slices.Contains(payloadKeys, k.name)
 		switch {
-		case k.name != unknownMark && !slices.Contains(payloadKeys, k.name):
-			continue
-		case k.name == unknownMark || !certain:
+		case isPayloadKey && certain:
+			c.Key, c.At = k.name, k.at
+			a.addConflict(c)
+		case isPayloadKey, k.name == unknownMark:
+			// Only the possible loss of the payload's list is worth a note.
 			a.MergeUnknown = a.MergeUnknown || c.PayloadLost
-		case existing < 0:
-			a.Conflicts = append(a.Conflicts, c)
-		case c.PayloadLost && !a.Conflicts[existing].PayloadLost: // Of several branches, keep the worst.
-			a.Conflicts[existing] = c
 		}
+	}
+}
+
+// addConflict keeps one conflict for each key in the source: the worst of all conditional branches.
+func (a *analysis) addConflict(c Conflict) {
+	existing := slices.IndexFunc(a.Conflicts, func(old Conflict) bool { return old.At == c.At && old.Key == c.Key })
+	if existing < 0 {
+		a.Conflicts = append(a.Conflicts, c)
+	} else if c.PayloadLost && !a.Conflicts[existing].PayloadLost {
+		a.Conflicts[existing] = c
 	}
 }

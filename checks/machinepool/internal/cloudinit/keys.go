@@ -23,24 +23,31 @@ func (p Part) keys() []key {
 	if p.isInclude() {
 		return []key{{name: unknownMark}}
 	}
-	switch root := p.document(); {
-	case root == nil: // not valid YAML, see below
-	case root.Kind == yaml.MappingNode:
-		return p.keysOf(root)
-	case root.Kind == yaml.SequenceNode:
-		return nil // cloud-init drops the part
+	if root := p.document(); root != nil {
+		if root.Kind == yaml.MappingNode {
+			return p.keysOf(root)
+		}
+		if root.Kind == yaml.SequenceNode {
+			return nil // cloud-init drops the part.
+		}
 	}
-	// Parse each entry separately, so that an unknown value in one does not hide the others.
+	return p.keysOfInvalidYAML()
+}
+
+// keysOfInvalidYAML parses each top-level entry separately, so that an unknown value in one does not
+// hide the others.
+func (p Part) keysOfInvalidYAML() []key {
 	var keys []key
 	for _, entry := range p.topLevelEntries() {
 		root := entry.document()
 		first := entry.body[0]
+		isJinjaStatement := strings.HasPrefix(strings.TrimSpace(first.chars), "{%")
 		switch name := keyStart.FindStringSubmatch(first.chars); {
 		case root != nil && root.Kind == yaml.MappingNode:
 			keys = append(keys, entry.keysOf(root)...)
 		case name != nil:
 			keys = append(keys, key{name: name[1], at: first.positionOf(name[1])})
-		case !strings.HasPrefix(strings.TrimSpace(first.chars), "{%"):
+		case !isJinjaStatement:
 			keys = append(keys, key{name: unknownMark})
 		}
 	}
@@ -53,7 +60,7 @@ func (p Part) keysOf(mapping *yaml.Node) []key {
 	var keys []key
 	for pair := range slices.Chunk(mapping.Content, 2) {
 		name := pair[0].Value
-		if name == "<<" || hasMark(name) {
+		if name == "<<" || hasPlaceholder(name) {
 			name = unknownMark
 		}
 		keys = append(keys, key{name, p.lineOf(pair[0]).positionOf(name), pair[1]})
@@ -66,7 +73,9 @@ func (p Part) topLevelEntries() []Part {
 	lines := p.contentLines()
 	var out []Part
 	for n, l := range lines {
-		if n == 0 || l.indentation() <= lines[0].indentation() && !strings.HasPrefix(strings.TrimSpace(l.chars), "-") {
+		isIndented := l.indentation() > lines[0].indentation()
+		continuesEntry := isIndented || strings.HasPrefix(strings.TrimSpace(l.chars), "-")
+		if n == 0 || !continuesEntry {
 			out = append(out, Part{})
 		}
 		out[len(out)-1].body = append(out[len(out)-1].body, l)
@@ -82,20 +91,33 @@ func (p Part) patchedKeys() []key {
 	}
 	var keys []key
 	for _, item := range root.Content {
-		var operation struct{ Op, Path, From string }
-		if item.Decode(&operation) != nil || hasMark(operation.Op+operation.Path) {
+		var operation patchOperation
+		if item.Decode(&operation) != nil || hasPlaceholder(operation.Op+operation.Path) {
 			return append(keys, key{name: unknownMark})
 		}
-		name, _, inside := strings.Cut(strings.TrimPrefix(operation.Path, "/"), "/")
-		if operation.Op == "move" {
-			name, _, _ = strings.Cut(strings.TrimPrefix(operation.From, "/"), "/")
-		}
-		inserts := inside && (operation.Op == "add" || operation.Op == "copy")
-		if operation.Op != "test" && !inserts {
+		if name, overwrites := operation.overwrittenKey(); overwrites {
 			keys = append(keys, key{name: name, at: p.lineOf(item).positionOf(name)})
 		}
 	}
 	return keys
+}
+
+// patchOperation is one operation of a JSON patch (RFC 6902).
+type patchOperation struct{ Op, Path, From string }
+
+// overwrittenKey returns the top-level key that loses content. An add at /runcmd replaces that list,
+// while one at /runcmd/- only extends it.
+func (o patchOperation) overwrittenKey() (name string, overwrites bool) {
+	name, _, isInsideKey := strings.Cut(strings.TrimPrefix(o.Path, "/"), "/")
+	switch o.Op {
+	case "test":
+		return "", false
+	case "add", "copy":
+		return name, !isInsideKey
+	case "move":
+		name, _, _ = strings.Cut(strings.TrimPrefix(o.From, "/"), "/")
+	}
+	return name, true
 }
 
 // document parses the body as YAML. It returns nil on failure, which marks can cause.

@@ -13,102 +13,129 @@ import (
 // maxLocated is the length of the largest text for which source positions are looked up.
 const maxLocated = 256 << 10
 
-// literalSuffix is a string literal of the module, from the start of one of its lines to its end. Each
-// line has one, so that matching can resume there if a function such as indent() changed the text.
-type literalSuffix struct {
-	piece
-	// minMatch is the number of bytes that a text must have in common with it.
-	minMatch int
-	// used is true once a part of the text was traced to it. Equal lines, such as the headers of two
-	// parts, so get the positions of their literals in turn.
-	used bool
-	// next begins at the next visible line of the same literal.
-	next *literalSuffix
-}
-
-// locate finds the source positions of an evaluated text, by splitting it into the literals that it was
-// built from. The longest match wins, and then the first that is unused. A line that matches no literal
-// gets the position fallback.
-func locate(chars string, literals []trial.Literal, fallback hcl.Range) text {
+// locate traces evaluated user data back to the module's source, so that a finding can point at the
+// line that says "runcmd:". Evaluation yields only a string, and the string literals that it used. So
+// locate walks through the string, and repeatedly cuts off the longest prefix that is found in a
+// literal. Where none is, as in an interpolated value, it cuts off one word, which has no position.
+//
+// A line without any match gets the position fallback.
+func locate(userData string, literals []trial.Literal, fallback hcl.Range) text {
 	fallback.End = fallback.Start
-	if len(chars) > maxLocated {
-		return text{{chars: chars, at: fallback}}
+	if len(userData) > maxLocated {
+		return text{{chars: userData, at: fallback}}
 	}
 
-	suffixes := suffixesByFirstByte(literals)
-	var out text
-	lineLocated := false
-	for chars != "" {
-		best, length := longestMatch(chars, suffixes[chars[0]])
-		var p piece
-		if best == nil {
-			p.chars = chars[:wordLength(chars)]
-		} else {
-			p = piece{chars[:length], best.at, best.block}
-			best.markUsed(length)
-			lineLocated = true
-		}
+	candidates := literalLinesByFirstByte(literals)
+	var pieces text
+	lineHasPosition := false
+	for rest := userData; rest != ""; {
+		next, matched := takePiece(rest, candidates[rest[0]])
+		rest = rest[len(next.chars):]
+		lineHasPosition = lineHasPosition || matched
 
-		chars = chars[len(p.chars):]
-		if p.chars == "\n" || chars == "" {
-			if !lineLocated && len(out) > 0 {
-				out[len(out)-1].at = fallback
+		if endsLine := next.chars == "\n" || rest == ""; endsLine {
+			if !lineHasPosition && len(pieces) > 0 {
+				pieces[len(pieces)-1].at = fallback // One piece with a position is enough for a line.
 			}
-			lineLocated = false
+			lineHasPosition = false
 		}
-		out = append(out, p)
+		pieces = append(pieces, next)
 	}
-	return out
+	return pieces
 }
 
-func suffixesByFirstByte(literals []trial.Literal) map[byte][]*literalSuffix {
+// literalLine is a non-blank line of a string literal, at which a match can start. Matching can thus
+// resume in the middle of a heredoc after a function such as indent() has changed its white space.
+type literalLine struct {
+	// toEnd is the literal from the first visible character of this line on, as a match may span lines.
+	toEnd piece
+	// minMatch is the number of bytes below which a match is taken for a coincidence.
+	minMatch int
+	// used is true once the line was matched. Unused lines are preferred, so that the equal headers of
+	// two MIME parts each get their own position.
+	used bool
+	// next is the following non-blank line of the same literal, or nil.
+	next *literalLine
+}
+
+// takePiece returns the longest prefix of rest that a candidate matches, and marks that candidate as
+// used. Without a match, it returns the first word.
+func takePiece(rest string, candidates []*literalLine) (prefix piece, matched bool) {
+	source, length := longestMatch(rest, candidates)
+	if source == nil {
+		return piece{chars: rest[:wordLength(rest)]}, false
+	}
+	source.markUsed(length)
+	return piece{chars: rest[:length], at: source.toEnd.at, block: source.toEnd.block}, true
+}
+
+func literalLinesByFirstByte(literals []trial.Literal) map[byte][]*literalLine {
+	index := map[byte][]*literalLine{}
+	for _, literal := range literals {
+		for l := linkLines(literal); l != nil; l = l.next {
+			firstByte := l.toEnd.chars[0]
+			index[firstByte] = append(index[firstByte], l)
+		}
+	}
+	return index
+}
+
+// linkLines returns the non-blank lines of a literal as a linked list.
+func linkLines(literal trial.Literal) *literalLine {
 	const reliableMatchLength = 8
 
-	suffixes := map[byte][]*literalSuffix{}
-	for _, literal := range literals {
-		rest := strings.ReplaceAll(literal.Text, "\r\n", "\n")
-		previous := &literalSuffix{}
-		for n := 0; rest != ""; n++ {
-			line, after, _ := strings.Cut(rest, "\n")
-			if visible := strings.TrimSpace(line); visible != "" {
-				suffix := &literalSuffix{piece: piece{strings.TrimLeft(rest, " \t"), fromLine(literal.At, n), literal.Block}, minMatch: min(len(visible), reliableMatchLength)}
-				suffixes[suffix.chars[0]] = append(suffixes[suffix.chars[0]], suffix)
-				previous.next = suffix
-				previous = suffix
+	head := &literalLine{}
+	last := head
+	rest := strings.ReplaceAll(literal.Text, "\r\n", "\n")
+	for lineIndex := 0; rest != ""; lineIndex++ {
+		current, after, _ := strings.Cut(rest, "\n")
+		if visible := strings.TrimSpace(current); visible != "" {
+			last.next = &literalLine{
+				toEnd:    piece{chars: strings.TrimLeft(rest, " \t"), at: fromLine(literal.At, lineIndex), block: literal.Block},
+				minMatch: min(len(visible), reliableMatchLength),
 			}
-			rest = after
+			last = last.next
 		}
+		rest = after
 	}
-	return suffixes
+	return head.next
 }
 
-func longestMatch(chars string, candidates []*literalSuffix) (best *literalSuffix, length int) {
-	for _, suffix := range candidates {
-		shared := 0
-		for shared < min(len(chars), len(suffix.chars)) && chars[shared] == suffix.chars[shared] {
-			shared++
-		}
-		// Only a whole literal may end in white space, which otherwise belongs to the next line.
-		if shared < len(suffix.chars) {
-			shared = len(strings.TrimRight(chars[:shared], " \t\n"))
-		}
-
-		switch {
-		case shared < suffix.minMatch, shared < length:
+// longestMatch returns the candidate that matches the most bytes at the start of rest, or nil.
+func longestMatch(rest string, candidates []*literalLine) (best *literalLine, bestLength int) {
+	for _, candidate := range candidates {
+		length := matchLength(rest, candidate.toEnd.chars)
+		if length < candidate.minMatch {
 			continue
-		case shared > length, best.used && !suffix.used:
-			best = suffix
-			length = shared
+		}
+		winsTie := length == bestLength && best.used && !candidate.used
+		if length > bestLength || winsTie {
+			best, bestLength = candidate, length
 		}
 	}
-	return best, length
+	return best, bestLength
 }
 
-// markUsed marks the lines that a match of this length covers.
-func (suffix *literalSuffix) markUsed(length int) {
-	left := len(suffix.chars) - length
-	for ; suffix != nil && len(suffix.chars) > left; suffix = suffix.next {
-		suffix.used = true
+// matchLength returns the length of the common prefix. Unless that is the whole literal, its trailing
+// white space does not count, as it belongs to the next line.
+func matchLength(rest, literal string) int {
+	length := 0
+	for length < min(len(rest), len(literal)) && rest[length] == literal[length] {
+		length++
+	}
+	if length == len(literal) {
+		return length
+	}
+	return len(strings.TrimRight(rest[:length], " \t\n"))
+}
+
+// markUsed marks l, and the following lines that start within a match of this length.
+func (l *literalLine) markUsed(length int) {
+	for covered := l; covered != nil; covered = covered.next {
+		if offset := len(l.toEnd.chars) - len(covered.toEnd.chars); offset >= length {
+			return
+		}
+		covered.used = true
 	}
 }
 

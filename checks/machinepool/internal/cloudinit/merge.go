@@ -31,7 +31,9 @@ func (m merger) has(settings ...string) bool {
 
 func (m merger) invalid() bool { return m.Name != "dict" && m.Name != "list" && m.Name != "str" }
 
-func (m merger) unknown() bool { return hasMark(m.Name) || slices.ContainsFunc(m.Settings, hasMark) }
+func (m merger) unknown() bool {
+	return hasPlaceholder(m.Name) || slices.ContainsFunc(m.Settings, hasPlaceholder)
+}
 
 // mergers returns the terms of the part's merge type: first those in its body, then those in its
 // header.

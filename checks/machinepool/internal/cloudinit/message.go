@@ -4,42 +4,43 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/hashicorp/hcl/v2"
-	"go.yaml.in/yaml/v3"
 )
 
 const maxNesting = 4
 
-// headerLine matches a line that is or may be a header. Any other line starts the body. The marks are
-// placeholders for unknown text, and for text that is derived from the bootstrap payload.
+// headerLine matches a line that is or may be a header: it is indented, or begins with printable ASCII
+// up to a colon or a placeholder for unknown text. Any other line starts the body.
 var headerLine = regexp.MustCompile(`^([ \t]|[!-9;-~]*[:` + unknownMark + derivedMark + `])`)
 
 // parseMessage splits a MIME message into headers and body. Package mime would lose the source
 // positions.
 func parseMessage(lines []line) Part {
-	var p Part
-	var headers []line
-	for n, l := range lines {
-		if l.isBlank() {
-			p.body = lines[n+1:]
-			break
-		}
-		if !headerLine.MatchString(l.chars) {
-			p.body = lines[n:]
-			break
-		}
-		if last := len(headers) - 1; last >= 0 && l.indentation() > lines[0].indentation() { // a folded header
-			headers[last] = line{headers[last].chars + l.chars, slices.Concat(headers[last].pieces, l.pieces)}
-		} else {
-			headers = append(headers, l)
-		}
-	}
+	headers, body := cutHeaders(lines)
+	p := Part{body: body}
 	for _, l := range headers {
 		name, content, _ := strings.Cut(strings.TrimSpace(l.chars), ":")
 		p.setHeader(name, strings.TrimSpace(content), l)
 	}
 	return p
+}
+
+// cutHeaders returns the headers, each unfolded into one line, and the body.
+func cutHeaders(lines []line) (headers, body []line) {
+	for n, l := range lines {
+		switch {
+		case l.isBlank():
+			return headers, lines[n+1:]
+		case !headerLine.MatchString(l.chars):
+			return headers, lines[n:]
+		case len(headers) > 0 && l.indentation() > lines[0].indentation():
+			folded := &headers[len(headers)-1]
+			folded.chars += l.chars
+			folded.pieces = slices.Concat(folded.pieces, l.pieces)
+		default:
+			headers = append(headers, l)
+		}
+	}
+	return headers, nil
 }
 
 func (p *Part) setHeader(name, content string, l line) {
@@ -48,10 +49,10 @@ func (p *Part) setHeader(name, content string, l line) {
 	case strings.EqualFold(name, "Content-Type"):
 		p.contentType, p.contentTypeLine = content, l
 	case strings.EqualFold(name, "Content-Transfer-Encoding"):
-		p.base64 = strings.EqualFold(content, "base64") || hasMark(content)
+		p.base64 = strings.EqualFold(content, "base64") || hasPlaceholder(content)
 	case name == "Merge-Type", name == "X-Merge-Type" && p.mergeType == "":
 		p.mergeType = content
-	case hasMark(name):
+	case hasPlaceholder(name):
 		p.hasUnknownHeader = true
 	}
 }
@@ -66,7 +67,8 @@ func (p Part) leafParts(depth int) []Part {
 	case depth > maxNesting:
 		return []Part{unknownPart(p)}
 	case boundary != nil:
-		inner = splitParts(p.body, boundary[1]+boundary[2])
+		quoted, unquoted := boundary[1], boundary[2] // One of them is empty.
+		inner = splitParts(p.body, quoted+unquoted)
 	case p.format() == archiveFormat:
 		return p.archiveEntries()
 	default:
@@ -79,77 +81,35 @@ func (p Part) leafParts(depth int) []Part {
 	return out
 }
 
+// splitParts returns the parts between the boundary lines. The closing boundary may be missing.
 func splitParts(body []line, boundary string) []Part {
-	var parts []Part
-	start := -1
-	add := func(end int) {
-		part := parseMessage(body[start:end])
-		part.start = body[start-1].start()
-		parts = append(parts, part)
+	opensPart := func(l line) bool { return strings.TrimSpace(l.chars) == "--"+boundary }
+	closesMessage := func(l line) bool { return strings.TrimSpace(l.chars) == "--"+boundary+"--" }
+	if end := slices.IndexFunc(body, closesMessage); end >= 0 {
+		body = body[:end]
 	}
+
+	var parts []Part
 	for n, l := range body {
-		chars := strings.TrimSpace(l.chars)
-		closes := chars == "--"+boundary+"--"
-		if !closes && chars != "--"+boundary {
+		if !opensPart(l) {
 			continue
 		}
-		if start >= 0 {
-			add(n)
+		lines := body[n+1:]
+		if end := slices.IndexFunc(lines, opensPart); end >= 0 {
+			lines = lines[:end]
 		}
-		if closes {
-			return parts
-		}
-		start = n + 1
-	}
-	if start >= 0 {
-		add(len(body))
+		part := parseMessage(lines)
+		part.start = l.start()
+		parts = append(parts, part)
 	}
 	return parts
 }
 
-// unknownPart returns a placeholder for a part that cannot be split.
+// unknownPart stands in for a part that cannot be split. Its body is one placeholder, which only tells
+// whether the part may hold the bootstrap data.
 func unknownPart(p Part) Part {
 	if mayHoldPayload(joinLines(p.body)) {
 		return Part{body: text{{chars: derivedMark}}.lines()}
 	}
 	return Part{body: text{{chars: unknownMark}}.lines()}
-}
-
-// archiveEntries returns a part for each entry of a cloud-config archive, which is a YAML list.
-func (p Part) archiveEntries() []Part {
-	root := p.document()
-	if root == nil || root.Kind != yaml.SequenceNode {
-		return []Part{unknownPart(p)}
-	}
-	var parts []Part
-	for _, entry := range root.Content {
-		part := Part{inArchive: true, start: p.lineOf(entry).start()}
-		content := entry
-		for pair := range slices.Chunk(entry.Content, 2) {
-			switch name := pair[0].Value; {
-			case entry.Kind != yaml.MappingNode:
-				continue
-			case name == "content":
-				content = pair[1]
-			case name == "type":
-				part.setHeader("Content-Type", pair[1].Value, p.lineOf(pair[1]))
-			default:
-				part.setHeader(name, pair[1].Value, p.lineOf(pair[1]))
-			}
-		}
-		part.body = text{{chars: content.Value, at: p.rangeOf(content)}}.lines()
-		parts = append(parts, part)
-	}
-	return parts
-}
-
-// rangeOf returns the position of an entry's content in the module's source, with all lines of a block
-// scalar.
-func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
-	at := p.lineOf(scalar).positionOf("content")
-	if scalar.Style == yaml.LiteralStyle && scalar.Line < len(p.body) && p.body[scalar.Line].start().Start.Line == at.Start.Line+1 {
-		at = p.body[scalar.Line].start()
-		at.End.Line += strings.Count(scalar.Value, "\n")
-	}
-	return at
 }

@@ -38,6 +38,8 @@ func (p Part) Block() *hclsyntax.Block {
 	return nil
 }
 
+// staticOrDynamicBlock returns the part block that generated the Content-Type header, or nil. For a
+// dynamic block, it is a substitute whose Type is empty.
 func (p Part) staticOrDynamicBlock() *hclsyntax.Block {
 	if p.contentTypeLine.isBlank() {
 		return nil
@@ -53,20 +55,6 @@ func (p Part) Header() hcl.Range {
 	return p.contentTypeLine.start()
 }
 
-// partFormat says which handler of cloud-init gets a part.
-type partFormat int
-
-const (
-	// otherFormat has no effect on the cloud-config.
-	otherFormat partFormat = iota
-	unknownFormat
-	cloudConfigFormat
-	// templateFormat is a cloud-config that is rendered first.
-	templateFormat
-	patchFormat
-	archiveFormat
-)
-
 func (p Part) mediaType() string {
 	mediaType, _, _ := strings.Cut(strings.ToLower(p.contentType), ";")
 	return strings.TrimSpace(mediaType)
@@ -76,50 +64,7 @@ var compressedType = regexp.MustCompile(`^application/(x-)?(gzip|gunzip|compress
 
 func (p Part) compressed() bool { return compressedType.MatchString(p.mediaType()) }
 
-// format returns the handler for the part. For some content types, cloud-init decides by the first
-// line.
-func (p Part) format() partFormat {
-	detected := formatByFirstLine(p.body)
-	switch mediaType := p.mediaType(); {
-	case mediaType == CloudConfigType:
-		return cloudConfigFormat
-	case mediaType == "text/cloud-config-jsonp":
-		return patchFormat
-	case mediaType == "text/cloud-config-archive":
-		return archiveFormat
-	case strings.HasPrefix(mediaType, "text/x-include"), hasMark(mediaType):
-		return unknownFormat
-	case mediaType == jinjaType:
-		if detected == templateFormat || detected == unknownFormat {
-			return detected
-		}
-	case p.inArchive:
-		return archivedFormat(mediaType, detected, p.body)
-	case mediaType == "text/x-shellscript":
-		// Unknown content of this type is a script, in all likelihood.
-		if detected != unknownFormat {
-			return detected
-		}
-	case mediaType == "", mediaType == "text/plain", mediaType == "text/x-not-multipart", p.compressed():
-		return detected
-	}
-	return otherFormat
-}
-
-// archivedFormat returns the format of an archive entry. Its type is never corrected, and the default
-// is cloud-config.
-func archivedFormat(mediaType string, detected partFormat, body []line) partFormat {
-	switch first := firstLine(body); {
-	case mediaType != "":
-		return otherFormat
-	case detected == otherFormat && !otherHandlerPrefix.MatchString(first):
-		return cloudConfigFormat
-	}
-	return detected
-}
-
-var otherHandlerPrefix = regexp.MustCompile(`^(#!|#cloud-boothook|#part-handler|## template: jinja)`)
-
+// firstLine returns the first line that is not blank, trimmed and in lower case.
 func firstLine(body []line) string {
 	for _, l := range body {
 		if !l.isBlank() {
@@ -134,31 +79,6 @@ func fromFirstVisible(lines []line) []line {
 	return lines[slices.IndexFunc(lines, func(l line) bool { return !l.isBlank() }):]
 }
 
-func formatByFirstLine(body []line) partFormat {
-	switch first := firstLine(body); {
-	case first == payloadMark:
-		return templateFormat
-	case strings.HasPrefix(first, "## template: jinja"):
-		rest := fromFirstVisible(body)[1:]
-		second := firstLine(rest)
-		if second == payloadMark || strings.HasPrefix(second, "#cloud-config") {
-			return templateFormat
-		}
-		if startsUnknown(second) {
-			return unknownFormat
-		}
-	case strings.HasPrefix(first, "#cloud-config-archive"):
-		return archiveFormat
-	case strings.HasPrefix(first, "#cloud-config-jsonp"):
-		return patchFormat
-	case strings.HasPrefix(first, "#cloud-config"):
-		return cloudConfigFormat
-	case strings.HasPrefix(first, "#include"), startsUnknown(first):
-		return unknownFormat
-	}
-	return otherFormat
-}
-
 // contentLines returns the body without blank lines, comments and document separators.
 func (p Part) contentLines() []line {
 	var out []line
@@ -170,9 +90,9 @@ func (p Part) contentLines() []line {
 	return out
 }
 
-// isPayload reports whether the part certainly begins with the bootstrap data, and cloud-init may use
+// isCertainlyPayload reports whether the part certainly begins with the bootstrap data, and cloud-init may use
 // it as configuration.
-func (p Part) isPayload() bool {
+func (p Part) isCertainlyPayload() bool {
 	return p.format() != otherFormat && firstLine(p.contentLines()) == payloadMark
 }
 

@@ -39,24 +39,26 @@ func isUserData(name string) bool {
 	return found && (strings.HasSuffix(kind, "user") || strings.HasSuffix(kind, "custom"))
 }
 
-// texts returns the distinct texts of a site in all runs and conditional branches. It skips a run
-// unless wanted accepts a text of the branch that the run takes. complete is false if not all branches
-// were evaluated.
+// texts returns every distinct string that an argument, local or output can hold: with the sample
+// inputs of each run, and in each branch of the conditionals that those inputs leave undecided.
+//
+// Trying the branches is slow, so it is done only if wanted accepts a string of the run's ordinary
+// result. complete is false if there were too many branches.
 func (m Module) texts(site *trial.Site, wanted func(name, text string) bool) (texts []siteText, complete bool) {
 	complete = true
 	var seen []trial.SiteValue
 	for _, run := range m.Runs {
-		taken := site.Evaluate(run)
-		if slices.Contains(seen, taken) {
+		ordinary := site.Evaluate(run)
+		if slices.Contains(seen, ordinary) {
 			continue
 		}
-		seen = append(seen, taken)
-		if !hasWantedText(taken, wanted) {
+		seen = append(seen, ordinary)
+		if !hasWantedText(ordinary, wanted) {
 			continue
 		}
 
-		branches, all := taken.Branches()
-		complete = complete && all
+		branches, triedAll := ordinary.Branches()
+		complete = complete && triedAll
 		for _, branch := range branches {
 			for name, raw := range branch.Texts() {
 				if !slices.ContainsFunc(texts, func(t siteText) bool { return t.name == name && t.raw == raw }) {
@@ -88,18 +90,22 @@ func (t siteText) decodedWithMarks() string {
 	return chars
 }
 
+// withPayloadMark replaces the sample bootstrap data by its placeholder, whether the module embeds it
+// in base64, decoded, or inside a JSON string.
 func (t siteText) withPayloadMark(chars string) string {
 	plain := trial.DecodeText(t.payload)
 	quoted, _ := json.Marshal(plain) // a string always encodes
-	for _, spelling := range []string{t.payload, strings.TrimSpace(plain), strings.Trim(string(quoted), `"`)} {
+	escaped := strings.Trim(string(quoted), `"`)
+	for _, spelling := range []string{t.payload, strings.TrimSpace(plain), escaped} {
 		chars = userdata.ReplaceSkippingSpace(chars, spelling, payloadMark)
 	}
 	return chars
 }
 
-// decodeBodies decodes the base64 bodies of MIME parts, each up to the next boundary.
+// decodeBodies decodes the base64 bodies of MIME parts. A body follows a blank line, and ends at the
+// "--" of the next boundary. DecodeText leaves text that is not base64 as it is.
 func decodeBodies(chars string, depth int) string {
-	const shortest = 16
+	const minBase64Length = 16
 	if depth > maxNesting {
 		return chars
 	}
@@ -108,7 +114,7 @@ func decodeBodies(chars string, depth int) string {
 	for n, paragraph := range paragraphs {
 		body, _, _ := strings.Cut(paragraph, "--")
 		word := strings.Join(strings.Fields(body), "")
-		if decoded := trial.DecodeText(word); len(word) >= shortest && decoded != word {
+		if decoded := trial.DecodeText(word); len(word) >= minBase64Length && decoded != word {
 			paragraphs[n] = decodeBodies(decoded, depth+1) + "\n" + paragraph[len(body):]
 		}
 	}

@@ -36,8 +36,11 @@ func (m Module) Size(site *trial.Site, limit int) (size Size, complete bool) {
 // gzippedSection matches the base64 of a text that Terraform would have compressed first.
 var gzippedSection = regexp.MustCompile(trial.GzipMark + `[A-Za-z0-9+/=]*`)
 
-// size returns the length of the text without the marks that stand for the payload and for unknown
-// values. Compressing is slow, so it is done only above limit.
+// size returns the bytes that the module adds: the text without the placeholders for the bootstrap data
+// and for unknown values. It is 0 only if the module adds nothing but white space.
+//
+// The evaluator does not compress for base64gzip(), but puts GzipMark before the plain base64. As
+// compressing is slow, it is done here, and only for a text that would otherwise exceed limit.
 func (t siteText) size(limit int) int {
 	chars := strings.ReplaceAll(t.withPayloadMark(trial.DecodeText(t.raw)), payloadMark, "")
 	if strings.TrimSpace(chars) == "" {
@@ -51,6 +54,11 @@ func (t siteText) size(limit int) int {
 		return compressedSize(chars)
 	}
 
+	return sizeWithSectionsCompressed(chars)
+}
+
+// sizeWithSectionsCompressed measures a plain text that embeds results of base64gzip().
+func sizeWithSectionsCompressed(chars string) int {
 	size := len(chars)
 	for _, section := range gzippedSection.FindAllString(chars, -1) {
 		base64Size := compressedSize(trial.DecodeText(section)) * 4 / 3

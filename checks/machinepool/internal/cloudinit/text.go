@@ -17,7 +17,7 @@ const (
 	derivedMark = "\ue002"
 )
 
-func hasMark(chars string) bool {
+func hasPlaceholder(chars string) bool {
 	return strings.ContainsAny(chars, payloadMark+unknownMark+derivedMark)
 }
 

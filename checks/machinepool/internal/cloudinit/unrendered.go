@@ -33,29 +33,50 @@ const (
 	SpaceBefore
 )
 
-// checkType records whether cloud-init fails to render the payload's part as a template.
-func (a *analysis) checkType(parts []Part, payloadIndex int) {
+// checkRendering records whether cloud-init fails to render the part with the bootstrap data. That data
+// begins with "## template: jinja". If the module hides this line or overrules it with a content type,
+// the template's expressions reach the node as they are.
+func (a *analysis) checkRendering(parts []Part, payloadIndex int) {
 	p := parts[payloadIndex]
 	format := p.format()
 	switch {
-	case format == templateFormat && p.spaceBeforePayload():
-		a.recordUnrendered(Unrendered{Part: p, At: p.contentTypeLine.start(), Cause: SpaceBefore})
 	case format == templateFormat:
-		// cloud-init renders it.
-	case hasMark(p.mediaType()), format == cloudConfigFormat && !p.isPayload():
-		a.TypeUnknown = true
-	case format == cloudConfigFormat && p.mediaType() != CloudConfigType:
-		first := fromFirstVisible(p.body)[0]
-		a.recordUnrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
-	case format == cloudConfigFormat, format == otherFormat && p.hasWrongType():
-		u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
-		for n, other := range parts {
-			u.TypeIsShared = u.TypeIsShared || n != payloadIndex && other.contentTypeLine.positionOf(u.Type) == u.At
+		if p.spaceBeforePayload() {
+			a.recordUnrendered(Unrendered{Part: p, At: p.contentTypeLine.start(), Cause: SpaceBefore})
 		}
-		a.recordUnrendered(u)
+	case hasPlaceholder(p.mediaType()):
+		a.TypeUnknown = true
+	case format == cloudConfigFormat:
+		a.checkPlainCloudConfig(parts, payloadIndex)
+	case format == otherFormat && p.hasWrongType():
+		a.recordUnrendered(unrenderedByType(parts, payloadIndex))
 	case format == otherFormat:
 		a.TypeUnknown = true
 	}
+}
+
+// checkPlainCloudConfig records why cloud-init takes the part for a cloud-config that is no template.
+func (a *analysis) checkPlainCloudConfig(parts []Part, payloadIndex int) {
+	switch p := parts[payloadIndex]; {
+	case !p.isCertainlyPayload():
+		a.TypeUnknown = true
+	case p.mediaType() == CloudConfigType:
+		a.recordUnrendered(unrenderedByType(parts, payloadIndex))
+	default:
+		first := fromFirstVisible(p.body)[0]
+		a.recordUnrendered(Unrendered{Part: p, At: first.start(), Cause: CloudConfigBefore})
+	}
+}
+
+func unrenderedByType(parts []Part, payloadIndex int) Unrendered {
+	p := parts[payloadIndex]
+	u := Unrendered{Part: p, At: p.contentTypeLine.positionOf(p.mediaType()), Cause: WrongType, Type: p.mediaType()}
+	for n, other := range parts {
+		if n != payloadIndex && other.contentTypeLine.positionOf(u.Type) == u.At {
+			u.TypeIsShared = true
+		}
+	}
+	return u
 }
 
 // hasWrongType reports whether the payload has a type such as text/yaml. Other types may be meant for a
