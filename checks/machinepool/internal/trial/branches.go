@@ -1,7 +1,6 @@
 package trial
 
 import (
-	"maps"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -11,81 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// A condition is open if its value is unknown, or depends on the default of a variable that users can
-// set. To cover all branches, a value is evaluated several times with different assumptions about those
-// conditions.
-
-// assumptions fix the outcome of the open conditions for one run.
-type assumptions struct {
-	// answers maps a question's key to the chosen option. Any other question gets its default option
-	// or, with invertDefaults, another one.
-	answers        map[string]int
-	invertDefaults bool
-	asked          []question
-}
-
-// exploresBranches reports whether the run assumes an outcome for each open condition. An ordinary run
-// uses the defaults of variables, and leaves the result of an unknown condition unknown.
-func (r *Run) exploresBranches() bool { return r.assumedOutcomes != nil }
-
-// question is a choice between options that came up in a run, such as a condition (0 is true, 1 is
-// false).
-type question struct {
-	key             string
-	options, answer int
-}
-
-// choose returns the answer to a question, and records the question so that later runs can vary it.
-func (a *assumptions) choose(key string, options, defaultOption int) int {
-	answer, given := a.answers[key]
-	if !given {
-		answer = defaultOption
-		if a.invertDefaults {
-			answer += options - 1 // the previous option, wrapping around
-		}
-	}
-	answer %= options
-	a.asked = append(a.asked, question{key, options, answer})
-	return answer
-}
-
-// chooseBool is like choose for a question with the answers true and false.
-func (a *assumptions) chooseBool(key string, byDefault bool) bool {
-	const optionTrue, optionFalse, options = 0, 1, 2
-	defaultOption := optionFalse
-	if byDefault {
-		defaultOption = optionTrue
-	}
-	return a.choose(key, options, defaultOption) == optionTrue
-}
-
-// variations returns a copy of a for each other answer to each question that is not yet in varied.
-func (a *assumptions) variations(varied map[string]bool) []*assumptions {
-	var out []*assumptions
-	for _, q := range a.asked {
-		if varied[q.key] {
-			continue
-		}
-		varied[q.key] = true
-
-		for option := range q.options {
-			if option != q.answer {
-				answers := map[string]int{q.key: option}
-				maps.Copy(answers, a.answers)
-				out = append(out, &assumptions{answers: answers, invertDefaults: a.invertDefaults})
-			}
-		}
-	}
-	return out
-}
-
-// decideCondition returns the value of a condition, taking its open parts from the run's assumptions.
+// decideCondition returns true or false for a condition, even if it is unknown or users can change it.
+// It splits the condition at !, && and ||, follows locals, and takes each undecided operand from the
+// run's assumptions. So var.x == "" and var.x != "" get opposite answers throughout a module.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
 	v, read, _ := s.evaluateTracked(condition, names) // a failure is unknown
-	trueByDefault := PartialToUnknown(v).RawEquals(cty.True)
-	isClosed := FullyKnown(v) && !read.has(readsUserVariables)
-	if isClosed || !s.run.spendSteps(stepsPerBlock) {
-		return trueByDefault
+	isDecided := FullyKnown(v) && !read.has(readsUserVariables)
+	if isDecided || !s.run.chargeSteps(stepsPerBlock) {
+		return PartialToUnknown(v).RawEquals(cty.True)
 	}
 
 	switch x := condition.(type) {
@@ -106,15 +38,24 @@ func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalC
 		}
 	}
 
-	// a != b is asked as a == b. An unknown question is true by default.
-	key, negated := questionKey(condition)
-	holdsByDefault := !FullyKnown(v) || trueByDefault != negated
-	holds := s.run.assumedOutcomes.chooseBool(s.instancePath+key, holdsByDefault)
-	return holds != negated
+	return s.assumeCondition(condition, v)
 }
 
-// questionKey returns the same key for a comparison and its negation, so that their outcomes are
-// consistent.
+// assumeCondition returns the assumed outcome of a condition that cannot be split. withDefaults is its
+// value with the defaults of all variables, which is the default answer if it is known.
+func (s *scope) assumeCondition(condition hclsyntax.Expression, withDefaults cty.Value) bool {
+	key, negated := questionKey(condition)
+	key = s.instancePath + key
+	isUnknown := !FullyKnown(withDefaults)
+	isTrue := withDefaults.RawEquals(cty.True)
+	if negated {
+		return !s.run.assumedOutcomes.chooseBool(key, isUnknown || !isTrue)
+	}
+	return s.run.assumedOutcomes.chooseBool(key, isUnknown || isTrue)
+}
+
+// questionKey identifies a condition among the assumptions. a != b is the negation of a == b, and a > 0,
+// which usually tests a length, that of a == 0.
 func questionKey(condition hclsyntax.Expression) (key string, negated bool) {
 	x, isComparison := condition.(*hclsyntax.BinaryOpExpr)
 	if !isComparison {
@@ -153,19 +94,22 @@ func expressionKey(expr hclsyntax.Expression) string {
 // back to the other branch if that one fails, or is a tested reference without a value, as var.x is by
 // default in `var.x != null ? var.x : fallback`.
 func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	s.run.recordDependency(readsOpenCondition)
+	s.run.recordDependency(readsUndecidedCondition)
 	taken, other := x.TrueResult, x.FalseResult
 	if !s.decideCondition(x.Condition, names) {
 		taken, other = other, taken
 	}
 
 	v, diags := s.evaluate(taken, names)
-	_, isReference := taken.(*hclsyntax.ScopeTraversalExpr)
-	testedByCondition := isReference && strings.Contains(expressionKey(x.Condition), expressionKey(taken))
-	if diags.HasErrors() || testedByCondition && KnownText(withoutExports(v)) == "" {
+	if diags.HasErrors() || isReferenceTestedBy(taken, x.Condition) && KnownText(exportsToUnknown(v)) == "" {
 		return s.evaluate(other, names)
 	}
 	return v, nil
+}
+
+func isReferenceTestedBy(branch, condition hclsyntax.Expression) bool {
+	_, isReference := branch.(*hclsyntax.ScopeTraversalExpr)
+	return isReference && strings.Contains(expressionKey(condition), expressionKey(branch))
 }
 
 // assumedElement returns the element that the run assumes for an unknown key, or an unknown value if it
@@ -174,34 +118,11 @@ func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) c
 	if !iterable(collection) || collection.LengthInt() == 0 {
 		return cty.DynamicVal
 	}
-	s.run.recordDependency(readsOpenCondition)
+	s.run.recordDependency(readsUndecidedCondition)
 	if !s.run.exploresBranches() {
 		return cty.DynamicVal
 	}
 
 	elements := collection.AsValueSlice()
 	return elements[s.run.assumedOutcomes.choose(s.instancePath+"["+expressionKey(key)+"]", len(elements), 0)]
-}
-
-// userSettablePrefix plus a name is defined in a template's context if that template variable depends
-// on a user variable.
-const userSettablePrefix = "\ue005"
-
-// markUserSettable marks the template variables that depend on user variables, so that conditions on
-// them stay open inside the template.
-func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr hclsyntax.Expression, names *hcl.EvalContext) {
-	object, isObject := variablesExpr.(*hclsyntax.ObjectConsExpr)
-	if !isObject || !s.run.exploresBranches() {
-		return
-	}
-
-	literalCount := len(s.run.literals)
-	for _, item := range object.Items {
-		outer := s.run.beginTrackingDependencies()
-		s.value(item.ValueExpr, names)
-		if s.run.endTrackingDependencies(outer).has(readsUserVariables) {
-			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
-		}
-	}
-	s.run.literals = s.run.literals[:literalCount] // Forget those that this second evaluation recorded.
 }

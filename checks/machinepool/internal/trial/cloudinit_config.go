@@ -23,28 +23,33 @@ func (s *scope) cloudInitConfig(r *module.Resource, names *hcl.EvalContext) cty.
 	s.run.recordLiteral(cty.StringVal(message), r.Block.TypeRange)
 
 	for _, part := range module.Blocks(body, "part") {
-		contexts := []*hcl.EvalContext{names}
-		if part.Dynamic != nil {
-			var known bool
-			if contexts, known = s.dynamicBlockContexts(part.Dynamic, names); !known {
-				contexts = []*hcl.EvalContext{names}
-			}
-		}
-		for _, context := range contexts {
+		for _, context := range s.partContexts(part, names) {
 			message += s.configPart(blockOfPart(body, part), boundary, context)
 		}
 	}
-	message += "\n--" + boundary + "--\n" + inexactMark
+	message += "\n--" + boundary + "--\n" + inexactMark // The provider's text has more headers.
 
-	gzip := s.argumentText(body, "gzip", names)
-	encode := s.argumentText(body, "base64_encode", names)
+	// Both arguments are true by default.
+	compresses := s.argumentText(body, "gzip", names) != "false"
+	encodes := s.argumentText(body, "base64_encode", names) != "false"
 	switch {
-	case gzip != "false" && encode != "false":
+	case compresses && encodes:
 		message = encodeGzip(message)
-	case encode != "false":
+	case encodes:
 		message = encodeBase64(message)
 	}
 	return cty.StringVal(message)
+}
+
+// partContexts returns a context for each part that a block generates. A dynamic block whose for_each is
+// unknown counts as one part.
+func (s *scope) partContexts(part module.Nested, names *hcl.EvalContext) []*hcl.EvalContext {
+	if part.Dynamic != nil {
+		if contexts, known := s.dynamicBlockContexts(part.Dynamic, names); known {
+			return contexts
+		}
+	}
+	return []*hcl.EvalContext{names}
 }
 
 // blockOfPart returns the part's block or, for a dynamic one, a substitute without a type.
@@ -57,6 +62,8 @@ func blockOfPart(parent *hclsyntax.Body, part module.Nested) *hclsyntax.Block {
 	return &hclsyntax.Block{Body: part.Body, TypeRange: part.Range}
 }
 
+// configPart renders one part. Its generated header is recorded like a string literal of the module, so
+// that a finding about the header can point at the block.
 func (s *scope) configPart(block *hclsyntax.Block, boundary string, names *hcl.EvalContext) string {
 	text := "\n--" + boundary + "\nContent-Type: "
 	if s.run.recordsLiterals {
@@ -78,5 +85,5 @@ func (s *scope) argumentText(body *hclsyntax.Body, name string, names *hcl.EvalC
 	if a == nil {
 		return ""
 	}
-	return KnownText(withoutExports(s.value(a.Expr, names)))
+	return KnownText(exportsToUnknown(s.value(a.Expr, names)))
 }

@@ -12,6 +12,6 @@
 //   - A string keeps its known parts, with [UnknownMark] in place of the others (value.go).
 //   - The cluster's exports take whatever shape the module reads them in (exports.go).
 //   - Each declaration records what it read. A run that changes none of that reuses its result (reuse.go).
-//   - A condition is open if it is unknown or users can change it. [SiteValue.Branches] evaluates a value
-//     again for the outcomes of its open conditions (branches.go).
+//   - A condition is undecided if it is unknown or users can change it. [SiteValue.Branches] evaluates a value
+//     again for the outcomes of its undecided conditions (branches.go).
 package trial

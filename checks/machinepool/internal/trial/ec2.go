@@ -13,6 +13,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// ec2Instances simulates the data source aws_instances, by applying its filters to the pool's simulated
+// members. If a filter is not understood, the result is nil, which means unknown. But if this must be the
+// query with which the module finds its members, such a filter is guessed to pass them all.
+func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.Value {
+	members := r.readMembers()
+	filters, allUnderstood := ec2Filters(source)
+	for _, f := range filters {
+		if matches := r.memberPredicate(p, f); matches != nil {
+			members = lists.Filter(members, matches)
+		} else {
+			allUnderstood = false
+		}
+	}
+
+	if !allUnderstood {
+		if !r.isAssumedToListMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
+			return nil
+		}
+		r.recordDependency(readsGuessedMembers)
+	}
+
+	id := func(m Member) string { return r.placeholdersFor(p, m).fill(p.IDName) }
+	return map[string]cty.Value{
+		"ids":         StringList(lists.Map(members, id)...),
+		"private_ips": StringList(lists.Map(members, Member.address)...),
+	}
+}
+
 // ec2Instance simulates the data source aws_instance, with the attribute templates of the platform p.
 // It returns nil unless instance_id is that of a simulated member: "i-0a" and its number.
 func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Value {
@@ -23,39 +51,15 @@ func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Va
 	if err != nil || n < 0 {
 		return nil
 	}
-	return r.placeholders(p, members[n]).attributes(p.MemberAttributes)
-}
-
-// ec2Instances simulates the data source aws_instances. If a filter is not understood, it returns nil,
-// unless this data source must be the one that finds the pool's members.
-func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.Value {
-	members := r.readMembers()
-	filters, known := ec2Filters(source)
-	for _, f := range filters {
-		if matches := r.memberPredicate(p, f); matches != nil {
-			members = lists.Filter(members, matches)
-		} else {
-			known = false
-		}
-	}
-
-	if !known {
-		if !r.isAssumedToListMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
-			return nil
-		}
-		r.recordDependency(readsGuessedMembers)
-	}
-
-	id := func(m Member) string { return r.placeholders(p, m).fill(p.IDName) }
-	return map[string]cty.Value{
-		"ids":         StringList(lists.Map(members, id)...),
-		"private_ips": StringList(lists.Map(members, Member.address)...),
-	}
+	return r.placeholdersFor(p, members[n]).attributes(p.MemberAttributes)
 }
 
 // isOnlyQuery reports whether the module has no other data source of this type.
 func (r *Run) isOnlyQuery(declared *module.Resource) bool {
-	only := !declared.Repeated() || len(r.readMembers()) == 0
+	if declared.Repeated() && len(r.readMembers()) > 0 {
+		return false // Each of its instances may find a different share of the members.
+	}
+	only := true
 	r.root.module.Walk(func(m *module.Module) {
 		for _, other := range m.Data {
 			only = only && (other == declared || other.Type != declared.Type)
@@ -101,8 +105,8 @@ func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 // known.
 func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool {
 	text := KnownText(f.values)
-	values := strings.Split(text, "\n")
-	if strings.ContainsAny(text, "*?") {
+	values := strings.Split(text, "\n") // KnownText puts each element on a line.
+	if hasWildcard := strings.ContainsAny(text, "*?"); hasWildcard {
 		return nil
 	}
 
@@ -111,15 +115,15 @@ func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool 
 		return anyMember
 	case "image-id", "tag:aws:ec2launchtemplate:version":
 		if items, _ := AsList(f.values); len(items) == 1 {
-			return isUpToDate
+			return isUpToDate // The one value is taken to be the current image or version.
 		}
 	case "instance-state-name":
 		if !isPartlyKnown(text) {
 			return func(m Member) bool { return slices.Contains(values, stateName(p, m.State)) }
 		}
 	case "availability-zone":
-		// Only a filter on the simulated zones can be evaluated.
-		if strings.Contains(KnownText(r.readInput("cluster_failure_domains")), values[0]) && !isPartlyKnown(text) {
+		namesSimulatedZone := strings.Contains(KnownText(r.readInput("cluster_failure_domains")), values[0])
+		if namesSimulatedZone && !isPartlyKnown(text) {
 			return func(m Member) bool { return slices.Contains(values, m.Zone) }
 		}
 	}

@@ -5,15 +5,10 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
-	"strings"
 
-	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/shape"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -26,9 +21,15 @@ import (
 //	toset(var.captf_cluster_outputs.network.availability_zones)
 //	[for s in var.captf_cluster_outputs.private : s.availability_zone]
 
-// export is a part of the exports. It becomes a list, map or string depending on how it is used.
+// export is a lazy stand-in for captf_cluster_outputs, or for any value inside it. Reading an attribute
+// yields another export. Only its use turns it into a list, a map or a string. For example:
+//
+//	var.captf_cluster_outputs                                role: allExports
+//	var.captf_cluster_outputs.private                        name: "private"
+//	var.captf_cluster_outputs.private[0]                     zone: the first zone
+//	var.captf_cluster_outputs.private[0].availability_zone   the name of that zone, as a string
 type export struct {
-	*cluster
+	cluster *cluster
 	// name is the attribute that holds it. It is empty for the root and for an entry of a collection.
 	name string
 	// zone is set inside the entry of a collection for that zone.
@@ -39,7 +40,9 @@ type export struct {
 type exportRole int
 
 const (
+	// nestedExport is any value that has neither of the other roles.
 	nestedExport exportRole = iota
+	// allExports is captf_cluster_outputs itself.
 	allExports
 	// zoneEntry is an entry of a collection of zones. As a text, it is the zone's name.
 	zoneEntry
@@ -52,12 +55,9 @@ type cluster struct {
 	requiredValues map[string]cty.Value
 }
 
-const (
-	// exportKey is the attribute under which a cty object holds an export.
-	exportKey = "\ue004"
-	// exportsJSON is what jsonencode makes of all exports.
-	exportsJSON = `{"cluster":"` + exportKey + `"}`
-)
+// exportKey is the attribute under which a cty object holds an export. It is a private-use character,
+// so that no module reads it.
+const exportKey = "\ue004"
 
 var exportType = cty.Capsule("export", reflect.TypeFor[export]())
 
@@ -74,42 +74,8 @@ func Exports(m *module.Module, region string, zones []string) cty.Value {
 	return export{cluster: c, role: allExports}.value()
 }
 
-// requiredExports finds comparisons such as var.captf_cluster_outputs.schema == "v1" in the validations.
-func requiredExports(m *module.Module) map[string]cty.Value {
-	variable := m.Variable(contract.ClusterOutputs)
-	if variable == nil {
-		return nil
-	}
-
-	demanded := map[string]cty.Value{}
-	for _, validation := range variable.Validations {
-		_ = hclsyntax.VisitAll(validation, func(node hclsyntax.Node) hcl.Diagnostics { // the callback returns none
-			if name, v := comparedExport(node); name != "" {
-				demanded[name] = v
-			}
-			return nil
-		})
-	}
-	return demanded
-}
-
-func comparedExport(node hclsyntax.Node) (name string, v cty.Value) {
-	comparison, ok := node.(*hclsyntax.BinaryOpExpr)
-	if !ok || comparison.Op != hclsyntax.OpEqual {
-		return "", cty.NilVal
-	}
-	references := comparison.LHS.Variables()
-	if len(references) != 1 || len(references[0]) != 3 {
-		return "", cty.NilVal
-	}
-
-	v, _ = comparison.RHS.Value(nil) // what is no constant stays unknown
-	if _, isText := AsString(v); !isText || shape.StepName(references[0], 1) != contract.ClusterOutputs {
-		return "", cty.NilVal
-	}
-	return shape.StepName(references[0], 2), v
-}
-
+// value wraps the export, so that it can pass through HCL's evaluation. exportOf unwraps it, and returns
+// nil for any other value.
 func (e export) value() cty.Value {
 	return objectWithOtherAttributesUnknown(map[string]cty.Value{exportKey: cty.CapsuleVal(exportType, &e)})
 }
@@ -128,23 +94,30 @@ func (e *export) child(key cty.Value) cty.Value {
 	name, isText := AsString(key)
 	if !isText {
 		if n, known := AsInt(key); known && n >= 0 {
-			return e.entry(e.zones[n%len(e.zones)])
+			return e.entry(e.cluster.zones[n%len(e.cluster.zones)])
 		}
 		return cty.DynamicVal
 	}
 
-	demanded, isDemanded := e.requiredValues[name]
+	demanded, isDemanded := e.cluster.requiredValues[name]
 	switch {
 	case isDemanded && e.role == allExports:
 		return demanded
-	case slices.Contains(e.zones, name):
+	case slices.Contains(e.cluster.zones, name):
 		return e.entry(name)
-	case name == "region" && e.region != "":
-		return cty.StringVal(e.region)
-	case e.zone != "" && zoneName.MatchString(name), e.role == zoneEntry && name == "name":
+	case name == "region" && e.cluster.region != "":
+		return cty.StringVal(e.cluster.region)
+	case e.holdsZoneNameIn(name):
 		return cty.StringVal(e.zone)
 	}
 	return export{cluster: e.cluster, name: name, zone: e.zone}.value()
+}
+
+func (e *export) holdsZoneNameIn(attribute string) bool {
+	if e.role == zoneEntry && attribute == "name" {
+		return true
+	}
+	return e.zone != "" && zoneName.MatchString(attribute)
 }
 
 // entry returns the element of a collection for a zone. In a list of zones, that is the zone itself.
@@ -156,22 +129,23 @@ func (e *export) entry(zone string) cty.Value {
 	return entry.value()
 }
 
-func (e *export) perZone() bool { return e.zone == "" && perZoneName.MatchString(e.name) }
+func (e *export) hasEntryPerZone() bool { return e.zone == "" && perZoneName.MatchString(e.name) }
 
+// asList has one entry for each zone. It is unknown for the root, and inside the entry of one zone.
 func (e *export) asList() cty.Value {
 	if e.role == allExports || e.zone != "" {
 		return cty.DynamicVal
 	}
-	return cty.TupleVal(lists.Map(e.zones, e.entry))
+	return cty.TupleVal(lists.Map(e.cluster.zones, e.entry))
 }
 
 // asMap is unknown unless the keys are zones, because a module may look any key up.
 func (e *export) asMap() cty.Value {
-	if !e.perZone() {
+	if !e.hasEntryPerZone() {
 		return cty.DynamicVal
 	}
 	entries := map[string]cty.Value{}
-	for _, zone := range e.zones {
+	for _, zone := range e.cluster.zones {
 		entries[zone] = e.entry(zone)
 	}
 	return cty.ObjectVal(entries)
@@ -199,8 +173,9 @@ func forIterationByKey(v cty.Value) cty.Value {
 	return unknownUnlessKeysKnown(v)
 }
 
-// withoutExports replaces the exports in v by unknown values.
-func withoutExports(v cty.Value) cty.Value {
+// exportsToUnknown replaces the stand-ins for captf_cluster_outputs in v by ordinary values. Those are
+// unknown, except for the name of a zone.
+func exportsToUnknown(v cty.Value) cty.Value {
 	if !isKnownNonNull(v) || !holdsExport(v.Type()) {
 		return v
 	}
@@ -212,11 +187,11 @@ func withoutExports(v cty.Value) cty.Value {
 	}
 
 	if v.Type().IsTupleType() {
-		return cty.TupleVal(lists.Map(v.AsValueSlice(), withoutExports))
+		return cty.TupleVal(lists.Map(v.AsValueSlice(), exportsToUnknown))
 	}
 	fields := v.AsValueMap()
 	for name, field := range fields {
-		fields[name] = withoutExports(field)
+		fields[name] = exportsToUnknown(field)
 	}
 	return cty.ObjectVal(fields)
 }
@@ -234,73 +209,4 @@ func holdsExport(t cty.Type) bool {
 		}
 	}
 	return false
-}
-
-// exportFunction evaluates the calls on an export whose result does not depend on its type.
-func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, handled bool) {
-	if text, _ := AsString(args[0]); name == "jsondecode" && text == exportsJSON {
-		return s.run.readInput(contract.ClusterOutputs), true
-	}
-	e := exportOf(args[0])
-	if e == nil {
-		return cty.NilVal, false
-	}
-
-	switch name {
-	case "coalesce", "tolist", "tomap", "sensitive", "nonsensitive":
-		return args[0], true
-	case "lookup":
-		if len(args) > 1 {
-			return e.child(PartialToUnknown(args[1])), true
-		}
-	}
-
-	// Modules use these functions to test whether the cluster exports anything.
-	if e.role == allExports {
-		switch name {
-		case "jsonencode":
-			return cty.StringVal(exportsJSON), true
-		case "keys":
-			return StringList(UnknownMark), true
-		case "length":
-			return cty.NumberIntVal(1), true
-		}
-	}
-	return cty.NilVal, false
-}
-
-// exportsAsArgument converts an export to the type that a function expects as its nth argument.
-func exportsAsArgument(function string, n int, v cty.Value) cty.Value {
-	if e := exportOf(v); e != nil {
-		v = e.argumentOf(function, n)
-	}
-	switch function {
-	case "concat", "coalescelist", "element", "slice", "one", "length", "keys", "values", "merge", "lookup":
-		return v // These functions do not look into the elements.
-	}
-	return withoutExports(v)
-}
-
-// argumentOf converts the export to a text, map or list, whichever the function takes as its nth
-// argument.
-func (e *export) argumentOf(function string, n int) cty.Value {
-	switch function {
-	case "tostring", "lower", "upper", "trimspace", "format":
-		return e.asText()
-	case "keys", "values":
-		return e.asMap()
-	case "concat", "coalescelist", "setunion", "setsubtract", "setintersection":
-		if e.perZone() {
-			return e.asList()
-		}
-	case "sort", "distinct", "toset", "compact", "length", "element", "slice", "contains":
-		if e.perZone() && n == 0 {
-			return e.asList()
-		}
-	case "merge":
-		if strings.HasSuffix(e.name, "labels") || strings.HasSuffix(e.name, "tags") {
-			return cty.EmptyObjectVal
-		}
-	}
-	return withoutExports(e.value())
 }

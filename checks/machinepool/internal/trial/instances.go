@@ -39,23 +39,34 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 		if e := exportOf(v); e != nil { // a part of the simulated captf_cluster_outputs
 			v = e.asMap()
 		}
-		switch {
-		case v.IsNull():
-			s.recordFailure(EvaluationError, expr.Range(), "the argument is null", s.run.currentDeclaration.dependencies)
-		case r.ForEach != nil:
+		if r.ForEach != nil && !v.IsNull() {
 			return v
-		case v.RawEquals(cty.True):
-			return singleInstance.value
-		case v.RawEquals(cty.False):
-			return cty.Zero
-		case v.IsKnown() && v.Type() == cty.Number:
-			if n, whole := AsInt(v); whole && n >= 0 {
-				return v
-			}
-			s.recordFailure(EvaluationError, expr.Range(), "count is negative or not a whole number", s.run.currentDeclaration.dependencies)
 		}
-		return cty.DynamicVal
+		count, problem := asCount(v)
+		if problem != "" {
+			s.recordFailure(EvaluationError, expr.Range(), problem, s.run.currentDeclaration.dependencies)
+		}
+		return count
 	})
+}
+
+// asCount converts the value of count, or of OpenTofu's enabled, to a number of instances. problem says
+// why an apply would reject the value.
+func asCount(v cty.Value) (count cty.Value, problem string) {
+	switch {
+	case v.IsNull():
+		return cty.DynamicVal, "the argument is null"
+	case v.RawEquals(cty.True):
+		return singleInstance.value, ""
+	case v.RawEquals(cty.False):
+		return cty.Zero, ""
+	case !v.IsKnown() || v.Type() != cty.Number:
+		return cty.DynamicVal, ""
+	}
+	if n, whole := AsInt(v); !whole || n < 0 {
+		return cty.DynamicVal, "count is negative or not a whole number"
+	}
+	return v, ""
 }
 
 // instances returns the instances of a block. A run that assumes unknown blocks to exist gives an
@@ -68,7 +79,7 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 	if r.ForEach != nil {
 		out, known = forEachInstances(v)
 		if !known && s.run.evaluator.assumeUnknownBlocksExist {
-			return []instance{standIn()}, true
+			return []instance{wildcardInstance()}, true
 		}
 		return out, known
 	}
@@ -82,7 +93,7 @@ func (s *scope) instances(address string, r module.Repetition) (out []instance, 
 		if r.Count != nil {
 			names = bind(names, "count", cty.ObjectVal(map[string]cty.Value{"index": cty.NumberIntVal(int64(n))}))
 		}
-		out = append(out, instance{strconv.Itoa(n), names, n})
+		out = append(out, instance{key: strconv.Itoa(n), names: names, position: n})
 	}
 	return out, true
 }
@@ -96,7 +107,7 @@ func forEachInstances(collection cty.Value) (out []instance, known bool) {
 		if !known {
 			return nil, false
 		}
-		out = append(out, instance{name, bind(emptyContext(), "each", iterator(key, value)), len(out)})
+		out = append(out, instance{key: name, names: bind(emptyContext(), "each", iterator(key, value)), position: len(out)})
 	}
 	return out, true
 }

@@ -132,14 +132,14 @@ func (s *scope) resource(declared *module.Resource) *result {
 var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
 
 func (s *scope) addArguments(r *Resource, prefix string, body *hclsyntax.Body, names *hcl.EvalContext) {
-	s.run.spendSteps(stepsPerBlock)
+	s.run.chargeSteps(stepsPerBlock)
 	for _, a := range module.SortedAttributes(body) {
 		name := prefix + a.Name
 		if slices.Contains(metaArguments, name) {
 			continue
 		}
 		if v := s.value(a.Expr, names); !v.IsNull() {
-			r.Arguments = append(r.Arguments, Argument{Path: name, At: a.NameRange, Expr: a.Expr, Value: withoutExports(v)})
+			r.Arguments = append(r.Arguments, Argument{Path: name, At: a.NameRange, Expr: a.Expr, Value: exportsToUnknown(v)})
 		}
 	}
 

@@ -1,7 +1,6 @@
 package trial
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -24,7 +23,8 @@ type scope struct {
 	// instancePath identifies the module calls that lead here, with their instance keys. addressPrefix
 	// has no keys.
 	instancePath, addressPrefix string
-	// instanceOffset is the sum of the instance indexes of those calls.
+	// instanceOffset is the sum of the instance indexes of those calls. It numbers the machines of a
+	// pool that calls a module once for each.
 	instanceOffset int
 
 	parent *scope
@@ -132,39 +132,6 @@ func (s *scope) validations(v *module.Variable) *result {
 	})
 }
 
-func (s *scope) variable(v *module.Variable) *result {
-	return s.evaluateCached(v.Block, "var."+v.Name, valueResult, func() cty.Value {
-		given := s.rawVariableValue(v)
-		if exportOf(given) != nil {
-			return given // The simulated cluster exports fit any type.
-		}
-		return module.NewScope(s.module, map[string]cty.Value{v.Name: withoutExports(given)}).Input(v.Name)
-	})
-}
-
-// rawVariableValue returns the value of a variable before it is converted to its type. In the root
-// module, a contract input (which has an inputBit) gets the run's sample value, and a user variable its
-// default.
-func (s *scope) rawVariableValue(v *module.Variable) cty.Value {
-	switch {
-	case s.call == nil && s.run.evaluator.inputBit(v.Name) != 0:
-		return s.run.readInput(v.Name)
-	case s.call == nil && s.run.evaluator.userVariablesUnknown:
-		return cty.DynamicVal
-	case s.call == nil:
-		s.run.recordDependency(readsUserVariables)
-	case s.call.Arguments[v.Name] != nil:
-		// each.value has the dependencies of for_each, so record them.
-		s.parent.repetition("module."+s.call.Name, s.call.Repetition)
-		return s.parent.value(s.call.Arguments[v.Name].Expr, s.names)
-	}
-
-	if v.Default == nil {
-		return cty.DynamicVal
-	}
-	return s.value(v.Default.Expr, emptyContext())
-}
-
 // callArguments evaluates the arguments of a module call, also a remote one, to find their failures.
 func (s *scope) callArguments(c *module.Call) *result {
 	return s.evaluateCached(c.Block, "module."+c.Name, validationsResult, func() cty.Value {
@@ -179,7 +146,7 @@ func (s *scope) callArguments(c *module.Call) *result {
 }
 
 func (s *scope) child(c *module.Call, i instance) *scope {
-	s.run.spendSteps(stepsPerBlock)
+	s.run.chargeSteps(stepsPerBlock)
 	return &scope{
 		run: s.run, module: c.Module, parent: s, call: c, names: i.names, instanceOffset: s.instanceOffset + i.position,
 		instancePath: s.instancePath + c.Name + strconv.Quote(i.key), addressPrefix: s.addressPrefix + "module." + c.Name + ".",
@@ -217,7 +184,7 @@ func (s *scope) outputs(c *module.Call, wanted string) cty.Value {
 		child := s.child(c, i)
 		fields := map[string]cty.Value{}
 		for _, o := range c.Module.Outputs {
-			if c.Repeated() || cmp.Or(wanted, o.Name) == o.Name {
+			if c.Repeated() || wanted == "" || wanted == o.Name {
 				fields[o.Name] = child.output(o).value
 			}
 		}
@@ -231,9 +198,7 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
-			// A template variable that was computed from a user variable is marked by an entry with
-			// this prefix.
-			if s.run.exploresBranches() && names.Variables[userSettablePrefix+root] != cty.NilVal {
+			if s.run.exploresBranches() && isUserSettable(names, root) {
 				s.run.recordDependency(readsUserVariables)
 			}
 			return v, t[1:]

@@ -11,9 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// WithStandIns repeats a run (an evaluation with sample inputs) for a module whose groups or members
-// are unknown. The new run's failures and number of members are not reliable, because it assumes the
-// following.
+// WithStandIns evaluates the module again, optimistically. If the count of a scaling group is unknown,
+// so are the provider IDs that the module outputs, and their format cannot be checked. The new run gets
+// that far by the following assumptions, so its failures and number of machines are not reliable.
 //
 //   - A block whose count or for_each is unknown has one stand-in instance.
 //   - Each of several groups of the same platform holds the whole pool.
@@ -37,8 +37,8 @@ func wildcardElement(v cty.Value) (element cty.Value, found bool) {
 	return v.GetAttr(wildcardKey), true
 }
 
-// standIn is the instance of a block whose for_each is unknown.
-func standIn() instance {
+// wildcardInstance is the instance of a block whose for_each is unknown.
+func wildcardInstance() instance {
 	each := iterator(cty.UnknownVal(cty.String), cty.DynamicVal)
 	return instance{key: wildcardKey, names: bind(emptyContext(), "each", each)}
 }
@@ -54,9 +54,9 @@ func (s *scope) standInCount(expr hclsyntax.Expression) cty.Value {
 	case *hclsyntax.ParenthesesExpr:
 		return s.standInCount(x.Expression)
 	case *hclsyntax.ConditionalExpr:
-		yes, _ := AsInt(s.standInCount(x.TrueResult))
-		no, _ := AsInt(s.standInCount(x.FalseResult))
-		return cty.NumberIntVal(int64(max(yes, no)))
+		ifTrue, _ := AsInt(s.standInCount(x.TrueResult))
+		ifFalse, _ := AsInt(s.standInCount(x.FalseResult))
+		return cty.NumberIntVal(int64(max(ifTrue, ifFalse)))
 	}
 	if !s.countsMachines(expr) {
 		return singleInstance.value

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
@@ -24,18 +23,28 @@ const (
 // concurrent use.
 type Evaluator struct {
 	root *module.Module
-	// inputs are the names of the contract's inputs. The other variables have their defaults.
+	// inputs are the names of the variables that the controller sets. The others are user variables, and
+	// have their defaults.
 	inputs []string
+	// exhausted is set once any run exceeds maxSteps or maxDepth.
+	exhausted bool
+
 	// histories let a run reuse a result whose dependencies are the same as in an earlier run.
-	histories            map[declaration]*history
-	templates            map[string]hclsyntax.Expression
-	distinctInputValues  map[string][]cty.Value
-	exhausted            bool
+	histories map[declaration]*history
+	templates map[string]hclsyntax.Expression
+	// distinctInputValues holds the values that each input has had. Their positions serve as IDs.
+	distinctInputValues map[string][]cty.Value
+	// usesUpperCaseStates reports whether the module spells the state of a machine as RUNNING.
+	usesUpperCaseStates func() bool
+
+	// The remaining fields change results, so they are set only on an Evaluator with an empty cache.
+
+	// userVariablesUnknown disregards the defaults of user variables.
 	userVariablesUnknown bool
-	// assumeUnknownBlocksExist and assumedMemberListings are set by WithStandIns.
+	// assumeUnknownBlocksExist gives instances to a block whose count or for_each is unknown.
 	assumeUnknownBlocksExist bool
-	assumedMemberListings    []*module.Resource
-	usesUpperCaseStates      func() bool
+	// assumedMemberListings are data sources that find all machines of the pool, whatever their filters.
+	assumedMemberListings []*module.Resource
 }
 
 // New returns an Evaluator for a module.
@@ -70,8 +79,8 @@ type Run struct {
 	evaluator *Evaluator
 	root      *scope
 	results   []*result
-	// inputValueIDs identify the value of each input, so that runs are quick to compare. With shares
-	// those of unchanged inputs.
+	// inputValueIDs identify the value of each input, so that runs are quick to compare. An ID is 0
+	// until it is needed. Runs with the same value share the pointer, so that only one computes it.
 	inputValueIDs []*int
 	// currentDeclaration is the declaration that is being evaluated.
 	currentDeclaration *result
@@ -79,6 +88,7 @@ type Run struct {
 	// assumedOutcomes fixes the conditions that are unknown or that users can change. It is usually
 	// nil.
 	assumedOutcomes *assumptions
+	// recordsLiterals collects the evaluated string literals, to trace user data back to its source.
 	recordsLiterals bool
 	literals        []Literal
 
@@ -122,90 +132,6 @@ func (e *Evaluator) newRun(inputs map[string]cty.Value, cloud Cloud) *Run {
 	return r
 }
 
-// Cause says why an apply ends, or may end, with an error.
-type Cause int
-
-// The causes.
-const (
-	// EvaluationError is an expression that cannot be evaluated.
-	EvaluationError Cause = iota
-	// ConditionFalse is a validation, precondition or postcondition that is false.
-	ConditionFalse
-	// ConditionUnknown is such a condition whose value is unknown.
-	ConditionUnknown
-)
-
-// Failure is a place at which an apply ends with an error.
-type Failure struct {
-	Cause Cause
-	At    hcl.Range
-	// Subject is the address of the declaration, without instance keys.
-	Subject string
-	// Reason quotes no value, since that could be a secret.
-	Reason string
-
-	// dependencies are those of the declaration so far, and exprDependencies those of the failing
-	// expression.
-	dependencies, exprDependencies dependencySet
-}
-
-// DependsOnUserVariables reports whether other values of user variables may avoid the failure.
-func (f Failure) DependsOnUserVariables() bool { return f.dependencies.has(readsUserVariables) }
-
-// FailsForAnyUserVariables reports whether f occurs whatever the values of user variables are.
-func (r *Run) FailsForAnyUserVariables(f Failure) bool {
-	if !f.DependsOnUserVariables() {
-		return true
-	}
-
-	e := r.evaluator.withEmptyCache()
-	e.userVariablesUnknown = true
-	return e.Start(r.Inputs, r.Cloud).hasFailure(f)
-}
-
-// ReadsClusterOutputs reports whether the failing expression read the simulated captf_cluster_outputs.
-func (r *Run) ReadsClusterOutputs(f Failure) bool {
-	return f.exprDependencies.has(r.evaluator.inputBit(contract.ClusterOutputs))
-}
-
-// MayBeDueToClusterOutputs reports whether real exports may avoid f. That is not so if f depends on the
-// members, which the exports only serve to find.
-func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
-	if !r.ReadsClusterOutputs(f) || f.exprDependencies.has(readsMembers) {
-		return false
-	}
-	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
-}
-
-func (r *Run) hasFailure(f Failure) bool {
-	for _, other := range r.Failures() {
-		if other.At == f.At && other.Cause == f.Cause {
-			return true
-		}
-	}
-	return false
-}
-
-// DependsOnlyOn reports whether the expression of a failure read some of these inputs, and nothing else.
-func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
-	others := f.dependencies
-	for _, input := range inputs {
-		others &^= r.evaluator.inputBit(input)
-	}
-	return f.dependencies != 0 && others == 0
-}
-
-// DependsOn reports whether the expression of a failure read an input.
-func (r *Run) DependsOn(f Failure, input string) bool {
-	return f.dependencies.has(r.evaluator.inputBit(input))
-}
-
-// Failures lists what fails anywhere in the module and in the local modules that it calls.
-func (r *Run) Failures() []Failure {
-	r.evaluateAll()
-	return r.failures
-}
-
 // Resources lists the instances of resources and data sources that certainly exist.
 func (r *Run) Resources() []*Resource {
 	r.evaluateAll()
@@ -215,7 +141,7 @@ func (r *Run) Resources() []*Resource {
 // Output returns the value of an output. It is unknown if the module lacks it.
 func (r *Run) Output(name string) cty.Value {
 	if o := r.root.module.Output(name); o != nil {
-		return withoutExports(r.root.output(o).value)
+		return exportsToUnknown(r.root.output(o).value)
 	}
 	return cty.DynamicVal
 }

@@ -61,7 +61,7 @@ func (u *unknownSearch) searchExpr(s *scope, expr hclsyntax.Expression) UnknownC
 
 	for _, reference := range expr.Variables() {
 		v, _ := traverse(s.resolve(reference, emptyContext())) // a failure is unknown
-		v = withoutExports(v)
+		v = exportsToUnknown(v)
 		if !u.shouldFollow(v, reference) {
 			continue
 		}

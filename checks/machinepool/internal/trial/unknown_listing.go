@@ -10,21 +10,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// unknownMemberListing simulates a data source that must be the one that lists the members, but whose
-// attributes are not known. Each attribute that the module uses as a list gets one unknown element per
-// member. It returns nil for any other data source.
+// unknownMemberListing simulates a data source from which the module makes its provider IDs, but whose
+// schema is unknown. The module's own use shows which attributes list the pool's machines:
+//
+//	[for m in data.acme_machines.m.list : m.id]
+//
+// Here list gets one unknown element for each machine, so that at least the number of IDs is known. The
+// result is nil for any other data source.
 func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.Value {
-	r := s.run
-	if !r.isAssumedToListMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
+	if !s.run.isSoleMemberListing(declared) {
 		return nil
 	}
-	for _, other := range r.evaluator.assumedMemberListings {
-		if other != declared && mayListMembers(other) {
-			return nil
-		}
-	}
 
-	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(r.readMembers()))
+	unknown := slices.Repeat([]cty.Value{cty.DynamicVal}, len(s.run.readMembers()))
 	fields := map[string]cty.Value{}
 	for _, expr := range listOperands(s.module) {
 		if name := s.referencedAttribute(expr, declared); name != "" {
@@ -34,11 +32,25 @@ func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.V
 	return fields
 }
 
+// isSoleMemberListing reports whether, of the data sources behind the provider IDs, only this one can
+// list the machines, and does so in a single query.
+func (r *Run) isSoleMemberListing(declared *module.Resource) bool {
+	if !r.isAssumedToListMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
+		return false
+	}
+	return !slices.ContainsFunc(r.evaluator.assumedMemberListings, func(other *module.Resource) bool {
+		return other != declared && mayListMembers(other)
+	})
+}
+
 // mayListMembers is false for a data source that is known to read something else, or that is read once
 // per member.
 func mayListMembers(declared *module.Resource) bool {
-	row := typeFactsOf(declared)
-	return row.Members != nil || row == noTypeFacts && !declared.Repeated()
+	facts := typeFactsOf(declared)
+	if facts == noTypeFacts {
+		return !declared.Repeated()
+	}
+	return facts.Members != nil
 }
 
 // listFunctions are those whose last argument is a list.

@@ -3,45 +3,20 @@ package trial
 import (
 	"encoding/base64"
 	"encoding/json"
-	"maps"
 	"path"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"go.yaml.in/yaml/v3"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// DecodeText decodes a text that is entirely base64. Evaluated texts contain marks (reserved
-// characters). It removes GzipMark (Terraform would compress the text) and inexactMark (Terraform may
-// format it differently), and keeps UnknownMark, which stands for an unknown part.
-func DecodeText(text string) string {
-	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, GzipMark+inexactMark))
-	if err == nil && utf8.Valid(decoded) {
-		text = string(decoded)
-	}
-	return strings.ReplaceAll(text, inexactMark, "")
-}
-
-func encodeBase64(text string) string {
-	encoded := base64.StdEncoding.EncodeToString([]byte(text))
-	if isPartlyKnown(text) {
-		return inexactMark + encoded
-	}
-	return encoded
-}
-
-func encodeGzip(text string) string {
-	return GzipMark + base64.StdEncoding.EncodeToString([]byte(text))
-}
-
-// textFunction evaluates the functions that build user data, for which package language would return an
-// unknown value.
+// textFunction evaluates the functions of one argument that build user data. Their argument may be
+// partly known: a string with UnknownMark in place of values such as a resource's ID. If handled is false,
+// the ordinary implementation applies.
 func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled bool) {
 	switch name {
 	case "file", "filebase64":
@@ -68,17 +43,46 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 	case name == "base64decode" && strings.HasPrefix(text, inexactMark):
 		return cty.StringVal(DecodeText(text) + inexactMark), true
 	case name == "length" && isLongerThanAName(text):
-		// Modules check the length of user data against their cloud's limit. An upper bound decides
-		// such conditions.
-		const roomForUnknownParts = 4096
-		maxLength := cty.NumberIntVal(int64(len(text) + roomForUnknownParts))
-		return cty.UnknownVal(cty.Number).Refine().NotNull().NumberRangeInclusive(cty.Zero, maxLength).NewValue(), true
+		return boundedLength(text), true
 	}
 	return cty.NilVal, false
 }
 
+// boundedLength returns the length of partly known user data: unknown, but with an upper bound. That
+// decides the conditions with which modules check the length against their cloud's limit.
+func boundedLength(text string) cty.Value {
+	const roomForUnknownParts = 4096
+	maxLength := cty.NumberIntVal(int64(len(text) + roomForUnknownParts))
+	return cty.UnknownVal(cty.Number).Refine().NotNull().NumberRangeInclusive(cty.Zero, maxLength).NewValue()
+}
+
 // isLongerThanAName tells user data from names and IDs. A hundred bytes count as one line break.
 func isLongerThanAName(text string) bool { return strings.Count(text, "\n")+len(text)/100 > 2 }
+
+// DecodeText returns evaluated user data as a machine would read it. It undoes encodeBase64 and
+// encodeGzip, and drops inexactMark. UnknownMark stays in place of each unknown part.
+func DecodeText(text string) string {
+	decoded, err := base64.StdEncoding.DecodeString(strings.TrimLeft(text, GzipMark+inexactMark))
+	if err == nil && utf8.Valid(decoded) {
+		text = string(decoded)
+	}
+	return strings.ReplaceAll(text, inexactMark, "")
+}
+
+// encodeBase64 simulates base64encode. Encoding hides the marks of unknown parts, so inexactMark keeps
+// such a result from passing for the exact text that Terraform would produce.
+func encodeBase64(text string) string {
+	encoded := base64.StdEncoding.EncodeToString([]byte(text))
+	if isPartlyKnown(text) {
+		return inexactMark + encoded
+	}
+	return encoded
+}
+
+// encodeGzip simulates base64gzip. It does not compress, and only notes with GzipMark that Terraform would.
+func encodeGzip(text string) string {
+	return GzipMark + base64.StdEncoding.EncodeToString([]byte(text))
+}
 
 // fileContent evaluates file or filebase64. It records the text as a literal, so that findings can
 // point into it.
@@ -97,8 +101,10 @@ func (s *scope) fileContent(function string, name cty.Value) (v cty.Value, found
 	return v, true
 }
 
+// serializeWithMarks simulates yamlencode or jsonencode. The result has the right keys, but is marked
+// as inexact, because Terraform formats it differently.
 func serializeWithMarks(v cty.Value, marshal func(any) ([]byte, error)) cty.Value {
-	v = withoutExports(v)
+	v = exportsToUnknown(v)
 	if !v.IsKnown() {
 		return cty.DynamicVal
 	}
@@ -134,66 +140,4 @@ func (s *scope) file(name cty.Value) (file string, content []byte, found bool) {
 	file = path.Clean(file)
 	content, found = s.module.Tree.Files[file]
 	return file, content, found
-}
-
-func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, args []cty.Value, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	var template hclsyntax.Expression
-	if text, isText := AsString(args[0]); isText && function == "templatestring" {
-		template = s.parseTemplate("", []byte(text))
-	} else if file, content, found := s.file(args[0]); found {
-		template = s.parseTemplate(s.module.Tree.DisplayPath(file), content)
-	}
-
-	variables, known := templateVariables(args[1])
-	if template == nil || !known {
-		return cty.DynamicVal, nil
-	}
-	// If users can change the variables, the template's conditions are open: later runs try each of
-	// their outcomes.
-	if s.run.currentDeclaration.dependencies.has(readsUserVariables) {
-		s.run.recordDependency(readsOpenCondition)
-	}
-	s.markUserSettable(variables, call.Args[len(call.Args)-1], names)
-	return s.evaluate(template, &hcl.EvalContext{Variables: variables})
-}
-
-func (s *scope) templateFile(r *Resource) cty.Value {
-	text, isText := AsString(r.Value("template"))
-	template := s.parseTemplate("", []byte(text))
-	if !isText || template == nil {
-		return cty.DynamicVal
-	}
-
-	variables, _ := templateVariables(r.Value("vars"))
-	v, _ := s.evaluate(template, &hcl.EvalContext{Variables: variables}) // a failure is unknown
-	return v
-}
-
-func templateVariables(v cty.Value) (variables map[string]cty.Value, known bool) {
-	if !iterable(v) || !hasFields(v) {
-		return nil, false
-	}
-	variables = map[string]cty.Value{}
-	maps.Copy(variables, v.AsValueMap())
-	return variables, true
-}
-
-// parseTemplate returns nil for an invalid template. name is empty unless it is a file.
-func (s *scope) parseTemplate(name string, content []byte) hclsyntax.Expression {
-	key := name
-	if name == "" {
-		key = string(content)
-	}
-	template, parsed := s.run.evaluator.templates[key]
-	if parsed {
-		return template
-	}
-
-	if !module.TooDeep(content) {
-		if expr, diags := hclsyntax.ParseTemplate(content, name, hcl.InitialPos); !diags.HasErrors() {
-			template = expr
-		}
-	}
-	s.run.evaluator.templates[key] = template
-	return template
 }

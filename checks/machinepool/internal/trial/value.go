@@ -6,6 +6,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // In HCL, a string with one unknown part is unknown as a whole. That would hide nearly all user data
@@ -25,8 +27,9 @@ func isPartlyKnown(text string) bool {
 	return strings.IndexByte(text, firstByte) >= 0 && strings.ContainsAny(text, UnknownMark+inexactMark+GzipMark)
 }
 
-// objectWithOtherAttributesUnknown returns an object whose other attributes are unknown, as no provider schema is
-// available.
+// objectWithOtherAttributesUnknown returns a simulated resource or block. No provider schema is
+// available, so reading an attribute that fields lacks must be unknown instead of an error. An extra
+// attribute named UnknownMark, which is added to fields, flags such an object.
 func objectWithOtherAttributesUnknown(fields map[string]cty.Value) cty.Value {
 	fields[UnknownMark] = cty.DynamicVal
 	return cty.ObjectVal(fields)
@@ -72,11 +75,11 @@ func PartialToUnknown(v cty.Value) cty.Value {
 	if !v.IsKnown() || FullyKnown(v) {
 		return v
 	}
-	if e := exportOf(v); e != nil {
+	if e := exportOf(v); e != nil { // a stand-in for a value of captf_cluster_outputs
 		return PartialToUnknown(e.asText())
 	}
 
-	out, _ := cty.Transform(withoutExports(v), func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
+	out, _ := cty.Transform(exportsToUnknown(v), func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
 		if text, _ := AsString(v); isPartlyKnown(text) {
 			return cty.UnknownVal(cty.String).RefineNotNull(), nil
 		}
@@ -183,19 +186,10 @@ func KnownText(v cty.Value) string {
 	return strings.Join(lines, "\n")
 }
 
-func costInSteps(v cty.Value) int {
-	if text, ok := AsString(v); ok {
-		return len(text) / bytesPerStep
+// StringList returns a list of strings, which may be empty.
+func StringList(items ...string) cty.Value {
+	if len(items) == 0 {
+		return cty.ListValEmpty(cty.String)
 	}
-	if !isKnownNonNull(v) || !v.CanIterateElements() {
-		return 0
-	}
-	total := 0
-	for _, element := range v.Elements() {
-		total += 1 + costInSteps(element)
-		if total > maxSteps {
-			break
-		}
-	}
-	return total
+	return cty.ListVal(lists.Map(items, cty.StringVal))
 }

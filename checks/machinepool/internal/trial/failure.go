@@ -1,0 +1,94 @@
+package trial
+
+import (
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+)
+
+// Failure is a place at which an apply ends with an error.
+type Failure struct {
+	Cause Cause
+	At    hcl.Range
+	// Subject is the address of the declaration, without instance keys.
+	Subject string
+	// Reason quotes no value, since that could be a secret.
+	Reason string
+
+	// dependencies are those of the declaration so far, and exprDependencies those of the failing
+	// expression.
+	dependencies, exprDependencies dependencySet
+}
+
+// Cause says why an apply ends, or may end, with an error.
+type Cause int
+
+// The causes.
+const (
+	// EvaluationError is an expression that cannot be evaluated.
+	EvaluationError Cause = iota
+	// ConditionFalse is a validation, precondition or postcondition that is false.
+	ConditionFalse
+	// ConditionUnknown is such a condition whose value is unknown.
+	ConditionUnknown
+)
+
+// Failures lists what fails anywhere in the module and in the local modules that it calls.
+func (r *Run) Failures() []Failure {
+	r.evaluateAll()
+	return r.failures
+}
+
+// DependsOnUserVariables reports whether other values of user variables may avoid the failure.
+func (f Failure) DependsOnUserVariables() bool { return f.dependencies.has(readsUserVariables) }
+
+// FailsForAnyUserVariables reports whether f occurs whatever users set the module's own variables to.
+// It does if it recurs when they are all unknown.
+func (r *Run) FailsForAnyUserVariables(f Failure) bool {
+	if !f.DependsOnUserVariables() {
+		return true
+	}
+
+	e := r.evaluator.withEmptyCache()
+	e.userVariablesUnknown = true
+	return e.Start(r.Inputs, r.Cloud).hasFailure(f)
+}
+
+// ReadsClusterOutputs reports whether the failing expression read the simulated captf_cluster_outputs.
+func (r *Run) ReadsClusterOutputs(f Failure) bool {
+	return f.exprDependencies.has(r.evaluator.inputBit(contract.ClusterOutputs))
+}
+
+// MayBeDueToClusterOutputs reports whether f may be an artifact of the simulated captf_cluster_outputs,
+// because it disappears when that input is unknown. A failure that depends on the pool's machines does
+// not count, as the input only serves to find them.
+func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
+	if !r.ReadsClusterOutputs(f) || f.exprDependencies.has(readsMembers) {
+		return false
+	}
+	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
+}
+
+func (r *Run) hasFailure(f Failure) bool {
+	for _, other := range r.Failures() {
+		if other.At == f.At && other.Cause == f.Cause {
+			return true
+		}
+	}
+	return false
+}
+
+// DependsOnlyOn reports whether the expression of a failure read some of these inputs, and nothing else.
+func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
+	others := f.dependencies
+	for _, input := range inputs {
+		others &^= r.evaluator.inputBit(input)
+	}
+	return f.dependencies != 0 && others == 0
+}
+
+// DependsOn reports whether the expression of a failure read an input.
+func (r *Run) DependsOn(f Failure, input string) bool {
+	return f.dependencies.has(r.evaluator.inputBit(input))
+}
