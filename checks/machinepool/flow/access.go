@@ -11,31 +11,32 @@ import (
 //	{ a = var.s, b = "x" }.b   does not depend on var.s
 //	[var.s, "x"][1]            does not either
 //
-// Otherwise the result is that of an arbitrary element. It always includes v.taint, which applies to
+// Otherwise the result is that of an arbitrary element. It always includes v.ownTaint, which applies to
 // all parts.
 func (v *Value) child(name string) *Value {
-	if len(v.resources) > 0 {
-		return v.resourceAttribute(name).withTaint(v.taint)
+	if v.isWholeResource() {
+		return v.resourceAttribute(name).withTaint(v.ownTaint)
 	}
 	if f := v.fields[name]; f != nil {
-		return f.withTaint(v.taint)
+		return f.withTaint(v.ownTaint)
 	}
 	if v.anyElement != nil && v.isList {
-		return v.anyElement.withTaint(v.taint)
+		return v.anyElement.withTaint(v.ownTaint)
 	}
 	if v.anyElement != nil {
-		return v.anyElement.mapTaints(Taint.ofOneAttribute).withTaint(v.taint)
+		// anyElement merges all attributes. An input that changes only some of them may not change this one.
+		return v.anyElement.mapTaints(Taint.ofOneAttribute).withTaint(v.ownTaint)
 	}
 
 	switch {
 	case len(v.fields) == 0:
-		return valueWithTaint(v.taint)
+		return valueWithTaint(v.ownTaint)
 	case v.isList && !isListIndex(name):
 		return v.element().child(name) // A nested block is a list, but is read without an index.
 	case v.isList, isListIndex(name):
 		return v.element() // This position is not tracked separately.
 	}
-	return valueWithTaint(v.taint) // an object without the attribute
+	return valueWithTaint(v.ownTaint) // an object without the attribute
 }
 
 func (v *Value) resourceAttribute(name string) *Value {
@@ -59,12 +60,12 @@ func (v *Value) element() *Value {
 		elements = append(elements, v.anyElement)
 	}
 	if len(elements) == 0 {
-		return valueWithTaint(v.taint)
+		return valueWithTaint(v.ownTaint)
 	}
 	if v.isList || len(elements) == 1 {
-		return union(elements...).withTaint(v.taint)
+		return union(elements...).withTaint(v.ownTaint)
 	}
-	return unionOfAttributes(elements).withTaint(v.taint)
+	return unionOfAttributes(elements).withTaint(v.ownTaint)
 }
 
 // unionOfAttributes merges the taints of an object's attributes. It marks the inputs that only some of
@@ -72,7 +73,7 @@ func (v *Value) element() *Value {
 func unionOfAttributes(attributes []*Value) *Value {
 	certainInAll := ^inputSet(0)
 	for _, a := range attributes {
-		certainInAll &= a.taint.yes
+		certainInAll &= a.ownTaint.yes
 	}
 	return union(attributes...).mapTaints(func(t Taint) Taint {
 		t.yesForSomeAttributes |= t.yes &^ certainInAll
@@ -84,32 +85,29 @@ func sortedKeys(m map[string]*Value) []string {
 	return slices.Sorted(maps.Keys(m))
 }
 
-func (v *Value) isCollection() bool { return v.isList || v.anyElement != nil }
-
 // atPath returns the taints at a path of names without indexes. For example, disk.labels covers the
 // labels of all disk blocks.
 func (v *Value) atPath(path ...string) *Value {
 	for _, name := range path {
-		// Look through lists to their elements.
-		for v.isList && len(v.resources) == 0 {
-			v = v.element()
-			if v == untainted {
-				return untainted
-			}
-			if !v.isList && v.fields == nil && v.anyElement == nil {
-				break
-			}
-		}
+		v = v.innermostElement()
 		switch {
 		case v.fields[name] != nil:
-			v = v.fields[name].withTaint(v.taint)
+			v = v.fields[name].withTaint(v.ownTaint)
 		case v.anyElement != nil && !v.isList:
-			v = v.anyElement.withTaint(v.taint)
-		case v.hasOnlyKnownFields, v.fields != nil && v.taint.None():
+			v = v.anyElement.withTaint(v.ownTaint)
+		case v.hasOnlyKnownFields, v.fields != nil && v.ownTaint.None():
 			return untainted // The attribute is known to be absent.
 		default:
-			v = valueWithTaint(v.taint)
+			v = valueWithTaint(v.ownTaint)
 		}
+	}
+	return v
+}
+
+// innermostElement looks through any depth of lists. It returns v itself if that is no list.
+func (v *Value) innermostElement() *Value {
+	for v.isList && !v.isWholeResource() {
+		v = v.element()
 	}
 	return v
 }

@@ -19,16 +19,20 @@ type Options struct {
 	// Sources are the inputs to track, the most important first. Free and In distinguish only the first
 	// maxDistinctSources of them. Among works for any.
 	Sources []Source
-	// Modes are named sets of known input values, such as autoscaling enabled.
+	// Modes are named sets of known input values, such as autoscaling enabled. A view in a mode ignores
+	// the branches that those values rule out.
 	Modes map[string]map[string]cty.Value
 }
 
 // Analysis determines which arguments and resources of a module depend on which sources (tracked
 // inputs). It computes each View on first use, and is not safe for concurrent use.
+//
+// A view of many sources (Free, In, Among) screens a module cheaply. A view of one source (Of, OfIn,
+// OfCase, Following) is more exact, and records the chain of references that a finding shows.
 type Analysis struct {
 	module  *module.Module
 	options Options
-	// sources are Options.Sources and Impure.
+	// sources are Options.Sources, and the pseudo-input Impure for functions such as timestamp().
 	sources  []Source
 	defaults map[string]cty.Value
 
@@ -44,6 +48,9 @@ type scopes struct {
 	canonicalCache                      map[exprInInstance]canonicalResult
 }
 
+// noMode is the mode in which no input value is known.
+const noMode = ""
+
 // Analyse returns the analysis of a module.
 func Analyse(m *module.Module, o Options) *Analysis {
 	return &Analysis{
@@ -53,7 +60,7 @@ func Analyse(m *module.Module, o Options) *Analysis {
 }
 
 // Free returns the view that tracks all sources, with no input value known.
-func (a *Analysis) Free() *View { return a.In("") }
+func (a *Analysis) Free() *View { return a.In(noMode) }
 
 // Among returns a view with several sources in which the named one is distinguished from the others. A
 // view has only maxDistinctSources bits for that, so further sources are analyzed in batches of this
@@ -65,7 +72,7 @@ func (a *Analysis) Among(name string) *View {
 	}
 	first := i - i%maxDistinctSources
 	batch := a.options.Sources[first:min(first+maxDistinctSources, len(a.options.Sources))]
-	return a.view(fmt.Sprint("among ", first), "", nil, batch)
+	return a.view(fmt.Sprint("among ", first), noMode, nil, batch)
 }
 
 // In returns the view that tracks all sources in a mode.
@@ -76,7 +83,7 @@ func (a *Analysis) In(mode string) *View {
 // Of returns a view that tracks one input and records dependency paths. An input that is not in Options.Sources has
 // no sample values.
 func (a *Analysis) Of(name string) *View {
-	return a.view("of "+name, "", nil, a.source(name))
+	return a.view("of "+name, noMode, nil, a.source(name))
 }
 
 func (a *Analysis) source(name string) []Source {
@@ -100,17 +107,17 @@ func (a *Analysis) OfCase(name, mode string, c Case) *View {
 // Following is like Of for a custom source, such as a change of one part of an input. The view is
 // cached under the name change.
 func (a *Analysis) Following(change string, s Source) *View {
-	return a.view("change "+change, "", nil, []Source{s})
+	return a.view("change "+change, noMode, nil, []Source{s})
 }
 
-func (a *Analysis) view(key, mode string, assumed Case, sources []Source) *View {
-	if v := a.views[key]; v != nil {
+func (a *Analysis) view(cacheKey, mode string, assumed Case, sources []Source) *View {
+	if v := a.views[cacheKey]; v != nil {
 		return v
 	}
 	s := runConfig{root: a.module, table: a.options.Table, assumed: assumed, defaults: a.defaults, templates: a.templates, scopes: a.scopesForMode(mode)}
 	v := &View{run: newRun(s, sources), refusesCache: map[*Node]Certainty{}}
 	v.nodes = v.run.nodes()
-	a.views[key] = v
+	a.views[cacheKey] = v
 	return v
 }
 
@@ -118,11 +125,11 @@ func (a *Analysis) scopesForMode(mode string) scopes {
 	if s, ok := a.scopes[mode]; ok {
 		return s
 	}
-	given := module.NewScope(a.module, nil)
+	fixed := module.NewScope(a.module, nil)
 	if known := a.options.Modes[mode]; known != nil {
-		given = a.scopesForMode("").fixedInputsScope.Derive(known)
+		fixed = a.scopesForMode(noMode).fixedInputsScope.Derive(known)
 	}
-	s := scopes{given, given.Derive(a.defaults), map[exprInInstance]canonicalResult{}}
+	s := scopes{fixedInputsScope: fixed, userDefaultsScope: fixed.Derive(a.defaults), canonicalCache: map[exprInInstance]canonicalResult{}}
 	a.scopes[mode] = s
 	return s
 }

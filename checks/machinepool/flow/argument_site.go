@@ -34,7 +34,7 @@ type argumentSite struct {
 
 // taints returns what the argument depends on, even if ignore_changes covers it.
 func (site argumentSite) taints() *Value {
-	return site.instance.eval(site.env, site.expr).atPath(site.subpath...)
+	return site.instance.taintsOf(site.env, site.expr).atPath(site.subpath...)
 }
 
 // valueWithFixedInputs evaluates the argument with only the inputs whose values the analysis fixes.

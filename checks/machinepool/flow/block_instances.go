@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"cmp"
 	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
@@ -13,7 +12,7 @@ import (
 
 // blockInstance is one block that a nested or dynamic block generates, with its iterator bound.
 type blockInstance struct {
-	*env
+	env    *env
 	exists Certainty
 }
 
@@ -41,9 +40,9 @@ func (i *moduleInstance) blockInstances(e *env, dynamic *hclsyntax.Block) []bloc
 		return nil
 	}
 
-	list := i.eval(e, forEach)
+	list := i.taintsOf(e, forEach)
 	name := iteratorName(dynamic)
-	if count == 0 || count > iterationLimit {
+	if countUnknown := count == 0; countUnknown || count > iterationLimit {
 		return []blockInstance{{e.bind(name, iteratorValue(list, list.element())), exists}}
 	}
 
@@ -67,7 +66,7 @@ func iteratorName(b *hclsyntax.Block) string {
 
 // iteratorValue returns the taints of a dynamic block's iterator, which has a key and a value.
 func iteratorValue(list, item *Value) *Value {
-	return &Value{fields: map[string]*Value{"key": valueWithTaint(list.taint), "value": item.withTaint(list.taint)}}
+	return &Value{fields: map[string]*Value{"key": valueWithTaint(list.ownTaint), "value": item.withTaint(list.ownTaint)}}
 }
 
 // nth returns the taints of the k-th element in Terraform's iteration order.
@@ -116,31 +115,4 @@ func lengthOf(v cty.Value) (n int, known bool) {
 func (i *moduleInstance) hasElements(e *env, forEach hclsyntax.Expression) Certainty {
 	_, nonEmpty := i.countElements(e, forEach)
 	return nonEmpty
-}
-
-// Exists returns how certain it is that the resource and all module calls around it have instances.
-func (n *Node) Exists() Certainty {
-	exists := n.instance.hasInstances(n.resource.Repetition)
-	for i := n.instance; i.parent != nil; i = i.parent {
-		exists = min(exists, i.parent.hasInstances(i.call.Repetition))
-	}
-	return exists
-}
-
-func (i *moduleInstance) hasInstances(r module.Repetition) Certainty {
-	if r.ForEach != nil {
-		return i.hasElements(nil, r.ForEach)
-	}
-	countOrEnabled := cmp.Or(r.Count, r.Enabled)
-	if countOrEnabled == nil {
-		return Yes
-	}
-	v := i.fixedInputsScope.Value(countOrEnabled, nil)
-	if !v.IsKnown() {
-		return Maybe
-	}
-	if text := textOf(v); text == "0" || text == "" || text == "false" {
-		return No
-	}
-	return Yes
 }

@@ -11,15 +11,16 @@ import (
 // metaArguments are handled by Terraform itself, not by the provider.
 var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lifecycle", "provisioner", "connection"}
 
-// evalBody returns the taints of a block's arguments and nested blocks, except those in skip. The
-// nested blocks of each type become a list.
+// evalBody returns which inputs each argument of a block depends on (its taints), as an object with a
+// field for each argument that is not in skip. The nested blocks of each type become a list. path is the
+// block's address, with which findings show how an input reaches an argument.
 func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip []string) *Value {
 	out := &Value{fields: map[string]*Value{}, hasOnlyKnownFields: true}
 	for name, a := range b.Attributes {
 		if slices.Contains(skip, name) {
 			continue
 		}
-		out.fields[name] = i.eval(e, a.Expr).withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
+		out.fields[name] = i.taintsOf(e, a.Expr).withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
 	}
 
 	for _, nested := range b.Blocks {
@@ -30,18 +31,29 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 		for _, generated := range i.blockInstances(e, dynamic) {
 			v := i.evalBody(generated.env, content, path+"."+name, nil)
 			if dynamic != nil {
-				forEachTaint := withoutPayloadEncodings(i.eval(e, argumentExpr(dynamic.Body, "for_each")).taint)
-				v = v.withTaint(forEachTaint.withStep(func() Step { return Step{Text: path + "." + name, Range: dynamic.DefRange()} }))
+				v = v.withTaint(i.forEachTaint(e, dynamic, path, name))
 			}
-			list := out.fields[name]
-			if list == nil || list.fields == nil {
-				list = &Value{isList: true, fields: map[string]*Value{}}
-				out.fields[name] = list
-			}
-			list.fields[indexKey(len(list.fields))] = v
+			out.fields[name] = appendBlock(out.fields[name], v)
 		}
 	}
 	return out
+}
+
+// forEachTaint returns the inputs that decide which blocks a dynamic block generates.
+func (i *moduleInstance) forEachTaint(e *env, dynamic *hclsyntax.Block, path, name string) Taint {
+	collection := i.taintsOf(e, argumentExpr(dynamic.Body, "for_each"))
+	return asIndirectDependency(collection.ownTaint).withStep(func() Step {
+		return Step{Text: path + "." + name, Range: dynamic.DefRange()}
+	})
+}
+
+// appendBlock adds a block to the list of its type, which it creates if necessary.
+func appendBlock(list, block *Value) *Value {
+	if list == nil || list.fields == nil {
+		list = &Value{isList: true, fields: map[string]*Value{}}
+	}
+	list.fields[indexKey(len(list.fields))] = block
+	return list
 }
 
 // nestedBlock returns the type and content of a nested block, and b itself if it is dynamic.
@@ -64,22 +76,22 @@ func argumentExpr(b *hclsyntax.Body, name string) hclsyntax.Expression {
 	return nil
 }
 
-// BlockTaint returns the taint of an argument in the nested blocks of a type. when and is select some
-// of them, as in resource_type = "volume". If when is empty, all count.
-func (n *Node) BlockTaint(block, argument, when, is string) Taint {
+// BlockTaint returns the taint of an argument in the nested blocks of a type. Unless selector is empty,
+// only blocks with selector = selectorValue count, such as those with resource_type = "volume".
+func (n *Node) BlockTaint(block, argument, selector, selectorValue string) Taint {
 	blocks := n.writtenArguments().fields[block]
 	if blocks == nil {
 		return Taint{}
 	}
 	var out Taint
-	index := 0
+	index := 0 // This loop visits the blocks in the order in which evalBody listed them.
 	for _, b := range module.Blocks(n.resource.Block.Body, block) {
 		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
 			v := blocks.fields[indexKey(index)]
 			if v == nil {
 				v = blocks.element()
 			}
-			if when == "" || n.argumentMayEqual(generated.env, b.Body, when, is) {
+			if selector == "" || n.argumentMayEqual(generated.env, b.Body, selector, selectorValue) {
 				out = join(out, v.child(argument).totalTaint())
 			}
 			index++

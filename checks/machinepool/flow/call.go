@@ -24,6 +24,7 @@ func (i *moduleInstance) child(c *module.Call) *moduleInstance {
 		callee.sampleInputScopes = append(callee.sampleInputScopes, p.child(c))
 	}
 	callee.repetitionTaint, callee.env = i.evalRepetition(c.Repetition)
+	// Whether the callee exists depends on its own count or for_each, and on those of all its callers.
 	callee.presenceTaint = join(callee.repetitionTaint, i.presenceTaint)
 	return callee
 }
@@ -35,12 +36,12 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 	switch {
 	case c == nil:
 		return untainted
-	case c.Module == nil:
+	case c.Module == nil: // a remote module
 		return i.selectFromOutputs(c, i.remoteOutputs(c), Taint{}, t)
 	}
 	callee := i.child(c)
 	if name := stepName(t, 2); !c.Repeated() && name != "" {
-		return i.applyStepsFrom(callee.output(name), t, 3)
+		return i.applyStepsFrom(callee.output(name), t, 3) // after module.NAME.OUTPUT
 	}
 	object := &Value{fields: map[string]*Value{}}
 	for _, o := range c.Module.Outputs {
@@ -53,7 +54,7 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 // collection if it has count or for_each.
 func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repetitionTaint Taint, t hcl.Traversal) *Value {
 	if c.Repeated() {
-		object = &Value{taint: repetitionTaint, anyElement: object, isList: c.Count != nil, listings: i.repetitionListings(c.Repetition)}
+		object = &Value{ownTaint: repetitionTaint, anyElement: object, isList: c.Count != nil, listings: i.repetitionListings(c.Repetition)}
 	}
 	return i.applyStepsFrom(object, t, 2)
 }
@@ -62,7 +63,7 @@ func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repeti
 // depend on any of its arguments.
 func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	if v, ok := i.remoteModuleOutputs[c.Name]; ok {
-		if v == nil {
+		if inProgress := v == nil; inProgress {
 			return i.valueForReferenceCycle(c.Block.Body)
 		}
 		return v
@@ -72,33 +73,9 @@ func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	t, _ := i.evalRepetition(c.Repetition)
 	for _, a := range module.SortedAttributes(c.Block.Body) {
 		if c.Arguments[a.Name] != nil {
-			t = join(t, i.eval(nil, a.Expr).totalTaint())
+			t = join(t, i.taintsOf(nil, a.Expr).totalTaint())
 		}
 	}
 	i.remoteModuleOutputs[c.Name] = valueWithTaint(t.atMost(Maybe))
 	return i.remoteModuleOutputs[c.Name]
-}
-
-// evalRepetition returns the taint of count, for_each or enabled, and an env that binds count or each.
-// Keys are untainted, because an instance keeps its key for life. So are the values of a set, which are
-// its keys.
-func (i *moduleInstance) evalRepetition(r module.Repetition) (Taint, *env) {
-	var emptyEnv *env
-	if r.Count != nil {
-		return i.eval(nil, r.Count).totalTaint(), emptyEnv.bind("count", untainted)
-	}
-	if r.ForEach == nil {
-		return i.eval(nil, r.Enabled).totalTaint(), nil
-	}
-
-	v := i.eval(nil, r.ForEach)
-	value := v.element()
-	switch {
-	case v.elementsSurviveResize:
-		value = v.anyElement
-	case emptyEnv.evaluate(i.fixedInputsScope, r.ForEach).Type().IsSetType():
-		value = untainted
-	}
-	each := &Value{fields: map[string]*Value{"key": untainted, "value": value}}
-	return v.taint, emptyEnv.bind("each", each)
 }

@@ -7,9 +7,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// writeReference appends the canonical text of a reference: its definition if it has one, or else its
-// address. An attribute of a resource is written as the resource, since its ID, name and address
-// identify the same object.
+// writeReference appends the canonical text of a reference. That text serves to compare expressions
+// that cannot be evaluated, so it must not depend on the names through which a value is passed:
+//
+//   - A template variable, local, module input or module output is replaced by its definition.
+//   - An attribute of a resource becomes the resource's address, as its ID, name and ARN all identify
+//     the same object.
+//   - Anything else, such as an input of the root module, stays.
+//
+// Addresses are enclosed in delimiter, which tells them from literal text.
 func (s *canonicalWriter) writeReference(i *moduleInstance, t hcl.Traversal, templateVars map[string]string) {
 	root, name := t.RootName(), stepName(t, 1)
 	if text, ok := templateVars[root]; ok {
@@ -21,17 +27,13 @@ func (s *canonicalWriter) writeReference(i *moduleInstance, t hcl.Traversal, tem
 	if root == "data" || root == "module" {
 		address += "." + stepName(t, 2)
 	}
-	if s.inProgress[address] {
+	if isCycle := s.inProgress[address]; isCycle {
 		return
 	}
 	s.inProgress[address] = true
 	defer delete(s.inProgress, address)
-	if where, x, rest := i.definitionOf(t); x != nil {
-		for len(rest) > 0 && attributeOf(x, stepName(rest, 0)) != nil {
-			x, rest = attributeOf(x, stepName(rest, 0)), rest[1:]
-		}
-		s.write(where, x, nil)
-		s.writeSteps(rest, 0)
+	if definedIn, definition, rest := i.definitionOf(t); definition != nil {
+		s.writeDefinition(definedIn, definition, rest)
 		return
 	}
 	switch root {
@@ -42,6 +44,20 @@ func (s *canonicalWriter) writeReference(i *moduleInstance, t hcl.Traversal, tem
 	default:
 		s.writeResource(i, t, address)
 	}
+}
+
+// writeDefinition writes what the remaining steps of a reference select from its definition. For
+// local.a.b, where a is an object literal, that is only the expression of b.
+func (s *canonicalWriter) writeDefinition(i *moduleInstance, definition hclsyntax.Expression, steps hcl.Traversal) {
+	for len(steps) > 0 {
+		attribute := attributeOf(definition, stepName(steps, 0))
+		if attribute == nil {
+			break
+		}
+		definition, steps = attribute, steps[1:]
+	}
+	s.write(i, definition, nil)
+	s.writeSteps(steps, 0)
 }
 
 func (s *canonicalWriter) writeSteps(t hcl.Traversal, from int) {
@@ -62,8 +78,8 @@ func (s *canonicalWriter) writeResource(i *moduleInstance, t hcl.Traversal, addr
 		return
 	}
 
-	mirrors := n.typeFacts != nil && len(n.typeFacts.Mirrors) > 0
-	if n.resource.Mode != module.Managed || mirrors {
+	repeatsArguments := n.typeFacts != nil && len(n.typeFacts.Mirrors) > 0
+	if n.resource.Mode != module.Managed || repeatsArguments {
 		s.writeBody(i, n.resource.Block.Body)
 	}
 }

@@ -4,11 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
-	"github.com/zclconf/go-cty/cty"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // A Case maps the texts of conditions to assumed outcomes. These separators join the operands of a
@@ -126,83 +122,6 @@ func (q *caseEvaluator) isLess(i *moduleInstance, a, b hclsyntax.Expression) boo
 	left, _ := i.canonicalText(a)
 	right, _ := i.canonicalText(b)
 	return q.assumedOutcome(left + lessSeparator + right)
-}
-
-// exists reports whether a resource, and every module call around it, has instances in q's case.
-func (q *caseEvaluator) exists(n *Node) bool {
-	r := n.resource.Repetition
-	for i := n.instance; ; i = i.parent {
-		if !q.hasInstances(i, r) {
-			return false
-		}
-		if i.parent == nil {
-			return true
-		}
-		r = i.call.Repetition
-	}
-}
-
-func (q *caseEvaluator) hasInstances(i *moduleInstance, r module.Repetition) bool {
-	if r.Count != nil && !q.isNonEmpty(i, r.Count) {
-		return false
-	}
-	if r.ForEach != nil && !q.isNonEmpty(i, r.ForEach) {
-		return false
-	}
-	return r.Enabled == nil || q.isTrue(i, r.Enabled)
-}
-
-// nonEmptyPrefix turns the text of a value into that of the condition that it is not empty.
-const nonEmptyPrefix = "some"
-
-// isNonEmpty reports whether a number is positive, or a collection has elements, in q's case.
-func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bool {
-	v := i.fixedInputsScope.Value(x, nil)
-	if n, known := lengthOf(v); known {
-		return n > 0
-	}
-	if v.IsWhollyKnown() && !v.IsNull() && v.Type() == cty.Number {
-		return v.GreaterThan(cty.Zero).True()
-	}
-
-	i, x = i.resolve(x)
-	switch x := x.(type) {
-	case *hclsyntax.ConditionalExpr:
-		return q.isNonEmpty(i, ifElse(q.isTrue(i, x.Condition), x.TrueResult, x.FalseResult))
-	case *hclsyntax.FunctionCallExpr:
-		if len(x.Args) == 1 && keepsEmptiness(x.Name) {
-			return q.isNonEmpty(i, x.Args[0])
-		}
-	case *hclsyntax.TupleConsExpr:
-		return len(x.Exprs) > 0
-	case *hclsyntax.ObjectConsExpr:
-		return len(x.Items) > 0
-	case *hclsyntax.ForExpr:
-		if x.CondExpr == nil {
-			return q.isNonEmpty(i, x.CollExpr)
-		}
-		if !filtersByElement(x) {
-			return q.isNonEmpty(i, x.CollExpr) && q.isTrue(i, x.CondExpr)
-		}
-	}
-
-	text, _ := i.canonicalText(x)
-	return q.assumedOutcome(nonEmptyPrefix + text)
-}
-
-// keepsEmptiness reports a function whose result is empty or 0 exactly if its argument is.
-func keepsEmptiness(function string) bool {
-	switch function {
-	case "toset", "length", "keys":
-		return true
-	}
-	return functionClasses[function] == returnsArgument || functionClasses[function] == rearrangesList
-}
-
-func filtersByElement(x *hclsyntax.ForExpr) bool {
-	return slices.ContainsFunc(x.CondExpr.Variables(), func(t hcl.Traversal) bool {
-		return t.RootName() == x.KeyVar || t.RootName() == x.ValVar
-	})
 }
 
 func (q *caseEvaluator) isNull(i *moduleInstance, x hclsyntax.Expression) bool {

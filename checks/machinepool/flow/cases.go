@@ -2,7 +2,6 @@ package flow
 
 import (
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -19,7 +18,7 @@ type Case map[string]bool
 
 // caseEvaluator evaluates conditions in one Case.
 type caseEvaluator struct {
-	Case
+	assumed Case
 	// firstUndecided is the first condition that was needed and that the case lacks.
 	firstUndecided string
 	// assumeDefaults is true if the defaults of user variables may decide conditions.
@@ -29,20 +28,27 @@ type caseEvaluator struct {
 // assumedOutcome looks up a condition in the case. If it is missing, the result is false and the
 // condition is recorded as undecided.
 func (q *caseEvaluator) assumedOutcome(condition string) bool {
-	value, known := q.Case[condition]
+	value, known := q.assumed[condition]
 	if known {
 		return value
 	}
-	// A value that equals one constant does not equal another.
-	if subject, _, equals := strings.Cut(condition, equalsSeparator); equals {
-		for other, holds := range q.Case {
-			if s, _, ok := strings.Cut(other, equalsSeparator); ok && s == subject && holds {
-				return false
-			}
-		}
-	}
-	if q.firstUndecided == "" {
+	if q.firstUndecided == "" && !q.isRuledOut(condition) {
 		q.firstUndecided = condition
+	}
+	return false
+}
+
+// isRuledOut reports whether condition compares a value with a constant, as in x == "a", while the case
+// already assumes that it equals another one.
+func (q *caseEvaluator) isRuledOut(condition string) bool {
+	subject, _, isComparison := strings.Cut(condition, equalsSeparator)
+	if !isComparison {
+		return false
+	}
+	for other, holds := range q.assumed {
+		if otherSubject, _, ok := strings.Cut(other, equalsSeparator); ok && otherSubject == subject && holds {
+			return true
+		}
 	}
 	return false
 }
@@ -61,45 +67,21 @@ func findCase(statement func(*caseEvaluator) bool) (Case, Certainty) {
 		if n == caseLimit {
 			return nil, Maybe
 		}
-		q := &caseEvaluator{Case: cases[n]}
+		q := &caseEvaluator{assumed: cases[n]}
 		holds := statement(q)
 		if q.firstUndecided == "" {
 			if holds {
-				return q.Case, Yes
+				return q.assumed, Yes
 			}
 			continue
 		}
 		for _, value := range []bool{true, false} {
-			next := maps.Clone(q.Case)
+			next := maps.Clone(q.assumed)
 			next[q.firstUndecided] = value
 			cases = append(cases, next)
 		}
 	}
 	return nil, No
-}
-
-// Contested returns the settings of a group's argument, such as its size, that compete with an
-// autoscaler: they have a value in a case in which the group and one of the scalers exist. If scalers
-// is empty, an external one is assumed. Null counts as a value unless computed is true, which means
-// that the provider fills it in.
-func (n *Node) Contested(argument string, computed bool, scalers []*Node) []Setting {
-	settings := n.Settings(argument)
-	var out []Setting
-	for k, site := range n.argumentSites(argument) {
-		_, competes := findCase(func(q *caseEvaluator) bool {
-			scaled := len(scalers) == 0 || slices.ContainsFunc(scalers, q.exists)
-			if !scaled || !q.exists(n) {
-				return false
-			}
-			isInsideObject := len(site.subpath) > 0 // isNull can examine only a whole expression.
-			nullCounts := !computed || isInsideObject
-			return nullCounts || !q.isNull(site.instance, site.expr)
-		})
-		if competes == Yes {
-			out = append(out, settings[k])
-		}
-	}
-	return out
 }
 
 // Present returns a case in which the resource has instances. ok is false if none was found.
@@ -113,7 +95,7 @@ func (i *moduleInstance) assumedOutcome(x hclsyntax.Expression) (value, known bo
 	if len(i.run.assumedCase) == 0 {
 		return false, false
 	}
-	q := &caseEvaluator{Case: i.run.assumedCase}
+	q := &caseEvaluator{assumed: i.run.assumedCase}
 	value = q.isTrue(i, x)
 	return value, q.firstUndecided == ""
 }

@@ -6,8 +6,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 )
 
-// Refuses returns how certain it is that the module rejects the view's known inputs whenever n exists,
-// by a validation, precondition or postcondition. If var.on is known to be true:
+// Refuses returns how certain it is that a validation, precondition or postcondition fails whenever the
+// resource n exists, given the input values that the view fixes. That is how a module declines a feature
+// such as autoscaling. For a view in which var.on is true:
 //
 //	!var.on                                   Yes
 //	var.s == "x" || !var.on                   No, because some value of s passes
@@ -43,7 +44,7 @@ func (v *View) computeRefuses(n *Node) Certainty {
 func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
 	out := No
 	for _, c := range conditions {
-		// Skip conditions that do not depend on the mode's inputs, or that those inputs meet.
+		// Skip conditions that do not depend on the fixed inputs, or that those inputs meet.
 		if c == nil || !i.fixedInputsScope.Decides(c) {
 			continue
 		}
@@ -58,23 +59,28 @@ func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner
 // canPass returns how certain it is that there is a case (an assumed outcome of all unknown conditions)
 // in which n exists, and the condition is true or is skipped because its owner has no instances.
 func (i *moduleInstance) canPass(condition hclsyntax.Expression, owner, n *Node) Certainty {
-	inSomeCase := func(holds func(*caseEvaluator, *moduleInstance, hclsyntax.Expression) bool) Certainty {
-		_, found := findCase(func(q *caseEvaluator) bool {
-			if !q.exists(n) {
-				return false
-			}
-			skipped := owner != nil && !q.exists(owner)
-			return skipped || holds(q, i, condition)
-		})
+	if found := i.passesInSomeCase(condition, owner, n, (*caseEvaluator).isTrue); found != Yes {
 		return found
 	}
-
-	if found := inSomeCase((*caseEvaluator).isTrue); found != Yes {
-		return found
-	}
-	callsUnknownFunction := len(i.directSources(condition).unknownCalls) > 0
-	if callsUnknownFunction || inSomeCase((*caseEvaluator).isTrueWithDefaults) == No {
+	if len(i.directReferences(condition).unknownCalls) > 0 {
 		return Maybe
 	}
+	if i.passesInSomeCase(condition, owner, n, (*caseEvaluator).isTrueWithDefaults) == No {
+		return Maybe // It passes only if users override a default.
+	}
 	return Yes
+}
+
+// conditionTest evaluates a condition under the assumptions of a caseEvaluator.
+type conditionTest func(*caseEvaluator, *moduleInstance, hclsyntax.Expression) bool
+
+func (i *moduleInstance) passesInSomeCase(condition hclsyntax.Expression, owner, n *Node, holds conditionTest) Certainty {
+	_, found := findCase(func(q *caseEvaluator) bool {
+		if !q.exists(n) {
+			return false
+		}
+		skipped := owner != nil && !q.exists(owner)
+		return skipped || holds(q, i, condition)
+	})
+	return found
 }

@@ -18,7 +18,7 @@ func (v *View) ConditionMayRead(at hcl.Range, source string) bool {
 			if c == nil || c.Range() != at {
 				return false
 			}
-			return readsSelf(c) || v.Of(i.eval(iterators, c).totalTaint(), source) != No
+			return readsSelf(c) || v.Of(i.taintsOf(iterators, c).totalTaint(), source) != No
 		})
 	}
 

@@ -7,6 +7,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
+// dataSourceAttribute returns the inputs that an attribute of the data source n depends on.
+func (n *Node) dataSourceAttribute(name string) *Value {
+	if written, ok := n.writtenArguments().fields[name]; ok {
+		return written
+	}
+	t := n.dataSourceTaint()
+	if ownResource := n.resourceReadByDataSource(); ownResource != nil {
+		return ownResource.attribute(name).withTaint(t)
+	}
+	if n.rendersArgumentsInto(name) {
+		t.payloadEncodings = n.renderedForms(t.payloadEncodings)
+	}
+	out := *valueWithTaint(t)
+	// If the value ends up in a list of instances, a rule asks which ones this query omits.
+	out.listings = []listing{{dataSources: []*Node{n}}}
+	return &out
+}
+
 // dataSourceTaint returns the inputs on which a data source's result depends: through its arguments,
 // and through depends_on, which defers the read until a changed dependency is applied.
 func (n *Node) dataSourceTaint() Taint {
@@ -36,7 +54,7 @@ func (n *Node) dependsOnTaint(i *moduleInstance, e hclsyntax.Expression) Taint {
 	if c := i.module.Call(stepName(ref, 1)); ref.RootName() == "module" && c != nil && c.Module != nil {
 		t = join(t, i.child(c).anyChangeTaint())
 	}
-	return withoutPayloadEncodings(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
+	return asIndirectDependency(t).withStep(func() Step { return Step{Text: n.address + " (depends_on)", Range: e.Range()} })
 }
 
 // anyChangeTaint returns the inputs that change any managed resource of a module, or of the modules
@@ -54,23 +72,6 @@ func (i *moduleInstance) anyChangeTaint() Taint {
 	return join(t, i.repetitionTaint)
 }
 
-// dataSourceAttribute returns the taints of an attribute, and records n as the query behind the value.
-func (n *Node) dataSourceAttribute(name string) *Value {
-	if written, ok := n.writtenArguments().fields[name]; ok {
-		return written
-	}
-	t := n.dataSourceTaint()
-	if target := n.resourceReadByDataSource(); target != nil {
-		return target.attribute(name).withTaint(t)
-	}
-	if n.typeFacts != nil && n.typeFacts.Renders != nil && n.typeFacts.Renders.Attribute == name {
-		t.payloadEncodings = n.renderedForms(t.payloadEncodings)
-	}
-	out := *valueWithTaint(t)
-	out.listings = []listing{{dataSources: []*Node{n}}}
-	return &out
-}
-
 // resourceReadByDataSource returns the module's own resource that the data source n reads, or nil.
 func (n *Node) resourceReadByDataSource() *Node {
 	if !n.readResourceLoaded {
@@ -84,13 +85,17 @@ func (n *Node) resourceReadByDataSource() *Node {
 // name argument.
 func (n *Node) findReadResource() *Node {
 	for _, a := range module.SortedAttributes(n.resource.Block.Body) {
-		for _, o := range n.instance.eval(n.iteratorEnv(), a.Expr).copiedFrom {
+		for _, o := range n.instance.taintsOf(n.iteratorEnv(), a.Expr).copiedFrom {
 			if o.node.Managed() && o.node.resource.Type == n.resource.Type {
 				return o.node
 			}
 		}
 	}
+	return n.resourceWithSameName()
+}
 
+// resourceWithSameName compares the expressions of the name arguments, whose values may be unknown.
+func (n *Node) resourceWithSameName() *Node {
 	name := n.resource.Block.Body.Attributes["name"]
 	if name == nil {
 		return nil
@@ -104,28 +109,4 @@ func (n *Node) findReadResource() *Node {
 		}
 	}
 	return nil
-}
-
-// renderedForms returns the encodings in which the rendered text of a data source such as
-// cloudinit_config holds the bootstrap payload, given those in its arguments. It returns 0 if they are
-// unknown.
-func (n *Node) renderedForms(forms Form) Form {
-	r := n.typeFacts.Renders
-	forms = encodingAfterEmbedding.apply(forms)
-	if r.Base64 == "" {
-		return forms
-	}
-	// r.Base64 names the argument that switches the encoding on.
-	encoded := r.Default
-	if sites := n.argumentSites(r.Base64); len(sites) > 0 {
-		v, ok := asBool(sites[0].valueWithFixedInputs())
-		if !ok {
-			return 0
-		}
-		encoded = v
-	}
-	if encoded {
-		return encodingAfterBase64.apply(forms)
-	}
-	return forms
 }

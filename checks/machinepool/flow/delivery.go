@@ -29,7 +29,7 @@ func betterDelivery(a, b delivery) delivery {
 	return a
 }
 
-// deliveryToMembers looks for the source in the user data of a group and of its launch templates.
+// deliveryToMembers looks for the input in the user data of a group and of its launch templates.
 func (n *Node) deliveryToMembers(inputBit inputSet) delivery {
 	if n.factsCertainty != Yes {
 		return delivery{Certainty: Maybe}
@@ -43,31 +43,39 @@ func (n *Node) deliveryToMembers(inputBit inputSet) delivery {
 	return out
 }
 
-// deliveryByUserData looks for the source in the user data of one resource. The written argument is as
-// in the module, and the effective one lacks what ignore_changes hides.
+// deliveryByUserData looks for the input in each user data argument of one resource.
 func (n *Node) deliveryByUserData(inputBit inputSet) delivery {
-	var out delivery
-	for _, payload := range n.typeFacts.Payloads {
-		written := taintAtPath(n.writtenArguments(), payload.Argument)
-		effective := n.Argument(payload.Argument)
-		if n.typeFacts.Kind == provider.Machine {
-			effective = written // A new machine is created from the current configuration.
-		}
-		if effective.payloadEncodings == Hashed {
-			continue // A machine cannot use a digest of the value.
-		}
-		found := delivery{Certainty: effective.certainty(inputBit), dependencyPath: effective.dependencyPath}
-		// If only the written argument has the source, ignore_changes keeps the old value, unless the
-		// same change also replaces the resource.
-		if written.certainty(inputBit) > found.Certainty && found.Certainty == No {
-			found = delivery{whyStale: n.address + "." + payload.Argument + " is listed in ignore_changes", at: n.ignoreChangesRange(), dependencyPath: written.dependencyPath}
-			if c := intersect(n.Replacement(), written).certainty(inputBit); c != No {
-				found = delivery{Certainty: c, dependencyPath: written.dependencyPath}
-			}
-		}
-		out = betterDelivery(out, found)
+	var best delivery
+	for _, userData := range n.typeFacts.Payloads {
+		best = betterDelivery(best, n.deliveryByArgument(userData.Argument, inputBit))
 	}
-	return out
+	return best
+}
+
+func (n *Node) deliveryByArgument(argument string, inputBit inputSet) delivery {
+	written := n.Written(argument)
+	applied := n.Argument(argument) // without what ignore_changes hides
+	if n.typeFacts.Kind == provider.Machine {
+		applied = written // A new machine is created from the current configuration.
+	}
+	if applied.payloadEncodings == Hashed {
+		return delivery{Certainty: No} // A machine cannot use a digest of the value.
+	}
+
+	isIgnored := written.certainty(inputBit) != No && applied.certainty(inputBit) == No
+	if !isIgnored {
+		return delivery{Certainty: applied.certainty(inputBit), dependencyPath: applied.dependencyPath}
+	}
+	// ignore_changes has no effect if the same change also replaces the resource.
+	if replaced := intersect(n.Replacement(), written).certainty(inputBit); replaced != No {
+		return delivery{Certainty: replaced, dependencyPath: written.dependencyPath}
+	}
+	return n.staleByIgnoreChanges(argument, written.dependencyPath)
+}
+
+func (n *Node) staleByIgnoreChanges(argument string, dependencyPath *stepChain) delivery {
+	why := n.address + "." + argument + " is listed in ignore_changes"
+	return delivery{Certainty: No, whyStale: why, at: n.ignoreChangesRange(), dependencyPath: dependencyPath}
 }
 
 // newMembersIgnore reports whether ignore_changes hides an argument's changes from a group's new
@@ -83,7 +91,7 @@ func (n *Node) ignoreChangesRange() hcl.Range {
 	return n.resource.Block.DefRange()
 }
 
-// deliveryByLaunchTemplate looks for the source in the launch templates that the argument at path
+// deliveryByLaunchTemplate looks for the input in the launch templates that the argument at path
 // refers to.
 func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, inputBit inputSet) delivery {
 	var out delivery
@@ -124,9 +132,9 @@ func launchTargets(v *Value) []*Node {
 // limitByTemplateVersion lowers the certainty of inTemplate, the delivery in the launch template
 // target, unless the group certainly uses the newest version of that template.
 func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, target *Node, inTemplate delivery) delivery {
-	if launchRef.Version == "" {
+	if hasVersions := launchRef.Version != ""; !hasVersions {
 		if n.newMembersIgnore(path) {
-			return delivery{whyStale: n.address + "." + path + " is listed in ignore_changes", at: n.ignoreChangesRange(), dependencyPath: inTemplate.dependencyPath}
+			return n.staleByIgnoreChanges(path, inTemplate.dependencyPath)
 		}
 		return inTemplate
 	}

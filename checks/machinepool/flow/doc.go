@@ -14,7 +14,7 @@
 // one that reads only the other two.
 //
 // An [Analysis] hands out a [View] for each choice of tracked and known inputs. A view has a [Node] for
-// each resource. The eval methods interpret an expression, but return a [Value], which holds a [Taint]
+// each resource. The method taintsOf interprets an expression, but returns a [Value], which holds a [Taint]
 // for each part in place of data. Where the data matters, as in a condition, a module.Scope computes it:
 // fixedInputsScope knows only the inputs of the mode, and userDefaultsScope also assumes the defaults of
 // user variables.

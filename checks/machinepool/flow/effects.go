@@ -16,19 +16,7 @@ func (n *Node) Replacement() Taint {
 	}
 	// Cache each intermediate result, as a reference cycle may lead back here.
 	n.cachedReplacement = &Taint{}
-	var t Taint
-	if n.typeFacts != nil {
-		for _, e := range n.typeFacts.Replaces {
-			t = join(t, n.effectTaint(e).atMost(n.factsCertainty))
-		}
-		for _, path := range n.typeFacts.MayReplace {
-			t = join(t, n.Argument(path).atMost(Maybe))
-		}
-	} else {
-		// For an unknown type, any argument may force a replacement.
-		t = n.effectiveArguments().totalTaint().atMost(Maybe)
-	}
-	t = t.withStep(func() Step { return Step{Text: n.address + " is replaced", Range: n.resource.Block.DefRange()} })
+	t := n.replacementByArguments().withStep(func() Step { return Step{Text: n.address + " is replaced", Range: n.resource.Block.DefRange()} })
 	n.cachedReplacement = &t
 	for _, trigger := range n.resource.Lifecycle.ReplaceTriggeredBy {
 		t = join(t, n.replaceTriggerTaint(trigger))
@@ -37,8 +25,23 @@ func (n *Node) Replacement() Taint {
 	return t
 }
 
+// replacementByArguments returns the inputs of the arguments that the provider cannot update in place.
+func (n *Node) replacementByArguments() Taint {
+	if n.typeFacts == nil { // For an unknown type, that may be any argument.
+		return n.effectiveArguments().totalTaint().atMost(Maybe)
+	}
+	var t Taint
+	for _, e := range n.typeFacts.Replaces {
+		t = join(t, n.effectTaint(e).atMost(n.factsCertainty))
+	}
+	for _, path := range n.typeFacts.MayReplace {
+		t = join(t, n.Argument(path).atMost(Maybe))
+	}
+	return t
+}
+
 func (n *Node) replaceTriggerTaint(expr hclsyntax.Expression) Taint {
-	v := n.instance.eval(n.iteratorEnv(), expr)
+	v := n.instance.taintsOf(n.iteratorEnv(), expr)
 	return triggerTaint(v).withStep(func() Step {
 		return Step{Text: n.address + " is replaced (replace_triggered_by)", Range: expr.Range()}
 	})
@@ -48,10 +51,10 @@ func (n *Node) replaceTriggerTaint(expr hclsyntax.Expression) Taint {
 // resource does so when one of its instances is updated or replaced, but not when one is added or removed.
 func triggerTaint(v *Value) Taint {
 	resources := v.resources
-	if len(resources) == 0 && v.anyElement != nil {
+	if len(resources) == 0 && v.anyElement != nil { // a resource with count or for_each
 		resources = v.anyElement.resources
 	}
-	if len(resources) != 1 {
+	if len(resources) != 1 { // The entry names an attribute, and fires when that changes.
 		return v.totalTaint()
 	}
 	return resources[0].instanceChangeTaint()
@@ -94,7 +97,7 @@ func (n *Node) updateTaintExcept(except []string) Taint {
 			t = joinDeterministically(t, n.effectiveArguments().fields[name].totalTaint())
 		}
 	}
-	t = join(t, n.effectiveArguments().taint)
+	t = join(t, n.effectiveArguments().ownTaint)
 	if len(except) == 0 {
 		n.cachedUpdate = &t
 	}
@@ -113,7 +116,7 @@ func (n *Node) anyChangeTaint() Taint {
 // instanceChangeTaint returns the inputs that update or replace an existing instance of the resource.
 func (n *Node) instanceChangeTaint() Taint {
 	if n.loadingArguments || n.computingChanges {
-		return n.instance.valueForReferenceCycle(n.resource.Block.Body).taint
+		return n.instance.valueForReferenceCycle(n.resource.Block.Body).ownTaint
 	}
 	n.computingChanges = true
 	defer func() { n.computingChanges = false }()

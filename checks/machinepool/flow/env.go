@@ -7,11 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// env is a linked list of the names that are bound inside an expression: iterators, each and count.
-// value holds a name's taints.
+// env is a linked list of the names that are bound inside an expression, innermost first: the variables
+// of a for expression or dynamic block, each and count. A nil env binds none.
 type env struct {
-	name      string
-	value     *Value
+	name string
+	// value says which of the module's inputs the name depends on.
+	value *Value
+	// splatItem is set instead of name for the current element of list[*].
 	splatItem *hclsyntax.AnonSymbolExpr
 	// concreteValue evaluates the name in a scope. It is nil if the value is unknown.
 	concreteValue func(*module.Scope) cty.Value
@@ -59,6 +61,26 @@ func (e *env) concreteValues(s *module.Scope) map[string]cty.Value {
 	return out
 }
 
+// evaluate returns the actual value of x for the input values of a scope. It may be unknown.
 func (e *env) evaluate(s *module.Scope, x hclsyntax.Expression) cty.Value {
 	return s.Value(x, e.concreteValues(s))
+}
+
+func cachePerScope[T any](evaluate func(*module.Scope) T) func(*module.Scope) T {
+	values := map[*module.Scope]T{}
+	return func(s *module.Scope) T {
+		if _, ok := values[s]; !ok {
+			values[s] = evaluate(s)
+		}
+		return values[s]
+	}
+}
+
+// nestedIterations returns how often the enclosing unrolled loops evaluate an expression.
+func (e *env) nestedIterations() int {
+	total := 1
+	for ; e != nil; e = e.outer {
+		total *= max(e.iterations, 1)
+	}
+	return total
 }

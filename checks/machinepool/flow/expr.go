@@ -8,10 +8,10 @@ import (
 // it.
 const depthLimit = 10_000
 
-// eval returns the taints of an expression: which tracked inputs its value depends on. It derives them
+// taintsOf returns the taints of an expression: which tracked inputs its value depends on. It derives them
 // from the syntax. If only one input is tracked, it then corrects them by evaluating expr with sample
 // values.
-func (i *moduleInstance) eval(e *env, expr hclsyntax.Expression) *Value {
+func (i *moduleInstance) taintsOf(e *env, expr hclsyntax.Expression) *Value {
 	if i.run.depth >= depthLimit {
 		return i.valueForReferenceCycle(expr)
 	}
@@ -31,15 +31,15 @@ func (i *moduleInstance) evalSyntax(e *env, expr hclsyntax.Expression) *Value {
 	case *hclsyntax.ScopeTraversalExpr:
 		return i.evalReference(e, x.Traversal)
 	case *hclsyntax.RelativeTraversalExpr:
-		return i.applySteps(i.eval(e, x.Source), x.Traversal)
+		return i.applySteps(i.taintsOf(e, x.Source), x.Traversal)
 	case *hclsyntax.ParenthesesExpr:
-		return i.eval(e, x.Expression)
+		return i.taintsOf(e, x.Expression)
 	case *hclsyntax.TemplateWrapExpr:
-		return i.eval(e, x.Wrapped)
+		return i.taintsOf(e, x.Wrapped)
 	case *hclsyntax.TemplateExpr:
 		return i.evalTemplate(e, x.Parts)
 	case *hclsyntax.TemplateJoinExpr:
-		return i.embeddedInText(i.eval(e, x.Tuple).totalTaint())
+		return i.embeddedInText(i.taintsOf(e, x.Tuple).totalTaint())
 	case *hclsyntax.ObjectConsKeyExpr:
 		return i.evalObjectKey(e, x)
 	case *hclsyntax.ObjectConsExpr:
@@ -53,7 +53,7 @@ func (i *moduleInstance) evalSyntax(e *env, expr hclsyntax.Expression) *Value {
 	case *hclsyntax.BinaryOpExpr:
 		return i.evalBinary(e, x)
 	case *hclsyntax.UnaryOpExpr:
-		return valueWithTaint(i.eval(e, x.Val).totalTaint())
+		return valueWithTaint(i.taintsOf(e, x.Val).totalTaint())
 	case *hclsyntax.IndexExpr:
 		return i.evalIndex(e, x)
 	case *hclsyntax.SplatExpr:
@@ -78,7 +78,7 @@ func (i *moduleInstance) evalUnsupported(e *env, expr hclsyntax.Expression) *Val
 func (i *moduleInstance) evalTemplate(e *env, parts []hclsyntax.Expression) *Value {
 	var t Taint
 	for _, p := range parts {
-		t = join(t, i.eval(e, p).totalTaint())
+		t = join(t, i.taintsOf(e, p).totalTaint())
 	}
 	if len(parts) == 1 {
 		return valueWithTaint(t)
@@ -88,5 +88,18 @@ func (i *moduleInstance) evalTemplate(e *env, parts []hclsyntax.Expression) *Val
 
 func (i *moduleInstance) embeddedInText(t Taint) *Value {
 	t.payloadEncodings = encodingAfterEmbedding.apply(t.payloadEncodings)
+	return valueWithTaint(t)
+}
+
+// valueForReferenceCycle stands in for a value that is needed while it is being computed. It may depend on every
+// input that part refers to.
+func (i *moduleInstance) valueForReferenceCycle(part hclsyntax.Node) *Value {
+	if part == nil {
+		return untainted
+	}
+	var t Taint
+	for _, name := range i.transitiveReferences(part).Inputs {
+		t.maybe |= i.run.trackedInputBits[name]
+	}
 	return valueWithTaint(t)
 }

@@ -64,6 +64,7 @@ func (f *filter) conjuncts() []*filter {
 // statesRejectedByCondition tries each attribute that the condition reads as if it held the instance's
 // state.
 func (f *filter) statesRejectedByCondition(clouds []provider.States) []string {
+	// A condition such as contains(other_list, id) reads no state, but inherits what that list omits.
 	if excluded := f.statesMissingFromContainsList(); excluded != nil {
 		return excluded
 	}
@@ -83,7 +84,7 @@ func (f *filter) statesRejectedByCondition(clouds []provider.States) []string {
 	return nil
 }
 
-// elementPaths returns the paths that the condition reads from the element, such as ["vm", "state"].
+// elementPaths returns the condition's references to the loop variables, such as ["o", "state"].
 func (f *filter) elementPaths() [][]string {
 	var out [][]string
 	for _, t := range f.cond.Variables() {
@@ -91,10 +92,7 @@ func (f *filter) elementPaths() [][]string {
 		if root != f.loop.ValVar && root != f.loop.KeyVar {
 			continue
 		}
-		path := []string{root}
-		for n := 1; n < len(t); n++ {
-			path = append(path, stepName(t, n))
-		}
+		path := traversalNames(t)
 		if !slices.ContainsFunc(out, func(o []string) bool { return slices.Equal(o, path) }) {
 			out = append(out, path)
 		}
@@ -106,18 +104,27 @@ func (f *filter) elementPaths() [][]string {
 // are unknown.
 func (f *filter) keepsElementWith(path []string, v cty.Value) (keeps, known bool) {
 	names := f.env.concreteValues(f.instance.fixedInputsScope)
-	// Build the element around v, as in {state = v}.
-	for n := len(path) - 1; n > 0; n-- {
-		v = cty.ObjectVal(map[string]cty.Value{path[n]: v})
+	loopVariable := path[0]
+	names[loopVariable] = f.sampleElement(path, v)
+	holds, known := asBool(f.instance.fixedInputsScope.Value(f.cond, names))
+	if f.negated {
+		return !holds, known
+	}
+	return holds, known
+}
+
+// sampleElement builds the element {state = v} for the path o.state. The other attributes that the
+// condition reads are added as unknown, as a missing one would be an error.
+func (f *filter) sampleElement(path []string, v cty.Value) cty.Value {
+	for _, name := range slices.Backward(path[1:]) {
+		v = cty.ObjectVal(map[string]cty.Value{name: v})
 	}
 	for _, other := range f.elementPaths() {
 		if areSiblingPaths(path, other) {
 			v = withUnknown(v, other[1:])
 		}
 	}
-	names[path[0]] = v
-	keeps, known = asBool(f.instance.fixedInputsScope.Value(f.cond, names))
-	return keeps != f.negated, known
+	return v
 }
 
 // withUnknown adds an attribute of unknown value.
@@ -138,16 +145,6 @@ func withUnknown(v cty.Value, path []string) cty.Value {
 	}
 	fields[path[0]] = withUnknown(inner, path[1:])
 	return cty.ObjectVal(fields)
-}
-
-func stripParentheses(x hclsyntax.Expression) hclsyntax.Expression {
-	for {
-		p, ok := x.(*hclsyntax.ParenthesesExpr)
-		if !ok {
-			return x
-		}
-		x = p.Expression
-	}
 }
 
 // compactFilter returns the filter that is implied by compact([for ... : cond ? value : ""]), given

@@ -18,11 +18,12 @@ var letterCases = []func(string) string{
 	func(s string) string { return strings.ToUpper(s[:1]) + strings.ToLower(s[1:]) },
 }
 
-// rejectedStates returns the states of existing instances that the filter drops when it reads them at
-// path. The result is empty unless the filter keeps the running state in the same capitalization.
+// rejectedStates returns the states of existing cloud instances that the condition of a for expression
+// drops, if the attribute at path holds the state. It tries the condition with each of the cloud's state
+// names. For `o.state != "stopped"` and the path o.state, it returns STOPPED on a cloud that spells it so.
 //
-// For the condition o.state != "stopped" and the path o.state, it returns STOPPED on a cloud that
-// spells it so.
+// A condition that drops even running instances tests something else, or expects another
+// capitalization, so it does not count.
 func (f *filter) rejectedStates(path []string, s provider.States) []string {
 	for _, toCase := range letterCases {
 		passes := func(state string) (bool, bool) { return f.keepsElementWith(path, cty.StringVal(toCase(state))) }
@@ -61,34 +62,38 @@ func (f *filter) dropsUnhealthy(path []string) bool {
 //
 //	[for id in data.aws_instances.all.ids : id if contains(local.up, id)]
 //
-// It returns the states that this other list lacks. If the list joins several listings, those are the
-// states that all of them omit. A negated filter drops the other list's instances instead, so the result
-// is the states that this list selects.
+// It returns the states that are lost. The other list may join the results of several queries, each of
+// which is a listing.
 func (f *filter) statesMissingFromContainsList() []string {
 	call, ok := stripParentheses(f.cond).(*hclsyntax.FunctionCallExpr)
 	if !ok || call.Name != "contains" || len(call.Args) != 2 {
 		return nil
 	}
-	listings := f.instance.eval(f.env, call.Args[0]).listings
+	listings := f.instance.taintsOf(f.env, call.Args[0]).listings
 	if len(listings) == 0 {
 		return nil
 	}
-	var out []string
-	if f.negated {
-		for _, listed := range listings {
-			out = appendNew(out, listed.selectedStates()...)
-		}
-		return out
+	if f.negated { // The filter drops the instances of the other list instead.
+		return statesSelectedByAny(listings)
 	}
-	for n, listed := range listings {
+	return statesOmittedByAll(listings)
+}
+
+func statesSelectedByAny(listings []listing) []string {
+	var selected []string
+	for _, listed := range listings {
+		selected = appendNew(selected, listed.selectedStates()...)
+	}
+	return selected
+}
+
+func statesOmittedByAll(listings []listing) []string {
+	common, _ := listings[0].excludedStates()
+	for _, listed := range listings[1:] {
 		omitted, _ := listed.excludedStates()
-		if n == 0 {
-			out = omitted
-			continue
-		}
-		out = slices.DeleteFunc(out, func(w string) bool { return !slices.Contains(omitted, w) })
+		common = slices.DeleteFunc(common, func(state string) bool { return !slices.Contains(omitted, state) })
 	}
-	return out
+	return common
 }
 
 // selectedStates returns the states of existing instances that the listing keeps. It returns nil unless

@@ -4,42 +4,23 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// evalToSet returns the taints of toset(v). A Value holds the tracked inputs that a value depends on:
-// taint for the keys and length of a collection, fields for known elements, and anyElement for all
-// others. The elements of a set are its keys, so their taint applies to the set as a whole.
-func (i *moduleInstance) evalToSet(v *Value) *Value {
-	out := v.asUnorderedList()
-	return out.withTaint(out.anyElement.totalTaint())
-}
-
-// joinLists returns the taints of a concatenation, in which positions are no longer tracked.
-func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
-	out := &Value{isList: true}
-	for n, a := range args {
-		if x.ExpandFinal && n == len(args)-1 {
-			a = a.asUnorderedList()
-		}
-		out.taint = join(out.taint, a.taint)
-		if a.isCollection() {
-			out.anyElement = union(out.anyElement, a.element())
-		} else if len(a.resources) > 0 {
-			out.anyElement = a
-		}
-	}
-	return out
-}
-
-// mergeObjects returns the taints of merge(args...), in which later attributes replace earlier ones.
+// mergeObjects returns the taints of merge(args...): the inputs that each part of the result depends on.
+//
+//	merge({ a = var.s }, { b = "x" }).b   does not depend on var.s: known fields stay apart
+//	merge({ a = var.s }, { a = "x" }).a   does not either: the later field wins
+//	merge({ a = var.s }, var.other).a     does, as var.other may lack a
+//
+// ownTaint holds the inputs that decide the keys, and anyElement stands for the values of unknown keys.
 func mergeObjects(args []*Value) *Value {
 	out := &Value{fields: map[string]*Value{}}
 	for _, a := range args {
-		if len(a.resources) > 0 {
+		if a.isWholeResource() {
 			a = valueWithTaint(a.totalTaint())
 		}
-		out.taint = join(out.taint, a.taint)
+		out.ownTaint = join(out.ownTaint, a.ownTaint)
 		out.mayLackFields = out.mayLackFields || a.mayLackFields
 		for _, k := range sortedKeys(a.fields) {
-			if a.mayLackFields {
+			if a.mayLackFields { // The earlier value may survive.
 				out.fields[k] = union(out.fields[k], a.fields[k])
 			} else {
 				out.fields[k] = a.fields[k]
@@ -52,27 +33,52 @@ func mergeObjects(args []*Value) *Value {
 	return out.collapsedIfTooLarge()
 }
 
-// evalFlatten returns the taints of flatten(v), with the data sources and filters that select at any
-// level of v.
+// evalToSet returns the taints of toset(v). The elements of a set are its keys, so their taint applies
+// to the set as a whole.
+func (i *moduleInstance) evalToSet(v *Value) *Value {
+	out := v.asUnorderedList()
+	return out.withTaint(out.anyElement.totalTaint())
+}
+
+// joinLists returns the taints of a concatenation, in which positions are no longer tracked.
+func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
+	out := &Value{isList: true}
+	for n, a := range args {
+		if x.ExpandFinal && n == len(args)-1 {
+			a = a.asUnorderedList()
+		}
+		out.ownTaint = join(out.ownTaint, a.ownTaint)
+		if a.isCollection() {
+			out.anyElement = union(out.anyElement, a.element())
+		} else if a.isWholeResource() {
+			out.anyElement = a
+		}
+	}
+	return out
+}
+
+// evalFlatten returns the taints of flatten(v). Its length depends on that of the lists at every level.
+// Likewise, a cloud instance is in it only if it passes the queries and filters (listings) of every level.
 func evalFlatten(v *Value) *Value {
 	if !v.isCollection() {
 		return v
 	}
-	out := &Value{taint: v.taint, isList: true, listings: v.listings}
+	out := &Value{ownTaint: v.ownTaint, isList: true, listings: v.listings}
 	const maxDepth = 8
-	el := v.element()
-	for depth := 0; el.isList && depth < maxDepth; depth++ {
-		out.taint = join(out.taint, el.taint)
-		out.listings = intersectListings(out.listings, el.listings)
-		el = el.element()
+	element := v.element()
+	for depth := 0; element.isList && depth < maxDepth; depth++ {
+		out.ownTaint = join(out.ownTaint, element.ownTaint)
+		out.listings = intersectListings(out.listings, element.listings)
+		element = element.element()
 	}
-	if !el.isList {
-		out.listings = intersectListings(out.listings, el.listings)
+	if !element.isList {
+		out.listings = intersectListings(out.listings, element.listings)
 	}
-	out.anyElement = el
+	out.anyElement = element
 	return out
 }
 
+// evalLookup returns the taints of lookup(map, key, default). An unknown key may select any element.
 func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	if len(args) < 2 {
 		return valueWithTaint(totalTaintOf(args))
@@ -94,7 +100,8 @@ func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args 
 func (i *moduleInstance) combineSets(name string, args []*Value) *Value {
 	out := args[0].asUnorderedList()
 	for _, a := range args[1:] {
-		out = out.withTaint(withoutPayloadEncodings(a.totalTaint()))
+		out = out.withTaint(asIndirectDependency(a.totalTaint()))
+		// What the other set omits is missing from the result too, unless that set is subtracted.
 		if name != "setsubtract" {
 			out.listings = intersectListings(out.listings, a.listings)
 		}

@@ -4,36 +4,17 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// The functions in this file compute the taint of a function call: the tracked inputs that its result
-// depends on. A taint also records how the value encodes the bootstrap payload (as base64, decoded,
-// hashed, and so on), and the dependency path that findings show.
-
-// impureTaint marks the result of a call such as timestamp() as depending on the pseudo-input Impure.
-func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
-	bit := i.run.trackedInputBits[Impure]
-	if bit == 0 {
-		return Taint{}
-	}
-	t := Taint{yes: bit}
-	if i.recordsDependencyPaths() {
-		t.dependencyPath = &stepChain{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
-	}
-	return t
-}
-
-func (i *moduleInstance) evalDigest(t Taint) *Value {
-	t.payloadEncodings = encodingAfterHashing.apply(t.payloadEncodings)
-	v := *valueWithTaint(t)
-	v.isDigest = true
-	return &v
-}
-
-// evalTextEdit handles a function that parses or changes text. If that alters the bootstrap payload,
-// the call is added to the dependency path. A payload that is only split may still be joined again.
+// evalTextEdit returns the inputs that a call such as replace or split depends on (its taint). The
+// bootstrap data must reach a node intact, so the taint also tracks how a value holds that payload:
+//
+//	replace(var.bootstrap_data, "one", "1")   edited
+//	regexall(".{1,2}", var.bootstrap_data)    only split, so it may still be joined again
+//
+// A call that alters the payload becomes a step of the path that a finding shows.
 func (i *moduleInstance) evalTextEdit(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	t := totalTaintOf(args)
 	before := t.payloadEncodings
-	if before != 0 {
+	if t.holdsPayload() {
 		transition := encodingAfterEditing
 		if i.splitsRegardlessOfContent(e, name, x) {
 			transition = encodingAfterSplitting
@@ -56,6 +37,26 @@ func (i *moduleInstance) evalSubstr(e *env, name string, x *hclsyntax.FunctionCa
 		return v
 	}
 	return v.atMost(Maybe)
+}
+
+// impureTaint marks the result of a call such as timestamp() as depending on the pseudo-input Impure.
+func (i *moduleInstance) impureTaint(x *hclsyntax.FunctionCallExpr) Taint {
+	bit := i.run.trackedInputBits[Impure]
+	if isTracked := bit != 0; !isTracked {
+		return Taint{}
+	}
+	t := Taint{yes: bit}
+	if i.recordsDependencyPaths() {
+		t.dependencyPath = &stepChain{Step: Step{Text: x.Name + "()", Range: x.NameRange}}
+	}
+	return t
+}
+
+func (i *moduleInstance) evalDigest(t Taint) *Value {
+	t.payloadEncodings = encodingAfterHashing.apply(t.payloadEncodings)
+	v := *valueWithTaint(t)
+	v.isDigest = true
+	return &v
 }
 
 func (i *moduleInstance) evalBase64Encode(args []*Value) *Value {

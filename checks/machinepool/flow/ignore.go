@@ -20,8 +20,7 @@ func withoutPath(v *Value, path []string) *Value {
 		return &out
 	}
 
-	isTuple := v.isList && v.anyElement == nil && len(v.fields) > 0
-	if isTuple && !isListIndex(name) {
+	if v.isTuple() && !isListIndex(name) {
 		// A path may omit the index of a block that occurs once.
 		out.fields = make(map[string]*Value, len(v.fields))
 		for k, f := range v.fields {

@@ -18,7 +18,8 @@ type moduleInstance struct {
 	// These evaluate expressions with only the inputs that the analysis fixes, and also with the
 	// defaults of user variables.
 	fixedInputsScope, userDefaultsScope *module.Scope
-	sampleInputScopes                   []sampleScopes
+	// sampleInputScopes evaluate them before and after each sample change of the tracked input.
+	sampleInputScopes []sampleScopes
 
 	vars, locals, outputs map[string]*Value
 	localsInProgress      map[string]bool
@@ -78,7 +79,7 @@ func (i *moduleInstance) evalVariable(name string) *Value {
 	if a == nil {
 		return untainted
 	}
-	return i.parent.eval(i.env, a.Expr).withStep(i.recordsDependencyPaths(), step)
+	return i.parent.taintsOf(i.env, a.Expr).withStep(i.recordsDependencyPaths(), step)
 }
 
 func (i *moduleInstance) local(name string) *Value {
@@ -93,7 +94,7 @@ func (i *moduleInstance) local(name string) *Value {
 		return i.valueForReferenceCycle(l.Expr)
 	}
 	i.localsInProgress[name] = true
-	v := i.eval(nil, l.Expr).withStep(i.recordsDependencyPaths(), func() Step {
+	v := i.taintsOf(nil, l.Expr).withStep(i.recordsDependencyPaths(), func() Step {
 		return Step{Text: i.addressPrefix + "local." + name, Range: l.NameRange}
 	})
 	delete(i.localsInProgress, name)
@@ -107,13 +108,13 @@ func (i *moduleInstance) output(name string) *Value {
 		return untainted
 	}
 	if v, ok := i.outputs[name]; ok {
-		if v == nil {
+		if inProgress := v == nil; inProgress {
 			return i.valueForReferenceCycle(o.Value.Expr)
 		}
 		return v
 	}
 	i.outputs[name] = nil
-	v := i.eval(nil, o.Value.Expr)
+	v := i.taintsOf(nil, o.Value.Expr)
 	if i.parent != nil {
 		v = v.withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: i.addressPrefix + name, Range: o.Value.NameRange} })
 	}

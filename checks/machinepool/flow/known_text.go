@@ -17,7 +17,7 @@ func (site argumentSite) knownText() string {
 	// Remove the operator of conditionals, which would be mistaken for a wildcard.
 	text.WriteString(strings.ReplaceAll(canonical, delimiter+"?", delimiter))
 	top := site.instance.run.root
-	for _, name := range site.instance.directSources(site.expr).Inputs {
+	for _, name := range site.instance.directReferences(site.expr).Inputs {
 		if v := top.module.Variable(name); v != nil && v.Default != nil {
 			value, _ := v.Default.Expr.Value(nil) // On an error, the value is unknown.
 			text.WriteString(delimiter + stringsIn(value))

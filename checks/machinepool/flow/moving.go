@@ -23,7 +23,9 @@ func (n *Node) MayMove() bool {
 	return len(n.typeFacts.Moves) > 0 || slices.ContainsFunc(n.typeFacts.Launches, func(launchRef provider.LaunchReference) bool { return launchRef.Resolved })
 }
 
-// selfChangeTaint returns the Moving taint of an attribute, if it changes although no argument does.
+// selfChangeTaint makes an attribute depend on the pseudo-input Moving if it changes although no
+// argument does. For example, the id of a data source aws_ami with most_recent = true changes when a new
+// image is published, so any later apply may roll the nodes. typeFacts.Moves lists such attributes.
 func (n *Node) selfChangeTaint(attribute string) Taint {
 	if n.typeFacts == nil || n.instance.run.trackedInputBits[Moving] == 0 {
 		return Taint{}
@@ -56,7 +58,7 @@ func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	case requiredArgument != "" && len(n.nonNullSites(requiredArgument)) == 0:
 		return No
 	case len(m.Containing) > 0 && !anyContains(n.nonNullSites(requiredArgument), m.Containing):
-		return No
+		return No // For example, an SSM parameter moves only if its name has a part such as /latest/.
 	case n.hasExactFilter(m.ExactFilters):
 		return No
 	}
@@ -86,41 +88,4 @@ func anyContains(sites []argumentSite, parts []string) bool {
 		}
 	}
 	return false
-}
-
-// versionAliasTaint returns the taint of a version alias such as "$Latest" on a cloud that stores the
-// actual number. Every apply then sends the template's version of that moment.
-func (n *Node) versionAliasTaint(path string) Taint {
-	var t Taint
-	for _, launchRef := range n.typeFacts.Launches {
-		if !launchRef.Resolved || launchRef.Version != path || n.Ignores(path) {
-			continue
-		}
-		for _, site := range n.nonNullSites(path) {
-			t = join(t, n.versionAliasTaintAt(launchRef, site))
-		}
-	}
-	return t
-}
-
-func (n *Node) versionAliasTaintAt(launchRef provider.LaunchReference, site argumentSite) Taint {
-	var attribute string
-	alias := textOf(site.likelyValue())
-	switch {
-	case slices.Contains(launchRef.Latest, alias):
-		attribute = launchRef.LatestAttribute
-	case slices.Contains(launchRef.Moving, alias): // an alias of the default version, such as "$Default"
-		attribute = launchRef.MovingAttribute
-	default:
-		return Taint{}
-	}
-	// Someone else may add a version to the template too.
-	t := n.newMovingTaint(Step{Text: "the template version " + alias, Range: site.expr.Range()})
-	templates, _ := n.Launches()
-	for _, template := range templates {
-		t = join(t, template.attribute(attribute).totalTaint())
-	}
-	return t.atMost(site.blockExists).withStep(func() Step {
-		return Step{Text: n.address + "." + launchRef.Version, Range: site.attribute.NameRange}
-	})
 }

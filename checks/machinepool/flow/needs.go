@@ -13,6 +13,9 @@ import (
 // meetsAllConditions returns how certain it is that the resource meets all conditions for an effect
 // such as a rollout. Each Need demands one thing: a provider version, the presence or absence of a
 // block, a feature flag of the provider, or a value of an argument.
+//
+// For example, an Auto Scaling group rolls only if it has an instance_refresh block. As No < Maybe < Yes,
+// min combines certainties as "and", and max as "or".
 func (n *Node) meetsAllConditions(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
@@ -50,6 +53,8 @@ func (n *Node) meetsCondition(need provider.Need) Certainty {
 	return hasOneOfValues(n.argumentSites(need.Argument), need.In, need.Default)
 }
 
+// hasBlock returns how certain it is that the resource has a nested block. A dynamic block that users
+// must first enable counts as absent.
 func (n *Node) hasBlock(name string) Certainty {
 	out := No
 	for _, b := range module.Blocks(n.resource.Block.Body, name) {
@@ -76,18 +81,18 @@ func (n *Node) isEmptyByDefault(list hclsyntax.Expression) bool {
 // defaults of user variables. defaultValue applies if the argument is absent.
 func hasOneOfValues(sites []argumentSite, want []string, defaultValue string) Certainty {
 	out := No
-	seen := false
+	isSet := false
 	for _, site := range sites {
 		c, present := site.isOneOf(want)
 		if present {
-			seen = true
+			isSet = true
 			out = max(out, min(c, site.blockExists))
 		}
 	}
 	switch {
-	case seen:
+	case isSet:
 		return out
-	case defaultValue == "":
+	case defaultValue == "": // The provider's default is not known.
 		return Maybe
 	case slices.Contains(want, defaultValue):
 		return Yes

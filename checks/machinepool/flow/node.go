@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"cmp"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
@@ -120,12 +118,6 @@ func (i *moduleInstance) nodeOrNil(r *module.Resource) *Node {
 	return i.node(r)
 }
 
-// repetitionListings returns the data sources and filters that select what for_each or count
-// iterates over.
-func (i *moduleInstance) repetitionListings(r module.Repetition) []listing {
-	return i.eval(nil, cmp.Or(r.ForEach, r.Count)).listings
-}
-
 // resourceValue returns the value of a reference to a resource: an object, or a collection if it has
 // count or for_each.
 func (i *moduleInstance) resourceValue(r *module.Resource) *Value {
@@ -137,5 +129,5 @@ func (i *moduleInstance) resourceValue(r *module.Resource) *Value {
 	if !r.Repeated() {
 		return object
 	}
-	return &Value{taint: n.presenceInModule(), anyElement: object, isList: r.Count != nil, listings: i.repetitionListings(r.Repetition)}
+	return &Value{ownTaint: n.presenceInModule(), anyElement: object, isList: r.Count != nil, listings: i.repetitionListings(r.Repetition)}
 }

@@ -8,7 +8,8 @@ import (
 )
 
 // Open is an unknown value that keeps the analysis from deciding whether a scaling group rolls. Either
-// Argument or Function is set.
+// Argument or Function is set. An example is a launch template version that comes from a variable
+// without a default.
 type Open struct {
 	// Argument is the address of a relevant argument whose value is unknown.
 	Argument string
@@ -22,21 +23,23 @@ type Open struct {
 // depend on an input without a default, and calls of unknown functions, such as a provider's.
 func (n *Node) Open() []Open {
 	out := append(n.unknownArguments(n.rolloutArguments()), n.unknownDynamicBlocks()...)
-	launches, _ := n.Launches()
-	// These arguments of a template decide which of its versions is the default.
+	templates, _ := n.Launches()
 	for _, launchRef := range n.typeFacts.Launches {
-		for _, target := range launches {
-			out = append(out, target.unknownArguments([]string{launchRef.Moves, launchRef.MovingAttribute})...)
+		// On AWS, these are update_default_version and default_version.
+		defaultVersionArguments := []string{launchRef.Moves, launchRef.MovingAttribute}
+		for _, template := range templates {
+			out = append(out, template.unknownArguments(defaultVersionArguments)...)
 		}
 	}
-	return append(out, unknownFunctionCalls(n.instance.transitiveSources(n.resource.Block.Body))...)
+	return append(out, unknownFunctionCalls(n.instance.transitiveReferences(n.resource.Block.Body))...)
 }
 
 func unknownFunctionCalls(sources *Sources) []Open {
 	var out []Open
 	for _, f := range sources.unknownCalls {
-		if o := (Open{Function: f.Name + "()"}); !slices.ContainsFunc(out, func(x Open) bool { return x.Function == o.Function }) {
-			out = append(out, o)
+		name := f.Name + "()"
+		if !slices.ContainsFunc(out, func(o Open) bool { return o.Function == name }) {
+			out = append(out, Open{Function: name})
 		}
 	}
 	return out
@@ -58,6 +61,8 @@ func (n *Node) rolloutArguments() []string {
 	return out
 }
 
+// unknownArguments returns those of the arguments that depend on an input without a default, and for a
+// group also such flags of its provider. An empty path means that the resource type has no such argument.
 func (n *Node) unknownArguments(paths []string) []Open {
 	var out []Open
 	for _, path := range paths {
@@ -97,7 +102,7 @@ func (site argumentSite) inputsWithoutDefault() []string {
 	if site.likelyValue().IsWhollyKnown() {
 		return nil
 	}
-	return slices.DeleteFunc(site.instance.directSources(site.expr).Inputs, func(name string) bool {
+	return slices.DeleteFunc(site.instance.directReferences(site.expr).Inputs, func(name string) bool {
 		v := site.instance.run.root.module.Variable(name)
 		return v == nil || v.Default != nil
 	})

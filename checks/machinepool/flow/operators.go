@@ -5,16 +5,19 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// evalConditional returns the taints of the branches that the condition can select. If the condition is
-// unknown, a branch that the defaults of user variables do not take is at most Maybe.
+// evalConditional returns the inputs that `condition ? a : b` depends on (its taints):
+//
+//   - If the condition is known or assumed, those of the selected branch.
+//   - Otherwise those of both branches and of the condition. A branch that is taken only if users override
+//     the default of a variable counts as Maybe.
 func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *Value {
 	if c, ok := asBool(e.evaluate(i.fixedInputsScope, x.Condition)); ok {
-		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
+		return i.taintsOf(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
 	if c, ok := i.assumedOutcome(x.Condition); ok {
-		return i.eval(e, ifElse(c, x.TrueResult, x.FalseResult))
+		return i.taintsOf(e, ifElse(c, x.TrueResult, x.FalseResult))
 	}
-	ifTrue, ifFalse := i.eval(e, x.TrueResult), i.eval(e, x.FalseResult)
+	ifTrue, ifFalse := i.taintsOf(e, x.TrueResult), i.taintsOf(e, x.FalseResult)
 	if c, ok := asBool(e.evaluate(i.userDefaultsScope, x.Condition)); ok {
 		if c {
 			ifFalse = ifFalse.atMost(Maybe)
@@ -26,7 +29,7 @@ func (i *moduleInstance) evalConditional(e *env, x *hclsyntax.ConditionalExpr) *
 	if sameConstant(x.TrueResult, x.FalseResult) {
 		return out
 	}
-	return out.withTaint(i.taintPassedByConditionOrIndex(i.eval(e, x.Condition).totalTaint()))
+	return out.withTaint(i.taintPassedByConditionOrIndex(i.taintsOf(e, x.Condition).totalTaint()))
 }
 
 func ifElse[T any](c bool, ifTrue, ifFalse T) T {
@@ -49,27 +52,27 @@ func sameConstant(a, b hclsyntax.Expression) bool {
 	return !d1.HasErrors() && !d2.HasErrors() && x.RawEquals(y)
 }
 
-// withoutPayloadEncodings returns the taint of a value that depends on the bootstrap payload but does not contain
-// it.
-func withoutPayloadEncodings(t Taint) Taint {
+// asIndirectDependency returns the taint of a value that is decided by the inputs in t, but does not
+// contain them. The length of the bootstrap data depends on that data, yet does not carry it to a node.
+func asIndirectDependency(t Taint) Taint {
 	t.payloadEncodings = 0
 	return t
 }
 
 // taintPassedByConditionOrIndex returns the taint that a condition or index passes to the value that it
-// selects. If the analysis follows a substring (Mark) of an input, it passes none, as that text must
-// itself reach the value.
+// selects. If the analysis asks whether one substring of an input arrives, such as the key of a label,
+// it passes none, as that text must itself reach the value.
 func (i *moduleInstance) taintPassedByConditionOrIndex(t Taint) Taint {
-	if s := i.run.soleTrackedInput; s != nil && s.Mark != "" {
+	if i.run.tracksSubstring() {
 		return Taint{}
 	}
-	return withoutPayloadEncodings(t)
+	return asIndirectDependency(t)
 }
 
 // evalBinary treats logic and arithmetic as changing with their operands, and comparisons as only
 // possibly changing.
 func (i *moduleInstance) evalBinary(e *env, x *hclsyntax.BinaryOpExpr) *Value {
-	t := withoutPayloadEncodings(join(i.eval(e, x.LHS).totalTaint(), i.eval(e, x.RHS).totalTaint()))
+	t := asIndirectDependency(join(i.taintsOf(e, x.LHS).totalTaint(), i.taintsOf(e, x.RHS).totalTaint()))
 	switch x.Op {
 	case hclsyntax.OpLogicalAnd, hclsyntax.OpLogicalOr,
 		hclsyntax.OpAdd, hclsyntax.OpSubtract, hclsyntax.OpMultiply, hclsyntax.OpDivide, hclsyntax.OpModulo:

@@ -2,8 +2,6 @@ package flow
 
 import (
 	"encoding/base64"
-	"regexp/syntax"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -13,85 +11,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// splitsRegardlessOfContent reports whether a call only splits text or changes its white space, as when
-// wrapping lines. The bootstrap payload, here var.s, can survive such a call:
+// refinePayloadForm corrects what v records about the bootstrap data in a string: whether it is still
+// base64, decoded, embedded in other text, or edited. The syntax alone cannot tell that this wraps it intact:
 //
-//	regexall(".{1,2}", var.s)            true
-//	replace(var.s, "/(.{2})/", "$1\n")   true
-//	replace(var.s, "one", "1")           false
-func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsyntax.FunctionCallExpr) bool {
-	argumentCounts := map[string]int{"regexall": 2, "split": 2, "trim": 2, "trimprefix": 2, "trimsuffix": 2, "substr": 3, "replace": 3}
-	if len(x.Args) != argumentCounts[name] {
-		return false
-	}
-
-	argumentText := func(n int) string { return textOf(e.evaluate(i.fixedInputsScope, x.Args[n])) }
-	switch name {
-	case "regexall":
-		return matchesAnyPayload(argumentText(0))
-	case "split":
-		return isBlank(argumentText(0))
-	case "trim", "trimprefix", "trimsuffix":
-		return argumentText(1) != "" && isBlank(argumentText(1))
-	case "substr":
-		return argumentText(1) == "" // The offset is not constant, as in a loop over chunks.
-	case "replace":
-		old := argumentText(1)
-		if pattern, ok := cutRegexpSlashes(old); ok {
-			return matchesAnyPayload(pattern)
-		}
-		return old != "" && isBlank(old) && isBlank(argumentText(2))
-	}
-	return false
-}
-
-func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
-
-// matchesAnyPayload reports whether a regular expression treats all base64 text alike.
-func matchesAnyPayload(pattern string) bool {
-	re, err := syntax.Parse(pattern, syntax.Perl)
-	return err == nil && pattern != "" && ignoresContent(re)
-}
-
-// cutRegexpSlashes returns the pattern if old has the form /pattern/, which replace treats as a regular
-// expression.
-func cutRegexpSlashes(old string) (pattern string, ok bool) {
-	pattern, opens := strings.CutPrefix(old, "/")
-	pattern, closes := strings.CutSuffix(pattern, "/")
-	return pattern, opens && closes
-}
-
-const base64Alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/="
-
-func ignoresContent(re *syntax.Regexp) bool {
-	switch re.Op {
-	case syntax.OpLiteral:
-		return isBlank(string(re.Rune))
-	case syntax.OpCharClass:
-		takesAll := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return !inClass(re.Rune, r) })
-		takesNone := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return inClass(re.Rune, r) })
-		findsLineEnds := takesNone && inClass(re.Rune, '\n')
-		return takesAll || findsLineEnds
-	}
-	return !slices.ContainsFunc(re.Sub, func(s *syntax.Regexp) bool { return !ignoresContent(s) })
-}
-
-// inClass reports whether r is in a character class, given as pairs of bounds.
-func inClass(bounds []rune, r rune) bool {
-	for n := 0; n+1 < len(bounds); n += 2 {
-		if bounds[n] <= r && r <= bounds[n+1] {
-			return true
-		}
-	}
-	return false
-}
-
-// refinePayloadForm corrects the encodings in which a text holds the bootstrap payload, by evaluating
-// it with a sample payload. A payload that was split (Cut) is intact if all its characters arrive in
-// order with only white space between them. Otherwise it counts as edited.
+//	join("\n", regexall(".{1,2}", var.bootstrap_data))
+//
+// So expr is evaluated with a sample payload, and the result is searched for it. A payload that was split
+// (Cut) and is not found again counts as edited.
 func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v *Value) *Value {
-	forms := v.taint.payloadEncodings
-	mayBeWhole := forms != 0 && forms&(Edited|Hashed) == 0
+	forms := v.ownTaint.payloadEncodings
+	mayBeWhole := v.ownTaint.holdsPayload() && forms&(Edited|Hashed) == 0
 	if !mayBeWhole || !v.isScalar() {
 		return v
 	}
@@ -106,21 +35,23 @@ func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v 
 	case forms&Cut != 0:
 		forms = Mixed | Edited
 	}
-	if forms == v.taint.payloadEncodings {
+	if forms == v.ownTaint.payloadEncodings {
 		return v
 	}
 
 	out := *v
-	out.taint.payloadEncodings = forms
+	out.ownTaint.payloadEncodings = forms
 	return &out
 }
 
 // evalWithSample returns the first sample value of the tracked input, and the text of expr for that
 // value, if necessary with the defaults of user variables. Both are empty if the text is unknown.
 func (i *moduleInstance) evalWithSample(e *env, expr hclsyntax.Expression) (payload, text string) {
-	for _, s := range []*module.Scope{i.sampleInputScopes[0].fixedInputsScopes[0], i.sampleInputScopes[0].userDefaultsScopes[0]} {
+	firstChange := i.sampleInputScopes[0]
+	for _, s := range []*module.Scope{firstChange.withoutDefaults.before, firstChange.withDefaults.before} {
 		if v := e.evaluate(s, expr); v.IsWhollyKnown() && !v.IsNull() && v.Type() == cty.String {
-			return textOf(i.run.soleTrackedInput.Pairs[0][0]), v.AsString()
+			valueBefore := i.run.soleTrackedInput.Pairs[0][0]
+			return textOf(valueBefore), v.AsString()
 		}
 	}
 	return "", ""

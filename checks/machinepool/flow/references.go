@@ -38,38 +38,25 @@ func (v *View) SourcesOf(n shape.Node) *Sources {
 	for _, c := range n.Frame.Calls() {
 		i = i.child(c)
 	}
-	return i.directSources(n.Expr)
+	return i.directReferences(n.Expr)
 }
 
-// transitiveSources returns what a body or expression refers to, also through resources.
-func (i *moduleInstance) transitiveSources(part hclsyntax.Node) *Sources {
+// transitiveReferences returns what a body or expression refers to, also through resources.
+func (i *moduleInstance) transitiveReferences(part hclsyntax.Node) *Sources {
 	s := &Sources{seen: map[string]bool{}}
 	s.add(i, part)
 	return s
 }
 
-// directSources is like transitiveSources, but does not look into resources.
-func (i *moduleInstance) directSources(part hclsyntax.Node) *Sources {
+// directReferences is like transitiveReferences, but does not look into resources.
+func (i *moduleInstance) directReferences(part hclsyntax.Node) *Sources {
 	s := &Sources{seen: map[string]bool{}, stopAtResources: true}
 	s.add(i, part)
 	return s
 }
 
 // Behind returns the resources and data sources that n refers to, directly or indirectly.
-func (n *Node) Behind() []*Node { return n.instance.transitiveSources(n.resource.Block.Body).Nodes }
-
-// valueForReferenceCycle stands in for a value that is needed while it is being computed. It may depend on every
-// input that part refers to.
-func (i *moduleInstance) valueForReferenceCycle(part hclsyntax.Node) *Value {
-	if part == nil {
-		return untainted
-	}
-	var t Taint
-	for _, name := range i.transitiveSources(part).Inputs {
-		t.maybe |= i.run.trackedInputBits[name]
-	}
-	return valueWithTaint(t)
-}
+func (n *Node) Behind() []*Node { return n.instance.transitiveReferences(n.resource.Block.Body).Nodes }
 
 func (s *Sources) add(i *moduleInstance, part hclsyntax.Node) {
 	if b, ok := part.(*hclsyntax.Body); ok {
@@ -147,7 +134,7 @@ func (s *Sources) addModuleOutput(i *moduleInstance, t hcl.Traversal) {
 	}
 	rest := t[2:]
 	if c.Repeated() && len(rest) > 0 {
-		rest = rest[1:]
+		rest = rest[1:] // Skip the instance key of module.NAME[KEY].OUTPUT.
 	}
 
 	called := i.child(c)
@@ -188,4 +175,15 @@ func (i *moduleInstance) callPath() []*module.Call {
 		return nil
 	}
 	return append(i.parent.callPath(), i.call)
+}
+
+func (s *Sources) hasEphemeral(root *module.Module) bool {
+	for _, name := range s.Inputs {
+		if v := root.Variable(name); v != nil && v.Ephemeral != nil {
+			if value, diags := v.Ephemeral.Expr.Value(nil); !diags.HasErrors() && textOf(value) == "true" {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.resource.Mode == module.Ephemeral })
 }

@@ -8,8 +8,6 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // sampleOutcome is what happens to an expression when the tracked input changes from one sample value to
@@ -49,7 +47,7 @@ func (i *moduleInstance) refine(e *env, expr hclsyntax.Expression, v *Value) *Va
 	}
 
 	// Some rules ask whether one substring of the input arrives, such as the key of a label.
-	followsSubstring := input.Mark != ""
+	followsSubstring := i.run.tracksSubstring()
 	if followsSubstring {
 		if _, text := i.evalWithSample(e, expr); text != "" && !hasMark(text, input.Mark) {
 			return &Value{listings: v.listings} // untainted
@@ -80,7 +78,7 @@ func (v *Value) raisedToYes(bit inputSet) *Value {
 
 func (v *Value) isScalar() bool {
 	hasParts := v.fields != nil || v.anyElement != nil
-	return !hasParts && len(v.resources) == 0
+	return !hasParts && !v.isWholeResource()
 }
 
 // hasMark reports whether text contains mark, also after decoding it as base64.
@@ -98,7 +96,7 @@ func (i *moduleInstance) mayDropElements(e *env, expr hclsyntax.Expression) bool
 		return slices.Contains([]string{"setsubtract", "setintersection", "matchkeys"}, trimCorePrefix(x.Name))
 	case *hclsyntax.ForExpr:
 		// A loop over an untainted collection may be an allowlist.
-		drops := x.CondExpr != nil || i.eval(e, x.CollExpr).totalTaint().None()
+		drops := x.CondExpr != nil || i.taintsOf(e, x.CollExpr).totalTaint().None()
 		_ = hclsyntax.VisitAll(x.ValExpr, func(n hclsyntax.Node) hcl.Diagnostics {
 			_, chooses := n.(*hclsyntax.ConditionalExpr)
 			drops = drops || chooses
@@ -127,10 +125,10 @@ func isWorthRefining(expr hclsyntax.Expression) bool {
 func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) sampleOutcome {
 	var neededDefaults, anyUnknown bool
 	for _, pair := range i.sampleInputScopes {
-		changed, known := differsBetween(pair.fixedInputsScopes, e, expr)
+		changed, known := differsBetween(pair.withoutDefaults, e, expr)
 		if !known {
 			neededDefaults = true
-			changed, known = differsBetween(pair.userDefaultsScopes, e, expr)
+			changed, known = differsBetween(pair.withDefaults, e, expr)
 		}
 		if changed {
 			return resultChanges
@@ -146,8 +144,8 @@ func (i *moduleInstance) compareSamples(e *env, expr hclsyntax.Expression) sampl
 	return resultStays
 }
 
-func differsBetween(scopes [2]*module.Scope, e *env, expr hclsyntax.Expression) (changed, known bool) {
-	a, b := e.evaluate(scopes[0], expr), e.evaluate(scopes[1], expr)
+func differsBetween(scopes scopePair, e *env, expr hclsyntax.Expression) (changed, known bool) {
+	a, b := e.evaluate(scopes.before, expr), e.evaluate(scopes.after, expr)
 	if !a.IsWhollyKnown() || !b.IsWhollyKnown() {
 		return false, false
 	}

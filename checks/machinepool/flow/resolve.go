@@ -64,3 +64,13 @@ func attributeOf(x hclsyntax.Expression, name string) hclsyntax.Expression {
 	}
 	return nil
 }
+
+func stripParentheses(x hclsyntax.Expression) hclsyntax.Expression {
+	for {
+		p, ok := x.(*hclsyntax.ParenthesesExpr)
+		if !ok {
+			return x
+		}
+		x = p.Expression
+	}
+}

@@ -48,12 +48,10 @@ func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
 		}
 	}
 	// A state is lost only if every listing omits it.
-	lost := func(states []string) []string {
-		return slices.DeleteFunc(slices.Clone(states), func(state string) bool { return omissionCounts[state] < len(listings) })
-	}
+	keptByAnotherListing := func(state string) bool { return omissionCounts[state] < len(listings) }
 	for _, listed := range listings {
 		for _, r := range listed.restrictions() {
-			r.Missing = lost(r.Missing)
+			r.Missing = slices.DeleteFunc(slices.Clone(r.Missing), keptByAnotherListing)
 			if len(r.Missing) > 0 && !slices.ContainsFunc(list, func(o Restriction) bool { return o.At == r.At }) {
 				list = append(list, r)
 			}

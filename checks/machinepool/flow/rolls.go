@@ -5,7 +5,6 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
@@ -27,7 +26,8 @@ type rollTrigger struct {
 	taint Taint
 	cause Cause
 	// effect is the entry in the table of resource types. It is set only for the cause Rolled.
-	effect   provider.Effect
+	effect provider.Effect
+	// lastStep ends the chain from the input to the effect, which a finding shows.
 	lastStep Step
 }
 
@@ -38,54 +38,16 @@ func (n *Node) rollTriggers() []rollTrigger {
 	return n.cachedRolls
 }
 
+// findRollTriggers lists the two ways in which Terraform replaces any resource, and then the rollouts of
+// this type of group, such as an instance refresh.
 func (n *Node) findRollTriggers() []rollTrigger {
 	header := n.resource.Block.DefRange()
 	out := []rollTrigger{
 		{taint: n.Replacement(), cause: Replaced, lastStep: Step{Text: "Terraform deletes the old instances and creates new ones", Range: header, Kind: Effect}},
 		{taint: n.countTaint(), cause: Counted, lastStep: Step{Text: "count or for_each makes Terraform create or destroy the resource", Range: n.repetitionRange(), Kind: Effect}},
 	}
-	for _, e := range n.typeFacts.Rolls {
-		out = append(out, rollTrigger{taint: n.effectTaint(e).atMost(n.factsCertainty), cause: Rolled, effect: e, lastStep: Step{Text: e.Name, Range: n.RangeOf(e.At), Kind: Effect}})
-	}
-	return out
-}
-
-// keepsMembers returns how certain it is that the rollout e only restarts members or updates them in
-// place when the input with this bit changes. Some clouds apply certain arguments of a new launch
-// template to the running members. e.Spares lists those, and is nil on other clouds.
-func (n *Node) keepsMembers(e provider.Effect, bit inputSet) Certainty {
-	if e.Restart {
-		return Yes
-	}
-	launches, _ := n.Launches()
-	oneLaunch := len(launches) == 1 && !launches[0].resource.Repeated()
-	if e.Spares == nil || !oneLaunch {
-		return No
-	}
-	changesOtherArguments := launches[0].updateTaintExcept(e.Spares.Arguments).certainty(bit)
-	if changesOtherArguments != No {
-		return No
-	}
-	return n.meetsAllConditions(e.Spares.Needs)
-}
-
-// updatesLive returns how certain it is that members adopt a change of the input without even a
-// restart. e.Spares.Live holds the conditions for that.
-func (n *Node) updatesLive(e provider.Effect, bit inputSet) Certainty {
-	if e.Spares == nil || len(e.Spares.Live) == 0 {
-		return No
-	}
-	launches, complete := n.Launches()
-	if len(launches) == 0 {
-		return No
-	}
-	out := n.meetsAllConditions(e.Spares.Live)
-	if !complete {
-		out = min(out, Maybe)
-	}
-	for _, l := range launches {
-		needsRestart := l.updateTaintExcept(e.Spares.Arguments).certainty(bit)
-		out = min(out, ternary.Not(needsRestart))
+	for _, rollout := range n.typeFacts.Rolls {
+		out = append(out, rollTrigger{taint: n.effectTaint(rollout).atMost(n.factsCertainty), cause: Rolled, effect: rollout, lastStep: Step{Text: rollout.Name, Range: n.RangeOf(rollout.At), Kind: Effect}})
 	}
 	return out
 }
@@ -123,30 +85,4 @@ func (n *Node) RangeOf(name string) hcl.Range {
 		}
 	}
 	return n.resource.Block.DefRange()
-}
-
-// CreatesFirst reports whether n has create_before_destroy. Terraform extends that setting to
-// everything that a resource depends on. In that case, inheritedFrom is the dependent resource.
-func (v *View) CreatesFirst(n *Node) (first bool, inheritedFrom *Node) {
-	if n.createsFirst() {
-		return true, nil
-	}
-	for _, other := range v.nodes {
-		if other.createsFirst() && other.dependsOn(n) {
-			return true, other
-		}
-	}
-	return false, nil
-}
-
-func (n *Node) createsFirst() bool {
-	x := n.resource.Lifecycle.CreateBeforeDestroy
-	if x == nil {
-		return false
-	}
-	return textOf(n.instance.fixedInputsScope.Value(x, nil)) == "true"
-}
-
-func (n *Node) dependsOn(target *Node) bool {
-	return slices.Contains(n.Behind(), target)
 }

@@ -35,7 +35,7 @@ type analysisRun struct {
 	root             *moduleInstance
 	// assumedCase fixes the outcome of some conditions. If it is empty, all outcomes are considered.
 	assumedCase Case
-	// depth is the current nesting of eval.
+	// depth is the current nesting of taintsOf.
 	depth int
 	// templates caches parsed template files.
 	templates      map[string]*template
@@ -46,23 +46,28 @@ type analysisRun struct {
 // and Impure has the last.
 const maxDistinctSources = 62
 
-func newRun(s runConfig, sources []Source) *analysisRun {
-	r := &analysisRun{table: s.table, assumedCase: s.assumed, trackedInputBits: map[string]inputSet{}, templates: s.templates, canonicalCache: s.canonicalCache}
+func newRun(config runConfig, sources []Source) *analysisRun {
+	r := &analysisRun{table: config.table, assumedCase: config.assumed, trackedInputBits: map[string]inputSet{}, templates: config.templates, canonicalCache: config.canonicalCache}
 	for i, src := range sources {
 		r.trackedInputBits[src.Name] = 1 << min(i, maxDistinctSources)
 	}
 	if len(sources) > 1 {
 		r.trackedInputBits[Impure] = 1 << 63
 	}
-	r.root = &moduleInstance{run: r, module: s.root, fixedInputsScope: s.fixedInputsScope, userDefaultsScope: s.userDefaultsScope}
+	r.root = &moduleInstance{run: r, module: config.root, fixedInputsScope: config.fixedInputsScope, userDefaultsScope: config.userDefaultsScope}
 	r.root.init()
 	if len(sources) == 1 {
 		r.soleTrackedInput = &sources[0]
 		for _, pair := range sources[0].Pairs {
-			r.root.sampleInputScopes = append(r.root.sampleInputScopes, s.newSampleScopes(sources[0].Name, pair))
+			r.root.sampleInputScopes = append(r.root.sampleInputScopes, config.newSampleScopes(sources[0].Name, pair[0], pair[1]))
 		}
 	}
 	return r
+}
+
+// tracksSubstring reports whether the run follows one substring of its only source.
+func (r *analysisRun) tracksSubstring() bool {
+	return r.soleTrackedInput != nil && r.soleTrackedInput.Mark != ""
 }
 
 // nodes lists the resources and data sources of all modules, in file order,

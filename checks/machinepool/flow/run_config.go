@@ -15,7 +15,8 @@ import (
 type runConfig struct {
 	root  *module.Module
 	table *provider.Table
-	// defaults are the defaults of user variables: inputs that are not part of the contract.
+	// defaults are the defaults of the variables that users set. The controller sets the others, which
+	// form its contract with the module.
 	defaults map[string]cty.Value
 	// assumed fixes the outcome of conditions that the inputs do not decide.
 	assumed   Case
@@ -38,27 +39,32 @@ func userDefaults(m *module.Module, isContractInput func(string) bool) map[strin
 	return out
 }
 
-// sampleScopes evaluate expressions with a tracked input's sample value before (0) and after (1) a
-// change.
+// sampleScopes evaluate expressions before and after a sample change of one input. An expression whose
+// two results differ depends on that input.
 type sampleScopes struct {
-	fixedInputsScopes, userDefaultsScopes [2]*module.Scope
+	// withoutDefaults leaves the variables that users set unknown, and withDefaults assumes their defaults.
+	withoutDefaults, withDefaults scopePair
 }
 
-func (s runConfig) newSampleScopes(name string, values [2]cty.Value) sampleScopes {
-	var p sampleScopes
-	for i, v := range values {
-		defaults := maps.Clone(s.defaults)
-		delete(defaults, name)
-		p.fixedInputsScopes[i] = s.fixedInputsScope.Derive(map[string]cty.Value{name: v})
-		p.userDefaultsScopes[i] = p.fixedInputsScopes[i].Derive(defaults)
+type scopePair struct{ before, after *module.Scope }
+
+func (c runConfig) newSampleScopes(input string, before, after cty.Value) sampleScopes {
+	otherDefaults := maps.Clone(c.defaults)
+	delete(otherDefaults, input) // Its default must not override the sample.
+	samples := scopePair{
+		before: c.fixedInputsScope.Derive(map[string]cty.Value{input: before}),
+		after:  c.fixedInputsScope.Derive(map[string]cty.Value{input: after}),
 	}
-	return p
+	return sampleScopes{
+		withoutDefaults: samples,
+		withDefaults:    scopePair{before: samples.before.Derive(otherDefaults), after: samples.after.Derive(otherDefaults)},
+	}
 }
 
-func (p sampleScopes) child(c *module.Call) sampleScopes {
+// child returns the corresponding scopes inside a called module.
+func (s sampleScopes) child(c *module.Call) sampleScopes {
 	var out sampleScopes
-	for i := range p.fixedInputsScopes {
-		out.fixedInputsScopes[i], out.userDefaultsScopes[i] = p.fixedInputsScopes[i].Child(c), p.userDefaultsScopes[i].Child(c)
-	}
+	out.withoutDefaults.before, out.withDefaults.before = s.withoutDefaults.before.Child(c), s.withDefaults.before.Child(c)
+	out.withoutDefaults.after, out.withDefaults.after = s.withoutDefaults.after.Child(c), s.withDefaults.after.Child(c)
 	return out
 }

@@ -39,7 +39,7 @@ func (n *Node) stateRestriction() (r *Restriction, known bool) {
 			r.Missing = appendNew(r.Missing, missing...)
 		}
 	}
-	return r, known || r != nil
+	return r, known || r != nil // An unknown selector cannot bring back what another omits.
 }
 
 // stateSelector is an argument or filter block that selects instances by state. An instance must pass
@@ -54,22 +54,23 @@ type stateSelector struct {
 // A filter block does not replace the default.
 func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 	var out []stateSelector
-	if members.States != "" {
-		for _, site := range n.nonNullSites(members.States) {
+	if stateArgument := members.States; stateArgument != "" {
+		for _, site := range n.nonNullSites(stateArgument) {
 			states, known := stringsOf(site.likelyValue())
 			out = append(out, stateSelector{states: states, at: site.attribute.NameRange, known: known})
 		}
 	}
 
 	emptyList := len(out) > 0 && out[0].known && len(out[0].states) == 0
-	selectsNothing := len(out) == 0 || emptyList
-	if len(members.Default) > 0 && selectsNothing {
+	isUnset := len(out) == 0 || emptyList
+	if len(members.Default) > 0 && isUnset {
 		out = []stateSelector{{states: members.Default, at: n.resource.Block.DefRange(), byDefault: true, known: true}}
 	}
 	return append(out, n.stateFilterBlocks(members)...)
 }
 
-// stateFilterBlocks returns the filter blocks whose name says that they select by state.
+// stateFilterBlocks returns the filter blocks that select by state. members.Named has their names, such
+// as instance-state-name.
 func (n *Node) stateFilterBlocks(members *provider.Members) []stateSelector {
 	if members.Filter == "" {
 		return nil
@@ -77,10 +78,12 @@ func (n *Node) stateFilterBlocks(members *provider.Members) []stateSelector {
 	var out []stateSelector
 	for _, b := range module.Blocks(n.resource.Block.Body, members.Filter) {
 		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
-			if name := textOf(generated.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))); slices.Contains(members.Named, name) {
-				states, known := stringsOf(generated.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "values")))
-				out = append(out, stateSelector{states: states, at: b.Range, known: known})
+			name := generated.env.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))
+			if !slices.Contains(members.Named, textOf(name)) {
+				continue
 			}
+			states, known := stringsOf(generated.env.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "values")))
+			out = append(out, stateSelector{states: states, at: b.Range, known: known})
 		}
 	}
 	return out

@@ -17,9 +17,12 @@ var addressArguments = []string{
 	"storage_account_name", "storage_container_id", "secret_name", "parameter", "path",
 }
 
-// Fetches reports whether new members of a group get the current value of a source (a tracked input)
-// from an object store. That requires an object that holds the value, and whose address appears in the
-// members' user data or metadata.
+// Fetches reports whether new instances of a scaling group can download the current value of the input
+// named source. User data is limited in size, so a module may put the bootstrap data into a bucket or
+// secret, and give the instances only a script that fetches it.
+//
+// The script is not interpreted. It is enough that a stored object depends on the input, and that the
+// user data or metadata mentions that object.
 func (v *View) Fetches(group *Node, source string) Delivery {
 	bit := v.run.trackedInputBits[source]
 	var out delivery
@@ -91,7 +94,8 @@ func (n *Node) startupArguments() []string {
 // isMentionedIn reports whether a canonical text refers to the object n or contains its address. It
 // also tries the resources that the address comes from, such as the object's bucket.
 func (n *Node) isMentionedIn(text string, depth int) bool {
-	if strings.Contains(text, delimiter+n.address+delimiter) {
+	// In a canonical text, a reference to any attribute of a resource has this form.
+	if reference := delimiter + n.address + delimiter; strings.Contains(text, reference) {
 		return true
 	}
 	const maxDepth = 3
@@ -107,7 +111,7 @@ func (n *Node) isMentionedIn(text string, depth int) bool {
 			continue
 		}
 
-		for _, other := range n.instance.transitiveSources(a.Expr).Nodes {
+		for _, other := range n.instance.transitiveReferences(a.Expr).Nodes {
 			mayBeContainer := other.Managed() && other != n
 			if mayBeContainer && other.isMentionedIn(text, depth+1) {
 				return true
@@ -119,7 +123,10 @@ func (n *Node) isMentionedIn(text string, depth int) bool {
 
 // containsWord reports whether text contains address, other than as part of a longer word.
 func containsWord(text, address string) bool {
-	for at := 0; len(strings.TrimSpace(address)) > 0; {
+	if isBlank(address) {
+		return false
+	}
+	for at := 0; at < len(text); {
 		i := strings.Index(text[at:], address)
 		if i < 0 {
 			return false

@@ -28,6 +28,8 @@ type Taint struct {
 
 func (t Taint) yesForAllAttributes() inputSet { return t.yes.without(t.yesForSomeAttributes) }
 
+func (t Taint) holdsPayload() bool { return t.payloadEncodings != 0 }
+
 // None reports whether the value depends on no source.
 func (t Taint) None() bool { return t.yes|t.maybe == 0 }
 

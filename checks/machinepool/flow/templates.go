@@ -18,21 +18,27 @@ type template struct {
 // evalTemplateFile returns the taints of a templatefile call by analyzing the file, so that an unused
 // variable has no effect.
 func (i *moduleInstance) evalTemplateFile(e *env, x *hclsyntax.FunctionCallExpr) *Value {
-	vars := i.eval(e, x.Args[1])
+	vars := i.taintsOf(e, x.Args[1])
 	name := e.evaluate(i.fixedInputsScope, x.Args[0])
 	t := i.run.readTemplate(i, name)
-	if t.expr == nil {
-		return i.embeddedInText(join(vars.totalTaint(), i.eval(e, x.Args[0]).totalTaint())).atMost(Maybe)
+	if t.expr == nil { // The file may use any of the variables.
+		return i.embeddedInText(join(vars.totalTaint(), i.taintsOf(e, x.Args[0]).totalTaint())).atMost(Maybe)
 	}
 	varsIn := cachePerScope(func(s *module.Scope) cty.Value { return e.evaluate(s, x.Args[1]) })
-	inner := (*env)(nil)
+	return i.taintsOf(t.bindVariables(vars, varsIn), t.expr)
+}
+
+// bindVariables returns the names that the template uses, each with its taints and its actual value.
+// That value differs between scopes, which give the module's inputs different values.
+func (t *template) bindVariables(taints *Value, valuesIn func(*module.Scope) cty.Value) *env {
+	var names *env // A template sees none of the caller's names.
 	for _, ref := range t.expr.Variables() {
-		if root := ref.RootName(); inner.lookup(root) == nil {
-			inner = inner.bind(root, vars.child(root))
-			inner.concreteValue = func(s *module.Scope) cty.Value { return attributeValue(varsIn(s), root) }
+		if name := ref.RootName(); names.lookup(name) == nil {
+			names = names.bind(name, taints.child(name))
+			names.concreteValue = func(s *module.Scope) cty.Value { return attributeValue(valuesIn(s), name) }
 		}
 	}
-	return i.eval(inner, t.expr)
+	return names
 }
 
 func (i *moduleInstance) hasUnreadableTemplate(x *hclsyntax.FunctionCallExpr) bool {

@@ -31,12 +31,14 @@ func (n *Node) lookUpType() {
 		// The constraints contradict each other. Use that of the module which declares the resource.
 		n.providerVersions = file.Release(versions[0])
 	}
-	described := file.Provider == "terraform" || file.Describes(name, source)
-	if n.typeFacts.Unverified || len(n.providerVersions.Majors) == 0 || !described {
+	isBuiltIn := file.Provider == "terraform"
+	isSameProvider := isBuiltIn || file.Describes(name, source)
+	allowsKnownMajor := len(n.providerVersions.Majors) > 0
+	if isSameProvider && allowsKnownMajor && !n.typeFacts.Unverified {
+		n.factsCertainty = Yes
+	} else {
 		n.factsCertainty = Maybe
-		return
 	}
-	n.factsCertainty = Yes
 }
 
 // Requirement returns the local name, source address and combined version constraint of the resource's

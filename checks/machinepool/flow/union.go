@@ -5,26 +5,9 @@ import (
 	"strconv"
 )
 
-// sizeLimit is the most parts of a Value that are tracked separately.
-const sizeLimit = 2000
-
-// collapsedIfTooLarge sets the size of a new value. It collapses a value above sizeLimit into a single taint
-// that is at most Maybe.
-func (v *Value) collapsedIfTooLarge() *Value {
-	v.size = 1
-	for _, f := range v.fields {
-		v.size += max(f.size, 1)
-	}
-	if v.anyElement != nil {
-		v.size += max(v.anyElement.size, 1)
-	}
-	if v.size <= sizeLimit {
-		return v
-	}
-	return valueWithTaint(v.totalTaint().atMost(Maybe))
-}
-
-// union returns the taints of a value that may be any of list. It skips nil entries.
+// union returns the taints of a value that may be any of list, such as the result of an unknown
+// conditional. Each part depends on the inputs of that part in any alternative. A guarantee, such as
+// isDigest, holds only if all alternatives give it. Nil entries are skipped.
 func union(list ...*Value) *Value {
 	list = slices.DeleteFunc(list, func(v *Value) bool { return v == nil })
 	switch len(list) {
@@ -36,7 +19,7 @@ func union(list ...*Value) *Value {
 	out := &Value{isDigest: true, hasOnlyKnownFields: true}
 	for _, v := range list {
 		out.hasOnlyKnownFields = out.hasOnlyKnownFields && v.hasOnlyKnownFields
-		out.taint = join(out.taint, v.taint)
+		out.ownTaint = join(out.ownTaint, v.ownTaint)
 		out.isList = out.isList || v.isList
 		out.mayLackFields = out.mayLackFields || v.mayLackFields
 		out.resourcesUncertain = out.resourcesUncertain || v.resourcesUncertain
@@ -55,6 +38,25 @@ func union(list ...*Value) *Value {
 		}
 	}
 	return out.collapsedIfTooLarge()
+}
+
+// sizeLimit is the most parts of a Value that are tracked separately.
+const sizeLimit = 2000
+
+// collapsedIfTooLarge sets the size of a new value. It collapses a value above sizeLimit into a single taint
+// that is at most Maybe.
+func (v *Value) collapsedIfTooLarge() *Value {
+	v.size = 1
+	for _, f := range v.fields {
+		v.size += max(f.size, 1)
+	}
+	if v.anyElement != nil {
+		v.size += max(v.anyElement.size, 1)
+	}
+	if v.size <= sizeLimit {
+		return v
+	}
+	return valueWithTaint(v.totalTaint().atMost(Maybe))
 }
 
 func appendNew[T comparable](list []T, more ...T) []T {
@@ -76,6 +78,6 @@ func listOf(items []*Value) *Value {
 
 // asUnorderedList returns a list of v's elements in which positions are no longer tracked.
 func (v *Value) asUnorderedList() *Value {
-	out := &Value{taint: v.taint, anyElement: v.element(), isList: true, listings: v.listings}
+	out := &Value{ownTaint: v.ownTaint, anyElement: v.element(), isList: true, listings: v.listings}
 	return out.collapsedIfTooLarge()
 }

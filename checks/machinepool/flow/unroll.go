@@ -17,82 +17,118 @@ const (
 	nestedIterationLimit = 8000
 )
 
-// unrollFor analyzes a for expression one element at a time, so that each element of the result has
-// only its own taint. It returns nil unless the collection's keys are known.
-func (i *moduleInstance) unrollFor(e *env, x *hclsyntax.ForExpr, collection *Value) *Value {
-	evaluated := e.evaluate(i.fixedInputsScope, x.CollExpr)
-	count, _ := lengthOf(evaluated)
-	if count == 0 || count*e.nestedIterations() > nestedIterationLimit {
-		return nil
-	}
-	if !canUnroll(x, collection, evaluated) {
-		return nil
+// unrollFor finds the inputs that a for expression depends on (its taints) one element at a time:
+//
+//	{ for k, v in { a = var.s, b = "x" } : k => v }
+//
+// If the body were analyzed once for an arbitrary element, every attribute of the result might depend on
+// var.s. Unrolled, only a does. ok is false if the loop cannot be unrolled.
+func (i *moduleInstance) unrollFor(outer *env, loop *hclsyntax.ForExpr, collectionTaints *Value) (result *Value, ok bool) {
+	collection := outer.evaluate(i.fixedInputsScope, loop.CollExpr)
+	count, _ := lengthOf(collection)
+	if count == 0 || isTooLongToUnroll(outer, loop, count) || !canUnroll(loop, collection, collectionTaints) {
+		return nil, false
 	}
 
-	// Each loop variable is bound to its taint and, through concreteValue, to its actual value in any
-	// scope.
-	elements := cachePerScope(func(s *module.Scope) []cty.Value { return elementsOf(e.evaluate(s, x.CollExpr), count) })
-	out := &Value{isList: x.KeyExpr == nil, fields: make(map[string]*Value, count)}
-	it := evaluated.ElementIterator()
-	for k := 0; it.Next(); k++ {
-		iteration := e
-		key, _ := it.Element()
-		if x.KeyVar != "" {
-			iteration = iteration.bind(x.KeyVar, untainted)
-			iteration.concreteValue = func(*module.Scope) cty.Value { return key }
-		}
-		iteration = iteration.bind(x.ValVar, collection.child(keyOf(key)))
-		iteration.concreteValue = func(s *module.Scope) cty.Value { return elements(s)[k] }
-		iteration.iterations = count
-
-		if !i.addIteration(out, iteration, x) {
-			return nil
+	result = &Value{isList: loop.KeyExpr == nil, fields: make(map[string]*Value, count)}
+	variables := newLoopVariables(outer, loop, collectionTaints, count)
+	elements := collection.ElementIterator()
+	for index := 0; elements.Next(); index++ {
+		key, _ := elements.Element()
+		if keyKnown := i.addIteration(result, variables.bindTo(index, key), loop); !keyKnown {
+			return nil, false
 		}
 	}
 
-	if out.isList && x.CondExpr != nil {
-		return out.asUnorderedList()
+	if result.isList && loop.CondExpr != nil {
+		return result.asUnorderedList(), true // A dropped element shifts the later ones.
 	}
-	return out.collapsedIfTooLarge()
+	return result.collapsedIfTooLarge(), true
+}
+
+func isTooLongToUnroll(outer *env, loop *hclsyntax.ForExpr, count int) bool {
+	if count*outer.nestedIterations() > nestedIterationLimit {
+		return true
+	}
+	if buildsObject := loop.KeyExpr != nil; buildsObject {
+		return count > attributeLimit
+	}
+	return count > iterationLimit
 }
 
 // canUnroll accepts a loop over a constant, or one that builds an object from a collection with fixed
 // keys, such as an object of settings.
-func canUnroll(x *hclsyntax.ForExpr, collection *Value, evaluated cty.Value) bool {
-	makesObject := x.KeyExpr != nil
-	switch {
-	case x.Group, evaluated.LengthInt() > ifElse(makesObject, attributeLimit, iterationLimit):
-		return false
-	case evaluated.IsWhollyKnown() && collection.totalTaint().None():
-		return true
-	case evaluated.Type().IsSetType(), len(collection.listings) > 0:
+func canUnroll(loop *hclsyntax.ForExpr, collection cty.Value, collectionTaints *Value) bool {
+	if loop.Group { // With "k => v...", several iterations write to one key.
 		return false
 	}
-	return makesObject && collection.taint.None()
+	if isConstant := collection.IsWhollyKnown() && collectionTaints.totalTaint().None(); isConstant {
+		return true
+	}
+	// The general analysis records how a list of cloud instances is filtered, and unrolling does not.
+	if mayListInstances := len(collectionTaints.listings) > 0; mayListInstances {
+		return false
+	}
+	buildsObject := loop.KeyExpr != nil
+	hasFixedKeys := !collection.Type().IsSetType() && collectionTaints.ownTaint.None()
+	return buildsObject && hasFixedKeys
 }
 
-// addIteration adds the result of one iteration to out. It returns false if its key is unknown.
-func (i *moduleInstance) addIteration(out *Value, iteration *env, x *hclsyntax.ForExpr) bool {
-	if x.CondExpr != nil {
-		holds, known := asBool(iteration.evaluate(i.fixedInputsScope, x.CondExpr))
-		if known && !holds {
+// addIteration adds to result the element that one iteration yields, unless the loop's condition
+// certainly drops it. The inputs of the condition and of the key decide which elements exist, so they
+// taint the result as a whole. It returns false if the element's key is unknown.
+func (i *moduleInstance) addIteration(result *Value, iteration *env, loop *hclsyntax.ForExpr) bool {
+	if loop.CondExpr != nil {
+		keeps, known := asBool(iteration.evaluate(i.fixedInputsScope, loop.CondExpr))
+		if known && !keeps {
 			return true
 		}
-		out.mayLackFields = out.mayLackFields || !known
-		out.taint = join(out.taint, withoutPayloadEncodings(i.eval(iteration, x.CondExpr).totalTaint()))
+		result.mayLackFields = result.mayLackFields || !known
+		result.ownTaint = join(result.ownTaint, asIndirectDependency(i.taintsOf(iteration, loop.CondExpr).totalTaint()))
 	}
 
-	key := strconv.Itoa(len(out.fields))
-	if x.KeyExpr != nil {
-		key = keyOf(iteration.evaluate(i.fixedInputsScope, x.KeyExpr))
-		out.taint = join(out.taint, i.eval(iteration, x.KeyExpr).totalTaint())
+	key := strconv.Itoa(len(result.fields)) // the next index of a list
+	if loop.KeyExpr != nil {
+		key = keyOf(iteration.evaluate(i.fixedInputsScope, loop.KeyExpr))
+		result.ownTaint = join(result.ownTaint, i.taintsOf(iteration, loop.KeyExpr).totalTaint())
 	}
 	if key == "" {
 		return false
 	}
 
-	out.fields[key] = i.eval(iteration, x.ValExpr)
+	result.fields[key] = i.taintsOf(iteration, loop.ValExpr)
 	return true
+}
+
+// loopVariables binds k and v of `for k, v in collection` for each iteration.
+type loopVariables struct {
+	outer            *env
+	loop             *hclsyntax.ForExpr
+	collectionTaints *Value
+	count            int
+	// elementsIn is a function because the loop's body is evaluated in several scopes, each of which
+	// gives the module's inputs, and so the elements, other values.
+	elementsIn func(*module.Scope) []cty.Value
+}
+
+func newLoopVariables(outer *env, loop *hclsyntax.ForExpr, collectionTaints *Value, count int) loopVariables {
+	elementsIn := cachePerScope(func(s *module.Scope) []cty.Value {
+		return elementsOf(outer.evaluate(s, loop.CollExpr), count)
+	})
+	return loopVariables{outer: outer, loop: loop, collectionTaints: collectionTaints, count: count, elementsIn: elementsIn}
+}
+
+// bindTo returns the names that one iteration sees, each with its taints and its actual value.
+func (l loopVariables) bindTo(index int, key cty.Value) *env {
+	names := l.outer
+	if l.loop.KeyVar != "" {
+		names = names.bind(l.loop.KeyVar, untainted)
+		names.concreteValue = func(*module.Scope) cty.Value { return key }
+	}
+	names = names.bind(l.loop.ValVar, l.collectionTaints.child(keyOf(key)))
+	names.concreteValue = func(s *module.Scope) cty.Value { return l.elementsIn(s)[index] }
+	names.iterations = l.count
+	return names
 }
 
 // elementsOf returns count values, which are unknown unless the collection has as many.
@@ -101,23 +137,4 @@ func elementsOf(collection cty.Value, count int) []cty.Value {
 		return slices.Repeat([]cty.Value{cty.DynamicVal}, count)
 	}
 	return collection.AsValueSlice()
-}
-
-func cachePerScope[T any](evaluate func(*module.Scope) T) func(*module.Scope) T {
-	values := map[*module.Scope]T{}
-	return func(s *module.Scope) T {
-		if _, ok := values[s]; !ok {
-			values[s] = evaluate(s)
-		}
-		return values[s]
-	}
-}
-
-// nestedIterations returns how often the enclosing unrolled loops evaluate an expression.
-func (e *env) nestedIterations() int {
-	turns := 1
-	for ; e != nil; e = e.outer {
-		turns *= max(e.iterations, 1)
-	}
-	return turns
 }

@@ -3,15 +3,15 @@ package flow
 // Value has the structure of a Terraform value, but holds taints in place of data: the tracked inputs
 // that change each part. Values are immutable. The taint of the input s is kept in these places:
 //
-//	"a-${var.s}"             in taint
+//	"a-${var.s}"             in ownTaint
 //	{ a = var.s, b = "x" }   in fields["a"], so that reading b does not depend on s
 //	concat(["x"], [var.s])   in anyElement, because positions are no longer tracked
 //
 // A reference to a whole resource has no parts, and only names it in resources.
 type Value struct {
-	// taint applies to the whole value and everything in it. For a collection, it is the taint of its
+	// ownTaint applies to the whole value and everything in it. For a collection, it is the taint of its
 	// keys and length.
-	taint Taint
+	ownTaint Taint
 	// fields are the known attributes, or the known elements of a list by index.
 	fields map[string]*Value
 	isList bool
@@ -49,12 +49,12 @@ func valueWithTaint(t Taint) *Value {
 	if t.None() {
 		return untainted
 	}
-	return &Value{taint: t}
+	return &Value{ownTaint: t}
 }
 
 // totalTaint returns the inputs that change any part of the value.
 func (v *Value) totalTaint() Taint {
-	t := v.taint
+	t := v.ownTaint
 	for _, f := range v.fields {
 		t = joinDeterministically(t, f.totalTaint())
 	}
@@ -76,6 +76,14 @@ func (v *Value) withTaint(t Taint) *Value {
 		return v
 	}
 	out := *v
-	out.taint = join(v.taint, t)
+	out.ownTaint = join(v.ownTaint, t)
 	return &out
 }
+
+func (v *Value) isCollection() bool { return v.isList || v.anyElement != nil }
+
+// isTuple reports whether v is a non-empty list whose elements are all tracked by position.
+func (v *Value) isTuple() bool { return v.isList && v.anyElement == nil && len(v.fields) > 0 }
+
+// isWholeResource reports whether v refers to a resource itself, rather than to one of its attributes.
+func (v *Value) isWholeResource() bool { return len(v.resources) > 0 }

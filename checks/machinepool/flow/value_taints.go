@@ -3,7 +3,7 @@ package flow
 // mapTaints returns a copy of v with f applied to its taint and to those of all its parts.
 func (v *Value) mapTaints(f func(Taint) Taint) *Value {
 	out := *v
-	out.taint = f(v.taint)
+	out.ownTaint = f(v.ownTaint)
 	if v.fields != nil {
 		out.fields = make(map[string]*Value, len(v.fields))
 		for k, x := range v.fields {

@@ -64,7 +64,14 @@ func (v *View) Rolls(n *Node, source string) []Roll {
 	var out []Roll
 	for _, r := range n.rollTriggers() {
 		if c := r.taint.certainty(bit); c != No {
-			out = append(out, Roll{Certainty: c, Cause: r.cause, Effect: r.effect, Kept: n.keepsMembers(r.effect, bit), Live: n.updatesLive(r.effect, bit), Path: append(r.taint.dependencyPath.steps(), r.lastStep)})
+			out = append(out, Roll{
+				Certainty: c,
+				Cause:     r.cause,
+				Effect:    r.effect,
+				Kept:      n.keepsMembers(r.effect, bit),
+				Live:      n.updatesLive(r.effect, bit),
+				Path:      append(r.taint.dependencyPath.steps(), r.lastStep),
+			})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Roll) int { return int(b.Certainty) - int(a.Certainty) })
@@ -105,7 +112,8 @@ func (v *View) Remote() (Taint, []string) {
 	return t, names
 }
 
-// Provisioned returns the taint of provisioners and provider configurations, at most Maybe.
+// Provisioned returns the inputs that provisioners and provider configurations use. What those do with
+// them is unknown, so each is at most Maybe.
 func (v *View) Provisioned() Taint {
 	var t Taint
 	for _, n := range v.nodes {
@@ -130,8 +138,8 @@ func (n *Node) Launches() (list []*Node, complete bool) {
 	}
 	for _, l := range n.typeFacts.Launches {
 		for _, path := range l.Arguments {
-			for _, p := range n.nonNullSites(path) {
-				targets := launchTargets(p.taints())
+			for _, site := range n.nonNullSites(path) {
+				targets := launchTargets(site.taints())
 				complete = complete && len(targets) > 0
 				list = appendNew(list, targets...)
 			}
@@ -140,14 +148,15 @@ func (n *Node) Launches() (list []*Node, complete bool) {
 	return list, complete
 }
 
-// Targets returns how certain it is that the scaler n acts on a group.
+// Targets returns how certain it is that n, an autoscaler or scaling policy, acts on a group. It is Maybe
+// if n names its target by anything but the attribute of a resource.
 func (n *Node) Targets(group *Node) Certainty {
 	if n.typeFacts == nil || n.typeFacts.Target == "" {
 		return No
 	}
 	out := No
-	for _, p := range n.nonNullSites(n.typeFacts.Target) {
-		origins := p.taints().copiedFrom
+	for _, site := range n.nonNullSites(n.typeFacts.Target) {
+		origins := site.taints().copiedFrom
 		if len(origins) == 0 {
 			out = max(out, Maybe)
 		}

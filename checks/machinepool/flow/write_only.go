@@ -1,12 +1,9 @@
 package flow
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
 // Write-only arguments are not stored in the state, so Terraform cannot see that they changed. It sends
@@ -31,30 +28,36 @@ func (n *Node) writeOnlyVersionArgument(name string) string {
 // limitWriteOnlyTaints returns the arguments v, in which a write-only argument depends only on the
 // inputs that also change its version.
 func (n *Node) limitWriteOnlyTaints(v *Value) *Value {
-	if len(v.fields) == 0 || len(v.resources) > 0 {
+	if len(v.fields) == 0 || v.isWholeResource() {
 		return v
 	}
 	out := v
 	for _, name := range sortedKeys(v.fields) {
-		f := v.fields[name]
-		next := f
-		if argument := n.writeOnlyVersionArgument(name); argument != "" {
-			version := v.fields[argument]
-			if version == nil {
-				version = untainted
-			}
-			changes := version.totalTaint()
-			next = f.mapTaints(func(t Taint) Taint { return intersect(changes, t) })
-		} else if f.isList {
-			next = n.limitWriteOnlyTaints(f)
-		}
-		if next != f {
-			changed := *out
-			changed.fields = withField(out.fields, name, next)
+		if limited := n.limitedArgument(v, name); limited != v.fields[name] {
+			changed := *out // Values are shared, so change a copy.
+			changed.fields = withField(out.fields, name, limited)
 			out = &changed
 		}
 	}
 	return out
+}
+
+// limitedArgument returns one argument of a block, unchanged unless it is or holds a write-only one.
+func (n *Node) limitedArgument(block *Value, name string) *Value {
+	argument := block.fields[name]
+	versionName := n.writeOnlyVersionArgument(name)
+	if versionName == "" {
+		if argument.isList {
+			return n.limitWriteOnlyTaints(argument)
+		}
+		return argument
+	}
+
+	var changesVersion Taint
+	if version := block.fields[versionName]; version != nil {
+		changesVersion = version.totalTaint()
+	}
+	return argument.mapTaints(func(t Taint) Taint { return intersect(changesVersion, t) })
 }
 
 // whyArgumentIsStale explains why a change of the source with this bit does not update the resource.
@@ -69,17 +72,6 @@ func (n *Node) whyArgumentIsStale(bit inputSet) (why string, at hcl.Range) {
 		return n.address + "." + name + " is listed in ignore_changes", n.ignoreChangesRange()
 	}
 	return "", hcl.Range{}
-}
-
-func (s *Sources) hasEphemeral(root *module.Module) bool {
-	for _, name := range s.Inputs {
-		if v := root.Variable(name); v != nil && v.Ephemeral != nil {
-			if value, diags := v.Ephemeral.Expr.Value(nil); !diags.HasErrors() && textOf(value) == "true" {
-				return true
-			}
-		}
-	}
-	return slices.ContainsFunc(s.Nodes, func(n *Node) bool { return n.resource.Mode == module.Ephemeral })
 }
 
 // WriteOnly reports whether an argument is write-only.
