@@ -2,15 +2,10 @@ package module
 
 import (
 	"maps"
-	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/ext/typeexpr"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
-	"github.com/zclconf/go-cty/cty/convert"
-	"github.com/zclconf/go-cty/cty/function"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/language"
 )
@@ -22,8 +17,8 @@ import (
 type Scope struct {
 	Module *Module
 
-	// base is the scope that this one copies with some inputs changed, or nil. It answers for all that
-	// is unaffected.
+	// base is set if Derive made this scope by changing some inputs of another. inputs then holds only
+	// those. Whatever does not depend on them is evaluated by base, whose cache is thus shared.
 	base   *Scope
 	inputs map[string]cty.Value
 	// symbolCache holds the values of locals and module calls. evaluating holds those in progress, to
@@ -78,38 +73,11 @@ func (s *Scope) evaluate(expr hclsyntax.Expression, extra map[string]cty.Value) 
 	return v
 }
 
-// exprDependencies holds the references and unknown functions that an expression uses.
-type exprDependencies struct {
-	references       []hcl.Traversal
-	unknownFunctions map[string]function.Function
-}
-
-func (u exprDependencies) refersToAny(names map[string]cty.Value) bool {
-	return len(names) > 0 && slices.ContainsFunc(u.references, func(t hcl.Traversal) bool {
-		_, ok := names[t.RootName()]
-		return ok
-	})
-}
-
-// Forget clears the evaluation caches of the module and of the modules that it calls.
-func (m *Module) Forget() {
-	m.Walk(func(m *Module) { m.dependencyCache.Clear() })
-}
-
-func (m *Module) dependenciesOf(expr hclsyntax.Expression) exprDependencies {
-	if known, ok := m.dependencyCache.Load(expr); ok {
-		return known.(exprDependencies)
-	}
-	u := exprDependencies{expr.Variables(), unknownFunctions(expr)}
-	m.dependencyCache.Store(expr, u)
-	return u
-}
-
-// variables returns the variables of an hcl.EvalContext for the given references. It evaluates only
-// what they refer to.
+// variables returns the variables of an hcl.EvalContext. HCL takes local.a for the attribute a of an
+// object named local, so this builds such objects, with only the attributes that the references name.
 func (s *Scope) variables(references []hcl.Traversal, extra map[string]cty.Value) map[string]cty.Value {
 	out := map[string]cty.Value{}
-	membersByRoot := map[string]map[string]cty.Value{}
+	attributesByRoot := map[string]map[string]cty.Value{}
 	for _, t := range references {
 		root := t.RootName()
 		if _, ok := extra[root]; ok {
@@ -121,14 +89,14 @@ func (s *Scope) variables(references []hcl.Traversal, extra map[string]cty.Value
 			out[root] = cty.DynamicVal
 			continue
 		}
-		if membersByRoot[root] == nil {
-			membersByRoot[root] = map[string]cty.Value{}
+		if attributesByRoot[root] == nil {
+			attributesByRoot[root] = map[string]cty.Value{}
 		}
-		membersByRoot[root][name] = value
+		attributesByRoot[root][name] = value
 	}
-	for root, members := range membersByRoot {
+	for root, attributes := range attributesByRoot {
 		if _, isUnknown := out[root]; !isUnknown {
-			out[root] = cty.ObjectVal(members)
+			out[root] = cty.ObjectVal(attributes)
 		}
 	}
 	maps.Copy(out, extra)
@@ -167,45 +135,6 @@ func attributeName(t hcl.Traversal, i int) string {
 		}
 	}
 	return ""
-}
-
-// Input returns the given value of an input variable, converted to its type, or else an unknown value.
-func (s *Scope) Input(name string) cty.Value {
-	v := s.Module.Variable(name)
-	if v == nil {
-		return cty.DynamicVal
-	}
-	typ, defaults := v.constraint()
-	value, given := s.inputs[name]
-	switch {
-	case !given && s.base != nil:
-		return s.base.Input(name)
-	case !given:
-		return cty.UnknownVal(typ.WithoutOptionalAttributesDeep())
-	case value.IsNull() && v.Nullable != nil:
-		value = v.valueForNull()
-	}
-	if defaults != nil && !value.IsNull() && value.IsKnown() {
-		value = defaults.Apply(value)
-	}
-	converted, err := convert.Convert(value, typ)
-	if err != nil {
-		// Terraform would reject this value. It is still more useful than an unknown value.
-		return value
-	}
-	return converted
-}
-
-// parseTypeConstraint parses the type argument of a variable. An absent or invalid type is "any".
-func parseTypeConstraint(a *hclsyntax.Attribute) (cty.Type, *typeexpr.Defaults) {
-	if a == nil {
-		return cty.DynamicPseudoType, nil
-	}
-	typ, defaults, diags := typeexpr.TypeConstraintWithDefaults(a.Expr)
-	if diags.HasErrors() {
-		return cty.DynamicPseudoType, nil
-	}
-	return typ, defaults
 }
 
 func (s *Scope) local(name string) cty.Value {
@@ -273,68 +202,5 @@ func (s *Scope) callArgument(x hclsyntax.Expression) cty.Value {
 	return s.Value(x, map[string]cty.Value{"each": cty.DynamicVal, "count": cty.DynamicVal})
 }
 
-// valueForNull returns the value of a variable that is passed null: its default if it has `nullable =
-// false`, or else null.
-func (v *Variable) valueForNull() cty.Value {
-	null := cty.NullVal(cty.DynamicPseudoType)
-	nullable, diags := v.Nullable.Expr.Value(nil)
-	if diags.HasErrors() || nullable.Type() != cty.Bool || nullable.True() || v.Default == nil {
-		return null
-	}
-	if value, diags := v.Default.Expr.Value(nil); !diags.HasErrors() {
-		return value
-	}
-	return null
-}
-
-// Defaults returns the default values of the inputs that have one.
-func Defaults(m *Module) map[string]cty.Value {
-	out := map[string]cty.Value{}
-	for _, v := range m.Variables {
-		if v.Default == nil {
-			continue
-		}
-		if value, diags := v.Default.Expr.Value(nil); !diags.HasErrors() {
-			out[v.Name] = value
-		}
-	}
-	return out
-}
-
 // languageContext holds the functions of the language. It is never changed.
 var languageContext = &hcl.EvalContext{Functions: language.Functions}
-
-// unknownFunctions returns a stub for each function in expr that is not implemented here, such as a
-// provider's. The stub returns an unknown value instead of failing.
-func unknownFunctions(expr hclsyntax.Expression) map[string]function.Function {
-	w := &functionWalker{}
-	_ = hclsyntax.Walk(expr, w)
-	return w.unknown
-}
-
-type functionWalker struct{ unknown map[string]function.Function }
-
-// Enter adds a stub if n calls an unknown function.
-func (w *functionWalker) Enter(n hclsyntax.Node) hcl.Diagnostics {
-	call, ok := n.(*hclsyntax.FunctionCallExpr)
-	if !ok {
-		return nil
-	}
-	if _, known := language.Functions[call.Name]; !known {
-		if w.unknown == nil {
-			w.unknown = map[string]function.Function{}
-		}
-		w.unknown[call.Name] = language.UnknownFunc(cty.DynamicPseudoType)
-	}
-	return nil
-}
-
-// Exit implements hclsyntax.Walker.
-func (w *functionWalker) Exit(hclsyntax.Node) hcl.Diagnostics { return nil }
-
-// KnownFunction reports whether the language has a function of this name;
-// functions of providers are never known.
-func KnownFunction(name string) bool {
-	_, ok := language.Functions[strings.TrimPrefix(name, "core::")]
-	return ok
-}
