@@ -138,7 +138,8 @@ func (p fluxPreflight) bypassThroughSource(child *model.Object) (Bypass, bool) {
 }
 
 // bypassesThroughValues reports each ConfigMap or Secret in a descendant's valuesFrom or substituteFrom
-// that a Kustomization outside the hierarchy applies. An edit of it reaches the descendant unchecked.
+// that a Kustomization outside the hierarchy applies. The Job waits for the values of the checked
+// Kustomization, but a descendant applies new values at once.
 func (p fluxPreflight) bypassesThroughValues(child *model.Object) []Bypass {
 	var bypasses []Bypass
 	for _, ref := range valuesFromRefs(child) {

@@ -73,7 +73,8 @@ var (
 // strictestValues replace an invalid value of a setting that makes `check` block rollouts.
 var strictestValues = map[string]string{"noRollout": "true", "requireApproval": "true", "gateScaleDown": "true", "maxMachines": "0"}
 
-// lenientSettings let changes pass or allow downloads. They are too risky to guess from broken YAML.
+// lenientSettings let changes pass or allow downloads, even if the pull request no longer has them. They
+// are too risky to guess from broken YAML.
 var lenientSettings = []string{"fetch", "fetchAllow", "lookup", "unrelated"}
 
 // blockingValuesIn returns the distinct values that a text has for each blocking setting.

@@ -159,7 +159,7 @@ func (o *admissionTestOptions) Run(ctx context.Context) error {
 func (o *admissionTestOptions) loadChange(ctx context.Context) (*model.Snapshot, cli.Base, error) {
 	opts := o.input.FileOptions()
 	opts.Kinds = checkrun.ReadsKind
-	opts.Inputs = new(coverage.Inputs) // Each load records here which files gave no object.
+	opts.Inputs = new(coverage.Inputs) // Each load replaces this with the list of its own files.
 	desired, err := source.Load(ctx, opts)
 	if err != nil {
 		return nil, cli.Base{}, err

@@ -101,7 +101,7 @@ func (f *Flags) define(fs *pflag.FlagSet) {
 
 func (f *Flags) defineRendering(fs *pflag.FlagSet) {
 	fs.BoolVar(&f.options.Fetch, "fetch", false, "download remote charts and other sources\n"+
-		"Only hosts that your manifests used before the change are contacted.")
+		"Downloads start only at hosts that your manifests used before the change, or that --fetch-allow names.")
 	fs.StringArrayVar(&f.options.FetchAllow, "fetch-allow", nil, "allow --fetch to contact this host too\n"+
 		"For example, give charts.example.com or *.example.com.")
 	fs.BoolVar(&f.renderInput.FetchStrict, "fetch-strict", false, "follow referrals only to hosts that are allowed\n"+

@@ -49,7 +49,7 @@ func (o *Options) AddSelectionFlags(cmd *cobra.Command) {
 	fs.StringVar(&o.selection.Cluster, "cluster", "", "select the pools of this Cluster API Cluster\n"+
 		"Give NAME or NAMESPACE/NAME. To choose a cluster from your kubeconfig, use --context.")
 	fs.StringVar(&o.stuckAfter, "stuck-after", "", "give each step of a rollout at least this much time, such as 45m\n"+
-		"After that time, the pool counts as Stuck or Degraded.")
+		"Only after that time can a slow step make the pool Stuck or Degraded.")
 }
 
 // CompleteSelection resolves the input, the arguments and the selectors.

@@ -96,7 +96,7 @@ func (o *Options) addFlags(fs *pflag.FlagSet) {
 	fs.StringVar(&o.role, "role", "machinepool", "role that the modules have in CAPTF's module contract; only machinepool is supported")
 	fs.StringVar(&o.contract, "contract", contract.V1Alpha1().Version, "version of CAPTF's module contract to check against")
 	fs.StringVar(&o.Runtime, "runtime", string(module.Terraform), "read the files of a module as this tool would: terraform or opentofu")
-	fs.BoolVar(&o.Recursive, "recursive", false, "check every module below the given directories\n"+
+	fs.BoolVar(&o.Recursive, "recursive", false, "check every module in or below the given directories\n"+
 		"Modules that another module calls are not checked on their own.")
 	fs.StringArrayVar(&o.plans, "plan", nil, "Terraform plan to check, from terraform show -json\n"+
 		"With two plans, lint reports the changes that only the second plan makes.")

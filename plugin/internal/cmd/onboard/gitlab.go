@@ -145,8 +145,8 @@ func runsInMergeRequests(job model.Value) bool {
 	return rulesAllowMergeRequests(job.Get("rules"))
 }
 
-// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run. As in
-// GitLab, the first rule that applies decides:
+// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run. The first
+// rule with a clear answer decides:
 //
 //	{if: $CI_PIPELINE_SOURCE == "merge_request_event"}               yes
 //	{if: $CI_PIPELINE_SOURCE == "merge_request_event", when: never}  no

@@ -50,7 +50,7 @@ func (r *replayer) replayNotes(whyFewerCommits string) []string {
 	return notes
 }
 
-// jobNotes says what the CI job still needs, and how it differs from that trial.
+// jobNotes says what the CI job still needs, and how it differs from the trial on past commits.
 func (o *setupOptions) jobNotes(survey Survey, input checkrun.Input, hideSecrets func(string) string) []string {
 	var notes []string
 	if len(o.setup.Checks) > 0 {

@@ -70,8 +70,8 @@ state of the repository, using --base-ref or --base.`,
 		RunE: cli.ValidateAndRun(o),
 	}
 	o.addPinFlags(cmd)
-	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "also compare with the pin file of another checkout\n"+
-		"Give the path of the file or of its folder.")
+	cmd.Flags().StringArrayVar(&o.bases, "base", nil, "also compare with the output of another checkout\n"+
+		"Give the path of its pin file, or of the folder with that file.")
 	cmd.Flags().StringVar(&o.baseRef, "base-ref", "", "also compare with the output at this git revision\n"+
 		"If that output is not committed and cannot be rendered, the pin file of that revision is used.")
 	return cmd

@@ -101,8 +101,8 @@ type serverPolicy struct {
 	PolicyName, JobNamespace string
 }
 
-// serverPolicies returns a policy for each server, such as source-controller, whose current policies
-// treat the Job as ingress says. Those for IngressDenied are needed. For IngressUnknown, the user decides.
+// serverPolicies returns a NetworkPolicy that admits the Job for each server, such as source-controller,
+// in the given state. Those for IngressDenied are needed. For IngressUnknown, the user decides.
 func (h Hook) serverPolicies(ingress Ingress) (policies []serverPolicy) {
 	for _, server := range h.Servers {
 		if server.Ingress != ingress {
