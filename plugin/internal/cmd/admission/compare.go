@@ -99,7 +99,7 @@ func (o *admissionTestOptions) whyPoliciesMiss(rule string, policies []policyRes
 		return "the violation shows only in other objects of the base, which a policy cannot read"
 	}
 	// Beyond is a text such as "this policy does not check the ClusterClass; ...".
-	limitation, _, _ := strings.Cut(withRule[0].policy.Beyond, ":")
+	limitation, _, _ := strings.Cut(withRule[0].policy.Beyond, ";")
 	return limitation
 }
 
