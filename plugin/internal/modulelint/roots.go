@@ -29,12 +29,12 @@ func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
 	all := lists.Map(dirs, func(dir string) *Module { return &Module{Tree: t, Dir: dir} })
 	forEachInParallel(all, func(_ int, m *Module) { l.load(m) })
 
-	var failures error
+	var failures []error
 	called := map[string]bool{}
 	calledByPool := map[string]bool{}
 	for _, m := range all {
 		if m.Err != nil {
-			failures = joinDistinct(failures, m.Err)
+			failures = appendDistinct(failures, m.Err)
 			continue
 		}
 		for _, c := range m.Loaded.Calls {
@@ -53,15 +53,14 @@ func (l Linter) loadRootModules(t *module.Tree) ([]*Module, error) {
 		default:
 			return called[m.Dir]
 		}
-	}), failures
+	}), errors.Join(failures...)
 }
 
-// joinDistinct joins err to all, unless all has an error with the same text. A broken file in a shared
+// appendDistinct appends err to all, unless all has an error with the same text. A broken file in a shared
 // module would otherwise be reported once for each caller.
-func joinDistinct(all, err error) error {
-	joined, ok := all.(interface{ Unwrap() []error })
-	if ok && slices.ContainsFunc(joined.Unwrap(), func(e error) bool { return e.Error() == err.Error() }) {
+func appendDistinct(all []error, err error) []error {
+	if slices.ContainsFunc(all, func(e error) bool { return e.Error() == err.Error() }) {
 		return all
 	}
-	return errors.Join(all, err)
+	return append(all, err)
 }
