@@ -14,7 +14,9 @@ type Globs []string
 // Validate reports the first malformed pattern.
 func (g Globs) Validate() error {
 	for _, pattern := range g {
-		if !doublestar.ValidatePattern(pattern) || !strings.ContainsAny(pattern[:min(1, len(pattern))], `/*?[{\`) {
+		firstByte := pattern[:min(1, len(pattern))]
+		mayMatchLeadingSlash := strings.ContainsAny(firstByte, `/*?[{\`)
+		if !doublestar.ValidatePattern(pattern) || !mayMatchLeadingSlash {
 			return fmt.Errorf("%q is not a valid glob over JSON pointers such as /data/host*", pattern)
 		}
 	}

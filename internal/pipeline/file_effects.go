@@ -14,34 +14,36 @@ import (
 )
 
 // accountsForEveryFile reports whether the effect of each changed file is known without rendering
-// unchanged charts and Kustomizations. That holds for three sorts of file:
-//
-//   - documentation, which nothing reads;
-//   - an input of a Kustomization or another unit, whose output shows the effect;
-//   - a workload, such as a Deployment, outside of all units.
-//
-// Any other file may belong to a unit that turns out not to render, or that a remote chart defines.
+// unchanged charts and Kustomizations. Such units are Pending: they are rendered only if this is necessary.
 func (c *Change) accountsForEveryFile(units []*target.Unit) bool {
 	isUnitInput := c.changedInputsOf(units)
 	for name, file := range c.Files {
-		switch {
-		case file.isNeverRead():
-			continue
-		case isUnitInput[name]:
-			if file.hasCustomKinds() {
-				return false
-			}
-		case !file.affectsNoOtherUnit(), file.mayBelongToUnrendered(units):
+		if !file.hasKnownEffect(isUnitInput[name], units) {
 			return false
 		}
 	}
 	return true
 }
 
+func (f ChangedFile) hasKnownEffect(isUnitInput bool, units []*target.Unit) bool {
+	switch {
+	case f.isNeverRead():
+		return true
+	case isUnitInput:
+		// The output of its unit shows the effect, unless a pending unit gives its kinds a meaning.
+		return !f.hasCustomKinds()
+	case f.affectsNoOtherUnit():
+		// It has only objects such as Deployments, from which no unit takes its values or its source.
+		return !f.mayBelongToPendingUnit(units)
+	}
+	return false // A unit that turns out not to render, or that a remote chart defines, may read it.
+}
+
+// changedInputsOf returns the changed files that are read by a unit which is applied to a cluster.
 func (c *Change) changedInputsOf(units []*target.Unit) map[string]bool {
 	inputs := map[string]bool{}
 	for _, u := range units {
-		// The HelmRelease of such a chart may be in the output of a unit that is not rendered yet.
+		// A chart that nothing seems to install may have its HelmRelease in the output of a pending unit.
 		isChartWithoutRelease := u.Kind == string(discover.Chart)
 		if u.NotApplied || isChartWithoutRelease {
 			continue
@@ -53,11 +55,12 @@ func (c *Change) changedInputsOf(units []*target.Unit) map[string]bool {
 	return inputs
 }
 
+// isNeverRead reports whether the file is one that no rendering tool reads, such as documentation.
 func (f ChangedFile) isNeverRead() bool {
 	return !render.MayRead(f.name) && !f.HasObjects() && !f.changesValueKeys()
 }
 
-func (f ChangedFile) mayBelongToUnrendered(units []*target.Unit) bool {
+func (f ChangedFile) mayBelongToPendingUnit(units []*target.Unit) bool {
 	return slices.ContainsFunc(units, func(u *target.Unit) bool { return u.Pending && u.MayOwn(f.name) })
 }
 
@@ -68,8 +71,9 @@ func (f ChangedFile) changesValueKeys() bool {
 	return len(before)+len(after) > 0
 }
 
-// hasCustomKinds reports whether a file has custom resources or CRD defaults, which the parser may have
-// dropped. A Crossplane Composition in a pending unit may turn them into machines.
+// hasCustomKinds reports whether a file has custom resources, or a CRD whose defaults may change such
+// resources. A Crossplane Composition in a pending unit may turn those into machines. It searches the text,
+// because the parsed file may lack the objects of kinds that no rule reads.
 func (f ChangedFile) hasCustomKinds() bool {
 	before, after := f.Texts()
 	text := slices.Concat(before, []byte("\n"), after)

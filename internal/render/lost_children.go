@@ -20,6 +20,8 @@ import (
 //
 // "parent" has no pool in its own files, so its failure seems to hide none. This file reads "pools"
 // directly from units/pools.yaml, and follows it to see whether pools are lost too.
+//
+// A node is the graph's record of a Unit. It is rendered once a build was tried, and unbuilt if that failed.
 
 // lostPools is what the files of an unbuilt unit show of the pools below it.
 type lostPools struct {
@@ -47,7 +49,8 @@ func (u *Unit) LostChildren() []ID { return u.lostPools().children }
 func (n *node) findLostPools() lostPools {
 	waitsForDownload := !n.isRendered() && n.Remote
 	lacksOutput := waitsForDownload || n.isUnbuilt()
-	if !lacksOutput || n.lastGoodBuild != nil {
+	usesOutputOfEarlierCommit := n.lastGoodBuild != nil
+	if !lacksOutput || usesOutputOfEarlierCommit {
 		return lostPools{}
 	}
 
@@ -119,6 +122,7 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	if child.isIgnored {
 		return nil
 	}
+	// Render the child only if the graph would do so at once: if that is free, or may reveal further units.
 	if child.rendersEagerly() && len(child.downloads) == 0 {
 		child.Render()
 	}
@@ -136,15 +140,18 @@ func (n *node) followDefinition(def *Object, seen map[*Object]bool, depth int) [
 	for _, next := range below {
 		found = append(found, child.followDefinition(next, seen, depth+1)...)
 	}
-	// What a unit in between reads reaches the pools too, such as the files of an ApplicationSet.
+	// A unit that is only above the pools counts too, because its inputs can change them. For example, an
+	// ApplicationSet may read the parameters of its Applications from files.
 	if hasPools || len(found) > 0 {
 		found = append(found, child)
 	}
 	return found
 }
 
-// addLostInputs makes an edit of the ConfigMaps, Secrets and values files of lost units count as a change
-// of the gap. Their manifests need no such help, because those are still checked as plain files.
+// addLostInputs handles an edit of a ConfigMap, Secret or values file that a lost unit reads. No output shows
+// its effect, so it would pass unseen. gap is the record of u's failed build, and the gate fails if
+// anything in gap.MayRead changes, so those inputs are added there. The manifests of lost units need no
+// such help, because they are still checked as plain files.
 func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 	if !g.isComparison() || !gap.StopsBuild() {
 		return
@@ -157,8 +164,11 @@ func (g *Graph) addLostInputs(u *Unit, gap *Gap) {
 			}
 		}
 		for _, name := range n.inputFiles {
-			// Stored approvals do not hold these files, so an unchanged one must not count.
-			if !g.fileUsage().read[name] && g.Tree.ID(name) != g.Other.ID(name) {
+			if isReadByUnitInGraph := g.fileUsage().read[name]; isReadByUnitInGraph {
+				continue
+			}
+			// Adding an unchanged file would alter the gap's digest, which users' existing approvals must match.
+			if differsBetweenRevisions := g.Tree.ID(name) != g.Other.ID(name); differsBetweenRevisions {
 				gap.MayRead.Files = append(slices.Clip(gap.MayRead.Files), name)
 			}
 		}

@@ -10,8 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// poolEvidence is what the objects, files and charts of a unit show of machine pools. It is used to
-// check the user's claim (--unrelated) that the unit makes no machines.
+// With --unrelated, the user claims that a unit, such as a Kustomization or HelmRelease, makes no machines.
+// This file looks for pools that refute the claim. The receivers are all views of one unit: Recipe while it
+// is planned, UnitInfo for what it reads, node inside the graph, and Unit for other packages.
+
+// poolEvidence is what the objects, files and charts of a unit show of machine pools.
 type poolEvidence int
 
 const (
@@ -39,7 +42,7 @@ type kustomizeChart struct {
 	name string
 }
 
-// UseResourceChart records a chart that a kustomization includes.
+// UseResourceChart records an entry of a kustomization's helmCharts.
 func (r *Recipe) UseResourceChart(name string, c PoolChart) {
 	r.resourceCharts = append(r.resourceCharts, kustomizeChart{c, name})
 }
@@ -47,8 +50,8 @@ func (r *Recipe) UseResourceChart(name string, c PoolChart) {
 // NoteTargetedPools records that the patches of a unit select pools.
 func (r *Recipe) NoteTargetedPools() { r.patchesPools = true }
 
-// findPoolEvidence searches the unit's output, and then its charts, definition and files. Pools that are
-// known to be missing come first, since the rendered ones are then not all.
+// findPoolEvidence searches the unit's output, and then its charts, definition and files. If some pools are
+// rendered and others are known to be missing, the result is unrenderedPools.
 func (n *node) findPoolEvidence() poolEvidence {
 	inCharts := n.searchCharts()
 	switch {
@@ -71,6 +74,8 @@ type UnbuiltPoolsError struct{ Err error }
 func (e UnbuiltPoolsError) Error() string { return e.Err.Error() }
 func (e UnbuiltPoolsError) Unwrap() error { return e.Err }
 
+// hidesPools reports whether a part that was not rendered has pools, judging by its available files or by
+// the edits, such as patches, that the kustomization applies to it.
 func (gap Gap) hidesPools() bool {
 	_, found := errors.AsType[UnbuiltPoolsError](gap.Err)
 	return found || gap.editsShowPools()
@@ -87,17 +92,18 @@ const (
 )
 
 func (n *node) searchCharts() chartEvidence {
-	// An entry of a kustomization's helmCharts is certain to be loaded only if it shows pools.
-	included := lists.FilterMap(n.resourceCharts, func(c kustomizeChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
-	installed := lists.FilterMap(n.charts, func(c Chart) (PoolChart, bool) {
+	// Under --unrelated, rendering skips an entry of helmCharts unless it shows pools offline. Leave out
+	// the entries that show none, because searchLoadedCharts would load them.
+	resourceChartsWithPools := lists.FilterMap(n.resourceCharts, func(c kustomizeChart) (PoolChart, bool) { return c, c.HasPoolsOffline() })
+	releaseCharts := lists.FilterMap(n.charts, func(c Chart) (PoolChart, bool) {
 		searchable, ok := c.(PoolChart)
 		return searchable, ok
 	})
 
 	switch {
 	case n.isRendered():
-		return searchLoadedCharts(append(included, installed...))
-	case slices.ContainsFunc(installed, PoolChart.HasPoolsOffline), len(included) > 0:
+		return searchLoadedCharts(append(resourceChartsWithPools, releaseCharts...))
+	case slices.ContainsFunc(releaseCharts, PoolChart.HasPoolsOffline), len(resourceChartsWithPools) > 0:
 		return poolsInChart
 	}
 	return noPoolsInCharts
@@ -124,6 +130,8 @@ func (info *UnitInfo) FilesShowPools() bool {
 		return true
 	}
 
+	// Besides the files that are read here, the real tool may read those that the unit's configuration or
+	// one of its unrendered parts names.
 	return slices.ContainsFunc(slices.Concat(info.inputFiles, info.owned.named, info.owned.namedByGaps), info.fileShowsPools)
 }
 
@@ -156,6 +164,7 @@ func (n *node) childrenShowPools() bool {
 		if !child.isPlanned() || child.isIgnored { // an unplanned child is applied by another unit
 			continue
 		}
+		// A child that does not build has no children in the graph. findLostPools finds them in its files.
 		if child.findPoolEvidence() != noPools || child.findLostPools().any() || child.childrenShowPools() {
 			return true
 		}

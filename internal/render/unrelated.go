@@ -65,7 +65,8 @@ func (u *Unit) inheritsUnrelated() bool {
 // hasFailedBuild reports whether the kustomization or the manifests of a unit fail with what is at
 // hand. A chart may instead fail only for lack of its real values.
 func (n *node) hasFailedBuild() bool {
-	if !n.isRendered() || n.lastGoodBuild != nil {
+	usesOutputOfEarlierCommit := n.lastGoodBuild != nil
+	if !n.isRendered() || usesOutputOfEarlierCommit {
 		return false
 	}
 	return slices.ContainsFunc(n.output.Gaps, func(gap Gap) bool {

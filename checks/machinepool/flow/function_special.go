@@ -7,19 +7,23 @@ import (
 // evalSpecialFunction returns the inputs that a call depends on (its taints), for the functions that
 // need a rule of their own. For a collection, ownTaint has the inputs that decide its keys and length, and
 // anyElement those of its elements. So keys and length pass on only ownTaint.
+//
+// A taint also tracks whether the value contains the bootstrap data, and in which encoding. An indirect
+// dependency is one in which an input decides the value, but is not contained in it.
 func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch name {
 	case "ephemeralasnull":
+		// Terraform replaces ephemeral values by null, which depends on nothing.
 		if i.transitiveReferences(x.Args[0]).hasEphemeral(i.run.root.module) {
 			return untainted
 		}
 		return args[0]
 	case "toset":
 		return i.evalToSet(args[0])
-	case "chunklist":
+	case "chunklist": // Each chunk is a list that may have any of the elements.
 		return &Value{ownTaint: args[0].ownTaint, anyElement: args[0].asUnorderedList(), isList: true}
 	case "length":
-		return valueWithTaint(i.lowerToMaybeUnlessImpure(asIndirectDependency(args[0].ownTaint)))
+		return i.evalLength(args[0])
 	case "substr":
 		return i.evalSubstr(e, name, x, args)
 	case "merge":
@@ -32,7 +36,7 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 		return i.evalLookup(e, x, args)
 	case "keys":
 		return &Value{ownTaint: args[0].ownTaint, anyElement: valueWithTaint(args[0].ownTaint), isList: true}
-	case "values":
+	case "values": // Which value gets which index is not tracked.
 		return args[0].asUnorderedList()
 	case "zipmap":
 		if len(args) < 2 {
@@ -51,6 +55,12 @@ func (i *moduleInstance) evalSpecialFunction(e *env, name string, x *hclsyntax.F
 	}
 	// The others, such as join, format and jsonencode, build a text from their arguments.
 	return i.embeddedInText(totalTaintOf(args))
+}
+
+// evalLength lowers each dependency from Yes to Maybe, because a value can change and keep its length.
+// One on an impure function, such as timestamp(), stays Yes, since the length is then unknown in every plan.
+func (i *moduleInstance) evalLength(v *Value) *Value {
+	return valueWithTaint(i.lowerToMaybeUnlessImpure(asIndirectDependency(v.ownTaint)))
 }
 
 // evalRange handles range. When n changes, range(n) gains or loses elements, but the others stay the

@@ -28,6 +28,7 @@ var bearerStale = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled+freshUserData, userDataItemStart, sampleToken+userDataItemStart),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	// A token that is rejected already affects the pool's health, so the health assessment has found it.
+	// Report that, or the note missingPayloads if the input cannot prove it.
 	reportFaults(p, out, "nodepool/bearer-stale", missingPayloads)
 
 	// The previous token still works, but only until the next rotation.

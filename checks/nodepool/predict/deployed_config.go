@@ -22,7 +22,7 @@ var operatorManifests = []string{"20-apiserver-haproxy", "30-fips", "99-worker-s
 func (p *pool) mayHaveUndeployedConfig() bool {
 	stream := p.before.Find("spec", "osImageStream", "name").Text()
 	if stream != "" && stream != p.before.Find("status", "osImageStream", "name").Text() {
-		return true
+		return true // the base asks for an OS image stream that its status does not show yet
 	}
 
 	deployed, readable := p.deployedConfig()
@@ -45,13 +45,13 @@ func (p *pool) mayHaveUndeployedConfig() bool {
 
 // deployedConfig returns the manifests of the deployed payload, from its token Secret.
 func (p *pool) deployedConfig() (docs []document, readable bool) {
-	w := p.basePool.Workload
-	if w == nil {
+	deployment := p.basePool.Workload // the MachineDeployment, or the MachineSet of an InPlace pool
+	if deployment == nil {
 		return nil, false
 	}
 
 	for _, s := range p.basePool.Secrets {
-		if s.Role != nodepool.TokenSecret || s.Hash != w.Hash {
+		if s.Role != nodepool.TokenSecret || s.Hash != deployment.Hash {
 			continue
 		}
 

@@ -8,6 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 )
 
+// For each ignition payload of a NodePool, HyperShift's operator has a token Secret and a user data Secret,
+// named by the payload's hash. Whether it keeps, creates or removes them (the Outcome) follows from the
+// pool's State, such as NewRollout. The input often fits several states, and a Summary has all of those.
+
 // String is the summary in one line, such as
 // "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout)".
 func (s Summary) String() string {
@@ -42,17 +46,18 @@ func (s Summary) Brief() string {
 	return "unknown"
 }
 
-// Footnote names the states that a marked one may also be.
+// Footnote explains the Mark below a table: "NewRollout* may also be ContinuedRollout, with the same Secrets".
 func Footnote(states []nodepool.State) string {
 	return string(states[0]) + Mark + " " + Alternatives(states)
 }
 
-// Alternatives is the Footnote without the marked state.
+// Alternatives names all states but the first: "may also be ContinuedRollout, with the same Secrets".
 func Alternatives(states []nodepool.State) string {
 	return "may also be " + joinWithOr(states[1:]) + ", with the same Secrets"
 }
 
-// Hazard warns of a state that harms new machines, and is "" if none of the states does.
+// Hazard returns a warning if CompletedDrift, which harms new machines, is one of several possible states.
+// Otherwise it returns "". If that is the only state, Brief already shows it.
 func Hazard(states []nodepool.State) string {
 	if len(states) < 2 || !slices.Contains(states, nodepool.CompletedDrift) {
 		return ""
@@ -96,8 +101,8 @@ func retiredText(payloads []string, singular, plural string) []string {
 
 const maxNamedStates = 3
 
-// stateNames lists the possible states. It calls none of them likely, because their order is fixed and
-// would be wrong after a revert.
+// stateNames lists the possible states. They are sorted by how common they are in general, so the text
+// does not claim that the first is the likeliest for this pool.
 func (s Summary) stateNames() string {
 	if n := len(s.States); n > maxNamedStates {
 		return fmt.Sprintf("%s or one of %d other states", s.States[0], n-1)
@@ -118,7 +123,7 @@ func (s Summary) Meaning() string {
 	switch {
 	case s.hasNoSecretsYet():
 		return "the operator stops before it creates the first Secrets and machines of this pool"
-	case len(s.States) == 0, !s.Alike:
+	case len(s.States) == 0, !s.Alike: // Alike is always true for a single state.
 		return ""
 	case len(s.States) > 1:
 		return "the operator keeps the same Secrets in each of these states"

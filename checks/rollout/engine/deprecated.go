@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// ByContract evaluates changes to a kind from two lists of fields below spec.
+// ByContract evaluates changes by Cluster API's provider contract alone: the fields below spec that mean the
+// same for every provider.
 //
 // Deprecated: rollout.Evaluate also knows what each provider does.
 type ByContract struct {
@@ -17,21 +18,26 @@ type ByContract struct {
 	Validate Hook
 }
 
+// For a kind that it does not know, package provider describes only the contract.
+const unspecifiedGroup, unspecifiedKind = "", ""
+
 // ControlPlanes judges control planes of any kind.
 //
 // Deprecated: use rollout.Evaluate.
 func ControlPlanes() ByContract {
-	k := provider.ControlPlane("", "")
-	return ByContract{Rolls: k.Fields(provider.Replace, ""), InPlace: k.Fields(provider.None, "")}
+	const noPrefix = ""
+	contract := provider.ControlPlane(unspecifiedGroup, unspecifiedKind)
+	return ByContract{Rolls: contract.Fields(provider.Replace, noPrefix), InPlace: contract.Fields(provider.None, noPrefix)}
 }
 
 // MachinePools judges MachinePools.
 //
 // Deprecated: use rollout.Evaluate.
 func MachinePools() ByContract {
-	const owner = "MachinePool."
-	k := provider.MachinePool("", "")
-	return ByContract{Rolls: k.Fields(provider.Replace, owner), InPlace: k.Fields(provider.None, owner), Validate: AdmitMachinePool}
+	// The contract is that of the pool's infrastructure. It lists the MachinePool's own fields under this prefix.
+	const prefix = "MachinePool."
+	contract := provider.MachinePool(unspecifiedGroup, unspecifiedKind)
+	return ByContract{Rolls: contract.Fields(provider.Replace, prefix), InPlace: contract.Fields(provider.None, prefix), Validate: AdmitMachinePool}
 }
 
 // Admit implements Judge.
@@ -43,7 +49,8 @@ func (c ByContract) Admit(old, object Object) (_ []Refusal, err error) {
 	return c.Validate(old, object)
 }
 
-// Replaces implements Judge.
+// Replaces implements Judge. An edit of a field in Rolls is a reason to replace machines. Without such an
+// edit, one of a field in neither list makes the result Unsure.
 func (c ByContract) Replaces(old, object Object, _ Observed, now time.Time) (out Reasons, _ error) {
 	if old == nil {
 		return out, nil
@@ -51,11 +58,13 @@ func (c ByContract) Replaces(old, object Object, _ Observed, now time.Time) (out
 
 	k := provider.Kind{
 		Effects: []provider.Rule{{Effect: provider.Replace, Fields: c.Rolls}, {Effect: provider.None, Fields: c.InPlace}},
+		// Each value names a normalizer, which makes equivalent spellings of that field equal.
 		Formats: map[string]string{
 			"template.spec.version": "version", "template.spec.bootstrap": "bootstrap",
 			"infrastructureRef": "reference", "machineTemplate.infrastructureRef": "reference", "*.spec.infrastructureRef": "reference",
 		},
 	}
+	// Changes omits the fields with the effect None, which are those of c.InPlace.
 	for _, change := range k.Compare(provider.State{Object: old}, provider.State{Object: object}, now).Changes {
 		if change.Effect == provider.Replace {
 			out.Replace += fmt.Sprintf("%s: %v, %v required\n", change.Path, change.From, change.To)

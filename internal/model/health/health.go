@@ -19,17 +19,18 @@ type Assessment struct {
 	Counts Counts
 	// Summary gives the counts in a sentence.
 	Summary string
-	// WaitingFor completes "waiting for". It is empty for a Healthy pool.
+	// WaitingFor says what keeps the pool from being Healthy, as the end of the sentence "waiting for ...".
+	// It is empty for a Healthy pool.
 	WaitingFor string
 	// Pending is true while machines have to be created, replaced or removed, also in a pause.
 	// Rolling is true if some of them are outdated.
 	Pending, Rolling bool
 	// Unseen is true while a controller has not observed the latest edit.
 	Unseen bool
-	// Underway is a condition that stops HyperShift's operator but is within its limit, or nil. The
-	// pool may be Healthy meanwhile, although no edit reaches its machines.
+	// Underway is a NodePool condition that HyperShift's operator has only recently begun to wait for, or nil.
+	// It may still clear by itself, so the pool may be Healthy, although no edit reaches its machines.
 	Underway *Link
-	// Hold is why a Suspended pool waits.
+	// Hold is why a Suspended pool waits on purpose, such as a pause.
 	Hold HoldKind
 	// Step is the overdue step of a Stuck or Degraded pool.
 	Step Step
@@ -42,14 +43,14 @@ type Assessment struct {
 	// times that the input lacks.
 	Notes []string
 
-	// These fields are unexported to keep them out of the public API. The functions below return them.
+	// Package-level functions, such as Headline, return these fields, to keep them out of the public API.
 	headline             string
 	next                 []string
 	causeSummary         CauseSummary
-	wait                 Wait
-	needsWorkloadCluster bool
-	observations         []Observation
-	machines             []Machine
+	wait                 Wait          // the oldest unfinished step that is not overdue yet
+	needsWorkloadCluster bool          // the cause may lie in the workload cluster, which was not read
+	observations         []Observation // all abnormal conditions and Events, once Observe has listed them
+	machines             []Machine     // the single Machines that the user asked about
 }
 
 // Texts exposes all texts of an assessment, including unexported ones, so that secrets in them can be masked.
@@ -112,12 +113,15 @@ type Report struct {
 	// otherEvidence is what else is abnormal in the pool and its cluster.
 	otherEvidence []chain.Link
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
-	chain             []chain.Link
-	hasWorkLeft       bool
-	missingObjects    []model.Reference
+	chain       []chain.Link
+	hasWorkLeft bool
+	// missingObjects would explain the cause, but are not in the input.
+	missingObjects []model.Reference
+	// missingForObserve would complete Assessment.observations, but are not in the input.
 	missingForObserve []model.Reference
 
-	// plan and callerHolds are the caller's, for Refine.
+	// plan and callerHolds are what the caller told Assess about the rollout and its intended waits. They
+	// are kept because Refine assesses the pool again, once its workload cluster has been read.
 	plan        Plan
 	callerHolds []Hold
 	// unavailable is what could not be read in the workload cluster, or nil.
@@ -134,7 +138,8 @@ func Unassessed() *Report {
 	}}
 }
 
-// Moves reports whether the pool has work left, even if its counters do not show it.
+// Moves reports whether machines are outdated, too few, too many or unavailable. Unlike
+// Assessment.Pending, it is also true if a Node is merely down.
 func (r *Report) Moves() bool { return r.hasWorkLeft }
 
 // Wanted lists the objects that would explain more about the cause, but are not in the input. A

@@ -26,7 +26,7 @@ func (m mention) isCredential() bool {
 	case ordinaryName, userName:
 		return false
 	case keyName: // It is usually the key of a label.
-		return m.syntax != joinedBySpace && (looksLikeCredential(word) || isLongNumber(word, minGeneratedLength))
+		return m.syntax != joinedBySpace && (looksLikeCredential(word) || isLongNumber(word, minKeyDigits))
 	case secretName:
 		return m.isValueRatherThanSecretName(word)
 	case credentialIfAssigned: // pass=x, but not "pass --fetch"
@@ -37,6 +37,13 @@ func (m mention) isCredential() bool {
 	return false
 }
 
+// The less surely the context means a credential, the more digits a number needs to be hidden.
+const (
+	minPINDigits   = minSecretLength     // token=4821
+	minTokenDigits = minCredentialLength // token 482193
+	minKeyDigits   = minGeneratedLength  // key=48219375
+)
+
 // isValueRatherThanSecretName judges the word after "secret", which is usually the name of a Secret.
 func (m mention) isValueRatherThanSecretName(word string) bool {
 	switch {
@@ -44,9 +51,9 @@ func (m mention) isValueRatherThanSecretName(word string) bool {
 		word = strings.TrimSuffix(word, ":")
 		return !objectName.MatchString(word) && (hasRandomAlphanumerics(word) || looksLikeHumanPassword(word))
 	case objectName.MatchString(word): // --secret=84629173, but not secret=kubeconfig
-		return looksLikeCredential(word) || isLongNumber(word, minCredentialLength)
+		return looksLikeCredential(word) || isLongNumber(word, minTokenDigits)
 	case m.syntax == joinedByColon: // The word may be the start of an error.
-		return hasRandomAlphanumerics(word) || looksLikeCredential(word)
+		return mayContainCredential(word)
 	}
 	isPassphrase := m.quoted && strings.Contains(word, " ")
 	return isPassphrase || !isPlainWord(word)
@@ -64,7 +71,8 @@ func (m mention) isTokenOrPassword(word string) bool {
 
 // isAssignedCredential accepts everything but settings such as automountServiceAccountToken=false.
 func (m mention) isAssignedCredential(word string) bool {
-	return m.class == passwordName || isLongNumber(word, minSecretLength) || !neverSecret.MatchString(word)
+	isPIN := isLongNumber(word, minPINDigits) // neverSecret would take 4821 for a quantity.
+	return m.class == passwordName || isPIN || !neverSecret.MatchString(word)
 }
 
 // isCredentialAfterColon distinguishes `token: x` from "failed to get token: context deadline exceeded".
@@ -72,9 +80,10 @@ func (m mention) isCredentialAfterColon(word string) bool {
 	switch {
 	case strings.HasSuffix(word, ":"), errorChainEnd.MatchString(word):
 		return false
-	case isPlainWord(word), isLongNumber(word, minSecretLength): // It may begin an error, or be its code.
-		endsWithPassword := m.class == passwordName && !m.moreWordsFollow() // "password: sunshine"
-		return endsWithPassword || isLongNumber(word, minCredentialLength)
+	case isLongNumber(word, minTokenDigits):
+		return true
+	case isPlainWord(word), isLongNumber(word, minPINDigits): // It may begin an error, or be its code.
+		return m.class == passwordName && !m.moreWordsFollow() // "password: sunshine"
 	}
 	return !neverSecret.MatchString(word)
 }
@@ -84,7 +93,7 @@ func (m mention) isCredentialInSentence(word string) bool {
 	switch {
 	case m.quoted && m.class == passwordName: // password "correct horse" is wrong
 		return true
-	case hasRandomAlphanumerics(word), looksLikeCredential(word), isLongNumber(word, minCredentialLength):
+	case mayContainCredential(word), isLongNumber(word, minTokenDigits):
 		return true
 	case len(word) < minCredentialLength, neverSecret.MatchString(word), isPlainWord(strings.TrimRight(word, "!?")):
 		return false
@@ -102,8 +111,14 @@ func (m mention) isCredentialInSentence(word string) bool {
 	return !isShortID && !strings.ContainsAny(word, "./-:=") && strings.ContainsAny(word, digits)
 }
 
+// mayContainCredential is wider than looksLikeCredential: a random run of letters and digits anywhere in the
+// word is enough, even if the word could be the name of an object.
+func mayContainCredential(word string) bool {
+	return hasRandomAlphanumerics(word) || looksLikeCredential(word)
+}
+
 // looksLikeCredential accepts a UUID, and a word that a generator or a person seems to have made as a password.
-// Unlike hasRandomAlphanumerics, it rejects the name of an object with a random part.
+// It rejects the name of an object with a random part, such as token-workers-c3481e6f.
 func looksLikeCredential(word string) bool {
 	if uuid.MatchString(word) {
 		return true

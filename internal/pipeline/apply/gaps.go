@@ -17,9 +17,11 @@ import (
 // the other revision.
 func rendersLessThanOtherSide(u *target.Unit) bool {
 	for _, gap := range u.Gaps {
-		mayOmitObjects := gap.Cause != render.MattersIfChanged
+		if gap.Cause == render.MattersIfChanged {
+			continue // the output is usable, and such a gap only tracks whether an input changes
+		}
 		sameReason := func(other render.Gap) bool { return other.Reason == gap.Reason }
-		if mayOmitObjects && !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
+		if !slices.ContainsFunc(u.OtherSide.Gaps, sameReason) {
 			return true
 		}
 	}
@@ -33,14 +35,16 @@ func unbuiltBaseUnit(headUnit *target.Unit) *target.Unit {
 		return baseUnit
 	}
 
-	ancestor := target.HiddenBy(headUnit)
+	ancestor := target.HiddenBy(headUnit) // It was not rendered in the base, and may define headUnit there.
 	switch {
 	case ancestor == nil:
 		return nil
 	case ancestor.Excluded:
 		return nil // the user left it out with --ignore or --unrelated
 	case ancestor.FailsToBuild() && !headUnit.InputsChanged:
-		return nil // the change only repairs the ancestor, so the object is new or unchanged
+		// The ancestor was broken for Flux or Argo CD too, and the change only repairs it. If the object
+		// exists from before the failure, this change does not edit it.
+		return nil
 	}
 	return ancestor
 }
@@ -49,7 +53,7 @@ func unbuiltBaseUnit(headUnit *target.Unit) *target.Unit {
 // cannot be rendered in the head, or nil.
 func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 	if baseUnit.FromCluster {
-		return nil
+		return nil // it was read from a cluster, so there are no two renderings to compare
 	}
 	return target.HiddenBy(baseUnit)
 }
@@ -62,7 +66,10 @@ func stopsRendering(baseUnit *target.Unit) bool {
 // remedyForNewGap says how to find out whether a unit of the base still delivers an object, if the
 // head has a new remote part that may hold it. Otherwise it returns "".
 func remedyForNewGap(baseUnit *target.Unit) string {
-	if baseUnit.FromCluster || !stopsRendering(baseUnit) {
+	if baseUnit.FromCluster {
+		return "" // it was never rendered, so every gap of the head would look new
+	}
+	if !stopsRendering(baseUnit) {
 		return ""
 	}
 
@@ -106,8 +113,7 @@ func hidesName(u *target.Unit, gk model.GroupKind) bool {
 			continue
 		}
 		for _, p := range o.Placeholders {
-			variableHasNoValue := p.Use >= model.Unsubstituted
-			if variableHasNoValue && isNameField(p.Field) {
+			if render.LacksValue(p) && isNameField(p.Field) {
 				return true
 			}
 		}

@@ -42,11 +42,13 @@ func layoutOf(units []*Unit) *layout {
 	return l
 }
 
+// fluxFolders lists the folders from which a Flux installation is bootstrapped.
 func (l *layout) fluxFolders() []string {
 	return lists.SortedUnique(lists.FilterMap(l.units, func(u *Unit) (string, bool) { return u.ManagementClusterPath, u.Bootstrap }))
 }
 
 // foldersWithPoolsAndController lists the folders with pools that install the same controller as another.
+// A cluster runs such a controller only once, so those folders are separate management clusters.
 func (l *layout) foldersWithPoolsAndController() []string {
 	type controllerAtDestination struct{ name, destination string }
 	installers := map[controllerAtDestination][]*Unit{}

@@ -22,7 +22,8 @@ import (
 func Standalone(g *render.Graph, candidate discover.Candidate) []*render.Recipe {
 	sc := standalone{file: candidate.File, dir: path.Dir(candidate.File), packaged: candidate.Kind != discover.Chart}
 	if sc.packaged {
-		candidate.Kind, sc.dir = discover.Chart, candidate.File
+		candidate.Kind = discover.Chart // Later stages treat an archive like any other chart.
+		sc.dir = candidate.File
 	}
 
 	hasUserValues := len(g.Values) > 0
@@ -62,36 +63,57 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 	source := g.WorkTree()
 	c := Local(r, source, sc.dir)
 
-	// Several recipes of a chart give the same objects. Distinguish names each, so that it is compared
-	// only with its counterpart in the other revision.
-	files := lists.Map(g.Values, func(f render.File) render.File { return render.File{Name: render.External + f.Name, Text: f.Text} })
+	// Several recipes of a chart give the same objects. Distinguish gives each a name and a key, so that it
+	// is compared only with its counterpart in the other revision.
+	files := lists.Map(g.Values, markAsOutsideRevision)
 	if ciFile != noCIFile {
 		files = []render.File{readFile(source.Tree, ciFile)}
 		r.Distinguish(ciFile, c.name+" with "+path.Base(ciFile))
 	}
 	if sc.packaged {
-		r.Distinguish(sc.file, archiveDestination(g, sc.file))
+		pairingKey := archiveDestination(g, sc.file) // It pairs pool-1.1.0.tgz with pool-1.0.0.tgz.
+		r.Distinguish(sc.file, pairingKey)
 	}
 
-	// An edit of the values or of any file of the chart is a change, but adding an approval is not.
-	for _, f := range files {
-		addValuesTextToApproval(r, f)
-		r.Content |= manifest.ContentMentionedIn(string(f.Text))
-	}
-	r.RecordInCacheKey(ciFile)
-	for _, name := range c.files {
-		if !g.IsApproval(source.Tree, name) {
-			r.RecordInput(source.Tree.ID(name))
-		}
-	}
+	recordStandaloneValues(r, files)
+	r.RecordInCacheKey(ciFile) // The recipes of one chart must not share a cached output.
+	recordStandaloneChart(r, source, c)
 
-	rel := standaloneRelease(g, source, c, func() (Values, error) { return MergeFiles(TrimForHelmVersion(r, files...)) })
-	rel.Incomplete = len(g.Values) == 0
+	rel := standaloneRelease(g, source, c, func() (Values, error) {
+		asHelmReadsThem := TrimForHelmVersion(r, files...) // Helm 3 reads only the first YAML document.
+		return MergeFiles(asHelmReadsThem)
+	})
+	if hasUserValues := len(g.Values) > 0; hasUserValues {
+		rel.Incomplete = false // --values are taken to be all the real values.
+	}
 	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
 		sc.reportUnchecked(g, c, loaded, rendered, out)
 	}
 	Plan(r, rel)
 	return c
+}
+
+func markAsOutsideRevision(f render.File) render.File {
+	return render.File{Name: render.External + f.Name, Text: f.Text}
+}
+
+// recordStandaloneValues ties a user's approval of the change to these values, so that it lapses if they
+// are edited. Values may also hold manifests, so the output may have any sort of object that they mention.
+func recordStandaloneValues(r *render.Recipe, files []render.File) {
+	for _, f := range files {
+		addValuesTextToApproval(r, f)
+		r.Content |= manifest.ContentMentionedIn(string(f.Text))
+	}
+}
+
+// recordStandaloneChart makes an edit of any file of the chart count as a change. It skips the files that
+// store approvals, or committing an approval would alter the change that it approves.
+func recordStandaloneChart(r *render.Recipe, source *render.Source, c *Chart) {
+	for _, name := range c.files {
+		if !r.Graph.IsApproval(source.Tree, name) {
+			r.RecordInput(source.Tree.ID(name))
+		}
+	}
 }
 
 // standaloneRelease installs a chart as `helm install` would, with values that may not be all that it gets.

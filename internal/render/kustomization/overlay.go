@@ -56,6 +56,7 @@ func (o *Overlay) MergeImages(overrides []model.Value) {
 			existing, merged = append(existing, image), append(merged, image.Node())
 			continue
 		}
+		// newTag and digest are replaced together: an override that sets only one removes the other.
 		for _, fields := range [][]string{{"newName"}, {"newTag", "digest"}} {
 			if !slices.ContainsFunc(fields, func(f string) bool { return image.Get(f).Text() != "" }) {
 				continue

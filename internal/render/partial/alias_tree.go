@@ -32,11 +32,12 @@ type aliasNode struct {
 	deepWrites writeLog
 
 	// maps and otherNodes are the known maps and the unknown values that this value may be or contain.
+	// With an encrypted key, `get .pools .secret` may be any map in .pools, so a write to it may change each.
 	maps       []map[string]any
 	otherNodes []*aliasNode
-	// referrers are the nodes that list this one in otherNodes.
+	// referrers are the nodes that list this one in otherNodes. A write here is recorded for them too.
 	referrers []referrer
-	// createdAt is a time of Evaluator.clock.
+	// createdAt is a logical time. It tells the values that a loop creates from those that precede it.
 	createdAt int
 }
 
@@ -46,17 +47,18 @@ const (
 	byRange = "\x00range"
 )
 
-// referrer is a node that may refer to a given map or node. position is the index in its maps or otherNodes.
+// referrer is a node that may refer to a given map or node. position is the index in its maps or
+// otherNodes. It goes into the digest of a write, so that equal writes to different maps get different ids.
 type referrer struct {
 	node     *aliasNode
 	position int
 }
 
-// writeLog is a digest of writes, kept as an unknown value for its id and causes. Branches do not undo
-// it, since it includes their conditions.
+// writeLog is a running hash of writes. A write inside an `if` is hashed together with the condition, so
+// it can stay in the log while the `else` is evaluated.
 type writeLog struct {
-	digest    *unknown
-	createdAt int
+	digest    *unknown // Only its id and causes are used.
+	createdAt int      // that of its node
 }
 
 // joinDigests combines two digests. The first may be nil.
@@ -150,8 +152,8 @@ func (node *aliasNode) writesDigest() *unknown {
 // withWritesSoFar returns u with an id that includes the writes so far.
 func withWritesSoFar(u *unknown) *unknown { return u.withWrites("edited") }
 
-// withWritesAtRead is withWritesSoFar for an entry that is copied out of a map now. Its id uses another
-// label, since the copy does not see later writes to the map.
+// withWritesAtRead is withWritesSoFar for an entry that is read from a map now. Reading it before a write or
+// after that write can give different values, so the two orders are hashed with different labels.
 func withWritesAtRead(u *unknown) *unknown { return u.withWrites("taken") }
 
 func (u *unknown) withWrites(label string) *unknown {

@@ -30,7 +30,7 @@ func (e *Evaluator) evalRange(dot any, n *parse.RangeNode) error {
 		v, _ := e.findVariable(declared.Ident[0]) // the pipeline has just set it
 		l.loopVariables = append(l.loopVariables, v)
 	}
-	if n.ElseList != nil {
+	if n.ElseList != nil { // {{ else }} runs if the collection is empty, which may be unknown too.
 		if _, err := e.evalIfElse(e.truthOf(collection), nil, e.bodyFunc(dot, n.ElseList)); err != nil {
 			return err
 		}
@@ -144,10 +144,10 @@ func unknownElement(collection *unknown, iterationID string) *unknown {
 	return derivePart(collection, collection.aliases.elements(), "element", iterationID)
 }
 
-// iterateUnknown visits the elements of u's probable value, each under the condition that the real
-// collection is that long, and then any number of further ones.
+// iterateUnknown visits the elements of u's stand-in (its probable value), each under the condition that
+// the real collection is that long, and then any number of further ones.
 func (e *Evaluator) iterateUnknown(l *loop, u *unknown) error {
-	keys, elements, _ := e.elementsOf(u.standIn) // other stand-ins have no elements
+	keys, elements, _ := e.elementsOf(u.standIn) // none, unless `range` accepts the stand-in
 	for i := range keys {
 		iterationID := strconv.Itoa(i) + " at depth " + strconv.Itoa(e.loopDepth)
 		key, element := unknownKey(u, iterationID), unknownElement(u, iterationID)

@@ -15,6 +15,10 @@ import (
 //	id        a digest of 1 and of the ciphertext, by which revisions are compared
 //	causes    Encrypted
 //
+// Any text in the value, even a known one or a map key, may later be passed to `tpl`, which runs the
+// {{ actions }} in it. So causes.tplActions collects those from all parts. A stand-in is a filler if no
+// probable value could be computed for some part.
+//
 // The result must not be modified.
 func (e *Evaluator) summarize(v any) *unknown { return e.summarizeAt(v, 0) }
 
@@ -26,7 +30,7 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	}
 	switch v := v.(type) {
 	case *unknown:
-		return withWritesSoFar(v)
+		return withWritesSoFar(v) // The template may have modified it with `set` or `merge`.
 	case Text:
 		return v.summary()
 	case missing:
@@ -47,6 +51,7 @@ func (e *Evaluator) summarizeChoice(v *choice, depth int) *unknown {
 		likely, unlikely = then, otherwise
 	}
 	causes := v.when.causes.With(then.causes).With(otherwise.causes)
+	// The real value may have the actions of the unlikely alternative, which the stand-in does not show.
 	causes.tplActions |= unlikely.causes.tplActions.possiblyOutsideStandIn()
 	return &unknown{
 		id:              hash("choice", v.when.key(), then.id, otherwise.id),
@@ -74,7 +79,7 @@ func (e *Evaluator) summarizeList(list []any, depth int) *unknown {
 }
 
 func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
-	u := &unknown{typeKnown: true}
+	u := &unknown{typeKnown: true, shape: anyShape} // The other shapes rule out a map.
 	ids := []string{"map"}
 	entries := make(map[string]any, len(m))
 	for _, key := range slices.Sorted(maps.Keys(m)) {
@@ -131,7 +136,7 @@ func (e *Evaluator) isFullyKnownAt(v any, depth int) bool {
 // maxDepth ends the walk of a value that contains itself.
 const maxDepth = 200
 
-// chargeVisit charges the budget for one value of a recursive walk.
+// chargeVisit charges the budget for one value of a recursive walk. At a limit, the budget aborts the render.
 func (e *Evaluator) chargeVisit(depth int) {
 	if e.budget == nil {
 		return
@@ -139,5 +144,6 @@ func (e *Evaluator) chargeVisit(depth int) {
 	if depth > maxDepth {
 		e.budget.Exceed("a value contains itself or exceeds the limit of %d levels", maxDepth)
 	}
-	e.budget.Allocate(8)
+	const bytesPerValue = 8
+	e.budget.Allocate(bytesPerValue)
 }

@@ -16,7 +16,7 @@ import (
 
 // planValuesFiles records the values files of a Helm release that the user declares in this program's
 // setting `releases`, and tells rel how to merge them. Some may be unreadable, such as credentials that
-// are kept out of git. The result changes when those do, and is "" if there are none.
+// are kept out of git. It returns a fingerprint of the unreadable files, or "" if there are none.
 func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release) (unreadableFingerprint string) {
 	s := r.Graph.WorkTree()
 	chart.ReadValues(r, s, entry.Values)
@@ -54,17 +54,17 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 
 // limitHiddenKeys tells rel that the unreadable files can set only the keys that the setting
 // hiddenValues lists for them. If a file has no such list, it only sets the advice to add one.
-func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release, hidden []string) {
-	unlimited := lists.Filter(hidden, func(name string) bool { return entry.HiddenKeys[name] == nil })
+func limitHiddenKeys(r *render.Recipe, rel *chart.Release, entry render.Release, unreadable []string) {
+	unlimited := lists.Filter(unreadable, func(name string) bool { return entry.HiddenKeys[name] == nil })
 	if len(unlimited) > 0 {
 		examples := lists.Map(unlimited, func(name string) string { return fmt.Sprintf("%q: [KEY]", pathFromSettings(entry, name)) })
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set any value; in an earlier change, list the keys that it sets in the setting releases, as in `hiddenValues: {%s}`",
 			strings.Join(unlimited, " and "), strings.Join(examples, ", "))
 	} else {
-		keys := lists.SortedUnique(lists.FlatMap(hidden, func(name string) []string { return entry.HiddenKeys[name] }))
+		keys := lists.SortedUnique(lists.FlatMap(unreadable, func(name string) []string { return entry.HiddenKeys[name] }))
 		rel.HiddenKeys = lists.Map(keys, splitKey)
 		rel.ValuesRemedy = fmt.Sprintf("%s cannot be read from git, and may set %s; if it sets only some nested keys, list those keys under hiddenValues in the setting releases, in an earlier change",
-			strings.Join(hidden, " and "), strings.Join(keys, ", "))
+			strings.Join(unreadable, " and "), strings.Join(keys, ", "))
 		r.RecordInput(slices.Concat([]string{"hidden keys"}, keys)...)
 	}
 	r.RecordInCacheKey(rel.ValuesRemedy)

@@ -69,7 +69,7 @@ func withoutRepetitions(findings []model.Finding) []model.Finding {
 	seen := map[statement]bool{}
 	return slices.DeleteFunc(findings, func(f model.Finding) bool {
 		if !identity.CountsOnce(&f) {
-			return false // it is reported for each cluster
+			return false // a pool that rolls in several clusters, for example, is reported for each
 		}
 		s := statement{f.Rule, f.Subject, f.Message, *f.Object, f.Position, f.Suppressed != nil}
 		repeated := seen[s]

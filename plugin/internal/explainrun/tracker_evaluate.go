@@ -22,11 +22,12 @@ type evaluation struct {
 // evaluate explains the selected pools among the listed objects, as one run of explain would. That reads
 // related objects, such as the infrastructure machine of a Machine that does not start.
 //
-// Time limits count from an object's last progress, which may show only as a difference from its version
-// in an earlier evaluation. So progressTracker must see each object before the health is final.
+// A pool is Stuck if it makes no progress for too long. Some progress has no timestamp, and shows only as a
+// difference between two versions of an object. progressTracker dates it, and passes those times to the
+// health rules through the request's clock.
 func (t *tracker) evaluate(ctx context.Context, listed *model.Snapshot) (evaluation, error) {
 	t.progressTracker.observe(listed.All(), t.req.Now)
-	t.req.Parameters.Clock.Advanced = t.progressTracker.progressAt // The health rules read the times here.
+	t.req.Parameters.Clock.Advanced = t.progressTracker.progressAt
 
 	readsBegan := time.Now()
 	reader := newWatchDetailReader(t.req, t.cluster, t.skipMachineObjectsOfSettledPools)
@@ -37,24 +38,28 @@ func (t *tracker) evaluate(ctx context.Context, listed *model.Snapshot) (evaluat
 
 	related := t.keepRelatedObjects(listed, explained.scope.snapshot)
 	if progressed := t.progressTracker.observe(related, t.req.Now); progressed {
-		// The health was judged without this progress. Repeating ends, because the watch's cache returns
-		// the same versions next time.
+		// The related objects were not known before the evaluation, so it missed their progress. The recursion
+		// ends, because the watch's cache returns the same versions next time, which is no further progress.
 		return t.evaluate(ctx, listed)
 	}
 
-	// Once the bootstrap and infrastructure objects were too many to read, smaller evaluations skip them too.
-	t.skipMachineObjectsOfSettledPools = len(explained.unread.machineObjects) > 0
+	// A large fleet has too many bootstrap configs and infrastructure machines to read, so those of up-to-date
+	// (Settled) pools are skipped. Remember that for later calls, which may see only a few of its clusters.
+	hadTooManyToRead := len(explained.unread.machineObjects) > 0
+	t.skipMachineObjectsOfSettledPools = hadTooManyToRead
 
 	// The lease keeps everything watched that was read above, for as long as the results are in use.
 	return t.summarize(explained, reader.causes, t.watch.Lease(readsBegan))
 }
 
 // summarize reduces an explanation to the status and findings of each pool, so that the rest can be freed.
-func (t *tracker) summarize(explained explanation, causes *causeReader, lease *source.Lease) (evaluation, error) {
+// diagnosticReads knows which objects were requested to find out why each pool is unhealthy.
+func (t *tracker) summarize(explained explanation, diagnosticReads *causeReader, lease *source.Lease) (evaluation, error) {
 	result := evaluation{totalPools: explained.scope.totalPools}
 	records := explained.records()
 	if t.withFindings {
-		// This also marks the suppressed findings of each pool, to which the records point.
+		// finalReport applies the suppressions. Each pool keeps its own findings, which are marked in place,
+		// so records shows the marks too. The report's Result has only the findings about no single pool.
 		reported, err := finalReport(t.req, explained)
 		if err != nil {
 			return evaluation{}, err
@@ -65,8 +70,9 @@ func (t *tracker) summarize(explained explanation, causes *causeReader, lease *s
 	redact := newRedactor(t.req, explained.scope.snapshot)
 	for _, r := range records {
 		p := t.track(r, redact, lease)
-		p.requested = causes.neededByPool[r.Object.Reference()]
-		if causes.shouldRetryFor(r.Object.Reference()) {
+		pool := r.Object.Reference()
+		p.requested = diagnosticReads.neededByPool[pool] // If one of these changes, the pool is evaluated again.
+		if diagnosticReads.shouldRetryFor(pool) {
 			// A failed read starts no watch, so no event would cause another evaluation.
 			p.Due = earliest(p.Due, t.req.Now.Add(clock.Refresh))
 		}

@@ -43,7 +43,7 @@ func (t *topology) evaluate() {
 
 	t.addPools()
 	t.decidePools()
-	t.readNewMachines()
+	t.readNewMachines() // for the rules that check whether a new machine would start
 	t.addRemovedPools()
 	t.releaseMemory()
 }
@@ -93,7 +93,8 @@ func (t *topology) failsForMissingTemplates() bool {
 }
 
 // incomparableNote returns a note if the Cluster, its class or a template has an unresolved value or an
-// ambiguous definition.
+// ambiguous definition. A version that is the same ${VARIABLE} on both sides does not change, so
+// withPlaceholderVersions fills it in first.
 func (t *topology) incomparableNote() (model.NotEvaluated, bool) {
 	if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(t.old, t.new)); incomparable {
 		return note, true

@@ -87,9 +87,7 @@ func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 		switch {
 		case t.isRefused():
 			p.setOutcome(refused(nil))
-		case !t.hadTopology(), p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present():
-			p.setOutcome(unchanged())
-		case t.isUntouched(p):
+		case t.addsPoolToTopology(p), t.isUntouched(p):
 			p.setOutcome(unchanged())
 		default:
 			p.setOutcome(unknown(note))
@@ -98,11 +96,23 @@ func (t *topology) decideWithoutGenerating(note model.NotEvaluated) {
 	t.addRemovedPools()
 }
 
+// addsPoolToTopology reports whether the pool's entry, or the whole topology, is new.
+func (t *topology) addsPoolToTopology(p *pool) bool {
+	if !t.hadTopology() {
+		return true
+	}
+	return p.isWorkerEntry() && !workerEntries(t.old)[p.key].Present()
+}
+
 // isUntouched reports whether the change neither edits a pool's inputs, nor releases earlier edits by
 // ending a pause or deferral.
 func (t *topology) isUntouched(p *pool) bool {
 	if !t.samePoolInputs(p) || t.editsMetadata() {
 		return false
 	}
-	return t.deferrals[p.key] != resumedMaybeBehind && t.resumeReason(p).IsZero()
+	if t.deferrals[p.key] == resumedMaybeBehind {
+		return false // its upgrade is no longer deferred, and the base does not show whether it is behind
+	}
+	isResumed := !t.resumeReason(p).IsZero()
+	return !isResumed
 }

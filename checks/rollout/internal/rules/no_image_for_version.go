@@ -29,7 +29,8 @@ var noImageForVersion = Rule{Meta: model.Meta{
 		for step := range upgradeSteps(p) {
 			spec := step.machine
 			// A missing template looks like one that selects the default.
-			if spec.IncompleteClass && !p.HasExternalPatches() {
+			classLacksTemplate := spec.IncompleteClass && !p.HasExternalPatches()
+			if classLacksTemplate {
 				continue
 			}
 
@@ -55,7 +56,7 @@ type missingImage struct {
 // findMissingImage looks a machine up in the providers' table of incompatibilities. For example, there
 // is no image for amiType AL2_x86_64 at v1.33.0.
 func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Version) missingImage {
-	infrastructure := spec.Infrastructure
+	infrastructure, managedControlPlane := spec.Infrastructure, spec.Cluster
 	if !infrastructure.Known() {
 		return missingImage{}
 	}
@@ -69,8 +70,8 @@ func findMissingImage(spec *compare.MachineSpec, kubernetesVersion version.Versi
 		}
 
 		// The row's condition fails with an error if it reads the control plane, and that is missing.
-		matches, err := row.MatchesSpecs(specOf(infrastructure), specOf(spec.Cluster))
-		needsControlPlane := err != nil && !spec.Cluster.Known()
+		matches, err := row.MatchesSpecs(specOf(infrastructure), specOf(managedControlPlane))
+		needsControlPlane := err != nil && !managedControlPlane.Known()
 		if matches || needsControlPlane {
 			return missingImage{incompatibility: row, certain: matches}
 		}

@@ -41,6 +41,8 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 		Check:       coverage.Manifests,
 		IfNoSubject: model.NotEvaluated{ID: "input", Because: "the manifests have no MachinePool", How: "pass them with --filename or --kustomize"},
 	}
+	// After a skipped Part of the input, the result holds for the rest. An unreadable file is worse, since
+	// it may hide a Subject of this check: a MachinePool.
 	skippedInputs := coverage.NewGaps(coverage.Part, slices.Concat(unlintedModules, opts.Inputs.Lost().Notes())...)
 	unreadableFiles := coverage.NewGaps(coverage.Subject, checkrun.UnreadFileNotes(snapshot.Problems())...)
 	entry.Result.Gaps = slices.Concat(skippedInputs, unreadableFiles)

@@ -41,8 +41,11 @@ var controllerAdvisoryRule = model.Rule[Assessment]{Meta: model.Meta{
 	}
 }}
 
+// consequenceText says whether a pool rolls. For a pool that an advisory matches, No only means "not yet".
 var consequenceText = map[rollout.Answer]string{
-	rollout.Yes: ", which rolls ", rollout.Unknown: ", which may roll ", rollout.No: ", and the HyperShift operator postpones the effect until the next rollout of ",
+	rollout.Yes:     ", which rolls ",
+	rollout.Unknown: ", which may roll ",
+	rollout.No:      ", and the HyperShift operator postpones the effect until the next rollout of ",
 }
 
 // reportMatches reports the pools for which one advisory gives the same answer, in a single finding. If that

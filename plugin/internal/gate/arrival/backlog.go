@@ -6,40 +6,46 @@ import (
 	"time"
 )
 
-// backlog has the earlier commits that a lagging delivery tool may have applied after the change was
-// committed, or since the first poll:
+// backlog lists the commits before the awaited one that Flux or Argo CD may still have had to apply:
 //
 //	10:00  Commit A is pushed, and Flux fetches it.
 //	10:01  The awaited commit B is pushed.
 //	10:03  Flux applies A.
 //
-// That write is newer than B, and has other values. Without the backlog, it would look like a later push.
+// The live object was now written after B, and does not have B's values. That looks as if a later push had
+// overtaken B, unless A is known to be in the backlog.
 type backlog struct {
 	commits []Commit
-	// whyIncomplete is set if there may be more such commits, or one cannot be rendered.
+	// whyIncomplete is set if there may be more such commits, or one cannot be rendered. It is shown to
+	// the user, and calls the live object's values "these values".
 	whyIncomplete string
 }
 
-// backlogOf goes back through the history to a commit that the cluster is known to have reached: one
-// that matches the first observation, or that is older than any lag.
-func (f *Follower) backlogOf(ctx context.Context, h History, first observation) (backlog, error) {
+// backlogOf goes back from the awaited commit to one that the cluster is known to have reached. firstPoll has
+// the live values of one edited object when the wait began.
+//
+// The awaited change may have several commits: all those after --base-ref. h.Earlier begins with these,
+// marked AfterBase, and goes on with the base and its ancestors.
+func (f *Follower) backlogOf(ctx context.Context, h History, firstPoll observation) (backlog, error) {
 	var b backlog
-	wasAtBase := first.allFields(hasOldValue)
+	wasAtBase := firstPoll.allFields(hasOldValue)
 	for _, commit := range h.Earlier {
-		if wasAtBase && !commit.AfterBase { // only the commits of the change itself can still be applied
+		precedesChange := !commit.AfterBase
+		if wasAtBase && precedesChange { // the cluster has already applied this commit
 			return b, nil
 		}
-		objects, err := f.manifestsAt(ctx, commit)
+		rendered, err := f.manifestsAt(ctx, commit)
 		if err != nil {
 			return backlog{}, err
 		}
 
 		b.commits = append(b.commits, commit)
-		atCommit, readable := objects[first.edit.ref]
-		if !readable && b.whyIncomplete == "" {
+		editedObject := firstPoll.edit.ref
+		atCommit, wasRendered := rendered[editedObject]
+		if !wasRendered && b.whyIncomplete == "" {
 			b.whyIncomplete = "the earlier commit " + shortID(commit) + " cannot be rendered to tell whether these values come from that commit"
 		}
-		clusterWasHere := !commit.AfterBase && slices.ContainsFunc(atCommit.objects, first.matchesManifest)
+		clusterWasHere := precedesChange && slices.ContainsFunc(atCommit.objects, firstPoll.matchesManifest)
 		if clusterWasHere || h.isOlderThanLag(commit) {
 			return b, nil
 		}

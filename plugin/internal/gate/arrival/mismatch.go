@@ -18,7 +18,9 @@ const chooseClusterAdvice = "check --context and --namespace; with several manag
 // There, a pool that the commit deletes is absent from the start, and wait would report success at once.
 //
 // live has the live pools that match each pool of the commit. A pool's Definition is its own object, or the
-// Cluster whose topology lists it.
+// Cluster whose topology lists it. It can also be a ConfigMap, which stands for all NodePools that use it.
+//
+// Absent pools that are not expected to appear are marked as notAwaited, so that they do not hold up the wait.
 func (p *poll) verifyCluster(ctx context.Context, live map[*Pool][]propagation.Pool) error {
 	var deletedWithCluster []*Pool
 	for _, pool := range p.follower.plan.Pools {
@@ -53,8 +55,8 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 	}
 
 	commit, addedInHistory, err := p.follower.commitBeforeCreation(ctx, pool.Definition)
-	// Later polls do not read a ConfigMap without comparable fields, and would never see it appear.
-	canBeAwaited := !pool.standsForConfigMapUsers() || !pool.arrivalUnobservable
+	// Later polls do not read a ConfigMap that has no field to compare, so waiting for it would never end.
+	isUnpolledConfigMap := pool.standsForConfigMapUsers() && pool.arrivalUnobservable
 	switch {
 	case errors.Is(err, ErrOutOfTime):
 		return nil // the pool is reported as absent
@@ -62,10 +64,11 @@ func (p *poll) verifyAbsent(ctx context.Context, pool *Pool) error {
 		return err
 	case addedInHistory && hasCluster:
 		return nil
-	case canBeAwaited && addedInHistory:
+	case isUnpolledConfigMap: // fail below
+	case addedInHistory:
 		p.note("%s does not exist yet, perhaps because the cluster is still at commit %s; if this is the wrong cluster, %s", displayName(pool.Definition), shortID(commit), chooseClusterAdvice)
 		return nil
-	case canBeAwaited && pool.hasOnlyRefusedEdits():
+	case pool.hasOnlyRefusedEdits(): // no API server accepts them, so there is nothing to wait for in any cluster
 		p.follower.notAwaited[pool] = true
 		return nil
 	}

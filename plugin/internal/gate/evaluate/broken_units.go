@@ -23,7 +23,7 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.change.ComparesRevisions() {
 		return false
 	}
-	if f.mayBuildInCluster(g.Unit, g.Gap) {
+	if !f.failsInClusterToo(g.Unit, g.Gap) {
 		return false
 	}
 	if !inBothRevisions(g.Unit) && slices.Contains(f.change.Units.Head, g.Unit) {
@@ -33,14 +33,17 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	return f.provablyHasNoMachines(g.Unit) && (otherRevision == nil || f.provablyHasNoMachines(otherRevision))
 }
 
-// mayBuildInCluster reports whether Flux or Argo CD may have the input that is lacking here.
-func (f *gapFinder) mayBuildInCluster(u *target.Unit, gap render.Gap) bool {
-	return !gap.Cause.FailsForReal() && !f.isNonexistentFile(u, gap)
+// failsInClusterToo reports whether Flux or Argo CD are known to fail as well. Otherwise the gap may be an
+// input that only they have, such as a remote base, which can contain anything.
+func (f *gapFinder) failsInClusterToo(u *target.Unit, gap render.Gap) bool {
+	hasInvalidInput := gap.Cause.FailsForReal()
+	return hasInvalidInput || f.isOldDanglingReference(u, gap)
 }
 
 // provablyHasNoMachines judges one revision of a unit by its source files, since it may have no output.
 func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
-	if u.Pending || u.Content.Has(manifest.Clusters|manifest.Machines) {
+	buildWasNotTried := u.Pending
+	if buildWasNotTried || u.Content.Has(manifest.Clusters|manifest.Machines) {
 		return false
 	}
 	if f.missingFileMayHaveBeenApplied(u) {
@@ -50,8 +53,9 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 		return false // it defines a release with pools, which the other revision lacks
 	}
 	for _, gap := range u.Gaps {
-		if f.mayBuildInCluster(u, gap) && !isExcludedRemotePart(u, gap) {
-			return false // some input is not available
+		hidesNothing := f.failsInClusterToo(u, gap) || isExcludedRemotePart(u, gap)
+		if !hidesNothing {
+			return false
 		}
 	}
 	for _, name := range u.InputFiles {
@@ -67,32 +71,39 @@ func (f *gapFinder) provablyHasNoMachines(u *target.Unit) bool {
 
 // isExcludedRemotePart reports whether a gap is a remote part that --unrelated excuses in the revision that builds.
 func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
-	if gap.StopsBuild() || gap.Name == "" || !inBothRevisions(u) {
+	namesChartOrURL := gap.Name != ""
+	isSkippedRemotePart := namesChartOrURL && !gap.StopsBuild() // the rest of the unit builds without it
+	if !isSkippedRemotePart || !inBothRevisions(u) {
 		return false
 	}
 	return gap.Excluded || slices.ContainsFunc(u.OtherSide.Gaps, func(other render.Gap) bool { return other.Excluded && other.Name == gap.Name })
 }
 
-// missingFileMayHaveBeenApplied reports whether a unit that the change repairs lacks a file in the base, and the
-// shallow clone ends before the last commit at which it built. The repair may then prune or replace the
-// objects of that file.
+// missingFileMayHaveBeenApplied covers this history:
+//
+//	earlier     A commit deletes a file, but leaves it in kustomization.yaml. The build fails from then
+//	            on, so the file's objects stay in the cluster.
+//	the change  repairs the build, and so may prune or replace those objects.
+//
+// The last commit that built would show what they are, but a shallow clone may end before it.
 func (f *gapFinder) missingFileMayHaveBeenApplied(u *target.Unit) bool {
 	for _, repair := range f.change.Repairs {
-		if repair.Search == pipeline.CloneEnds && repair.Unit.SameAs(u.Unit) {
+		cloneLacksLastGoodCommit := repair.Search == pipeline.CloneEnds
+		if cloneLacksLastGoodCommit && repair.Unit.SameAs(u.Unit) {
 			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
 		}
 	}
 	return false
 }
 
-// isNonexistentFile reports whether a gap is a file that neither revision has, and that therefore
-// contains nothing. It is false for a file that the change itself names by mistake.
-func (f *gapFinder) isNonexistentFile(u *target.Unit, gap render.Gap) bool {
+// isOldDanglingReference reports whether a gap is a reference to a file that was already missing before the
+// change. It is false for a file that the change itself names by mistake.
+func (f *gapFinder) isOldDanglingReference(u *target.Unit, gap render.Gap) bool {
 	switch {
 	case !u.LacksFile(gap):
 		return false
 	case slices.Contains(f.change.Units.Base, u):
-		return true // the reference was already dangling before the change
+		return true // u is the revision before the change
 	case isAddedUnit(u):
 		return false
 	case !isControllerManaged(u):

@@ -17,34 +17,38 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if err := g.loadApprovals(in); err != nil {
 		return gatedVerdicts{}, err
 	}
-	if in.Base != nil && in.Base.Proves() { // it has complete lists of objects, so it is a cluster or a dump
-		matcher.Live = true
+	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
+		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
 	in.Approver = approver{matcher: matcher, gate: g}
 
-	result := GateResult{Targets: []*approval.Matcher{matcher}}
+	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))
-	g.lookUpUnaccountedApprovals(in, matcher, &result)
+	g.lookUpUnitApprovals(in, matcher, &result)
 
 	v.Merge(gate.Evaluate(in))
 	return gatedVerdicts{Verdicts: v, approvals: result}, nil
 }
 
-// lookUpPoolApprovals sets Allowed in each pool that needs an approval, and adds to result what is pending.
+// lookUpPoolApprovals notes in each pool why it may roll, and adds those that may not to result. A rollout is
+// permitted by a stored approval or, unless approvals are required, by an annotation.
 func (g *gatekeeper) lookUpPoolApprovals(pools []verdict.Pool, in *gate.Input, matcher *approval.Matcher, result *GateResult) []verdict.Pool {
 	for i, r := range in.Rollouts {
 		if !gate.NeedsApproval(r) {
 			continue
 		}
-		pools[i].Allowed = in.Allowed(r)
+		whyPermitted := in.Allowed(r)
+		pools[i].Allowed = whyPermitted
 		permitted := onlyMaxMachinesApplies(in, r) || in.Permits(r)
-		g.recordWindowOrPending(result, matcher.PoolSubject(r), in.Approval(r), permitted)
+		subject, storedApproval := matcher.PoolSubject(r), in.Approval(r)
+		g.recordWindowOrPending(result, subject, storedApproval, permitted)
 	}
 	return pools
 }
 
-// lookUpUnaccountedApprovals adds each change with an unknown effect to result, as approved or pending.
-func (g *gatekeeper) lookUpUnaccountedApprovals(in *gate.Input, matcher *approval.Matcher, result *GateResult) {
+// lookUpUnitApprovals adds each of in.Units to result, as approved or pending. These are the changes whose effect
+// is unknown, such as an edited HelmRelease that could not be rendered.
+func (g *gatekeeper) lookUpUnitApprovals(in *gate.Input, matcher *approval.Matcher, result *GateResult) {
 	for _, u := range in.Units {
 		answer := in.UnitApproval(u)
 		approved := isApproved(answer)
@@ -66,13 +70,15 @@ func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
 
 // loadApprovals adds the approval objects among the manifests to the ledger, in which the matcher searches.
 func (g *gatekeeper) loadApprovals(in *gate.Input) error {
+	ledger := g.approvals.Ledger
 	if in.Base != nil {
-		g.approvals.Ledger.AddBase(in.Base.Every(approval.Kind))
+		// An approval that the base already has was given for an earlier change, and is used up.
+		ledger.AddBase(in.Base.Every(approval.Kind))
 	}
-	if g.approvals.OnlyLedger {
+	if ignoresApprovalsInInput := g.approvals.OnlyLedger; ignoresApprovalsInInput {
 		return nil
 	}
-	return g.approvals.Ledger.Add(in.New.Every(approval.Kind))
+	return ledger.Add(in.New.Every(approval.Kind))
 }
 
 // recordWindowOrPending notes what the user still waits for: the time window of an approval, or the approval.

@@ -18,7 +18,8 @@ import (
 // which could not be rendered, may create. An add-on without pools can still create the Namespace of a pool,
 // the ConfigMap of a NodePool, a host, or a Secret with the Helm values of a cluster.
 //
-// The contents are read from the text of templates. So each is a pattern, in which an empty field matches anything.
+// The contents are read from the text of templates. So each is a Link: a pattern of group, kind and name, in
+// which an empty field matches anything. Its method Names reports whether it matches an object.
 func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) bool {
 	for _, link := range contents {
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
@@ -53,7 +54,7 @@ func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
 
 // poolNamespaceIn names a Namespace with pools that the gap may contain.
 func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
-	if gap.Extent != render.OnlyListed {
+	if contentsAreListed := gap.Extent == render.OnlyListed; !contentsAreListed {
 		return "", false
 	}
 	var names []string

@@ -21,13 +21,13 @@ const (
 	makesMachines
 	// configuresNodes is for a ConfigMap or Secret whose content HyperShift puts on nodes.
 	configuresNodes
-	// hostsMachines is for a server.
+	// hostsMachines is for a host that machines run on, such as a BareMetalHost.
 	hostsMachines
-	// indirectInput is read by such a product, an operator, or a release that is not rendered.
+	// indirectInput is read by a product such as Rancher, by an operator, or by a release that is not rendered.
 	indirectInput
 	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
 	embedsManifests
-	// definesParts is for the CRD of what a pool or Cluster refers to; see parts.go.
+	// definesParts is for the CRD of a part: an object that a pool or Cluster refers to, such as a machine template.
 	definesParts
 )
 
@@ -46,7 +46,7 @@ func (r *relations) classify(c *objectChange) {
 		c.relation = makesMachines
 		c.whyRelated = kinds.Manager(ref.GroupKind) + " creates machines from this object"
 	case c.role != kinds.Unrelated: // its kind says enough
-	case r.nodeContent[ref], r.mayHidePools && kinds.IsNodeConfig(o):
+	case r.mayBeNodeContent(o):
 		c.relation = configuresNodes
 		c.whyRelated = "its content reaches the nodes of a NodePool"
 	case r.isPart(ref):
@@ -57,6 +57,15 @@ func (r *relations) classify(c *objectChange) {
 	default:
 		r.classifyByConsumers(c)
 	}
+}
+
+// mayBeNodeContent reports whether a NodePool uses a ConfigMap or Secret. If some NodePools may not have been
+// rendered, their references are unknown, so any object that looks like node configuration counts.
+func (r *relations) mayBeNodeContent(o *model.Object) bool {
+	if r.nodeContent[o.Reference()] {
+		return true
+	}
+	return r.mayHidePools && kinds.IsNodeConfig(o)
 }
 
 // classifyByConsumers handles an object whose kind does not affect machines, and that no pool names.
@@ -72,7 +81,7 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 		c.whyRelated = "this object is an input of " + link.unit + ", which was not rendered"
 		c.mayBeSelectedByLabels = link.Name == "" // A label selector has no name.
 	} else if link, found := findInput(r.renderedInputs(), ref); found {
-		c.renderedBy = link.unit
+		c.renderedBy = link.unit // It needs no relation, because that release's output shows the effect.
 	} else if c.isWrapper() {
 		c.relation = embedsManifests
 		c.whyRelated = "this object embeds a pool, a cluster or a template"
@@ -83,9 +92,12 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 // both versions, as an edit may rename the Secret of an ExternalSecret.
 func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 	if c.object().GroupKind() == manifest.Secret {
-		notInDump := r.baseIsPlain && c.action == created
-		if c.base == clusterBase || notInDump {
-			return noRelation, "" // Secret values are never read from a cluster, so each would look changed
+		// Secret values are never read from a cluster, so each Secret would look changed or new.
+		comparesWithCluster := c.base == clusterBase
+		baseMayBeDump := r.baseIsPlain
+		mayBeMissingFromDump := baseMayBeDump && c.action == created
+		if comparesWithCluster || mayBeMissingFromDump {
+			return noRelation, ""
 		}
 	}
 	for _, o := range []*model.Object{c.old, c.new} {
@@ -103,10 +115,11 @@ func (r *relations) indirectRelation(c *objectChange) (relation, string) {
 	return noRelation, ""
 }
 
-func findInput(links []releaseInput, names ...model.Reference) (releaseInput, bool) {
-	for _, link := range links {
-		if slices.ContainsFunc(names, link.Names) {
-			return link, true
+// findInput returns the first of the releases' inputs that matches any of the objects.
+func findInput(inputs []releaseInput, objects ...model.Reference) (releaseInput, bool) {
+	for _, input := range inputs {
+		if matches := input.Names; slices.ContainsFunc(objects, matches) {
+			return input, true
 		}
 	}
 	return releaseInput{}, false

@@ -11,22 +11,25 @@ import (
 )
 
 // unknownText returns the clause of the verdict that says what could not be evaluated, such as "38 pools
-// could not be evaluated". It returns "" if everything was.
+// could not be evaluated". It returns "" if there is nothing to add to the other clauses.
 func (v *Verdict) unknownText() string {
-	switch {
-	case v.unknown.hasSpecificParts():
+	if canNamePoolsChangesOrUnits := v.unknown.hasSpecificParts(); canNamePoolsChangesOrUnits {
 		return display.JoinNonEmpty(", ", v.unknownPoolsText(), v.unevaluatedChangesText(), v.unrenderedUnitsText())
-	case !v.unknown.mayRoll():
+	}
+	if furtherMachinesMayRoll := v.unknown.mayRoll(); !furtherMachinesMayRoll {
 		return ""
 	}
 
-	missing := v.unknown.firstMissing.descriptionFor(missingForAllPools)
-	// The clause "may scale down ..., whose new size cannot be read" needs no vague addition.
-	scaleDownSaysWhy := !v.unknown.lacksEssentialInput && slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize)
-	if missing == "" && !scaleDownSaysWhy {
-		return "input is missing"
+	// The doubt is about no particular pool. The verdict names at most one missing input: the first that the
+	// user should supply.
+	if missing := v.unknown.firstMissing.descriptionFor(missingForAllPools); missing != "" {
+		return missing
 	}
-	return missing
+	onlySizeIsUnknown := !v.unknown.lacksEssentialInput && slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize)
+	if onlySizeIsUnknown {
+		return "" // The verdict already says "may scale down ..., whose new size cannot be read".
+	}
+	return "input is missing"
 }
 
 func (v *Verdict) unknownPoolsText() string {
@@ -39,21 +42,20 @@ func (v *Verdict) unknownPoolsText() string {
 	}
 
 	counts := strings.Join(unknownPoolTexts(pools, ""), ", ")
-	if v.quotesPoolReason() {
+	if hasRoomForReason := v.quotesPoolReason(); hasRoomForReason {
 		return display.JoinNonEmpty(": ", counts, v.unknown.firstMissing.descriptionFor(missingForPool))
 	}
 	return counts
 }
 
-// onlyControllerMakesPoolsUnknown is for a change that upgrades one controller, such as a Cluster API provider,
-// whose new version may replace machines. If that is all that leaves pools unknown, the verdict names it as
-// the reason, and not again as a caveat.
+// onlyControllerMakesPoolsUnknown reports whether pools are unknown only because the change upgrades one
+// controller, such as a Cluster API provider, whose new version may replace machines.
 func (v *Verdict) onlyControllerMakesPoolsUnknown() bool {
 	if len(v.changedControllers) != 1 || len(v.unknown.pools) == 0 {
 		return false
 	}
 	if v.unknown.firstMissing.note.ID != unevaluatedChangeNoteID {
-		return false
+		return false // The user is asked to supply some input, so the verdict must not blame the controller.
 	}
 
 	for _, r := range v.unknown.pools {

@@ -182,7 +182,8 @@ func (r *Reader) newFile(e entry) *yamlscan.File {
 	}
 
 	f.Tolerated = r.Tolerant
-	// A repository has templates and other YAML that need not parse, whereas all of a cluster dump should.
+	// InFolder excuses a parse error, unless the file mentions a wanted kind. That suits a repository, which
+	// has templates and other YAML that need not parse. All of a cluster dump should parse.
 	mayBeClusterDump := r.Tolerant && r.Revision == ""
 	f.InFolder = !mayBeClusterDump
 	if r.Objects {

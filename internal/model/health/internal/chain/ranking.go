@@ -21,12 +21,12 @@ func MostInformative(abnormal conditions.List) tree.Condition {
 
 // repeatsSpecificCondition reports whether a summary such as Ready only quotes another condition.
 func repeatsSpecificCondition(summary tree.Condition, abnormal conditions.List) bool {
-	if isNotSummary(summary) {
+	if isSpecific(summary) {
 		return false
 	}
 
 	for _, c := range abnormal {
-		if !isNotSummary(c) || conditions.HasGenericReason(c) {
+		if !isSpecific(c) || conditions.HasGenericReason(c) {
 			continue
 		}
 
@@ -40,7 +40,7 @@ func repeatsSpecificCondition(summary tree.Condition, abnormal conditions.List) 
 }
 
 // preferences rank conditions. The first one that is true for only one of two conditions decides.
-var preferences = []func(tree.Condition) bool{IsFailedPrerequisite, conditions.IsFailure, hasOwnMessage, isNotSummary, tree.Condition.False, soundsAlarming}
+var preferences = []func(tree.Condition) bool{IsFailedPrerequisite, conditions.IsFailure, hasOwnMessage, isSpecific, tree.Condition.False, soundsAlarming}
 
 // CompareConditions orders the abnormal conditions of one object by rank, the most informative last.
 func CompareConditions(a, b tree.Condition) int {
@@ -68,7 +68,8 @@ func hasOwnMessage(c tree.Condition) bool {
 	return conditions.UsefulMessage(c) != "" && !conditions.MessageQuotes(c, "NodeHealthy")
 }
 
-func isNotSummary(c tree.Condition) bool { return c.Role() != conditions.Summary }
+// isSpecific is false for a summary of other conditions, such as Ready.
+func isSpecific(c tree.Condition) bool { return c.Role() != conditions.Summary }
 
 // soundsAlarming depends on a provider's wording, and so only breaks ties.
 func soundsAlarming(c tree.Condition) bool {

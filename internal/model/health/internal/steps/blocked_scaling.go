@@ -16,7 +16,8 @@ import (
 //	status: "True"
 //	message: ... is blocked because: ... ("KubeadmVersionSkew" preflight check failed)
 //
-// unmet has that condition and its object. The result is empty if an earlier step covers it.
+// An unmet step is unfinished work, which makes the pool unhealthy once its State is Overdue. The caller has
+// put the condition and its object into unmet. The result is empty if an earlier step covers it.
 func blockedScaling(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 	c := unmet.Condition
 	if c.AwaitsMembers() {
@@ -34,6 +35,8 @@ func blockedScaling(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 
 	unmet.State = BlockingWithinLimit
 	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+
+	// blockedBy is the reason that the output shows, and SpecialCase selects the advice.
 	switch {
 	case conditions.ReportsVersionSkew(c):
 		unmet.blockedBy = ByPreflight
@@ -48,35 +51,35 @@ func blockedScaling(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 }
 
 // waitForMembers evaluates a control plane that waits for its members before it scales. That condition
-// is normal during a rollout, so it is a step only if no earlier step and no failed preflight check
+// is normal during a rollout, so it is reported only if no earlier step and no failed preflight check
 // explains the wait.
 func waitForMembers(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
 	if earlier.explainsPoolStatus() || slices.ContainsFunc(unmet.Object.AbnormalConditions(), isPreflight) {
 		return nil
 	}
 
-	unmet.Step = PoolConditions
+	unmet.Step = PoolConditions // The wait concerns the pool as a whole, and no single Machine.
 	unmet.SpecialCase = UnhealthyControlPlane
+	unmet.explainsPoolStatus = false // The pool's other abnormal conditions are still to be reported.
 	unmet.Since = tree.Latest(unmet.Since, tree.LastActivity(in.Tree.Machines...))
-	unmet = unmet.overdueAfter(in.Clock, membersLimit(in, earlier))
-	unmet.explainsPoolStatus = false
-	return UnmetList{unmet}
+	return UnmetList{unmet.overdueAfter(in.Clock, membersLimit(in, earlier))}
 }
 
 func isPreflight(c tree.Condition) bool { return c.Role() == conditions.ControlPlanePreflight }
 
-// membersLimit returns the limit for a control plane's conditions about its members. Without the
-// Machines in the input, it must cover all steps of a member.
+// membersLimit returns how long a control plane may report that its members are not healthy.
 func membersLimit(in *Input, earlier UnmetList) time.Duration {
-	if len(in.Tree.Machines) > 0 || !hasPendingWork(in, earlier) {
-		return limits.ControlPlaneHealth.Duration()
+	mayBeCreatingUnseenMachine := len(in.Tree.Machines) == 0 && hasPendingWork(in, earlier)
+	if mayBeCreatingUnseenMachine {
+		return summaryLimit(in, earlier) // long enough for the whole creation of a Machine
 	}
-	return summaryLimit(in, earlier)
+	return limits.ControlPlaneHealth.Duration()
 }
 
 // waitForStableControlPlane evaluates the preflight check with which workers let their control plane go
 // first. That is a wait by design while the control plane makes progress.
 func waitForStableControlPlane(in *Input, unmet Unmet) Unmet {
+	// The step stays that of the workers, but the state of the control plane decides its time, cause and advice.
 	wait := controlPlaneStep(in, unmet.Since)
 	unmet.Since = wait.Since
 	unmet.Causes = wait.Causes
@@ -86,7 +89,7 @@ func waitForStableControlPlane(in *Input, unmet Unmet) Unmet {
 
 	if !wait.IsOverdue() {
 		unmet.State = BlockingWithinLimit
-		unmet.PoolEffect = LetsOthersGoFirst
+		unmet.PoolEffect = LetsOthersGoFirst // The pool is shown as Suspended.
 		return unmet
 	}
 

@@ -31,7 +31,7 @@ func incompleteReconcile(in *Input) UnmetList {
 
 	reader := in.ChainReader()
 	if event, found := reader.LatestWarning(in.Tree.Pool, tree.Latest(end.since, reader.EventRetentionStart())); found {
-		return UnmetList{applyLimit(in, observeReconcileError(in, unmet, event))}
+		return UnmetList{withReconcileError(in, unmet, event)}
 	}
 	if end.since.IsZero() || in.AwaitedControllerAction != nil {
 		return UnmetList{unmet} // the general check for stalls, stalledWork, has the limits for these cases
@@ -41,15 +41,15 @@ func incompleteReconcile(in *Input) UnmetList {
 	return UnmetList{unmet.overdueAfter(in.Clock, limits.SilentOperator.Duration())}
 }
 
-// observeReconcileError makes the Event the cause. That shortens the limit, except in a new cluster,
+// withReconcileError makes the Event the cause. That shortens the limit, except in a new cluster,
 // where the operator may be waiting for the control plane.
-func observeReconcileError(in *Input, unmet Unmet, event chain.Link) observation {
+func withReconcileError(in *Input, unmet Unmet, event chain.Link) Unmet {
 	unmet.Causes = []chain.Link{event}
 	unmet.Since = tree.Latest(unmet.Since, event.Since)
 	if in.Tree.DuringClusterStartup(unmet.Since) {
-		return observation{unmet: unmet, limit: limits.SilentOperator.Duration()}
+		return unmet.overdueAfter(in.Clock, limits.SilentOperator.Duration())
 	}
-	return observation{unmet: unmet, limit: limits.ReconcileError.Duration()}
+	return unmet.overdueAfter(in.Clock, limits.ReconcileError.Duration())
 }
 
 // earlyEnd describes a reconcile that returns before its work is done.

@@ -14,6 +14,9 @@ import (
 // abnormalConditionStep returns one unmet step for a Machine that has a healthy Node, but other abnormal
 // conditions, such as HealthCheckSucceeded=False or EtcdPodHealthy=False. Each condition has its own
 // time limit. The step quotes the most informative one, and prefers those that are overdue.
+//
+// In a step, State says whether the limit has passed, ReportAs selects the finding, and PoolEffect says what
+// follows for the pool's health.
 func abnormalConditionStep(in *Input, m *tree.Object) (Unmet, bool) {
 	var all UnmetList
 	for _, c := range m.AbnormalConditions() {
@@ -25,25 +28,26 @@ func abnormalConditionStep(in *Input, m *tree.Object) (Unmet, bool) {
 		return Unmet{}, false
 	}
 
-	candidates := lists.Filter(all, Unmet.IsOverdue)
-	if len(candidates) == 0 {
-		candidates = all
+	root := mostInformativeStep(all)
+	chosen := root
+	overdue := lists.Filter(all, Unmet.IsOverdue)
+	if len(overdue) > 0 {
+		chosen = mostInformativeStep(overdue)
 	}
-	chosen := mostInformativeStep(candidates)
 
 	// If etcd keeps restarting, EtcdPodHealthy is always recent, and only APIServerPodHealthy becomes
 	// overdue. Quote etcd all the same, because it is why the API server fails.
-	root := mostInformativeStep(all)
 	if chosen.SpecialCase == UnhealthyControlPlaneMember && chain.IsFailedPrerequisite(root.Condition) {
 		chosen.Condition = root.Condition
 	}
 
 	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
-	if all.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
+	if slices.ContainsFunc(overdue, func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
 		chosen.ReportAs = Blocking
 		chosen.PoolEffect = BlocksWork
 	}
 
+	// If any of the conditions explains why the pool is not ready, that needs no report of its own.
 	chosen.explainsPoolStatus = all.explainsPoolStatus()
 	return chosen, true
 }
@@ -56,8 +60,7 @@ func evaluateMachineCondition(in *Input, m *tree.Object, c tree.Condition, limit
 	unmet := Unmet{Step: MachineConditions, Object: m, Condition: c, ReportAs: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
 	unmet = unmet.overdueAfter(in.Clock, limit)
 
-	// A control plane's preflight checks cover all members, so the condition blocks it even if this
-	// Machine is outdated.
+	// A control plane's preflight checks cover all members, so an unhealthy one always blocks it.
 	if c.Role() == conditions.ControlPlanePreflight {
 		unmet.ReportAs = Blocking
 		unmet.SpecialCase = UnhealthyControlPlaneMember
@@ -69,7 +72,7 @@ func evaluateMachineCondition(in *Input, m *tree.Object, c tree.Condition, limit
 	if c.Role() == conditions.ProviderDefined && !machineNotReady {
 		unmet.PoolEffect = BlocksNothing // the pool counts the machine all the same
 	}
-	return withEffectOnPool(unmet)
+	return withEffectOnPool(unmet) // It also sets BlocksNothing for an outdated Machine, which is replaced anyway.
 }
 
 // machineConditionLimit returns how long a Machine's condition may stay abnormal, if it matters at all.
@@ -122,7 +125,7 @@ func blockedRemediationOrUpdate(in *Input, m *tree.Object) UnmetList {
 	}
 
 	unmet.Since = unmet.Condition.Changed
-	unmet.State = BlockingWithinLimit
+	unmet.State = BlockingWithinLimit // listed as a blocker at once, but no fault until it is overdue
 	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
 	if unmet.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(in, m) {
 		unmet.State = BlockingWithinLimit // not overdue: one machine is remediated after the other

@@ -18,31 +18,43 @@ func poolBootstrapData(in *Input, earlier UnmetList) UnmetList {
 	}
 
 	hasCondition := in.Tree.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
-	if hasCondition || earlier.explainsPoolStatus() {
+	explainedByEarlierStep := earlier.explainsPoolStatus()
+	if hasCondition || explainedByEarlierStep {
 		return nil
 	}
 
-	unmet := Unmet{Step: BootstrapData, Object: in.Tree.Pool, ReportAs: Stalled, explainsPoolStatus: true}
-	unmet.Condition = tree.Condition{Reason: NoProgress, Message: "it has no bootstrap data", Value: created}
+	unmet := Unmet{
+		Step:               BootstrapData,
+		Object:             in.Tree.Pool,
+		Condition:          tree.Condition{Reason: NoProgress, Message: "it has no bootstrap data", Value: created},
+		ReportAs:           Stalled,
+		explainsPoolStatus: true, // Later checks need not report that the pool is not ready.
+	}
 
+	// The wait begins once the pool exists and its cluster is ready. The conditions of the bootstrap config,
+	// and of the objects below it, show whether it has since advanced or failed.
+	bootstrapConfig := in.Tree.Pool.BootstrapConfig
 	times := newStepTimes(tree.Latest(in.Tree.Pool.CreatedAt, in.Tree.ClusterReadyAt()))
-	times.observeSubtree(in.Tree.Pool.BootstrapConfig)
-	since, state := times.evaluate(in.Clock, limits.PoolMachines.Duration(), limits.InfrastructureFault)
+	times.observeSubtree(bootstrapConfig)
+	limitWithoutProgress, limitWhileFailing := limits.PoolMachines.Duration(), limits.InfrastructureFault
+	since, state := times.evaluate(in.Clock, limitWithoutProgress, limitWhileFailing)
 
 	unmet.Since = since
 	if state == Overdue {
 		unmet.State = Overdue
-		unmet.Causes = in.ChainReader().CauseChainOrNoReason(in.Tree.Pool.BootstrapConfig, unmet.Condition, times.lastSuccessAt)
+		// Quote what the bootstrap config reports, or else say that it gives no reason.
+		unmet.Causes = in.ChainReader().CauseChainOrNoReason(bootstrapConfig, unmet.Condition, times.lastSuccessAt)
 	}
 	return UnmetList{unmet}
 }
 
-// instancesWithoutNodes evaluates the instances of a MachinePool that have no Node, if no Machine or
-// condition shows them. ReplicasReady stays True until the first has joined.
+// instancesWithoutNodes returns an unmet step if a MachinePool lists more instances than Nodes, and no
+// Machine or condition shows that. The pool's conditions can all be True while no Node has joined yet.
 func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
 	instances := in.Tree.Pool.Find("spec", "providerIDList")
 	lacking := len(instances.Items()) - len(in.Tree.Pool.Find("status", "nodeRefs").Items())
-	if lacking <= 0 || in.Tree.Availability != tree.Unavailable {
+	hasTooFewAvailableMachines := in.Tree.Availability == tree.Unavailable
+	if lacking <= 0 || !hasTooFewAvailableMachines {
 		return nil
 	}
 
@@ -64,9 +76,9 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
 		Object:      in.Tree.Pool,
 		Condition:   tree.Condition{Reason: NoProgress, Message: "no Node has joined for " + plural.Count(lacking, "instance"), Value: instances},
 		Since:       since,
-		ReportAs:    Stalled,
-		PoolEffect:  ProvesPendingWork,
-		SpecialCase: InstancesWithoutNodes,
+		ReportAs:    Stalled,               // selects the finding
+		PoolEffect:  ProvesPendingWork,     // once overdue, the pool is Stuck rather than Degraded
+		SpecialCase: InstancesWithoutNodes, // selects the advice
 	}
 	return UnmetList{unmet.overdueAfter(in.Clock, limits.PoolMachines.Duration())}
 }

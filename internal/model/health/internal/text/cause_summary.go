@@ -59,7 +59,8 @@ func blamesOtherObject(t *tree.Tree, diagnosis cause.Diagnosis) bool {
 	return diagnosis.ExternalCause != nil && diagnosis.ExternalCause != t.Pool.Object
 }
 
-// summarizeSpecialCase returns the summary of a special case, or zero if the step's default applies.
+// summarizeSpecialCase returns the summary of a special case, or zero if there is none. Some cases have
+// only a Brief, and keep the step's default Sentence.
 func summarizeSpecialCase(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
 	if diagnosis.ExternalCause != nil {
 		return CauseSummary{}
