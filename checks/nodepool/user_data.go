@@ -14,26 +14,28 @@ type Inspected struct {
 	payload.UserData
 }
 
-// UserData inspects the user-data Secrets of the payloads that the workload references and that the
-// operator maintains.
+// UserData inspects the user-data Secrets with which new machines boot, now or after the next reconcile.
+// Each is named after the hash of an ignition payload, and has a token Secret with the same hash.
 func (p *Pool) UserData() []Inspected {
+	inMachineDeployment, maintainedByOperator := p.Hashes.Deployed.Value, p.EffectiveHash
+
 	var out []Inspected
-	for _, h := range []string{p.Hashes.Deployed.Value, p.EffectiveHash} {
-		s, ok := p.Secret(UserDataSecret, h)
-		if h == "" || !ok {
+	for _, hash := range []string{inMachineDeployment, maintainedByOperator} {
+		secret, ok := p.Secret(UserDataSecret, hash)
+		if hash == "" || !ok {
 			continue
 		}
-		if slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == s }) {
-			continue
+		if slices.ContainsFunc(out, func(i Inspected) bool { return i.Secret == secret }) {
+			continue // the two hashes are equal
 		}
 
 		var token *model.Object
-		if t, ok := p.Secret(TokenSecret, h); ok {
+		if t, ok := p.Secret(TokenSecret, hash); ok {
 			token = t.Object
 		}
 
-		u, state := payload.InspectUserData(s.Object, token, p.ID())
-		out = append(out, Inspected{s, state, u})
+		content, state := payload.InspectUserData(secret.Object, token, p.ID())
+		out = append(out, Inspected{Secret: secret, State: state, UserData: content})
 	}
 	return out
 }
@@ -48,7 +50,7 @@ func userDataNotes(p *Pool) []string {
 		if u.TargetHash != "" && u.TargetHash != u.Secret.Hash {
 			out = append(out, u.Secret.Name+" asks the ignition server for payload "+u.TargetHash+", not for the one in its name")
 		}
-		if !u.Pool { // its content does not name this pool
+		if namesThisPool := u.Pool; !namesThisPool {
 			out = append(out, u.Secret.Name+" does not name "+p.ID()+" as its pool")
 		}
 	}

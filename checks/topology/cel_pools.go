@@ -7,41 +7,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
+// These are other variables of the admission policy, which cel.go defines.
+const (
+	varIsUpdate             = "variables.updates"   // whether there is an old Cluster with a topology
+	varOldPins              = "variables.persisted" // the result of celOldPins
+	varPinnedEntries        = "variables.pinned"    // those of celEntries that have a new or an old pin
+	varTooManyPins          = "variables.tooMany"   // whether those are more than MostPinned
+	varOldTopologyMinor     = "variables.fromMinor"
+	varControlPlaneVersions = "variables.ceilings" // the new, the old and the running ones
+)
+
 // celPoolRecords returns the CEL source of the admission policy's variable "pools". It has a record for
 // each worker pool that pins its version before or after the write:
 //
 //	id               "MachineDeployment/md-0"
 //	set, text        whether the version field is set, and its text
 //	pin, old         the new and the old pin, empty if absent or invalid
-//	kept             whether the old Cluster has the pool
-//	keeper           the defer or hold annotations of the pool, if any
+//	kept             whether the pool existed in the old Cluster
+//	keeper           the annotations that defer or hold the pool's upgrade, if any
 //	above            whether the pin is above a version of the control plane
 //	down             whether the pin is below the old pin
 //	minor, oldMinor  celMinor of both pins, which is -1 for no pin
 //	lowest           the lowest minor that the pool has during the change
 func celPoolRecords(profile Profile) string {
-	// Admission policies have no local variables, so a tuple p carries the intermediate values.
+	// Admission policies have no local variables. So the list goes through three calls of map(), and its
+	// item p is a tuple that carries the intermediate values:
 	const (
-		entry       = "p[0]" // from celEntries
+		entry       = "p[0]"
 		oldPin      = "p[1]"
 		minor       = "p[2]"
 		oldMinor    = "p[3]"
-		kept        = "p[4]"
-		comparisons = "p[5]" // from celComparisons
+		existed     = "p[4]"
+		comparisons = "p[5]"
 	)
+	entries := "(" + varTooManyPins + " ? [] : " + varPinnedEntries + ")"
+
+	// Step 1 turns each entry into [entry, oldPin].
+	pairs := celMapItems(entries, celList(celDyn("p"), celDyn(varOldPins+"[?string(p.id)].orValue('')")))
+
+	// Step 2 extends that to [entry, oldPin, minor, oldMinor, existed, comparisons].
 	pinText, oldPinText := "string("+entry+".pin)", "string("+oldPin+")"
-	entryAndOldPin := celList("dyn(p)", "dyn(variables.persisted[?string(p.id)].orValue(''))")
-	wholeTuple := celList(
+	tuples := celMapItems(pairs, celList(
 		entry,
 		oldPin,
 		celDyn(celMinor(pinText)),
 		celDyn(celMinor(oldPinText)),
-		celDyn(entry+".id in variables.persisted"),
+		celDyn(entry+".id in "+varOldPins),
 		celDyn(celComparisons(profile, pinText, oldPinText)),
-	)
+	))
 
-	// An existing pool without an old pin runs the old topology version.
-	unpinnedMinor := kept + " && " + oldPin + " == '' ? variables.fromMinor : -1"
+	// Step 3 makes the record. An existing pool without an old pin runs the old topology version.
+	unpinnedMinor := existed + " && " + oldPin + " == '' ? " + varOldTopologyMinor + " : -1"
 	minors := celList("int("+minor+")", "int("+oldMinor+")", unpinnedMinor)
 	noValidPin := "(" + minor + " == -1 && " + oldMinor + " == -1)" // then -1 stays, because min needs an item
 	record := celMap(
@@ -53,23 +69,27 @@ func celPoolRecords(profile Profile) string {
 		"'old': "+oldPin,
 		"'minor': "+minor,
 		"'oldMinor': "+oldMinor,
-		"'kept': "+kept,
+		"'kept': "+existed,
 		"'down': "+celDyn(comparisons+"[0] == '<'"),
 		"'above': "+celDyn(comparisons+".exists(i, o, i > 0 && o == '>')"),
 		"'lowest': "+celDyn(minors+".filter(n, n >= 0 || "+noValidPin+").min()"),
 	)
-	return fmt.Sprintf("(variables.tooMany ? [] : variables.pinned).map(p, %s).map(p, %s).map(p, %s)", entryAndOldPin, wholeTuple, record)
+	return celMapItems(tuples, record)
 }
 
 // celComparisons lists how pin compares with oldPin, and then with each version of the control plane.
-// For the latter, Cluster API's draft implementation of pins ignores pre-releases and builds.
+// Each result is a sign such as '<' or '>'.
 func celComparisons(profile Profile, pin, oldPin string) string {
-	other := "v"
+	forEachOther := "([" + oldPin + "] + " + varControlPlaneVersions + ").transformList(i, v, "
+	other, otherIsOldPin := "v", "i == 0"
 	if profile == DraftImpl {
-		trimUnlessFirst := func(v string) string { return "(i == 0 ? " + v + " : " + v + ".find('^v[0-9]+[.][0-9]+[.][0-9]+'))" }
-		pin, other = trimUnlessFirst(pin), trimUnlessFirst(other)
+		// Cluster API's draft implementation ignores pre-releases and builds, except between two pins.
+		comparedPart := func(version string) string {
+			return "(" + otherIsOldPin + " ? " + version + " : " + version + ".find('^v[0-9]+[.][0-9]+[.][0-9]+'))"
+		}
+		pin, other = comparedPart(pin), comparedPart(other)
 	}
-	return "([" + oldPin + "] + variables.ceilings).transformList(i, v, " + celCompare(pin, other) + ")"
+	return forEachOther + celCompare(pin, other) + ")"
 }
 
 // celEntries lists the worker entries of the new Cluster, with the fields that do not depend on the old one.
@@ -87,7 +107,7 @@ func celEntries() string {
 // celOldPins maps the id of each pool of the old Cluster to its pin, which may be empty.
 func celOldPins() string {
 	idAndPin := celList(celPoolID, "has(p.version) ? "+celVersion("string(p.version)")+" : ''")
-	return "(variables.updates ? " + celMapPools("oldObject", idAndPin) + " : []).transformMapEntry(i, p, {p[0]: p[1]})"
+	return "(" + varIsUpdate + " ? " + celMapPools("oldObject", idAndPin) + " : []).transformMapEntry(i, p, {p[0]: p[1]})"
 }
 
 const (
@@ -107,6 +127,9 @@ func celMapPools(cluster, expression string) string {
 }
 
 const celHoldingAnnotations = "['" + wellknown.DeferUpgradeAnnotation + "', '" + wellknown.HoldUpgradeSequenceAnnotation + "'].filter(a, a in p.?metadata.?annotations.orValue({})).join(' and ')"
+
+// celMapItems evaluates an expression for each item p of a list.
+func celMapItems(list, expression string) string { return list + ".map(p, " + expression + ")" }
 
 func celList(items ...string) string { return "[" + strings.Join(items, ", ") + "]" }
 

@@ -21,17 +21,17 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 	Passes: updateExample(cluster("v1.34.1", "md-0@v1.31.0"), cluster("v1.34.0", "md-0@v1.31.0")),
 	CEL: celForEachPinnedPool(celLeftBehind,
 		"'it is still at ' + (p.old == '' ? variables.from : p.old) + ', more than 3 minors behind ' + variables.to + ': raise the pin first, wait for the pool, then raise the topology version'"),
-}, Check: eachPool(func(c *Change, p *Pool, out *model.Sink) {
-	if !c.changesVersion() || p.New == nil {
-		return
-	}
-	if p.isNeverPinned() {
+}, Check: eachPool(checkSkewPinnedWorker)}
+
+func checkSkewPinnedWorker(c *Change, p *Pool, out *model.Sink) {
+	isRemoved := p.New == nil
+	if !c.changesVersion() || isRemoved || p.isNeverPinned() {
 		return
 	}
 	running, assumed := c.runningVersion(p)
 	lowest := version.Lowest(p.pin, p.oldPin, running)
-	if p.worker != nil {
-		lowest = version.Lowest(lowest, p.worker.oldestVersion())
+	if livePool := p.worker; livePool != nil { // a MachinePool's kubelets may be older still
+		lowest = version.Lowest(lowest, livePool.oldestVersion())
 	}
 	if version.SameMajor(c.To(), lowest) && version.Skew(c.To(), lowest) > version.MaxSkew {
 		f := c.leftBehindFinding(p, lowest)
@@ -39,7 +39,7 @@ var skewPinnedWorker = Rule{Meta: model.Meta{
 		dependsOnRunningVersion := version.SameText(lowest, running) && !p.wasPinned()
 		out.Report(markIfVersionAssumed(f, assumed && dependsOnRunningVersion))
 	}
-})}
+}
 
 func (c *Change) leftBehindFinding(p *Pool, lowest version.Version) model.Finding {
 	state := fmt.Sprintf("would stay at %s", lowest)

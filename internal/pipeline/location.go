@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"context"
 	"io/fs"
 	"os"
@@ -71,11 +70,14 @@ func relative(from, to string) string {
 // realPath resolves the links in the part of a path that exists.
 func realPath(name string) (string, error) {
 	abs, err := filepath.Abs(name)
-	resolved, resolveErr := filepath.EvalSymlinks(abs)
-	exists := resolveErr == nil
-	isFileSystemRoot := filepath.Dir(abs) == abs
-	if err != nil || exists || isFileSystemRoot {
-		return cmp.Or(resolved, abs), err
+	if err != nil {
+		return "", err
+	}
+	if resolved, err := filepath.EvalSymlinks(abs); err == nil {
+		return resolved, nil
+	}
+	if isFileSystemRoot := filepath.Dir(abs) == abs; isFileSystemRoot {
+		return abs, nil
 	}
 	dir, err := realPath(filepath.Dir(abs))
 	return filepath.Join(dir, filepath.Base(abs)), err
@@ -106,8 +108,8 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 			named = append(named, p)
 			continue
 		}
-		typed, _ := doublestar.SplitPattern(p.typed)
-		fromRoot, _ := doublestar.SplitPattern(p.fromRoot)
+		typedFolder, _ := doublestar.SplitPattern(p.typed)
+		folderFromRoot, _ := doublestar.SplitPattern(p.fromRoot)
 		matches := lists.SortedUnique(lists.FlatMap(trees, func(t *revision.Tree) []string {
 			found, _ := doublestar.Glob(t, p.fromRoot, doublestar.WithNoHidden()) // a bad pattern matches nothing
 			return found
@@ -116,7 +118,7 @@ func (l *location) expandGlobs(trees ...*revision.Tree) error {
 			return &manifest.Error{Position: model.Position{File: p.typed}, Problem: "no such file or directory", Err: fs.ErrNotExist}
 		}
 		for _, match := range matches {
-			named = append(named, namedPath{path.Join(typed, relative(fromRoot, match)), match})
+			named = append(named, namedPath{typed: path.Join(typedFolder, relative(folderFromRoot, match)), fromRoot: match})
 		}
 	}
 	l.named = named

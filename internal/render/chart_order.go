@@ -36,7 +36,10 @@ func (r *Recipe) lookupOrigin(ref model.Reference) (*Graph, *node) {
 
 // IsReleaseOfGitChart reports whether a Flux or Argo CD object installs a chart from git, and was rendered.
 func (u *Unit) IsReleaseOfGitChart() bool {
-	if u.node == nil || u.Definition == nil || u.node.lastGoodBuild != nil || !u.Rendered() {
+	if u.node == nil || u.Definition == nil {
+		return false
+	}
+	if outputIsFromEarlierCommit := u.node.lastGoodBuild != nil; outputIsFromEarlierCommit || !u.Rendered() {
 		return false
 	}
 	return slices.ContainsFunc(u.node.charts, func(c Chart) bool { return len(c.Files()) > 0 })
@@ -45,7 +48,9 @@ func (u *Unit) IsReleaseOfGitChart() bool {
 // KeepsPackagedChart reports whether Flux goes on using the chart of base when the release becomes next.
 // source-controller packages a chart again only if its name, its version or the HelmChart's spec changes.
 func KeepsPackagedChart(base, next *Unit) bool {
-	if base.node.VersionedHelmChart == "" || base.node.VersionedHelmChart != next.node.VersionedHelmChart {
+	// This digest of the HelmChart's spec is empty unless it has reconcileStrategy: ChartVersion.
+	oldSpec := base.node.VersionedHelmChart
+	if oldSpec == "" || oldSpec != next.node.VersionedHelmChart {
 		return false
 	}
 	return base.Chart == next.Chart && base.ChartVersion == next.ChartVersion
@@ -68,12 +73,12 @@ func renderMixed(filesFrom, valuesFrom *Unit, origins lookupOrigins) *Unit {
 	mixed := *filesFrom.node
 	mixed.definition = valuesFrom.node.definition
 	mixed.mixed = &origins
-	mixed.sources = &remoteSources{wanted: true}
+	mixed.sources = &remoteSources{wanted: true} // do not postpone downloads
 	g.plan(&mixed)
 
-	hasSameInputs := func(u *Unit) bool { return mixed.state.planned.Change == u.node.state.planned.Change }
-	if hasSameInputs(filesFrom) || hasSameInputs(valuesFrom) {
-		return nil
+	inputDigest := func(n *node) string { return n.state.planned.Change }
+	if digest := inputDigest(&mixed); digest == inputDigest(filesFrom.node) || digest == inputDigest(valuesFrom.node) {
+		return nil // the mix is just the base or the head
 	}
 
 	mixed.Render()

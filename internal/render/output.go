@@ -13,7 +13,8 @@ import (
 // Output is the result of rendering a Job. Jobs with equal inputs share one Output.
 type Output struct {
 	Objects []*Object
-	Gaps    []Gap
+	// Gaps stand for what could not be rendered, such as a remote chart.
+	Gaps []Gap
 	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, has in full.
 	Complete []model.Reference
 	// Chart and ChartVersion are from Chart.yaml, if a chart was rendered.
@@ -31,8 +32,8 @@ type Output struct {
 	mayDifferInHelm3 bool
 }
 
-// dependsOnOtherRevision reports whether the output is valid for only one pair of revisions. The other
-// revision affects the cause of a gap, and whether a chart's templates get a gap.
+// dependsOnOtherRevision reports whether the output is valid for only one pair of base and head. Rendering
+// one consults the other to classify a gap, and to decide whether a chart's templates need one.
 func (out *Output) dependsOnOtherRevision() bool { return len(out.Gaps) > 0 || out.Chart != "" }
 
 // Add adds copies of parsed objects.
@@ -84,13 +85,14 @@ func (out *Output) finish(namespace, digest string) {
 // needsGap reports whether a malformed object of a kind may hide a change of machines. A kapp App whose
 // name ytt computes is covered by the gap of the ytt templates.
 func needsGap(gk model.GroupKind) bool {
-	if gk.Group == "" || gk == manifest.KappApp {
+	if isCoreKind := gk.Group == ""; isCoreKind || gk == manifest.KappApp {
 		return false
 	}
-	return kinds.RoleOf(gk) != kinds.NodeManager
+	return kinds.RoleOf(gk) != kinds.NodeManager // such as Karpenter, whose objects are not evaluated
 }
 
-// Merge adds what was rendered from a source.
+// Merge adds what was rendered from a source. If that is another repository or commit, file names get its
+// label as a prefix, so that they are not taken for files of the checkout.
 func (out *Output) Merge(part *Output, s *Source) {
 	for _, o := range part.Objects {
 		if !s.IsRenderedRevision() {

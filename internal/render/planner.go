@@ -26,7 +26,8 @@ type Kind struct {
 	// Paths lists what a definition reads from git. A path that exists here shows that its
 	// URL means this repository.
 	Paths func(g *Graph, def *Object) []SourcePath
-	// Supplement adds to the result of Unit.Supplements.
+	// Supplement adds digests, by name, of inputs that the unit's approval digest leaves out, such as an
+	// unknown field below a HelmRelease's spec.chart. Users have stored that digest, so it cannot grow.
 	Supplement func(info *UnitInfo, supplements map[string]string)
 }
 
@@ -37,15 +38,16 @@ func (g *Graph) planAll(nodes []*node) {
 	parallel.Each(parallel.Processors, nodes, func(_ int, n *node) { g.plan(n) })
 }
 
-// plan gives a node a new job, planned from its definition (the Flux or Argo CD object).
+// plan works out how to render a node's definition, its Flux or Argo CD object. It collects the inputs and
+// steps in a Recipe, and seals that into the node's Job, which can be run later.
 func (g *Graph) plan(n *node) {
 	r := g.recipeFor(n)
 	r.isIgnored = g.Ignored(n.definition.Origin.File)
 	n.sources.postponed = nil
-	r.addIdentityToApproval()
+	r.addIdentityToApproval() // so that an approval matches no other unit or cluster
 	r.RecordInCacheKey(n.definition.Origin.File)
 	g.Planner.Kind(n.definition.GroupKind()).Plan(r)
-	r.ownNamedFiles()
+	r.ownNamedFiles() // if rendering fails, an edit of any file that the spec names must still be noticed
 	r.recordUnknownFields()
 	if n.isPostponed() { // its source is not downloaded yet
 		r.Content = AnyContent
@@ -62,9 +64,10 @@ func (r *Recipe) recordUnknownFields() {
 		return
 	}
 	r.RecordInput(fingerprint)
-	if !r.Unwrapped { // a wrapper passes its unknown fields on to the objects that it embeds
-		r.HiddenInput("its manifest has a value that "+def.Opaque[0].Reason.String(), r.untracedTokens())
+	if onlyEmbedsObjects := r.Unwrapped; onlyEmbedsObjects {
+		return // as in a ManifestWork: the embedded objects inherit the unknown fields, and show the edit
 	}
+	r.HiddenInput("its manifest has a value that "+def.Opaque[0].Reason.String(), r.untracedTokens())
 }
 
 // AnyContent is the content of a unit of which nothing is known.
@@ -74,18 +77,20 @@ const AnyContent = manifest.Definitions | manifest.Values | manifest.Clusters | 
 // object. It omits ciphertext in a HelmRelease's values, since rendering traces which fields that reaches.
 func (r *Recipe) untracedTokens() string {
 	def := r.node.definition
-	if def.GroupKind() != manifest.HelmRelease || r.lastChart() == nil {
-		return def.Tokens()
+	rendersChart := r.lastChart() != nil
+	if def.GroupKind() != manifest.HelmRelease || !rendersChart {
+		return def.Tokens() // nothing is traced
 	}
 
 	untraced := Object{Object: def.Object}
 	for _, field := range def.Opaque {
 		keys := manifest.SplitPath(field.Field)
 		amongValues := len(keys) > 2 && slices.Equal(keys[:2], []string{"spec", "values"})
-		isCiphertext := field.Encrypted && field.Variable == ""
-		if !amongValues || !isCiphertext {
+		fromFluxVariable := field.Variable != "" // substituted for a ${variable}, and not written in place
+		isTraced := amongValues && field.Encrypted && !fromFluxVariable
+		if !isTraced {
 			untraced.Opaque = append(untraced.Opaque, field)
 		}
 	}
-	return "definition" + untraced.Tokens()
+	return "definition" + untraced.Tokens() // stored approvals depend on this prefix
 }

@@ -41,14 +41,16 @@ func (n *Node) Settings(path string) []Setting {
 // Encodes returns the encoding that a user data argument expects. ok is false if that depends on an
 // unknown value.
 func (n *Node) Encodes(p provider.Payload) (enc provider.Encoding, ok bool) {
-	if p.SwitchedBy == "" {
-		return p.Encoding, true
+	encodingArgument, defaultEncoding := p.SwitchedBy, p.Encoding
+	if encodingArgument == "" {
+		return defaultEncoding, true
 	}
-	switch hasOneOfValues(n.argumentSites(p.SwitchedBy), []string{"base64"}, string(p.Encoding)) {
+	selectsBase64 := hasOneOfValues(n.argumentSites(encodingArgument), []string{"base64"}, string(defaultEncoding))
+	switch selectsBase64 {
 	case Yes:
 		return provider.Base64, true
 	case No:
-		return p.Encoding, true
+		return defaultEncoding, true
 	}
 	return "", false
 }

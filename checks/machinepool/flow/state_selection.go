@@ -16,30 +16,31 @@ import (
 //
 //	instance_state_names = ["pending", "running", "stopping", "stopped"]   omits none
 //	without that argument                                                  omits all but running
-func (n *Node) stateRestriction() (r *Restriction, known bool) {
+func (n *Node) stateRestriction() (restriction *Restriction, known bool) {
 	if n.typeFacts == nil || n.typeFacts.Members == nil {
 		return nil, true
 	}
 	members := n.typeFacts.Members
-	known = true
+	requiredStates := members.Live
+	allSelectorsKnown := true
 	for _, selector := range n.stateSelectors(members) {
 		if !selector.known {
-			known = false
+			allSelectorsKnown = false
 			continue
 		}
-		missing := slices.DeleteFunc(slices.Clone(members.Live), func(live string) bool {
-			return slices.ContainsFunc(selector.states, func(w string) bool { return strings.EqualFold(w, live) })
+		missing := slices.DeleteFunc(slices.Clone(requiredStates), func(required string) bool {
+			return slices.ContainsFunc(selector.states, func(selected string) bool { return strings.EqualFold(selected, required) })
 		})
 		switch {
 		case len(missing) == 0:
 			continue
-		case r == nil:
-			r = &Restriction{Source: n, Default: selector.byDefault, Missing: missing, At: selector.at}
+		case restriction == nil:
+			restriction = &Restriction{Source: n, Default: selector.byDefault, Missing: missing, At: selector.at}
 		default:
-			r.Missing = appendNew(r.Missing, missing...)
+			restriction.Missing = appendNew(restriction.Missing, missing...)
 		}
 	}
-	return r, known || r != nil // An unknown selector cannot bring back what another omits.
+	return restriction, allSelectorsKnown || restriction != nil // An unknown selector cannot bring back what another omits.
 }
 
 // stateSelector is an argument or filter block that selects instances by state. An instance must pass
@@ -72,11 +73,12 @@ func (n *Node) stateSelectors(members *provider.Members) []stateSelector {
 // stateFilterBlocks returns the filter blocks that select by state. members.Named has their names, such
 // as instance-state-name.
 func (n *Node) stateFilterBlocks(members *provider.Members) []stateSelector {
-	if members.Filter == "" {
+	blockType := members.Filter
+	if blockType == "" {
 		return nil
 	}
 	var out []stateSelector
-	for _, b := range module.Blocks(n.resource.Block.Body, members.Filter) {
+	for _, b := range module.Blocks(n.resource.Block.Body, blockType) {
 		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
 			name := generated.env.evaluate(n.instance.userDefaultsScope, argumentExpr(b.Body, "name"))
 			if !slices.Contains(members.Named, textOf(name)) {

@@ -99,20 +99,20 @@ func compareBearer(header string, token *model.Object) Bearer {
 		return BearerUnknown
 	}
 
-	sent, ok := strings.CutPrefix(header, "Bearer ")
-	if ok && matchesToken(sent, current) {
+	sent, hasBearer := strings.CutPrefix(header, "Bearer ")
+	if hasBearer && matchesToken(sent, current) {
 		return BearerCurrent
 	}
 
-	previous, state := Field(token, "old_token")
-	canCompare := ok && state == Readable
+	previous, previousState := Field(token, "old_token")
+	hasPrevious := previousState != Absent && token.Get("data", "old_token").Text() != ""
 	switch {
-	case canCompare && matchesToken(sent, previous):
+	case hasPrevious && previousState != Readable:
+		return BearerUnknown
+	case hasBearer && previousState == Readable && matchesToken(sent, previous):
 		return BearerPrevious
-	case state == Readable, state == Absent, token.Get("data", "old_token").Text() == "": // no previous token matches
-		return BearerStale
 	}
-	return BearerUnknown
+	return BearerStale
 }
 
 func matchesToken(sent string, token []byte) bool {

@@ -139,13 +139,14 @@ func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (d
 
 	const notShownAsRetired = "the input does not prove that the HyperShift operator no longer needs this Secret"
 	isRetired := slices.Contains(retiredFates, j.Fate)
+	howToLearnState := Settle(p) // empty unless the input fits several states of the pool
 	switch {
 	case j.Fate == nodepool.Kept, j.Fate == nodepool.Created, j.Fate == nodepool.Missing:
 		return nodepool.No, "the HyperShift operator still keeps the Secrets of this payload", ""
 	case !observed:
 		return nodepool.Unknown, notInInput, "add the metadata of the Secrets: " + p.ListSecrets()
-	case !isRetired && Settle(p) != "":
-		return nodepool.Unknown, notShownAsRetired, Settle(p)
+	case !isRetired && howToLearnState != "":
+		return nodepool.Unknown, notShownAsRetired, howToLearnState
 	case !j.Complete:
 		return nodepool.Unknown, "the input does not prove that nothing references this Secret", listCommands(p, search.IncompleteKinds)
 	case search.HasDuplicateKeys:
@@ -172,7 +173,7 @@ func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
 	switch {
 	case p.State == nodepool.Unsupported:
 		return "rollout-pin does not support this HyperShift operator", ""
-	case len(p.Unread) > 0, len(p.Contradictions) > 0:
+	case len(p.Unread) > 0, len(p.Contradictions) > 0: // Unread objects have duplicate YAML keys
 		return "the pool's objects contradict each other", readAgain
 	case p.Paused():
 		return "the pool is paused, and may need this Secret when it resumes", "ask again after the pause"
@@ -212,8 +213,10 @@ func isNewerThanPool(p *nodepool.Pool, hash string) bool {
 	}
 
 	for _, s := range p.Secrets {
-		predatesRecord := slices.ContainsFunc(recorded, func(t time.Time) bool { return !t.Before(s.Created) })
-		if s.Hash == hash && !predatesRecord {
+		if s.Hash != hash {
+			continue
+		}
+		if len(recorded) == 0 || s.Created.After(slices.MaxFunc(recorded, time.Time.Compare)) {
 			return true
 		}
 	}

@@ -14,23 +14,33 @@ import (
 // as Undelivered. The same holds in the base for a folder that the change adds to the resources.
 func (c *Comparison) markUndelivered() {
 	head, base := newSideIndex(c.Head), newSideIndex(c.Base)
+	c.markNoLongerDelivered(head, base)
+	c.markNotYetDelivered(head, base)
+}
 
-	appliedInBase := appliersOf(head.plainFilesNotIn(base), c.Base)
+// markNoLongerDelivered marks the units of the head that the change stops applying.
+func (c *Comparison) markNoLongerDelivered(head, base sideIndex) {
+	appliersInBase := appliersOf(head.plainFilesNotIn(base), c.Base)
 	for _, u := range c.Head {
 		if u.Definition == nil {
-			u.Undelivered = head.lacksDelivery(u, appliedInBase[u.File])
+			u.Undelivered = isLeftOut(u, head, appliersInBase[u.File])
 		} else if u.ParentUnit != nil {
 			u.Undelivered = u.ParentUnit.Undelivered || lostItsParent(u, head, base)
 		}
 	}
+}
 
-	appliedInHead := appliersOf(base.plainFilesNotIn(head), c.Head)
+// markNotYetDelivered marks the units of the base that the change starts to apply.
+func (c *Comparison) markNotYetDelivered(head, base sideIndex) {
+	appliersInHead := appliersOf(base.plainFilesNotIn(head), c.Head)
 	for _, u := range c.Base {
 		if u.Definition == nil {
-			u.Undelivered = base.lacksDelivery(u, appliedInHead[u.File])
+			u.Undelivered = isLeftOut(u, base, appliersInHead[u.File])
 		} else if u.ParentUnit != nil {
-			// A definition that the head has too may have been applied by hand, and is now adopted.
-			u.Undelivered = u.ParentUnit.Undelivered && head.unitCount[u.ID] == 0
+			// Someone may have applied a HelmRelease in such a folder with kubectl. If the head still has
+			// that release, it stays unmarked, so that its pools are compared and not taken for new ones.
+			isGoneInHead := head.unitCount[u.ID] == 0
+			u.Undelivered = u.ParentUnit.Undelivered && isGoneInHead
 		}
 	}
 }
@@ -89,8 +99,11 @@ func appliersOf(files map[string]bool, units []*Unit) map[string][]*Unit {
 	}
 	appliers := map[string][]*Unit{}
 	for _, u := range units {
+		if u.NotApplied {
+			continue // these are stray manifests, which the kustomization around them does not list
+		}
 		for _, name := range u.Delivers() {
-			if files[name] && !u.NotApplied {
+			if files[name] {
 				appliers[name] = append(appliers[name], u)
 			}
 		}
@@ -98,26 +111,27 @@ func appliersOf(files map[string]bool, units []*Unit) map[string][]*Unit {
 	return appliers
 }
 
-// lacksDelivery reports whether a plain unit of s is really left out by one of the units that apply it in
-// the other revision.
-func (s sideIndex) lacksDelivery(plain *Unit, appliers []*Unit) bool {
-	return slices.ContainsFunc(appliers, func(applier *Unit) bool {
+// isLeftOut reports whether a plain unit is unapplied in its own revision. appliersOnOtherSide are the
+// units that apply its file in the other revision.
+func isLeftOut(plain *Unit, ownSide sideIndex, appliersOnOtherSide []*Unit) bool {
+	return slices.ContainsFunc(appliersOnOtherSide, func(applier *Unit) bool {
 		if plain.HidesDefinition(applier.Unit) {
-			return false // the applier is missing from s only because its folder does not build
+			return false // plain holds the applier's own manifest and fails to build, so the applier only seems gone
 		}
-		// Adding or deleting a plain kustomization only regroups the files.
-		return applier.Definition != nil || s.unitCount[applier.ID] > 0
+		// A kustomization.yaml that is merely added or deleted only regroups the files.
+		isFluxOrArgo := applier.Definition != nil
+		existsOnBothSides := ownSide.unitCount[applier.ID] > 0
+		return isFluxOrArgo || existsOnBothSides
 	})
 }
 
-// lostItsParent reports whether a Flux or Argo CD object has moved out of the folder that its parent applies,
-// as from units/ to attic/. If the base had it in the same place, the nested one that is gone was another
-// cluster's object of the same name.
+// lostItsParent reports whether a Flux or Argo CD object of the head has moved out of the folder that its
+// parent applies, as from units/ to attic/. It is then at the top level in a new place, and one object
+// fewer of its name is nested. The count alone could be due to a namesake in another cluster.
 func lostItsParent(u *Unit, head, base sideIndex) bool {
-	if u.topmostDefinition() != u || base.topLevel[definedIn{u.ID, u.ParentUnit.File}] {
-		return false
-	}
-	return head.nestedCount[u.ID] < base.nestedCount[u.ID]
+	isTopLevel := u.topmostDefinition() == u
+	isInNewPlace := !base.topLevel[definedIn{u.ID, u.ParentUnit.File}]
+	return isTopLevel && isInNewPlace && head.nestedCount[u.ID] < base.nestedCount[u.ID]
 }
 
 // topmostDefinition returns the highest unit with a definition above u, or else u.
@@ -128,11 +142,12 @@ func (u *Unit) topmostDefinition() *Unit {
 	return u
 }
 
-// markUnpairedUndelivered marks the definitions in a folder that the change starts to deliver, if the
-// head has their names only in other targets. Nothing delivered them, so nothing is removed.
+// markUnpairedUndelivered completes markNotYetDelivered, once the units of both revisions are paired. That
+// function goes by name, but the head's unit of that name may turn out to be for another cluster.
 func (c *Comparison) markUnpairedUndelivered() {
 	for _, u := range c.Base {
-		if u.OtherSide == nil && u.ParentUnit != nil && u.ParentUnit.Undelivered {
+		isGoneInHead := u.OtherSide == nil
+		if isGoneInHead && u.ParentUnit != nil && u.ParentUnit.Undelivered {
 			u.Undelivered = true
 		}
 	}

@@ -88,7 +88,14 @@ func hasOnlyRole(d partial.Document, role kinds.Role) bool {
 // markAlternative attaches the digests of d to the spec of pool, so that an edit of d changes the pool.
 func (u *unknownMarker) markAlternative(pool *render.Object, template string, d partial.Document) {
 	spec := specSummary(d)
-	pool.Opaque = append(pool.Opaque, render.Opaque{Field: "spec", Token: spec.Token, Layout: spec.Layout, Reason: u.reason(spec.Causes), Assumed: true, Computed: true})
+	pool.Opaque = append(pool.Opaque, render.Opaque{
+		Field:    "spec",
+		Token:    spec.Token,  // a digest of the text of d
+		Layout:   spec.Layout, // a digest of its indentation and branches
+		Reason:   u.reason(spec.Causes),
+		Assumed:  true, // the rendered spec is the probable one, so rules still compare it
+		Computed: true, // the digests are of the template, and not of a value
+	})
 
 	// If the change adds the release, the base has no such digests to compare, but may have the pool in
 	// the other form. So d is also reported as unrendered, with a digest that no later edit changes.

@@ -20,13 +20,13 @@ import (
 //
 // No rule sees this pool. So it becomes a gap, which needs an approval when its digest changes. A
 // Service in its place gets none, and a ConfigMap one that counts only if a pool refers to it.
-// spec supplies the digests and the causes; see specSummary.
-func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, spec partial.Field) {
+// summary has the digests of d, and the unknown inputs (Causes) that d depends on.
+func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, summary partial.Field) {
 	gap := render.Gap{
-		Reason:  path.Base(template) + " may produce " + describeKind(d) + " that was not rendered, because the template " + u.reason(spec.Causes).String(),
-		Advice:  u.advice(spec.Causes),
+		Reason:  path.Base(template) + " may produce " + describeKind(d) + " that was not rendered, because the template " + u.reason(summary.Causes).String(),
+		Advice:  u.advice(summary.Causes),
 		Cause:   render.MattersIfChanged,
-		Digests: render.GapDigests{Inputs: u.unrenderedDigest(spec)},
+		Digests: render.GapDigests{Inputs: u.unrenderedDigest(summary)},
 	}
 	if isInGit := u.rel.Source != nil; isInGit {
 		gap.Position = model.Position{File: template, Line: 1}
@@ -37,7 +37,7 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, sp
 		documentImpact, gap.Assumption = u.impactOfUnknownType(d)
 	}
 
-	isUnpredictable := spec.Causes.Has(unpredictable) // a `lookup`, or a branch on an encrypted value
+	isUnpredictable := summary.Causes.Has(unpredictable) // a `lookup`, or a branch on an encrypted value
 	switch documentImpact {
 	case noImpact:
 		return
@@ -49,9 +49,10 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, sp
 		}
 	case impactOnMachines:
 		if isUnpredictable {
-			u.risks.addUnpredictableObject(spec)
+			u.risks.addUnpredictableObject(summary) // it also counts as a rollout risk of the whole release
 		}
-	case impactIfEdited, impactUnknownType: // the gap alone covers it
+	case impactIfEdited, impactUnknownType:
+		// A machine template, for example, rolls nothing until it is edited, and that changes the gap's digest.
 	}
 	u.addObjectGap(gap)
 }
@@ -63,30 +64,44 @@ func describeKind(d partial.Document) string {
 	return "a " + d.Kinds[0].Text
 }
 
-// unrenderedDigest combines the digest of a document's text (Token) with that of its indentation and
-// branches (Layout). In one case users' approvals store the former alone, so it must stay that way.
-func (u *unknownMarker) unrenderedDigest(spec partial.Field) string {
-	isStandaloneChart := u.recipe.Definition() == nil
-	onlyCapabilitiesAreUnknown := !spec.Causes.Has(^partial.Capability)
-	if spec.Layout == "" || isStandaloneChart && onlyCapabilitiesAreUnknown {
-		return spec.Token
+// unrenderedDigest returns the digest of an unrendered document. It covers the text, and the layout:
+// indentation and the places where branches begin and end.
+func (u *unknownMarker) unrenderedDigest(summary partial.Field) string {
+	const anythingButCapabilities = ^partial.Capability
+	textDigest, layoutDigest := summary.Token, summary.Layout
+	isStandaloneChart := u.recipe.Definition() == nil // no HelmRelease or Application installs it
+	dependsOnlyOnCapabilities := !summary.Causes.Has(anythingButCapabilities)
+
+	switch {
+	case layoutDigest == "":
+		return textDigest
+	case isStandaloneChart && dependsOnlyOnCapabilities:
+		return textDigest // adding the layout would invalidate the approvals that users have stored
 	}
-	return manifest.Hash(spec.Token, spec.Layout)
+	return manifest.Hash(textDigest, layoutDigest)
 }
 
 // impactOfUnknownType rates a document whose apiVersion or kind is computed, such as an item of
 // `extraObjects`. assumption, if set, is what the report must say that it relies on.
 func (u *unknownMarker) impactOfUnknownType(d partial.Document) (_ impact, assumption string) {
 	causes := typeCauses(d)
-	mayBeOverridden := causes.Has(partial.Assumed) || d.Guard.Causes.Has(partial.Assumed)
-	switch {
-	case causes.Has(partial.Encrypted | partial.Lookup): // it can be anything
+	if causes.Has(partial.Encrypted | partial.Lookup) {
+		return impactOnMachines, "" // it can be anything
+	}
+	possibleOutput := u.bounds() // from a search of the chart and its readable values
+	if namesMachineKinds := possibleOutput.unbounded; namesMachineKinds {
 		return impactOnMachines, ""
-	case u.bounds().unbounded: // the chart or its values name machine kinds
-		return impactOnMachines, ""
-	case !mayBeOverridden && len(d.Kinds) > 0: // only that harmless text gives its type
+	}
+
+	// Nothing readable names a machine kind, so only an unreadable values file could supply one.
+	const overridable = partial.Assumed // a value that such a file may override
+	mayBeOverridden := causes.Has(overridable) || d.Guard.Causes.Has(overridable)
+	hasKindField := len(d.Kinds) > 0
+	if hasKindField && !mayBeOverridden {
 		return impactIfReferenced, ""
-	case u.rel.hasUnreadableSource() && u.bounds().hasWorkloads: // it is an add-on
+	}
+	// A chart that makes pods is taken for an add-on, whose values are unlikely to hold a pool.
+	if u.rel.hasUnreadableSource() && possibleOutput.hasWorkloads {
 		return impactIfReferenced, noPoolInValues
 	}
 	return impactOnMachines, ""

@@ -22,7 +22,7 @@ import (
 // With values-prod.yaml alone the pool is disabled, and the edit seems to change nothing.
 func planLayerCheck(r *render.Recipe, s *render.Source, c *Chart, name string, siblings []string) {
 	g := r.Graph
-	r.RecordInCacheKey(g.Other.ID(name))
+	r.RecordInCacheKey(g.Other.ID(name)) // the same file in the revision that g.Tree is compared with
 	r.RecordInCacheKey(lists.Map(siblings, g.Tree.ID)...)
 	r.AddStep(func(out *render.Output) {
 		renderedText := textOf(out)
@@ -61,7 +61,8 @@ func unevaluatedValues(g *render.Graph, name string, siblings []string, changesO
 		_, inCurrent := valueAt(current, keys)
 		_, inOther := valueAt(other, keys)
 		isAddedOrRemoved := inCurrent != inOther
-		if isAddedOrRemoved && isSetBySibling(keys) || !undoingChangesOutput(keys) {
+		overlapsSibling := isAddedOrRemoved && isSetBySibling(keys)
+		if overlapsSibling || !undoingChangesOutput(keys) {
 			out = append(out, path.Join(keys...))
 		}
 	}

@@ -70,9 +70,14 @@ func (refs gitRefs) highestTag(versions string) (cacheEntry, error) {
 	}
 	var highest *semver.Version
 	for _, name := range slices.Sorted(maps.Keys(refs)) {
-		tag, isTag := strings.CutPrefix(name, "refs/tags/")
-		v, err := semver.NewVersion(tag)
-		if isTag && err == nil && isReleaseTag(name) && constraint.Check(v) && (highest == nil || !v.LessThan(highest)) {
+		if !isReleaseTag(name) {
+			continue
+		}
+		v, err := semver.NewVersion(strings.TrimPrefix(name, "refs/tags/"))
+		if err != nil || !constraint.Check(v) {
+			continue
+		}
+		if highest == nil || v.Compare(highest) >= 0 {
 			highest = v
 		}
 	}

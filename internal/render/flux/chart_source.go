@@ -23,7 +23,9 @@ import (
 //	chartRef: {kind: HelmChart, name: pool}
 //	chartRef: {kind: OCIRepository, name: pool}
 //
-// The functions in this file record inputs as they go, and stored approvals depend on their order.
+// While they find the chart, the functions below feed two digests of the release. RecordInput feeds the one
+// that tells whether the release has changed. The add...ToApproval functions also feed the one that a user's
+// approval stores, and both digests depend on the order of the calls, which must not change.
 type chartSource struct {
 	// ref names the Flux source that holds the chart, and repository is what the input has of that name.
 	ref        model.Reference
@@ -99,10 +101,12 @@ func (s chartSource) valuesFiles() []string {
 
 // findChart finds the chart, and records it as an input. A published chart is not downloaded yet.
 func (s chartSource) findChart(r *render.Recipe) (foundChart, error) {
-	r.Names = append(r.Names, path.Base(cmp.Or(s.chartName(), s.ref.Name)))
+	r.Names = append(r.Names, path.Base(cmp.Or(s.chartName(), s.ref.Name))) // --unrelated accepts this name
 	if files := s.valuesFiles(); len(files) > 0 {
 		addValuesFilesToApproval(r, files)
-		r.RecordInput(s.helmChartDigest()) // the version then depends on it; see generationSuffix
+		// With valuesFiles, Flux appends the HelmChart's generation to the chart's version. So any edit of
+		// that spec can change the output.
+		r.RecordInput(s.helmChartDigest())
 	}
 
 	if s.isGit() {
@@ -124,6 +128,7 @@ func (s chartSource) packaged(g *render.Graph, c *chart.Chart) foundChart {
 func (s chartSource) findChartInGit(r *render.Recipe) (foundChart, error) {
 	addReconcileStrategyToApproval(r, s.isPackagedPerRevision())
 	if !s.isPackagedPerRevision() {
+		// Flux ignores edits of the chart until its version or this spec changes; see render.KeepsPackagedChart.
 		r.VersionedHelmChart = s.helmChartDigest()
 	}
 	name := s.chartName()
@@ -140,6 +145,7 @@ func (s chartSource) findChartInGit(r *render.Recipe) (foundChart, error) {
 	found.gitSource = gitSource
 	found.valuesFiles = lists.Map(found.valuesFiles, func(file string) string { return gitSource.Path(file) })
 	r.Read(gitSource, found.valuesFiles...)
+	// The output may contain any kind of object that the values mention.
 	r.Content |= chart.ContentNamedInFiles(gitSource, found.valuesFiles)
 	return found, nil
 }
@@ -196,16 +202,18 @@ func (s chartSource) recordPublishedChart(r *render.Recipe, url string) *chart.C
 	}
 	addChartSourceToApproval(r, s.ref)
 	recordCopies(r, artifactCopies(r, s.ref)) // an ExternalArtifact depends on what its generator copies
-	addSourceURLsToApproval(r, s.repository.Delivered)
+	sourcesInGit := s.repository.Delivered
+	addSourceURLsToApproval(r, sourcesInGit)
 
 	if repository == nil || s.ref.Kind != "OCIRepository" {
 		return chart.Remote(r, url, s.chartName(), cmp.Or(s.chartSpec.Find("version").Text(), "*"))
 	}
 
-	// An OCIRepository is recorded like any published chart, but selects its tag and layer by Flux's rules.
 	spec := repository.Find("spec")
 	selected, _ := revisionOf(spec)
-	chart.Remote(r, url, s.chartName(), cmp.Or(strings.TrimPrefix(selected, "semver:"), "latest"))
+	// Remote adds the version to the approval, and lets --fetch contact the host. Its chart is not used,
+	// because an OCIRepository selects its tag and layer by Flux's rules rather than Helm's.
+	_ = chart.Remote(r, url, s.chartName(), cmp.Or(strings.TrimPrefix(selected, "semver:"), "latest"))
 	return chart.FromArtifact(r, layerSelectionOf(spec).Artifact(url, selected))
 }
 
@@ -235,10 +243,11 @@ var (
 
 // unbuiltSources finds the Flux source ref in the files of kustomizations that fail to build. It
 // returns nil if a unit that does build delivers that source.
-func unbuiltSources(r *render.Recipe, ref model.Reference, delivered render.Found) []*render.Object {
+func unbuiltSources(r *render.Recipe, ref model.Reference, built render.Found) []*render.Object {
 	// A source without a URL is only a patch, which the failed build did not apply.
 	hasURL := func(o *render.Object) bool { return o != nil && o.Find("spec", "url").Exists() }
-	if hasURL(delivered.Object) || slices.ContainsFunc(delivered.Delivered, hasURL) {
+	resolved, candidatesInGit := built.Object, built.Delivered
+	if hasURL(resolved) || slices.ContainsFunc(candidatesInGit, hasURL) {
 		return nil
 	}
 	return lists.Filter(r.Find(render.UnbuiltKey(ref)), func(o *render.Object) bool { return o.Namespace == "" || o.Namespace == ref.Namespace })

@@ -33,7 +33,8 @@ func planHelmRelease(r *render.Recipe) {
 	spec := def.Find("spec")
 
 	// findChart records the chart. The scheduling fields, such as interval, do not affect the output.
-	r.RecordField(spec, append([]string{"chart", "chartRef"}, render.FluxSchedulingFields...)...)
+	exceptFields := append([]string{"chart", "chartRef"}, render.FluxSchedulingFields...)
+	r.RecordField(spec, exceptFields...)
 	r.NoteUnmodeled(def, spec, knownReleaseFields(spec))
 
 	rel := newRelease(r, spec)
@@ -111,7 +112,8 @@ func isUnrelatedRelease(g *render.Graph, rel *chart.Release, spec model.Value) b
 // ReleaseName returns the name and namespace of the Helm release that a HelmRelease makes.
 func ReleaseName(o *model.Object) (name, namespace string) {
 	namespace = o.Find("spec", "targetNamespace").Text()
-	name = cmp.Or(o.Find("spec", "releaseName").Text(), strings.TrimPrefix(namespace+"-", "-")+o.Name)
+	defaultName := strings.TrimPrefix(namespace+"-", "-") + o.Name // [TARGETNAMESPACE-]NAME
+	name = cmp.Or(o.Find("spec", "releaseName").Text(), defaultName)
 	const maxLength, keptLength = 53, 40 // helm-controller shortens a longer name in this way
 	if len(name) > maxLength {
 		sum := sha256.Sum256([]byte(name))

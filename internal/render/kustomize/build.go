@@ -47,8 +47,8 @@ func (p *Plan) Build(patches []model.Source) (Result, *manifest.Error) {
 		return joined, nil
 	}
 
-	// Batches hide a name that two of them share, so in that case kustomize gets the whole list to
-	// report it.
+	// kustomize refuses two objects of one name, but cannot notice them in different batches. In that case,
+	// build everything at once to get its error.
 	batches := p.batches()
 	out, err := buildEach(batches, patches)
 	if err == nil && len(batches) > 1 && !out.hasDistinctNames() {
@@ -74,7 +74,8 @@ func buildEach(batches []*Plan, patches []model.Source) (Result, *manifest.Error
 			return Result{}, batch.explainError(err)
 		}
 
-		f := batch.store.Parse(path.Dir(batch.root.file), text, 0)
+		const withoutPositions = 0 // the output's lines are in no file
+		f := batch.store.Parse(path.Dir(batch.root.file), text, withoutPositions)
 		if hasFatalSyntaxError(f) {
 			return Result{}, cmp.Or(batch.syntaxError(), f.Err)
 		}

@@ -35,18 +35,21 @@ type Omission struct {
 	Plugin string
 	// Transformer is true for a plugin that is given the other objects, and may change them.
 	Transformer bool
-	// Wrapped, if set, lists what the output of a plugin may contain.
+	// Wrapped is set for a plugin that is known to produce no machines. It lists what a pool may refer to.
 	Wrapped *Wrapped
 
 	layer *layer
 	item  model.Value
 }
 
-// omissionDigest covers an omitted part and the transformations above it, but not the resources
-// beside it: scaling a pool does not change the remote base next to it.
+// omissionDigest extends o.Digest, which so far covers only the part itself, by the transformations above
+// it. The resources beside it do not count: scaling a pool does not change the remote base next to it.
 func (p *Plan) omissionDigest(o Omission) string {
 	return manifest.Hash(append([]string{o.Reason.Key(), o.Name, o.Digest}, p.transformationsFrom(o.layer)...)...)
 }
+
+// nonTransformingFields are the fields of a kustomization that transformationsFrom leaves out.
+var nonTransformingFields = []string{"apiVersion", "kind", "resources", "bases", "configMapGenerator", "secretGenerator", "generators", "helmCharts"}
 
 // transformationsFrom describes what a kustomization, and those above it, do to its resources.
 func (p *Plan) transformationsFrom(l *layer) []string {
@@ -56,7 +59,7 @@ func (p *Plan) transformationsFrom(l *layer) []string {
 		if l.field("replacements").Exists() || l.field("vars").Exists() {
 			files = p.Inputs // these can copy a value from any object
 		}
-		parts = append(parts, manifest.Canonical(l.value, "apiVersion", "kind", "resources", "bases", "configMapGenerator", "secretGenerator", "generators", "helmCharts"))
+		parts = append(parts, manifest.Canonical(l.value, nonTransformingFields...))
 		parts = append(parts, lists.Map(files, p.tree.ID)...)
 	}
 	return parts

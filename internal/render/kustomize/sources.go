@@ -29,7 +29,7 @@ func (p *Plan) sources() []model.Source {
 		for _, o := range f.Objects {
 			out = append(out, model.Source{File: name, Value: o.Value})
 		}
-		for _, v := range f.Other {
+		for _, v := range f.Other { // documents that are no objects, such as kustomizations and JSON patches
 			out = append(out, model.Source{File: name, Value: v})
 			for _, field := range []string{"patches", "patchesStrategicMerge", "patchesJson6902"} {
 				for _, patch := range v.Find(field).Items() {
@@ -51,7 +51,8 @@ func InlinePatch(t *revision.Tree, store *manifest.Store, at model.Position, pat
 	}
 	text, _ := t.ReadFile(at.File) // without the file the patch has no positions
 	lines := bytes.SplitAfter(text, []byte("\n"))
-	end := at.Line + strings.Count(strings.TrimRight(patch, "\n"), "\n") + 1
+	patchLines := strings.Count(strings.TrimRight(patch, "\n"), "\n") + 1
+	end := at.Line + patchLines // at.Line counts from 1, so lines[at.Line] is the first line of the patch
 	if end > len(lines) || !bytes.Contains(lines[at.Line-1], []byte("|")) {
 		return nil
 	}

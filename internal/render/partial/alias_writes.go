@@ -7,17 +7,18 @@ import "strconv"
 //	{{ $_ := set (get .pools .secret) "size" "large" }}
 //
 // The target may be any map in .pools, so the size of each becomes a choice between "large" and its old
-// value. Unknown values that may be the same map have no entries to update. The write is logged for them
-// instead, and so enters their ids, by which revisions are compared.
+// value. It may also be another unknown value, which has no entries to update. Such a value has a tree of
+// aliasNodes instead, with a node for each entry that the template uses. The write is logged in that tree,
+// and so changes the digests by which those entries are compared between revisions.
 func (e *Evaluator) writeThroughUnknown(u *unknown, w modification) {
 	if u.aliases == nil {
 		return // it is no map, so the real call fails
 	}
-	target := &unknown{id: u.id, causes: u.causes.withoutActions()} // only its identity matters here
-	digest := e.describeWrite(w.operation, target, w.key, w.value)
+	targetIdentity := &unknown{id: u.id, causes: u.causes.withoutActions()} // none of its text is written
+	write := e.describeWrite(w.operation, targetIdentity, w.key, w.value)
 
 	key, keyIsKnown := w.key.(string)
-	writtenEntry := u.aliases.child(byName) // stands for all entries
+	writtenEntry := u.aliases.child(byName) // an unknown key may hit any entry, so take their common parent
 	if keyIsKnown {
 		writtenEntry = u.aliases.entry(key)
 	}
@@ -32,18 +33,20 @@ func (e *Evaluator) writeThroughUnknown(u *unknown, w modification) {
 
 	noted := map[*aliasNode]bool{}
 	for _, node := range append([]*aliasNode{writtenEntry}, otherUnknowns...) {
-		e.noteWrite(node, digest, noted)
+		e.noteWrite(node, write, noted)
 		e.addAliasesInAllViews(node, w.value)
 	}
 
 	for i, m := range knownMaps {
-		isTarget := newCondition(digest, "reaches map "+strconv.Itoa(i), unlikelyToHold)
+		isTarget := newCondition(write, "reaches map "+strconv.Itoa(i), unlikelyToHold)
 		if keyIsKnown && w.operation == "set" {
 			e.updateKnownMap(m, key, e.choose(isTarget, w.value, e.mapEntry(m, key)))
 			continue
 		}
-		written := deriveUnknown(digest, "written")
-		written.standInIsFiller, written.mayBeMissing = true, true
+		// After a merge, or with an unknown key, any entry may have a new value, or none.
+		written := deriveUnknown(write, "written")
+		written.mayBeMissing = true
+		written.standInIsFiller = true // there is no probable value to render
 		written.aliases = writtenEntry
 		e.overwriteAnyEntry(m, isTarget, w.operation, written)
 	}
@@ -74,72 +77,89 @@ const maxAliases = 200
 
 // updateKnownMap applies a template's write to a known map, and to the unknown values that may refer to it.
 func (e *Evaluator) updateKnownMap(m map[string]any, key string, value any) {
-	e.updateLazyMaps(m, key, value)
+	e.updateLazyMaps(m, key, value) // those that a chart creates on first use, as with `set $ "cache" dict`
 	if before, existed := m[key]; existed && same(before, value) {
 		return
 	}
-	e.detachLookup(m)
+	e.detachLookup(m) // if m came from Helm's `lookup`, a later call must not see this write
 	if referrers := e.referrersByMap[address(m)]; len(referrers) > 0 {
-		digest, noted := e.describeWrite("update", key, value), map[*aliasNode]bool{}
+		write, noted := e.describeWrite("update", key, value), map[*aliasNode]bool{}
 		for _, ref := range referrers {
-			e.noteWrite(ref.node, deriveUnknown(digest, strconv.Itoa(ref.position)), noted)
-			e.addAliases(ref.node, value, 0)
+			e.noteWriteForReferrer(ref, write, noted)
+			e.addAliases(ref.node, value, startDepth)
 		}
 	}
 	e.setEntry(m, key, value)
 }
 
-// describeWrite is the digest of a write and of the conditions under which it happens.
-func (e *Evaluator) describeWrite(parts ...any) *unknown {
-	digest := deriveUnknown(e.summarize(parts), "write")
-	digest.causes.tplActions = digest.causes.tplActions.possiblyOutsideStandIn()
+// startDepth is the nesting level at which a recursive walk of a value begins.
+const startDepth = 0
+
+// describeWrite represents a write as an unknown value, whose id is a digest of the operands and of the
+// conditions of all enclosing branches.
+func (e *Evaluator) describeWrite(operands ...any) *unknown {
+	write := deriveUnknown(e.summarize(operands), "write")
+	// If the written text has {{ actions }}, a later `tpl` may run them, although the sample value (stand-in)
+	// that is rendered for the target does not show them.
+	write.causes.tplActions = write.causes.tplActions.possiblyOutsideStandIn()
 	for _, b := range e.branches {
-		digest.id, digest.causes = hash(digest.id, b.when.key()), digest.causes.With(b.when.causes)
+		write.id, write.causes = hash(write.id, b.when.key()), write.causes.With(b.when.causes)
 	}
-	return digest
+	return write
 }
 
 // addAliasesInAllViews records that an entry may now hold the maps of v, whether it is later read by its
 // key or through `range`.
 func (e *Evaluator) addAliasesInAllViews(node *aliasNode, v any) {
 	for _, view := range append(node.otherViews(), node) {
-		e.addAliases(view, v, 0)
+		e.addAliases(view, v, startDepth)
 	}
 }
 
-// noteWrite logs a write for every unknown value that may see it: the containers of node, node itself
-// and the same entry as `range` or a key reaches it, and in turn the values that may refer to any of
-// those. noted ends cycles.
-func (e *Evaluator) noteWrite(node *aliasNode, digest *unknown, noted map[*aliasNode]bool) {
+// noteWrite logs a write for every unknown value that may see it. A write to $m.disk reaches:
+//
+//	$m                          an ancestor: childWrites changes it, but not its other entries
+//	$m.disk                     node: deepWrites changes it and everything in it
+//	the elements of `range $m`  another view of the same entry, which is treated like node
+//	a value that may be $m      a referrer, for which all this is repeated
+//
+// noted has the nodes that are done, since referrers can form cycles.
+func (e *Evaluator) noteWrite(node *aliasNode, write *unknown, noted map[*aliasNode]bool) {
 	if noted[node] {
 		return
 	}
 	noted[node] = true
 	affectedNodes := node.withAncestors()[1:]
 	for _, ancestor := range affectedNodes {
-		e.appendToLog(&ancestor.childWrites, digest)
+		e.appendToLog(&ancestor.childWrites, write)
 	}
 	for _, view := range append(node.otherViews(), node) {
-		e.appendToLog(&view.deepWrites, digest)
+		e.appendToLog(&view.deepWrites, write)
 		affectedNodes = append(affectedNodes, view.withDescendants()...)
 	}
 	for _, at := range affectedNodes {
-		e.chargeVisit(0)
+		e.chargeVisit(startDepth)
 		for _, ref := range at.referrers {
 			if !noted[ref.node] {
-				e.noteWrite(ref.node, deriveUnknown(digest, strconv.Itoa(ref.position)), noted)
+				e.noteWriteForReferrer(ref, write, noted)
 			}
 		}
 	}
 }
 
+// noteWriteForReferrer passes a write on to a value that may be any of several maps. ref.position says which
+// of them was written, so that the same write to another gives another digest.
+func (e *Evaluator) noteWriteForReferrer(ref referrer, write *unknown, noted map[*aliasNode]bool) {
+	e.noteWrite(ref.node, deriveUnknown(write, strconv.Itoa(ref.position)), noted)
+}
+
 // maxLogged bounds the work of following writes, which can grow with the square of their number.
 const maxLogged = 1_000_000
 
-func (e *Evaluator) appendToLog(l *writeLog, digest *unknown) {
+func (e *Evaluator) appendToLog(l *writeLog, write *unknown) {
 	if len(e.loggedWrites) == maxLogged {
 		e.giveUp("the templates modify too many values that depend on hidden inputs")
 	}
-	l.digest = joinDigests(l.digest, digest)
+	l.digest = joinDigests(l.digest, write)
 	e.loggedWrites = append(e.loggedWrites, l)
 }

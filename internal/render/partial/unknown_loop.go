@@ -17,7 +17,8 @@ import (
 //	pass 2   has a placeholder in $a, so it enters the `if` and finds $b
 //	pass 3   has placeholders in both and finds nothing new, so it stands for every iteration
 func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffect {
-	iterationID := "further 0 at depth " + strconv.Itoa(e.loopDepth) // it goes into stored digests
+	iterationID := unknownIterationLabel + strconv.Itoa(e.loopDepth)
+	// The rendered text assumes that there is no further element, but the analysis covers both answers.
 	hasMoreElements := newCondition(collection, iterationID, unlikelyToHold)
 	continues := e.simplify(and(hasMoreElements, e.truthOf(l.stopped.value).not()))
 	if continues.isKnown() { // as after a certain `break`
@@ -25,7 +26,8 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 	}
 
 	analysis := e.newLoopAnalysis(collection)
-	defer func() { e.placeholderBitsInUse = analysis.firstBit }() // later loops can reuse the bits of its placeholders
+	// A value records the placeholders that it depends on in a bit set. Free this loop's bits for later loops.
+	defer func() { e.placeholderBitsInUse = analysis.firstBit }()
 	body := func() (any, error) { return analysis.evalBody(l, collection, iterationID) }
 
 	for range maxPasses {
@@ -42,6 +44,9 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 	e.giveUp("a loop over an unknown value assigns to too many places")
 	return changesNothing
 }
+
+// unknownIterationLabel is only hashed. Its words mean nothing, but stored approvals depend on them.
+const unknownIterationLabel = "further 0 at depth "
 
 // maxPasses limits how often the body is evaluated.
 const maxPasses = 8
@@ -61,6 +66,8 @@ const (
 func (a *loopAnalysis) evalBody(l *loop, collection *unknown, iterationID string) (any, error) {
 	a.setPlaceholders()
 	key, element := unknownKey(collection, iterationID), unknownElement(collection, iterationID)
+	// An unknown value is rendered as its stand-in, normally its probable value. These two have none, so
+	// they get a dummy (filler): a word for the key, which is a scalar, and nil for the element of any type.
 	key.standIn = fillerText
 	key.standInIsFiller, element.standInIsFiller = true, true
 
@@ -81,6 +88,10 @@ func (e *Evaluator) currentLogLengths() logLengths {
 // aliasingChangedSince reports whether a pass changed which values from before the loop may be the same
 // map. The writes of another pass may then reach other places.
 func (a *loopAnalysis) aliasingChangedSince(before logLengths) bool {
-	return slices.ContainsFunc(a.evaluator.aliasEdgeTimes[before.aliasEdges:], a.precedesLoop) ||
-		slices.ContainsFunc(a.evaluator.unsharedMapTimes[before.unsharedMaps:], a.precedesLoop)
+	// Both logs hold the creation times of the values concerned. The first grows when one value may have
+	// become an alias of another. The second grows when branches stop sharing a map that the chart creates
+	// on first use.
+	newlyAliased := a.evaluator.aliasEdgeTimes[before.aliasEdges:]
+	noLongerShared := a.evaluator.unsharedMapTimes[before.unsharedMaps:]
+	return slices.ContainsFunc(newlyAliased, a.precedesLoop) || slices.ContainsFunc(noLongerShared, a.precedesLoop)
 }

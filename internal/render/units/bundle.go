@@ -28,9 +28,10 @@ func planChartBundle(r *render.Recipe, file string) {
 
 	// An edit of either group of files changes the gap. Approvals store a separate digest for each.
 	files := nearbyFiles(g, file)
-	r.Consult(g.WorkTree(), files...)
+	r.Consult(g.WorkTree(), files...) // as inputs that the bundle reads, but does not apply
 	namedElsewhere := lists.Filter(namedByBundle(g, file), func(name string) bool { return !slices.Contains(files, name) })
-	r.Own(dir, namedElsewhere, nil)
+	var noFoldersToSearch []string
+	r.Own(dir, namedElsewhere, noFoldersToSearch)
 
 	gap := render.UnsupportedGap("Rancher Fleet bundles with charts are not supported")
 	gap.Name = config.Find("helm", "chart").Text()
@@ -44,6 +45,7 @@ func planChartBundle(r *render.Recipe, file string) {
 	r.AddStep(func(out *render.Output) {
 		if loaded, err := local.Load(); err == nil {
 			texts := valuesAndOverlays(g, files)
+			// Narrow the gap from "any object" to those that the templates can produce.
 			gap.Bounds = chart.GapBounds(g, loaded, hasHiddenValues(config, texts), texts...)
 		}
 		out.Gaps = append(out.Gaps, gap)

@@ -10,12 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmfile plans a helmfile, or a folder of them. Helmfile is not run, so its output is a gap, which
-// needs an approval when a file changes that the helmfile refers to. For apps/helmfile.yaml:
+// planHelmfile plans a helmfile, or a folder of them. Helmfile is not run, so its output is unknown: a gap.
+// An edit of a file that it refers to therefore needs an approval. For apps/helmfile.yaml:
 //
-//	apps/values.yaml   nearby and referenced: an input, covered by the approval's main digest
-//	apps/unused.yaml   only nearby: an edit is no change, although stored approvals cover it
-//	shared/sizes.yaml  referenced through a template: owned by the gap, with a digest of its own
+//	File                                An edit needs an approval   An edit voids an earlier approval
+//	apps/values.yaml, referenced        yes                         yes
+//	apps/unused.yaml, merely nearby     no                          yes
+//	shared/sizes.yaml, via a template   yes                         yes
 func planHelmfile(r *render.Recipe, file string) {
 	g, dir := r.Graph, path.Dir(file)
 	r.Immediate = true // run even if unchanged: the objects that the helmfile reads (Gap.MayRead) may change
@@ -28,7 +29,7 @@ func planHelmfile(r *render.Recipe, file string) {
 	if hasStandardName := discover.IsMarker(file); hasStandardName {
 		nearby = nearbyFiles(g, file)
 	}
-	addNearbyFilesToApproval(r, nearby)
+	addNearbyFilesToApproval(r, nearby) // an approval holds only for this content of theirs
 
 	sortedNearby := lists.SortedUnique(nearby)
 	isElsewhere := func(name string) bool {
@@ -36,16 +37,24 @@ func planHelmfile(r *render.Recipe, file string) {
 		return !isNearby
 	}
 
+	// In a path, {{ .Release.Name }} stands for the releases that these helmfiles declare.
 	referenced := g.ReferencedByOwnReleases(helmfiles)
+
+	// An edit of a referenced file nearby makes the helmfile count as changed.
 	inputs := lists.Filter(referenced, func(name string) bool { return !isElsewhere(name) && !g.IsApproval(g.Tree, name) })
 	for _, name := range inputs {
 		r.RecordInput(path.Base(name), g.Tree.ID(name))
 	}
-	r.ListFiles(g.WorkTree(), inputs, nestedHelmfiles(g, file, referenced))
-	r.Own(dir, lists.Filter(referenced, isElsewhere), nil)
+	absorbed := nestedHelmfiles(g, file, referenced)
+	r.ListFiles(g.WorkTree(), inputs, absorbed) // only their names: the files that it reads, and that it applies
+
+	// Referenced files elsewhere are attached to the gap, which compares them by a separate digest.
+	var noFoldersToSearch []string
+	r.Own(dir, lists.Filter(referenced, isElsewhere), noFoldersToSearch)
 
 	// Older versions of this program took {{ .Release.Name }} for a wildcard. Their approvals must stay valid.
-	r.OwnedFormerly(lists.Filter(g.ReferencedFiles(helmfiles), isElsewhere))
+	referencedByAnyRelease := g.ReferencedFiles(helmfiles)
+	r.OwnedFormerly(lists.Filter(referencedByAnyRelease, isElsewhere))
 
 	gap := render.UnsupportedGap("helmfiles are not supported")
 	gap.MayRead.Objects = kinds.Links(g.Store().File(g.Tree, file).Document())

@@ -94,7 +94,7 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 	hasNodePools := s.Base != nil && len(s.Base.List(manifest.NodePool, "")) > 0
 	return slices.ContainsFunc(s.Desired.All(), func(o *model.Object) bool {
 		if hasNodePools && o.GroupKind() == manifest.ConfigMap {
-			return s.Used(o) // a NodePool's machine configuration is in ConfigMaps
+			return s.Used(o) // whether a pool may refer to it, as a NodePool does in spec.config
 		}
 		return kinds.ShapesMachines(o, r.machineKinds())
 	})
@@ -103,6 +103,6 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 // finish completes the report, and masks the secret values that the sync replaces. The report would
 // otherwise print them as old values.
 func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
-	doc.Seal()
+	doc.Seal() // counts the findings, and decides the verdict
 	s.plan.ConcealReplaced(c.change, s.recordSecret)
 }

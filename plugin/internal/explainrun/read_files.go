@@ -46,20 +46,20 @@ func readDump(ctx context.Context, opts source.Options) (*model.Snapshot, covera
 	}
 	s = model.MapObjects(s, model.WithoutEmptyStatus)
 
-	withoutObjects := inputs.Lost()
+	withoutObjects := inputs.Lost() // blank files, saved error messages and other text
 	if s.Objects()+len(s.Problems()) > 0 || opts.Kustomize != "" {
 		return s, withoutObjects, nil
 	}
 
 	// Nothing was read. That is an answer only if a file had a document, such as an empty list.
 	const advice = "check that the command that writes the dump succeeded"
-	// inputs has the files that the user named, whereas Stats also counts those in folders.
-	allFilesAreEmpty := len(withoutObjects) > 0 && len(withoutObjects) == s.Stats().Files
+	filesRead := s.Stats().Files // also those in folders, whereas inputs has only the named ones
+	everyFileReadIsEmpty := len(withoutObjects) > 0 && len(withoutObjects) == filesRead
 	allNamedFilesAreEmpty := len(inputs) == len(withoutObjects)
 	switch {
-	case allFilesAreEmpty:
+	case everyFileReadIsEmpty:
 		return nil, nil, errors.New(withoutObjects[0].Note().Because + ": " + advice)
-	case s.Stats().Documents == 0 && allNamedFilesAreEmpty:
+	case s.Stats().Documents == 0 && allNamedFilesAreEmpty: // as for an empty folder
 		return nil, nil, errors.New(strings.Join(opts.Filenames, " ") + " contains no manifests: " + advice)
 	}
 	return s, withoutObjects, nil

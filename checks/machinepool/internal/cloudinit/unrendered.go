@@ -35,7 +35,7 @@ const (
 
 // checkRendering records whether cloud-init fails to render the part with the bootstrap data. That data
 // begins with "## template: jinja". If the module hides this line or overrules it with a content type,
-// the template's expressions reach the node as they are.
+// the template's expressions reach the node as they are. If that cannot be decided, it sets a.TypeUnknown.
 func (a *analysis) checkRendering(parts []Part, payloadIndex int) {
 	p := parts[payloadIndex]
 	format := p.format()
@@ -44,7 +44,7 @@ func (a *analysis) checkRendering(parts []Part, payloadIndex int) {
 		if p.spaceBeforePayload() {
 			a.recordUnrendered(Unrendered{Part: p, At: p.contentTypeLine.start(), Cause: SpaceBefore})
 		}
-	case hasPlaceholder(p.mediaType()):
+	case hasPlaceholder(p.mediaType()): // the type is computed from an unknown value
 		a.TypeUnknown = true
 	case format == cloudConfigFormat:
 		a.checkPlainCloudConfig(parts, payloadIndex)
@@ -82,7 +82,9 @@ func unrenderedByType(parts []Part, payloadIndex int) Unrendered {
 // hasWrongType reports whether the payload has a type such as text/yaml. Other types may be meant for a
 // program other than cloud-init.
 func (p Part) hasWrongType() bool {
-	if p.inArchive || firstLine(p.body) != payloadMark {
+	beginsWithPayload := firstLine(p.body) == payloadMark
+	isMIMEPart := !p.inArchive // and not an entry of a #cloud-config-archive
+	if !isMIMEPart || !beginsWithPayload {
 		return false
 	}
 	return strings.HasPrefix(p.mediaType(), "text/") || strings.HasSuffix(p.mediaType(), "yaml")

@@ -23,7 +23,8 @@ func (m *assessment) compareControlPlane(p *pool) outcome {
 	outdated := m.findOutdatedMachines(p, c)
 	switch {
 	case outdated.count > 0:
-		result = replaces(outdated.how, result.causes).scheduled(result.due, outdated.how)
+		laterRollout := result.due // as from spec.rollout.after, or zero
+		result = replaces(outdated.how, result.causes).scheduled(laterRollout, outdated.how)
 		if outdated.allKnown {
 			result = result.affecting(outdated.count)
 		}
@@ -36,7 +37,8 @@ func (m *assessment) compareControlPlane(p *pool) outcome {
 // outdatedMachines describes the Machines in the base that do not match their control plane's new spec.
 type outdatedMachines struct {
 	count int
-	how   string
+	// how is InPlace, unless some Machine must be replaced. It is then Replace or OnDelete.
+	how string
 	// allKnown is false if the base lacks the Machines, or objects that they refer to.
 	allKnown bool
 }
@@ -55,7 +57,10 @@ func (m *assessment) findOutdatedMachines(p *pool, c *providerChange) outdatedMa
 			outdated.count++
 		}
 		if slices.ContainsFunc(changes, func(c provider.Change) bool { return c.Effect == provider.Replace }) {
-			outdated.how = strategyOf(provider.Verdict{OnDelete: c.description.OnDelete(c.new.Object)})
+			outdated.how = Replace
+			if c.description.OnDelete(c.new.Object) {
+				outdated.how = OnDelete
+			}
 		}
 	}
 	return outdated

@@ -1,7 +1,9 @@
 // Package rules has the rules that the check command applies to a change of Cluster API objects, one in
 // each file. A rule reads a compare.Change: the input (the new state), the base (the old state), and for
 // each pool whether it rolls (its machines are replaced). It reports findings, and alters none of that.
-// With "--base live", the base is read from a cluster. The sections below give the limits of some rules.
+// With "--base live", the base is read from a cluster.
+//
+// Each rule's Why says what it reports. The sections below add the limits of some rules.
 //
 // # Arguments of Kubernetes components
 //
@@ -32,24 +34,15 @@
 //
 // # Supported versions
 //
-// Each release of Cluster API and Talos supports a range of Kubernetes minors, which a built-in table
-// lists. check warns if a change takes a pool out of that range, or further out. For a release newer
-// than the table, only the lower limit is known.
+// For a release of Cluster API or Talos that is newer than the built-in table, only the oldest supported
+// Kubernetes minor is known.
 //
 // The release of Cluster API comes from an object that installs it, in the input or the base. "--base
 // live" looks for that object in the default namespace of the provider.
 //
-// The release of Talos comes from the name of the machine image, else from machine.install.image, else
-// from talosVersion. That field only chooses the format of the configuration, so the finding then says
-// that the machines may run a later release.
-//
 // # Room for new machines
 //
-// By default, a rollout creates a machine before it deletes one, so it needs a spare host and a spare
-// address. check warns if a pool that rolls has none. It also warns if there are too few for a new
-// pool, for more replicas, or for a higher minimum of the autoscaler.
-//
-// It counts these:
+// A rollout, a new pool, more replicas and a higher minimum of the autoscaler need room. check counts:
 //
 //   - For Metal3: the BareMetalHosts that match hostSelector.
 //   - For Tinkerbell: the Hardware of any namespace that matches a required term of hardwareAffinity.
@@ -59,8 +52,6 @@
 //
 // The machines of other pools are subtracted. If objects from a cluster show more hosts or addresses in
 // use, that number is subtracted instead. Hosts that are paused, unhealthy or in error are not counted.
-// One spare is enough for any maxSurge: the rollout is only slower. Nothing is reported if neither the
-// input nor the base has hosts for the pool, or its IP pool.
 //
 // These settings let a pool roll without a spare:
 //
@@ -76,11 +67,8 @@
 //
 // # Secrets that machines read
 //
-// A bootstrap provider reads Secrets and ConfigMaps each time it prepares a machine, for example for
-// files[].contentFrom. check reports a change that deletes one, removes its key, or refers to a key
-// that it lacks, even if no pool rolls. It knows the references of kubeadm, RKE2, k3s, k0smotron and
-// EKS, and bootstrap.dataSecretName; Talos has none. A SealedSecret or ExternalSecret counts as the
-// Secret that it makes.
+// check knows the references of kubeadm, RKE2, k3s, k0smotron and EKS, and bootstrap.dataSecretName;
+// Talos has none. It reports a missing Secret, ConfigMap or key even if no pool rolls.
 //
 //   - It is an error if the change removes the key, adds the reference, or makes Flux or Argo CD delete
 //     the Secret.

@@ -10,8 +10,7 @@ import (
 // Size returns the minimum number of machines that a pool has after the change.
 func Size(p compare.Pool) int {
 	size := p.Size()
-	minSize, err := strconv.Atoi(size.Min.Text())
-	autoscaled := err == nil
+	minSize, autoscaled := autoscalerMinimum(size)
 	if replicas, hasReplicas := size.Replicas.Int(); hasReplicas && !autoscaled {
 		return replicas
 	}
@@ -22,6 +21,11 @@ func Size(p compare.Pool) int {
 		return minSize
 	}
 	return 1 // the default of the webhooks
+}
+
+func autoscalerMinimum(size poolspec.Size) (minSize int, isSet bool) {
+	minSize, err := strconv.Atoi(size.Min.Text())
+	return minSize, err == nil
 }
 
 // Grows reports whether the change creates a pool, or raises its replicas or its autoscaler's minimum.
@@ -35,8 +39,8 @@ func Grows(p compare.Pool) bool {
 
 	old := oldDeclaredSize(p)
 	replicas, hasReplicas := old.Replicas.Int()
-	minSize, err := strconv.Atoi(old.Min.Text())
-	if !hasReplicas && err != nil {
+	minSize, autoscaled := autoscalerMinimum(old)
+	if !hasReplicas && !autoscaled {
 		return false // the base does not show a size
 	}
 	return Size(p) > max(replicas, minSize)
@@ -61,8 +65,8 @@ func oldSize(p compare.Pool) int {
 	}
 
 	// An unfinished rollout may already have created its surge machine.
-	if observed := p.Observed(); observed != nil {
-		running, _ := observed.Get("status", "replicas").Int()
+	if poolInBase := p.Observed(); poolInBase != nil {
+		running, _ := poolInBase.Get("status", "replicas").Int()
 		return max(replicas, running)
 	}
 	return replicas

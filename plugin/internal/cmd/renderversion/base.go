@@ -52,9 +52,10 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, currentPin *r
 		return nil, err
 	}
 
-	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, workTree), currentPin, file, basePin)
+	base := rendercheck.ReadBase(ctx, o.currentPinFile(), currentPin, file, basePin)
+	canCompare := base.Side != nil
 	switch {
-	case baseHasNoPin && base.Side == nil:
+	case baseHasNoPin && !canCompare:
 		return nil, cmp.Or(base.Unavailable, err)
 	case base.Unavailable != nil:
 		// The user named this checkout for its output, so do not settle for its stored digests. Reading
@@ -77,7 +78,7 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, currentPin *r
 		return previousOutput{}, err
 	}
 
-	base := rendercheck.ReadBase(ctx, o.paths.pinFile(o.pinFile, workTree), currentPin, file, basePin)
+	base := rendercheck.ReadBase(ctx, o.currentPinFile(), currentPin, file, basePin)
 	hasNoStoredDigests := basePin != nil && basePin.Pinned == nil
 	if hasNoStoredDigests && base.Damaged() {
 		// A file or the version is unreadable, and nothing can stand in. Read it directly, to report why.
@@ -101,6 +102,10 @@ func (o *renderCheckOptions) whyIncomplete(base rendercheck.Base) string {
 		return unavailable + ", so the output is compared with that revision's pin file, which cannot show the changed paths"
 	}
 	return unavailable + " and was not pinned"
+}
+
+func (o *renderCheckOptions) currentPinFile() rendercheck.PinFile {
+	return o.paths.pinFile(o.pinFile, workTree)
 }
 
 func (o *renderPathOptions) pinFile(name, revision string) rendercheck.PinFile {

@@ -122,12 +122,15 @@ func (p *planner) notEvaluated(at model.Position, what, how string) {
 // values are missing, their pools are known, and are all waited for. Otherwise the plan is incomplete.
 func (p *planner) recordRenderFailures(failures []evaluate.Gap) {
 	for _, failure := range failures {
-		mayLackPools := !failure.Excluded && failure.Extent == render.AnyObjects && failure.Cause != render.MattersIfChanged
+		ignoredByUser := failure.Excluded
+		hasUsableOutput := failure.Cause == render.MattersIfChanged
+		mayLackPools := failure.Extent == render.AnyObjects && !hasUsableOutput && !ignoredByUser
+		lacksOnlyValues := failure.Extent == render.OnlyFields
 		switch {
 		case p.lacksBaseRevision && mayLackPools:
 			p.Notes = append(p.Notes, failure.Message+"; wait does not follow any pools in the missing output")
 		case !failure.Blocks(): // it cannot affect machines
-		case failure.Extent == render.OnlyFields && slices.ContainsFunc(failure.Unit.Objects, isPool):
+		case lacksOnlyValues && slices.ContainsFunc(failure.Unit.Objects, isPool):
 			for _, o := range failure.Unit.Objects {
 				p.hasUnknownEffect[displayName(o.Reference())] = true
 			}

@@ -36,11 +36,13 @@ func approvalOfAll[T any](items []T, lookUp func(T) gate.Approval) gate.Approval
 // Pool implements gate.Approver.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	direct := a.matcher.Pool(r)
-	// The approval of a release does not cover a controller upgrade.
-	if isApproved(direct) || r.Upgrade != "" {
+	rollsForControllerUpgrade := r.Upgrade != "" // no approval of a release covers that
+	if isApproved(direct) || rollsForControllerUpgrade {
 		return direct
 	}
 
+	// The user may have approved the pool's kustomization as a whole: either the change repairs it, or an
+	// earlier version of this program could not build it.
 	folder, pool := a.matcher.Change.Target, verdict.DefinitionOf(&r)
 	if covering := a.repairApproval(folder, pool); isApproved(covering) {
 		return covering
@@ -69,7 +71,8 @@ func (a approver) Unit(request approvalRequest) gate.Approval {
 	if covering := a.coveringApproval(request, needed.coveredBy); isApproved(covering) {
 		return covering
 	}
-	if needed.annotation != "" && !a.matcher.Change.RequireApproval {
+	hasAllowAnnotation := needed.annotation != ""
+	if hasAllowAnnotation && !a.matcher.Change.RequireApproval {
 		return gate.Approval{Reason: needed.annotation}
 	}
 	return direct // It may say why a recorded approval does not count.

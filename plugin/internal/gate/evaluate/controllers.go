@@ -30,14 +30,16 @@ type controllerEffects struct {
 func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []verdict.Pool, config rules.Config) controllerEffects {
 	out := controllerEffects{pools: pools}
 	if config.Groups.Has("topology") { // the rules for Cluster API; "nodepool" has those for HyperShift
-		out.result = mgmt.OnlyReported(advisory.Unserved(mgmt.Base, mgmt.Desired), mgmt.Desired)
+		removedAPIVersionsInUse := advisory.Unserved(mgmt.Base, mgmt.Desired)
+		out.result = mgmt.OnlyReported(removedAPIVersionsInUse, mgmt.Desired)
 	}
 
 	evaluatesPools := config.Groups.Has("topology") || config.Groups.Has("nodepool")
 	if mgmt.Base == nil || !evaluatesPools {
 		return out
 	}
-	out.result.Merge(model.Result{NotEvaluated: advisory.Uncompared(mgmt.Base.All(), mgmt.Desired.All())})
+	unknownSettings := advisory.Uncompared(mgmt.Base.All(), mgmt.Desired.All())
+	out.result.Merge(model.Result{NotEvaluated: unknownSettings})
 	changes := advisory.Changes(mgmt.Base.All(), mgmt.Desired.All(), mgmt.SyncPlan.Deleted()...)
 	if len(changes) > 0 && baseIsSnapshotOrDump(mgmt) {
 		// A setting that such a base lacks may only be left out, so it must not be taken for its default.
@@ -53,7 +55,7 @@ func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []
 		Changes:    changes,
 		Existing:   mgmt.Existing(),
 		Desired:    mgmt.Desired,
-		Complete:   mgmt.Change.Live && mgmt.BaseIsComplete,
+		Complete:   mgmt.Change.Live && mgmt.BaseIsComplete, // no other pools exist
 		Selects:    mgmt.NeedsVerdict,
 		AdjustSize: sizes.Resize,
 		Gates:      config.Settings.Gates,

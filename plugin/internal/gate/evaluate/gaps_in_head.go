@@ -15,15 +15,17 @@ import (
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if rendersDespite(gap) && (!g.Changed || !f.hidesMachineChange(u, gap)) {
-		return // The unit has usable output, which shows all that the change does to machines.
+	if hasUsableOutput := rendersDespite(gap); hasUsableOutput {
+		if matters := g.Changed && f.hidesMachineChange(u, gap); !matters {
+			return // The output shows all that the change does to machines.
+		}
 	}
 
 	if f.isFatal(g) {
 		f.recordError(f.errorFor(u, gap))
 	}
 	whyItMatters := "" // for a part that the change does not edit
-	if !u.DeletionRisk.IsZero() && !g.Changed {
+	if mayBeDeleted := !u.DeletionRisk.IsZero(); mayBeDeleted && !g.Changed {
 		g.Changed = true
 		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
 	}
@@ -49,11 +51,12 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
 }
 
-// isUnchangedBrokenFolder reports whether a folder that nothing delivers is built for the first time,
-// only because the unit around it is removed.
+// isUnchangedBrokenFolder reports whether a build error only seems new. In the base, the folder lay unused
+// inside another unit, and was never built. The change removes that unit, so the folder is now built alone.
 func isUnchangedBrokenFolder(u *target.Unit, gap render.Gap) bool {
 	if isControllerManaged(u) || u.Changed() {
 		return false
 	}
-	return baseVersionOf(u).NotApplied && gap.Cause.FailsForReal()
+	wasUnused := baseVersionOf(u).NotApplied
+	return wasUnused && gap.Cause.FailsForReal()
 }

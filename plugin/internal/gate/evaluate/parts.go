@@ -44,17 +44,16 @@ func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 	}
 
 	crd := mgmt.SyncPlan.Outcome(c.old.Reference())
-	if len(crd.RenderedInBase) == 0 || !isControllerManaged(crd.RenderedInBase[0].Unit) {
+	wasAppliedByFluxOrArgo := len(crd.RenderedInBase) > 0 && isControllerManaged(crd.RenderedInBase[0].Unit)
+	if !wasAppliedByFluxOrArgo {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 
-	isDeleted := func(ref model.Reference) bool {
-		o := mgmt.SyncPlan.Outcome(ref)
-		return syncplan.MayDelete(o)
-	}
-	staying := slices.DeleteFunc(kinds.ObjectsWithParts(mgmt.Desired), func(o *model.Object) bool { return isDeleted(o.Reference()) })
-	for _, part := range kinds.NewRequired(staying).DefinedBy(crd.Reference) {
-		if !isDeleted(part) {
+	mayBeDeleted := func(ref model.Reference) bool { return syncplan.MayDelete(mgmt.SyncPlan.Outcome(ref)) }
+	remainingReferrers := slices.DeleteFunc(kinds.ObjectsWithParts(mgmt.Desired), func(o *model.Object) bool { return mayBeDeleted(o.Reference()) })
+	neededParts := kinds.NewRequired(remainingReferrers)
+	for _, part := range neededParts.DefinedBy(crd.Reference) {
+		if !mayBeDeleted(part) {
 			return "deleting this definition also deletes " + part.Kind + " " + part.Name + ", which a pool or Cluster refers to"
 		}
 	}

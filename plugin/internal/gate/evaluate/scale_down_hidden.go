@@ -34,12 +34,16 @@ func withGatedHiddenSizes(mgmt management.Cluster, sizes *size.Reader, pools []v
 			continue // The pool is known to lose every machine.
 		}
 
-		scaleDown := poolspec.ScaleDown{HiddenDigest: hiddenSizeDigest(hidden), Holder: hidden.Outcome.Reference, Position: hidden.Warning().Position}
+		scaleDown := poolspec.ScaleDown{
+			HiddenDigest: hiddenSizeDigest(hidden),
+			Holder:       hidden.Outcome.Reference, // the object that has the replicas field
+			Position:     hidden.Warning().Position,
+		}
 		scaleDown.From, scaleDown.FromAtMost = sizes.Before(pool.Rollout)
 		// A hosted control plane has no machines, but its replicas still count.
 		wasEmpty := scaleDown.From != nil && *scaleDown.From == 0 && !pool.Hosted
 		if size.IsScalable(pool.Rollout) && !wasEmpty {
-			gateScaleDown(pool, scaleDown)
+			gateScaleDown(pool, scaleDown) // A Pool wraps a pointer, so this updates the entry in pools.
 		}
 	}
 	return pools

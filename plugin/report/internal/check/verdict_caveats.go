@@ -60,13 +60,15 @@ func (v *Verdict) mentionsUnreadFiles() bool {
 // caveats returns the remarks that end the verdict, whether or not anything rolls.
 func (v *Verdict) caveats() []string {
 	parts := slices.Concat(v.absentAPIs, unknownPoolTexts(v.unknown.emptyPools, " without machines"))
-	if len(v.risks.unknownFields) > 0 && v.refused.String() == "" {
+	alreadySaysRefused := v.refused.String() != ""
+	if len(v.risks.unknownFields) > 0 && !alreadySaysRefused {
 		parts = append(parts, "the API server may refuse the unknown field "+display.Clean(lists.JoinAtMost(lists.Distinct(v.risks.unknownFields), 2)))
 	}
 	if v.scaledDown > 0 {
 		parts = append(parts, "scales down by "+display.Count(v.scaledDown, "machine"))
 	}
-	if len(v.changedControllers) == 1 && !v.onlyControllerMakesPoolsUnknown() {
+	alreadyNamesController := v.onlyControllerMakesPoolsUnknown() // as the reason why pools are unknown
+	if len(v.changedControllers) == 1 && !alreadyNamesController {
 		parts = append(parts, "the controller "+v.changedControllers[0]+" changes")
 	} else if len(v.changedControllers) > 1 {
 		parts = append(parts, "the controllers "+lists.JoinAtMost(v.changedControllers, 2)+" change")

@@ -37,18 +37,23 @@ func rolloutTable(list []pools.Event, style display.Style) string {
 		return ""
 	}
 
+	const (
+		alwaysShown     = 0
+		droppedIfNarrow = 1
+		withHeaders     = true
+	)
 	columns := []*display.Column{
-		display.ColumnOf("TIME", 0, list, display.Uncolored(func(e pools.Event) string { return cmp.Or(e.At, notRecorded) })),
-		display.ColumnOf("CREATED", 0, list, display.Uncolored(func(e pools.Event) string { return e.Object })),
-		display.ColumnOf("MACHINES", 1, list, display.Uncolored(func(e pools.Event) string { return display.Thousands(e.Machines) })),
-		display.ColumnOf("DURATION", 1, list, display.Uncolored(rolloutDurationText)),
+		display.ColumnOf("TIME", alwaysShown, list, display.Uncolored(func(e pools.Event) string { return cmp.Or(e.At, notRecorded) })),
+		display.ColumnOf("CREATED", alwaysShown, list, display.Uncolored(func(e pools.Event) string { return e.Object })),
+		display.ColumnOf("MACHINES", droppedIfNarrow, list, display.Uncolored(func(e pools.Event) string { return display.Thousands(e.Machines) })),
+		display.ColumnOf("DURATION", droppedIfNarrow, list, display.Uncolored(rolloutDurationText)),
 	}
-	withCauses := append(slices.Clone(columns), display.ColumnOf("WHY", 0, list, display.Uncolored(causesOf)))
+	withCauses := append(slices.Clone(columns), display.ColumnOf("WHY", alwaysShown, list, display.Uncolored(causesOf)))
 	if style.Width == 0 || display.TableWidth(withCauses) <= style.Width {
-		return display.FormatTable(withCauses, style, true)
+		return display.FormatTable(withCauses, style, withHeaders)
 	}
 
-	rows := slices.Collect(strings.Lines(display.FormatTable(columns, style, true)))
+	rows := slices.Collect(strings.Lines(display.FormatTable(columns, style, withHeaders)))
 	var out strings.Builder
 	out.WriteString(rows[0])
 	for i, e := range list {

@@ -43,7 +43,7 @@ func (d *apiDiscovery) find(ctx context.Context, r Resource) ([]Resource, error)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	out, err := d.lookUp(ctx, r)
-	if err == nil && len(out) > 0 || d.client.Fresh() {
+	if found := err == nil && len(out) > 0; found || d.client.Fresh() {
 		return out, err
 	}
 	d.client.Invalidate()
@@ -61,13 +61,15 @@ func (d *apiDiscovery) lookUp(ctx context.Context, r Resource) ([]Resource, erro
 	}
 	seen := map[string]bool{}
 	var out []Resource
-	for _, version := range lists.Distinct(append([]string{cmp.Or(r.Prefer, g.versions[0])}, g.versions...)) {
+	preferredVersion := cmp.Or(r.Prefer, g.versions[0])
+	for _, version := range lists.Distinct(append([]string{preferredVersion}, g.versions...)) {
 		list, err := d.resources(r.Group, version, g)
 		if err != nil {
 			return nil, err
 		}
 		for _, res := range list {
-			if strings.Contains(res.Name, "/") || seen[res.Name] || !matchesResource(r, res) {
+			isSubresource := strings.Contains(res.Name, "/")
+			if isSubresource || seen[res.Name] || !matchesResource(r, res) {
 				continue
 			}
 			seen[res.Name] = true
@@ -75,7 +77,7 @@ func (d *apiDiscovery) lookUp(ctx context.Context, r Resource) ([]Resource, erro
 			served.Version, served.Name, served.Kind = version, res.Name, res.Kind
 			out = append(out, served)
 		}
-		if len(out) > 0 && r.Name != "*" {
+		if len(out) > 0 && r.Name != "*" { // a wildcard may match further resources in other versions
 			return out, nil
 		}
 	}

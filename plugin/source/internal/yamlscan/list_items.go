@@ -93,8 +93,8 @@ func (t lineRange) keyColumn(dashColumn int) int {
 
 func (l *textList) headAndTail() []lineRange { return append([]lineRange{l.head}, l.tail...) }
 
-// withoutItems joins the head and the tail of a list that was cut from source. The jumps of the result
-// let the parser report their original line numbers.
+// withoutItems joins the head and the tail of a list that was cut from source. Each jump tells the parser
+// how many lines were cut out before a line, so that it can report the original line numbers.
 func (l *textList) withoutItems(source chunk) chunk {
 	frame := chunk{line: source.line, rendered: source.rendered}
 	linesWritten := 0

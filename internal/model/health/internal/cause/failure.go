@@ -40,8 +40,9 @@ func explainFailure(analysis Analysis, overdue steps.UnmetList, evidence []chain
 // machine that merely waits may need the host of an old one.
 func stepToBlame(overdue steps.UnmetList) steps.Unmet {
 	first := overdue[0]
-	precedesMachines := steps.Precedes(first.Step, steps.BootstrapData)
-	if precedesMachines || first.RootCause().Significance == chain.ReportsError {
+	failsBeforeAnyMachine := steps.Precedes(first.Step, steps.BootstrapData)
+	hasOwnError := first.RootCause().Significance == chain.ReportsError
+	if failsBeforeAnyMachine || hasOwnError {
 		return first
 	}
 
@@ -49,8 +50,11 @@ func stepToBlame(overdue steps.UnmetList) steps.Unmet {
 		if !steps.IsDeletion(unmet.Step) {
 			continue
 		}
-		followsProvisioning := steps.Precedes(steps.JoinNode, first.Step)
-		if followsProvisioning || unmet.Since.Before(first.Since) {
+		// A deletion explains a failure to provision only if it got stuck earlier. It outranks any step after
+		// the join, whichever began first.
+		firstIsAfterJoin := steps.Precedes(steps.JoinNode, first.Step)
+		deletionIsOlder := unmet.Since.Before(first.Since)
+		if firstIsAfterJoin || deletionIsOlder {
 			return unmet
 		}
 	}

@@ -16,16 +16,17 @@ func evaluateDrain(in *Input, unmet Unmet, times stepTimes) Unmet {
 	obstacle := conditions.ParseDrainMessage(unmet.Condition.Message).Obstacle
 
 	// The API server refuses an eviction whatever the state of the Node, so a dead Node is then not the cause.
-	evictionRejected := obstacle == conditions.OverlappingBudgets || obstacle == conditions.BudgetRefuses || obstacle == conditions.EvictionFails
-	if !evictionRejected && (conditions.IsAbnormal(m.Condition("NodeHealthy")) || m.Condition("InfrastructureReady").False()) {
+	refusedByBudget := obstacle == conditions.BudgetRefuses || obstacle == conditions.OverlappingBudgets
+	evictionFails := refusedByBudget || obstacle == conditions.EvictionFails
+	nodeIsDead := conditions.IsAbnormal(m.Condition("NodeHealthy")) || m.Condition("InfrastructureReady").False()
+	if nodeIsDead && !evictionFails {
 		unmet.SpecialCase = DrainOfDeadNode
 	}
 
 	// A budget's refusal is normal in a rollout, so it is not a failure. It is still listed as a blocker.
-	refused := obstacle == conditions.BudgetRefuses || obstacle == conditions.OverlappingBudgets
-	times.hasFault = conditions.IsFailure(unmet.Condition) && !refused
+	times.hasFault = conditions.IsFailure(unmet.Condition) && !refusedByBudget
 	unmet = evaluateWithTimeout(in, unmet, times, m.Find("spec"))
-	if unmet.State == WithinLimit && refused {
+	if unmet.State == WithinLimit && refusedByBudget {
 		unmet.State = BlockingWithinLimit
 	}
 	return unmet

@@ -10,18 +10,19 @@ import (
 // two healths. A pool whose new Machine gets no Node has pending work, and becomes Stuck. A pool whose
 // running Node goes down has none, and becomes Degraded.
 func hasPendingWork(in *Input, found UnmetList) bool {
-	_, unseen := in.UnobservedEdit()
+	_, controllerIsBehind := in.UnobservedEdit()
 	c := in.Tree.Counts
+	isOverdueWork := func(unmet Unmet) bool { return unmet.IsOverdue() && unmet.PoolEffect == ProvesPendingWork }
 
 	switch {
-	case in.Tree.Deleting(), unseen, in.Tree.IsRollingOut():
+	case in.Tree.Deleting(), controllerIsBehind, in.Tree.IsRollingOut():
 		return true
 	case tree.KnownUnequal(c.Desired, c.Total):
 		return true // too few or too many machines
-	case in.Tree.HasDeletingMachines(), len(in.RunningWork()) > 0:
+	case in.Tree.HasDeletingMachines(), len(in.RunningWork()) > 0: // a condition such as ScalingUp=True
 		return true
-	case found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.IsOverdue() && unmet.PoolEffect == ProvesPendingWork }):
-		return true
+	case found.AnyOverdueOrBlocking(isOverdueWork):
+		return true // such as a stuck drain, which the counts need not show
 	}
 	return awaitsFirstNode(in)
 }

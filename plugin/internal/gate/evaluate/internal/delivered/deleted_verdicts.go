@@ -16,7 +16,9 @@ import (
 // markDeleted overrides the verdict of a pool whose machines a sync certainly deletes, as by pruning its Cluster.
 func markDeleted(pool verdict.Pool, cause deletion) {
 	why := cause.why
-	if cause.object.Kind != pool.Kind && !cause.object.DeletedWithContainer() {
+	isOwnerOfPool := cause.object.Kind != pool.Kind
+	goesWithNamespaceOrCRD := cause.object.DeletedWithContainer()
+	if isOwnerOfPool && !goesWithNamespaceOrCRD {
 		why = ownerDeleted.With(cause.object.Kind, cause.object.Name, why)
 	}
 	pool.Because = deletionCause(cause.object, why)
@@ -69,8 +71,10 @@ func deletionCause(o *apply.Outcome, why wording.Reason) []rollout.Cause {
 	last := syncplan.LastManifest(o)
 	at := last.At(last.Get("metadata", "name"))
 	if len(o.RenderedInHead) == 0 && len(o.RenderedInBase) > 0 {
-		if u := o.RenderedInBase[0].Unit; u.Definition != nil && u.OtherSide == nil {
-			at = u.Position()
+		applier := o.RenderedInBase[0].Unit
+		isFluxOrArgo, isRemoved := applier.Definition != nil, applier.OtherSide == nil
+		if isFluxOrArgo && isRemoved {
+			at = applier.Position()
 		}
 	}
 	return []rollout.Cause{{Path: "metadata.name", From: o.Name, Position: at, Via: []string{why.String()}}}
