@@ -126,8 +126,9 @@ func (s *scenario) unknownCountBlindSpot(n *flow.Node) blindSpot {
 	return blindSpot{"the number of instances of " + n.Address() + " at " + fileAndLine(r.Block.DefRange()) + " is unknown", testManuallyAdvice}
 }
 
-// sizeBlindSpot finds an unknown number of machines in the typical pool. There and in the first
-// autoscaled scenario, it also finds a divided pool or an unknown size argument.
+// sizeBlindSpot explains why the pool's size cannot be computed: its machines have an unknown count, they are
+// divided among several resources, or an argument such as max_size is unknown. Autoscaling may change the
+// last two, so an autoscaled scenario is examined as well.
 func (in *Input) sizeBlindSpot() blindSpot {
 	scenarios := in.scenarios()
 	for _, machine := range in.nodeMachines() {
@@ -165,8 +166,8 @@ func (in *Input) sizeArgumentBlindSpot(s *scenario) blindSpot {
 	return checkable
 }
 
-// userDataBlindSpot names the unknown part of the user data through which an input may reach the
-// instances.
+// userDataBlindSpot handles an input that reaches the instances according to the module's references, but
+// whose sample value is not in the evaluated user data. It names the unknown part that may contain it.
 func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 	scenarios := in.scenarios()
 	if in.Module.Variable(input) == nil || !scenarios.applySucceeds(s) {
@@ -175,7 +176,8 @@ func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 
 	for _, pool := range in.poolResources() {
 		data := scenarios.userData(s, pool)
-		if isManagedNodePool(pool) || len(s.instancesOf(pool)) == 0 || data.containsInput(s, input) {
+		hasUserDataToCheck := !isManagedNodePool(pool) && len(s.instancesOf(pool)) > 0
+		if !hasUserDataToCheck || data.containsInput(s, input) {
 			continue
 		}
 		if in.checkDelivery(pool, input).state != inputDelivered {
@@ -183,10 +185,12 @@ func (in *Input) userDataBlindSpot(s *scenario, input string) blindSpot {
 		}
 
 		for _, a := range data.arguments {
-			if strings.Contains(scenarios.decode(trial.KnownText(a.Value)).text, trial.UnknownMark) {
+			decoded := scenarios.decode(trial.KnownText(a.Value)).text
+			if isPartlyUnknown := strings.Contains(decoded, trial.UnknownMark); isPartlyUnknown {
 				return s.unknownValueBlindSpot(a.address, a.Expr)
 			}
 		}
+		// The instances may also fetch the input from a stored object, such as one in a bucket.
 		for _, store := range scenarios.stores {
 			if s.HasUnknownCount(store.Address()) {
 				return s.unknownCountBlindSpot(store)

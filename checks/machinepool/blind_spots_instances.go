@@ -14,7 +14,8 @@ import (
 
 // membersBlindSpot explains why lint cannot tell whether the provider_id_list output has the right
 // instances. Lint checks that by simulating a pool of three instances, of which some scenarios stop or
-// terminate one, and evaluating the output. If that works, the result is checkable.
+// terminate one, and evaluating the output. It returns checkable, which adds no note, if that works or if the
+// module has no such output.
 func (in *Input) membersBlindSpot() blindSpot {
 	scenarios := in.scenarios()
 	list, declared := in.outputExpr(contract.ProviderIDList)
@@ -25,11 +26,13 @@ func (in *Input) membersBlindSpot() blindSpot {
 		return spot
 	}
 
-	for _, s := range scenariosWithTopic(scenarios.succeeding, cloudChangedTopic) {
+	afterInstancesChanged := scenariosWithTopic(scenarios.succeeding, cloudChangedTopic)
+	for _, s := range afterInstancesChanged {
 		if !s.Output(contract.ProviderIDList).IsKnown() {
 			return s.unknownValueBlindSpot(noResourceAddress, list.Expr)
 		}
 	}
+	// The output may come from an aws_instances data source whose result the simulation had to guess.
 	if query := in.memberQuery(list); query != nil && scenarios.typicalPool.DependsOnGuessedMembers(contract.ProviderIDList) {
 		return blindSpot{
 			"it is unknown which instances the filters of " + query.Address() + " at " + fileAndLine(query.Resource().Block.DefRange()) + " select",
@@ -53,6 +56,7 @@ func (in *Input) idsBlindSpot() blindSpot {
 	s := in.scenarios().typicalPool
 	nodes, _ := in.simulatedNodes(s)
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
+		// The built-in cloud controllers of RKE2 and K3s assign IDs such as rke2://NAME.
 		if form, found := distributionIDForm(id); found && form.MayStartWith(id) {
 			return blindSpot{
 				"provider IDs of the form " + form.Example + " contain the name of a Node, which is unknown",

@@ -24,14 +24,16 @@ func secretConstraints(p *Pool) []constraint {
 	if !ok || !p.hasAllTokens() {
 		return partialSecretConstraints(p)
 	}
-	return []constraint{operatorSelectsNewestToken(newest, JanitorWorks(p) == Yes)}
+	cleansUpSecrets := JanitorWorks(p) == Yes // on KubeVirt, for example, unused Secrets stay
+	return []constraint{operatorSelectsNewestToken(newest, cleansUpSecrets)}
 }
 
 // operatorSelectsNewestToken allows the Worlds in which the operator selects the newest token's payload.
 func operatorSelectsNewestToken(newest *Secret, cleansUpSecrets bool) constraint {
 	return constraint{
 		observation: "token secret " + newest.Name + " is the newest one without an expiry annotation",
-		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
+		citedFor:    []operatorInput{inputCurrentHash}, // the report quotes the observation for this hash
+		kind:        heuristic,                         // dropped if it conflicts with stronger evidence
 		allows: func(w *World) bool {
 			if !w.mayKeepOrSupersedeRollout() {
 				return true
@@ -80,20 +82,24 @@ func (p *Pool) newestToken() (*Secret, bool) {
 }
 
 // workloadMovedOnFrom reports whether the pool got the payload after selectedAt, and has another
-// one now. An in-place pool shows only which payload its nodes have reached.
+// one now. The workload is its MachineDeployment, or the MachineSet of an in-place pool.
 func (p *Pool) workloadMovedOnFrom(hash string, selectedAt time.Time) bool {
 	w := p.Workload
 	if w == nil || w.Hash == hash {
 		return false
 	}
 
+	// An in-place pool shows only which payload its nodes have reached. If the NodePool does not record that
+	// one as its last completed rollout, they reached it later.
 	hashReachedByNodes, _ := w.Object.Annotation(AnnotationCompleted)
-	if reachedSinceLastCompletion := hashReachedByNodes == hash && !p.Hashes.Completed.Is(hash); reachedSinceLastCompletion {
+	if hashReachedByNodes == hash && !p.Hashes.Completed.Is(hash) {
 		return true
 	}
 
+	// A MachineDeployment creates a MachineSet when it gets a payload.
 	return slices.ContainsFunc(p.Revisions, func(machineSet *Workload) bool {
-		return machineSet.Hash == hash && !machineSet.Object.Get("metadata", "creationTimestamp").Time().Before(selectedAt)
+		createdAt := machineSet.Object.Get("metadata", "creationTimestamp").Time()
+		return machineSet.Hash == hash && !createdAt.Before(selectedAt)
 	})
 }
 

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file recognizes two sorts of change for which the edited units are not enough:
+// This file recognizes two sorts of change for which it is not enough to render the edited units
+// (Kustomizations, HelmReleases and the like):
 //
 //   - A controller changes. A new version of a Cluster API provider can roll pools in any unit.
 //   - A verdict depends on the version of a controller. If a pool goes from v1.33 to v1.34, the unit that
@@ -34,7 +35,7 @@ func controllerChanges(outcomes []*apply.Outcome) []*apply.Outcome {
 
 	return lists.Filter(outcomes, func(o *apply.Outcome) bool {
 		if holdsSettings[o.Reference] {
-			return o.Changes() && !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
+			return o.Changes() && manifestsDiffer(o)
 		}
 		return changesController(o)
 	})
@@ -43,12 +44,18 @@ func controllerChanges(outcomes []*apply.Outcome) []*apply.Outcome {
 // changesController reports whether a running controller may change, which can reach every pool. A Job
 // or ConfigMap that installs one can also do so by being created or deleted.
 func changesController(o *apply.Outcome) bool {
-	if o.GroupKind != install.JobKind && o.GroupKind != manifest.ConfigMap {
-		return o.Action == apply.Update && slices.ContainsFunc(o.Desired, install.InstallsController)
+	if o.GroupKind == install.JobKind || o.GroupKind == manifest.ConfigMap {
+		return o.Changes() && isOrWasInstaller(o) && manifestsDiffer(o)
 	}
-	if !o.Changes() || !slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController) {
-		return false
-	}
+	return o.Action == apply.Update && slices.ContainsFunc(o.Desired, install.InstallsController)
+}
+
+func isOrWasInstaller(o *apply.Outcome) bool {
+	return slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
+}
+
+// manifestsDiffer looks for a visible edit. Changes is also true for an object that only may change.
+func manifestsDiffer(o *apply.Outcome) bool {
 	return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
 }
 
@@ -76,5 +83,6 @@ func needsControlPlaneRelease(o *apply.Outcome) bool {
 	if !o.Changes() || !slices.ContainsFunc(o.Desired, install.NeedsControlPlaneRelease) {
 		return false
 	}
-	return len(o.Old) == 0 || !install.SameControlPlaneVersion(o.Old[0], o.Desired[0])
+	isNew := len(o.Old) == 0
+	return isNew || !install.SameControlPlaneVersion(o.Old[0], o.Desired[0])
 }

@@ -44,7 +44,7 @@ func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
 	s.Desired = desired.Snapshot()
 
 	switch {
-	case s.change.BaseIsPlain():
+	case s.change.BaseIsPlain(): // a live cluster, a dump or plain manifests, which are a snapshot already
 		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool { return isOmittedFromBase(s.outcomes[o.Reference()]) })
 	case s.change.HasBase():
 		s.Base = base.Snapshot()
@@ -60,12 +60,17 @@ func isOmittedFromBase(o *apply.Outcome) bool {
 	if o == nil || !isRemoved(o) {
 		return false
 	}
-	return kinds.HasVerdict(o.GroupKind) && o.GroupKind != manifest.HostedCluster
+	isPoolOrCluster := kinds.HasVerdict(o.GroupKind)
+	return isPoolOrCluster && o.GroupKind != manifest.HostedCluster
 }
+
+// isInReport is false for an object that the rules may read, but that gets no verdict in this scope.
+func (s *Scope) isInReport(o *apply.Outcome) bool { return !s.unreported[o.Reference] }
 
 func (s *Scope) recordRemoval(o *apply.Outcome) {
 	if isPoolOrCluster := kinds.HasVerdict(o.GroupKind); isPoolOrCluster {
-		if o.Group != wellknown.HyperShiftGroup && !s.unreported[o.Reference] {
+		// RemovedPools goes to the rules for Cluster API. Package delivered reports HyperShift's deletions.
+		if o.Group != wellknown.HyperShiftGroup && s.isInReport(o) {
 			s.RemovedPools = append(s.RemovedPools, o.Old[0])
 		}
 		return
@@ -109,15 +114,15 @@ func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.O
 
 	hasReportedPool := map[model.Reference]bool{}
 	for _, o := range s.orderedOutcomes {
-		if !s.unreported[o.Reference] && len(o.Desired) > 0 {
+		if s.isInReport(o) && len(o.Desired) > 0 {
 			hasReportedPool[clusterOf(o.Desired[0])] = true
 		}
 	}
 	return lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
-		if o.GroupKind != manifest.Cluster || !s.unreported[o.Reference] {
+		if o.GroupKind != manifest.Cluster {
 			return true
 		}
-		return hasReportedPool[o.Reference] || !s.isUnrelatedCluster(o, hasSeveralEnvironments)
+		return s.isInReport(o) || hasReportedPool[o.Reference] || s.mayNeedCluster(o, hasSeveralEnvironments)
 	})
 }
 
@@ -135,13 +140,15 @@ func losesData(o *apply.Outcome) bool {
 	return slices.ContainsFunc(before, func(key string) bool { return !slices.Contains(after, key) })
 }
 
-// isUnrelatedCluster reports whether an unreported Cluster is irrelevant to the scope: its class does
-// not change, or it uses another environment's class of the same name.
-func (s *Scope) isUnrelatedCluster(cluster *apply.Outcome, hasSeveralEnvironments bool) bool {
+// mayNeedCluster reports whether the rules may need a Cluster that is not in the report.
+func (s *Scope) mayNeedCluster(cluster *apply.Outcome, hasSeveralEnvironments bool) bool {
 	if len(cluster.Desired) == 0 || model.ClassOf(cluster.Desired[0]).Name == "" {
-		return false
+		return true // it has no topology to compute, so keeping it costs little
 	}
 	class := model.ClassOf(cluster.Desired[0])
-	mayUseOtherCopy := hasSeveralEnvironments && s.isDuplicated[class]
-	return mayUseOtherCopy || !s.affected[class]
+	if hasSeveralEnvironments && s.isDuplicated[class] {
+		return false // it may use another environment's class of that name
+	}
+	classOrItsTemplatesChange := s.affected[class]
+	return classOrItsTemplatesChange
 }

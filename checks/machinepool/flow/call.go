@@ -6,6 +6,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
+// These are the positions of the steps in a reference such as module.network.subnets[0].
+const (
+	callNameStep   = 1 // network
+	outputNameStep = 2 // subnets
+)
+
 // child returns the analysis state of the module that c calls. That state holds taints: for each value,
 // the inputs of the root module that it depends on.
 func (i *moduleInstance) child(c *module.Call) *moduleInstance {
@@ -13,8 +19,15 @@ func (i *moduleInstance) child(c *module.Call) *moduleInstance {
 		return cached
 	}
 	callee := &moduleInstance{
-		run: i.run, module: c.Module, parent: i, call: c, addressPrefix: i.addressPrefix + "module." + c.Name + ".",
-		fixedInputsScope: i.fixedInputsScope.Child(c), userDefaultsScope: i.userDefaultsScope.Child(c),
+		run:           i.run,
+		module:        c.Module,
+		parent:        i,
+		call:          c,
+		addressPrefix: i.addressPrefix + "module." + c.Name + ".",
+
+		// The scopes compute concrete values, each under its own assumptions about the inputs.
+		fixedInputsScope:  i.fixedInputsScope.Child(c),
+		userDefaultsScope: i.userDefaultsScope.Child(c),
 	}
 	callee.init()
 	i.children[c.Name] = callee
@@ -32,7 +45,7 @@ func (i *moduleInstance) child(c *module.Call) *moduleInstance {
 // evalModuleReference returns the taints of a reference to a module call. For a call without count or
 // for_each it evaluates only the named output, as the others may depend on this value.
 func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
-	c := i.module.Call(stepName(t, 1))
+	c := i.module.Call(stepName(t, callNameStep))
 	switch {
 	case c == nil:
 		return untainted
@@ -40,8 +53,8 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 		return i.selectFromOutputs(c, i.remoteOutputs(c), Taint{}, t)
 	}
 	callee := i.child(c)
-	if name := stepName(t, 2); !c.Repeated() && name != "" {
-		return i.applyStepsFrom(callee.output(name), t, 3) // after module.NAME.OUTPUT
+	if name := stepName(t, outputNameStep); !c.Repeated() && name != "" {
+		return i.applyStepsFrom(callee.output(name), t, outputNameStep+1)
 	}
 	object := &Value{fields: map[string]*Value{}}
 	for _, o := range c.Module.Outputs {
@@ -54,9 +67,14 @@ func (i *moduleInstance) evalModuleReference(t hcl.Traversal) *Value {
 // collection if it has count or for_each.
 func (i *moduleInstance) selectFromOutputs(c *module.Call, object *Value, repetitionTaint Taint, t hcl.Traversal) *Value {
 	if c.Repeated() {
-		object = &Value{ownTaint: repetitionTaint, anyElement: object, isList: c.Count != nil, listings: i.repetitionListings(c.Repetition)}
+		object = &Value{
+			ownTaint:   repetitionTaint,
+			anyElement: object,
+			isList:     c.Count != nil,
+			listings:   i.repetitionListings(c.Repetition), // the data sources that decide which instances exist
+		}
 	}
-	return i.applyStepsFrom(object, t, 2)
+	return i.applyStepsFrom(object, t, callNameStep+1)
 }
 
 // remoteOutputs returns the taint of the outputs of a module whose source is not available. They may
@@ -72,7 +90,7 @@ func (i *moduleInstance) remoteOutputs(c *module.Call) *Value {
 	i.remoteModuleOutputs[c.Name] = nil
 	t, _ := i.evalRepetition(c.Repetition)
 	for _, a := range module.SortedAttributes(c.Block.Body) {
-		if c.Arguments[a.Name] != nil {
+		if setsVariable := c.Arguments[a.Name] != nil; setsVariable {
 			t = join(t, i.taintsOf(nil, a.Expr).totalTaint())
 		}
 	}

@@ -8,8 +8,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// writeCall appends the canonical text of a function call. join, format and templatefile are written as
-// the text that they produce, so that they match an equivalent string template.
+// writeCall appends the canonical text of a function call. That text serves to compare expressions whose values
+// are unknown, so equivalent ones must give the same text. These three do:
+//
+//	"pool-${var.name}"
+//	join("-", ["pool", var.name])
+//	format("pool-%s", var.name)
+//
+// A call that cannot be expanded is written between delimiters, which set it apart from literal text.
+// Inside a template file, templateVars has the canonical text of each of its variables.
 func (s *canonicalWriter) writeCall(i *moduleInstance, x *hclsyntax.FunctionCallExpr, templateVars map[string]string) {
 	name := trimCorePrefix(x.Name)
 	switch {
@@ -42,7 +49,9 @@ func (s *canonicalWriter) writeCall(i *moduleInstance, x *hclsyntax.FunctionCall
 func (s *canonicalWriter) writeFormat(i *moduleInstance, args []hclsyntax.Expression, templateVars map[string]string) bool {
 	pattern, diags := args[0].Value(nil)
 	pieces := strings.Split(strings.ReplaceAll(textOf(pattern), "%d", "%s"), "%s")
-	if diags.HasErrors() || len(pieces) != len(args) || strings.Contains(strings.Join(pieces, ""), "%") {
+	verbs, operands := len(pieces)-1, len(args)-1
+	hasOtherVerb := strings.Contains(strings.Join(pieces, ""), "%")
+	if diags.HasErrors() || verbs != operands || hasOtherVerb {
 		return false
 	}
 	for n, piece := range pieces {
@@ -56,13 +65,15 @@ func (s *canonicalWriter) writeFormat(i *moduleInstance, args []hclsyntax.Expres
 
 // writeTemplateFile writes the template with its variables substituted. It returns false if it cannot.
 func (s *canonicalWriter) writeTemplateFile(i *moduleInstance, x *hclsyntax.FunctionCallExpr, templateVars map[string]string) bool {
-	t := i.run.readTemplate(i, i.fixedInputsScope.Value(x.Args[0], nil))
+	fileName := i.fixedInputsScope.Value(x.Args[0], nil)
+	t := i.run.readTemplate(i, fileName)
 	vars, ok := stripParentheses(x.Args[1]).(*hclsyntax.ObjectConsExpr)
 	if t.expr == nil || !ok {
 		return false
 	}
 	inner := map[string]string{}
 	for _, item := range vars.Items {
+		// Each variable gets its own text, but shares the step limit and the detection of cycles.
 		part := &canonicalWriter{stepsLeft: s.stepsLeft, inProgress: s.inProgress}
 		part.write(i, item.ValueExpr, templateVars)
 		s.stepsLeft = part.stepsLeft

@@ -31,7 +31,7 @@ func betterDelivery(a, b delivery) delivery {
 
 // deliveryToMembers looks for the input in the user data of a group and of its launch templates.
 func (n *Node) deliveryToMembers(inputBit inputSet) delivery {
-	if n.factsCertainty != Yes {
+	if !n.hasVerifiedTypeFacts() {
 		return delivery{Certainty: Maybe}
 	}
 	out := n.deliveryByUserData(inputBit)
@@ -42,6 +42,10 @@ func (n *Node) deliveryToMembers(inputBit inputSet) delivery {
 	}
 	return out
 }
+
+// hasVerifiedTypeFacts reports whether typeFacts is known to hold for this version of the provider. It says
+// which arguments of the resource type are user data (Payloads), and which name a launch template (Launches).
+func (n *Node) hasVerifiedTypeFacts() bool { return n.factsCertainty == Yes }
 
 // deliveryByUserData looks for the input in each user data argument of one resource.
 func (n *Node) deliveryByUserData(inputBit inputSet) delivery {
@@ -95,16 +99,15 @@ func (n *Node) ignoreChangesRange() hcl.Range {
 // refers to.
 func (n *Node) deliveryByLaunchTemplate(launchRef provider.LaunchReference, path string, inputBit inputSet) delivery {
 	var out delivery
-	for _, site := range n.nonNullSites(path) {
-		v := site.taints()
-		targets := launchTargets(v)
-		if len(targets) == 0 {
+	for _, assignment := range n.nonNullSites(path) {
+		templates := launchTargets(assignment.taints())
+		if len(templates) == 0 {
 			// The template is not managed by this module, or is of an unknown type.
 			out = betterDelivery(out, delivery{Certainty: Maybe})
 		}
-		for _, template := range targets {
+		for _, template := range templates {
 			inTemplate := template.deliveryByUserData(inputBit)
-			if template.factsCertainty != Yes {
+			if !template.hasVerifiedTypeFacts() {
 				inTemplate = delivery{Certainty: Maybe}
 			}
 			if inTemplate.Certainty != No {
@@ -129,18 +132,18 @@ func launchTargets(v *Value) []*Node {
 	return out
 }
 
-// limitByTemplateVersion lowers the certainty of inTemplate, the delivery in the launch template
-// target, unless the group certainly uses the newest version of that template.
-func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, target *Node, inTemplate delivery) delivery {
+// limitByTemplateVersion lowers the certainty of inTemplate, the delivery in the launch template,
+// unless the group certainly uses the newest version of that template.
+func (n *Node) limitByTemplateVersion(launchRef provider.LaunchReference, path string, template *Node, inTemplate delivery) delivery {
 	if hasVersions := launchRef.Version != ""; !hasVersions {
 		if n.newMembersIgnore(path) {
 			return n.staleByIgnoreChanges(path, inTemplate.dependencyPath)
 		}
 		return inTemplate
 	}
-	version := templateUse{group: n, template: target, syntax: launchRef}.selectedVersion()
+	version := templateUse{group: n, template: template, syntax: launchRef}.selectedVersion()
 	if version.isNewest == No {
-		return delivery{whyStale: version.whyStale, at: version.at, dependencyPath: inTemplate.dependencyPath}
+		return delivery{Certainty: No, whyStale: version.whyStale, at: version.at, dependencyPath: inTemplate.dependencyPath}
 	}
 	inTemplate.Certainty = min(inTemplate.Certainty, version.isNewest)
 	return inTemplate

@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// applyTraversal applies the steps of a traversal to each expression that a value may be:
+// applyTraversal applies steps such as [1] and .a to a value without evaluating it. The value and the
+// result are lists of alternatives, the expressions that they may be:
 //
 //	[{ a = "x" }, { a = "y" }][1].a   "y"
 //	merge({ a = "x" }, var.tags).a    var.tags.a or "x"
@@ -29,10 +30,13 @@ func (w *walker) applyStepToAll(list []Alternative, s hcl.Traverser) []Alternati
 	return out
 }
 
-// applyStep returns the alternatives for one attribute or index of a, where a.At(nil) stands for an
-// unknown one. If it cannot look into the expression, it appends the step to it.
+// applyStep returns the alternatives for one attribute or index of a. If it cannot look into the
+// expression, it appends the step to it. a.At(x) is a with the expression x, and expand resolves that further.
 func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
-	if a.Expr == nil || !w.enter() {
+	if isUnknown := a.Expr == nil; isUnknown {
+		return a.asUnknown()
+	}
+	if withinLimits := w.enter(); !withinLimits {
 		return a.asUnknown()
 	}
 	defer w.leave()
@@ -43,7 +47,7 @@ func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
 		if i, ok := numericIndex(s); ok && i < len(e.Exprs) {
 			return w.expand(a.At(e.Exprs[i]))
 		}
-	case *hclsyntax.ForExpr:
+	case *hclsyntax.ForExpr: // any key or index may select any element
 		return w.elements(a)
 	case *hclsyntax.SplatExpr:
 		if _, ok := numericIndex(s); ok {
@@ -62,7 +66,7 @@ func (w *walker) applyStep(a Alternative, s hcl.Traverser) []Alternative {
 }
 
 func appendStep(e *hclsyntax.ScopeTraversalExpr, s hcl.Traverser) *hclsyntax.ScopeTraversalExpr {
-	t := e.Traversal[:len(e.Traversal):len(e.Traversal)]
+	t := slices.Clip(e.Traversal)
 	return &hclsyntax.ScopeTraversalExpr{Traversal: append(t, s), SrcRange: e.SrcRange}
 }
 
@@ -70,16 +74,16 @@ func appendStep(e *hclsyntax.ScopeTraversalExpr, s hcl.Traverser) *hclsyntax.Sco
 // matches, each computed key adds an unknown alternative. A step without a name may select any
 // attribute.
 func (w *walker) objectAttribute(a Alternative, e *hclsyntax.ObjectConsExpr, s hcl.Traverser) []Alternative {
-	name := StepName(hcl.Traversal{s}, 0)
+	name := attributeNameOf(s)
 	var candidates []Alternative
 	for _, item := range e.Items {
 		switch key := module.KeyText(item.KeyExpr); {
 		case name != "" && key == name:
 			return w.expand(a.At(item.ValueExpr))
-		case name == "":
+		case name == "": // as in {a = "x"}[var.key]
 			candidates = append(candidates, w.expand(a.At(item.ValueExpr))...)
-		case key == "":
-			candidates = append(candidates, a.At(nil))
+		case key == "": // as in {(var.key) = "x"}.a
+			candidates = append(candidates, a.asUnknown()...)
 		}
 	}
 	return candidates
@@ -102,7 +106,7 @@ func (w *walker) mergedAttribute(a Alternative, args []hclsyntax.Expression, s h
 	for i := len(args) - 1; i >= 0; i-- {
 		alternatives := w.expand(a.At(args[i]))
 		out = append(out, w.applyStepToAll(alternatives, s)...)
-		if alwaysHas(alternatives, StepName(hcl.Traversal{s}, 0)) {
+		if alwaysHas(alternatives, attributeNameOf(s)) {
 			break
 		}
 	}
@@ -144,6 +148,8 @@ func StepName(t hcl.Traversal, i int) string {
 	}
 	return ""
 }
+
+func attributeNameOf(s hcl.Traverser) string { return StepName(hcl.Traversal{s}, 0) }
 
 func numericIndex(s hcl.Traverser) (int, bool) {
 	i, ok := s.(hcl.TraverseIndex)

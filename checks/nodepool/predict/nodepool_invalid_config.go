@@ -26,14 +26,15 @@ var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
 })}
 
 // findNewReconcileErrors returns the errors that the API server accepts, but that stop the HyperShift operator's
-// reconcile at some step. It leaves out those that the pool had before the change.
+// reconcile. Each is a reconcile.Stop. It leaves out those that the pool had before the change.
 func (p *pool) findNewReconcileErrors() []reconcile.Stop {
 	if p.before == nil {
 		return p.stateAfter().reconcileErrors()
 	}
 
 	findErrors := poolState.reconcileErrors
-	if equalValues(p.before.Get("spec"), p.after.Get("spec")) && len(p.configEffects()) == 0 {
+	isUntouched := equalValues(p.before.Get("spec"), p.after.Get("spec")) && len(p.configEffects()) == 0
+	if isUntouched {
 		findErrors = poolState.errorsOutsideConfigMaps // saves parsing the ConfigMaps of every untouched pool
 	}
 
@@ -49,21 +50,23 @@ func (p *pool) findNewReconcileErrors() []reconcile.Stop {
 	return found
 }
 
-// keepsStoredDefault reports whether a stop is a false alarm: the manifest omits a part of
+// keepsStoredDefault reports whether an error is a false alarm: the manifest omits a part of
 // spec.management.replace that the API server filled in earlier, and that an apply leaves in place.
 func (p *pool) keepsStoredDefault(stop reconcile.Stop) bool {
 	if stop.Step != reconcile.Management {
 		return false
 	}
 
-	omitted := "rollingUpdate"
-	if !p.after.Find("spec", "management", "replace", "strategy").Exists() {
-		omitted = "strategy"
-	}
+	omitsStrategy := !p.after.Find("spec", "management", "replace", "strategy").Exists()
 	if !ownership.IsFromCluster(p.before) {
-		return omitted == "strategy" // without a stored object, assume that the default strategy stays
+		return omitsStrategy // without a stored object, assume that the default strategy stays
 	}
-	return !ownership.Removes(p.before, p.after, "spec", "management", "replace", omitted)
+	omittedField := "rollingUpdate"
+	if omitsStrategy {
+		omittedField = "strategy"
+	}
+	applyRemovesIt := ownership.Removes(p.before, p.after, "spec", "management", "replace", omittedField)
+	return !applyRemovesIt
 }
 
 // reconcileErrors returns the pool's errors in the order of the operator's steps.

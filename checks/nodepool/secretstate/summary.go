@@ -71,8 +71,13 @@ func Of(p *nodepool.Pool) Summary {
 }
 
 func allStatesMaintainSameSecrets(p *nodepool.Pool) bool {
-	if len(p.Candidates) == 1 || p.EffectiveHash != "" || p.ClusterMissing() || p.HasNoSecretsYet() {
+	stateIsKnown := len(p.Candidates) == 1
+	effectivePayloadIsKnown := p.EffectiveHash != ""
+	if stateIsKnown || effectivePayloadIsKnown {
 		return true
+	}
+	if p.ClusterMissing() || p.HasNoSecretsYet() {
+		return true // there is nothing to maintain
 	}
 
 	// Both maintain the current payload, even if no object has its hash yet.
@@ -116,10 +121,11 @@ func rollsUnderOlderOperator(p *nodepool.Pool) bool {
 // effectiveOutcome combines the fates of the effective payload's two Secrets.
 func effectiveOutcome(p *nodepool.Pool) Outcome {
 	fates := secretFatesOfPayload(p, p.EffectiveHash)
+	inputHasAllSecrets := p.Has.Secrets
 	switch {
 	case slices.Contains(fates, nodepool.Missing):
 		return Missing
-	case p.Has.Secrets && slices.Contains(fates, nodepool.Created): // only a complete list proves them absent
+	case inputHasAllSecrets && slices.Contains(fates, nodepool.Created): // otherwise they may exist already
 		return Created
 	case allAmong(fates, nodepool.Kept):
 		return Kept
@@ -136,7 +142,11 @@ func rollsToUnexpiringPayload(p *nodepool.Pool) bool {
 	}
 
 	for _, role := range []nodepool.SecretRole{nodepool.TokenSecret, nodepool.UserDataSecret} {
-		if s, observed := p.Secret(role, p.Hashes.Deployed.Value); !observed || s.Marked { // Marked: it has an expiry
+		secret, exists := p.Secret(role, p.Hashes.Deployed.Value)
+		if !exists {
+			return false
+		}
+		if hasExpiry := secret.Marked; hasExpiry {
 			return false
 		}
 	}

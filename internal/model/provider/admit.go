@@ -37,16 +37,19 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	}
 
 	// Nothing is refused for an API version that the description does not cover.
-	clusterCannotBeConverted := isUpdate && k.Role == RoleCluster && !k.canConvert(old, changed)
+	isClusterInfrastructure := k.Role == RoleCluster // such as an AWSCluster
+	clusterCannotBeConverted := isUpdate && isClusterInfrastructure && !k.canConvert(old, changed)
 	if k.hasTooOldAPIVersion(changed) || clusterCannotBeConverted {
 		return out.withRefusalsInDoubt()
 	}
 
+	// A check's CEL condition is true if the provider refuses the object. self and oldSelf are only the specs, so
+	// the variable cluster, which has no other use in admission, carries the whole old object.
 	name := stringAt(changed, "metadata.name")
-	ofChange := variables{self: newSpec, oldSelf: oldSpec, cluster: old, name: name} // checks read the whole old object as cluster
+	ofChange := variables{self: newSpec, oldSelf: oldSpec, cluster: old, name: name}
 	ofOldObject := variables{self: oldSpec, oldSelf: oldSpec, name: name}
 	for _, c := range checks {
-		if !c.applies(ofChange) {
+		if refuses := c.applies(ofChange); !refuses {
 			continue
 		}
 		if isUpdate && c.applies(ofOldObject) {
@@ -57,6 +60,7 @@ func (k *Kind) admit(old, changed Object, checks []Check) Admission {
 	return out
 }
 
+// withRefusalsInDoubt turns "refused" into "may be refused".
 func (a Admission) withRefusalsInDoubt() Admission {
 	return Admission{Uncertain: a.Uncertain || len(a.Refusals) > 0}
 }
@@ -80,7 +84,7 @@ func (k *Kind) admitUpdate(oldSpec, newSpec Object) (out Admission) {
 		case !k.Immutable.forbidsEdit(d): // the field is mutable
 		case k.Immutable.mayStillAccept(d):
 			out.Uncertain = true
-		case k.Role == RoleTemplate:
+		case k.Role == RoleTemplate: // one refusal is enough, since the remedy is the same for every field
 			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
 		default:
 			out.Refusals = append(out.Refusals, Refusal{d.path.format(k.root()), "field is immutable"})

@@ -58,12 +58,13 @@ var externalParameters = map[string][]string{
 	},
 }
 
-// externalSet returns the paramSet that stands for all of a generator's results outside the input. It
-// lacks the unknown parameters, which makes the template write a placeholder for any text. The name of a
-// cluster gets a placeholder of its own, since it is known not to be that of a cluster in the input.
+// externalSet returns one paramSet in place of all of a generator's results outside the input.
+//
+// Unknown parameters are left out, so that a template prints them as the placeholder anyText. A cluster's
+// name is set to the placeholder otherCluster instead: it can be any name but that of a cluster in the input.
 func (e *expansion) externalSet(kind string, g generator) (paramSet, error) {
 	knownParams := object{}
-	if kind == "clusters" && !g.FlatList {
+	if kind == "clusters" && !g.FlatList { // flatList gives one list of all clusters, and no name
 		knownParams = object{"name": otherCluster, "nameNormalized": otherCluster}
 	}
 	params, err := e.withValues(knownParams, g.Values)
@@ -79,11 +80,13 @@ func (e *expansion) mayMatch(selector metav1.LabelSelector, flat object) (bool, 
 	return matchesSelector(selector, flat)
 }
 
-// maySelect reports whether a git generator's pattern with placeholders, which a matrix has filled in,
-// may select a path. match is the generator's way of matching.
+// maySelect reports whether a git generator's pattern may select a path. In a matrix, the pattern can have
+// placeholders: clusters/{{name}} may select clusters/east. It does not if east is a cluster in the input,
+// since Generate returns that Application. match is the generator's way of matching.
 func (e *expansion) maySelect(pattern, name string, match func(pattern, name string) bool) bool {
-	if matchesAsGlob := MayName(pattern, name, nil); matchesAsGlob {
-		return MayName(pattern, name, e.env.Clusters) // false if the path belongs to a known cluster
+	matchesGlobExceptFor := func(excluded []Cluster) bool { return MayName(pattern, name, excluded) }
+	if matchesGlobExceptFor(nil) {
+		return matchesGlobExceptFor(e.env.Clusters)
 	}
 	// A git pathspec matches more than a glob, since its wildcards cross slashes.
 	return match(strings.NewReplacer(anyText, "*", otherCluster, "*").Replace(pattern), name)

@@ -21,7 +21,8 @@ import (
 // share one Chart, so that it is searched and loaded only once.
 func inspectFolder(g *render.Graph, t *revision.Tree, dir string) *Chart {
 	files := listChartFiles(g, t, dir)
-	if t != g.Other { // --fetch must not trust a host that only the other revision names
+	// NoteURL lets --fetch trust a host. A host that only the other side of the comparison names must not count.
+	if isOtherSide := t == g.Other; !isOtherSide {
 		for _, url := range files.dependencyURLs {
 			g.NoteURL(url)
 		}
@@ -64,10 +65,13 @@ func (l *localChart) scanTexts() {
 	}
 
 	c.facts = scanFiles(l.graph, l.tree, c.files)
+
+	// Many charts have an example of a HelmRelease that installs them, but do not produce one. Only
+	// c.Examples then keeps that category.
+	const fluxOrArgoObjects = manifest.Definitions
 	c.Examples = c.facts.content
-	// Many charts have an example of a HelmRelease that installs them. They do not produce one.
-	if givesFluxOrArgoObjects := scanFiles(l.graph, l.tree, usedByHelm).content.Has(manifest.Definitions); !givesFluxOrArgoObjects {
-		c.facts.content &^= manifest.Definitions
+	if !scanFiles(l.graph, l.tree, usedByHelm).content.Has(fluxOrArgoObjects) {
+		c.facts.content &^= fluxOrArgoObjects
 	}
 	if c.remote {
 		c.facts.content |= render.AnyContent // a download may hold anything
@@ -118,6 +122,7 @@ func (l *localChart) anyTextMatches(matches func(text string) bool) bool {
 	return anyFileMatches(l.tree, l.reachable, matches)
 }
 
+// isUnrelated reports whether the chart certainly has nothing to do with machines.
 func (l *localChart) isUnrelated() bool {
 	namesMachines := func(name string) bool { return fileNamesMachines(l.graph, l.tree, name) }
 	return !l.needsDownload() && !slices.ContainsFunc(l.reachable, namesMachines)
@@ -132,7 +137,8 @@ func (l *localChart) localMachineKeys() *valuesfile.Chart {
 	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, machineTemplates)
 }
 
-// controllerKeys searches the values too, since the image of a controller is often named only there.
+// controllerKeys returns the values that are read by templates which may install a controller, or nil if the
+// chart names no controller. values.yaml counts too, since the image is often named only there.
 func (l *localChart) controllerKeys() *valuesfile.Chart {
 	if !l.anyTextMatches(namesController) {
 		return nil
@@ -140,7 +146,8 @@ func (l *localChart) controllerKeys() *valuesfile.Chart {
 	return keysInTree(l.graph, l.tree, l.dir, l.chart.files, installerTemplates)
 }
 
-// machineKeys includes the remote dependencies, and falls back to the files in git if they are unavailable.
+// machineKeys is localMachineKeys with the remote dependencies. If those are unavailable, it falls back to the
+// machine templates in git, and ok is false if there are none.
 func (l *localChart) machineKeys() (keys *valuesfile.Chart, ok bool) {
 	inGit := l.chart.localMachineKeys()
 	if !l.needsDownload() {

@@ -47,6 +47,7 @@ type Release struct {
 	// in 1.0.0+0123456789ab. The fields that print the version are then unknown, and get mark.
 	VersionSuffix func(*helm.Chart) (mark render.Opaque, changes bool)
 
+	// answers has what the chart's calls of `lookup` find. Plan sets it if CanLookUp is true.
 	answers *lookupAnswers
 	// afterRender, if set, can add to the output.
 	afterRender func(*helm.Chart, *helm.Output, *render.Output)
@@ -84,16 +85,19 @@ func Plan(r *render.Recipe, rel *Release) {
 func addRelease(r *render.Recipe, rel *Release, out *render.Output) {
 	own := new(render.Output)
 	if err := renderRelease(r, rel, own); err != nil {
+		// Keep the calls of `lookup`, since the chart may render once they find something else.
 		lookups := own.Asked
 		own = failedOutput(r, rel, err)
 		own.Asked = lookups
 	}
 
+	// Unreadable values in any one source may make the whole output contain machines.
 	out.Unbounded = out.Unbounded || own.Unbounded
 	out.Chart, out.ChartVersion = own.Chart, own.ChartVersion
 	if rel.CanLookUp {
-		out.Asked = append(out.Asked, own.Asked...)
-		out.Answered = rel.answers.record(out.Asked)
+		lookups := slices.Concat(out.Asked, own.Asked)
+		digestOfResults := rel.answers.record(lookups)
+		out.Asked, out.Answered = lookups, digestOfResults
 		own.DefaultNamespace(rel.Namespace) // as Helm does when it installs into a cluster
 	}
 	concealValues(r, rel, own)
@@ -115,9 +119,13 @@ func addRelease(r *render.Recipe, rel *Release, out *render.Output) {
 // encodes them or changes their case.
 func concealValues(r *render.Recipe, rel *Release, out *render.Output) {
 	for _, value := range rel.Sensitive {
-		for _, form := range lists.Distinct([]string{value, strings.ToLower(value), strings.ToUpper(value), base64.StdEncoding.EncodeToString([]byte(value))}) {
-			copied := slices.ContainsFunc(out.Objects, func(o *render.Object) bool { return o.Kind != manifest.Secret.Kind && o.Mentions(form) })
-			if copied && !slices.Contains(rel.Substituted, form) {
+		forms := []string{value, strings.ToLower(value), strings.ToUpper(value), base64.StdEncoding.EncodeToString([]byte(value))}
+		for _, form := range lists.Distinct(forms) {
+			if isAlreadyMasked := slices.Contains(rel.Substituted, form); isAlreadyMasked {
+				continue
+			}
+			exposesIt := func(o *render.Object) bool { return o.Kind != manifest.Secret.Kind && o.Mentions(form) }
+			if slices.ContainsFunc(out.Objects, exposesIt) {
 				r.Graph.ConcealValue("SECRET", form)
 			}
 		}

@@ -36,7 +36,9 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 		return result.err
 	}
 	rendered := result.rendered
-	options.OtherAPIs = result.otherAPIs // markVersion must render again with the same assumption
+	// Rendering had to assume whether the cluster serves the APIs that it is not known to serve. markVersion
+	// renders again, and must assume the same.
+	options.OtherAPIs = result.otherAPIs
 	if rendered.MayDifferInHelm3 {
 		r.StepState.NoteHelmDifference()
 	}
@@ -80,7 +82,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 		f := parseOutput(r.Graph, m.Template, text(m))
 		if f.Err != nil {
 			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
-			if rel.Incomplete && !f.Unsafe { // the real values may give valid YAML, unless it exceeds the parser's limits
+			if lacksValues := rel.Incomplete; lacksValues && hasPlainSyntaxError(f) { // the real values may give valid YAML
 				fault.Err = helm.ErrMissingValues
 			}
 			return nil, fault
@@ -103,16 +105,22 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 	return objects, nil
 }
 
+// hasPlainSyntaxError reports whether a text is invalid YAML, rather than beyond the parser's limits.
+func hasPlainSyntaxError(f *manifest.File) bool { return f.Err != nil && !f.Unsafe }
+
 // dropUnparsed empties the documents that a stand-in for an unknown value may have made invalid YAML.
 // They are then reported as not rendered, instead of failing the whole release.
 func dropUnparsed(g *render.Graph, rendered *helm.Output) {
+	const withoutPositions = 0
 	for i, m := range rendered.Manifests {
-		if m.Documents == nil || parseOutput(g, m.Template, m.Text).Err == nil {
+		hasStandIns := m.Documents != nil
+		if !hasStandIns || parseOutput(g, m.Template, m.Text).Err == nil {
 			continue
 		}
 		var text []byte
 		for j, d := range m.Documents {
-			if f := g.Parse(m.Template, []byte(d.Text), 0); f.Err != nil && !f.Unsafe && d.Uncertain() {
+			parsed := g.Parse(m.Template, []byte(d.Text), withoutPositions)
+			if hasPlainSyntaxError(parsed) && d.Uncertain() {
 				m.Documents[j].Text = ""
 			} else {
 				text = append(append(text, "---\n"...), d.Text...)

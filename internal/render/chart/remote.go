@@ -30,10 +30,11 @@ func RemoteByURL(r *render.Recipe, url, label, version string) *Chart {
 }
 
 func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
-	// A pull request that adds an entry to the setting `releases` (an Adopted one) must not thereby make
-	// its own host trusted. NoteURL grants that trust.
-	if entry, ok := r.Release(); !ok || entry.State != render.Adopted {
-		r.Graph.NoteURL(url)
+	// A pull request that adds an entry to the setting `releases` must not thereby make its own host trusted.
+	entry, isFromSettings := r.Release()
+	isAddedByChange := isFromSettings && entry.State == render.Adopted
+	if !isAddedByChange {
+		r.Graph.NoteURL(url) // lets --fetch download from this host
 	}
 	return PublishedUntrusted(r, url, name, version)
 }
@@ -42,8 +43,8 @@ func publishedAndTrusted(r *render.Recipe, url, name, version string) *Chart {
 func PublishedUntrusted(r *render.Recipe, url, name, version string) *Chart {
 	g := r.Graph
 	r.RecordInput(url)
-	r.Names = append(r.Names, cmp.Or(name, path.Base(url)))
-	r.Content = render.AnyContent // nothing is known until it is downloaded
+	r.Names = append(r.Names, cmp.Or(name, path.Base(url))) // for --unrelated NAME
+	r.Content = render.AnyContent                           // nothing is known until it is downloaded
 	r.Remote = true
 	return fromArchive(g, manifest.Hash(url, name, version), func(ctx context.Context) ([]byte, error) {
 		archive, err := download(ctx, g, "its chart is remote", url, name, version)
@@ -74,7 +75,8 @@ func chartTitle(url, name, version string) string {
 	return strings.TrimSpace(cmp.Or(name, render.URLTitle(url)) + " " + version)
 }
 
-// fromArchive returns the chart with an id, which is downloaded when it is first loaded.
+// fromArchive returns the chart with an id, which is downloaded when it is first loaded. Most charts are
+// add-ons that need not be rendered, so a Chart consists of lazy functions. Releases of one chart share them.
 func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([]byte, error)) *Chart {
 	load := func() (*helm.Chart, error) {
 		archive, err := getArchive(g.Context())
@@ -83,22 +85,29 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 		}
 		return helm.LoadArchive(archive)
 	}
-	downloads := func() (string, bool) {
+	archiveDigest := func() (digest string, ok bool) {
 		archive, err := getArchive(g.Context())
 		return manifest.Hash(string(archive)), err == nil
 	}
-	anyText := func(matches func(string) bool) bool {
+	anyTextMayMatch := func(matches func(string) bool) bool {
 		archive, err := getArchive(g.Context())
 		return err != nil || anyArchiveFileMatches(archive, matches)
 	}
-	unrelated := func() bool { return !anyText(NamesMachines) }
+	isUnrelatedToMachines := func() bool { return !anyTextMayMatch(NamesMachines) }
+	hasPoolsWithoutDownload := func() bool {
+		archive, err := getArchive(fetch.Offline(g.Context()))
+		return err == nil && archiveShowsPools(archive)
+	}
 	return render.OncePerRenderer(g, sharedChartKey(id), func() *Chart {
-		c := &Chart{Load: sync.OnceValues(load), downloads: sync.OnceValues(downloads), isUnrelated: sync.OnceValue(unrelated), anyTextMatches: anyText}
-		c.machineKeys = sync.OnceValues(func() (*valuesfile.Chart, bool) { return keysInLoadedChart(g, c) })
-		c.hasPoolsOffline = sync.OnceValue(func() bool {
-			archive, err := getArchive(fetch.Offline(g.Context()))
-			return err == nil && archiveShowsPools(archive)
-		})
+		c := &Chart{
+			Load:            sync.OnceValues(load),
+			downloads:       sync.OnceValues(archiveDigest),
+			anyTextMatches:  anyTextMayMatch,
+			isUnrelated:     sync.OnceValue(isUnrelatedToMachines),
+			hasPoolsOffline: sync.OnceValue(hasPoolsWithoutDownload),
+		}
+		valuesReadByMachineTemplates := func() (*valuesfile.Chart, bool) { return keysInLoadedChart(g, c) }
+		c.machineKeys = sync.OnceValues(valuesReadByMachineTemplates)
 		return c
 	})
 }

@@ -73,23 +73,35 @@ func (s *templateSurvey) noteBuiltInObjects(text string) {
 // givesOnlyHarmlessKinds reports whether a template gives, with any values, only kinds of Kubernetes
 // itself that no pool refers to, such as a Service. It then does not matter that it was not rendered.
 func givesOnlyHarmlessKinds(text string) bool {
-	var bounds outputBounds
-	bounds.addText(text)
-	switch {
-	case bounds.unbounded, bounds.computesAPI, len(bounds.objects) == 0: // it names machines, or its types are not literal
-		return false
-	case (namedTemplates{}).emitsDocuments(text, map[string]bool{}): // values may supply whole objects
-		return false
-	case strings.Contains(text, wellknown.ClusterAPIGroup), strings.Contains(text, "hypershift"): // it may run a controller
+	var output outputBounds // the most that the text can produce
+	output.addText(text)
+	mayAffectMachines := output.unbounded
+	hasLiteralTypes := len(output.objects) > 0 && !output.computesAPI
+	if mayAffectMachines || !hasLiteralTypes {
 		return false
 	}
-	for _, link := range bounds.objects {
-		switch {
-		case link.Kind == manifest.ConfigMap.Kind, link.Kind == manifest.Secret.Kind, link.Kind == manifest.Namespace.Kind:
-			return false
-		case !render.BuiltInKind(link.Kind), strings.HasSuffix(link.Kind, "List"), link.Kind == manifest.CRD.Kind:
+
+	noDefinitions, visited := namedTemplates{}, map[string]bool{}
+	if noDefinitions.emitsDocuments(text, visited) {
+		return false // values may supply whole objects
+	}
+	if strings.Contains(text, wellknown.ClusterAPIGroup) || strings.Contains(text, "hypershift") {
+		return false // it may run one of their controllers
+	}
+	for _, object := range output.objects {
+		if !isHarmlessKind(object.Kind) {
 			return false
 		}
 	}
 	return true
+}
+
+func isHarmlessKind(kind string) bool {
+	switch kind {
+	case manifest.ConfigMap.Kind, manifest.Secret.Kind: // a pool may read it
+		return false
+	case manifest.Namespace.Kind, manifest.CRD.Kind: // its deletion may delete pools
+		return false
+	}
+	return render.BuiltInKind(kind) && !strings.HasSuffix(kind, "List")
 }

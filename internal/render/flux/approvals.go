@@ -15,6 +15,9 @@ import (
 // the texts that Flux's objects add to that digest. If a text or the order of the calls changed, those
 // approvals would stop matching after an upgrade of this program. So a new input becomes a supplement:
 // a named digest that an approval stores beside the main one. See render.Digests.
+//
+// Fields that may use variables are serialized with Public. It keeps a secret or unknown ${variable} as it
+// is written, so that CI and a preflight in the cluster compute the same digest.
 
 // addIgnoreRulesToApproval adds spec.ignore of a source in another repository. In this repository, the
 // recorded files already show what the rules leave out.
@@ -51,6 +54,7 @@ func addSourceURLsToApproval(r *render.Recipe, sources []*render.Object) {
 func recordInlineOCI(r *render.Recipe, url, version string) {
 	const isPerRevision, source, ref, ignoreRules = "false", "flux-system", "HEAD", ""
 	r.Approval().Add(isPerRevision, source, ref, discover.ChartFile, ignoreRules)
+	// The real chart still decides whether the release has changed, but stays out of the approval digest.
 	r.Approval().Exclude(func() { chart.Remote(r, url, "", version) })
 }
 
@@ -68,7 +72,7 @@ func supplementRelease(info *render.UnitInfo, supplements map[string]string) {
 	}
 	for _, field := range fields {
 		if !field.Blank() {
-			supplements[field.Path()] = manifest.Hash("", def.Public(field))
+			supplements[field.Path()] = manifest.Hash("", def.Public(field)) // the empty part is in stored digests
 		}
 	}
 }
@@ -76,7 +80,7 @@ func supplementRelease(info *render.UnitInfo, supplements map[string]string) {
 // supplementSources adds to supplements a digest of how each OCIRepository of a unit selects content.
 // The approval digests that users have stored omit that, so it is compared separately under these names.
 func supplementSources(info *render.UnitInfo, supplements map[string]string) {
-	for ref, sources := range info.Lookups() {
+	for ref, sources := range info.Lookups() { // the objects that the unit refers to
 		if ref.Kind != "OCIRepository" {
 			continue
 		}

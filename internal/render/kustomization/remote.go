@@ -14,12 +14,12 @@ import (
 type supplier func(*kustomize.Plan) error
 
 // supplierOf returns the supplier of a chart in helmCharts, or of a remote resource or component, and nil
-// for other entries. It also registers the download for prefetching. That ignores errors, since the
-// supplier asks again.
+// for other entries. It also lets --fetch trust the entry's host (NoteURL), and registers the download for
+// prefetching. That ignores errors, since the supplier asks again.
 func supplierOf(r *render.Recipe, s *render.Source, o kustomize.Omission, options Options) supplier {
 	g := r.Graph
 	switch {
-	case o.Chart != nil && !options.ByFlux:
+	case o.Chart != nil && !options.ByFlux: // Flux does not render helmCharts
 		return planHelmChart(r, s, o)
 	case o.Base != nil:
 		g.NoteURL(o.Base.URL)
@@ -45,16 +45,22 @@ func remoteSupplier(r *render.Recipe, o kustomize.Omission) supplier {
 	isClaimedUnrelated := g.IsUnrelated(o.Name) && !mayPatchPools && !r.FilesShowPools()
 	isSkipped := isClaimedUnrelated && r.SkipsDownload(o.Name)
 	return func(plan *kustomize.Plan) error {
-		if isSkipped && !hasPoolsOffline(g, o, 0) {
+		const depth = 0 // remote bases may have remote bases of their own
+		isKnownToHavePools := func() bool { return hasPoolsOffline(g, o, depth) }
+		if isSkipped && !isKnownToHavePools() {
 			return errUnrelated
 		}
 
-		err := supplyRemote(g, plan, o, 0)
-		if err != nil && isClaimedUnrelated && !hasPoolsOffline(g, o, 0) {
+		err := supplyRemote(g, plan, o, depth)
+		if err == nil {
+			return nil
+		}
+		// Ask again, since some downloads may have reached the cache before one failed.
+		if isClaimedUnrelated && !isKnownToHavePools() {
 			return errUnrelated
 		}
 		// Let the error say that pools are known to be missing from the output.
-		if remote, missing := errors.AsType[*render.RemoteError](err); missing && hasPoolsOffline(g, o, 0) {
+		if remote, missing := errors.AsType[*render.RemoteError](err); missing && isKnownToHavePools() {
 			remote.Err = render.UnbuiltPoolsError{Err: remote.Err}
 		}
 		return err
@@ -66,7 +72,8 @@ func hasPoolsOffline(g *render.Graph, o kustomize.Omission, depth int) bool {
 	const pools = manifest.Clusters | manifest.Machines
 	if o.URL != "" {
 		if text, err := g.OfflineText(o.URL); err == nil {
-			return g.Parse("remote.yaml", text, 0).Content.Has(pools)
+			const withoutPositions = 0
+			return g.Parse("remote.yaml", text, withoutPositions).Content.Has(pools)
 		}
 	}
 	if o.Base == nil || depth > maxRemoteDepth {
@@ -129,7 +136,7 @@ func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan
 func generatorFileGap(f kustomize.GeneratorFile, cause error) render.Gap {
 	gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL).String(), Name: f.URL, Err: cause})
 	gap.Cause = render.MattersIfChanged
-	gap.Extent = render.OnlyListed
+	gap.Extent = render.OnlyListed // with an empty list of missing objects
 	gap.Position = f.Position
 	gap.Digests.Inputs = manifest.Hash(f.URL)
 	return gap

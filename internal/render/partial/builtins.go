@@ -49,22 +49,25 @@ var errIncomparable = errors.New("incompatible types for comparison")
 
 func equalsAny(a any, others ...any) (bool, error) {
 	for _, b := range others {
-		x, y := reflect.ValueOf(a), reflect.ValueOf(b)
-		order, err := compare(a, b)
-		switch {
-		case err == nil && order != 0:
-			continue
-		case err == nil, isNil(x) && isNil(y):
-			return true, nil
-		case isNil(x), isNil(y):
-			continue // nil differs from any other value
-		case x.Kind() != y.Kind() || !x.Comparable():
-			return false, errIncomparable
-		case x.Equal(y):
-			return true, nil
+		if equal, err := equalsOne(a, b); equal || err != nil {
+			return equal, err
 		}
 	}
 	return false, nil
+}
+
+func equalsOne(a, b any) (bool, error) {
+	if order, err := compare(a, b); err == nil { // two integers, floats or strings
+		return order == 0, nil
+	}
+	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
+	switch {
+	case isNil(x) || isNil(y):
+		return isNil(x) && isNil(y), nil
+	case x.Kind() != y.Kind() || !x.Comparable():
+		return false, errIncomparable
+	}
+	return x.Equal(y), nil
 }
 
 func isNil(v reflect.Value) bool {
@@ -101,7 +104,7 @@ func ordered(accepts func(order int) bool) func(a, b any) (bool, error) {
 }
 
 // encodings are the common functions that Helm adds and does not export. Like Helm's, they
-// report an error in their result.
+// report an error in their result. b.Encode and b.Decode only charge the memory budget, and return their argument.
 func encodings(b *sandbox.Budget) template.FuncMap {
 	encode := func(marshal func(any) ([]byte, error)) func(any) string {
 		return func(v any) string {

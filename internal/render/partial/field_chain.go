@@ -42,7 +42,8 @@ func (e *Evaluator) evalFieldChainAt(receiver any, names []string, args []any, i
 //
 // The exception is `.Capabilities.APIVersions.Has`, which is true for an API that is known to be served.
 func (e *Evaluator) evalUnknownFieldChain(v *unknown, names []string, args []any, isFirst bool) any {
-	asksForAPI := names[len(names)-1] == "Has" && len(args) == 1 && v.causes.Sources == Capability
+	isFromCapabilities := v.causes.Sources == Capability
+	asksForAPI := isFromCapabilities && names[len(names)-1] == "Has" && len(args) == 1
 	if asksForAPI {
 		if api, ok := args[0].(string); ok && e.Served(api) {
 			return true
@@ -51,7 +52,8 @@ func (e *Evaluator) evalUnknownFieldChain(v *unknown, names []string, args []any
 
 	u := v
 	for _, name := range names {
-		u = derivePart(u, u.aliases.entry(name), "entry", name)
+		sharedMaps := u.aliases.entry(name) // a later `set` on the entry may modify these
+		u = derivePart(u, sharedMaps, "entry", name)
 	}
 	var standIns []any
 	if len(args) > 0 {
@@ -62,7 +64,7 @@ func (e *Evaluator) evalUnknownFieldChain(v *unknown, names []string, args []any
 
 	var err error
 	if u.standIn, err = e.evalFieldChainAt(v.standIn, names, standIns, isFirst); err != nil {
-		u.standIn, u.standInIsFiller = nil, true
+		u.standIn, u.standInIsFiller = nil, true // no error, since the real value may have the field
 	} else if asksForAPI && e.AssumeServed {
 		u.standIn = true
 	}
@@ -87,7 +89,7 @@ func (e *Evaluator) evalField(receiver any, name string, args []any) (any, error
 	v := reflect.Indirect(reflect.ValueOf(receiver))
 	if method := methodOf(receiver, name); method.IsValid() {
 		if _, isValues := asMap(receiver); isValues && name == "AsMap" {
-			return receiver, nil
+			return receiver, nil // .Values.AsMap is the same map, whose known entries must stay known
 		}
 		return e.callMethod(receiver, name, args)
 	}
@@ -125,5 +127,6 @@ func (e *Evaluator) callMethod(receiver any, name string, args []any) (any, erro
 		}
 		return e.invoke(name, methodOf(self, name), all[1:])
 	}
+	// A method counts as selecting, because its result may be a map within the receiver.
 	return e.apply("method "+name, selecting, append([]any{receiver}, args...), call)
 }

@@ -10,7 +10,7 @@ import (
 // parts of their arguments stay known. The others give an unknown result if any argument is partly unknown.
 func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 	for i := range args {
-		args[i] = e.narrowToBranch(args[i])
+		args[i] = e.narrowToBranch(args[i]) // an enclosing `if` may settle a choice
 	}
 	if functionClasses[name] == unclassified {
 		e.giveUp("it is unknown what the function %s does with its arguments", name)
@@ -21,7 +21,7 @@ func (e *Evaluator) evalFunction(name string, args []any) (any, error) {
 			return result, err
 		}
 	}
-	if functionClasses[name] == modelled {
+	if functionClasses[name] == modelled { // only the families above implement it, and none accepted the call
 		return nil, e.errorf("wrong number of args for %s", name)
 	}
 	return e.applyOpaque(name, args)
@@ -51,9 +51,10 @@ func (e *Evaluator) apply(name string, c functionClass, args []any, operation fu
 	}
 	argsSummary := e.summarize(args)
 	standIns := argsSummary.standIn.([]any)
+	lacksProbableValue := argsSummary.standInIsFiller
 	for i, arg := range args {
-		if standIns[i] == nil && isSymbolic(arg) && argsSummary.standInIsFiller {
-			standIns[i] = fillerText
+		if lacksProbableValue && standIns[i] == nil && isSymbolic(arg) {
+			standIns[i] = fillerText // any text will do, whereas nil would fail most functions
 		}
 	}
 
@@ -80,8 +81,8 @@ func (e *Evaluator) apply(name string, c functionClass, args []any, operation fu
 	}
 	if slices.Contains(keepTextNonEmpty, name) && len(args) == 1 {
 		source, _ := args[0].(*unknown)
-		u.nonEmpty = source != nil && source.nonEmpty && source.typeKnown
-		u.typeKnown = u.nonEmpty
+		isNonEmptyText := source != nil && source.nonEmpty && source.typeKnown
+		u.nonEmpty, u.typeKnown = isNonEmptyText, isNonEmptyText
 	}
 	return u, nil
 }

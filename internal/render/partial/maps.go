@@ -57,11 +57,12 @@ func (e *Evaluator) nestedEntry(v any, keys []any) any {
 func (e *Evaluator) hasKnownKeys(values ...any) bool {
 	for _, v := range values {
 		m, isMap := asMap(v)
-		if !isMap || m[unknownEntriesKey] != nil {
+		mayHaveOtherKeys := m[unknownEntriesKey] != nil
+		if !isMap || mayHaveOtherKeys {
 			return false
 		}
 		for _, entry := range m {
-			if !e.existenceOf(entry).isConstant(true) {
+			if certainlyExists := e.existenceOf(entry).isConstant(true); !certainlyExists {
 				return false
 			}
 		}
@@ -86,22 +87,23 @@ func (e *Evaluator) dict(args []any) (any, error) {
 	return e.call("dict", args)
 }
 
+// index applies the keys one by one. v may be a choice of two values, as after an `if` with an unknown
+// condition. Both are then indexed, unless an enclosing branch rules one out.
 func (e *Evaluator) index(v any, keys []any) (any, error) {
 	if len(keys) == 0 {
 		return v, nil
 	}
 	v = e.narrowToBranch(v)
+	if alternatives, isChoice := v.(*choice); isChoice {
+		return e.evalEachAlternative(alternatives, func(side any) (any, error) { return e.index(side, keys) })
+	}
+
 	name, keyIsText := keys[0].(string)
 	_, isMap := asMap(v)
+	_, isUnknown := v.(*unknown)
 	var err error
-	switch container := v.(type) {
-	case *choice:
-		return e.evalEachAlternative(container, func(side any) (any, error) { return e.index(side, keys) })
-	case *unknown:
-		isMap = true
-	}
 	switch {
-	case isMap && keyIsText:
+	case keyIsText && (isMap || isUnknown): // only a map can be indexed by a text
 		v = e.entryOrDefault(e.entryOf(v, name), nil)
 	case isSymbolic(v) || isSymbolic(keys[0]):
 		v, err = e.indexUnknown(v, keys[0])
@@ -159,8 +161,8 @@ func (e *Evaluator) keyFunction(name string, args []any) (any, bool, error) {
 	}
 	result, err := e.applyOpaque(name, keys)
 	if texts, ok := result.([]string); ok {
-		// A branch may sort in place only a list that is newer than itself. The order of keys is random
-		// anyway, so any branch may sort these.
+		// sortAlpha sorts in place. In a branch on an unknown condition, that is allowed only for a list that
+		// the branch has created. The order of keys is random anyway, so any branch may sort these.
 		const newerThanAnyBranch = math.MaxInt
 		e.allocations[reflect.ValueOf(texts).Pointer()] = allocation{value: texts, createdAt: newerThanAnyBranch}
 	}

@@ -17,7 +17,7 @@ var selectorFunctions = []string{"get", "index", "first", "last"}
 func (e *Evaluator) visibleTexts(v any) []string {
 	texts := []string{""} // `get` gives it for a missing entry
 	for queue := []any{v}; len(queue) > 0; queue = queue[1:] {
-		e.chargeVisit(0)
+		e.chargeVisit(0) // the rendering budget ends the loop if a map contains itself
 		if m, ok := asMap(queue[0]); ok {
 			for _, entry := range m {
 				queue = append(queue, entry)
@@ -33,8 +33,9 @@ func (e *Evaluator) visibleTexts(v any) []string {
 		case *choice:
 			queue = append(queue, v.then, v.otherwise)
 		case *unknown:
-			v = withWritesSoFar(v)
-			if !v.isRawChartValue && v.possibleTexts == nil {
+			// A hidden chart value, or the result of an earlier selection, has only the visible texts added below.
+			v = withWritesSoFar(v) // `set` or `merge` may have modified it
+			if isComputed := !v.isRawChartValue && v.possibleTexts == nil; isComputed {
 				return nil
 			}
 			texts = append(texts, v.possibleTexts...)
@@ -48,13 +49,14 @@ func (e *Evaluator) visibleTexts(v any) []string {
 }
 
 // includeOneOf calls the template that an unknown name selects among some texts, as an if-else chain. It
-// skips the name's stand-in (its probable value), which the caller has evaluated.
+// skips the name's probable value, name.standIn, which the caller has evaluated.
 func (e *Evaluator) includeOneOf(name *unknown, texts []string, dot any) (any, error) {
 	for i, text := range texts {
 		if _, defined := e.templates[text]; !defined {
 			continue
 		}
-		if isStandIn := same(name.standIn, text) && !name.standInIsFiller; isStandIn {
+		hasProbableValue := !name.standInIsFiller
+		if same(name.standIn, text) && hasProbableValue {
 			continue
 		}
 		selected := func() (any, error) { return e.include(text, dot) }

@@ -13,7 +13,8 @@ import (
 //	{{ $texts := dict "a" "{{ .size }}" }}
 //	{{ tpl (get $texts .secret) . }}
 //
-// The stand-in that is rendered for the result of `get` is empty, yet the real text may read .size.
+// An unknown value is rendered as a concrete one, its stand-in. The stand-in for the result of `get` is empty,
+// yet the real text may read .size.
 type actionSet uint8
 
 const (
@@ -90,8 +91,12 @@ func actionsInResult(name string, args []any, inArgs actionSet) actionSet {
 			return inArgs
 		}
 	case "b64dec", "b32dec", "decryptAES": // decoding may reveal any action
-		if u, ok := args[len(args)-1].(*unknown); ok && (u.isRawChartValue || u.typeKnown) {
-			return inArgs | actionsOutsideStandIn // a single input value, whose stand-in shows any visible text
+		// If the encoded text is one input value, its stand-in shows whatever of it is visible. If a template has
+		// assembled it, it may also hide a call of `set` or `merge`.
+		encoded, isUnknown := args[len(args)-1].(*unknown)
+		isSingleInputValue := isUnknown && (encoded.isRawChartValue || encoded.typeKnown)
+		if isSingleInputValue {
+			return inArgs | actionsOutsideStandIn
 		}
 		return inArgs | actionsOutsideStandIn | modifyingActions
 	}
@@ -123,7 +128,8 @@ func (e *Evaluator) mayModifyMaps(name string, visited map[string]bool) bool {
 // anyTemplateModifiesMaps reports whether any named template has a function that modifies a map.
 func (e *Evaluator) anyTemplateModifiesMaps() bool {
 	for _, d := range e.templates {
-		if d.tree != nil && d.tree != d.file.main && d.file.definesModifier() {
+		isDefineBlock := d.tree != nil && d.tree != d.file.main
+		if isDefineBlock && d.file.definesModifier() {
 			return true
 		}
 	}

@@ -40,13 +40,16 @@ func planClusterDeployment(r *render.Recipe) {
 	rel := new(chart.Release)
 	var origin chartOrigin
 	if isWorthRendering(r) {
-		// The digest is taken before the search for the chart records more, so that it covers only the object.
-		unrenderedGap.Digests.Inputs = manifest.Hash(append(r.RecordedInputs(), r.Definition().Tokens())...)
+		// The gap counts as changed if its digest does. That must cover only the object, so it is taken before
+		// the search for the chart records more inputs.
+		digestOfUnknownValues := r.Definition().Tokens()
+		unrenderedGap.Digests.Inputs = manifest.Hash(append(r.RecordedInputs(), digestOfUnknownValues)...)
+		// Earlier releases did not look for the chart, so it stays out of the digest that approvals store.
 		origin = findTemplateChartOutsideApproval(r, rel)
 		unrenderedGap.Advice.Remedy += origin.remedy
 	}
 	if rel.Chart == nil {
-		r.Immediate = true
+		r.Immediate = true // without a chart, the steps are cheap enough to always run
 		r.AddGap(unrenderedGap)
 		return
 	}
@@ -130,9 +133,9 @@ func setReleaseValues(r *render.Recipe, rel *chart.Release) {
 	rel.Upgrade = true
 	rel.IncludeCRDs = true
 	rel.CanLookUp = true
-	rel.Incomplete = true
 
 	// The controller adds values that git does not show. HiddenKeys limits which those can be.
+	rel.Incomplete = true
 	for _, key := range []string{"registry", "k0sURL", "registryCertSecret", "k0sURLCertSecret", "registryCredentialSecret"} {
 		rel.HiddenKeys = append(rel.HiddenKeys, []string{"global", key})
 	}
@@ -176,7 +179,8 @@ func configOf(def *render.Object) (chart.Values, error) {
 // the fields that are rendered or harmless, and the services, which are add-ons of the workload cluster.
 func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 	spec := r.Definition().Find("spec")
-	parts := []string{manifest.Canonical(spec, "template", "config", "dryRun", "serviceSpec", "propagateCredentials", "cleanupOnDeletion")}
+	except := []string{"template", "config", "dryRun", "serviceSpec", "propagateCredentials", "cleanupOnDeletion"}
+	parts := []string{manifest.Canonical(spec, except...)}
 	for key, field := range spec.Find("serviceSpec").Fields() {
 		if key != "services" && key != "priority" {
 			parts = append(parts, key+manifest.Canonical(field))
@@ -185,7 +189,7 @@ func otherFieldsGap(r *render.Recipe, unrendered render.Gap) render.Gap {
 
 	gap := render.NewGap("the effect of its fields other than template, config and services is unknown", render.ReviewIt)
 	gap.Cause = render.MattersIfChanged
-	gap.Extent = render.OnlyFields
+	gap.Extent = render.OnlyFields // they may alter the rendered objects, but add none
 	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(parts)...)
 	gap.MayRead.Objects = unrendered.MayRead.Objects
 	return gap

@@ -29,7 +29,7 @@ func planFleetBundle(r *render.Recipe, file string) {
 	name := cmp.Or(config.Find("helm", "releaseName").Text(), config.Find("name").Text(), bundleName(g, dir))
 	r.Bundles = []render.Bundle{{Folder: dir, Name: name}}
 	if hasChart(g, file) {
-		r.Identify(name)
+		r.Identify(name) // so that renaming the bundle counts as a change
 		planChartBundle(r, file)
 		return
 	}
@@ -38,16 +38,17 @@ func planFleetBundle(r *render.Recipe, file string) {
 	ownOptionFiles(r, dir)
 
 	gap := render.ReviewGap("the plugin does not apply the options and overlays of Rancher Fleet")
-	gap.Extent = render.OnlyFields
-	gap.MayRead.FilesAlwaysCount = true
-	gap.Digests.Inputs = manifest.Hash(manifest.Canonical(config, "diff", "labels", "dependsOn", "ignore", "rolloutStrategy")) // all but these
+	gap.MayRead.FilesAlwaysCount = true // an edit of the option files changes the gap too
+	exceptHarmless := []string{"diff", "labels", "dependsOn", "ignore", "rolloutStrategy"}
+	gap.Digests.Inputs = manifest.Hash(manifest.Canonical(config, exceptHarmless...))
 
 	// The options matter only if the bundle has machines, or objects that a pool may refer to.
 	if content := contentOf(g, dir); content.machines {
+		gap.Extent = render.OnlyFields // the options may alter any object, but add none
 		gap.MayRead.Objects = clusterInputs([]string{manifest.Canonical(config)})
 		r.AddGap(gap)
 	} else if len(content.links) > 0 {
-		gap.Extent, gap.Listed = render.OnlyListed, content.links
+		gap.Extent, gap.Listed = render.OnlyListed, content.links // they can reach machines only through these
 		r.AddGap(gap)
 	}
 }
@@ -86,8 +87,10 @@ func bundleName(g *render.Graph, dir string) string {
 	}
 	shortest := dir
 	for _, root := range g.Roots {
-		if rest, inside := strings.CutPrefix(dir+"/", root+"/"); inside && len(rest) <= len(shortest) {
-			shortest = path.Clean(rest)
+		// Of nested roots, the innermost counts.
+		belowRoot, isInRoot := strings.CutPrefix(dir+"/", root+"/")
+		if isInRoot && len(belowRoot) <= len(shortest) {
+			shortest = path.Clean(belowRoot)
 		}
 	}
 	return shortest

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// The user data comes from evaluating a Terraform module, so parts of it may be unknown. Each such part is a
+// placeholder character: derivedMark if it is computed from the bootstrap data, and unknownMark otherwise.
+
 const maxNesting = 4
 
 // headerLine matches a line that is or may be a header: it is indented, or begins with printable ASCII
@@ -32,7 +35,7 @@ func cutHeaders(lines []line) (headers, body []line) {
 			return headers, lines[n+1:]
 		case !headerLine.MatchString(l.chars):
 			return headers, lines[n:]
-		case len(headers) > 0 && l.indentation() > lines[0].indentation():
+		case len(headers) > 0 && l.indentation() > lines[0].indentation(): // it continues the previous header
 			folded := &headers[len(headers)-1]
 			folded.chars += l.chars
 			folded.pieces = slices.Concat(folded.pieces, l.pieces)
@@ -44,13 +47,13 @@ func cutHeaders(lines []line) (headers, body []line) {
 }
 
 func (p *Part) setHeader(name, content string, l line) {
-	// cloud-init finds the merge type only in exactly this spelling.
 	switch {
 	case strings.EqualFold(name, "Content-Type"):
 		p.contentType, p.contentTypeLine = content, l
 	case strings.EqualFold(name, "Content-Transfer-Encoding"):
-		p.base64 = strings.EqualFold(content, "base64") || hasPlaceholder(content)
+		p.base64 = strings.EqualFold(content, "base64") || hasPlaceholder(content) // an unknown encoding may be base64
 	case name == "Merge-Type", name == "X-Merge-Type" && p.mergeType == "":
+		// cloud-init finds these two only in exactly this spelling, and prefers the first.
 		p.mergeType = content
 	case hasPlaceholder(name):
 		p.hasUnknownHeader = true
@@ -69,7 +72,7 @@ func (p Part) leafParts(depth int) []Part {
 	case boundary != nil:
 		quoted, unquoted := boundary[1], boundary[2] // One of them is empty.
 		inner = splitParts(p.body, quoted+unquoted)
-	case p.format() == archiveFormat:
+	case p.format() == archiveFormat: // #cloud-config-archive, a YAML list of parts
 		return p.archiveEntries()
 	default:
 		return []Part{p}
@@ -108,8 +111,9 @@ func splitParts(body []line, boundary string) []Part {
 // unknownPart stands in for a part that cannot be split. Its body is one placeholder, which only tells
 // whether the part may hold the bootstrap data.
 func unknownPart(p Part) Part {
+	placeholder := unknownMark
 	if mayHoldPayload(joinLines(p.body)) {
-		return Part{body: text{{chars: derivedMark}}.lines()}
+		placeholder = derivedMark
 	}
-	return Part{body: text{{chars: unknownMark}}.lines()}
+	return Part{body: text{{chars: placeholder}}.lines()}
 }

@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 )
 
-// Failure is a place at which an apply ends with an error.
+// Failure is a place at which a simulated `terraform apply` of a module ends with an error. The simulation
+// uses sample inputs, so the methods below help to tell a fault of the module from an artifact of the samples.
 type Failure struct {
 	Cause Cause
 	At    hcl.Range
@@ -16,8 +17,8 @@ type Failure struct {
 	// Reason quotes no value, since that could be a secret.
 	Reason string
 
-	// dependencies are those of the declaration so far, and exprDependencies those of the failing
-	// expression.
+	// dependencies has a bit for each input that the declaration, such as a resource, had read when it failed.
+	// exprDependencies has only those of the failing expression.
 	dependencies, exprDependencies dependencySet
 }
 
@@ -56,18 +57,22 @@ func (r *Run) FailsForAnyUserVariables(f Failure) bool {
 }
 
 // ReadsClusterOutputs reports whether the failing expression read the simulated captf_cluster_outputs.
+// That input has the outputs of the cluster's own Terraform module, whose real content is unknown.
 func (r *Run) ReadsClusterOutputs(f Failure) bool {
 	return f.exprDependencies.has(r.evaluator.inputBit(contract.ClusterOutputs))
 }
 
 // MayBeDueToClusterOutputs reports whether f may be an artifact of the simulated captf_cluster_outputs,
-// because it disappears when that input is unknown. A failure that depends on the pool's machines does
-// not count, as the input only serves to find them.
+// because it disappears when that input is unknown.
 func (r *Run) MayBeDueToClusterOutputs(f Failure) bool {
-	if !r.ReadsClusterOutputs(f) || f.exprDependencies.has(readsMembers) {
+	if !r.ReadsClusterOutputs(f) {
 		return false
 	}
-	return !r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud).hasFailure(f)
+	if dependsOnMachines := f.exprDependencies.has(readsMembers); dependsOnMachines {
+		return false // the input only serves to find the pool's machines
+	}
+	withUnknownOutputs := r.With(map[string]cty.Value{contract.ClusterOutputs: cty.DynamicVal}, r.Cloud)
+	return !withUnknownOutputs.hasFailure(f)
 }
 
 func (r *Run) hasFailure(f Failure) bool {
@@ -79,7 +84,7 @@ func (r *Run) hasFailure(f Failure) bool {
 	return false
 }
 
-// DependsOnlyOn reports whether the expression of a failure read some of these inputs, and nothing else.
+// DependsOnlyOn reports whether the failing declaration read some of these inputs, and nothing else.
 func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
 	others := f.dependencies
 	for _, input := range inputs {
@@ -88,7 +93,7 @@ func (r *Run) DependsOnlyOn(f Failure, inputs ...string) bool {
 	return f.dependencies != 0 && others == 0
 }
 
-// DependsOn reports whether the expression of a failure read an input.
+// DependsOn reports whether the failing declaration read an input.
 func (r *Run) DependsOn(f Failure, input string) bool {
 	return f.dependencies.has(r.evaluator.inputBit(input))
 }

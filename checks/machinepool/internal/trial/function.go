@@ -10,8 +10,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// evalCall evaluates a function call. Its arguments may be partly known strings, in which UnknownMark
-// stands for the rest, or exports (the simulated captf_cluster_outputs).
+// evalCall evaluates a function call in a simulated apply. Besides Terraform's own values, its arguments may be:
+//
+//   - partly known strings, such as "id=" followed by UnknownMark;
+//   - exports, which stand for the values in var.captf_cluster_outputs. They are not null, but have no type
+//     until a function needs one.
 func (s *scope) evalCall(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	name := strings.TrimPrefix(call.Name, "core::")
 	switch name {
@@ -27,7 +30,8 @@ func (s *scope) evalCall(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContex
 		if diags.HasErrors() {
 			return v, diags
 		}
-		if !call.ExpandFinal || n < len(call.Args)-1 {
+		isExpanded := call.ExpandFinal && n == len(call.Args)-1 // as in max(list...)
+		if !isExpanded {
 			args = append(args, v)
 			continue
 		}
@@ -69,12 +73,15 @@ func (s *scope) specialFunction(name string, call *hclsyntax.FunctionCallExpr, a
 	// both exist, so several elements are not an error.
 	case name == "one" && s.run.evaluator.assumeUnknownBlocksExist:
 		n, _ := ListLength(args[0])
-		return cty.DynamicVal, n > 1
-	case len(args) == 1:
+		wouldFail := n > 1
+		return cty.DynamicVal, wouldFail
+	case len(args) == 1: // such as base64encode of a partly known string
 		return s.textFunction(name, args[0])
-	case name == "lookup" && hasKey(args[0], wildcardKey): // The element under that key matches any lookup.
+	case name == "lookup" && hasKey(args[0], wildcardKey):
+		// A block with an unknown for_each is simulated as one instance, which any key selects.
 		return wildcardElement(args[0])
 	case name == "lookup" && !PartialToUnknown(args[1]).IsKnown():
+		// The key is not fully known. The result is unknown too, unless this run tries one of the elements.
 		return s.assumedElement(args[0], call), true
 	case name == "coalesce":
 		// A partly known string is assumed not to be empty.

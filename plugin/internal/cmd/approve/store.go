@@ -93,11 +93,11 @@ func acceptsApprovalsIn(run *gateRun, dir string) bool {
 
 func neededSubjects(managementClusters []*approval.Matcher) map[subjectInTarget]bool {
 	out := map[subjectInTarget]bool{}
-	for _, target := range managementClusters {
-		for _, r := range lists.Filter(target.Change.Rollouts, gate.NeedsApproval) {
-			out[subjectInTarget{target.PoolSubject(r).ID, target.Change.Target}] = true
+	for _, management := range managementClusters {
+		for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
+			out[subjectInTarget{management.PoolSubject(r).ID, management.Change.Target}] = true
 		}
-		for _, u := range target.Change.Units {
+		for _, u := range management.Change.Units { // such as a HelmRelease that could not be rendered
 			out[subjectInTarget{approval.UnitSubject(u).ID, u.Target}] = true
 		}
 	}
@@ -108,8 +108,9 @@ func neededSubjects(managementClusters []*approval.Matcher) map[subjectInTarget]
 // same name in another target, if this change needs that approval too.
 func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 	return func(e approval.Entry) bool {
-		isForOtherTarget := e.Target != r.Target && s.needsApproval[subjectInTarget{e.Subject, e.Target}]
-		return r.Overlaps(e) && !isForOtherTarget
+		mayBeSamePool := r.Overlaps(e)
+		isNeededInOtherTarget := e.Target != r.Target && s.needsApproval[subjectInTarget{e.Subject, e.Target}]
+		return mayBeSamePool && !isNeededInOtherTarget
 	}
 }
 
@@ -225,15 +226,16 @@ func (s *approvalStore) isWorthDropping(f *approvalFile, e approval.Entry) bool 
 	if f.edited || !s.ledger.IsUsedUp(e) {
 		return true
 	}
-	// Without digests of the pool's manifests, this approval would also allow deleting a recreated pool.
-	return e.Action == approval.Delete && len(e.Sources) == 0
+	// A deletion that is not tied to the pool's manifests would also allow deleting a recreated pool.
+	isTiedToManifests := len(e.Sources) > 0
+	return e.Action == approval.Delete && !isTiedToManifests
 }
 
 func isObsoleteFor(pool approval.Subject, e approval.Entry) bool {
 	if e.Subject != pool.ID || e.Target != pool.Target {
 		return false
 	}
-	// `approve POOL@DIGEST` records no action. Only the Job that printed the digest can verify it.
+	// `approve POOL@DIGEST` records no action. Only the preflight Job that printed the digest can verify it.
 	hasDigestOfJob := e.Action == ""
 	return !hasDigestOfJob && approval.IsObsolete(e, pool)
 }

@@ -69,15 +69,23 @@ func Planned(c *provider.Controller, running *install.Installation, from, to ver
 func Running(c *provider.Controller, objects []*model.Object) *install.Installation {
 	var found *install.Installation
 	for _, in := range installations(objects) {
-		if in.Controller != c || in.Form == install.ImageOverrides {
+		onlyOverridesImages := in.Form == install.ImageOverrides // a ConfigMap of the multicluster engine
+		if in.Controller != c || onlyOverridesImages {
 			continue
 		}
-		isWorkload := in.Form == install.Workload
-		if found == nil || !in.Version.IsZero() && (found.Version.IsZero() || isWorkload) {
+		if found == nil || showsVersionBetter(in, found) {
 			found = in
 		}
 	}
 	return found
+}
+
+func showsVersionBetter(candidate, current *install.Installation) bool {
+	if candidate.Version.IsZero() {
+		return false
+	}
+	isDeployment := candidate.Form == install.Workload
+	return isDeployment || current.Version.IsZero()
 }
 
 // String describes the change as a clause. It quotes no image and no setting, which may be secret.
@@ -134,6 +142,8 @@ const (
 	relevant
 )
 
+// relevance matches an advisory, which is either about a setting, or about the upgrades from a version in the
+// range a.From to one in the ranges a.To.
 func (c Change) relevance(a *provider.Advisory) relevance {
 	switch {
 	case a.Setting != "" && slices.Contains(c.editedSettings, a.Setting):

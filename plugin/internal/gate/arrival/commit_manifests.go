@@ -29,9 +29,10 @@ func (f *Follower) manifestsAt(ctx context.Context, commit Commit) (commitObject
 	if err == nil {
 		for _, ref := range f.plan.references() {
 			inBase := f.manifestsInBase(change, ref)
-			if len(inBase.objects) > 0 || !failedToRenderInBase(change, ref) {
-				objects[ref] = inBase
+			if len(inBase.objects) == 0 && failedToRenderInBase(change, ref) {
+				continue // it is unknown whether the commit has the object
 			}
+			objects[ref] = inBase
 		}
 	}
 	f.manifestsByCommit[commit.ID] = objects
@@ -52,8 +53,8 @@ type manifestsAtCommit struct {
 	absent  bool
 }
 
-// manifestsInBase collects an object's old manifests from all management clusters. Of several that share a
-// manifest, only the one that Reports it counts.
+// manifestsInBase collects an object's old manifests from all management clusters. Several clusters may see
+// the same manifest, such as a shared template. Reports picks the one for which it counts.
 func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference) manifestsAtCommit {
 	var inBase manifestsAtCommit
 	for _, cluster := range change.Scopes {
@@ -62,7 +63,9 @@ func (f *Follower) manifestsInBase(change *pipeline.Change, ref model.Reference)
 			continue
 		}
 		if len(outcome.Old) == 0 {
-			inBase.absent = inBase.absent || slices.ContainsFunc(outcome.Desired, cluster.Reports)
+			if wasAddedLater := slices.ContainsFunc(outcome.Desired, cluster.Reports); wasAddedLater {
+				inBase.absent = true
+			}
 			continue
 		}
 		if !cluster.Reports(outcome.Old[0]) {

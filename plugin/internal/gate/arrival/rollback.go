@@ -33,7 +33,7 @@ func (p *poll) handleLostValues(ctx context.Context, current observation) error 
 	}
 	progress.lastSeen = current
 
-	lost := current.describeFields(hasOldValue, hasThirdValue)
+	lost := current.describeFields(hasOldValue, hasThirdValue) // a third value is neither the old nor the new one
 	switch {
 	case wasRolledBack:
 		p.markRolledBack(e, fmt.Sprintf("the object no longer has the new value of %s, and its current values match no later commit in this clone", lost))
@@ -74,7 +74,8 @@ func (p *poll) isRollback(ctx context.Context, current observation) (bool, error
 
 	// Helm or a person can undo a change without a commit. Any other tool may have applied a revert that this
 	// clone lacks, so its status is checked for a later revision.
-	if toolKeepsReleases(current.live) || current.overwrittenOutsideSync(p.follower.progressOf(current.edit).lastSeen) {
+	last := p.follower.progressOf(current.edit).lastSeen
+	if toolKeepsReleases(current.live) || current.overwrittenOutsideSync(last) {
 		return true, nil
 	}
 	return p.showsNoLaterRevision(ctx, current.edit, current.live)
@@ -91,9 +92,12 @@ func (p *poll) hasEarlierValues(ctx context.Context, current observation) (bool,
 	case current.differsOnlyInReplicas(): // any pool may be scaled to an earlier size at any time
 		return false, nil
 	case current.revertedOutsideSync(p.follower.progressOf(current.edit).lastSeen):
-		return true, nil
+		return true, nil // somebody other than the tool has put an old value back
 	}
-	_, inEarlier, err := p.follower.firstCommitMatching(ctx, slices.Concat(p.follower.history.Earlier, p.follower.history.SameFiles), current)
+
+	// Look for the values in the preceding commits, and in the last ones that touched the change's files.
+	candidates := slices.Concat(p.follower.history.Earlier, p.follower.history.SameFiles)
+	_, inEarlier, err := p.follower.firstCommitMatching(ctx, candidates, current)
 	return inEarlier, err
 }
 

@@ -63,8 +63,10 @@ func (p *pool) nodeTemplate() nodeTemplate {
 	return t
 }
 
+// canonical serializes a value, so that YAML style and the order of keys make no difference.
 func canonical(value model.Value) string {
-	return value.Canonical(func(string, model.Value) bool { return false })
+	skipNoField := func(string, model.Value) bool { return false }
+	return value.Canonical(skipNoField)
 }
 
 func (p *pool) bootstrapConfig() model.Value {
@@ -127,7 +129,7 @@ func (t *nodeTemplate) addBootstrap(config model.Value) {
 	t.addTaints(firstValue(config, "joinConfiguration.nodeRegistration.taints", "agentConfig.nodeTaints"))
 
 	args := firstValue(config, "joinConfiguration.nodeRegistration.kubeletExtraArgs", "kubeletExtraArgs")
-	for flag, value := range args.Fields() {
+	for flag, value := range args.Fields() { // a v1beta1 KubeadmConfig has a map, and v1beta2 a list
 		t.addKubeletFlag(flag, value)
 	}
 	for _, arg := range args.Items() {
@@ -166,6 +168,7 @@ func (t *nodeTemplate) addTaints(written model.Value) {
 	for _, item := range written.Items() {
 		t.addTaints(item)
 	}
+	// Cluster API sets an OnInitialization taint only once, so that another controller can remove it.
 	if written.IsMap() && written.Find("propagation").Text() != "OnInitialization" {
 		t.addTaint(written.Find("key").Text(), written.Find("value").Text(), written.Find("effect").Text())
 	}
@@ -209,8 +212,10 @@ func (t *nodeTemplate) maySetLabel(key string) bool {
 		return true
 	}
 
-	fromMachine := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0
-	return t.unmodeledInputs != "" && !fromMachine
+	if isManagedByClusterAPI := len(capilabels.GetManagedLabels(map[string]string{key: ""})) > 0; isManagedByClusterAPI {
+		return false // it would come from the Machine's labels, which lack it
+	}
+	return t.unmodeledInputs != ""
 }
 
 func hasTaint(taints []corev1.Taint, wanted corev1.Taint) bool {

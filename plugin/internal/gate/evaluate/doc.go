@@ -52,10 +52,12 @@
 //
 // # Design
 //
-//   - The gate and wait share a walker. plugin/internal/gate/diff pairs the fields and items of two versions.
-//     evaluate, arrival and propagation give it their rules for what counts as equal.
-//   - The gate has one verdict. After the rules, plugin/internal/gate/verdict keeps every pool in one form,
-//     and only Revise changes an answer.
+//   - The gate and wait compare two versions of an object with the same code, plugin/internal/gate/diff.
+//     Each tells it which values count as equal.
+//   - Pools of all kinds share one type, verdict.Pool. After the rules, only its method Revise changes an answer.
+//
+// The remaining sections are a reference of what passes the gate. An edit is "unknown" if its effect on
+// machines cannot be determined, so that it needs an approval.
 //
 // # What is machine-related
 //
@@ -123,25 +125,24 @@
 //
 // For a chart that no unit installs, these edits are unknown:
 //
-//   - The chart: editing a disabled part, which other values may enable; workloads such as Deployments
+//   - Editing a disabled part of the chart, which other values may enable. Workloads such as Deployments
 //     are exempt.
-//   - A chart that does not render with its defaults: any, although its values files are still
-//     compared.
-//   - A values file: removing it, or renaming and editing it in one change.
-//   - One of several values files: editing a value that has no effect with this file alone, or more
-//     than 16 values; adding or removing a value that another file sets.
-//   - values-example.yaml, or a file below examples, docs or tests: any: examples are not rendered.
+//   - Any edit of a chart that does not render with its defaults. Its values files are still compared.
+//   - Removing a values file, or renaming and editing it in one change.
+//   - In one of several values files, editing a value that has no effect with this file alone, editing more
+//     than 16 values, or adding or removing a value that another file sets.
+//   - Any edit of values-example.yaml, or of a file below examples, docs or tests. Those are not rendered.
 //
 // For an ApplicationSet that depends on data outside git, a change has these results:
 //
-//   - An add-on, or its values: Passes. It is unknown if a pool references its ConfigMaps or Secrets,
-//     or if it may deliver a pool's Namespace.
-//   - A pool, a unit, a chart that can produce one, or its values: Unknown.
-//   - The generators or the template: Unknown if a matching folder can deliver machines.
-//   - A folder or values file named after a cluster whose Secret is in the input: Evaluated through
-//     that cluster's Application.
-//   - Any file that the set may read, if outside data supplies its URL, revision, chart name, directory
-//     options or source patch: Unknown.
+//   - An edit of an add-on or its values passes. It is unknown if a pool references the add-on's ConfigMaps
+//     or Secrets, or if the add-on may deliver a pool's Namespace.
+//   - An edit of a pool, a unit, a chart that can produce one, or that chart's values is unknown.
+//   - An edit of the generators or the template is unknown if a matching folder can deliver machines.
+//   - A folder or values file that is named after a cluster is evaluated through that cluster's
+//     Application, if the cluster's Secret is in the input.
+//   - If outside data supplies the set's URL, revision, chart name, directory options or source patch, an
+//     edit of any file that the set may read is unknown.
 //
 // Give an add-on's Namespace a plain name. "name: {{ .Values.namespace }}" is followed, but name: {{
 // include "chart.name" . }} could be that of a pool, and makes the edit unknown.

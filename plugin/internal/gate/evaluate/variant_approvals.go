@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -31,18 +32,24 @@ func chartDigestsCoveringPool(plan *pipeline.Scope, digests *unitDigests, pool m
 		return nil
 	}
 
-	changedGaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return !hasEqualGap(baseVersionOf(withDefaults), gap) })
+	changedGaps := lists.Filter(withDefaults.Gaps, func(gap render.Gap) bool { return isNewOrChangedGap(withDefaults, gap) })
 	digestOf := func(gap render.Gap) string { return gapApprovalDigest(withDefaults, gap) }
-	if !variant.Edited { // its values file is unchanged
+	if valuesAreUnchanged := !variant.Edited; valuesAreUnchanged {
+		// Only the chart is edited, so any approval of that edit counts, also one for a gap of the base.
 		return append(lists.Map(changedGaps, digestOf), baseApprovalDigest(baseVersionOf(withDefaults)))
 	}
 
-	// The values file is edited too, so only an approval of the chart's unused values files counts.
-	changedGaps = lists.Filter(changedGaps, func(gap render.Gap) bool { return gap.Kind == render.UnusedValues })
-	if !slices.ContainsFunc(changedGaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
+	// The values file is edited, as in the example. Only an approval of the chart's unused values files
+	// counts, and this file must be one of them.
+	valuesFileGaps := lists.Filter(changedGaps, func(gap render.Gap) bool { return gap.Kind == render.UnusedValues })
+	if !slices.ContainsFunc(valuesFileGaps, func(gap render.Gap) bool { return gap.File == variant.File }) {
 		return nil
 	}
-	return lists.Map(changedGaps, digestOf)
+	return lists.Map(valuesFileGaps, digestOf)
+}
+
+func isNewOrChangedGap(chartInHead *target.Unit, gap render.Gap) bool {
+	return !hasEqualGap(baseVersionOf(chartInHead), gap)
 }
 
 // digestsBeforeVariants returns the other digests under which the chart of g may have been approved. A chart
@@ -54,8 +61,11 @@ func digestsBeforeVariants(g Gap) []string {
 		head = headVersionOf(g.Unit)
 	}
 	isChart := head != nil && head.Kind == string(discover.Chart)
-	if !isChart || len(g.classEdits) > 0 {
+	if !isChart {
 		return nil
+	}
+	if mayUseEditedClass := len(g.classEdits) > 0; mayUseEditedClass {
+		return nil // the approval must also cover that ClusterClass edit, which the digests below do not
 	}
 
 	var digests []string
@@ -63,8 +73,8 @@ func digestsBeforeVariants(g Gap) []string {
 		if gap.Equal(g.Gap) {
 			break
 		}
-		variantsMayShow := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
-		if variantsMayShow && !hasEqualGap(baseVersionOf(head), gap) {
+		mayBeClosedByVariant := gap.Kind == render.UnusedValues || gap.Kind == render.TemplateNotReached
+		if mayBeClosedByVariant && isNewOrChangedGap(head, gap) {
 			digests = append(digests, gapApprovalDigest(head, gap))
 		}
 	}

@@ -29,7 +29,7 @@ const (
 
 func classifyContents(c *objectChange, own mgmtResult, allClusters []mgmtResult, options Options) wrapperContents {
 	switch {
-	case c.hiddenChange != "":
+	case c.hiddenChange != "": // for example, an encrypted value changes
 		return unknownContents
 	case embedsOnlyPoolTemplates(c, own.templates(), allClusters):
 		return poolTemplates
@@ -48,12 +48,14 @@ func embedsOnlyPoolTemplates(c *objectChange, use *templateUse, allClusters []mg
 			continue
 		}
 		for _, embedded := range kinds.EmbeddedManifests(wrapper) {
+			isThisTemplate := embedded.Names
+			leavesWrappers := wrapper == c.old && !use.embedded[embedded]
 			switch {
 			case !kinds.IsTemplate(model.GroupKind{Group: embedded.Group, Kind: embedded.Kind}):
 				return false
-			case !slices.ContainsFunc(use.ofPools, embedded.Names):
+			case !slices.ContainsFunc(use.ofPools, isThisTemplate):
 				return false // the objects that use it are elsewhere, and may be classes
-			case wrapper == c.old && !use.embedded[embedded]:
+			case leavesWrappers:
 				return false // it may be deleted while its pool still uses it
 			case slices.ContainsFunc(allClusters, func(evaluated mgmtResult) bool { return evaluated.templates().classMayUse(embedded) }):
 				return false
@@ -85,17 +87,14 @@ func findTemplateUse(mgmt management.Cluster) *templateUse {
 			continue
 		}
 		for _, o := range state.All() {
-			_, owned := o.Label(wellknown.TopologyOwnedLabel)
+			_, isOfTopology := o.Label(wellknown.TopologyOwnedLabel)
 			switch {
-			case owned, o.GroupKind() == manifest.ClusterClass:
+			case isOfTopology, o.GroupKind() == manifest.ClusterClass:
 				u.ofClasses = append(u.ofClasses, manifest.References(o)...)
 			case lacksClassOf(mgmt, o):
 				u.hasUnknownClass = true
-			case state != mgmt.Desired: // the rest counts only after the change
-			case kinds.HasVerdict(o.GroupKind()):
-				u.ofPools = append(u.ofPools, manifest.References(o)...)
-			case !kinds.IsMachineAPIGroup(o.Group()):
-				u.addWrapper(o)
+			case state == mgmt.Desired:
+				u.addPoolOrWrapper(o)
 			}
 		}
 	}
@@ -112,8 +111,8 @@ func mayHaveClassOutsideSnapshots(mgmt management.Cluster) bool {
 		}
 	}
 	for _, unit := range mgmt.Change.Units.Head {
-		unseen := unit.Pending && !unit.IsAddOn()
-		if unseen && unit.Content.Has(manifest.Clusters|manifest.Machines) {
+		isUnrendered := unit.Pending
+		if isUnrendered && !unit.IsAddOn() && unit.Content.Has(manifest.Clusters|manifest.Machines) {
 			return true
 		}
 	}
@@ -123,6 +122,14 @@ func mayHaveClassOutsideSnapshots(mgmt management.Cluster) bool {
 func lacksClassOf(mgmt management.Cluster, o *model.Object) bool {
 	class := model.ClassOf(o)
 	return class.Name != "" && mgmt.Latest(class) == nil
+}
+
+func (u *templateUse) addPoolOrWrapper(o *model.Object) {
+	if isPoolOrCluster := kinds.HasVerdict(o.GroupKind()); isPoolOrCluster {
+		u.ofPools = append(u.ofPools, manifest.References(o)...)
+	} else if mayBeWrapper := !kinds.IsMachineAPIGroup(o.Group()); mayBeWrapper {
+		u.addWrapper(o)
+	}
 }
 
 func (u *templateUse) addWrapper(o *model.Object) {

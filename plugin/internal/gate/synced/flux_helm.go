@@ -8,8 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// readHelmRelease reads a HelmRelease. It has no revision of its own: its spec comes from a parent, and
-// its chart from a HelmChart or an OCIRepository.
+// readHelmRelease reads from a HelmRelease's status whether it has installed its latest spec, chart and values.
+// The status names no git commit. That shows only on the objects upstream of it: the parent that applies its
+// spec, and the HelmChart or OCIRepository that supplies its chart.
 func readHelmRelease(s *model.Snapshot, o *model.Object) *applier {
 	a := readFluxStatus(o)
 	status := o.Get("status")
@@ -26,7 +27,7 @@ func readHelmRelease(s *model.Snapshot, o *model.Object) *applier {
 		a.upstreamObjects = append(a.upstreamObjects, name)
 	}
 	switch {
-	case a.whyPending != "": // the spec is new, which is the better reason
+	case a.whyPending != "": // keep the reason from readFluxStatus, such as a new spec
 	case outdated:
 		a.whyPending = "has not installed the latest chart"
 	case !ready.True():
@@ -43,7 +44,9 @@ func readHelmChart(s *model.Snapshot, o *model.Object) *applier {
 	a := readFluxStatus(o)
 	a.addSource(readSource(s, o.Namespace, o.Get("spec", "sourceRef"), o.Get("status", "observedSourceArtifactRevision").Text()))
 	a.neverApplied = !o.Get("status", "artifact").Exists()
-	if ready := conditions.Of(o).Get("Ready"); a.whyPending == "" && ready.Type != "" && !ready.True() {
+	ready := conditions.Of(o).Get("Ready")
+	reportsNotReady := ready.Type != "" && !ready.True()
+	if reportsNotReady && a.whyPending == "" {
 		a.whyPending = "is not built: " + ready.Summary()
 	}
 	return a
@@ -69,7 +72,8 @@ func readOCIChart(all *model.Snapshot, release *model.Object, ref model.Value) (
 		return chart, true
 	}
 	repository, _ := all.Get(chart.object.GroupKind, chart.object.Namespace, chart.object.Name)
-	chart.applied = nonEmpty(repository.Get("status", "artifact", "metadata", originRevision).Text(), chart.latestRevision)
+	builtFromCommit := repository.Get("status", "artifact", "metadata", originRevision).Text()
+	chart.applied = nonEmpty(builtFromCommit, chart.latestRevision)
 	return chart, false
 }
 

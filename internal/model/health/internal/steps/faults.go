@@ -25,7 +25,11 @@ type Fault struct {
 	Advisory bool
 }
 
-// knownFaults turns the faults into unmet steps, so that they get time limits and can be the cause.
+// isListedAsBlocker reports whether the fault appears in blockedBy, instead of in a rule's own finding.
+func isListedAsBlocker(f Fault) bool { return f.BlockerReason != "" }
+
+// knownFaults turns the faults into unmet steps: work that the pool's controllers have not finished. Like
+// any such step, a fault then becomes overdue after a time limit, and can be named as why the pool is stuck.
 func knownFaults(in *Input) UnmetList {
 	var found UnmetList
 	for _, f := range in.Faults {
@@ -52,9 +56,9 @@ func knownFaults(in *Input) UnmetList {
 
 // evaluateFault sets whether the fault's step is overdue, and how it affects the pool's work.
 func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
-	if f.BlockerReason != "" {
+	if isListedAsBlocker(f) {
 		unmet.ReportAs = Blocking
-		unmet.State = BlockingWithinLimit
+		unmet.State = BlockingWithinLimit // until overdueAfter finds otherwise
 		unmet.blockedBy = f.BlockerReason
 	}
 	unmet = unmet.overdueAfter(in.Clock, max(f.Limit, limits.Blocked.Duration()))
@@ -65,8 +69,9 @@ func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
 	case OperatorReconcile, UpdateMachines:
 		unmet.PoolEffect = ProvesPendingWork // the edit is held up before any replica count shows it
 	case ApplyClass:
-		unmet.Causes = in.ChainReader().CauseChainOf(in.Tree.Class, time.Time{})
-		if f.BlockerReason == "" {
+		var sinceAnyTime time.Time
+		unmet.Causes = in.ChainReader().CauseChainOf(in.Tree.Class, sinceAnyTime) // the ClusterClass says why
+		if !isListedAsBlocker(f) {
 			unmet.PoolEffect = BlocksNothing // a rollout that has already reached the pool continues
 		}
 	default:

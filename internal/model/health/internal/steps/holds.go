@@ -41,6 +41,12 @@ func waitsByDesign(in *Input, found UnmetList) bool {
 	return len(in.Holds) > 0 || slices.ContainsFunc(found, func(unmet Unmet) bool { return unmet.Hold() != NoHold })
 }
 
+// unpauseStep returns the step that a pause leaves unmet. Reports list it as a blocker at once, although it
+// is not overdue. effect says what the pause does to the pool's work.
+func unpauseStep(effect Effect) Unmet {
+	return Unmet{Step: Unpause, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: effect}
+}
+
 // pauseOfObject returns the step Unpause if a Machine, MachineSet or MachineDeployment has the annotation
 // cluster.x-k8s.io/paused, although its pool is not paused. How much that matters depends on what the
 // object has left to do. skipOtherSteps is true if the pause explains whatever else it waits for.
@@ -53,13 +59,15 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 		return nil, false // these stand for the whole pool, and not for a part of it
 	}
 
-	unmet := Unmet{Step: Unpause, Object: o, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: PausesIdleObject}
+	unmet := unpauseStep(PausesIdleObject)
+	unmet.Object = o
 	unmet.Condition = tree.Condition{
 		Reason:  "Paused",
 		Message: "annotation " + wellknown.PausedAnnotation + " stops the reconciliation of this " + o.Kind,
 		Value:   annotation,
 	}
 
+	poolHasWork := in.Tree.Work != tree.NoWork
 	awaitsNode := o.IsMachine() && !o.HasNode()
 	switch {
 	case o.Deleting: // the pause blocks its deletion
@@ -69,7 +77,7 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 	case o.UpToDate && o.HasNode():
 		unmet.PoolEffect = BlocksNothing // nothing has to happen to it yet
 		return UnmetList{unmet}, false
-	case in.Tree.Work != tree.NoWork, awaitsNode: // the pause suspends the pool's work
+	case poolHasWork, awaitsNode: // the pool is then Suspended
 		unmet.PoolEffect = PausesWork
 	}
 	return UnmetList{unmet}, true
@@ -81,7 +89,8 @@ func pausedCluster(in *Input, earlier UnmetList) UnmetList {
 	if in.Tree.Paused || !isChangingOrUnavailable(in, earlier) {
 		return nil
 	}
-	unmet := Unmet{Step: Unpause, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: PausesWork, SpecialCase: HostedClusterPaused}
+	unmet := unpauseStep(PausesWork)
+	unmet.SpecialCase = HostedClusterPaused
 
 	if in.Tree.ClusterPaused() {
 		unmet.Object = in.Tree.Cluster
@@ -93,14 +102,15 @@ func pausedCluster(in *Input, earlier UnmetList) UnmetList {
 	}
 
 	// Without the Cluster in the input, use the Paused condition of the MachineDeployment.
-	paused := in.Tree.ClusterAPIPool.Condition("Paused")
+	machineDeployment := in.Tree.ClusterAPIPool
+	paused := machineDeployment.Condition("Paused")
 	if in.Tree.Cluster != nil || !paused.True() {
 		return nil
 	}
-	if in.Tree.ClusterAPIPool.PauseAnnotation().Present() {
+	if machineDeployment.PauseAnnotation().Present() {
 		return nil // pauseOfObject reports that
 	}
-	unmet.Object = in.Tree.ClusterAPIPool
+	unmet.Object = machineDeployment
 	unmet.Condition = paused
 	return UnmetList{unmet}
 }

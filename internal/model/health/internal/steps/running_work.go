@@ -10,7 +10,8 @@ import (
 )
 
 // RunningWork lists the conditions with which the pool says that work is running, such as
-// RollingOut=True or ScalingUp=True.
+// RollingOut=True or ScalingUp=True. It also looks at the MachineDeployment behind a NodePool
+// (ClusterAPIPool), and at the provider's object behind a MachinePool (Infrastructure).
 func (in *Input) RunningWork() []chain.Link {
 	var running []chain.Link
 	for _, o := range tree.DistinctNonNil(in.Tree.Pool, in.Tree.ClusterAPIPool, in.Tree.Infrastructure) {
@@ -46,10 +47,12 @@ func providerUpdate(in *Input) (status chain.Link, updating bool) {
 	if state, found := updatingState(providerObject); found {
 		return state, true
 	}
-	if ready := providerReadiness(in, providerObject); ready.Type != "" {
+	ready := providerReadiness(in, providerObject)
+	if exists := ready.Type != ""; exists {
 		return chain.ConditionLink(providerObject.Object, ready), showsRoutineUpdate(ready)
 	}
 
+	// The provider's object may be missing from the input, but Cluster API mirrors its readiness.
 	mirrored := in.Tree.Pool.Condition("InfrastructureReady")
 	return chain.ConditionLink(in.Tree.Pool.Object, mirrored), showsRoutineUpdate(mirrored)
 }
@@ -62,7 +65,7 @@ func showsRoutineUpdate(ready tree.Condition) bool {
 // a condition is always abnormal in a pool that is scaled to zero, so it is ignored there.
 func providerReadiness(in *Input, o *tree.Object) tree.Condition {
 	ready := o.Condition("Ready")
-	if ready.Type != "" || in.Tree.WantsNoMachines {
+	if exists := ready.Type != ""; exists || in.Tree.WantsNoMachines {
 		return ready
 	}
 

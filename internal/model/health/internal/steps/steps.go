@@ -78,7 +78,8 @@ type Result struct {
 	ChangingOrUnavailable bool
 }
 
-// Find returns the unmet steps of a pool: work that its controllers have not finished.
+// Find returns the unmet steps of a pool: work that its controllers have not finished, such as creating an
+// instance or draining a Node. A step that lasts longer than its time limit is overdue.
 func Find(in *Input) Result {
 	found := findUnmet(in)
 	result := Result{HasPendingWork: hasPendingWork(in, found), ChangingOrUnavailable: isChangingOrUnavailable(in, found)}
@@ -149,6 +150,8 @@ func stuckSteps(in *Input, found UnmetList) UnmetList {
 	return out
 }
 
+// makesStuck reports whether a step makes the pool Stuck. isHeld is true if the pool also waits by design, as
+// for its control plane. That excuses a lack of progress, but not an error.
 func makesStuck(in *Input, unmet Unmet, isHeld bool) bool {
 	switch {
 	case !unmet.IsOverdue(), unmet.PoolEffect == BlocksNothing, unmet.WaitsByDesign():
@@ -158,7 +161,8 @@ func makesStuck(in *Input, unmet Unmet, isHeld bool) bool {
 	case in.Tree.ClusterPaused():
 		return false // no controller updates the conditions
 	case isHeld:
-		return unmet.ReportAs == Blocking || unmet.ReportAs == DedicatedFinding // a hold excuses a lack of progress, but not an error
+		isError := unmet.ReportAs == Blocking || unmet.ReportAs == DedicatedFinding
+		return isError
 	}
 	return true
 }

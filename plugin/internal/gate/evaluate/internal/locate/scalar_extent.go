@@ -8,16 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 )
 
-// firstEditInScalar returns the first edited line of the YAML string that begins at a position:
+// firstEditInScalar returns the first edited line of the YAML scalar that begins at a position:
 //
 //	content: |      <- at
 //	  set -e
 //	  echo edited   <- the result
 //
-// It returns the position itself if no string begins there, or if that line is edited.
+// It returns the position itself if no scalar begins there, or if that line is edited.
 func (d *fileDiffs) firstEditInScalar(at model.Position, file pipeline.ChangedFile) model.Position {
 	edited := d.diffOf(at.File, file)
-	block, found := scalarAt(edited.lines, at)
+	scalar, found := scalarAt(edited.lines, at)
 	if !found {
 		return at
 	}
@@ -26,8 +26,8 @@ func (d *fileDiffs) firstEditInScalar(at model.Position, file pipeline.ChangedFi
 		if e.Line == at.Line {
 			break
 		}
-		if e.Line > at.Line && block.covers(e) {
-			at.Line = min(e.Line, block.lastLine)
+		if e.Line > at.Line && scalar.covers(e) {
+			at.Line = min(e.Line, scalar.lastLine)
 			at.Column = indent(edited.lines[at.Line-1]) + 1
 			break
 		}
@@ -35,7 +35,8 @@ func (d *fileDiffs) firstEditInScalar(at model.Position, file pipeline.ChangedFi
 	return at
 }
 
-// scalarStart matches the start of a block, quoted or plain scalar, after its anchor and tag.
+// scalarStart matches the start of a block, quoted or plain scalar, after its anchor and tag. It matches
+// `|`, `&script "set -e` and `echo a:b`, but not `name: x`, which begins a map.
 var scalarStart = regexp.MustCompile(`^([&!]\S+ +)*([|>"']|[\w/$]([^:]|:\S)*$)`)
 
 // scalarExtent is the extent of a scalar in a file.
@@ -45,35 +46,42 @@ type scalarExtent struct {
 }
 
 // scalarAt finds the extent of the scalar that begins at a position, from the indentation of the next lines.
-func scalarAt(lines []string, at model.Position) (text scalarExtent, found bool) {
+func scalarAt(lines []string, at model.Position) (_ scalarExtent, found bool) {
 	if at.Line > len(lines) {
-		return text, false
+		return scalarExtent{}, false
 	}
-	start := lines[at.Line-1]
-	if at.Column < 1 || at.Column > len(start) {
-		return text, false
+	firstLine := lines[at.Line-1]
+	if at.Column < 1 || at.Column > len(firstLine) {
+		return scalarExtent{}, false
 	}
-	if !scalarStart.MatchString(start[at.Column-1:]) {
-		return text, false
-	}
-
-	key := start[:at.Column-1]
-	text.parentIndent = len(key) - len(strings.TrimLeft(key, " -")) // the text is indented more than its key
-	if text.parentIndent == len(key) {
-		text.parentIndent = max(strings.LastIndex(key, "-"), indent(key)-1) // or than the dash of its item
+	prefix, value := firstLine[:at.Column-1], firstLine[at.Column-1:]
+	if !scalarStart.MatchString(value) {
+		return scalarExtent{}, false
 	}
 
-	text.lastLine = at.Line
+	scalar := scalarExtent{parentIndent: parentIndentOf(prefix), lastLine: at.Line}
 	for _, line := range lines[at.Line:] {
-		if indent(line) <= text.parentIndent && strings.TrimSpace(line) != "" {
+		if indent(line) <= scalar.parentIndent && strings.TrimSpace(line) != "" {
 			break
 		}
-		text.lastLine++
+		scalar.lastLine++
 	}
-	return text, true
+	return scalar, true
 }
 
-// covers reports whether the string extends to an edit, or did before the edit removed its end.
+// parentIndentOf returns the indentation that a scalar's lines must exceed, given what precedes it on its line:
+//
+//	"  - content: "  4, that of the key
+//	"  - "           2, that of the dash
+//	"    "           3, one less than its own
+func parentIndentOf(prefix string) int {
+	if key := strings.TrimLeft(prefix, " -"); key != "" {
+		return len(prefix) - len(key)
+	}
+	return max(strings.LastIndex(prefix, "-"), indent(prefix)-1)
+}
+
+// covers reports whether the scalar extends to an edit, or did before the edit removed its end.
 func (t scalarExtent) covers(e edit) bool {
 	if e.Line <= t.lastLine {
 		return true

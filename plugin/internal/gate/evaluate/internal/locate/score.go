@@ -2,7 +2,6 @@ package locate
 
 import (
 	"path"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -18,12 +17,11 @@ const (
 	showsOwnValue   = 16
 	showsOtherValue = 8
 
-	// The first of these that applies counts. The line names the file of a deleted or moved object; it sets a
-	// key such as namePrefix while a pool is deleted; or it is a line or a piece of a long value such as a script.
-	namesAffectedFile = 40
-	changesIdentity   = 24
-	wholeLineOfValue  = 24
-	partOfValue       = 16
+	// clues.score adds the first of these that applies to the line.
+	namesAffectedFile = 40 // it names the file of a deleted or moved object
+	changesIdentity   = 24 // it sets a key such as namePrefix, and a pool is deleted
+	wholeLineOfValue  = 24 // it is a line of a long value, such as a script
+	partOfValue       = 16 // it is a piece of such a value
 
 	// These break ties.
 	maxCloseness     = 4
@@ -32,19 +30,25 @@ const (
 	outsideChartFile = 1
 )
 
-// score rates how likely an edited line is to be the cause of a rollout.
+// score rates how likely an edited line is to be the source of cause, a changed field that rolls the pool r.
 func (e edit) score(cause rollout.Cause, r *rollout.Rollout, clues clues) int {
 	if e.comment && !clues.isLineOfValue(e) {
-		return cannotBeCause
+		return cannotBeCause // a comment counts only inside a value, such as a script
 	}
 	score := clues.score(e)
 	showsValueOf := func(c rollout.Cause) bool { return mentions(e.added, c.To) || mentions(e.removed, c.From) }
 	if showsValueOf(cause) {
 		score += showsOwnValue + e.closeness(cause)
 	} else if otherCauses := lists.Filter(r.Because, showsValueOf); len(otherCauses) > 0 {
-		// A template's hashed name changes because of a value inside the template.
-		insideTemplate := lists.Filter(otherCauses, func(c rollout.Cause) bool { return c.Inside })
-		score += showsOtherValue + slices.Max(append(lists.Map(insideTemplate, e.closeness), 0))
+		// No edited line shows a template's hashed name. It changes because of a value inside the template,
+		// so the line with that value is its source too.
+		closest := 0
+		for _, other := range otherCauses {
+			if isInsideTemplate := other.Inside; isInsideTemplate {
+				closest = max(closest, e.closeness(other))
+			}
+		}
+		score += showsOtherValue + closest
 	}
 	for _, word := range e.context { // the YAML keys and names that enclose the line
 		if isPartOfPoolName(word, r) {

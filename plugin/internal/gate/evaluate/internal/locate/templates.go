@@ -35,7 +35,8 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 		}
 
 		causes[i].Position = l.editInUnit(release, r, cause)
-		if cause.Inside || r.How == rollout.Deleted {
+		detailsPreviousCause := cause.Inside // a field inside the new template that the previous cause names
+		if detailsPreviousCause || r.How == rollout.Deleted {
 			continue
 		}
 		if bump := describeChartUpgrade(release); bump != "" {
@@ -45,7 +46,8 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	return causes
 }
 
-// editInUnit finds the likeliest edit among the source files of a unit. A cause that already has a line
+// editInUnit finds the likeliest edit among the source files of a release, which here is any unit that
+// renders objects: a HelmRelease, Kustomization or Application. A cause that already has a line
 // moves only to an edit that shows its value.
 func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
 	best := release.Position()
@@ -72,7 +74,7 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 
 // describeChartUpgrade returns "" unless a release gets another version of its chart.
 func describeChartUpgrade(release *target.Unit) string {
-	old := release.OtherSide
+	old := release.OtherSide // the same release before the change
 	hadVersion := old != nil && old.ChartVersion != ""
 	if !hadVersion || old.ChartVersion == release.ChartVersion {
 		return ""
@@ -110,23 +112,22 @@ func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && caus
 func producedByUnitOf(pool target.DeliveredObject, cause rollout.Cause) bool {
 	release := pool.Unit
 	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
-	switch {
-	case isFromChart(cause):
+	if isFromChart(cause) {
 		return release.Chart != "" && release.Changed()
-	case release.ParentUnit != nil && release.ParentUnit.Kind == manifest.ApplicationSet.Kind:
-		return true
-	case release.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause):
-		return true
-	case cause.Line == 0 && release.Changed():
-		return true
 	}
-	return inPinnedRevision(release, cause)
+	isGeneratedBySet := release.ParentUnit != nil && release.ParentUnit.Kind == manifest.ApplicationSet.Kind
+	isSubstitutedVariable := release.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause)
+	isGeneratedByEditedUnit := cause.Line == 0 && release.Changed() // no file has a line for it
+	return isGeneratedBySet || isSubstitutedVariable || isGeneratedByEditedUnit || inPinnedRevision(release, cause)
 }
 
 // inPinnedRevision reports whether a cause lies in a pinned git revision, which is not part of the diff.
 // Such a file is named "REF:path".
 func inPinnedRevision(release *target.Unit, cause rollout.Cause) bool {
-	return slices.ContainsFunc(release.Revisions, func(r render.Revision) bool { return r.Exact && strings.Contains(cause.File, r.Ref+":") })
+	return slices.ContainsFunc(release.Revisions, func(r render.Revision) bool {
+		wasReadFromGit := r.Exact // otherwise the work tree was read in its place
+		return wasReadFromGit && strings.Contains(cause.File, r.Ref+":")
+	})
 }
 
 // sourcesOf lists the files that may contain a unit's values, the likeliest first.

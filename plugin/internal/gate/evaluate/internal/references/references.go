@@ -48,12 +48,12 @@ func Follow(in Input) Result {
 	var found model.Result
 	var added []addedPart
 	for _, referrer := range c.referrers() {
-		old := kinds.Parts(mgmt.FindInBase(referrer.Reference()))
+		oldParts := kinds.Parts(mgmt.FindInBase(referrer.Reference()))
 		for _, part := range kinds.Parts(referrer) {
-			isNew := !kinds.ContainsPart(old, part.Reference)
-			if u, broken := c.unresolved(referrer, part, isNew); broken {
-				found.Findings = append(found.Findings, delivery.MissingTemplate(u))
-			} else if !isNew && c.addsMissingPart(referrer, part) {
+			isNewReference := !kinds.ContainsPart(oldParts, part.Reference)
+			if missing, isBroken := c.unresolved(referrer, part, isNewReference); isBroken {
+				found.Findings = append(found.Findings, delivery.MissingTemplate(missing))
+			} else if !isNewReference && c.addsMissingPart(referrer, part) {
 				added = append(added, addedPart{referrer: referrer, part: part})
 			}
 		}
@@ -72,7 +72,8 @@ type Unrendered struct{ Head, Base bool }
 type Input struct {
 	Mgmt management.Cluster
 	// Follow modifies Pools; read those of its Result afterwards.
-	Pools         []verdict.Pool
+	Pools []verdict.Pool
+	// WithoutOutput are the releases that no longer render. Their objects only look deleted.
 	WithoutOutput delivered.UnitsWithoutOutput
 	Unrendered    Unrendered
 	// IsGated is true if the user has set a limit such as --require-approval.
@@ -98,8 +99,11 @@ type checker struct {
 func (c *checker) referrers() []*model.Object {
 	var out []*model.Object
 	for _, o := range kinds.ObjectsWithParts(c.Mgmt.Desired, c.Mgmt.Base) {
-		isLatest := c.Mgmt.Latest(o.Reference()) == o
-		if !hasGeneratedReferences(o) && !c.Mgmt.IsUnaffected(o.Reference()) && isLatest && c.Mgmt.ShouldReport(o) {
+		isOldVersion := c.Mgmt.Latest(o.Reference()) != o
+		if isOldVersion || hasGeneratedReferences(o) || c.Mgmt.IsUnaffected(o.Reference()) {
+			continue
+		}
+		if c.Mgmt.ShouldReport(o) {
 			out = append(out, o)
 		}
 	}
@@ -133,7 +137,7 @@ func isRemoved(o *apply.Outcome) bool {
 	if !syncplan.MayDelete(o) {
 		return false
 	}
-	return len(o.Desired) == 0 || o.DeletedWithContainer()
+	return len(o.Desired) == 0 || o.DeletedWithContainer() // such as its Namespace
 }
 
 func deletedPools(pools []verdict.Pool) map[model.Reference]bool {
