@@ -30,8 +30,11 @@ func poolApplyFails() Rule {
 	}
 }
 
-// checkApplyFails evaluates the module in scenarios (sets of sample inputs, grouped by topic), and
-// reports each expression or condition that fails although the contract allows the inputs.
+// checkApplyFails reports each expression or condition that fails for inputs that CAPTF may pass.
+//
+// The module is evaluated for a typical pool, and in scenarios that differ from it in one topic, such as
+// a null version, or instances that start and stop (cloudChangedTopic). A failure is blamed on a scenario
+// only if the typical pool does not have it too.
 func checkApplyFails(in *Input, out *model.Sink) {
 	scenarios := in.scenarios()
 	if scenarios.evaluator.Exhausted() {
@@ -59,7 +62,7 @@ func checkApplyFails(in *Input, out *model.Sink) {
 		}
 	}
 
-	// The loop skips failures that the baseline (the typical pool) has too. Two kinds of them are faults.
+	// The typical pool itself may fail because of its version, or because it has no labels.
 	in.checkValidVersion(out)
 	in.checkEmptyLabels(out)
 }
@@ -116,7 +119,7 @@ func (set *scenarioSet) rejectedNullAdvice(f trial.Failure) string {
 // some only states which releases the module supports.
 func (in *Input) checkValidVersion(out *model.Sink) {
 	scenarios := in.scenarios()
-	failure := scenarios.blockingFailure(scenarios.typicalPool)
+	failure := scenarios.blockingFailure(scenarios.typicalPool) // the one that would end the apply
 	if failure == nil || !scenarios.typicalPool.DependsOnlyOn(*failure, contract.Version) {
 		return
 	}
@@ -138,7 +141,7 @@ func (in *Input) checkValidVersion(out *model.Sink) {
 func (set *scenarioSet) isUnrelatedFailure(s *scenario, f trial.Failure) bool {
 	switch {
 	case s.topic == otherDomainsTopic:
-		return f.DependsOnUserVariables() // A map by zone may lack the sample zones.
+		return f.DependsOnUserVariables() // A user's map of subnets by zone may just lack the made-up zones.
 	case s.topic == cloudChangedTopic && f.Cause == trial.ConditionFalse:
 		// Some of these scenarios also turn autoscaling on, or set replicas to 0. If that alone makes the
 		// condition false, the state of the instances is not the cause.

@@ -27,7 +27,7 @@ func findDecider(p *Pool, unknowns func() []unknownInput, possible []*possibleWo
 		return d
 	}
 
-	best := askForHashEvidence(p)
+	best := askForHashEvidence(p) // the fallback, if no single input rules out a state
 	fewest := len(p.Candidates)
 	for _, input := range unknowns() {
 		if input.id == currentHashID || input.id == rolloutHashID {
@@ -67,10 +67,10 @@ func stateDecidingConditionTypes(p *Pool) []string {
 	pending, current := p.upToDateCondition(configUpdatePending)
 	switch {
 	case current && pending.True():
-		return nil // it is True only while the others are False
+		return nil // this implies that UpdatingConfig and UpdatingVersion are False
 	case conditionsShowAnyUpdate(p):
 		return []string{UpdatingConfig}
-	case p.Operator.DualHash(): // only an operator with a rollout hash writes ConfigUpdatePending
+	case p.Operator.DualHash(): // only the newer design of the operator writes ConfigUpdatePending
 		return []string{UpdatingConfig, UpdatingVersion, configUpdatePending}
 	}
 	return []string{UpdatingConfig, UpdatingVersion}
@@ -83,14 +83,17 @@ func askForHashEvidence(p *Pool) *Decider {
 		return d
 	}
 
-	// Token Secrets show which payload the operator chose during an update, and always if it has a
-	// single hash.
-	tokensRevealHash := p.EffectiveHash == "" && (conditionsShowAnyUpdate(p) || !p.Operator.DualHash())
+	// Token Secrets are named after the hash of a payload (the nodes' ignition configuration). An older
+	// operator always maintains those of the newest payload. A newer one may postpone that payload, so its
+	// Secrets show its choice only during an update.
+	mayPostponePayload := p.Operator.DualHash()
+	maintainedHashIsUnknown := p.EffectiveHash == ""
+	tokensRevealHash := maintainedHashIsUnknown && (conditionsShowAnyUpdate(p) || !mayPostponePayload)
 
 	switch {
 	case tokensRevealHash && !p.hasAllTokens():
 		return &Decider{Fact: "all Secrets of namespace " + p.ControlPlaneNamespace, How: p.ListSecrets()}
-	case !tokensRevealHash && p.Operator.DualHash():
+	case !tokensRevealHash && mayPostponePayload:
 		return &Decider{Fact: "newer objects", How: "run explain again once the rollout has completed"}
 	}
 	return &Decider{Fact: "newer objects", How: "run explain again after the operator's next reconcile"}

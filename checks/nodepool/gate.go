@@ -9,13 +9,14 @@ import "slices"
 //	Config   the requested configuration is not that of the last completed rollout
 //	Revert   the spec is no longer the one for which the last rollout was started
 //
-// dataSecretName names the workload's bootstrap Secret. Like the operator's propagateVersionAndTemplate,
-// it skips a write that would change nothing: all gates are then No.
+// dataSecretName names the workload's bootstrap Secret. That name ends in the hash of a payload, which is
+// the nodes' ignition configuration.
 func (w *possibleWorld) workloadWrites(dataSecretName, pool string) Gates {
 	if !w.operatorHasRolloutHash() {
 		return w.singleHashWorkloadWrites(dataSecretName, pool)
 	}
 
+	// Like the operator's propagateVersionAndTemplate, skip a write that would change nothing.
 	workloadExists, wantedHash := w.Workload, w.Effective
 	hasWantedSecret := workloadExists && dataSecretName == SecretName(UserDataSecret, pool, wantedHash)
 	if hasWantedSecret && !w.workloadLacksRequestedVersion() {
@@ -29,8 +30,9 @@ func (w *possibleWorld) workloadWrites(dataSecretName, pool string) Gates {
 	}
 }
 
-// singleHashWorkloadWrites returns the gates of an older operator, which writes the workload exactly
-// when it does not reference the current payload. The payload's hash includes the version.
+// singleHashWorkloadWrites returns the gates of an older operator. It has no separate hash of what users
+// request, so it writes the workload whenever that lacks the newest payload. The payload's hash includes
+// the version.
 func (w *possibleWorld) singleHashWorkloadWrites(dataSecretName, pool string) Gates {
 	writes := dataSecretName != SecretName(UserDataSecret, pool, w.currentHash())
 	return Gates{Version: AnswerOf(writes && w.workloadLacksRequestedVersion()), Config: AnswerOf(writes), Revert: No}
@@ -53,7 +55,7 @@ func predictWorkloadWrites(p *Pool, possible []*possibleWorld) Gates {
 	if !p.managesMachines() {
 		return uniformGates(No)
 	}
-	var out Gates
+	var out Gates // merging into the zero value gives the other gates
 	for _, w := range possible {
 		out = out.merge(w.workloadWrites(bootstrapReference(p, w), p.Name))
 	}
@@ -78,7 +80,8 @@ func bootstrapReference(p *Pool, w *possibleWorld) string {
 func willSwitchTemplate(p *Pool) Answer {
 	c, ok := p.upToDateCondition(UpdatingTemplate)
 	if !ok {
-		// A reconcile that saw the present spec and ran to its end would have reported a new template.
+		// The condition is missing or stale. If UpdatingConfig is current and nothing stops the operator, it
+		// has reconciled the present spec, and would have reported a new template.
 		if _, sawSpec := p.upToDateCondition(UpdatingConfig); sawSpec && !p.isPausedOrBlocked() {
 			return No
 		}
@@ -91,7 +94,8 @@ func willSwitchTemplate(p *Pool) Answer {
 	if p.Workload == nil {
 		return Unknown
 	}
-	return AnswerOf(lastWord(c.Message) != p.Workload.Template)
+	targetTemplate := lastWord(c.Message) // "... Target template: NAME"
+	return AnswerOf(targetTemplate != p.Workload.Template)
 }
 
 // Rolls returns whether machines are being replaced, or will be after the next reconcile.

@@ -71,8 +71,8 @@ func clusterKeyOf(o *model.Object) clusterKey {
 	return clusterKey{o.Namespace, name}
 }
 
-// addWorkers indexes the objects that the webhook would list: those with the labels of a cluster and of
-// its topology. If an entry has several, the one with the lowest version counts.
+// addWorkers finds the object of each entry in spec.topology.workers by its labels, as Cluster API's webhook
+// for Clusters does. If an entry has several, the one with the lowest version counts.
 func (inv *inventory) addWorkers(kind plan.Lane) {
 	label := wellknown.TopologyDeploymentNameLabel
 	if kind == MachinePool {
@@ -81,10 +81,11 @@ func (inv *inventory) addWorkers(kind plan.Lane) {
 	for _, o := range inv.listUnambiguous(workerGroupKinds[kind]) {
 		owner := clusterKeyOf(o)
 		inv.hasKind[clusterAndKind{owner, workerGroupKinds[kind]}] = true
-		name, ok := o.Label(label)
+		name, namesEntry := o.Label(label)
 		ownedValue, hasOwnedLabel := o.Label(wellknown.TopologyOwnedLabel)
-		if !ok || !hasOwnedLabel || ownedValue != "" {
-			continue // the controllers and the webhook select the label with an empty value
+		isTopologyOwned := hasOwnedLabel && ownedValue == "" // Cluster API selects exactly the empty value
+		if !namesEntry || !isTopologyOwned {
+			continue
 		}
 
 		key := poolKey{owner, kind, name}
@@ -140,7 +141,11 @@ func (inv *inventory) mayBelongTo(node *model.Object, c clusterKey) bool {
 // knowsMoreThanManifest reports whether the base has objects that belong to a Cluster, or can prove
 // that they do not exist.
 func (inv *inventory) knowsMoreThanManifest(cluster *model.Object) bool {
-	return inv.live || inv.hasRelatedObjects(cluster) || inv.base.Proves()
+	if inv.live || inv.hasRelatedObjects(cluster) {
+		return true
+	}
+	hasCompleteListOfSomeKind := inv.base.Proves()
+	return hasCompleteListOfSomeKind
 }
 
 // hasRelatedObjects reports whether a Cluster is known to have a control plane, workers or Machines.
@@ -181,6 +186,7 @@ func (inv *inventory) controlPlane(c *Cluster) ControlPlane {
 // unreferencedControlPlane handles a Cluster without a controlPlaneRef. A stored Cluster gets that
 // reference once the object exists. A manifest in git never has one, so there the cluster label decides.
 func (inv *inventory) unreferencedControlPlane(c *Cluster) ControlPlane {
+	// With a topology, it is the controller that sets infrastructureRef, so only a stored Cluster has one.
 	isStored := inv.live || c.Get("spec", "infrastructureRef").Exists()
 	if isStored {
 		return ControlPlane{versionProblem: "the Cluster has no controlPlaneRef, so its control plane has not been created yet"}

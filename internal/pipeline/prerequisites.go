@@ -49,11 +49,12 @@ func (s prerequisites) kinds() []string {
 func findPrerequisites(outcomes []*apply.Outcome) prerequisites {
 	search := newPrerequisiteSearch(outcomes)
 	changed := lists.FilterMap(outcomes, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.Changes() })
-	affected := search.dependencies.Users(changed...)
-	controllerChanged := len(controllerChanges(outcomes)) > 0
+	affected := search.dependencies.Users(changed...)         // the changed objects, and all that refer to them
+	controllerChanged := len(controllerChanges(outcomes)) > 0 // an upgrade may roll any pool
 
 	for _, o := range outcomes {
-		if !kinds.HasVerdict(o.GroupKind) || len(o.Desired) == 0 {
+		isPoolOrCluster, isRemoved := kinds.HasVerdict(o.GroupKind), len(o.Desired) == 0
+		if !isPoolOrCluster || isRemoved {
 			continue
 		}
 		if controllerChanged || affected[o.Reference] || affected[clusterOf(o.Desired[0])] {
@@ -105,8 +106,10 @@ func newPrerequisiteSearch(outcomes []*apply.Outcome) *prerequisiteSearch {
 // addPool records what the pool, or any template or class that it uses, needs for new machines.
 func (s *prerequisiteSearch) addPool(pool *apply.Outcome) {
 	for used := range s.dependencies.Used(pool.Reference) {
-		// A chart with only this provider's kinds would not mention Cluster API, so search for the kind.
-		if !kinds.IsMachineAPIGroup(used.Group) && !isBuiltIn(used.Group) {
+		// Some providers have an API group of their own. A chart with only their objects does not mention
+		// Cluster API, and can be found only by the kind.
+		hasOwnAPIGroup := !kinds.IsMachineAPIGroup(used.Group) && !isBuiltIn(used.Group)
+		if hasOwnAPIGroup {
 			s.addKinds([]string{used.Kind})
 		}
 		if claims, claimsHostsOrAddresses := provider.ClaimsOf(used.Kind); claimsHostsOrAddresses {
@@ -148,8 +151,8 @@ func kindsOfPatchedReferences(o *model.Object) []string {
 	return nil
 }
 
-// addDataRef records a Secret or ConfigMap unless a rendered definition has the wanted key. Rules
-// report only missing keys, not missing objects, so a reference without a key is skipped.
+// addDataRef records a Secret or ConfigMap that must be searched for, because no manifest rendered so far
+// has the wanted key. Rules report only missing keys, so a reference without a key is skipped.
 func (s *prerequisiteSearch) addDataRef(pool *apply.Outcome, ref provider.ContentReference) {
 	if ref.Key == "" {
 		return
@@ -158,7 +161,8 @@ func (s *prerequisiteSearch) addDataRef(pool *apply.Outcome, ref provider.Conten
 	dataSource := ref.Holder(pool.Namespace)
 	for _, holder := range s.dataSources[dataSource] {
 		keys, _ := kinds.DataKeys(holder.Desired[0])
-		if holder.Target == pool.Target && slices.Contains(keys, ref.Key) {
+		inSameManagementCluster := holder.Target == pool.Target
+		if inSameManagementCluster && slices.Contains(keys, ref.Key) {
 			return
 		}
 	}

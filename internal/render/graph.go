@@ -21,6 +21,8 @@ import (
 //
 // The graph is expanded in rounds until nothing changes: a parent may patch the definitions that it
 // applies, and the ConfigMap above may come from a unit that is found later.
+//
+// A unit is first planned, which finds its input files and looks up such objects, and then rendered.
 type Graph struct {
 	*Renderer
 	Input
@@ -31,8 +33,10 @@ type Graph struct {
 	discovered, defined []*node
 	// topUnits are the defined units that no other definition delivers.
 	topUnits []*node
-	claims   claimIndex
-	index    objectIndex
+	// claims says which defined units apply a file. Such a file does not also count as a discovered unit.
+	claims claimIndex
+	// index finds the objects that units look up, such as the ConfigMap above.
+	index objectIndex
 	// nodesByKey keeps the node of a unit from round to round.
 	nodesByKey map[nodeKey]*node
 	// exported are the units that Units returned since the graph last changed.
@@ -47,7 +51,7 @@ type Graph struct {
 	// These URLs mean this repository; see own_urls.go.
 	probableOwnURLs, certainOwnURLs []string
 	memo                            manifest.Memo[any, any]
-	// wantsAllSources is true after OpenSources.
+	// wantsAllSources is true if remote sources are downloaded at once, and not only when a unit is needed.
 	wantsAllSources bool
 }
 
@@ -113,10 +117,11 @@ func (g *Graph) Store() *manifest.Store { return g.store }
 // Complete renders pending units of this graph. They may define new ones.
 func (g *Graph) Complete(units []*Unit) error {
 	nodes := lists.FilterMap(units, func(u *Unit) (*node, bool) { return u.node, u.node != nil && u.node.Graph == g })
-	replanned := g.replanPostponed(nodes)
+	downloadedSources := g.replanPostponed(nodes)
 	g.renderNodes(nodes, func(*node) bool { return true })
 
-	graphMayChange := replanned || len(g.children(nodes)) > 0 || slices.ContainsFunc(g.defined, (*node).looksUpValues)
+	// The new output may define units, or have a ConfigMap or Secret that another unit looks up.
+	graphMayChange := downloadedSources || len(g.children(nodes)) > 0 || slices.ContainsFunc(g.defined, (*node).looksUpValues)
 	if !graphMayChange {
 		return g.ctx.Err()
 	}
@@ -126,13 +131,14 @@ func (g *Graph) Complete(units []*Unit) error {
 // rendersEagerly reports whether a unit is rendered while the graph is expanded: it is free to render,
 // or may define other units. A unit that downloads waits until it is needed.
 func (n *node) rendersEagerly() bool {
-	if n.Immediate {
+	if isCheap := n.Immediate; isCheap {
 		return true
 	}
-	if n.Remote || !n.Content.Has(manifest.Definitions) {
+	needsDownload, mayDefineUnits := n.Remote, n.Content.Has(manifest.Definitions)
+	if needsDownload || !mayDefineUnits {
 		return false
 	}
-	isKnownAddOn := n.loadSummary() != nil
+	isKnownAddOn := n.loadSummary() != nil // an earlier run has cached that it defines no units
 	return !isKnownAddOn
 }
 
@@ -143,10 +149,9 @@ func (g *Graph) expandUntilStable() error {
 		if err := g.expand(); err != nil {
 			return err
 		}
-		// Find which files and folders the defined units build from, since those are not also discovered units.
 		g.claims = newClaimIndex(g.defined)
 		if slices.ContainsFunc(g.defined, (*node).looksUpValues) {
-			g.renderProviders()
+			g.renderValueSuppliers()
 		}
 		g.index = newObjectIndex(g)
 		topUnits := g.claims.selectTopUnits(g.children(g.discovered))
@@ -158,8 +163,8 @@ func (g *Graph) expandUntilStable() error {
 	return fmt.Errorf("the Flux and Argo CD objects still change each other after %d rounds: leave a part of the repository out with --ignore", maxRounds)
 }
 
-// renderProviders renders the units that may deliver the ConfigMaps and Secrets of others.
-func (g *Graph) renderProviders() {
+// renderValueSuppliers renders the units that may deliver the ConfigMaps and Secrets that others look up.
+func (g *Graph) renderValueSuppliers() {
 	lookedUp := sync.OnceValue(func() Names {
 		var refs []model.Reference
 		for _, n := range g.defined {
@@ -206,7 +211,7 @@ func (g *Graph) children(parents []*node) []*node {
 				continue
 			}
 			id, key := ID{o.Kind, o.Namespace, o.Name}, nodeKey{o, parent}
-			if parent.isSelfOrAncestor(id, o) {
+			if parent.isSelfOrAncestor(id, o) { // as with flux-system, which applies its own manifest
 				continue
 			}
 			if g.nodesByKey[key] == nil {
@@ -222,6 +227,7 @@ func (g *Graph) children(parents []*node) []*node {
 }
 
 // activeNodes returns the defined units, and the discovered units whose file no defined unit reads.
+// It also drops the trial render of a chart with a values file that turns out to belong to another unit.
 func (g *Graph) activeNodes() []*node {
 	unclaimed := lists.Filter(g.discovered, func(n *node) bool { return !g.claims.isApplied(n.candidate.File) })
 	return withoutClaimedVariants(append(unclaimed, g.defined...))

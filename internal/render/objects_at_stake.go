@@ -13,15 +13,17 @@ import (
 // ObjectsAtStake lists the objects that an unrendered part of a unit is known to hold, or may change. A part
 // without pools can still roll them through such an object, for example a ConfigMap that a NodePool names.
 //
-// They are the targets of the kustomize patches for the part, the objects that a missing Component or
-// transformer may edit, and the manifests of a unit that is not built. An Argo CD cluster Secret is also
-// listed as ClusterSecretsLink.
+//	a remote base with local patches     the targets of those patches
+//	a missing Component or transformer   also every object of the unit, since it may edit any
+//	a unit that does not build           also the plain manifests among its files
+//
+// An Argo CD cluster Secret is also listed as ClusterSecretsLink.
 func (u *Unit) ObjectsAtStake(gap Gap) []kinds.Link {
 	links := lists.FlatMap(gap.kustomize.edits.Edits, targetsOf)
 
 	var objects []*model.Object
 	switch n := u.node.outputNode(); {
-	case n == nil:
+	case n == nil: // the unit is not from a repository
 		return links
 	case gap.StopsBuild():
 		objects = n.objectsOnlyInFiles()
@@ -30,13 +32,16 @@ func (u *Unit) ObjectsAtStake(gap Gap) []kinds.Link {
 	}
 
 	for _, o := range objects {
-		links = append(links, (&Object{Object: o}).Link())
+		links = append(links, linkToManifest(o))
 		if IsClusterSecret(o) {
 			links = append(links, ClusterSecretsLink)
 		}
 	}
 	return links
 }
+
+// linkToManifest returns the kind and name by which other objects refer to o.
+func linkToManifest(o *model.Object) kinds.Link { return (&Object{Object: o}).Link() }
 
 // ClusterSecretsLink stands for any cluster Secret of Argo CD, which ApplicationSets select by labels.
 var ClusterSecretsLink = kinds.Link{Kind: "cluster Secret"}
@@ -51,7 +56,7 @@ func (gap Gap) editsOtherObjects() bool {
 func targetsOf(edit kustomize.Edit) []kinds.Link {
 	var links []kinds.Link
 	for _, kind := range targetKinds(edit) {
-		for _, name := range edit.OutputNames {
+		for _, name := range edit.OutputNames { // the names that the target may have after the build
 			links = append(links, kinds.Link{Kind: kind, Name: name})
 		}
 	}
@@ -61,21 +66,20 @@ func targetsOf(edit kustomize.Edit) []kinds.Link {
 	return links
 }
 
-// targetKinds lists the kinds through which an edit may affect pools. The CRD of an add-on, or a
-// Namespace without a name, matters only if the edit deletes it.
+// targetKinds lists the kinds through which a kustomize patch may affect pools. It returns nil for a
+// harmless patch.
 func targetKinds(edit kustomize.Edit) []string {
 	target := edit.Target
+	_, groupOfCRD, _ := strings.Cut(target.Name, ".") // a CRD is named PLURAL.GROUP
+	selectsAddOnCRD := target.Kind == manifest.CRD.Kind && !kinds.IsMachineAPIGroup(groupOfCRD)
+	selectsAnyNamespace := target.Kind == manifest.Namespace.Kind && target.Name == ""
+
 	switch {
-	case target.Kind == manifest.CRD.Kind && !edit.Deletes():
-		_, group, _ := strings.Cut(target.Name, ".")
-		if !kinds.IsMachineAPIGroup(group) {
-			return nil
-		}
-	case target.Kind == manifest.Namespace.Kind && target.Name == "" && !edit.Deletes():
-		return nil
-	case manifest.MakesSecret(model.GroupKind{Group: target.Group, Kind: target.Kind}):
+	case (selectsAddOnCRD || selectsAnyNamespace) && !edit.Deletes():
+		return nil // only deleting those can take pools with it
+	case manifest.MakesSecret(model.GroupKind{Group: target.Group, Kind: target.Kind}): // such as a SealedSecret
 		return []string{manifest.Secret.Kind}
-	case target.Kind == "" && target.Name == "":
+	case target.Kind == "" && target.Name == "": // it selects by labels or the like
 		if edit.Deletes() && edit.MaySelect(manifest.CRD) {
 			return []string{manifest.CRD.Kind}
 		}
@@ -99,7 +103,7 @@ func (n *node) objectsOnlyInFiles() []*model.Object {
 		if file == nil || n.isOnlyChartContent(name) {
 			continue
 		}
-		objects = append(objects, lists.Filter(file.Objects, func(o *model.Object) bool { return !rendered[(&Object{Object: o}).Link()] })...)
+		objects = append(objects, lists.Filter(file.Objects, func(o *model.Object) bool { return !rendered[linkToManifest(o)] })...)
 	}
 	return objects
 }

@@ -104,11 +104,12 @@ func (j *Job) loadSummary() *summary {
 	return j.summary
 }
 
+// storedSummaryKey makes units with the same inputs store their summary only once in a run.
 type storedSummaryKey string
 
 // storeSummary stores the summary of a rendered unit, if it is an add-on.
 func (j *Job) storeSummary(cacheKey string) {
-	if j.Graph.Summaries == nil || len(j.charts) == 0 || j.summary != nil {
+	if isAlreadyStored := j.summary != nil; isAlreadyStored || !j.usesSummaries() {
 		return
 	}
 	OncePerRenderer(j.Graph, storedSummaryKey(cacheKey), func() bool {
@@ -125,11 +126,15 @@ func (j *Job) storeSummary(cacheKey string) {
 	})
 }
 
+// usesSummaries reports whether the cache is enabled, and the job renders a Helm release.
+func (j *Job) usesSummaries() bool { return j.Graph.Summaries != nil && len(j.charts) > 0 }
+
 // summaryKey extends a job's cache key by the content of its downloads, which may change between
 // runs. ok is false unless all downloads are charts whose content is known.
 func (j *Job) summaryKey(cacheKey string) (key string, ok bool) {
 	g := j.Graph
-	if g.Summaries == nil || len(j.charts) == 0 || len(j.downloads) > 0 {
+	downloadsMoreThanCharts := len(j.downloads) > 0
+	if !j.usesSummaries() || downloadsMoreThanCharts {
 		return "", false
 	}
 	parts := []string{g.Summaries.Setup, g.Namespace, cacheKey}
@@ -143,12 +148,13 @@ func (j *Job) summaryKey(cacheKey string) (key string, ok bool) {
 	return manifest.Hash(parts...), true
 }
 
-// summary lists the objects of an add-on. It returns nil if the output has, or with other unreadable
-// values could have, an object that matters other than by its name.
+// summary lists the objects of an add-on. It returns nil if the output is not certain to be that of an
+// add-on, so that later runs render the unit again.
 func (out *Output) summary() *summary {
 	// An answer to `lookup` hides the branches that another answer would take.
 	dependsOnLookup := out.Answered != ""
-	if out.Unbounded || dependsOnLookup {
+	hiddenValuesMayAddMachines := out.Unbounded
+	if hiddenValuesMayAddMachines || dependsOnLookup {
 		return nil
 	}
 	var objects []summaryEntry
@@ -156,7 +162,7 @@ func (out *Output) summary() *summary {
 		if isOutputIncomplete := gap.Cause != MattersIfChanged; isOutputIncomplete {
 			return nil
 		}
-		for _, link := range gap.Listed {
+		for _, link := range gap.Listed { // further objects that the real output may have
 			objects = append(objects, newSummaryEntry(link.Kind, link.Name))
 		}
 	}
@@ -174,16 +180,22 @@ func (out *Output) summary() *summary {
 	return &summary{Objects: lists.Distinct(objects)}
 }
 
+// hasUnknownName reports whether the name of an object, or of the Secret that it makes (spec.target.name),
+// depends on a value that cannot be read.
 func (o *Object) hasUnknownName() bool {
 	if model.ContainsVariable(o.Name) {
 		return true
 	}
-	// An unknown part of a whole document counts as its spec.
-	aroundName := []string{"metadata", "metadata.name", "spec", "spec.target", "spec.target.name"}
-	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return !field.Guard && slices.Contains(aroundName, field.Field) })
+	// "spec" is also where an unknown part at the top level of the document is recorded.
+	namesAndTheirParents := []string{"metadata", "metadata.name", "spec", "spec.target", "spec.target.name"}
+	return slices.ContainsFunc(o.Opaque, func(unknown Opaque) bool {
+		onlyDecidesExistence := unknown.Guard
+		return !onlyDecidesExistence && slices.Contains(namesAndTheirParents, unknown.Field)
+	})
 }
 
-// mattersOnlyByName reports whether rules and units can find an object only by its name.
+// mattersOnlyByName reports whether rules and units can find an object only by its name. Approvals,
+// Argo CD's cluster Secrets and the like are found by their labels or content, which a summary lacks.
 func mattersOnlyByName(o *model.Object) bool {
 	_, isApproval := o.Label(manifest.ApprovalLabel)
 	gk := o.GroupKind()

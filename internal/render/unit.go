@@ -61,7 +61,8 @@ type Unit struct {
 	Objects      []*Object
 	// Complete lists the kinds and namespaces that a typed list, such as a MachineList, has in full.
 	Complete []model.Reference
-	Gaps     []Gap
+	// Gaps are the parts that could not be rendered or verified, such as a remote base.
+	Gaps []Gap
 	// InputFiles are the files that the unit reads, and Providers the units from whose
 	// ConfigMaps, Secrets and Flux sources it takes values.
 	InputFiles []string
@@ -70,8 +71,12 @@ type Unit struct {
 	LookedUpObjects []model.Reference
 	// Revisions are the git sources that the unit uses.
 	Revisions []Revision
-	// ChangeDigest, ApprovalDigest and PossibleInputsDigest are explained at the type Digests.
-	ChangeDigest, ApprovalDigest, PossibleInputsDigest string
+	// ChangeDigest is a hash of the inputs, which shows whether the unit differs between two revisions.
+	ChangeDigest string
+	// ApprovalDigest is the hash that users commit in an approval. It covers no secret.
+	ApprovalDigest string
+	// PossibleInputsDigest covers what the unit might read, such as the README of its chart.
+	PossibleInputsDigest string
 	// Content says what the unit may contain. It is known before rendering.
 	Content manifest.Content
 	// Pending is true until the unit is rendered.
@@ -89,15 +94,19 @@ type Unit struct {
 	OwnPolicy bool
 	// Bundles are those of Rancher Fleet that the unit declares.
 	Bundles []Bundle
-	// NotApplied is true for manifests that the unit around them does not deliver.
+	// NotApplied is true for a manifest that the unit around it leaves out, as when the kustomization.yaml
+	// in its folder does not list it.
 	NotApplied bool
 
-	node      *node
+	// node is the unit's place in its Graph. It is nil for a unit from Plain, as are the two functions.
+	node *node
+	// stops are faults at which Flux or Argo CD would stop, although the unit renders here.
 	stops     []Stop
 	exclusion exclusion
-	// poolEvidence and lost are computed lazily. They are nil for a unit from Plain.
+	// poolEvidence looks for signs of pools, to verify the user's --unrelated.
 	poolEvidence func() poolEvidence
-	lost         func() lostPools
+	// lost finds the pools that are missing from the output because the unit does not build.
+	lost func() lostPools
 }
 
 // Bundle is a folder that Rancher Fleet installs as one Helm release.
@@ -122,13 +131,15 @@ type Revision struct {
 func Plain(objects []*model.Object) *Unit {
 	out := new(Output)
 	out.Add(objects)
-	out.finish("", "")
+	const noDefaultNamespace, noDigest = "", ""
+	out.finish(noDefaultNamespace, noDigest)
 	return &Unit{ID: ID{Kind: string(discover.Manifests)}, ManagementClusterPath: ".", Objects: out.Objects, Gaps: out.Gaps, Content: out.Content(), Selected: true}
 }
 
 // Rendered reports whether the unit has all its objects, as far as they can be known.
 func (u *Unit) Rendered() bool {
-	return !u.Pending && !slices.ContainsFunc(u.Gaps, func(g Gap) bool { return g.Cause != MattersIfChanged })
+	leavesOutputIncomplete := func(g Gap) bool { return g.Cause != MattersIfChanged }
+	return !u.Pending && !slices.ContainsFunc(u.Gaps, leavesOutputIncomplete)
 }
 
 // Delivers lists the inputs that the unit applies. They are not also checked as plain manifests.
@@ -161,8 +172,8 @@ func (u *Unit) InFullRun() bool {
 	return u.Selected || u.Content.Has(manifest.Clusters|manifest.Machines)
 }
 
-// IsUnbuilt reports whether the output of a unit lacks what its own files define, whether or not
-// the real tool would build it.
+// IsUnbuilt reports whether the unit's own files could not be rendered here. Flux or Argo CD may still be
+// able to build it.
 func (u *Unit) IsUnbuilt() bool { return slices.ContainsFunc(u.Gaps, Gap.StopsBuild) }
 
 // Graph returns the graph of a unit, nil if it has none.
@@ -173,7 +184,8 @@ func (u *Unit) Graph() *Graph {
 	return u.node.Graph
 }
 
-// SameAs reports whether two results of Graph.Units are one unit, before and after Restore.
+// SameAs reports whether u and other are one unit. Their pointers may differ, because Graph.Units returns
+// new values after the graph has changed.
 func (u *Unit) SameAs(other *Unit) bool { return u.node != nil && u.node == other.node }
 
 // IsWithin reports whether u is other or one of its descendants.

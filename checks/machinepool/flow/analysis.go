@@ -16,8 +16,8 @@ type Options struct {
 	// Contract reports whether the controller always passes an input, so that its default is
 	// irrelevant.
 	Contract func(name string) bool
-	// Sources are the inputs to track, the most important first. Free and In distinguish only the first
-	// maxDistinctSources of them. Among works for any.
+	// Sources are the inputs to track, the most important first, because one view can tell only
+	// maxDistinctSources of them apart.
 	Sources []Source
 	// Modes are named sets of known input values, such as autoscaling enabled. A view in a mode ignores
 	// the branches that those values rule out.
@@ -27,8 +27,12 @@ type Options struct {
 // Analysis determines which arguments and resources of a module depend on which sources (tracked
 // inputs). It computes each View on first use, and is not safe for concurrent use.
 //
-// A view of many sources (Free, In, Among) screens a module cheaply. A view of one source (Of, OfIn,
-// OfCase, Following) is more exact, and records the chain of references that a finding shows.
+// A View is one pass over the module. To find what a new join token replaces, for example:
+//
+//	a.Free()                 tracks all sources at once, which cheaply shows whether anything is affected
+//	a.Of("bootstrap_data")   tracks only that one, more exactly, and records the references that a finding shows
+//
+// The other methods are variants of these two.
 type Analysis struct {
 	module  *module.Module
 	options Options
@@ -42,10 +46,13 @@ type Analysis struct {
 	templates map[string]*template
 }
 
-// scopes evaluate expressions in one mode. userDefaultsScope also assumes the defaults of user variables.
+// scopes evaluate expressions in one mode.
 type scopes struct {
+	// fixedInputsScope knows only the values that the mode fixes. userDefaultsScope also assumes the
+	// defaults of the variables that the controller does not pass.
 	fixedInputsScope, userDefaultsScope *module.Scope
-	canonicalCache                      map[exprInInstance]canonicalResult
+	// canonicalCache has the normalized text of expressions, by which equal conditions are recognized.
+	canonicalCache map[exprInInstance]canonicalResult
 }
 
 // noMode is the mode in which no input value is known.
@@ -62,9 +69,8 @@ func Analyse(m *module.Module, o Options) *Analysis {
 // Free returns the view that tracks all sources, with no input value known.
 func (a *Analysis) Free() *View { return a.In(noMode) }
 
-// Among returns a view with several sources in which the named one is distinguished from the others. A
-// view has only maxDistinctSources bits for that, so further sources are analyzed in batches of this
-// size.
+// Among is like Free, but makes sure that the named source is told apart from the others. A view has one
+// bit for each of maxDistinctSources sources, so later ones are analyzed in batches of that size.
 func (a *Analysis) Among(name string) *View {
 	i := slices.IndexFunc(a.options.Sources, func(s Source) bool { return s.Name == name })
 	if i < maxDistinctSources {
@@ -80,8 +86,8 @@ func (a *Analysis) In(mode string) *View {
 	return a.view("in "+mode, mode, nil, a.sources)
 }
 
-// Of returns a view that tracks one input and records dependency paths. An input that is not in Options.Sources has
-// no sample values.
+// Of returns a view that tracks one input and records dependency paths. The input need not be in
+// Options.Sources.
 func (a *Analysis) Of(name string) *View {
 	return a.view("of "+name, noMode, nil, a.source(name))
 }
@@ -110,6 +116,7 @@ func (a *Analysis) Following(change string, s Source) *View {
 	return a.view("change "+change, noMode, nil, []Source{s})
 }
 
+// view returns a cached view, or computes it. assumed is nil unless the outcome of some conditions is fixed.
 func (a *Analysis) view(cacheKey, mode string, assumed Case, sources []Source) *View {
 	if v := a.views[cacheKey]; v != nil {
 		return v

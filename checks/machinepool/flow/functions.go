@@ -21,25 +21,30 @@ func (i *moduleInstance) evalCall(e *env, x *hclsyntax.FunctionCallExpr) *Value 
 	for n, a := range x.Args {
 		args[n] = i.taintsOf(e, a)
 	}
-	if x.ExpandFinal && len(args) > 0 {
-		last := args[len(args)-1]
-		args[len(args)-1] = last.element().withTaint(last.ownTaint)
+	if x.ExpandFinal && len(args) > 0 { // f(list...) depends on the elements, and on how many there are
+		list := args[len(args)-1]
+		taintOfLength := list.ownTaint
+		args[len(args)-1] = list.element().withTaint(taintOfLength)
 	}
 
 	if !module.KnownFunction(x.Name) {
-		return valueWithTaint(totalTaintOf(args).atMost(Maybe))
+		return valueWithTaint(totalTaintOf(args).atMost(Maybe)) // it may ignore an argument
 	}
 	if len(args) == 0 && functionClasses[name] != impureFunction {
 		return untainted
 	}
 
 	out := i.applyFunction(e, name, functionClasses[name], x, args)
-	// listings record the queries and filters behind a list of cloud instances, so that a rule can tell
-	// which instances it omits. By default, a result has those of its arguments.
+	return i.withListingsOfCall(e, name, x, args, out)
+}
+
+// withListingsOfCall passes the listings of the arguments on to the result out. A listing records the query
+// and the filters behind a list of cloud instances, so that a rule can tell which instances the list omits.
+func (i *moduleInstance) withListingsOfCall(e *env, name string, x *hclsyntax.FunctionCallExpr, args []*Value, out *Value) *Value {
 	if len(out.listings) == 0 {
 		out = out.withListings(listingsOf(args))
 	}
-	if name == "compact" {
+	if name == "compact" { // compact([for ... : cond ? id : ""]) filters by cond
 		if f := i.compactFilter(e, x.Args[0]); f != nil {
 			out = out.withListings(addFilter(out.listings, f))
 		}
@@ -64,6 +69,8 @@ func totalTaintOf(args []*Value) Taint {
 }
 
 // applyFunction passes the taints of the arguments to the result, as the function's class prescribes.
+// A dependency is indirect if the argument decides the result but is not contained in it, like the path
+// that is given to file().
 func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	switch c {
 	case returnsArgument:
@@ -93,9 +100,10 @@ func (i *moduleInstance) applyFunction(e *env, name string, c functionClass, x *
 }
 
 // reachableArguments returns the arguments that try or coalesce may return: none after one that
-// certainly has a value. If the first argument holds the bootstrap payload, the encodings of the
-// fallbacks are ignored, as they apply only to a payload that the first cannot handle.
+// certainly has a value.
 func (i *moduleInstance) reachableArguments(e *env, x *hclsyntax.FunctionCallExpr, args []*Value) []*Value {
+	// A taint also records how the bootstrap data (the payload) is encoded. In try(base64decode(data), data),
+	// the fallback applies only to data that cannot be decoded, so only the first argument's encoding counts.
 	for n := range args {
 		if n > 0 && args[0].totalTaint().holdsPayload() {
 			args[n] = args[n].mapTaints(asIndirectDependency)

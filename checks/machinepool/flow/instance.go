@@ -45,10 +45,12 @@ func (i *moduleInstance) init() {
 	i.remoteModuleOutputs = map[string]*Value{}
 }
 
+// recordsDependencyPaths is true in a run that tracks a single input. A run with several records only which
+// of them reach a value, and not how.
 func (i *moduleInstance) recordsDependencyPaths() bool { return i.run.soleTrackedInput != nil }
 
-// variable returns the taints of an input variable: its own bit in the root module, if it is tracked,
-// or else those of the call's argument.
+// variable returns the taints of an input variable. In the root module, a tracked variable is where a taint
+// begins. In a called module, a variable has the taints of the call's argument.
 func (i *moduleInstance) variable(name string) *Value {
 	if v, ok := i.vars[name]; ok {
 		return v
@@ -65,21 +67,28 @@ func (i *moduleInstance) evalVariable(name string) *Value {
 	}
 	step := func() Step { return Step{Text: i.addressPrefix + "var." + name, Range: decl.Block.DefRange()} }
 	if i.parent == nil {
-		bit, ok := i.run.trackedInputBits[name]
-		if !ok {
-			return untainted
-		}
-		t := Taint{yes: bit}
-		if s := i.run.soleTrackedInput; s != nil { // Encodings and paths are recorded only for a single input.
-			t.payloadEncodings, t.dependencyPath = s.Form, &stepChain{Step: step()}
-		}
-		return valueWithTaint(t)
+		return i.rootVariable(name, step)
 	}
 	a := i.call.Arguments[name]
 	if a == nil {
 		return untainted
 	}
 	return i.parent.taintsOf(i.env, a.Expr).withStep(i.recordsDependencyPaths(), step)
+}
+
+// rootVariable returns a value that certainly depends on the variable itself, if that is tracked. step
+// begins the chain of references that a finding shows, such as var.bootstrap_data -> local.user_data.
+func (i *moduleInstance) rootVariable(name string, step func() Step) *Value {
+	thisInput, isTracked := i.run.trackedInputBits[name]
+	if !isTracked {
+		return untainted
+	}
+	taint := Taint{yes: thisInput}
+	if input := i.run.soleTrackedInput; input != nil {
+		taint.payloadEncodings = input.Form // such as base64; zero unless the input is the bootstrap data
+		taint.dependencyPath = &stepChain{Step: step()}
+	}
+	return valueWithTaint(taint)
 }
 
 func (i *moduleInstance) local(name string) *Value {
@@ -113,7 +122,7 @@ func (i *moduleInstance) output(name string) *Value {
 		}
 		return v
 	}
-	i.outputs[name] = nil
+	i.outputs[name] = nil // in progress
 	v := i.taintsOf(nil, o.Value.Expr)
 	if i.parent != nil {
 		v = v.withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: i.addressPrefix + name, Range: o.Value.NameRange} })

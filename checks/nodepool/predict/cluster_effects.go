@@ -19,16 +19,20 @@ func (c *cluster) specEffects() []effect {
 	before := c.before.Get("spec")
 	now := c.after.Get("spec")
 	for _, path := range fieldsThatRollAllPools {
-		if a, b := before.Get(path...), now.Get(path...); !maps.Equal(flatten(a), flatten(b)) {
-			rolls := flatten(a).differFrom(flatten(b)) // Unknown if only encrypted values or variables differ
-			out = append(out, c.fieldEffect(rolls, a, b))
+		oldField, newField := before.Get(path...), now.Get(path...)
+		oldValues, newValues := flatten(oldField), flatten(newField)
+		if !maps.Equal(oldValues, newValues) {
+			rolls := oldValues.differFrom(newValues) // Unknown if only encrypted values or variables differ
+			out = append(out, c.fieldEffect(rolls, oldField, newField))
 		}
 	}
 
 	out = append(out, c.networkEffects()...)
-	// FIPS is immutable only once it is set.
-	if a, b := before.Get("fips"), now.Get("fips"); (poolspec.Text(a) == "true") != (poolspec.Text(b) == "true") {
-		out = append(out, c.fieldEffect(nodepool.Yes, a, b))
+	// spec.fips is immutable only once it is set, so a change can still add it.
+	oldFIPS, newFIPS := before.Get("fips"), now.Get("fips")
+	wasFIPS, isFIPS := poolspec.Text(oldFIPS) == "true", poolspec.Text(newFIPS) == "true"
+	if wasFIPS != isFIPS {
+		out = append(out, c.fieldEffect(nodepool.Yes, oldFIPS, newFIPS))
 	}
 
 	for _, key := range sortedKeyUnion(before, now) {
@@ -55,7 +59,7 @@ var fieldsThatRollAllPools = [][]string{
 	{"configuration", "image"},
 }
 
-// tlsProfilePath rolls nodes only from release 4.23 on.
+// tlsProfilePath rolls nodes only from release 4.23 on, so it is not part of specEffects.
 var tlsProfilePath = []string{"configuration", "apiServer", "tlsSecurityProfile"}
 
 func (c *cluster) tlsProfileEffects() []effect {
@@ -89,14 +93,17 @@ func (c *cluster) networkEffects() []effect {
 	}
 	rollsIf(hosted.APIPort(before) != hosted.APIPort(now), apiPortPath...)
 	rollsIf(hosted.APIAddress(before) != hosted.APIAddress(now), apiAddressPath...)
-	for _, path := range accessFields {
-		rollsIf(hosted.IsPrivateAccess(before.Find("spec").Find(path...)) != hosted.IsPrivateAccess(now.Find("spec").Find(path...)), path...)
+	for _, path := range accessFields { // such as platform.aws.endpointAccess
+		wasPrivate := hosted.IsPrivateAccess(before.Find("spec").Find(path...))
+		isPrivate := hosted.IsPrivateAccess(now.Find("spec").Find(path...))
+		rollsIf(wasPrivate != isPrivate, path...)
 	}
 
 	// The operator adds the cluster's networks to noProxy. An edit of the proxy itself is already reported.
 	sameProxy := equalValues(before.Follow("spec.configuration.proxy"), now.Follow("spec.configuration.proxy"))
 	if sameProxy && !slices.Equal(noProxyEntries(before), noProxyEntries(now)) {
-		out = append(out, effect{rolls: nodepool.Yes, edits: editAt(c.after, firstEdited(before, now, "spec.networking", "spec.platform.aws.region")), reason: noProxyListChanges.With(c.after.Name)})
+		editedField := firstEdited(before, now, "spec.networking", "spec.platform.aws.region")
+		out = append(out, effect{rolls: nodepool.Yes, edits: editAt(c.after, editedField), reason: noProxyListChanges.With(c.after.Name)})
 	}
 	return out
 }

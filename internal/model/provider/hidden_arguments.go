@@ -16,6 +16,11 @@ func HidesArguments(kind string, read func(path ...string) any, isHidden func(te
 		return false
 	}
 
+	return r.hasHiddenPatch(isHidden) || r.hasHiddenArgumentField(isHidden)
+}
+
+// hasHiddenPatch looks at the patches of each configuration file, such as the KubeletConfiguration.
+func (r *argumentReader) hasHiddenPatch(isHidden func(string) bool) bool {
 	for _, patchSources := range r.config.Documents {
 		for _, patchSource := range patchSources {
 			if anyString(r.possiblePatches(patchSource, isHidden), isHidden) {
@@ -23,8 +28,15 @@ func HidesArguments(kind string, read func(path ...string) any, isHidden func(te
 			}
 		}
 	}
-	for _, c := range r.config.Components {
-		for _, source := range slices.Concat(c.From, c.Version) {
+	return false
+}
+
+// hasHiddenArgumentField looks at the fields of the manifest that give a program, such as the kubelet, its
+// arguments or its version. It skips fields in patched files, which hasHiddenPatch covers.
+func (r *argumentReader) hasHiddenArgumentField(isHidden func(string) bool) bool {
+	for _, program := range r.config.Components {
+		argumentSources, versionSources := program.From, program.Version
+		for _, source := range slices.Concat(argumentSources, versionSources) {
 			if source.isInObject() && source.hasHiddenArgument(r.value(source.Field), isHidden) {
 				return true
 			}
@@ -47,6 +59,8 @@ func (r *argumentReader) possiblePatches(source PatchSource, isHidden func(strin
 	return lists.Filter(files, func(file any) bool { return r.isPatchFile(source, file) || isHidden(stringAt(file, "path")) })
 }
 
+// hasHiddenArgument reports whether a hidden text in the content of a field matters. Only a list of flags
+// can be taken apart to find that it does not.
 func (s ArgumentSource) hasHiddenArgument(content any, isHidden func(string) bool) bool {
 	if !anyString(content, isHidden) {
 		return false

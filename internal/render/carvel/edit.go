@@ -28,8 +28,8 @@ func (e Edit) Reaches() string {
 	return cmp.Or(e.effectIn(head, base), e.effectIn(base, head))
 }
 
-// effectIn tries each role that the file may have in the revision p. Like the functions that it calls,
-// it returns "" for no effect.
+// effectIn tries each role that the file may have for ytt. Here and below, p is the revision that is
+// examined, other is the one that it is compared with, and "" means no effect.
 func (e Edit) effectIn(p, other *Project) string {
 	if !p.g.Tree.IsFile(e.File) {
 		return ""
@@ -56,21 +56,25 @@ func (e Edit) effectAsLoadedFile(p, other *Project) string {
 }
 
 func (e Edit) effectAsTemplateOrValues(p, other *Project) string {
-	mayBeGivenToYtt := p.hasCode(e.File) || len(p.machineTemplates()) > 0 && e.mayBePlainValues(p)
+	mayBeGivenToYtt := p.hasCode(e.File) || (p.generatesMachines() && e.mayBePlainValues(p))
 	if !mayBeGivenToYtt {
 		return ""
 	}
 	return p.effectOfChange(p.sourceOf(e.File), other.sourceOf(e.File))
 }
 
+// generatesMachines reports whether any ytt template writes machine-related objects. Only then can data
+// values matter.
+func (p *Project) generatesMachines() bool { return len(p.machineTemplates()) > 0 }
+
 // effectOfDataEntries covers the file's ConfigMaps and Secrets, from which kapp-controller can take
 // templates and data values.
 func (e Edit) effectOfDataEntries(p, other *Project) string {
-	valuesMayMatter := len(p.machineTemplates()) > 0
+	valuesMayMatter := p.generatesMachines()
 	entries, otherEntries := p.dataEntriesOf(e.File), other.dataEntriesOf(e.File)
 	for _, name := range sortedEntries(entries) {
 		entry := entries[name]
-		if !entry.isTemplate() && !valuesMayMatter {
+		if mayMatter := entry.isTemplate() || valuesMayMatter; !mayMatter {
 			continue
 		}
 		otherOrEmpty := cmp.Or(otherEntries[name], newSource(e.File, ""))
@@ -81,13 +85,14 @@ func (e Edit) effectOfDataEntries(p, other *Project) string {
 	return ""
 }
 
-// hasCode reports whether a file has ytt code. It also reads files that discovery skips, if the
-// revision uses ytt.
+// hasCode reports whether a file has ytt code, which is in comments that begin with "#@".
 func (p *Project) hasCode(name string) bool {
-	if f := p.g.Manifests(name); f != nil {
-		return f.Ytt
+	if parsed := p.g.Manifests(name); parsed != nil {
+		return parsed.Ytt
 	}
-	return len(p.sources) > 0 && p.sourceOf(name).code != ""
+	// The file was not read as a manifest. Most repositories have no ytt, and need not read it now.
+	revisionUsesYtt := len(p.sources) > 0
+	return revisionUsesYtt && p.sourceOf(name).code != ""
 }
 
 // editsOnlyComments reports whether only comments change in a YAML library. Other files may be read as text.
@@ -105,7 +110,7 @@ func (e Edit) mayBePlainValues(p *Project) bool {
 	}
 
 	s := p.sourceOf(e.File)
-	// KeysIn finds the keys of a file that is no manifest. But values may have a key "kind" too.
+	// KeysIn returns keys only for a values file. It misses one that looks like a manifest for its key "kind".
 	hasKindButNoAPIVersion := len(s.kindsInText()) > 0 && !strings.Contains(s.text, "apiVersion")
 	return hasKindButNoAPIVersion || len(p.g.KeysIn(p.g.Tree, e.File)) > 0
 }
@@ -129,8 +134,9 @@ func (p *Project) effectOfChange(s, other *source) string {
 }
 
 func (p *Project) effectOfTemplateChange(s, other *source) string {
-	// A template whose code only fills in fields is also checked as a plain manifest. That covers an edit
-	// of a literal field, such as `replicas: 3`, but not in an App whose name is computed.
+	// If all code is like `version: #@ data.values.version`, the template is also checked as plain YAML,
+	// which finds an edit of a literal field such as `replicas: 3`. That does not work for the pools inside
+	// a kapp-controller App whose name is computed.
 	isNameless := func(app *model.Object) bool { return app.Name == "" }
 	isCheckedAsManifest := s.onlyFillsFields() && !slices.ContainsFunc(p.appsWithPools(s), isNameless)
 	switch {

@@ -28,26 +28,32 @@ func GapBounds(g *render.Graph, c *helm.Chart, hasHiddenValues bool, texts ...st
 // and have a secret values file, so for them the result states the assumption that it holds no pool.
 func (bounds outputBounds) gapBounds(hidden hiddenInputs) render.Bounds {
 	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
-	assumption := ""
+	isAddOnWithSecretValuesFile := bounds.hasWorkloads && hidden == hidesWholeSource
 	switch {
 	case bounds.unbounded:
 		return render.Bounds{Extent: render.AnyObjects}
-	case mayInjectObjects && hidden == hidesWholeSource && bounds.hasWorkloads:
-		assumption = noPoolInValues
-	case mayInjectObjects:
-		return render.Bounds{Extent: render.AnyObjects}
+	case !mayInjectObjects:
+		return render.Bounds{Extent: render.OnlyListed, Listed: bounds.possibleObjects()}
+	case isAddOnWithSecretValuesFile:
+		return render.Bounds{Extent: render.OnlyListed, Listed: bounds.possibleObjects(), Assumption: noPoolInValues}
 	}
+	return render.Bounds{Extent: render.AnyObjects}
+}
 
+// possibleObjects lists the kinds and names against which the gate matches the references of pools. An
+// empty name matches every object of its kind.
+func (bounds outputBounds) possibleObjects() []kinds.Link {
 	listed := lists.Filter(bounds.objects, bounds.mayReachNodes)
-	// A Secret with a computed name may supply the values of another release, even if it reaches no nodes.
+	// A Secret with a computed name may still supply the values of another release. For that purpose it is
+	// listed under ComputedName, which no pool refers to.
 	if slices.Contains(bounds.objects, kinds.Link{Kind: manifest.Secret.Kind}) {
 		listed = append(listed, kinds.Link{Kind: manifest.Secret.Kind, Name: render.ComputedName})
 	}
 	if bounds.computesType {
-		listed = append(listed, render.AnyCustomKind)
+		listed = append(listed, render.AnyCustomKind) // matches the kinds in the user's setting machineKinds
 	}
 	slices.SortFunc(listed, func(a, b kinds.Link) int { return strings.Compare(a.Kind+"/"+a.Name, b.Kind+"/"+b.Name) })
-	return render.Bounds{Extent: render.OnlyListed, Listed: listed, Assumption: assumption}
+	return listed
 }
 
 // noPoolInValues is assumed for an add-on (a chart with workloads) whose values cannot be read.
@@ -56,7 +62,8 @@ const noPoolInValues = "its encrypted or missing values add no pool through a li
 // mayReachNodes is false for a Secret with a computed name, unless the chart has an SSH key. Such a
 // link would match every Secret, but only an SSH key reaches nodes.
 func (bounds *outputBounds) mayReachNodes(link kinds.Link) bool {
-	return link.Name != "" || link.Kind != manifest.Secret.Kind || bounds.hasSSHKey
+	isSecretWithComputedName := link.Kind == manifest.Secret.Kind && link.Name == ""
+	return !isSecretWithComputedName || bounds.hasSSHKey
 }
 
 // hiddenInputs says which inputs of a release cannot be read.
@@ -71,8 +78,10 @@ const (
 )
 
 func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hiddenInputs {
+	hasHiddenValue := render.IsHidden(fmt.Sprint(options.Values, options.Defaults))
+	hasGuessedValue := len(options.Assumed) > 0 // such as a ${variable} that was not substituted
 	switch {
-	case render.IsHidden(fmt.Sprint(options.Values, options.Defaults)), len(options.Assumed) > 0:
+	case hasHiddenValue, hasGuessedValue:
 		return hidesSingleValues
 	case rel.hasUnreadableSource():
 		return hidesWholeSource

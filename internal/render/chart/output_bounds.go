@@ -31,14 +31,16 @@ type outputBounds struct {
 	// hasWorkloads is true if a template makes pods, which suggests an add-on and not a cluster chart.
 	hasWorkloads           bool
 	emitsValuesAsDocuments bool // as with a list such as `extraObjects`
-	// computesAPI is true if a template computes an apiVersion, and computesType if it also
-	// computes the kind beside it.
-	computesAPI, computesType bool
+	// computesAPI is true if a template computes an apiVersion, as in the example.
+	computesAPI bool
+	// computesType is true if the kind beside such an apiVersion does not identify the object either.
+	computesType bool
 	// mentionsMachineType is true if the text has a part of a type, such as "MachineDeployment" without
 	// an apiVersion. That is harmless, unless a template computes a type and so may assemble the parts.
 	mentionsMachineType bool
 }
 
+// Each search is a regular expression, followed by keywords that let it skip most lines.
 var (
 	// computedAPI matches an apiVersion with an action in it, or the key in a call of dict or set.
 	computedAPI = newLineSearch(`apiVersion["']?\s*:[^\n#]*\{\{|apiVersion["']?\s*:[ >|-]*\n\s*\{\{|"apiVersion"\s+[^:\s]`, "apiVersion")
@@ -54,7 +56,7 @@ var (
 	literalName = newLineSearch(`(?m)^metadata:[ \t]*\n[ \t]+name:[ \t]*["']?([\w.-]+)["']?[ \t]*$`, "metadata:")
 )
 
-// boundsOf returns the bounds of a chart together with further texts.
+// boundsOf returns the bounds of a chart together with further texts, such as its values.
 func boundsOf(g *render.Graph, c *helm.Chart, texts []string) outputBounds {
 	bounds := chartBounds(g, c)
 	bounds.objects = slices.Clone(bounds.objects)
@@ -101,13 +103,17 @@ func (bounds *outputBounds) scanTypes(text string) {
 func (bounds *outputBounds) addComputedAPIs(document string) {
 	for _, at := range computedAPI.FindAllStringIndex(document, -1) {
 		bounds.computesAPI = true
-		beside := siblingKinds(document, at[0])
-		bounds.computesType = bounds.computesType || len(beside) == 0
-		for _, kind := range beside {
+		kindsInSameMap := siblingKinds(document, at[0])
+		if len(kindsInSameMap) == 0 {
+			bounds.computesType = true
+		}
+		for _, kind := range kindsInSameMap {
 			switch {
-			case kind == computedKind, isConfigKind(kind):
+			case kind == computedKind:
 				bounds.computesType = true
-			case mayBeRelatedKind(kind):
+			case isConfigKind(kind): // both bootstrap providers and add-ons have kinds that end in Config
+				bounds.computesType = true
+			case mayBeRelatedKind(kind): // machines, Flux or Argo CD may have a kind of that name
 				bounds.unbounded = true
 			}
 		}
@@ -124,7 +130,7 @@ func (bounds *outputBounds) addKinds(document string) {
 			bounds.addObject(kinds.Link{Kind: manifest.Secret.Kind})
 		case kind != manifest.Secret.Kind && strings.HasSuffix(kind, "Secret"): // a SealedSecret may give any Secret
 			bounds.addObject(kinds.Link{Kind: manifest.Secret.Kind})
-		case len(matches) == 1:
+		case len(matches) == 1: // with several kinds, the name could belong to any of them
 			bounds.addObject(kinds.Link{Kind: kind, Name: onlyLiteralName(document)})
 		default:
 			bounds.addObject(kinds.Link{Kind: kind})
@@ -148,8 +154,8 @@ func onlyLiteralName(document string) string {
 
 type boundsKey struct{ chart *helm.Chart }
 
-// chartBounds returns what a chart can produce at most. It is separate from the survey because it costs
-// more, and only a release that is not fully rendered needs it.
+// chartBounds returns what a chart can produce at most. The scan is costly, so it runs once for each
+// chart, and only on demand.
 func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
 	return render.OncePerRenderer(g, boundsKey{c}, func() (bounds outputBounds) {
 		templates, defined := c.Templates(), namedTemplates{}
@@ -158,7 +164,8 @@ func chartBounds(g *render.Graph, c *helm.Chart) outputBounds {
 		}
 		for name, text := range templates {
 			bounds.hasWorkloads = bounds.hasWorkloads || workloadLine.MatchString(text)
-			if !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt") && defined.emitsDocuments(text, map[string]bool{}) {
+			rendersManifests := !isPartial(name) && !strings.HasSuffix(name, "NOTES.txt")
+			if rendersManifests && defined.emitsDocuments(text, map[string]bool{}) {
 				bounds.emitsValuesAsDocuments = true
 			}
 			bounds.addText(text)

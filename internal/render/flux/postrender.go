@@ -31,11 +31,39 @@ func postRenderAll(r *render.Recipe, objects []*model.Object, renderers []model.
 	return objects, nil
 }
 
-// postRender applies the patches and images of one post-renderer.
+// postRender applies the patches and images of one post-renderer. Like helm-controller, it builds an
+// in-memory kustomization whose only resource is the chart's output.
 func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]*model.Object, *manifest.Error) {
 	if len(objects) == 0 {
 		return nil, nil
 	}
+	chartOutput, err := marshalWithTemplateNames(objects)
+	if err != nil {
+		return nil, err
+	}
+
+	files := revision.FromFiles(map[string][]byte{"chart.yaml": chartOutput})
+	var overlay kustomization.Overlay
+	overlay.Extend("resources", []*yaml.Node{manifest.StringNode("chart.yaml")})
+	addPatches(&overlay, withApplicablePatches(r, spec), files, ".")
+	built, buildErr := kustomize.Load(files, &manifest.Store{Parse: r.Graph.Parse}, ".", overlay.Value()).YAML()
+
+	fallbackTemplate := objects[0].Origin.Template // a patch may have removed the annotation
+	var out []*model.Object
+	for _, o := range parseGeneratedText(r, "", built) {
+		out = append(out, restoreTemplateOrigin(o, fallbackTemplate))
+	}
+	return out, buildErr
+}
+
+// parseGeneratedText returns the objects of the kinds that rules read. It drops all others.
+func parseGeneratedText(r *render.Recipe, name string, text []byte) []*model.Object {
+	const withoutPositions = 0
+	return r.Graph.Parse(name, text, withoutPositions).Objects
+}
+
+// marshalWithTemplateNames writes the objects as a YAML stream, each with the annotation templateKey.
+func marshalWithTemplateNames(objects []*model.Object) ([]byte, *manifest.Error) {
 	var text []byte
 	for _, o := range objects {
 		marked := manifest.EditedCopy(o, func(root *yaml.Node) { manifest.SetAt(root, templateKey, manifest.StringNode(o.Origin.Template)) })
@@ -45,31 +73,28 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 		}
 		text = append(append(text, "---\n"...), document...)
 	}
+	return text, nil
+}
+
+// withApplicablePatches removes the patches for kinds that were dropped from the chart's output when it was
+// parsed. Kustomize would fail to find their targets.
+func withApplicablePatches(r *render.Recipe, spec model.Value) model.Value {
 	applicable := kustomization.Overlay{Base: spec}
 	for _, field := range []string{"patches", "patchesStrategicMerge"} {
 		patches := lists.Filter(spec.Find(field).Items(), func(patch model.Value) bool { return mayMatch(r, patch) })
 		applicable.SetList(field, lists.Map(patches, model.Value.Node))
 	}
-	t := revision.FromFiles(map[string][]byte{"chart.yaml": text})
-	var k kustomization.Overlay
-	k.Extend("resources", []*yaml.Node{manifest.StringNode("chart.yaml")})
-	addPatches(&k, applicable.Value(), t, ".")
-	built, err := kustomize.Load(t, &manifest.Store{Parse: r.Graph.Parse}, ".", k.Value()).YAML()
-	var out []*model.Object
-	for _, o := range r.Graph.Parse("", built, 0).Objects {
-		out = append(out, restoreTemplateOrigin(o, objects[0].Origin.Template))
-	}
-	return out, err
+	return applicable.Value()
 }
 
-// mayMatch is false for a patch of a kind that our parser drops, whose target kustomize would not find.
+// mayMatch takes an entry of patches, or of patchesStrategicMerge, where the whole entry is the patch.
 func mayMatch(r *render.Recipe, patch model.Value) bool {
 	if patch.Find("target").Exists() {
-		return true
+		return true // a selector is allowed to match nothing
 	}
 	whole, _ := manifest.ToJSON(patch) // a patch that cannot be read matches nothing
 	text := cmp.Or(patch.Find("patch").Text(), string(whole))
-	return len(r.Graph.Parse("patch.yaml", []byte(text), 0).Objects) > 0
+	return len(parseGeneratedText(r, "patch.yaml", []byte(text))) > 0
 }
 
 // restoreTemplateOrigin moves templateKey back into the origin of an object.

@@ -32,7 +32,7 @@ func (c *Chart) evaluate(ctx context.Context, release Release, options runOption
 	if err := first.run(ctx); err != nil {
 		return nil, err
 	}
-	if !r.skippedSubcharts {
+	if mayEnableMoreSubcharts := r.skippedSubcharts; !mayEnableMoreSubcharts {
 		return r, nil
 	}
 
@@ -60,35 +60,42 @@ type evaluation struct {
 	// enabledCharts is the clone of the first run, from which Helm removes the disabled subcharts.
 	enabledCharts *chart.Chart
 
-	// The second run skips the templates of the first, and continues its list of unanswered calls.
+	// The second run skips the templates of the first, and continues its list of the calls of Helm's
+	// `lookup` that got no answer.
 	doneTemplates  map[string]*sourceFile
 	earlierLookups []partial.Call
 }
 
+// run fills in ev.result. The sandbox limits the time and memory that the templates may use.
 func (ev evaluation) run(ctx context.Context) error {
-	c, r := ev.chart, ev.result
-	r.documents = map[string][]partial.Document{}
-	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
-		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
-		rootContext, err := buildRootContext(r.chart, ev.release, ev.options)
-		if err != nil {
-			return NewFault(b.File(), oneLine(redact(err.Error(), ev.release.Sensitive)))
-		}
-		values := ev.release.withUnknownValues(rootContext["Values"].(common.Values))
-		e := r.newEvaluator(ctx, b, ev.release, ev.options, rootContext)
-		rootContext["Values"] = common.Values(values)
-		conditions := findSubchartConditions(e, values, c.root, ev.enabledCharts)
-		e.Unanswered = ev.earlierLookups
+	ev.result.documents = map[string][]partial.Document{}
+	return sandboxError(sandbox.Run(ctx, func(budget *sandbox.Budget) error { return ev.runWithin(ctx, budget) }))
+}
 
-		if err := ev.executeTemplates(ctx, b, e, rootContext, conditions); err != nil {
-			return err
-		}
-		r.unanswered = e.Unanswered
-		r.skippedSubcharts = conditions.mayEnableMoreThan(r.chart)
-		r.joinDocuments(b)
-		return nil
-	})
-	return sandboxError(err)
+func (ev evaluation) runWithin(ctx context.Context, budget *sandbox.Budget) error {
+	result := ev.result
+	chartFile := ev.chart.files[rawFile(ev.chart.root, "Chart.yaml")]
+	budget.SetFile(chartFile.path) // errors outside of any template point there
+
+	// rootContext has Helm's built-in objects: .Values, .Release, .Capabilities and so on.
+	rootContext, err := buildRootContext(result.chart, ev.release, ev.options)
+	if err != nil {
+		return NewFault(budget.File(), oneLine(redact(err.Error(), ev.release.Sensitive)))
+	}
+	values := ev.release.withUnknownValues(rootContext["Values"].(common.Values))
+	rootContext["Values"] = common.Values(values)
+
+	evaluator := result.newEvaluator(ctx, budget, ev.release, ev.options, rootContext)
+	conditions := findSubchartConditions(evaluator, values, ev.chart.root, ev.enabledCharts)
+	evaluator.Unanswered = ev.earlierLookups
+	if err := ev.executeTemplates(ctx, budget, evaluator, rootContext, conditions); err != nil {
+		return err
+	}
+
+	result.unanswered = evaluator.Unanswered
+	result.skippedSubcharts = conditions.mayEnableMoreThan(result.chart)
+	result.joinDocuments(budget)
+	return nil
 }
 
 // executeTemplates lets Helm's engine decide the order of the templates and the dot of each. For that,

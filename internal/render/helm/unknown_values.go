@@ -15,9 +15,14 @@ import (
 //   - The values at the paths in Assumed are only probable, like a ${variable} that was not substituted.
 //   - Single values are encrypted.
 func (r Release) hidesValues() bool {
-	return r.hasUnreadableSource() || len(r.Assumed) > 0 || r.Decrypted && containsHidden(r.Values)
+	return r.hasUnreadableSource() || len(r.Assumed) > 0 || r.hasEncryptedValues()
 }
 
+// hasEncryptedValues reports whether Values has ciphertext that is decrypted on its way to the cluster.
+// Without decryption, the chart gets the ciphertext as ordinary text.
+func (r Release) hasEncryptedValues() bool { return r.Decrypted && containsHidden(r.Values) }
+
+// hasUnreadableSource relies on Overrides being set, if only to an empty map, whenever there is such a source.
 func (r Release) hasUnreadableSource() bool { return r.Overrides != nil }
 
 // withUnknownValues copies the merged values, and tags the unknown ones so that package partial can
@@ -27,17 +32,20 @@ func (r Release) withUnknownValues(values map[string]any) map[string]any {
 	for _, path := range r.Assumed {
 		assume(out, path, strings.Join(path, "."))
 	}
-	switch {
-	case !r.hasUnreadableSource():
-	case r.HiddenKeys == nil:
+	if !r.hasUnreadableSource() {
+		return out
+	}
+
+	if maySetAnyKey := r.HiddenKeys == nil; maySetAnyKey {
 		partial.MarkOverridable(out, r.Overrides)
-	default:
+	} else {
 		partial.MarkKeysOverridable(out, r.Overrides, r.HiddenKeys)
 	}
 	return out
 }
 
-// assume marks the value at a path as only probable, and returns the value to store.
+// assume marks the value at a path as only probable, under the name id. It edits maps and lists in place,
+// and returns what takes the place of value.
 func assume(value any, path []string, id string) any {
 	if len(path) == 0 {
 		return partial.Assume(id, value, partial.Assumed)

@@ -14,6 +14,9 @@ import (
 
 // followReferences adds to the plan the files, bases and components that the kustomization l refers to.
 // Entries that kustomize would download or run are omitted from the build.
+//
+// A kustomization with only a list of resources can be built by concatenating them. Anything else sets
+// p.needsKustomize.
 func (p *Plan) followReferences(l *layer) {
 	if !l.field("resources").IsList() {
 		p.needsKustomize = true
@@ -61,7 +64,8 @@ func addEach(l *layer, list model.Value, add func(*layer, model.Value)) {
 var remoteRef = regexp.MustCompile(`(?i)^(git::|[a-z][a-z0-9+.-]*://|[a-z][a-z0-9-]*@|github\.com[/:])`)
 
 func isRemote(ref string) bool {
-	return (strings.ContainsAny(ref, ":@") || strings.Contains(strings.ToLower(ref), "github.com")) && remoteRef.MatchString(ref)
+	mayBeRemote := strings.ContainsAny(ref, ":@") || strings.Contains(strings.ToLower(ref), "github.com") // faster than the pattern
+	return mayBeRemote && remoteRef.MatchString(ref)
 }
 
 // pathFields name files in kustomizations and in the configurations of built-in plugins.
@@ -104,7 +108,9 @@ func (p *Plan) locate(l *layer, ref string) string {
 	if err != nil || path.IsAbs(ref) || isRemote(ref) {
 		return ""
 	}
-	if p.tree.IsFile(name) && !revision.Within(name, dir) && !p.tree.Confines(name) {
+	// A file outside the kustomization's folder may be read only if it is part of the user's input.
+	mayBeRead := revision.Within(name, dir) || p.tree.Confines(name)
+	if p.tree.IsFile(name) && !mayBeRead {
 		p.fail(model.Position{File: l.file}, "kustomize cannot render it: a file lies outside of the kustomization that names it")
 		return ""
 	}
@@ -114,17 +120,13 @@ func (p *Plan) locate(l *layer, ref string) string {
 func (p *Plan) addResource(l *layer, item model.Value) {
 	switch name := p.locate(l, item.Text()); {
 	case isRemote(item.Text()):
-		o := Omission{Reason: NotFetched(item.Text()), Name: item.Text(), Base: parseRemoteBase(item.Text())}
-		o.Component = slices.Contains(l.field("components").Items(), item)
-		if isFileURL(item.Text()) && !o.Component {
-			o.URL = item.Text()
-		}
-		p.omit(l, item, o)
+		p.omit(l, item, remoteResourceOmission(l, item))
 	case name == "" && p.Err != nil: // the plan has already failed
 	case name == "" || !p.tree.Exists(name):
 		p.omit(l, item, Omission{Reason: missingResource(item.Text()), Name: item.Text(), Missing: true})
 	case p.tree.IsDir(name):
-		p.addLayer(name, l, model.Value{})
+		var noReplacement model.Value // use the folder's own kustomization.yaml
+		p.addLayer(name, l, noReplacement)
 	case p.parse(name).Encrypted:
 		p.omit(l, item, Omission{Reason: encryptedResource(path.Base(name)), Name: name, Digest: p.tree.ID(name)})
 	default:
@@ -133,12 +135,25 @@ func (p *Plan) addResource(l *layer, item model.Value) {
 	}
 }
 
+// remoteResourceOmission describes a remote entry, with what is needed to download it later: as a folder
+// of a git repository (Base), or as a single file (URL).
+func remoteResourceOmission(l *layer, item model.Value) Omission {
+	ref := item.Text()
+	o := Omission{Reason: NotFetched(ref), Name: ref, Base: parseRemoteBase(ref)}
+	o.Component = slices.Contains(l.field("components").Items(), item)
+	if isFileURL(ref) && !o.Component {
+		o.URL = ref
+	}
+	return o
+}
+
 // addFiles records patches and other configuration. containingFile has the references: it is the
 // kustomization itself, or the configuration of a built-in plugin.
 func (p *Plan) addFiles(l *layer, containingFile string, refs []model.Value) {
 	for _, ref := range refs {
 		_, file := splitKey(ref.Text())
-		// Only kustomizations are rewritten, so only there can a download take the place of a URL.
+		// To use a downloaded patch, the build edits its URL in the kustomization. It does not edit the
+		// configuration of a plugin, so a URL in there fails the build.
 		canBeDownloaded := containingFile == l.file && isFileURL(ref.Text()) && l.hasOwnPath(ref)
 		switch {
 		case canBeDownloaded:
@@ -148,7 +163,7 @@ func (p *Plan) addFiles(l *layer, containingFile string, refs []model.Value) {
 			p.Remote = true
 		default:
 			if name := p.locate(l, file); name != "" && p.tree.IsFile(name) {
-				p.parse(name)
+				p.parse(name) // records the file as an input, with any fatal syntax error
 				l.patches = append(l.patches, name)
 			} else if plainPath.MatchString(file) { // kept to explain the error that kustomize will give
 				p.absentFiles = append(p.absentFiles, absentFile{Position: manifest.At(containingFile, ref), name: file})

@@ -6,30 +6,49 @@ import (
 )
 
 // write adds a piece of template output, which is literal text or an unknown value, to the current line.
+// An unknown value is rendered as a made-up stand-in, so that the output stays YAML.
+//
 // If .secret is encrypted, the two pieces of `name: web-{{ .secret }}` give:
 //
 //	renderedText   "name: web-hidden", with the value's stand-in
 //	knownText      "name: web-" + unknownMark
 //	dependencies   .secret, and the conditions of the enclosing branches
 func (c *cursor) write(p piece) {
-	text := strings.ReplaceAll(p.text, noValue, "")
-	atLineStart := strings.Trim(c.line.renderedText, " -") == ""
-	if p.standInIsFiller && isBlank(text) && !atLineStart {
-		text = fillerText
-	}
-	// An unknown value with an empty stand-in in the first column may really print whole documents.
-	if p.kind == unknownPiece && p.encoded == nil && c.line.renderedText == "" && isBlank(text) {
+	atLineStart := strings.Trim(c.line.renderedText, " -") == "" // after at most indentation and list dashes
+	text := p.textToRender(atLineStart)
+
+	// An unknown text in the first column may really be whole documents, even if its stand-in is empty.
+	isUnknownText := p.kind == unknownPiece && p.encoded == nil
+	inFirstColumn := c.line.renderedText == ""
+	if isUnknownText && inFirstColumn && isBlank(text) {
 		c.draft.mayAddDocuments = true
 	}
-	// A map from toYaml counts as known text, and only its unknown leaves become dependencies.
+
+	// `toYaml` of {size: 3, password: SECRET} is known text, except for the one unknown leaf.
 	if p.isYAMLMap() && c.canStartField() {
 		c.line.unknownLeaves = append(c.line.unknownLeaves, p.encoded.leaves...)
 		c.line.leafLayout += p.layout
 		p.kind = literalPiece
 	}
+	c.writeLines(p, text, atLineStart)
+}
 
-	isPlaceholder := p.standInIsFiller || p.causes.lackProbableValue()
-	value := dependency{role: valueRole, id: p.id, layout: p.layout, causes: p.causes, standIn: !c.notTaken && isPlaceholder}
+// textToRender returns the text of a piece, as Helm would print it. After `key: `, an empty stand-in would
+// read as null, so a value about which nothing is known becomes the word "hidden".
+func (p piece) textToRender(atLineStart bool) string {
+	text := strings.ReplaceAll(p.text, noValue, "")
+	if p.standInIsFiller && isBlank(text) && !atLineStart {
+		return fillerText
+	}
+	return text
+}
+
+// writeLines appends the text of p, and begins a new line at each line break.
+func (c *cursor) writeLines(p piece, text string, atLineStart bool) {
+	isMadeUp := p.standInIsFiller || p.causes.lackProbableValue()
+	isRendered := !c.notTaken
+	value := dependency{role: valueRole, id: p.id, layout: p.layout, causes: p.causes, standIn: isRendered && isMadeUp}
+
 	segments := strings.Split(text, "\n")
 	for i, segment := range segments {
 		if i > 0 {
@@ -48,13 +67,14 @@ func (c *cursor) write(p piece) {
 		}
 		c.line.renderedText += segment
 		if segment != "" {
-			c.line.lastTakenBranch = takenBranch{}
+			c.line.lastTakenBranch = takenBranch{} // the line no longer ends with that branch
 		}
 		c.readSeparator()
 	}
 }
 
-// pendingLine is the line that is being read.
+// pendingLine is the line that is being read. Both branches of an `if` on an unknown value are read, but only
+// the one that the stand-ins take is rendered. The condition of a branch is called its guard.
 type pendingLine struct {
 	line
 	// hasContent is true if it has more than white space.
@@ -71,9 +91,10 @@ type pendingLine struct {
 	firstGuards, lastGuards []dependency
 	// boundaries are the starts and ends of branches, which matter if more text follows on the line.
 	boundaries []dependency
-	// untakenParents take effect on the next line.
+	// untakenParents are keys in untaken branches. With the real values, the next lines may be nested below them.
 	untakenParents []untakenParent
 	// lastTakenBranch is the branch that the line ends with, if it lies wholly on this line.
+	// An `else` that follows must continue from the text before that branch.
 	lastTakenBranch takenBranch
 }
 
@@ -113,7 +134,8 @@ func (c *cursor) addGuardsToLine() {
 	}
 }
 
-// readSeparator starts a document as soon as a line begins with "---", since a branch may follow.
+// readSeparator starts a new document, and drops the "---" from the line. It does not wait for the end of
+// the line, because a branch that follows on it already belongs to the new document.
 func (c *cursor) readSeparator() {
 	rest, separates := strings.CutPrefix(c.line.renderedText, "---")
 	if !separates {
@@ -122,8 +144,8 @@ func (c *cursor) readSeparator() {
 	c.startDocument()
 	c.line.renderedText = strings.TrimLeft(rest, " ")
 	c.line.knownText = strings.TrimLeft(strings.TrimPrefix(c.line.knownText, "---"), " ")
-	c.line.untakenParents = nil
-	if c.line.renderedText == "" && len(c.line.leadingUnknowns) == 0 {
+	c.line.untakenParents = nil // they were keys of the previous document
+	if hadOnlySeparator := c.line.renderedText == "" && len(c.line.leadingUnknowns) == 0; hadOnlySeparator {
 		c.line = pendingLine{}
 	}
 }

@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// keySeparator joins the keys of a path. Unlike a dot, it cannot occur in a key.
+const keySeparator = "\x00"
+
 // readTypeOrName records the apiVersion, kind or name that a line of template output sets, if any. It
 // gets the lines of both sides of a branch on an unknown value, so a document may have several kinds:
 //
@@ -20,13 +23,13 @@ func (d *Document) readTypeOrName(l line) {
 		return
 	}
 
-	switch path := strings.Join(l.fullPath, "\x00"); path {
-	case "metadata":
+	switch path := strings.Join(l.fullPath, keySeparator); path {
+	case "metadata": // metadata: {name: web}
 		if match := flowName.FindStringSubmatch(value.scalar.Text); match != nil {
 			value.scalar.Text = match[1]
 			d.setName(value)
 		}
-	case "metadata\x00name":
+	case "metadata" + keySeparator + "name":
 		d.setName(value)
 	default:
 		d.addTypeField(path, value)
@@ -49,14 +52,14 @@ func valueOnLine(l line) lineValue {
 	_, text, hasKey := strings.Cut(l.renderedText, ":")
 	text, _, _ = strings.Cut(text, " #")
 	scalar := Scalar{Text: strings.Trim(text, " \t\r\"'"), Computed: l.isComputed()}
-	hasNoText := l.renderedText == "" || hasKey && scalar.Text == ""
+	hasNoText := l.renderedText == "" || (hasKey && scalar.Text == "")
 	return lineValue{scalar: scalar, hasKey: hasKey, isAbsent: hasNoText && !scalar.Computed}
 }
 
 // readItemType reads a line in the items of a List.
 func (d *Document) readItemType(l line, value lineValue) {
 	const itemDepth = 2 // "items" and the index
-	pathInItem := strings.Join(l.fullPath[min(itemDepth, len(l.fullPath)):], "\x00")
+	pathInItem := strings.Join(l.fullPath[min(itemDepth, len(l.fullPath)):], keySeparator)
 	if pathInItem != "" {
 		if !value.isAbsent {
 			d.Items.addTypeField(pathInItem, value)
@@ -91,8 +94,8 @@ func (t *Types) addTypeField(path string, value lineValue) {
 	}
 }
 
-// addScalar adds the value on a line. A line without a key, such as that of an unknown entry
-// of an encoded map, belongs to the last value.
+// addScalar adds the value on a line to the possible values of a field. A line without a key continues
+// the previous value. Such lines are not joined, so that value counts as Computed, and may be any.
 func addScalar(values []Scalar, value Scalar, hasKey bool) []Scalar {
 	switch {
 	case hasKey:

@@ -22,7 +22,8 @@ type Answer struct {
 	Unknown [][]string
 }
 
-// callBit returns the bit in Causes.Calls for an index of Evaluator.Unanswered.
+// callBit returns the bit for Evaluator.Unanswered[index] in Causes.Calls, which is the set of unanswered
+// calls that a value depends on.
 func callBit(index int) uint64 {
 	const lastBit = 63 // all further calls share it
 	return 1 << min(index, lastBit)
@@ -37,11 +38,14 @@ func (e *Evaluator) evalLookup(args []any) any {
 	if e.Lookup == nil {
 		return e.trackNewMap(map[string]any{})
 	}
-	// Charts repeat a call in every helper. Equal calls share one result, or alternatives would pile up.
+	// argsSummary has a digest of the arguments (id), a concrete value for each (standIn), and the reasons
+	// why the real ones may differ (causes).
 	argsSummary := e.summarize(args)
+
+	// Charts repeat a call in every helper. Equal calls share one result, or alternatives would pile up.
 	result := e.lookupsByArgs[argsSummary.id]
 	if result == nil {
-		result = &lookupResult{id: argsSummary.id, aliases: newAliasNode(0)}
+		result = &lookupResult{id: argsSummary.id, aliases: newSharedWriteRecord()}
 		e.lookupsByArgs[argsSummary.id] = result
 	}
 	result.calls++
@@ -64,16 +68,21 @@ func (e *Evaluator) evalLookup(args []any) any {
 	return result.answer
 }
 
+// newSharedWriteRecord returns the record of what `set` and `merge` write to an unknown result. Calls in
+// different branches share the result, so it counts as older than any branch.
+func newSharedWriteRecord() *aliasNode {
+	const createdAtStart = 0
+	return newAliasNode(createdAtStart)
+}
+
 // callWithStandIns returns the call with the probable value of each argument.
 func callWithStandIns(args *unknown) Call {
 	var texts [4]string
 	for i, standIn := range args.standIn.([]any) {
 		texts[i], _ = standIn.(string)
 	}
-	return Call{
-		APIVersion: texts[0], Kind: texts[1], Namespace: texts[2], Name: texts[3],
-		Indirect: args.standInIsFiller || args.causes.lackProbableValue(),
-	}
+	argsAreMadeUp := args.standInIsFiller || args.causes.lackProbableValue() // as for an encrypted name
+	return Call{APIVersion: texts[0], Kind: texts[1], Namespace: texts[2], Name: texts[3], Indirect: argsAreMadeUp}
 }
 
 // lookupResult is what all calls with the same arguments share.
@@ -118,7 +127,8 @@ func (e *Evaluator) trackLookupMaps(v any, result *lookupResult) {
 
 // answeredValue converts an Answer to a template value, with unknown values for its Unknown fields.
 func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer) any {
-	// Later calls share the object. It is copied as if outside all branches, so that each undoes its writes to it.
+	// After a branch on an unknown condition, the evaluator undoes the branch's writes, except to maps that
+	// were created inside it. Later calls share this object, so it is created as if outside all branches.
 	branches := e.branches
 	e.branches = nil
 	defer func() { e.branches = branches }()
@@ -130,24 +140,33 @@ func (e *Evaluator) answeredValue(call Call, argsSummary *unknown, answer Answer
 		}
 		if parent != nil {
 			field := e.unansweredValue(call, deriveUnknown(argsSummary, strings.Join(path, ".")), missing{})
-			field.mayBeMissing, field.aliases = true, newAliasNode(0)
+			field.mayBeMissing = true
+			field.aliases = newSharedWriteRecord()
 			parent[path[len(path)-1]] = field
 		}
 	}
 	if argsAreKnown := argsSummary.causes.Sources == 0; argsAreKnown {
 		return object
 	}
-	// The arguments are only assumed, and other ones would find another object.
+	return e.objectOrUnknown(object, argsSummary)
+}
+
+// objectOrUnknown is the result of a call whose arguments are only probable: the object that they find or,
+// if the real arguments differ, an unknown one.
+func (e *Evaluator) objectOrUnknown(object map[string]any, argsSummary *unknown) *choice {
 	found := e.summarize(object)
 	other := deriveUnknown(argsSummary, "lookup", found.id)
-	other.nonEmpty, other.aliases = len(object) > 0, newAliasNode(0)
+	other.nonEmpty = len(object) > 0
+	other.aliases = newSharedWriteRecord()
 	return &choice{when: newCondition(argsSummary, "as assumed", likelyToHold), then: object, otherwise: other, size: 2}
 }
 
 // unansweredValue returns the unknown result of a call, and adds the call to e.Unanswered.
+// Templates render standIn in its place.
 func (e *Evaluator) unansweredValue(call Call, args *unknown, standIn any) *unknown {
 	u := deriveUnknown(args, "lookup")
-	u.standIn, u.standInIsFiller, u.causes = standIn, false, u.causes.withoutActions()
+	u.standIn, u.standInIsFiller = standIn, false
+	u.causes = u.causes.withoutActions() // the result has none of the arguments' text, which `tpl` could run
 	// A call in a branch that the probable values do not take is not reported as unanswered.
 	if e.inUnlikelyBranch(Assumed) {
 		u.causes.Sources |= Assumed

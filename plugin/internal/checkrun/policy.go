@@ -29,14 +29,15 @@ type Policy struct {
 
 	// machineKinds combines the setting of both revisions, so that a change cannot remove a kind.
 	machineKinds []kinds.Link
-	// deferred are the edited settings that take effect after the merge.
+	// deferred are the settings, such as fetchAllow, that the change extends but that are read from the base.
+	// Those edits take effect only after the merge.
 	deferred []deferredSetting
-	// baseTrust holds the base's suppressions. It is nil unless the change can edit an active gate's
-	// settings.
+	// baseTrust has the base's suppressions, and a warning for each setting that the change relaxes. It is nil
+	// without a base revision, or if rollouts are not limited.
 	baseTrust *baseTrust
 	// otherRepositoryApprovalsDir is, for `check -f ../fleet`, the setting approvalsDir of that repository.
 	otherRepositoryApprovalsDir string
-	// isApproveCommand is set by ForApproving.
+	// isApproveCommand is true if the policy serves `approve`, which writes approvals.
 	isApproveCommand bool
 }
 
@@ -48,10 +49,13 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 		return Policy{}, err
 	}
 
+	// Refuse invalid new values now. Those that are read from the base would otherwise fail after the merge.
 	if err := p.checkSettingsEdits(ctx); err != nil {
 		return Policy{}, err
 	}
 
+	// Either revision can turn these two on, unless the flag is given. options already has the work tree's
+	// gateScaleDown.
 	current := revisions.Current
 	requiresApproval := settings.Enabled(current.RequireApproval) || settings.Enabled(p.base.RequireApproval)
 	if requiresApproval && !options.Given["require-approval"] {
@@ -65,6 +69,7 @@ func NewPolicy(ctx context.Context, options Options, revisions *settings.Revisio
 	p.options, p.baseTrust = p.options.enforceBaseSettings(p.base, current)
 	if p.baseTrust != nil {
 		p.baseTrust.baseline = baselineAt(ctx, baseRef, p.base)
+		// With --fail-on warning, a change that removes a broken setting could otherwise never be merged.
 		p.baseTrust.warnings = p.withoutWarningsThatBlockRepair(ctx, p.baseTrust.warnings)
 	}
 	p.otherRepositoryApprovalsDir = p.findOtherRepositoryApprovalsDir(ctx)

@@ -18,7 +18,8 @@ type relaxation struct {
 	restore       func(*Options)
 }
 
-// relaxations has an entry for each setting that can weaken the gate.
+// relaxations has an entry for each setting that can weaken the gate. before has the settings of the base
+// revision, and current those of the pull request.
 func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 	dropped := func(was, is *bool) bool { return settings.Enabled(was) && !settings.Enabled(is) }
 	raised := func(was, is *int) bool { return was != nil && (is == nil || *is > *was) }
@@ -42,6 +43,7 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 		},
 		{
 			setting: "noRollout", flag: "no-rollout",
+			// Replacing noRollout by required approvals is no relaxation: an unapproved rollout still fails.
 			relaxed: dropped(before.NoRollout, current.NoRollout) && !o.Limits.RequireApproval,
 			restore: func(o *Options) { o.Limits.NoRollout = true },
 		},
@@ -65,8 +67,8 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 			relaxed: strictness(current) < strictness(before),
 			restore: func(o *Options) { o.FailOn = cmp.Or(before.FailOn, "error") },
 		},
-		// Any change of the profile or the feature gates counts as relaxing. Ignoring per-pool versions
-		// hides the rollouts that they cause, and honoring them hides those that they prevent.
+		// The profile and the feature gates decide whether a pool's own version counts. Either answer can hide
+		// a rollout, so any change of them counts as relaxing.
 		{
 			setting: "profile", flag: "profile",
 			relaxed: profile(current) != profile(before),
@@ -79,7 +81,7 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 			setting: "featureGates", flag: "feature-gates",
 			relaxed: current.Gates() != before.Gates(),
 			restore: func(o *Options) {
-				o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // The base's invalid gates were skipped.
+				o.Topology.Gates, _ = topology.ParseGates(before.Gates()) // Invalid gates were dropped when the base was read.
 			},
 		},
 		{
@@ -91,7 +93,8 @@ func (o Options) relaxations(before, current *config.Loaded) []relaxation {
 			setting: "ignorePaths",
 			relaxed: len(newPaths) > 0,
 			restore: func(o *Options) {
-				for _, glob := range newPaths { // once each: --ignore may give the same glob
+				// o.Ignore joins the setting with --ignore. Remove only one copy, as the flag may have the glob too.
+				for _, glob := range newPaths {
 					if i := slices.Index(o.Ignore, glob); i >= 0 {
 						o.Ignore = slices.Delete(o.Ignore, i, i+1)
 					}

@@ -14,8 +14,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// showsMoreThan compares two evaluations of one change. For a, more charts were downloaded, although the
-// user declared them --unrelated to machines. The downloads were needed if they
+// showsMoreThan tests the user's claim that some charts are --unrelated to machines. The change was
+// evaluated twice: in a, downloads were tried for the units in a.tried, and in other for fewer of them.
+// The extra downloads were needed if they
 //
 //   - contain pools,
 //   - cause a rollout, a deletion or a scale-down, or
@@ -39,11 +40,11 @@ func (a attempt) rendersCompletely(id render.ID) bool {
 	return a.tried[id] && !slices.ContainsFunc(a.result.Gaps, func(g evaluate.Gap) bool { return g.Unit.ID == id })
 }
 
-// revealsPools reports whether the tried units, or units that only they define, show more pools in the
-// second comparison than in the first.
-func revealsPools(first, second *pipeline.Change, tried map[render.ID]bool) bool {
+// revealsPools reports whether the tried units, or units that only they define, show more pools with the
+// downloads than without.
+func revealsPools(withoutDownloads, withDownloads *pipeline.Change, tried map[render.ID]bool) bool {
 	known := map[render.ID]bool{}
-	for _, u := range slices.Concat(first.Units.Head, first.Units.Base) {
+	for _, u := range slices.Concat(withoutDownloads.Units.Head, withoutDownloads.Units.Base) {
 		known[u.ID] = true
 	}
 
@@ -51,7 +52,7 @@ func revealsPools(first, second *pipeline.Change, tried map[render.ID]bool) bool
 		isNewChild := !known[u.ID] && u.Parent != nil && tried[u.Parent.ID]
 		return tried[u.ID] || isNewChild
 	}
-	return countSignsOfPools(second, isFromDownload) > countSignsOfPools(first, isFromDownload)
+	return countSignsOfPools(withDownloads, isFromDownload) > countSignsOfPools(withoutDownloads, isFromDownload)
 }
 
 // countSignsOfPools counts the included units that have pools, and their objects that shape machines. A
@@ -67,9 +68,8 @@ func countSignsOfPools(c *pipeline.Change, include func(*target.Unit) bool) int 
 	return signs
 }
 
-// replacesMoreMachines reports whether the second evaluation has a certain rollout, deletion or
-// scale-down that the first lacks.
-func replacesMoreMachines(first, second *evaluate.Result) bool {
+// replacesMoreMachines reports whether the downloads reveal a certain rollout, deletion or scale-down.
+func replacesMoreMachines(withoutDownloads, withDownloads *evaluate.Result) bool {
 	type effect struct {
 		pool        verdict.Key
 		folder, how string
@@ -81,11 +81,13 @@ func replacesMoreMachines(first, second *evaluate.Result) bool {
 	}
 
 	known := map[effect]bool{}
-	for _, p := range first.Pools() {
+	for _, p := range withoutDownloads.Pools() {
 		known[effectOf(p)] = true
 	}
-	return slices.ContainsFunc(second.Pools(), func(p verdict.Pool) bool {
-		losesMachines := p.Replaces() && gate.NeedsApproval(*p.Rollout) || p.ScaledDown > 0
+	return slices.ContainsFunc(withDownloads.Pools(), func(p verdict.Pool) bool {
+		// NeedsApproval excludes an empty pool, and a rollout that was already under way.
+		startsReplacing := p.Replaces() && gate.NeedsApproval(*p.Rollout)
+		losesMachines := startsReplacing || p.ScaledDown > 0
 		return losesMachines && !known[effectOf(p)]
 	})
 }

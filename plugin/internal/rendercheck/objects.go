@@ -30,7 +30,8 @@ func HasVersion(object model.Value) bool {
 }
 
 // Object checks that the annotation rollout-pin.dev/render-version was raised if the rest of an object changed
-// from base to head.
+// from base to head. Some tools update machines only when that version changes, so an edit without a bump
+// would not reach the existing ones.
 //
 // Some fields cannot be compared: an encrypted value, or a field of a live object that may be a default. They
 // are left out. If they may have changed, they are "uncertain", and the result says so instead of passing.
@@ -44,7 +45,9 @@ func Object(head, base *rendering.Object) (model.Result, error) {
 
 	baseOutput := outputOf(blankFields(sides.base, hiddenFields), sides.ignored)
 	headOutput := outputOf(blankFields(sides.head, hiddenFields), sides.ignored)
-	comparisons, out := Pairs(baseOutput, headOutput, versionKey) // at most one, since each output has one object
+	// Pairs matches the objects of two outputs, so here it gives at most one comparison. If the object moves
+	// to another apiVersion, out may have a note instead.
+	comparisons, out := Pairs(baseOutput, headOutput, versionKey)
 	for _, c := range comparisons {
 		c.Object = head.Ref()
 		c.Where = head.Origin.At(head.Line(), head.Column())
@@ -85,6 +88,7 @@ func comparableSides(head, base *model.Object) (objectSides, error) {
 		return objectSides{}, err
 	}
 
+	// managedFields or the last-applied annotation show which fields of the live object came from a manifest.
 	applied := ownership.AppliedTo(base, render.DefaultVersionKey, sentHead.Value)
 	appliedBase, err := withContent(base, applied.Manifest)
 	if err != nil {
@@ -93,8 +97,8 @@ func comparableSides(head, base *model.Object) (objectSides, error) {
 	return objectSides{head: sentHead, base: appliedBase, ignored: deliveryFields, uncertainFields: sent.allUncertainFields(applied)}, nil
 }
 
-// runObjectRules runs the rules on one object. If the content looks unchanged but some fields are
-// uncertain, a missing bump gives a not-evaluated note, and a bump is not called needless.
+// runObjectRules runs the rules on one object. If its content looks unchanged but some fields are
+// uncertain, neither keeping the version nor raising it can be judged.
 func runObjectRules(c *render.Comparison, uncertain []string) model.Result {
 	looksUnchanged := c.Base != nil && c.Base.Digests.Fingerprint == c.Head.Digests.Fingerprint
 	if !looksUnchanged {
@@ -136,6 +140,8 @@ func outputOf(o *model.Object, ignored render.Globs) render.Output {
 	whole := manifest.EditedCopy(o, func(root *yaml.Node) {
 		manifest.SetAt(root, []string{"metadata", "namespace"}, manifest.StringNode(o.Namespace))
 	})
-	singleRender := render.Case{Renders: []render.Render{{{Root: whole.Value}}}}
+	// Merge flattens any number of renders. Here there is one, with one document.
+	document := render.Document{Root: whole.Value}
+	singleRender := render.Case{Renders: []render.Render{{document}}}
 	return singleRender.Merge(versionKey.Options(render.Options{Ignore: ignored}))
 }

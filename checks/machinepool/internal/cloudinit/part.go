@@ -14,9 +14,15 @@ const CloudConfigType = "text/cloud-config"
 
 const jinjaType = "text/jinja2"
 
-// Part is one part of a MIME multipart message, or an entry of a cloud-config archive. In its text,
-// payloadMark stands for the bootstrap data, unknownMark for an unknown value, and derivedMark for an
-// unknown value that may contain the bootstrap data.
+// Part is one part of a MIME multipart message, or an entry of a cloud-config archive. A Terraform module
+// wraps the bootstrap data (the payload) in such a message to add configuration of its own. It writes the
+// message by hand, or with the part blocks of a cloudinit_config.
+//
+// The text has placeholders for what lint cannot know:
+//
+//	payloadMark   the bootstrap data
+//	derivedMark   an unknown value that may contain the bootstrap data
+//	unknownMark   any other unknown value
 type Part struct {
 	contentType, mergeType string
 	contentTypeLine        line
@@ -44,7 +50,8 @@ func (p Part) staticOrDynamicBlock() *hclsyntax.Block {
 	if p.contentTypeLine.isBlank() {
 		return nil
 	}
-	return p.contentTypeLine.pieces[0].block
+	headerStart := p.contentTypeLine.pieces[0] // each piece of a line records where in the module it is from
+	return headerStart.block
 }
 
 // Header returns the position of a handwritten Content-Type header. It is zero for any other part.
@@ -90,13 +97,17 @@ func (p Part) contentLines() []line {
 	return out
 }
 
+// mayAffectCloudConfig is false for a part such as a shell script.
+func (p Part) mayAffectCloudConfig() bool { return p.format() != otherFormat }
+
 // isCertainlyPayload reports whether the part certainly begins with the bootstrap data, and cloud-init may use
 // it as configuration.
 func (p Part) isCertainlyPayload() bool {
-	return p.format() != otherFormat && firstLine(p.contentLines()) == payloadMark
+	return p.mayAffectCloudConfig() && firstLine(p.contentLines()) == payloadMark
 }
 
-// spaceBeforePayload reports a blank line or an indentation that keeps cloud-init from seeing a template.
+// spaceBeforePayload reports a blank line or an indentation before the bootstrap data. kubeadm's data begins
+// with "## template: jinja", which cloud-init then does not recognize.
 func (p Part) spaceBeforePayload() bool {
 	if p.base64 || p.compressed() || p.hasUnknownHeader {
 		return false
@@ -110,7 +121,7 @@ func (p Part) mayBePayload() bool {
 	if p.isInclude() {
 		return mayHoldPayload(joinLines(p.body))
 	}
-	return p.format() != otherFormat && strings.HasPrefix(firstLine(p.contentLines()), derivedMark)
+	return p.mayAffectCloudConfig() && strings.HasPrefix(firstLine(p.contentLines()), derivedMark)
 }
 
 func (p Part) isInclude() bool {

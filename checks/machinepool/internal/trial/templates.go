@@ -10,7 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// templateCall renders templatefile(path, variables) or templatestring(text, variables).
+// templateCall renders templatefile(path, variables) or templatestring(text, variables). names has the
+// local names at the call, such as those of a for expression. If it cannot render, the result is unknown.
 func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, args []cty.Value, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var template hclsyntax.Expression
 	if text, isText := AsString(args[0]); isText && function == "templatestring" {
@@ -23,8 +24,8 @@ func (s *scope) templateCall(function string, call *hclsyntax.FunctionCallExpr, 
 	if template == nil || !known {
 		return cty.DynamicVal, nil
 	}
-	// If users can change the variables, the template's conditions are undecided: later runs try each of
-	// their outcomes.
+	// With { gpu = var.gpu }, users decide whether the template takes `%{ if gpu }`. Record that the enclosing
+	// declaration may have such a condition, so that later runs try both outcomes, and not only the default.
 	if s.run.currentDeclaration.dependencies.has(readsUserVariables) {
 		s.run.recordDependency(readsUndecidedCondition)
 	}
@@ -82,21 +83,28 @@ func isUserSettable(names *hcl.EvalContext, variable string) bool {
 	return names.Variables[userSettablePrefix+variable] != cty.NilVal
 }
 
-// markUserSettable marks the template variables that depend on user variables, so that conditions on
-// them stay undecided inside the template.
+// markUserSettable marks the template variables that users can change: in { gpu = var.gpu, port = 22 },
+// only gpu. The marks matter only in a run that tries the outcomes of conditions.
 func (s *scope) markUserSettable(variables map[string]cty.Value, variablesExpr hclsyntax.Expression, names *hcl.EvalContext) {
 	object, isObject := variablesExpr.(*hclsyntax.ObjectConsExpr)
 	if !isObject || !s.run.exploresBranches() {
 		return
 	}
 
-	literalCount := len(s.run.literals)
 	for _, item := range object.Items {
-		outer := s.run.beginTrackingDependencies()
-		s.value(item.ValueExpr, names)
-		if s.run.endTrackingDependencies(outer).has(readsUserVariables) {
+		if s.exprReadsUserVariables(item.ValueExpr, names) {
 			variables[userSettablePrefix+module.KeyText(item.KeyExpr)] = cty.True
 		}
 	}
-	s.run.literals = s.run.literals[:literalCount] // Forget those that this second evaluation recorded.
+}
+
+// exprReadsUserVariables evaluates an expression once more, to see what it reads. Evaluating also records
+// the string literals that findings point at, so the repeated ones are dropped again.
+func (s *scope) exprReadsUserVariables(expr hclsyntax.Expression, names *hcl.EvalContext) bool {
+	literalCount := len(s.run.literals)
+	outer := s.run.beginTrackingDependencies()
+	s.value(expr, names)
+	dependencies := s.run.endTrackingDependencies(outer)
+	s.run.literals = s.run.literals[:literalCount]
+	return dependencies.has(readsUserVariables)
 }

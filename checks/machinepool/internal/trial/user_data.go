@@ -14,9 +14,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// textFunction evaluates the functions of one argument that build user data. Their argument may be
-// partly known: a string with UnknownMark in place of values such as a resource's ID. If handled is false,
+// textFunction evaluates the Terraform functions of one argument that build user data. If handled is false,
 // the ordinary implementation applies.
+//
+// For Terraform, a text with one unknown part is wholly unknown. Rules need the rest of the user data, so
+// here the text stays a string, with special characters in it:
+//
+//	UnknownMark   stands for an unknown part, such as the ID of a resource
+//	inexactMark   says that Terraform would not produce exactly these bytes
+//	GzipMark      says that Terraform would have compressed the text
 func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled bool) {
 	switch name {
 	case "file", "filebase64":
@@ -40,7 +46,7 @@ func (s *scope) textFunction(name string, arg cty.Value) (v cty.Value, handled b
 		return cty.NilVal, false
 	case name == "base64encode":
 		return cty.StringVal(encodeBase64(text)), true
-	case name == "base64decode" && strings.HasPrefix(text, inexactMark):
+	case name == "base64decode" && strings.HasPrefix(text, inexactMark): // undoes encodeBase64
 		return cty.StringVal(DecodeText(text) + inexactMark), true
 	case name == "length" && isLongerThanAName(text):
 		return boundedLength(text), true
@@ -56,8 +62,12 @@ func boundedLength(text string) cty.Value {
 	return cty.UnknownVal(cty.Number).Refine().NotNull().NumberRangeInclusive(cty.Zero, maxLength).NewValue()
 }
 
-// isLongerThanAName tells user data from names and IDs. A hundred bytes count as one line break.
-func isLongerThanAName(text string) bool { return strings.Count(text, "\n")+len(text)/100 > 2 }
+// isLongerThanAName tells user data from names and IDs, by whether it would fill several lines.
+func isLongerThanAName(text string) bool {
+	const bytesPerLine = 100
+	lineBreaks := strings.Count(text, "\n") + len(text)/bytesPerLine
+	return lineBreaks > 2
+}
 
 // DecodeText returns evaluated user data as a machine would read it. It undoes encodeBase64 and
 // encodeGzip, and drops inexactMark. UnknownMark stays in place of each unknown part.
@@ -104,7 +114,7 @@ func (s *scope) fileContent(function string, name cty.Value) (v cty.Value, found
 // serializeWithMarks simulates yamlencode or jsonencode. The result has the right keys, but is marked
 // as inexact, because Terraform formats it differently.
 func serializeWithMarks(v cty.Value, marshal func(any) ([]byte, error)) cty.Value {
-	v = exportsToUnknown(v)
+	v = exportsToUnknown(v) // the outputs of the cluster's module are only simulated
 	if !v.IsKnown() {
 		return cty.DynamicVal
 	}
@@ -122,9 +132,9 @@ func toGoValue(v cty.Value) any {
 		return nil
 	case v.IsKnown() && v.Type().IsPrimitiveType():
 		return KnownText(v)
-	case !iterable(v):
+	case !iterable(v): // unknown, or a collection with unknown keys
 		return UnknownMark
-	case !hasFields(v):
+	case !hasFields(v): // a list, which must not be nil, or an empty one would be encoded as null
 		return append([]any{}, lists.Map(v.AsValueSlice(), toGoValue)...)
 	}
 

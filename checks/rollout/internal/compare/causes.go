@@ -29,8 +29,8 @@ func (t *topology) findCauses(p *pool, answer Answer) []Cause {
 		return all
 	}
 
-	// Edits of apiVersion come last. If several references migrate together, reverting one of them only
-	// seems to make a difference.
+	// Suppose that several references move to a new apiVersion together. Undoing only one of them seems to
+	// make a difference, although the move as a whole may make none. So such edits are listed last.
 	isAPIVersion := func(c Cause) bool { return strings.HasSuffix(c.Path, ".apiVersion") }
 	return slices.Concat(lists.Filter(decisive, func(c Cause) bool { return !isAPIVersion(c) }), lists.Filter(decisive, isAPIVersion))
 }
@@ -43,15 +43,15 @@ func (t *topology) isDecisive(reverted revertedEdit, p *pool, answer Answer) boo
 	}
 	withEdit, _ := t.after.generatedPool(p.key)
 	comparison, err := p.compareGenerated(withoutEdit, withEdit)
-	switch {
-	case err != nil:
+	if err != nil {
 		return false
-	case comparison.replaces, !comparison.due.IsZero():
-		return true
-	case t.deferrals[p.key] == resumedMaybeBehind && reverted.deferredPools[p.key]:
-		return true // the edit ends the deferral of the pool's upgrade, and an upgrade may be waiting
 	}
-	return answer == Unknown && comparison.mayReplace
+
+	schedulesRollout := !comparison.due.IsZero()
+	// Removing defer-upgrade releases a pool that may still run an older version.
+	mayResumeUpgrade := t.deferrals[p.key] == resumedMaybeBehind && reverted.deferredPools[p.key]
+	makesAnswerUnknown := answer == Unknown && comparison.mayReplace
+	return comparison.replaces || schedulesRollout || mayResumeUpgrade || makesAnswerUnknown
 }
 
 // revertedEdit is an edit, with what the Cluster would be without it.
@@ -79,28 +79,31 @@ func (t *topology) revertEachEdit() []revertedEdit {
 
 // revertEdit generates the topology without one edit. If that fails, the result has only the cause.
 func (t *topology) revertEdit(candidate candidateEdit) revertedEdit {
+	out := revertedEdit{cause: candidate.cause}
+	objectsWithoutEdit := candidate.reverted()
+	if objectsWithoutEdit == nil {
+		return out
+	}
+
+	// Generate in the same way as for the whole change, so that only the edit makes a difference.
 	state := topologyState{
-		store:            candidate.reverted(),
+		store:            objectsWithoutEdit,
 		cluster:          t.new,
 		versionOverrides: t.after.versionOverrides,
 		representatives:  t.after.representatives,
 		unpatched:        t.after.unpatched,
 	}
-	out := revertedEdit{cause: candidate.cause}
-	if state.store == nil {
-		return out
-	}
 
 	// If the undone edit is in the Cluster, it may also change the class, pool versions and deferrals.
 	class := classOf(t.new)
-	if data, edited := state.store.overrides[t.new]; edited {
-		c, err := withContent(t.new, data)
+	if revertedContent, editIsInCluster := objectsWithoutEdit.overrides[t.new]; editIsInCluster {
+		cluster, err := withContent(t.new, revertedContent)
 		if err != nil {
 			return out
 		}
-		class = classOf(c)
-		state.versionOverrides = t.versionOverrides(c)
-		out.deferredPools = deferredPools(c)
+		class = classOf(cluster)
+		state.versionOverrides = t.versionOverrides(cluster)
+		out.deferredPools = deferredPools(cluster)
 	}
 
 	state.blueprint = state.store.blueprint(class)

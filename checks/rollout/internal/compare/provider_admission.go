@@ -10,8 +10,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// admitProviderObjects validates the providers' objects in the input against the descriptions in
-// package provider, since their webhooks are not linked in.
+// admitProviderObjects predicts which objects of the input a provider's webhook refuses, such as an edited
+// AWSMachineTemplate. Those webhooks are not compiled in, so package provider describes them as data.
 func (m *assessment) admitProviderObjects() {
 	for _, gk := range m.New.Kinds() {
 		description, described := provider.Lookup(gk.Group, gk.Kind)
@@ -21,22 +21,31 @@ func (m *assessment) admitProviderObjects() {
 
 		for _, o := range m.New.List(gk, "") {
 			old, _ := m.Base.Get(gk, o.Namespace, o.Name)
-			if old == o || !m.shouldCheck(o) {
-				continue
-			}
-			if _, incomparable := model.WhyIncomparable(withPlaceholderVersions(old, o)); incomparable {
-				continue
-			}
-
-			admission := description.Admit(m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
-			for _, r := range admission.Refusals {
-				m.refuse(o, engine.Refusal(r))
-			}
-
-			if admission.Uncertain && description.IsFullyImmutable() {
-				m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
+			isUntouched := old == o // both states share the object
+			if !isUntouched && m.shouldCheck(o) {
+				m.admitProviderObject(description, old, o)
 			}
 		}
+	}
+}
+
+// admitProviderObject records the refusals of one object. old is nil for a creation.
+func (m *assessment) admitProviderObject(description *provider.Kind, old, o *model.Object) {
+	// If eu-west-1 becomes ${REGION}, it is unknown whether the field changes. A version that is the same
+	// variable on both sides does not prevent the comparison.
+	if _, incomparable := model.WhyIncomparable(withPlaceholderVersions(old, o)); incomparable {
+		return
+	}
+
+	stored := m.oldForAdmission(old, o) // nil if the deploy tool creates o under a new name
+	admission := description.Admit(m.oldStore.data(stored), m.newStore.data(o))
+	for _, r := range admission.Refusals {
+		m.refuse(o, engine.Refusal(r))
+	}
+
+	// An edit of an immutable template may only spell out a default, or be allowed in some releases.
+	if admission.Uncertain && description.IsFullyImmutable() {
+		m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
 	}
 }
 
@@ -54,11 +63,14 @@ func RefusalRisk(gk model.GroupKind) string {
 
 // providerRefusals validates the generated objects that the topology controller edits in
 // place: the control plane with the Cluster's infrastructure, or the infrastructure of a MachinePool.
+// before and after are the objects that it generates for the pool.
 func (p *pool) providerRefusals(before, after engine.Made) []engine.Refusal {
 	if !p.topology.before.isFullyGenerated() || !p.topology.after.isFullyGenerated() {
 		return nil
 	}
-	out := generatedRefusals(p.providerState(before, before.Object).Object, p.providerState(after, after.Object).Object)
+	oldProviderObject := p.providerState(before, before.Object).Object
+	newProviderObject := p.providerState(after, after.Object).Object
+	out := generatedRefusals(oldProviderObject, newProviderObject)
 	if p.isControlPlaneEntry() {
 		out = append(out, generatedRefusals(before.Cluster, after.Cluster)...)
 	}

@@ -25,26 +25,33 @@ func (m *assessment) addStandalonePools() {
 			if !m.Selects(o) {
 				continue
 			}
-			if !m.isGenerated(o) {
+			if m.isGenerated(o) {
+				m.addGeneratedPool(o, evaluatedClusters)
+			} else {
 				m.addPool(m.evaluateStandalone(o))
-				continue
-			}
-			if _, exists := m.Base.Get(gk, o.Namespace, o.Name); exists {
-				m.generatedInInput = append(m.generatedInInput, o)
-			}
-			// The Cluster's topology was not evaluated, so list its generated pool here.
-			if !evaluatedClusters[model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}] {
-				p := m.newStandalonePool(o)
-				p.setOutcome(unchanged())
-				m.addPool(p)
 			}
 		}
 	}
 }
 
+// addGeneratedPool handles a pool of the input that a topology generates. The report normally lists it
+// with its Cluster. If that Cluster was not evaluated, it is listed here as unchanged.
+func (m *assessment) addGeneratedPool(o *model.Object, evaluatedClusters map[model.Reference]bool) {
+	if _, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); exists {
+		m.generatedInInput = append(m.generatedInInput, o) // rules check it for edits that will be reverted
+	}
+
+	cluster := model.Reference{GroupKind: ClusterKind, Namespace: o.Namespace, Name: m.clusterIndex.Of(o)}
+	if !evaluatedClusters[cluster] {
+		p := m.newStandalonePool(o)
+		p.setOutcome(unchanged())
+		m.addPool(p)
+	}
+}
+
 func (m *assessment) addPool(p *pool) {
 	if !m.isGenerated(p.new) {
-		m.readNewMachines(p)
+		m.readNewMachines(p) // for the rules that check whether a new machine would start
 	}
 	m.pools = append(m.pools, p)
 	m.standalonePools = append(m.standalonePools, p)
@@ -67,6 +74,7 @@ func (m *assessment) newStandalonePool(o *model.Object) *pool {
 	p := &pool{new: o, Rollout: Rollout{
 		Group: o.Group(), Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Cluster: m.clusterIndex.Of(o), Because: []Cause{},
 	}}
+	// An old object with duplicate YAML keys is ambiguous, so it is not compared.
 	if old, ok := m.Base.Get(o.GroupKind(), o.Namespace, o.Name); ok && len(old.Duplicates) == 0 {
 		p.old = old
 	}
@@ -78,12 +86,13 @@ func (m *assessment) newStandalonePool(o *model.Object) *pool {
 // isGenerated reports whether a topology generates the object, so that an edit of it is reverted. The
 // owned label is not enough, because anybody can write it into a manifest.
 func (m *assessment) isGenerated(o *model.Object) bool {
-	old, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+	// The label of the existing object counts, since the change may add or remove it.
+	labelled, exists := m.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 	if !exists {
-		old = o
+		labelled = o
 	}
 
-	_, owned := old.Label(wellknown.TopologyOwnedLabel)
+	_, owned := labelled.Label(wellknown.TopologyOwnedLabel)
 	for _, s := range []*model.Snapshot{m.New, m.Base} {
 		if c, ok := s.Get(ClusterKind, o.Namespace, m.clusterIndex.Of(o)); ok {
 			// Users may add their own worker pools to any Cluster, but not a control plane.

@@ -45,17 +45,7 @@ func workerEntries(c *model.Object) map[poolKey]model.Value {
 func (t *topology) addPools() {
 	spec := t.new.Get("spec", "topology")
 	controlPlane := t.addEntryPool(controlPlaneKey, spec.Get("controlPlane"), t.observedControlPlane())
-	controlPlane.Kind = KubeadmControlPlaneKind.Kind
-	if generated, ok := t.after.generatedPool(controlPlaneKey); ok && t.after.hasClass() {
-		controlPlane.Kind, _ = generated.Object["kind"].(string)
-		if !controlPlane.providerDescription(generated).HasMachines() {
-			controlPlane.Machines = new(int)
-			controlPlane.Hosted = true
-		}
-	} else if controlPlane.observed != nil {
-		controlPlane.Kind = controlPlane.observed.Kind
-		controlPlane.Hosted = !hasMachines(controlPlane.observed)
-	}
+	t.identifyControlPlane(controlPlane)
 
 	for _, workerKind := range workerKinds {
 		for _, e := range spec.Get("workers", workerKind.listField).Items() {
@@ -65,6 +55,27 @@ func (t *topology) addPools() {
 	}
 }
 
+// identifyControlPlane sets the control plane's kind, and whether it is hosted: without machines, like that of
+// EKS. The object that the ClusterClass generates decides, or else the existing one. Without either, kubeadm
+// is assumed.
+func (t *topology) identifyControlPlane(controlPlane *pool) {
+	generated, isGenerated := t.after.generatedPool(controlPlaneKey)
+	switch {
+	case isGenerated && t.after.hasClass():
+		controlPlane.Kind, _ = generated.Object["kind"].(string)
+		if !controlPlane.providerDescription(generated).HasMachines() {
+			controlPlane.Machines = new(0)
+			controlPlane.Hosted = true
+		}
+	case controlPlane.observed != nil:
+		controlPlane.Kind = controlPlane.observed.Kind
+		controlPlane.Hosted = !hasMachines(controlPlane.observed)
+	default:
+		controlPlane.Kind = KubeadmControlPlaneKind.Kind
+	}
+}
+
+// addEntryPool adds the pool for an entry of spec.topology. observed is its existing object, or nil.
 func (t *topology) addEntryPool(key poolKey, entry model.Value, observed *model.Object) *pool {
 	p := &pool{new: t.new, old: t.old, topology: t, key: key, entry: entry, observed: observed, Rollout: Rollout{
 		Kind: key.kind, Namespace: t.new.Namespace, Cluster: t.new.Name, Pool: key.pool, Because: []Cause{},
@@ -110,6 +121,8 @@ func (t *topology) observedPool(key poolKey) *model.Object {
 // bootstrapTemplate returns the ClusterClass's template with the pool's bootstrap configuration, or nil.
 func (p *pool) bootstrapTemplate() *model.Object {
 	class := p.topology.after.blueprint.class
+	// Take the control plane's template, unless the pool has a worker class. Each pair of references is the
+	// field of v1beta2 and that of v1beta1.
 	refs := []model.Value{class.Find("spec", "controlPlane", "templateRef"), class.Find("spec", "controlPlane", "ref")}
 	for _, workerKind := range workerKinds {
 		for _, worker := range class.Find("spec", "workers", workerKind.listField).Items() {

@@ -73,6 +73,7 @@ func standalonePoolObjects(change *compare.Change) []*model.Object {
 	return out
 }
 
+// classInfrastructureTemplates lists the infrastructure templates of the ClusterClasses that are in use.
 func classInfrastructureTemplates(change *compare.Change) []*model.Object {
 	var out []*model.Object
 	for t := range change.Topologies() {
@@ -109,13 +110,15 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	out.Report(f)
 }
 
-// reportImageLookupChanges reports edits of a cluster's image lookup, which reach only new machines.
+// reportImageLookupChanges reports edits of the fields by which an infrastructure cluster, such as an
+// AWSCluster, chooses the image of its machines. Like edits of a template, they reach only new machines.
 func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 	for _, gk := range change.New.Kinds() {
-		k, described := provider.Lookup(gk.Group, gk.Kind) // k.NewMachinesOnly has the fields of the image lookup
-		if !described || len(k.NewMachinesOnly) == 0 {
+		description, described := provider.Lookup(gk.Group, gk.Kind)
+		if !described || len(description.NewMachinesOnly) == 0 {
 			continue
 		}
+		imageLookupFields := description.NewMachinesOnly
 
 		for _, o := range change.New.List(gk, "") {
 			old, _ := change.Base.Get(gk, o.Namespace, o.Name)
@@ -124,7 +127,7 @@ func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 			}
 
 			for _, c := range compare.SpecEdits(old, o) {
-				if field := strings.TrimPrefix(c.Path, "spec."); slices.Contains(k.NewMachinesOnly, field) {
+				if field := strings.TrimPrefix(c.Path, "spec."); slices.Contains(imageLookupFields, field) {
 					out.Report(model.Finding{
 						Message: field + " of " + o.Kind + " " + o.Name + " changes, so new machines that do not name an image would get a different image than the existing machines",
 						Object:  o.Ref(), Field: c.Path, Position: c.Position,
@@ -135,7 +138,13 @@ func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 	}
 }
 
-func sameMetadata(old, template *model.Object) bool {
+// differsOnlyInSpelling reports whether the provider is known to read both versions of a template alike,
+// as when an edit spells out a default.
+func differsOnlyInSpelling(change *compare.Change, old, template *model.Object) bool {
+	description, described := provider.Lookup(template.Group(), template.Kind)
+	if !described || !description.Equivalent(change.Before.Content(old), change.After.Content(template)) {
+		return false
+	}
 	return compare.Equal(old.Get("spec", "template", "metadata"), template.Get("spec", "template", "metadata"))
 }
 
@@ -143,21 +152,17 @@ func sameMetadata(old, template *model.Object) bool {
 // if admission refuses o, the deploy tool gives it a new name, or its provider sees no difference.
 func contentEditFinding(change *compare.Change, o *model.Object) (model.Finding, bool) {
 	old, inBase := change.Base.Get(o.GroupKind(), o.Namespace, o.Name)
-	mayChange := inBase && old != o
-	if !mayChange || change.Refuses(o) {
+	isUntouched := old == o // both states share the object
+	if !inBase || isUntouched || change.Refuses(o) {
 		return model.Finding{}, false
 	}
-	if change.Renamed != nil && change.Renamed(o) {
-		return model.Finding{}, false
-	}
-
-	k, described := provider.Lookup(o.Group(), o.Kind)
-	equivalent := described && k.Equivalent(change.Before.Content(old), change.After.Content(o))
-	if equivalent && sameMetadata(old, o) {
+	deployToolRenamesIt := change.Renamed != nil && change.Renamed(o)
+	if deployToolRenamesIt || differsOnlyInSpelling(change, old, o) {
 		return model.Finding{}, false
 	}
 
-	field, at, edited := compare.FirstEdit(compare.InVersionOf(old, o).Get("spec"), o.Get("spec"))
+	oldInNewAPIVersion := compare.InVersionOf(old, o)
+	field, at, edited := compare.FirstEdit(oldInNewAPIVersion.Get("spec"), o.Get("spec"))
 	if !edited {
 		return model.Finding{}, false
 	}

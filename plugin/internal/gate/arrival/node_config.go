@@ -14,6 +14,8 @@ import (
 // addNodeConfigs handles a repository that has a ConfigMap with a MachineConfig or the like, but not the NodePools
 // that use it. Editing the ConfigMap rolls those, and only the cluster can say which they are. So the plan gets
 // one Pool whose Definition is the ConfigMap, and that matches every live NodePool which refers to it.
+//
+// selects is the user's filter, or nil. A ConfigMap that a pool in the repository uses is followed with that pool.
 func (p *planner) addNodeConfigs(managementCluster *pipeline.Scope, selects func(*model.Object) bool) {
 	for _, o := range managementCluster.Outcomes() {
 		if !editsNodeConfig(o) || p.usedByPool[o] {
@@ -21,16 +23,20 @@ func (p *planner) addNodeConfigs(managementCluster *pipeline.Scope, selects func
 		}
 		configMap := o.Desired[0]
 		handledForAnotherCluster := !managementCluster.Reports(configMap)
-		if handledForAnotherCluster || selects != nil && !selects(configMap) {
+		if handledForAnotherCluster {
+			continue
+		}
+		if selects != nil && !selects(configMap) {
 			continue
 		}
 
 		pool := &Pool{Definition: o.Reference, Kind: manifest.NodePool.Kind}
 		if e := p.editOf(o); e != nil {
 			pool.edits = []*edit{e}
+		} else {
+			pool.arrivalUnobservable = true // no field can be compared with the cluster
 		}
-		pool.arrivalUnobservable = len(pool.edits) == 0
-		delete(p.unattributedChanges, displayName(o.Reference))
+		delete(p.unattributedChanges, displayName(o.Reference)) // the change now has a pool to wait for
 		p.Pools = append(p.Pools, pool)
 	}
 }
@@ -42,7 +48,7 @@ func editsNodeConfig(o *apply.Outcome) bool {
 	if !kinds.IsNodeConfig(o.Old[0]) && !kinds.IsNodeConfig(o.Desired[0]) {
 		return false
 	}
-	mayChangeInvisibly := !o.WhyMayChange.IsZero()
+	mayChangeInvisibly := !o.WhyMayChange.IsZero() // as when its content comes from an edited encrypted value
 	return mayChangeInvisibly || manifest.Canonical(o.Old[0].Find("data")) != manifest.Canonical(o.Desired[0].Find("data"))
 }
 

@@ -38,15 +38,17 @@ func (p *pool) plan(nodes []*node, rules []clusterv1.MachineDrainRule) forecast.
 	// The obstacles of a tentative plan are only warnings. Cloud services are known to respect
 	// PodDisruptionBudgets during updates, but not during deletions.
 	mayIgnoreBudgets := drainedBy.cloudService != "" && plan.Outcome == forecast.Removed
-	plan.Tentative = mayIgnoreBudgets || !onlyScalesDown && p.mayKeepMachines()
+	rolloutIsUncertain := !onlyScalesDown && p.mayKeepMachines()
+	plan.Tentative = mayIgnoreBudgets || rolloutIsUncertain
 
 	// A provider or cloud service that drains as kubectl does ignores Cluster API's annotations and drain rules.
 	if drainedBy.kind == likeKubectl {
-		plan.Kubectl = true
-		plan.AwaitsEmptyNode = drainedBy.awaitsEmptyNode
+		plan.Drainer = forecast.Drainer{Kubectl: true, AwaitsEmptyNode: drainedBy.awaitsEmptyNode}
 		return plan
 	}
-	_, plan.Nodes = p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)
+
+	_, drainedNodes := p.splitByAnnotation(plan.Nodes, clusterv1.ExcludeNodeDrainingAnnotation)
+	plan.Nodes = drainedNodes
 	plan.AwaitsVolumes = p.awaitsVolumes(plan.Nodes)
 	plan.KeptNodes = min(plan.KeptNodes, len(plan.Nodes))
 	plan.Drainer = forecast.Drainer{Rules: rules, ClusterLabels: p.clusterLabels(), MachineLabels: p.machineLabels(plan.Nodes)}
@@ -82,13 +84,15 @@ func (p *pool) awaitsVolumes(nodes []*node) bool {
 // setRolloutPace sets how many Nodes a rolling update adds, and how many it replaces at a time.
 func (p *pool) setRolloutPace(plan *forecast.Plan, drainedBy drainer) {
 	if replicas := p.Machines; replicas != nil {
-		// The same change may resize the pool. Surplus Nodes count as a loss only as far as it is scaled down.
-		plan.Growth = max(-p.ScaledDown, *replicas-len(plan.Nodes))
+		// The same change may resize the pool. Growth is negative if it shrinks. A pool may already have more
+		// Nodes than replicas, so only the replicas that this change removes count as a loss.
+		removedReplicas := p.ScaledDown
+		plan.Growth = max(*replicas-len(plan.Nodes), -removedReplicas)
 	}
 
 	size := len(plan.Nodes) + plan.Growth
 	strategy := p.strategy()
-	if p.Kind == machinePool {
+	if p.Kind == machinePool { // its provider sets the pace
 		strategy = poolspec.Strategy{MaxSurge: poolspec.Setting{Text: p.infrastructureSetting(drainedBy.surgeField).Text()}}
 	}
 	plan.Surge = strategy.Surge(size)
@@ -111,7 +115,7 @@ func (p *pool) scaleDownCandidates(nodes []*node) (candidates []*node, kept int)
 	if marked, _ := p.splitByAnnotation(nodes, clusterv1.DeleteMachineAnnotation); len(marked) >= p.ScaledDown {
 		return marked, len(marked) - p.ScaledDown
 	}
-	return nodes, max(1, len(nodes)-p.ScaledDown)
+	return nodes, max(1, len(nodes)-p.ScaledDown) // the pool is not scaled to zero, so one stays
 }
 
 // splitByAnnotation sorts Nodes by whether the input shows an annotation on their Machine.

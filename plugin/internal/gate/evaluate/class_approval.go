@@ -15,6 +15,8 @@ import (
 // should not have to approve them one by one, so their requests become a single one that names the class.
 // Approvals of all the units, as earlier releases wrote them, also count.
 func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Change {
+	// A gap is a part of a unit that was not rendered. If it blocks although it is unchanged, the cause is an
+	// edited class. Its digest identifies the request for its approval.
 	var edits []pipeline.ClassEdit
 	digestsOfUnchanged := map[string]bool{}
 	for _, g := range gaps {
@@ -34,14 +36,17 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		return changes
 	}
 
-	class := edits[0].Object
-	how := "run with --fetch, use --unrelated to name those that create no machines, or " + reviewAdvice
-	if !slices.ContainsFunc(gaps, func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.Advice.MayBeUnrelated }) {
-		how = "run with --fetch, or " + reviewAdvice
+	how := "run with --fetch, or " + reviewAdvice
+	mayBeDeclaredUnrelated := func(g Gap) bool { return digestsOfUnchanged[g.approvalDigest] && g.Advice.MayBeUnrelated }
+	if slices.ContainsFunc(gaps, mayBeDeclaredUnrelated) {
+		how = "run with --fetch, use --unrelated to name those that create no machines, or " + reviewAdvice
 	}
+
+	class := edits[0].Object // if several classes are edited, the request names the first
+	managementClusterFolder := units.ReportedKey(edits[0].Target).Folder
 	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })
 	joined := &neededApproval{request: approvalRequest{
-		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: units.ReportedKey(edits[0].Target).Folder,
+		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: managementClusterFolder,
 		Object: class, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and Clusters that use it may be defined in %s, which were not rendered", class.Kind, class.Name, lists.JoinAtMost(names, 3)),
 		How:     how,
@@ -52,7 +57,8 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 		joined.coveredBy = append(joined.coveredBy, c.needed.request)
 		c.needed = nil
 	}
-	joined.request.Digest = manifest.Hash(lists.SortedUnique(lists.Map(joined.coveredBy, func(u approvalRequest) string { return u.Digest }))...)
+	unitDigests := lists.Map(joined.coveredBy, func(u approvalRequest) string { return u.Digest })
+	joined.request.Digest = manifest.Hash(lists.SortedUnique(unitDigests)...)
 	affectedUnits[0].needed = joined
 	return changes
 }

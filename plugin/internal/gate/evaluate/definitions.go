@@ -30,7 +30,9 @@ func withDefinitionHazards(changed []*objectChange, mgmt management.Cluster, r *
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.RenderedInBase) == 0 {
 			continue
 		}
-		if !o.RenderedInBase[0].Unit.SelectedOnEitherSide() || withoutOutput.ExplainsAbsence(o) {
+		selectedByUser := o.RenderedInBase[0].Unit.SelectedOnEitherSide()
+		onlyLooksRemoved := withoutOutput.ExplainsAbsence(o) // its chart or kustomization could not be rendered
+		if !selectedByUser || onlyLooksRemoved {
 			continue
 		}
 
@@ -83,7 +85,8 @@ func (d kindDefinition) deletionHazard() *objectChange {
 // defaultsHazard reports an edited definition with a changed default that reaches an instance with
 // pools.
 func (d kindDefinition) defaultsHazard() *objectChange {
-	if len(d.outcome.RenderedInHead) == 0 || !d.outcome.RenderedInHead[0].Unit.Changed() {
+	mayBeEdited := len(d.outcome.RenderedInHead) > 0 && d.outcome.RenderedInHead[0].Unit.Changed()
+	if !mayBeEdited {
 		return nil
 	}
 	instancesWithPools := lists.Filter(d.instances(), d.makesPools)
@@ -107,7 +110,8 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 			continue // No known instance gets this default.
 		}
 
-		c := compareObjects(before, after, "")
+		const noHiddenChange = ""
+		c := compareObjects(before, after, noHiddenChange)
 		c.hazard = "the default of " + changed.field + " changes for " + affected
 		return c
 	}
@@ -123,6 +127,7 @@ func (d kindDefinition) instances() []*apply.Outcome {
 }
 
 // composition finds a Crossplane Composition that makes pools from instances of the kind, or nil.
+// Crossplane is not run here, so such a Composition is a unit whose unrendered output may have pools.
 func (d kindDefinition) composition() *target.Unit {
 	for _, u := range d.mgmt.Change.Units.Base {
 		if !isControllerManaged(u) || !target.MayHidePools(u.Unit) {
@@ -147,6 +152,7 @@ func (d kindDefinition) makesPools(o *apply.Outcome) bool {
 		return slices.ContainsFunc(d.mgmt.Change.Units.Head, func(u *target.Unit) bool { return u.ID == id && u.LeadsToPools() })
 	}
 
+	// Ask how an edit of the instance would be treated, since a new default amounts to one.
 	c := &objectChange{action: updated, old: o.Old[0], new: o.Desired[0]}
 	d.relations.classify(c)
 	return slices.Contains([]relation{makesMachines, indirectInput, embedsManifests}, c.relation)

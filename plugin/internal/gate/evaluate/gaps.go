@@ -49,7 +49,8 @@ type gapFinder struct {
 	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	poolDependencies func() []model.Reference
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
-	valueSources    func() []valueSource
+	valueSources func() []valueSource
+	// hostKinds are kinds such as BareMetalHost, if a pool uses their provider.
 	hostKinds       func() []model.GroupKind
 	copiesOfRemoved func() map[string][]string
 	found           []Gap
@@ -59,9 +60,11 @@ type gapFinder struct {
 
 func (f *gapFinder) collectFromHead() {
 	for _, u := range f.change.Units.Head {
-		if !u.SelectedOnEitherSide() {
+		if selectedByUser := u.SelectedOnEitherSide(); !selectedByUser {
 			continue
 		}
+		// Skip a folder that the change takes out of `resources`. A file that its kustomization.yaml does not
+		// list (NotApplied) is kept, because its gap is what tells the user so.
 		onlyBaseAppliesIt := u.Undelivered && !u.NotApplied
 		if onlyBaseAppliesIt {
 			continue
@@ -95,7 +98,8 @@ func (f *gapFinder) collectFromBase() {
 	}
 }
 
-// isAssumedToStay reports whether a file of the base is missing from an input that may be partial.
+// isAssumedToStay reports whether a plain file of the base is missing from an input that may be partial.
+// With `check -f one.yaml --base all/`, the other files are not deleted, unless --prune says so.
 func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	if f.change.ComparesRevisions() || f.change.Prune {
 		return false
@@ -103,9 +107,11 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 	return isRemovedUnit(u) && !isControllerManaged(u)
 }
 
-// add decides whether a gap passes, and records it. The user may have excluded it with --unrelated.
-// If it affects pools all the same, the exclusion ends, and the gap may get another Reason. So its message is
-// written only then, by describe.
+// add decides whether a gap passes, and records it.
+//
+// The user may have excluded the gap with --unrelated. If it affects pools all the same, as by changing a
+// ConfigMap that one uses, RefuteByEdit ends that exclusion. That may reword the gap, so the caller passes
+// describe instead of a finished message.
 func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	refutation := ""
 	if why := f.whyNotUnrelated(g); why != "" {
@@ -118,7 +124,8 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.Disposition, g.Why = facts.disposition()
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
-	if name, found := f.poolNamespaceIn(g.Gap); found && g.Disposition == Unaccounted {
+	needsApproval := g.Disposition == Unaccounted
+	if name, found := f.poolNamespaceIn(g.Gap); found && needsApproval {
 		g.Message += "; its output may include the Namespace " + name + ", and deleting that Namespace would delete the pools in it"
 	}
 	f.found = append(f.found, g)

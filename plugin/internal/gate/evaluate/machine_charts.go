@@ -10,11 +10,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// findMachineCharts lists the values keys of each chart that may produce machines. A changed file that sets
-// one of those keys may be passed to `helm install` by a script.
+// findMachineCharts lists the top-level values keys of each chart that may produce machines.
 //
-// If the chart of a release is not available, the keys of the release's values files stand in for it.
-// Those come last, as they explain less.
+// Suppose that a change edits prod.yaml, to which nothing in the repository refers. A script may still
+// pass it to `helm install`. If it sets controlPlane, and a cluster chart reads that key, it may roll pools.
+//
+// If a chart's templates do not show its keys, they are guessed from the release's known values files.
+// Such guesses come last in the result.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
 	var fromCharts, fromValuesOnly []machineChart
 	for _, u := range headAndBaseUnits(change) {
@@ -22,25 +24,29 @@ func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []mac
 			continue
 		}
 		hasMachines := target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds))
-		if !hasMachines && !target.MayHidePools(u.Unit) {
+		mayHaveMachines := hasMachines || target.MayHidePools(u.Unit) // in a part that could not be rendered
+		if !mayHaveMachines {
 			continue
 		}
 
 		charts := u.Charts()
-		needsStandIn := len(charts) == 0 && mayInstallChart(u)
+		mustGuessKeys := len(charts) == 0 && mayInstallChart(u)
 		for _, c := range charts {
-			keys, available := chart.KeysOf(c)
+			keysOfMachineTemplates, isAvailable := chart.KeysOf(c)
 			switch {
-			case keys != nil:
-				fromCharts = append(fromCharts, withValuesOf(u, keys.Clone()))
-			case !available, hasMachines: // A generic chart may take whole machine objects from its values.
-				needsStandIn = true
+			case keysOfMachineTemplates != nil:
+				fromCharts = append(fromCharts, withValuesOf(u, keysOfMachineTemplates.Clone()))
+			case !isAvailable:
+				mustGuessKeys = true
+			case hasMachines: // No template names them, so they may come whole from the values.
+				mustGuessKeys = true
 			}
 		}
 
-		// Most charts that were not downloaded are add-ons, but one declared in the setting `releases` is not.
-		if needsStandIn {
-			fromValuesOnly = append(fromValuesOnly, withValuesOf(u, &valuesfile.Chart{AnyKeyReachesPools: u.IsDeclared()}))
+		if mustGuessKeys {
+			// Most unavailable charts are add-ons, but one that the user lists in the setting `releases` is not.
+			isClusterChart := u.IsDeclared()
+			fromValuesOnly = append(fromValuesOnly, withValuesOf(u, &valuesfile.Chart{AnyKeyReachesPools: isClusterChart}))
 		}
 	}
 	return append(fromCharts, fromValuesOnly...)
@@ -59,6 +65,7 @@ func mayInstallChart(u *target.Unit) bool {
 	return !u.Rendered() && !isKustomization
 }
 
+// withValuesOf adds the keys of the unit's own values files to keys.
 func withValuesOf(u *target.Unit, keys *valuesfile.Chart) machineChart {
 	for _, file := range u.ValuesKeys() {
 		keys.AddFile(file)

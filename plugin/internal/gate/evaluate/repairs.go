@@ -20,8 +20,9 @@ import (
 // verdicts. A shallow clone lacks that commit, so there the user approves the unit as a whole, as with
 // earlier releases. This file lets that approval also count in a run that sees the individual pools.
 
-// repairApproval finds the approval of a repair that causes all changes of an object and of its
-// dependencies.
+// repairApproval returns the approval that covers an object of the management cluster in mgmtFolder, or
+// the zero value. The object and its dependencies may come from several units. Each unit that changes
+// one of them must be part of an approved repair.
 func (a approver) repairApproval(mgmtFolder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
 	if covering := a.unbuiltParentApproval(mgmtFolder, ref); isApproved(covering) {
@@ -43,14 +44,18 @@ func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) 
 			continue
 		}
 
-		u := o.RenderedInHead[0].Unit
-		unbuiltParent := target.HiddenBy(u)
-		if unbuiltParent == nil || slices.ContainsFunc(u.InputFiles, a.fileChanged) {
+		child := o.RenderedInHead[0].Unit
+		brokenParentInBase := target.HiddenBy(child)
+		if brokenParentInBase == nil {
+			continue
+		}
+		if slices.ContainsFunc(child.InputFiles, a.fileChanged) {
 			continue // the parent's approval covers only the child's definition, not its files
 		}
 
-		for _, request := range a.gate.unaccounted {
-			if isRequestFor(request, unbuiltParent) || isRequestFor(request, target.Counterpart(unbuiltParent)) {
+		parentInHead := target.Counterpart(brokenParentInBase)
+		for _, request := range a.gate.unaccounted { // the changes that need approval because their effect is unknown
+			if isRequestFor(request, brokenParentInBase) || isRequestFor(request, parentInHead) {
 				return a.matcher.Unit(request)
 			}
 		}
@@ -91,8 +96,8 @@ func (a approver) approvalOfRepairedAncestor(u *target.Unit) gate.Approval {
 	return gate.Approval{}
 }
 
-// hasEditsBeyondRepair reports whether the files of a unit that is not itself repaired change. The approval of
-// an ancestor covers only its definition.
+// hasEditsBeyondRepair reports whether the change also edits the files of a unit below the repaired one.
+// Approving a repaired Kustomization covers the HelmRelease in it, but not an edit of that release's chart.
 func hasEditsBeyondRepair(change *pipeline.Change, u *target.Unit) bool {
 	for _, repair := range change.Repairs {
 		if repair.Unit.SameAs(u.Unit) {

@@ -15,9 +15,11 @@ import (
 //	Unprovable  Its status may never show the commit.
 //	Pending     It still has work to do.
 type check struct {
+	// follower has the awaited commit, and knows how other revisions relate to it.
 	follower *Follower
 	input    Input
-	graph    *graph
+	// graph says which applier delivers which object.
+	graph *graph
 	// appliersWithCommit have applied the commit, from sourcesWithCommit.
 	appliersWithCommit []*applier
 	sourcesWithCommit  []source
@@ -40,26 +42,32 @@ func newCheck(f *Follower, in Input, g *graph, searched []*applier) *check {
 // answerWithoutCommit is the answer while no applier shows the commit. It is Pending as long as any source can
 // still be expected to show it.
 func (c *check) answerWithoutCommit(chain []*applier) Answer {
-	var unfetched, withoutCommitID *applier
+	var atCommitMissingFromClone, withoutCommitID *applier
 	for _, a := range chain {
 		for _, s := range a.sources {
 			switch {
 			case s.lacksCommitID:
 				withoutCommitID = a
-			case len(s.applied) > 0 && c.follower.relate(s.applied[0]) == Unfetched:
-				unfetched = a
+			case c.cloneLacksAppliedCommit(s):
+				atCommitMissingFromClone = a
 			default:
 				return Answer{Pending, c.notAppliedMessage(a)}
 			}
 		}
 	}
 	switch {
-	case unfetched != nil:
-		return Answer{Unprovable, c.notAppliedMessage(unfetched) + "; the applied commit may include your commit, but is missing from this clone: run git fetch"}
+	case atCommitMissingFromClone != nil:
+		return Answer{Unprovable, c.notAppliedMessage(atCommitMissingFromClone) + "; the applied commit may include your commit, but is missing from this clone: run git fetch"}
 	case withoutCommitID != nil:
 		return Answer{Unprovable, withoutCommitID.String() + " applies an artifact that names no commit"}
 	}
 	return Answer{Pending, c.notAppliedMessage(chain[0])}
+}
+
+// cloneLacksAppliedCommit reports whether the revision last applied from a source is unknown to the user's
+// clone. It may then be a later commit that includes the awaited one.
+func (c *check) cloneLacksAppliedCommit(s source) bool {
+	return len(s.applied) > 0 && c.follower.relate(s.applied[0]) == Unfetched
 }
 
 // checkInChain answers for an applier through which the pools are delivered.
@@ -88,7 +96,7 @@ func (c *check) checkSource(a *applier, s source) Answer {
 	switch {
 	case c.awaitsCommit(s):
 		return Answer{Pending, c.notAppliedMessage(a)}
-	case s.specIsNew:
+	case s.specIsNew: // source-controller has not observed an edit of the source yet
 		return Answer{Pending, s.whyStale}
 	case c.follower.hasApplied(s):
 		return Answer{State: Applied}
@@ -100,8 +108,9 @@ func (c *check) checkSource(a *applier, s source) Answer {
 // the commit may edit the source itself, for example to give a GitRepository another tag.
 func (c *check) checkUnrelatedSource(a *applier, s source) Answer {
 	followsOtherBranch := c.inCommitRepository(s) && !s.pinned
+	artifactMayBeOutdated := s.whyStale != ""
 	switch {
-	case s.whyStale != "" && c.commitMayEdit(s):
+	case artifactMayBeOutdated && c.commitMayEdit(s):
 		return Answer{Pending, s.whyStale}
 	case s.latestNotApplied && c.commitMayEdit(s):
 		return Answer{Pending, a.String() + " has not applied " + s.latestRevision + " of " + displayName(s.object) + a.problemSuffix()}
@@ -121,22 +130,24 @@ func (c *check) awaitsCommit(s source) bool { return c.tracksCommit(s) && !c.fol
 func (c *check) checkOutsideChain(a *applier) Answer {
 	behind := slices.ContainsFunc(a.sources, c.awaitsCommit)
 	age := c.input.Now.Sub(a.Get("metadata", "creationTimestamp").Time())
-	isNew := a.awaitsFirstAttempt || a.neverApplied && age < newApplierAge
+	isNew := a.awaitsFirstAttempt || (a.neverApplied && age < newApplierAge)
+	catchingUp := behind && !a.failed
 	switch {
 	case a.suspended:
 		return Answer{State: Applied}
 	case isNew && (behind || c.createdFromCommitBranch(a)):
 		return Answer{Pending, a.String() + " is new and not applied yet, and may contain pools" + a.problemSuffix()}
-	case behind && c.input.Scope == WantedPoolMissing && !a.failed:
+	case catchingUp && c.input.Scope == WantedPoolMissing: // the user waits for a pool that does not exist yet
 		return Answer{Pending, c.notAppliedMessage(a)}
-	case behind && !a.failed:
+	case catchingUp:
 		return Answer{Doubtful, c.notAppliedMessage(a) + "; that commit may add its first pool"}
 	}
 	return Answer{State: Applied}
 }
 
-// commitMayEdit reports whether the commit can have changed what a source points at: only edits move a pinned
-// source, and a source that is itself applied from git can be edited there.
+// commitMayEdit reports whether the commit can have changed what a source points at. That is so if the
+// source's own manifest is applied from git. It is also assumed for a pinned source, such as one with a fixed
+// tag, because nothing but an edit gives that new content.
 func (c *check) commitMayEdit(s source) bool {
 	o, _ := c.graph.snapshot.Get(s.object.GroupKind, s.object.Namespace, s.object.Name)
 	return s.pinned || len(c.graph.directAppliers(s.object, o)) > 0

@@ -68,12 +68,14 @@ func (a *argoChecker) checkToken(ctx context.Context) error {
 
 // checkRole checks that a project token is not revoked, and that its role may get the Application.
 func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string) {
+	// A project token has the subject proj:PROJECT:ROLE.
 	project, name, _ := strings.Cut(strings.TrimPrefix(token.Subject, "proj:"), ":")
 	if project != a.project.Name {
 		a.addProblem(fmt.Sprintf("the token in %s belongs to project %s, and the Application to %s", file, project, a.project.Name), fix)
 		return
 	}
 
+	// Argo CD's policies name an Application outside Argo CD's namespace as NAMESPACE/NAME.
 	object := a.app.Name
 	if a.app.Namespace != a.argoNamespace() {
 		object = a.app.Namespace + "/" + object
@@ -137,16 +139,24 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 		}
 	}
 
-	if a.localServer == nil {
+	if isInThisCluster := a.localServer != nil; !isInThisCluster {
 		return errors.New("the certificate of " + a.serverURL.Host + " is not in this cluster's Argo CD Secrets")
 	}
 	served, err := a.cluster.Certificate(ctx, a.argoNamespace())
-	if err != nil || a.localServer.Insecure {
+	switch {
+	case err != nil:
 		return err
-	} else if served == nil {
+	case a.localServer.Insecure:
+		return nil // It speaks plain HTTP, and so presents no certificate.
+	case served == nil:
 		return errors.New("argocd-server has not stored a certificate yet")
 	}
+	a.checkServedCertificate(served, ca)
+	return nil
+}
 
+// checkServedCertificate verifies the certificate as the Job will. If ca is zero, the Job uses the public CAs.
+func (a *argoChecker) checkServedCertificate(served *inspect.Certificate, ca mountedFile) {
 	certificateText := fmt.Sprintf("the certificate in Secret %s/%s", served.Namespace, served.Secret)
 	// Certificates that are renewed automatically may always be close to their expiry.
 	margin := time.Duration(0)
@@ -166,8 +176,8 @@ func (a *argoChecker) checkCertificate(ctx context.Context) error {
 	}
 
 	name := cmp.Or(a.preflight.pod.Flag("--argocd-server-name"), a.serverURL.Hostname())
-	if valid := served.NameFor(name); valid != name {
-		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name "+cmp.Or(valid, "NAME")))
+	validName := served.NameFor(name) // name itself if the certificate covers it, or else one that it does cover
+	if validName != name {
+		a.addProblem(certificateText+" is not valid for "+name, a.regenerateAdvice("--argocd-server-name "+cmp.Or(validName, "NAME")))
 	}
-	return nil
 }

@@ -38,20 +38,23 @@ func (w *watchCache) watchError() error {
 }
 
 // unwatchedKeys returns the watches that are forbidden or keep failing. The caller holds the lock.
+//
+// A watch serves one of two purposes. It keeps a cached list up to date, or it only says when an object
+// that was read by name must be read again (invalidatesGets).
 func (w *watchCache) unwatchedKeys() []streamKey {
 	var keys []streamKey
 
 	// A list whose watch is forbidden is always polled.
 	for key := range w.forbidden {
-		if !key.invalidatesGets {
+		if servesList := !key.invalidatesGets; servesList {
 			keys = append(keys, key)
 		}
 	}
 
 	// An object that was read by name is polled only if the get succeeded. Core kinds cause no warning,
 	// since the roles that we ship omit the watch of ConfigMaps on purpose.
-	for key, get := range w.gets {
-		stream := key.stream.key
+	for object, get := range w.gets {
+		stream := object.stream.key
 		isPolled := w.forbidden[stream] && get.err == nil
 		if isCoreKind := stream.group == ""; isPolled && !isCoreKind {
 			keys = append(keys, stream)

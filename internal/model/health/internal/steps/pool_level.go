@@ -12,8 +12,9 @@ import (
 // slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
 const slowDeletionThreshold = 15 * time.Minute
 
-// poolLevelSteps returns the unmet steps of the pool, its MachineSets and its provider's object. It
-// leaves out the failures that the earlier steps already report.
+// poolLevelSteps returns the unfinished work (unmet steps) that the pool, its MachineSets and its
+// provider's object report. One failed instance shows on its Machine, its MachineSet and its pool, so
+// whatever the steps that were found earlier already explain is left out.
 func poolLevelSteps(in *Input, earlier UnmetList) UnmetList {
 	found, active := pausedOrFailedObjects(in)
 	for _, set := range in.Tree.Sets {
@@ -21,7 +22,8 @@ func poolLevelSteps(in *Input, earlier UnmetList) UnmetList {
 			found = append(found, selectorMismatch(set)...)
 		}
 	}
-	return append(found, conditionSteps(in, active, append(slices.Clip(earlier), found...))...)
+	known := append(slices.Clip(earlier), found...)
+	return append(found, conditionSteps(in, active, known)...)
 }
 
 // pausedOrFailedObjects returns the steps of the pool-level objects that are paused or have failed for
@@ -46,15 +48,15 @@ func pausedOrFailedObjects(in *Input) (found UnmetList, active []*tree.Object) {
 // conditionSteps evaluates the abnormal conditions of the active objects. Each is compared with all
 // steps before it, but only the new steps are returned.
 func conditionSteps(in *Input, active []*tree.Object, earlier UnmetList) UnmetList {
-	found := slices.Clip(earlier)
+	known := slices.Clip(earlier)
 
 	// Conditions that name a blocker go first, because the others may only summarize them.
 	var remaining UnmetList
 	for _, o := range active {
 		for _, c := range o.AbnormalConditions() {
 			unmet := Unmet{Object: o, Condition: c, Since: c.Changed, ReportAs: Blocking}
-			blockers, isBlocker := blockingCondition(in, unmet, found)
-			found = append(found, blockers...)
+			blockers, isBlocker := blockingCondition(in, unmet, known)
+			known = append(known, blockers...)
 			if !isBlocker && !in.Tree.HasDedicatedRule(o, c) {
 				remaining = append(remaining, unmet)
 			}
@@ -62,9 +64,9 @@ func conditionSteps(in *Input, active []*tree.Object, earlier UnmetList) UnmetLi
 	}
 
 	for _, unmet := range remaining {
-		found = append(found, evaluatePoolCondition(in, unmet.Object, unmet.Condition, found)...)
+		known = append(known, evaluatePoolCondition(in, unmet.Object, unmet.Condition, known)...)
 	}
-	return found[len(earlier):]
+	return known[len(earlier):]
 }
 
 // blockingCondition evaluates a condition that says why the pool cannot continue, such as a slow drain
@@ -72,7 +74,9 @@ func conditionSteps(in *Input, active []*tree.Object, earlier UnmetList) UnmetLi
 // step already reports gives no new step.
 func blockingCondition(in *Input, unmet Unmet, earlier UnmetList) (found UnmetList, isBlocker bool) {
 	c := unmet.Condition
-	unmet.explainsPoolStatus = true
+	unmet.explainsPoolStatus = true // the pool's other conditions and counters only repeat a blocker
+
+	// Without Machines in the input, a drain shows only in the message of the pool's condition.
 	if drained, isSlow := drainInSummary(in, unmet); isSlow {
 		return UnmetList{drained}, true
 	}
@@ -115,6 +119,8 @@ func awaitsRolloutDecision(c tree.Condition) bool {
 	return c.Type == "RollingOut" && c.Reason == "WaitingForRolloutDecision"
 }
 
+// blockedUpdate classifies a rollout that the controller holds back. The pool then has work left, even if
+// its counters look complete.
 func blockedUpdate(unmet Unmet) Unmet {
 	unmet.Step = UpdateMachines
 	unmet.PoolEffect = ProvesPendingWork

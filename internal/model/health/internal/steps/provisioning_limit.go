@@ -17,7 +17,8 @@ import (
 func evaluateProvisioning(in *Input, unmet Unmet) Unmet {
 	times := provisioningTimes(in, unmet)
 	undated := times.lastSuccessAt.IsZero() && !times.hasFault
-	if unmet.ReportAs == Stalled && undated {
+	givesNoReason := unmet.ReportAs == Stalled
+	if givesNoReason && undated {
 		return unmet // without any timestamp, no limit can be applied
 	}
 
@@ -32,7 +33,7 @@ func evaluateProvisioning(in *Input, unmet Unmet) Unmet {
 // the previous step or, for a machine that has joined, at the condition's last change.
 func provisioningTimes(in *Input, unmet Unmet) stepTimes {
 	m := unmet.Object
-	// Both API versions may have the condition.
+	// A Machine may have the condition twice: among those of v1beta1 and among those of v1beta2.
 	sameType := lists.Filter(m.Conditions(), func(c tree.Condition) bool { return c.Type == unmet.Condition.Type })
 
 	if m.HasJoined() {
@@ -43,22 +44,23 @@ func provisioningTimes(in *Input, unmet Unmet) stepTimes {
 
 	began := lastStepDoneAt(m)
 	if unmet.Step == JoinNode {
-		began = tree.Latest(began, ignitionFetched(in, m))
+		began = tree.Latest(began, ignitionFetched(in, m)) // a HyperShift node must first download its configuration
 	}
 	times := newStepTimes(began)
+	// A machine first waits for the cluster's infrastructure and control plane, so those count as progress.
 	times.lastProgressAt = in.Tree.ClusterReadyAt()
 
 	// Some providers report errors during a normal boot. Those must not count as failures.
-	responsible := responsibleObject(m, unmet.Step)
-	for _, c := range responsible.AbnormalConditions() {
+	providerObject := responsibleObject(m, unmet.Step) // the bootstrap configuration or infrastructure machine
+	for _, c := range providerObject.AbnormalConditions() {
 		if provider.IsRoutineError(c.Type) {
 			times.routineReasons = append(times.routineReasons, c.Reason)
 		}
 	}
 
 	times.observe(m, sameType)
-	if unmet.Step != JoinNode {
-		times.observeSubtree(responsible)
+	if isProvidersWork := unmet.Step != JoinNode; isProvidersWork {
+		times.observeSubtree(providerObject)
 	}
 	return times
 }
@@ -87,7 +89,8 @@ func unpausedAt(m *tree.Object) time.Time {
 // provisioningLimit returns the step's time limit. A longer node startup timeout of a health check extends it.
 func provisioningLimit(in *Input, unmet Unmet) time.Duration {
 	limit := defaultProvisioningLimit(in, unmet).Duration()
-	if unmet.Step != JoinNode || !unmet.Object.NeverHealthy() {
+	isNodeStartup := unmet.Step == JoinNode && unmet.Object.NeverHealthy()
+	if !isNodeStartup {
 		return limit
 	}
 
@@ -100,11 +103,12 @@ func provisioningLimit(in *Input, unmet Unmet) time.Duration {
 func defaultProvisioningLimit(in *Input, unmet Unmet) limits.Limit {
 	m := unmet.Object
 	newInstance := unmet.Step == CreateInstance && !m.HasJoined()
-	// A NodePool's nodes also wait for their hosted control plane.
+	// In a new cluster, a registered Node waits for the network plugin. A NodePool's machines wait even
+	// before they register, for their hosted control plane.
 	awaitsNetwork := unmet.Step == JoinNode && (m.HasNode() || in.Tree.IsNodePool())
 
 	switch {
-	case !unmet.HasRealCondition():
+	case !unmet.HasRealCondition(): // no controller has written one
 		return limits.SilentMachine
 	case newInstance && in.Tree.IsBareMetal():
 		return limits.BareMetal
