@@ -30,7 +30,9 @@ func poolCreateBeforeDestroy() Rule {
 		},
 		Check: requirePoolResource(func(in *Input, out *model.Sink) {
 			for _, n := range in.managedResources() {
-				if (n.Kind() == provider.Launch || isScalingGroup(n)) && isVerifiedType(n) {
+				// Our facts about a type count only if they were verified for the module's provider.
+				isTemplateOrGroup := n.Kind() == provider.Launch || isScalingGroup(n)
+				if isTemplateOrGroup && isVerifiedType(n) {
 					in.checkReplacement(n.Address(), out)
 				}
 			}
@@ -42,7 +44,7 @@ func poolCreateBeforeDestroy() Rule {
 // that fails: while it is in use, or under the same name.
 func (in *Input) checkReplacement(address string, out *model.Sink) {
 	for _, input := range []string{contract.BootstrapData, contract.Version} {
-		view := in.flowOf(input)
+		view := in.flowOf(input) // It shows what in the module depends on the input.
 		n := view.Node(address)
 		replacement := n.Replacement()
 		if !certainlyDependsOn(view, replacement, input) {
@@ -51,10 +53,11 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 		// Terraform extends create_before_destroy from a resource to everything that it depends on.
 		createsFirst, inheritedFrom := view.CreatesFirst(n)
 		lacksOwnSetting := !createsFirst || inheritedFrom != nil
+		isImmutableTemplate := n.Kind() == provider.Launch && isReplacedByUserData(typeFacts(n))
 		switch {
-		case lacksOwnSetting && n.Kind() == provider.Launch && isReplacedByUserData(typeFacts(n)):
+		case isImmutableTemplate && lacksOwnSetting:
 			f := newFindingWithProof(n.RangeOf("lifecycle"), address, replacement.Steps(), "%s", replacedInUseMessage(address, input, inheritedFrom))
-			if hasFixedName(view, n, input) {
+			if hasFixedName(view, n, input) { // An automatic fix would only cause the name collision below.
 				out.Report(withAdvice(f, "set create_before_destroy = true, and "+renameAdvice(n, input)))
 			} else {
 				out.Report(withFix(f, "set create_before_destroy = true in the lifecycle block of "+address, in.createFirstEdits(n)))
@@ -73,8 +76,8 @@ func (in *Input) checkReplacement(address string, out *model.Sink) {
 // isReplacedByUserData reports whether resources of a type cannot update their user data in place.
 func isReplacedByUserData(facts *provider.Row) bool {
 	for _, immutable := range immutableArguments(facts) {
-		for _, data := range facts.Payloads {
-			if immutable == anyArgument || data.Argument == immutable || strings.HasPrefix(data.Argument, immutable+".") {
+		for _, userData := range facts.Payloads {
+			if immutable == anyArgument || userData.Argument == immutable || strings.HasPrefix(userData.Argument, immutable+".") {
 				return true
 			}
 		}
@@ -119,7 +122,10 @@ func hasFixedName(view *flow.View, n *flow.Node, input string) bool {
 	if named == nil {
 		return false
 	}
-	return slices.ContainsFunc(n.Settings(named.Argument), func(s flow.Setting) bool { return !s.Unset && !mayDependOn(view, s.Taint, input) })
+	return slices.ContainsFunc(n.Settings(named.Argument), func(name flow.Setting) bool {
+		isSet := !name.Unset
+		return isSet && !mayDependOn(view, name.Taint, input)
+	})
 }
 
 func (in *Input) createFirstEdits(n *flow.Node) []model.Edit {

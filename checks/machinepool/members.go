@@ -9,10 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// simulatedNodes returns the Kubernetes Nodes that the pool would have in a scenario, with their states
-// and provider IDs. Rules compare the module's outputs with them. There is one for each simulated member
-// of the scaling group or, without a group, for each single machine. known is false for a resource type
-// that cannot be simulated, and for several groups.
+// simulatedNodes returns the Kubernetes Nodes that the pool would have in a scenario: one evaluation of the
+// Terraform module, with sample inputs and a simulated cloud. Rules compare the module's outputs with the
+// states and provider IDs of these Nodes.
+//
+// A pool is either a scaling group, with a Node for each member, or single machines, such as an
+// aws_instance with count. known is false for several groups, and for a type that cannot be simulated.
 func (in *Input) simulatedNodes(s *scenario) (nodes []trial.Node, known bool) {
 	if s.simulatesGroup() {
 		return s.Nodes(), true
@@ -22,16 +24,16 @@ func (in *Input) simulatedNodes(s *scenario) (nodes []trial.Node, known bool) {
 		return nil, false
 	}
 
-	for _, r := range s.instancesOf(pools...) {
-		if r.Node == nil {
+	for _, machine := range s.instancesOf(pools...) {
+		if machine.Node == nil {
 			return nil, false
 		}
-		nodes = append(nodes, *r.Node)
+		nodes = append(nodes, *machine.Node)
 	}
 	return nodes, len(pools) > 0
 }
 
-// poolWithUnknownCount returns a pool resource whose count or for_each is unknown, or nil.
+// poolWithUnknownCount returns the Terraform resource of a group or machine whose count or for_each is unknown, or nil.
 func (in *Input) poolWithUnknownCount(s *scenario) *flow.Node {
 	for _, pool := range in.poolResources() {
 		if s.HasUnknownCount(pool.Address()) {
@@ -53,10 +55,11 @@ func (s *scenario) liveMembers() []trial.Member {
 // seesSimulatedCloud reports whether the module's outputs can reflect the scenario's simulated
 // instances.
 func (in *Input) seesSimulatedCloud(s *scenario) bool {
-	if s.topic == noDomainsTopic || len(in.poolResources()) == 0 {
+	moduleChoosesZones := s.topic == noDomainsTopic // failure_domains = []
+	if moduleChoosesZones || len(in.poolResources()) == 0 {
 		return false
 	}
-	// The group is assumed to exist, and so to hold the simulated instances.
+	// This scenario assumes that a group with an unknown count exists, and holds the simulated instances.
 	if s.assumesUnknownBlocksExist && slices.ContainsFunc(in.poolResources(), isScalingGroup) {
 		return true
 	}
@@ -67,7 +70,7 @@ func (in *Input) seesSimulatedCloud(s *scenario) bool {
 // memberQuery returns the aws_instances data source that a list is built from, if there is exactly one.
 func (in *Input) memberQuery(list shape.Node) *flow.Node {
 	direct := in.allInputsFlow().SourcesOf(list).Nodes
-	indirect := lists.FlatMap(direct, (*flow.Node).Behind)
+	indirect := lists.FlatMap(direct, (*flow.Node).Behind) // These are all that the direct ones refer to.
 	dependencies := lists.Distinct(slices.Concat(direct, indirect))
 	sources := lists.Filter(dependencies, func(n *flow.Node) bool { return n.Resource().Type == "aws_instances" })
 	if len(sources) != 1 {

@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// NoPool explains why a module is not a MachinePool module. It returns "" if it is one, or is meant to
-// become one.
+// NoPool explains why a Terraform module does not implement a MachinePool. It returns "" if it does, or is
+// meant to. c has the variables and outputs that the Cluster API Terraform provider expects of a pool.
 //
 // discovered is true if the module was found in a directory tree, and so must show clear signs of the
 // contract. A module that the user named may also be an early draft.
@@ -24,13 +24,13 @@ func NoPool(m *module.Module, c contract.Contract, discovered bool) string {
 	// Only modules for the Cluster API Terraform provider have variables with the reserved prefix captf_.
 	// Such a module counts as a pool, unless an input shows that it is for a cluster or a single machine.
 	if counts.reserved > 0 {
-		if m.Variable(contract.Replicas) == nil && managesCloudResources(m) {
-			return counts.otherRoleReason
+		hasPoolSize := m.Variable(contract.Replicas) != nil
+		if hasPoolSize || !managesCloudResources(m) { // Without resources, it may be a draft.
+			return ""
 		}
-		return ""
+		return counts.otherRoleReason // It is "" without such an input.
 	}
-	// Half of the contract is proof enough.
-	if 2*counts.ofContract >= len(c.Inputs) {
+	if declaresHalfOfContract := 2*counts.ofContract >= len(c.Inputs); declaresHalfOfContract {
 		return ""
 	}
 	if !discovered && mayBecomePool(m, counts) {
@@ -57,7 +57,7 @@ type declarationCount struct {
 	all, ofContract, reserved int
 	// hasPoolSpecific is true with bootstrap_data or a contract output, which ordinary modules lack.
 	hasPoolSpecific bool
-	// otherRoleReason names an input that belongs to another role, if there is one.
+	// otherRoleReason names an input that only modules for a cluster or a single machine have, if there is one.
 	otherRoleReason string
 }
 

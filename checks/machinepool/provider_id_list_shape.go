@@ -39,11 +39,14 @@ func checkProviderIDList(in *Input, out *model.Sink) {
 	}
 	at := list.Expr.Range()
 	f := withFix(newFinding(at, "output."+want.Name, ""), "wrap the expression in sort()", in.wrapEdits(list, "sort(", ")"))
-	switch o := shape.OrderOf(list); {
-	case o.Order == shape.Unstable && !o.Distinct:
+	ordering := shape.OrderOf(list)
+	wrappedInDistinct := ordering.Distinct // distinct() does not sort, but that mistake has a finding of its own.
+	orderedElsewhere := ordering.Named     // For example, value = local.sorted_ids.
+	switch {
+	case ordering.Order == shape.Unstable && !wrappedInDistinct:
 		f.Message = "provider_id_list keeps the order of the cloud API's response, which can differ between refreshes, " +
 			"so a plan can show a change although the instances are the same"
-	case o.Named && (o.Order == shape.Stable || o.Distinct): // Named: the order comes from a local or other reference.
+	case orderedElsewhere && (ordering.Order == shape.Stable || wrappedInDistinct):
 		f.Severity = model.Info
 		f.Message = "tfcapi-lint, the linter of the Cluster API Terraform provider, will warn about the order of provider_id_list. " +
 			"The list is already sorted elsewhere, but tfcapi-lint checks only the output's own expression"

@@ -10,32 +10,33 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// assumingUnknownBlocksExist repeats a scenario in which the groups or their instances are unknown, as
-// for a scaling group with
+// assumingUnknownBlocksExist repeats a scenario, an evaluation of the Terraform module with sample inputs, if
+// it left the groups or their instances unknown. That happens for a scaling group with
 //
 //	for_each = var.captf_cluster_outputs.groups
 //
 // Only a real cluster has that value, so nothing in the group can be evaluated. The repeated scenario
-// gives each such block one stand-in instance. It shows sizes, ID prefixes and health, but not which
-// instances are listed. Any other scenario is returned unchanged.
+// gives each such block one stand-in instance. Rules can then check sizes, ID prefixes and health, but not
+// which instances are listed. Any other scenario is returned unchanged.
 func (in *Input) assumingUnknownBlocksExist(s *scenario) *scenario {
 	if len(in.poolResources()) == 0 || in.instancesAreKnown(s) || in.mayLackGroup(s) {
 		return s
 	}
 
 	scenarios := in.scenarios()
-	if scenarios.runWithAssumedBlocks == nil {
+	if scenarios.runWithAssumedBlocks == nil { // All repeated scenarios start from this one evaluation.
 		scenarios.runWithAssumedBlocks = scenarios.baseRun.WithStandIns(in.providerIDDataSources())
 	}
 
 	repeated := &scenario{topic: s.topic, description: s.description, changes: s.changes, size: s.size, assumesUnknownBlocksExist: true}
 	cloud := s.Cloud
-	if !s.hasExactlyOneGroup() && s.topic != noDomainsTopic {
+	listsFailureDomains := s.topic != noDomainsTopic
+	if !s.hasExactlyOneGroup() && listsFailureDomains {
 		// There is no single group. Try a cluster of one zone, where a module with a group per zone has
 		// just one.
 		zone := trial.StringList(scenarios.zones[0])
 		repeated.changes = inputs{failureDomains: zone, clusterFailureDomains: zone}
-		maps.Copy(repeated.changes, s.changes)
+		maps.Copy(repeated.changes, s.changes) // The inputs that the scenario sets itself still win.
 		cloud = moveToZones(cloud, scenarios.zones[:1])
 	}
 	repeated.Run = scenarios.runWithAssumedBlocks.With(repeated.changes, cloud)
@@ -49,6 +50,8 @@ func (in *Input) instancesAreKnown(s *scenario) bool {
 	return s.simulatesGroup() && s.Output(contract.ProviderIDList).IsKnown()
 }
 
+// providerIDDataSources returns the data sources from which the output provider_id_list is built. A repeated
+// scenario assumes that they find all instances.
 func (in *Input) providerIDDataSources() []*module.Resource {
 	list, declared := in.outputExpr(contract.ProviderIDList)
 	if !declared {
@@ -64,7 +67,7 @@ func (in *Input) providerIDDataSources() []*module.Resource {
 	return sources
 }
 
-// mayLackGroup reports whether a group or scaler with an unknown count may be absent because of the
+// mayLackGroup reports whether a group or autoscaler with an unknown count may be absent because of the
 // scenario's inputs, such as replicas = 0. Assuming that it exists could then cause a false finding.
 func (in *Input) mayLackGroup(s *scenario) bool {
 	assumption := autoscalingOff

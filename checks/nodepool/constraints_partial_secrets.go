@@ -8,7 +8,9 @@ package nodepool
 //	token-workers-bbbb  created 09:00
 //	token-workers-cccc  created 09:30  so not bbbb, the deployed payload, which the MachineDeployment has
 //
-// Each constraint rejects the Worlds, or guesses at the operator's unrecorded hashes, that disagree.
+// The selection depends on hashes that the operator does not record, so every guess at them (a World) is
+// tried, and each constraint rejects the guesses that disagree. These two are only heuristic: they give
+// way to stronger evidence.
 func partialSecretConstraints(p *Pool) []constraint {
 	var out []constraint
 	if token, ok := p.Secret(TokenSecret, p.Hashes.Completed.Value); ok && token.hasExpiry() {
@@ -27,14 +29,17 @@ func completedIsRetired(token *Secret) constraint {
 		observation: "token secret " + token.Name + " has an expiry annotation",
 		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
 		allows: func(w *World) bool {
-			return !w.deployedDiffersFromCompleted() || w.selectedPayload() != token.Hash
+			if isRollingOut := w.deployedDiffersFromCompleted(); !isRollingOut {
+				return true
+			}
+			return w.selectedPayload() != token.Hash
 		},
 	}
 }
 
-// successorOfDeployed returns an unexpiring token that the operator selected after the deployed one. It
-// needs both Secrets of the deployed payload, and secret cleanup that expires the tokens of abandoned
-// payloads.
+// successorOfDeployed returns an unexpiring token that the operator selected after the deployed one. That
+// shows only if the operator's cleanup (the janitor) runs. Otherwise the token of an abandoned payload has
+// no expiry either.
 func (p *Pool) successorOfDeployed() (*Secret, bool) {
 	if !p.hasDeployedSecrets() {
 		return nil, false
@@ -54,7 +59,7 @@ func deployedIsSuperseded(successor *Secret) constraint {
 		citedFor:    []operatorInput{inputCurrentHash}, kind: heuristic,
 		allows: func(w *World) bool {
 			if !w.mayKeepOrSupersedeRollout() {
-				return true
+				return true // no rollout is unfinished, or the operator is too old to have a choice of payloads
 			}
 			return w.selectedPayload() != w.deployedHash()
 		},

@@ -15,10 +15,12 @@ import (
 //	payload of the last completed rollout  -- which formula? -->  the hash recorded then (the baseline)
 //	payload of the present spec            -- that formula   -->  the result
 func computeRolloutHash(p *Pool) (Fact, bool) {
-	formulaUnknown := p.hashesTrustBundleContents()
+	formulaUnknown := p.hashesTrustBundleContents() // a later hash scheme, whose formulas are not known
 	if !p.Versions.Requested.Set() || p.HostedCluster == nil || formulaUnknown {
 		return Fact{}, false
 	}
+
+	// Find the formulas that turn the completed payload into the baseline.
 	baseline, hasBaseline := payload.ParseHash(p.Hashes.RolloutBaseline.Value)
 	completed, readable := p.readPayload(p.Hashes.Completed.Value)
 	if !hasBaseline || !readable {
@@ -30,6 +32,7 @@ func computeRolloutHash(p *Pool) (Fact, bool) {
 	}
 	formulas := payload.Calibrate(completed.content.HashWithoutProxy(), completedInputs, baseline, nil)
 
+	// Apply them to the payload of the present spec.
 	requested, found := p.findRequestedPayload(formulas, completedInputs, completed)
 	if !found {
 		return Fact{}, false
@@ -61,12 +64,15 @@ func (p *Pool) readPayload(hash string) (tokenPayload, bool) {
 	return tokenPayload{secretName: s.Name, content: content}, state == payload.Readable
 }
 
-// findRequestedPayload returns a payload that has the currently requested configuration. That is the
-// completed payload while UpdatingConfig is False, or else one whose hash ends the condition's message.
+// findRequestedPayload returns a payload that has the currently requested configuration. While
+// UpdatingConfig is False, that is the completed payload. During an update, the operator ends the condition's
+// message with the hash of the target configuration, so each token Secret is tried against that hash.
 func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.RolloutInputs, completed tokenPayload) (tokenPayload, bool) {
 	updating, ok := p.upToDateCondition(UpdatingConfig)
 	switch {
-	case !ok, updating.False() && updating.Reason == InPlaceFailed: // False then means failed, not finished
+	case !ok:
+		return tokenPayload{}, false
+	case updating.False() && updating.Reason == InPlaceFailed: // False then means failed, not finished
 		return tokenPayload{}, false
 	case updating.False():
 		return completed, true
@@ -76,13 +82,16 @@ func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.Rol
 		if s.Role != TokenSecret || state != payload.Readable {
 			continue
 		}
-		if h, ok := formulas.HashWithoutVersion(candidate.HashWithoutProxy(), in); ok && h.String() == lastWord(updating.Message) {
+		configHash, formulasAgree := formulas.HashWithoutVersion(candidate.HashWithoutProxy(), in)
+		if formulasAgree && configHash.String() == lastWord(updating.Message) {
 			return tokenPayload{secretName: s.Name, content: candidate}, true
 		}
 	}
 	return tokenPayload{}, false
 }
 
+// rolloutInputs returns what the hash covers besides the payload: the release version, the OS image stream,
+// and settings of the HostedCluster.
 func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
 	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
 	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)

@@ -26,8 +26,8 @@ const (
 )
 
 // initiallyNeeded selects the units whose inputs differ between base and head. If one of them has only
-// Clusters, it adds the units with only pools, templates and ClusterClasses (Content == Machines),
-// which those Clusters probably use. That usually saves two rounds of comparison.
+// Clusters, it adds the units with only pools, templates and ClusterClasses, which those Clusters
+// probably use. That usually saves two rounds of comparison.
 func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	head := r.Head.Units()
 	// The units are not paired yet. But ChangeDigest covers the inputs of a unit, so the digest of an
@@ -41,8 +41,14 @@ func (r *Revisions) initiallyNeeded() func(*render.Unit) bool {
 	}
 
 	changed := func(u *render.Unit) bool { return u.Selected && headMinusBase[u.ChangeDigest] != 0 }
-	changesClusters := slices.ContainsFunc(head, func(u *render.Unit) bool { return changed(u) && u.Content == manifest.Clusters })
-	return func(u *render.Unit) bool { return changed(u) || changesClusters && u.Content == manifest.Machines }
+	changesClusters := slices.ContainsFunc(head, func(u *render.Unit) bool {
+		hasOnlyClusters := u.Content == manifest.Clusters
+		return hasOnlyClusters && changed(u)
+	})
+	return func(u *render.Unit) bool {
+		hasOnlyPoolsAndClasses := u.Content == manifest.Machines
+		return changed(u) || (changesClusters && hasOnlyPoolsAndClasses)
+	}
 }
 
 // unitsToRenderNext lists the pending (not yet rendered) units of both sides that the verdict depends
@@ -92,16 +98,21 @@ func (c *Change) unitsInOtherRepositories(units []*target.Unit) []*render.Unit {
 }
 
 // possibleControllerUnits lists the units that may install a controller, if a verdict depends on the
-// version of one. A new Kubernetes minor is a frequent change, so for that alone, units whose text names
-// no machine API are skipped.
+// version of one. Not every controller release supports these changes:
+//
+//   - An edit of a Cluster in which a pool is pinned to its own Kubernetes version.
+//   - A control plane version that needs a certain release of its provider.
+//   - A new Kubernetes minor.
+//
+// The last is frequent, so to save time it skips the units whose text names no machine API.
 func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {
 	if !slices.ContainsFunc(c.outcomes, dependsOnControllerVersion) {
 		return nil
 	}
 
 	candidates := pendingUnits(units, func(*target.Unit) bool { return true })
-	onlyKubernetesUpgrades := !slices.ContainsFunc(c.outcomes, changesPinnedCluster) && !slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
-	if onlyKubernetesUpgrades && shortcut.Allowed() {
+	needsFullSearch := slices.ContainsFunc(c.outcomes, changesPinnedCluster) || slices.ContainsFunc(c.outcomes, needsControlPlaneRelease)
+	if !needsFullSearch && shortcut.Allowed() { // only tests forbid shortcuts
 		candidates = c.withoutUnrelatedByText(candidates)
 	}
 	return c.withoutUnusedAddOns(candidates)

@@ -21,6 +21,7 @@ func (p *partition) relevantObjects(scope target.Key) []objectCopies {
 		p.index = p.newIndex()
 	}
 
+	// If the folder has a template, the rules also need the pools that use it, and their other templates.
 	own := p.index.byScope[scope]
 	withUsers := reachable(own, p.usersOfOnlyCopy)
 	withDependencies := reachable(withUsers, func(i objectID) []objectID { return p.referredToBy(i, scope) })
@@ -28,7 +29,8 @@ func (p *partition) relevantObjects(scope target.Key) []objectCopies {
 	return lists.Map(all, func(i objectID) objectCopies { return p.objects[i] })
 }
 
-// objectID is an index into partition.objects. It stands for all copies of one name, in any folder.
+// objectID is an index into partition.objects. It stands for a kind, namespace and name. If eu/prod and
+// us/prod both define the ClusterClass "default", those are two copies with one id.
 type objectID = int
 
 // usersOfOnlyCopy lists the objects that refer to a name. If several folders define that name, it lists
@@ -87,15 +89,16 @@ func (p *partition) newIndex() *nameIndex {
 	}
 	for i, copies := range p.objects {
 		x.byName[copies.name()] = i
-		if p.targets.controllerInstalledBy[copies.name()] != "" {
+		if installsController := p.targets.controllerInstalledBy[copies.name()] != ""; installsController {
 			x.shared = append(x.shared, i)
 		}
-		needsNoReference := !manifest.ContentOf(copies.name().GroupKind).Has(manifest.Clusters | manifest.Machines | manifest.Definitions)
+		category := manifest.ContentOf(copies.name().GroupKind)
+		isMachineOrGitOpsKind := category.Has(manifest.Clusters | manifest.Machines | manifest.Definitions)
 
 		for _, o := range copies {
 			scope := p.keys.scopeOf(o.Target)
 			x.byScope[scope] = append(x.byScope[scope], i)
-			if scope == outermostScope && needsNoReference {
+			if scope == outermostScope && !isMachineOrGitOpsKind {
 				x.shared = append(x.shared, i)
 			}
 			for _, ref := range references(o) {
@@ -106,6 +109,7 @@ func (p *partition) newIndex() *nameIndex {
 	return x
 }
 
+// references lists what an object refers to before or after the change, including its Cluster.
 func references(o *apply.Outcome) []model.Reference {
 	return lists.FlatMap(slices.Concat(o.Desired, o.Old), func(object *model.Object) []model.Reference {
 		return append(manifest.References(object), clusterOf(object))

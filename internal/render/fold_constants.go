@@ -24,11 +24,16 @@ func foldConstants(text string) string {
 const maxFolds = 4
 
 var (
+	// operand matches "text", $variable or .Field.
 	operand = regexp.MustCompile(`"[^"\\\n]*"|[$.][\w.]*`)
-	// printCall matches a call with simple operands, unless a function then changes its result.
-	printCall          = regexp.MustCompile(`\b(printf?)((?:\s+(?:` + operand.String() + `))+)(\s*(?:\)|-?\}\}|\|\s*readFile\b))`)
-	literalInBrackets  = regexp.MustCompile(`\(\s*("[^"\\\n]*")\s*\)`)
-	literalAction      = regexp.MustCompile(`\{\{-?\s*"([^"\\\n]*)"\s*-?\}\}`)
+	// printCall matches print or printf, its operands, and what closes the call: ")", "}}" or "| readFile".
+	// A pipe to any other function may change the text, so such a call is not folded.
+	printCall = regexp.MustCompile(`\b(printf?)((?:\s+(?:` + operand.String() + `))+)(\s*(?:\)|-?\}\}|\|\s*readFile\b))`)
+	// literalInBrackets matches ("text").
+	literalInBrackets = regexp.MustCompile(`\(\s*("[^"\\\n]*")\s*\)`)
+	// literalAction matches {{ "text" }}.
+	literalAction = regexp.MustCompile(`\{\{-?\s*"([^"\\\n]*)"\s*-?\}\}`)
+	// literalDeclaration matches {{ $variable := "text" }}.
 	literalDeclaration = regexp.MustCompile(`\{\{-?\s*(\$\w+)\s*:=\s*("[^"\\\n]*")\s*-?\}\}`)
 )
 
@@ -36,6 +41,7 @@ var (
 func inlineVariables(text string) string {
 	for _, declaration := range literalDeclaration.FindAllStringSubmatch(text, -1) {
 		action, variable, literal := declaration[0], regexp.QuoteMeta(declaration[1]), declaration[2]
+		// The comma is that of `range $key, $value :=`.
 		assignments := regexp.MustCompile(variable+`\s*(:?=|,)`).FindAllString(text, 2)
 		if len(assignments) == 1 {
 			text = strings.Replace(text, action, "", 1)
@@ -50,7 +56,7 @@ func inlineVariables(text string) string {
 func foldPrint(match []string) string {
 	call, function, arguments, closing := match[0], match[1], match[2], match[3]
 	operands := operand.FindAllString(arguments, -1)
-	format := `"` + strings.Repeat("%s", len(operands)) + `"`
+	format := `"` + strings.Repeat("%s", len(operands)) + `"` // `print a b` is treated as `printf "%s%s" a b`
 	if function == "printf" {
 		format = operands[0]
 		operands = operands[1:]
@@ -65,7 +71,7 @@ func foldPrint(match []string) string {
 	format = formatVerb.ReplaceAllStringFunc(format, func(verb string) string {
 		next := operands[0]
 		operands = operands[1:]
-		if strings.HasPrefix(next, `"`) {
+		if isLiteral := strings.HasPrefix(next, `"`); isLiteral {
 			return strings.Trim(next, `"`)
 		}
 		remaining = append(remaining, next)

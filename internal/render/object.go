@@ -21,8 +21,8 @@ type Object struct {
 	Opaque []Opaque
 	// Secrets are the values of Secrets that Flux substituted into the object.
 	Secrets []string
-	// Globbing is set for an Application that only one of Argo CD's file globbing modes generates, and
-	// names that mode.
+	// Argo CD has two modes of matching the paths of a git files generator. If an ApplicationSet generates
+	// this Application in only one of them, Globbing names that mode.
 	Globbing string
 }
 
@@ -52,8 +52,9 @@ func (o *Object) Files() []string {
 	return append(lists.Map(o.Sources, func(s model.Source) string { return s.File }), o.Origin.File)
 }
 
-// Public serializes a part of the object with variable names in place of secret or unknown values. A
-// preflight in the cluster, which knows those values, gets the same text as CI, which does not.
+// Public serializes v, a part of the object, without the keys in except. Where a variable is secret or has
+// no value, the field gets its original text back, such as "${TOKEN}". So a run in the cluster, which
+// knows the secrets, gets the same text as CI, which does not.
 func (o *Object) Public(v model.Value, except ...string) string {
 	isHidden := func(p model.Placeholder) bool { return p.Secret || LacksValue(p) }
 	hidden := lists.Filter(o.Placeholders, isHidden)
@@ -95,7 +96,8 @@ func DestinationOf(o *model.Object) string {
 	return to
 }
 
-// Link names a ConfigMap, Secret or Namespace as a pool would refer to it.
+// Link names a ConfigMap, Secret or Namespace as a pool would refer to it. An ExternalSecret or the like
+// stands for the Secret that it generates.
 func (o *Object) Link() kinds.Link {
 	if manifest.MakesSecret(o.GroupKind()) {
 		return kinds.Link{Kind: manifest.Secret.Kind, Name: cmp.Or(o.Find("spec", "target", "name").Text(), o.Name)}
@@ -103,5 +105,6 @@ func (o *Object) Link() kinds.Link {
 	return kinds.Link{Kind: o.Kind, Name: o.Name}
 }
 
-// LacksValue reports whether a ${variable} got no value when its object was rendered.
+// LacksValue reports whether a ${variable} got no value when its object was rendered. That holds for
+// Unsubstituted and all later constants, which differ in what became of the field.
 func LacksValue(p model.Placeholder) bool { return p.Use >= model.Unsubstituted }

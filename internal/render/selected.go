@@ -6,8 +6,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 )
 
-// isSelected reports whether a path that the user gave with -f concerns a unit. It does if the unit
-// applies that path, or if the unit or one of its ancestors has its definition or its values there.
+// isSelected reports whether a path that the user gave with -f concerns n, a Kustomization, HelmRelease or
+// other unit. For example, `-f apps/shop` selects:
+//
+//   - a Kustomization that builds from apps/shop, wherever it is defined;
+//   - a HelmRelease whose manifest or valuesFrom ConfigMap is in apps/shop, and all units below it.
 func (g *Graph) isSelected(n *node) bool {
 	if g.buildsFromSelectedPath(n) {
 		return true
@@ -18,8 +21,9 @@ func (g *Graph) isSelected(n *node) bool {
 		}
 	}
 
+	// n is now the top of the chain: a file, kustomization or chart that no Flux or Argo CD object defines.
 	root := n.candidate
-	isGivenDirectly := root.File == "" // it stands for Input.Objects
+	isGivenDirectly := root.File == "" // the caller passed objects instead of a file
 	if isGivenDirectly || g.Selected(root.File) {
 		return true
 	}
@@ -30,6 +34,7 @@ func (g *Graph) buildsFromSelectedPath(n *node) bool {
 	if n.isDefined() && (g.anySelected(n.inputFiles) || g.anySelected(n.claimedFolders)) {
 		return true
 	}
+	// These are the files that the real tool would read for the parts that cannot be rendered here.
 	return g.anySelected(n.owned.named) || g.anySelected(n.owned.namedByGaps)
 }
 
@@ -50,7 +55,7 @@ func (g *Graph) isFromSelectedFile(p providedObject) bool {
 	if g.anySelected(p.Files()) {
 		return true
 	}
-	if len(p.Sources) > 0 {
+	if knowsAllItsFiles := len(p.Sources) > 0; knowsAllItsFiles {
 		return false
 	}
 	// The output of a template or generator may come from any input of its unit.

@@ -14,7 +14,7 @@ import (
 func mergeObjects(args []*Value) *Value {
 	out := &Value{fields: map[string]*Value{}}
 	for _, a := range args {
-		if a.isWholeResource() {
+		if a.isWholeResource() { // As in merge(aws_instance.x, ...). Its attributes are not kept apart.
 			a = valueWithTaint(a.totalTaint())
 		}
 		out.ownTaint = join(out.ownTaint, a.ownTaint)
@@ -44,13 +44,13 @@ func (i *moduleInstance) evalToSet(v *Value) *Value {
 func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value) *Value {
 	out := &Value{isList: true}
 	for n, a := range args {
-		if x.ExpandFinal && n == len(args)-1 {
+		if x.ExpandFinal && n == len(args)-1 { // concat(lists...)
 			a = a.asUnorderedList()
 		}
 		out.ownTaint = join(out.ownTaint, a.ownTaint)
 		if a.isCollection() {
 			out.anyElement = union(out.anyElement, a.element())
-		} else if a.isWholeResource() {
+		} else if a.isWholeResource() { // A resource with count is a list, and stands for each of its instances.
 			out.anyElement = a
 		}
 	}
@@ -58,7 +58,9 @@ func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value)
 }
 
 // evalFlatten returns the taints of flatten(v). Its length depends on that of the lists at every level.
-// Likewise, a cloud instance is in it only if it passes the queries and filters (listings) of every level.
+//
+// For a list of cloud instances, listings record the data sources and filters that select them, such as
+// "only running ones". An instance is in the result only if it passes those of every level.
 func evalFlatten(v *Value) *Value {
 	if !v.isCollection() {
 		return v
@@ -71,7 +73,7 @@ func evalFlatten(v *Value) *Value {
 		out.listings = intersectListings(out.listings, element.listings)
 		element = element.element()
 	}
-	if !element.isList {
+	if reachedInnermost := !element.isList; reachedInnermost {
 		out.listings = intersectListings(out.listings, element.listings)
 	}
 	out.anyElement = element
@@ -84,12 +86,13 @@ func (i *moduleInstance) evalLookup(e *env, x *hclsyntax.FunctionCallExpr, args 
 		return valueWithTaint(totalTaintOf(args))
 	}
 	var out *Value
-	if key := keyOf(e.evaluate(i.fixedInputsScope, x.Args[1])); key != "" {
-		out = args[0].child(key)
+	collection, key := args[0], args[1]
+	if knownKey := keyOf(e.evaluate(i.fixedInputsScope, x.Args[1])); knownKey != "" {
+		out = collection.child(knownKey)
 	} else {
-		out = args[0].element().withTaint(i.taintPassedByConditionOrIndex(args[1].totalTaint()))
+		out = collection.element().withTaint(i.taintPassedByConditionOrIndex(key.totalTaint()))
 	}
-	if len(args) > 2 {
+	if hasDefault := len(args) > 2; hasDefault {
 		out = union(out, args[2])
 	}
 	return out

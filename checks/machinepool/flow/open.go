@@ -45,12 +45,14 @@ func unknownFunctionCalls(sources *Sources) []Open {
 	return out
 }
 
-// rolloutArguments returns the arguments whose values decide whether a change rolls the group: those
-// that list its triggers (Listed), those in its conditions (Needs), and the template version.
+// rolloutArguments returns the arguments whose values decide whether a change rolls the group. typeFacts,
+// our table entry for the resource type, lists the ways in which it Rolls. Each way Needs certain
+// arguments, blocks or provider features: an AWS group, for example, needs an instance_refresh block.
 func (n *Node) rolloutArguments() []string {
 	var out []string
 	for _, effect := range n.typeFacts.Rolls {
-		out = appendNew(out, effect.Listed)
+		triggersArgument := effect.Listed // Its value names further arguments that start a rollout.
+		out = appendNew(out, triggersArgument)
 		for _, need := range effect.Needs {
 			out = appendNew(out, need.Argument)
 		}
@@ -61,13 +63,13 @@ func (n *Node) rolloutArguments() []string {
 	return out
 }
 
-// unknownArguments returns those of the arguments that depend on an input without a default, and for a
-// group also such flags of its provider. An empty path means that the resource type has no such argument.
+// unknownArguments returns those of the arguments that depend on an input without a default, followed by
+// the unknownFeatureFlags.
 func (n *Node) unknownArguments(paths []string) []Open {
 	var out []Open
 	for _, path := range paths {
 		if path == "" {
-			continue
+			continue // The resource type has no such argument.
 		}
 		for _, site := range n.argumentSites(path) {
 			if inputs := site.inputsWithoutDefault(); len(inputs) > 0 {
@@ -108,9 +110,10 @@ func (site argumentSite) inputsWithoutDefault() []string {
 	})
 }
 
-// unknownFeatureFlags returns the relevant flags of the provider configuration whose value is unknown.
+// unknownFeatureFlags returns the flags in the provider's features block that a group needs to roll, and
+// whose value is unknown.
 func (n *Node) unknownFeatureFlags() []Open {
-	config, i, known := n.providerConfig()
+	config, configModule, known := n.providerConfig()
 	if !known || config == nil || n.typeFacts.Kind != provider.Group {
 		return nil
 	}
@@ -120,7 +123,8 @@ func (n *Node) unknownFeatureFlags() []Open {
 			if need.Feature == "" {
 				continue
 			}
-			for _, site := range findArgumentSites(i, nil, config.Block.Body, featurePath(need), Yes) {
+			const blockExists = Yes
+			for _, site := range findArgumentSites(configModule, nil, config.Block.Body, featurePath(need), blockExists) {
 				if inputs := site.inputsWithoutDefault(); len(inputs) > 0 {
 					out = append(out, Open{Argument: "provider." + config.Address() + ".features." + need.Feature, Inputs: inputs})
 				}

@@ -16,11 +16,12 @@ import (
 //
 //	join("\n", regexall(".{1,2}", var.bootstrap_data))
 //
-// So expr is evaluated with a sample payload, and the result is searched for it. A payload that was split
-// (Cut) and is not found again counts as edited.
+// So expr is evaluated with a sample payload, and the result is searched for it.
 func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v *Value) *Value {
 	forms := v.ownTaint.payloadEncodings
-	mayBeWhole := v.ownTaint.holdsPayload() && forms&(Edited|Hashed) == 0
+	isEditedOrHashed := forms&(Edited|Hashed) != 0
+	wasSplit := forms&Cut != 0
+	mayBeWhole := v.ownTaint.holdsPayload() && !isEditedOrHashed
 	if !mayBeWhole || !v.isScalar() {
 		return v
 	}
@@ -30,9 +31,9 @@ func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v 
 		return v
 	}
 	switch observed := formOfPayload(payload, got); {
-	case observed != 0:
+	case observed != payloadNotFound:
 		forms = observed
-	case forms&Cut != 0:
+	case wasSplit: // The pieces were not put together again.
 		forms = Mixed | Edited
 	}
 	if forms == v.ownTaint.payloadEncodings {
@@ -44,8 +45,10 @@ func (i *moduleInstance) refinePayloadForm(e *env, expr hclsyntax.Expression, v 
 	return &out
 }
 
-// evalWithSample returns the first sample value of the tracked input, and the text of expr for that
-// value, if necessary with the defaults of user variables. Both are empty if the text is unknown.
+// evalWithSample returns a sample of the bootstrap data, and the text of expr for it. Both are empty if the
+// text is unknown, even with the defaults of the module's other variables.
+//
+// The analysis has its samples as pairs of values before and after a change. One value is enough here.
 func (i *moduleInstance) evalWithSample(e *env, expr hclsyntax.Expression) (payload, text string) {
 	firstChange := i.sampleInputScopes[0]
 	for _, s := range []*module.Scope{firstChange.withoutDefaults.before, firstChange.withDefaults.before} {
@@ -57,8 +60,10 @@ func (i *moduleInstance) evalWithSample(e *env, expr hclsyntax.Expression) (payl
 	return "", ""
 }
 
+const payloadNotFound Form = 0
+
 // formOfPayload returns how text holds the base64 payload: unchanged (AsGiven), decoded (Text), encoded
-// again (Twice), inside a larger text (Mixed), or not at all (0).
+// again (Twice), inside a larger text (Mixed), or not at all.
 func formOfPayload(payload, text string) Form {
 	plain, isEncoded := decodeBase64(payload)
 	encodedAgain := base64.StdEncoding.EncodeToString([]byte(payload))
@@ -72,7 +77,7 @@ func formOfPayload(payload, text string) Form {
 	case containsButForAddedSpace(payload, text), isEncoded && containsButForAddedSpace(plain, text):
 		return Mixed
 	}
-	return 0
+	return payloadNotFound
 }
 
 func decodeToSameText(payload, text string) bool {

@@ -12,28 +12,38 @@
 //
 // It writes both into the pool's workload, which is a MachineDeployment or MachineSet.
 //
-// A reconcile error (reconcile.Stop) is something that the API server accepts, but that fails the operator's
-// reconcile. While a pool has one or is paused, the base is not what its nodes run: see deployed.go.
+// # Reconcile errors
 //
-// The operator validates in these steps, and stops at the first error:
+// The API server accepts some specs that then fail the operator's reconcile, such as one that names a missing
+// ConfigMap. While a pool has such an error or is paused, its nodes may run an older spec: see deployed.go.
 //
-//   - Management: check finds replace without a strategy or its rollingUpdate.
-//   - Release: check finds a refused version; no pull secret, or no .dockerconfigjson in it. It does
-//     not see: an image that cannot be pulled.
-//   - Cluster: check finds an architecture that its release lacks; an httpsProxy without a scheme. It
-//     does not see: no ignition endpoint, certificate, kubeconfig, infraID or core configuration yet.
-//   - config: check finds a missing ConfigMap; a wrong kind, apiVersion or field type; an OS stream
-//     that the release or runtime rules out. It does not see: types of deeply nested fields.
-//   - Trust bundle: check finds no ConfigMap, or no ca-bundle.crt in it. It does not see: an empty
-//     ConfigMap, which a controller may fill.
-//   - Platform: check finds an AWS or GCP pool in another platform's cluster; KubeVirt without a
-//     network or volume. It does not see: no boot image for the region; a missing platform block;
-//     KubeVirt's infrastructure cluster.
-//   - Tuning: check finds the same as for config, and unknown fields; a second KubeletConfig or
-//     PerformanceProfile; a profile's CPUs and selector. It does not see: the rest of a profile's
-//     validation.
-//   - Workload: check finds nodeLabels that no Machine can have; an in-place maxUnavailable such as
-//     "2". It does not see: no security group yet; a template or JSON patch that is refused.
+// The operator validates in these steps, and stops at the first error. Only some errors can be predicted:
+//
+//	Step          Predicted                                       Not predicted
+//
+//	Management    replace lacks a strategy or its rollingUpdate
+//
+//	Release       the version is refused                          the image cannot be pulled
+//	              no pull secret, or no .dockerconfigjson in it
+//
+//	Cluster       the release lacks the pool's architecture       no ignition endpoint, certificate, kubeconfig,
+//	              httpsProxy has no scheme                        infraID or core configuration yet
+//
+//	Config        a ConfigMap is missing                          a deeply nested field has the wrong type
+//	              a kind, apiVersion or field type is wrong
+//	              the release or runtime rules out the OS stream
+//
+//	Trust bundle  no ConfigMap, or no ca-bundle.crt in it         it is empty (a controller may fill it)
+//
+//	Platform      an AWS or GCP pool in another kind of cluster   no platform block, or no boot image for the region
+//	              a KubeVirt pool lacks a network or volume       errors of KubeVirt's infrastructure cluster
+//
+//	Tuning        the errors of Config, and unknown fields        other errors in a PerformanceProfile
+//	              a second KubeletConfig or PerformanceProfile
+//	              a profile's CPUs or selector are invalid
+//
+//	Workload      nodeLabels that no Machine can have             no security group yet
+//	              an in-place maxUnavailable such as "2"          a template or JSON patch is refused
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package predict
@@ -125,7 +135,7 @@ func Evaluate(in *Input) ([]Change, model.Result) {
 	for _, p := range in.affectedPools() {
 		changes = append(changes, p.change())
 		result.NotEvaluated = append(result.NotEvaluated, p.notEvaluated...)
-		if p.after != p.before { // Only pools in the manifests are for the user to correct.
+		if isInManifests := p.after != p.before; isInManifests { // Only those are for the user to correct.
 			result.Findings = append(result.Findings, ambiguousScalarFindings(p.after)...)
 		}
 	}

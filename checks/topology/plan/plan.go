@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Plan is the sequence of upgrades that a change causes.
+// Plan is the sequence of upgrades that a change of a Cluster's topology causes. A worker pool follows
+// spec.topology.version unless it is held: pinned to a version of its own, or deferred by an annotation.
 type Plan struct {
 	Steps []Step
 	// Held names the pools that a pin or an annotation keeps from a new
@@ -15,8 +16,8 @@ type Plan struct {
 	Held []string
 	// Stall is set if the steps end before the topology version is reached.
 	Stall *Stall
-	// Headroom is how many more minors the control plane may go up before a pin
-	// is in the way, negative when one already is; nil without pins.
+	// Headroom is how many more minors the control plane may go up before a pinned pool is too far
+	// behind it. It is negative if one already is, and nil without pins.
 	Headroom *int
 }
 
@@ -135,11 +136,14 @@ func nextMove(in Input, lowestWorker version.Version) (move, version.Version, er
 }
 
 // hasPoolsToWaitFor reports whether an unpinned pool is behind the control plane. At the final version,
-// deferred pools do not count.
+// deferred pools do not count, since no control plane upgrade is left for them to block.
 func hasPoolsToWaitFor(in Input) bool {
 	atFinalVersion := version.SameNormalForm(in.ControlPlane, in.To)
 	return slices.ContainsFunc(in.Pools, func(p Pool) bool {
-		return p.followsTopology() && !version.SameNormalForm(p.Running, in.ControlPlane) && !(atFinalVersion && p.isDeferred())
+		if atFinalVersion && p.isDeferred() {
+			return false
+		}
+		return p.followsTopology() && !version.SameNormalForm(p.Running, in.ControlPlane)
 	})
 }
 
@@ -151,7 +155,8 @@ func isControlPlaneUpgrading(in Input) bool {
 		return false
 	}
 	order := version.Compare(in.ControlPlane, in.Lowest, version.BuildTags)
-	return order == version.Greater || order == version.Unordered
+	differsOnlyInBuildTag := order == version.Unordered
+	return order == version.Greater || differsOnlyInBuildTag
 }
 
 // workerUpgradeStep returns the step that upgrades the unpinned pools to a version, and a Stall if
@@ -161,7 +166,8 @@ func workerUpgradeStep(in Input, pools []Pool, to version.Version) (Step, *Stall
 		return p.followsTopology() && !p.isDeferred() && !version.SameNormalForm(p.Running, to)
 	})
 	upgrading, stall := stallByManualPools(in, upgrading)
-	return poolStep(Workers, to.String(), upgrading, in.Concurrency, func(*Pool) bool { return true }), stall
+	includeAll := func(*Pool) bool { return true }
+	return poolStep(Workers, to.String(), upgrading, in.Concurrency, includeAll), stall
 }
 
 // withPoolsUpgraded returns a copy of pools in which those that are neither pinned nor deferred run the

@@ -22,22 +22,24 @@ func (r *replica) alwaysFindsNode() bool {
 	}
 
 	excludedNodes := 0
-	for _, counter := range r.antiAffinity {
-		if counter.topologyKey() != corev1.LabelHostname {
+	for _, term := range r.antiAffinity {
+		if term.topologyKey() != corev1.LabelHostname {
 			return false
 		}
-		excludedNodes += len(counter.key.group.pods)
+		selectedPods := term.key.group.pods
+		excludedNodes += len(selectedPods)
 	}
 
-	schedulableNodes := r.fit.minSchedulable
+	schedulableNodes := r.fit.minSchedulable // among those that its node selector, tolerations and volumes allow
 	nonHostSpreads := 0
 	for _, constraint := range r.spreads {
 		eligibleNodes := constraint.counter.key.layout
 		switch {
-		case constraint.maxSkew < 1:
+		case constraint.maxSkew < 1: // invalid, and would refuse even a domain without pods
 			return false
 		case constraint.counter.topologyKey() == corev1.LabelHostname:
-			excludedNodes += len(constraint.counter.key.group.pods)
+			selectedPods := constraint.counter.key.group.pods
+			excludedNodes += len(selectedPods)
 			schedulableNodes = min(schedulableNodes, eligibleNodes.minSchedulable)
 		case eligibleNodes.domains < max(1, constraint.minDomains):
 			return false // with too few domains, even the emptiest may be refused

@@ -2,7 +2,8 @@
 // Cluster API pool and HyperShift's NodePools. The caller decides which machines are up to date.
 //
 // All providers go through the same steps, such as creating an instance or draining a Node. Assess
-// finds the unmet steps, the cause among them, and the holds (waits by design), with these packages:
+// finds the steps that are unfinished (unmet), and picks the one that causes the others. It tells them from
+// intended waits, such as a pause. These packages do the work:
 //
 //	tree    reads the pool's objects, once
 //	chain   builds cause chains: what an object and its children report
@@ -14,9 +15,9 @@
 //
 // # Evidence
 //
-// chain.EvidenceOf lists every abnormal condition, failure message and Event of an object. If an
-// overdue step only says that it waits, package cause ranks that evidence, and shows the best piece
-// next to the cause. Observe lists all of it, for a pool of any health.
+// A condition often says only that it waits, while the real error is in an Event or another condition.
+// So the abnormal conditions, failure messages and Events are ranked, and the most informative one is
+// shown next to the cause. Observe lists all of them, for a pool of any health.
 //
 // Events normally only add detail. They change the health if they show that three machines in a row
 // were marked unhealthy, and no machine joined in between.
@@ -28,16 +29,18 @@
 // # Precedence
 //
 // A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,
-// Progressing, Degraded, Healthy. OnDelete, a deferred upgrade and a wait for another pool count as
-// Suspended, an edit that the controller has not seen as Progressing, and a missing bootstrap Secret
-// without pending work as Degraded.
+// Progressing, Degraded, Healthy. The less obvious cases are:
+//
+//	Suspended    the strategy OnDelete, a deferred upgrade, or a wait for another pool
+//	Progressing  an edit that the controller has not seen
+//	Degraded     a missing bootstrap Secret, while the pool has no pending work
 //
 // A condition that is outdated, or says Ready without a provider ID, is not quoted as the cause: the
 // object is reported as giving no reason.
 //
 // # Drains
 //
-// The advice follows Cluster API's message:
+// If a drain is blocked, the advice depends on the message that Cluster API reports:
 //
 //   - "needs 3 healthy pods and has 3": more replicas, or a looser budget.
 //   - "needs 3 healthy pods and has 2": repairing the unready pods.
@@ -47,13 +50,15 @@
 //   - any other "failed to evict Pod": checking admission webhooks.
 //   - "deletionTimestamp set", "waiting for completion": looking at that pod.
 //
-// If the Machine has a longer drain timeout, the pool stays Progressing. After 15 minutes, its page
-// names the pod and the time at which the wait ends.
+// While a Machine's drain timeout has yet to expire, the pool stays Progressing. After 15 minutes, the
+// report names the blocking pod and the time at which the wait ends.
 //
-// The workload cluster adds this, by what the pool waits for:
+// # Workload clusters
 //
-//   - A drain: the pod that uses up a budget and why it does not run, both of two budgets, a finalizer,
-//     or a pod that returns.
+// If the workload cluster can be read too, the report says more about what the pool waits for:
+//
+//   - A drain: the pod that uses up a budget and why it does not run, two budgets that overlap, a
+//     finalizer, or a pod that returns to the Node.
 //   - A Node: its conditions, a missing or different provider ID, or the system pod that fails. Add
 //     events to a dump for pods that cannot be created. A container's output is never shown.
 //   - An in-place update: the Node that is not updated, and what holds its drain.

@@ -21,24 +21,24 @@ func DecideAll(c *target.Comparison, options Options) []*Outcome {
 	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
 
 	// Each of these steps reads the outcomes of other objects, as the step before left them.
-	markUninstallRemediation(outcomes)
-	cascade(outcomes, c.Base)
-	options.markOrphaningUnits(outcomes, c.Base)
+	markUninstallRemediation(outcomes)           // a failed Helm upgrade may uninstall the whole release
+	cascade(outcomes, c.Base)                    // a deleted Namespace, CRD or HelmRelease takes its objects along
+	options.markOrphaningUnits(outcomes, c.Base) // a removed Kustomization may leave all its objects behind
 	if !options.Live {
-		markHelm4Only(outcomes, c.Head)
+		markHelm4Only(outcomes, c.Head) // some edits happen only if Helm 4 installs the release
 	}
 	return outcomes
 }
 
 // Options describe the base.
 type Options struct {
-	// Stored, if set, is the state of the cluster. It wins over the objects of base units.
+	// Stored, if set, has objects from a cluster or a dump. They count instead of those that the base renders.
 	Stored *model.Snapshot
 	// Live is true if Stored is what the cluster has now, and no earlier change is pending.
 	Live bool
 	// ActionWithoutController applies to a removed object that no known controller delivered.
 	ActionWithoutController Action
-	// KnownOnlyByName are the objects that an inventory lists and the base lacks.
+	// KnownOnlyByName are the objects that the inventory of Flux or Argo CD lists, and the base lacks.
 	KnownOnlyByName map[model.Reference]bool
 }
 
@@ -61,7 +61,7 @@ func (options Options) decide(o *Outcome) {
 		options.decideUpdate(o)
 	}
 	if len(o.RenderedInHead) > 0 {
-		o.findUnstableField()
+		o.findUnstableField() // a random value that replaces machines on every sync
 	}
 }
 
@@ -75,6 +75,7 @@ func (o *Outcome) decideCreate() {
 		o.Action = Create
 	}
 
+	// If the base could not be rendered in full, the object may only look new.
 	if unbuilt := unbuiltBaseUnit(rendered.Unit); unbuilt != nil {
 		o.WhyMayChange = mayExistAlready.With(unbuilt.String())
 	}
@@ -86,7 +87,7 @@ func (options Options) decideUpdate(o *Outcome) {
 	head := o.RenderedInHead[0]
 	if !slices.EqualFunc(o.Desired, o.Old, manifest.Equal) {
 		o.Action = Update
-		o.WhyDeletedIfRefused = whyForced(head)
+		o.WhyDeletedIfRefused = whyForced(head) // a forced apply recreates what it cannot update
 	}
 	if why := whyRecreated(head, o.Action == Update); !why.IsZero() {
 		o.escalate(effect{Recreate, why})
@@ -117,6 +118,8 @@ func (options Options) keepOldValues(o *Outcome) {
 		o.WhyMayChange = componentUnavailable.With(head.Unit.String())
 	default:
 		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
+
+		// A field that cannot be read, such as an encrypted one, has a placeholder, which must not pass for an edit.
 		againstCluster := options.Live || len(o.RenderedInBase) == 0
 		o.compareOpaqueFields(againstCluster)
 	}

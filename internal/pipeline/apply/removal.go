@@ -19,7 +19,7 @@ func (options Options) decideRemoval(o *Outcome) {
 	for _, rendered := range o.RenderedInBase {
 		o.escalate(options.effectOfRemoval(rendered.Unit, o.Old[0]))
 	}
-	if o.Action == MayDelete {
+	if o.Action == MayDelete { // a download of the missing part may settle it
 		o.DeletionRemedy = remedyForNewGap(o.RenderedInBase[0].Unit)
 	}
 	if o.Action == Keep {
@@ -44,11 +44,11 @@ func (o *Outcome) keptManifest() *model.Object {
 	return remaining.Object
 }
 
-// effectOfRemoval decides about an object that baseUnit no longer renders. Keep becomes MayDelete if the
-// unit can prune before its own spec is updated. So does Delete, if an unknown fact may prevent it.
+// effectOfRemoval decides about an object that baseUnit no longer renders.
 func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) effect {
 	result := options.effectOnceSynced(baseUnit, o)
 	if result.action == Keep && mayPruneEarly(baseUnit, o) {
+		// The unit may sync the new commit with its old spec, which still prunes.
 		return effect{MayDelete, earlyPruneReason(baseUnit)}
 	}
 	if result.action != Delete {
@@ -64,14 +64,18 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 // effectOnceSynced is the effect on the object once every unit has its new definition.
 func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) effect {
 	headUnit := baseUnit.OtherSide
+	baseIsRendered := !baseUnit.FromCluster
 	switch {
+	// If the head cannot be rendered in full, the object may only look removed.
 	case stopsRendering(baseUnit) && isUntrackedCRD(baseUnit, o):
 		return effect{Keep, wording.Unstored(headUnit.String() + " no longer renders, and Argo CD does not track a CRD")}
-	case !baseUnit.FromCluster && stopsRendering(baseUnit):
+	case baseIsRendered && stopsRendering(baseUnit):
 		return effect{MayDelete, unrenderedMayDropObject.With(headUnit.String())}
-	case !hasController(baseUnit):
+
+	case !hasController(baseUnit): // a plain folder or chart, without a Flux or Argo CD object
 		return options.effectWithoutController()
 	case unbuiltAncestor(baseUnit) != nil && baseUnit.LeadsToPools():
+		// A unit with pools in or below it may only look removed, since one above it no longer renders.
 		return effect{MayDelete, unrenderedMayDropChild.With(unbuiltAncestor(baseUnit).String(), baseUnit.String())}
 	case headUnit == nil:
 		return options.effectInRemovedUnit(baseUnit, o)
@@ -82,8 +86,8 @@ func (options Options) effectOnceSynced(baseUnit *target.Unit, o *model.Object) 
 }
 
 // isUntrackedCRD reports whether o is a CRD of an Application without a tracking label or annotation.
-// Argo CD adds none to CRDs (reposerver/repository/repository.go). Its label can be configured, so a
-// CRD that is seen to leave the output still counts as pruned.
+// Argo CD adds none to CRDs (reposerver/repository/repository.go), and prunes only what it tracks. That
+// is no proof, as the label can be configured. So it spares only a CRD whose removal is itself uncertain.
 func isUntrackedCRD(baseUnit *target.Unit, o *model.Object) bool {
 	if o.GroupKind() != manifest.CRD || !definedBy(baseUnit, manifest.Application) {
 		return false
@@ -110,7 +114,7 @@ func (options Options) possibleException(baseUnit *target.Unit, o *model.Object)
 	// A cluster has all objects under their real names, while rendering may miss some.
 	case hidesName(headUnit, o.GroupKind()):
 		return mayHaveHiddenName.With(o.Kind)
-	case hasGapWithKnownKinds(headUnit):
+	case hasGapWithKnownKinds(headUnit): // an unrendered part that can hold only certain kinds, such as ConfigMaps
 		return mayBeInUnrenderedPart
 	}
 	return wording.Reason{}

@@ -20,9 +20,11 @@ var ApplicationSet = render.Kind{Plan: planApplicationSet, Paths: sourcePaths, S
 func planApplicationSet(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
-	r.RecordField(spec, "syncPolicy", "strategy") // all but these fields
-	r.NoteUnmodeled(def, spec, applicationSetFields)
-	r.Content = manifest.Definitions
+	ignoredFields := []string{"syncPolicy", "strategy"}
+	r.RecordField(spec, ignoredFields...)
+	r.NoteUnmodeled(def, spec, applicationSetFields) // rendering ignores any other field, so an edit of one is reported
+	r.Content = manifest.Definitions                 // the output has only Argo CD objects
+
 	text, err := manifest.ToJSON(def.Value)
 	if err != nil {
 		r.AddGap(render.BrokenGap(manifest.Errorf(def.At(spec), "the ApplicationSet cannot be read as JSON")))
@@ -45,10 +47,12 @@ func planApplicationSet(r *render.Recipe) {
 	file := def.At(spec).File
 	r.AddStep(func(out *render.Output) {
 		for _, a := range applications {
-			for _, o := range g.Parse("application.json", a.JSON, 0).Objects {
-				// The template has the same shape as the Application, so it gives the positions.
+			const withoutPositions = 0
+			for _, o := range g.Parse("application.json", a.JSON, withoutPositions).Objects {
 				o.Origin.File, o.Namespace = file, def.Namespace
-				o.Sources = append(lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} }), model.Source{File: file, Value: spec.Find("template")})
+				// The Application is made from the generator's files and the template, to which findings point.
+				o.Sources = lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} })
+				o.Sources = append(o.Sources, model.Source{File: file, Value: spec.Find("template")})
 				out.Objects = append(out.Objects, &render.Object{Object: o, Globbing: string(onlyInMode[a.Name])})
 			}
 		}
@@ -78,7 +82,7 @@ const (
 )
 
 // env gives the generators their data, and records in reader the files that they read. If they ask for
-// the glob mode and the controller's settings do not give one, it notes that and answers with assumed.
+// the glob mode and the controller's settings do not give one, it sets globbingUnknown and uses assumed.
 func (set *applicationSet) env(reader *render.Recipe, assumed globMode) appset.Env {
 	g := set.Graph
 	return appset.Env{
@@ -86,7 +90,7 @@ func (set *applicationSet) env(reader *render.Recipe, assumed globMode) appset.E
 		Repository: func(url, ref string) (appset.Repository, error) {
 			neededPath := probePath(g, set.globs)
 			if _, found := g.RootOf(neededPath); !found && g.IsOwnURL(url) {
-				neededPath = "." // the generator finds nothing yet
+				neededPath = "." // the URL is this repository's, which does not have the folder yet
 			}
 			s, err := reader.Open(render.GitSource{URL: url, Ref: ref}, neededPath)
 			return generatorSource{reader, s}, err
@@ -110,7 +114,8 @@ func (set *applicationSet) generate() (applications []appset.Application, onlyIn
 		return applications, nil, err
 	}
 
-	// With a scratch recipe, the second run adds its files to the set's inputs but not to its approval.
+	// An edit of a file that only the second run reads must count as a change of the set. But the file must
+	// not enter the digest that users' approvals store, so it is recorded through a scratch recipe.
 	reader := set.Scratch(set.Definition())
 	newer, _ := appset.Generate(set.json, set.env(reader, newerGlobbing)) // a set that fails changes nothing
 	set.RecordInputsOf(reader)
@@ -188,8 +193,10 @@ func (s generatorSource) Files() []string {
 }
 
 func (s generatorSource) ReadFile(name string) ([]byte, error) {
+	// Reading from this repository (Own) would mark the file as applied by the set. It only gives parameters,
+	// so any manifests in it must still be checked by themselves.
 	undelivered := *s.Source
-	undelivered.Own = false // the file only gives parameters, so any manifests in it are still checked by themselves
+	undelivered.Own = false
 	s.recipe.Read(&undelivered, s.Path(name))
 	return s.Tree.ReadFile(s.Path(name))
 }

@@ -14,12 +14,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planKustomize applies an Application's options as `kustomize edit` would.
+// planKustomize plans the kustomize build of an Application. Argo CD first writes options, which is
+// spec.source.kustomize, into the kustomization in dir with `kustomize edit`. This edits a copy in memory.
 func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.Value) {
-	k := kustomization.Overlay{Base: r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()}
+	original := r.Graph.Store().File(s.Tree, kustomize.File(s.Tree, dir)).Document()
+	k := kustomization.Overlay{Base: original}
 	k.AddCommonFields(options, s.Tree, dir)
 	k.Replace("namespace", options.Find("namespace"))
-	k.MergeImages(lists.Map(lists.Map(manifest.StringItems(options.Find("images")), r.env.expand), imageOverride))
+	images := lists.Map(manifest.StringItems(options.Find("images")), r.env.expand) // expands $ARGOCD_APP_NAME and the like
+	k.MergeImages(lists.Map(images, imageOverride))
+
 	for key, v := range options.Find("commonAnnotations").Fields() {
 		text := v.Text()
 		if manifest.IsTrue(options.Find("commonAnnotationsEnvsubst")) {
@@ -27,6 +31,8 @@ func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.
 		}
 		k.Set(manifest.StringNode(text), "commonAnnotations", key)
 	}
+
+	// Kustomize adds commonLabels to selectors too. An entry of `labels` leaves them alone.
 	if labels := options.Find("commonLabels"); !manifest.IsTrue(options.Find("labelWithoutSelector")) {
 		for key, v := range labels.Fields() {
 			k.Set(manifest.StringNode(r.env.expand(v.Text())), "commonLabels", key)
@@ -44,11 +50,12 @@ func (r *sourceBuild) planKustomize(s *render.Source, dir string, options model.
 
 var imageText = regexp.MustCompile(`^(?:([^=]*)=)?(.*?)(?::([^:/@]*))?(?:@(.*))?$`)
 
-// imageOverride parses [name=]image[:tag][@digest].
+// imageOverride turns [name=]image[:tag][@digest] into an entry of `images`. Any other text stays as it is.
 func imageOverride(text string) model.Value {
 	var image kustomization.Overlay
 	if m := imageText.FindStringSubmatch(text); m != nil {
-		for field, value := range map[string]string{"name": cmp.Or(m[1], m[2]), "newName": m[2], "newTag": m[3], "digest": m[4]} {
+		oldName, newName, tag, digest := m[1], m[2], m[3], m[4]
+		for field, value := range map[string]string{"name": cmp.Or(oldName, newName), "newName": newName, "newTag": tag, "digest": digest} {
 			image.Set(manifest.StringNode(value), field)
 		}
 	}

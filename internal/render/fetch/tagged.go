@@ -41,8 +41,8 @@ type taggedVersions struct {
 // A clone may have thousands of tags. So for a version such as 1.2.3 it first looks in inFiles, and then
 // at tags such as v1.2.3. It reads all tags only if that fails.
 func (c *Client) findTaggedVersions(ctx context.Context, wanted chartInClone, inFiles repo.ChartVersions, exact string) (taggedVersions, error) {
-	isRealVersion := cannotBePlaceholder(exact)
-	if isRealVersion && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
+	tryQuickSearch := isReleaseVersion(exact) && shortcut.Allowed() // only tests forbid shortcuts
+	if tryQuickSearch && slices.ContainsFunc(inFiles, func(v *repo.ChartVersion) bool { return v.Version == exact }) {
 		return taggedVersions{}, nil
 	}
 
@@ -51,7 +51,7 @@ func (c *Client) findTaggedVersions(ctx context.Context, wanted chartInClone, in
 		return taggedVersions{}, err
 	}
 
-	if isRealVersion {
+	if tryQuickSearch {
 		named, err := repository.versionFromTagsNamedAfterIt(ctx, wanted.name, exact)
 		if err != nil || len(named.charts) > 0 {
 			return named, err
@@ -60,7 +60,8 @@ func (c *Client) findTaggedVersions(ctx context.Context, wanted chartInClone, in
 	return c.chartTags.get(wanted, func() (taggedVersions, error) { return repository.allVersions(ctx, wanted.name) })
 }
 
-// mergeWith adds the tagged versions to those in the folder's files, newest first. The former have no URL.
+// mergeWith adds the tagged versions to those in the folder's files, newest first. A version that
+// only a tag supplies has no URL.
 func (t taggedVersions) mergeWith(inFiles repo.ChartVersions) repo.ChartVersions {
 	tagged := maps.Clone(t.charts)
 	var all repo.ChartVersions
@@ -79,13 +80,10 @@ func (t taggedVersions) mergeWith(inFiles repo.ChartVersions) repo.ChartVersions
 	return all
 }
 
-// cannotBePlaceholder is false for versions such as 0.0.0 and 0.1.0. Many projects keep one of them in
-// Chart.yaml and set the real version when packaging, which only a look at all tags can show.
-func cannotBePlaceholder(exact string) bool {
-	if exact == "" || !shortcut.Allowed() {
-		return false
-	}
-	return !mayBePlaceholder(exact) && !isZeroVersion(exact)
+// isReleaseVersion is false for a range, and for possible placeholders such as 0.0.0 and 0.1.0. Many projects
+// keep one in Chart.yaml and set the real version when packaging, which only a look at all tags can show.
+func isReleaseVersion(exact string) bool {
+	return exact != "" && !mayBePlaceholder(exact) && !isZeroVersion(exact)
 }
 
 func (c *clone) versionFromTagsNamedAfterIt(ctx context.Context, name, version string) (taggedVersions, error) {

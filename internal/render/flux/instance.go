@@ -17,24 +17,29 @@ import (
 // Instance says how to plan a FluxInstance of the Flux Operator.
 var Instance = render.Kind{Plan: planInstance}
 
-// planInstance adds the step that outputs what the Flux Operator generates from spec.sync of a
-// FluxInstance: a source and a Kustomization, after its patches. The controllers are left out.
+// planInstance fills in the recipe of a FluxInstance: the inputs that show whether it changes, and a step that
+// renders it later. The output is what the Flux Operator generates from spec.sync: a source and a
+// Kustomization, after its patches. The controllers are left out.
 func planInstance(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
-	r.NoteUnmodeled(def, spec, fluxInstanceFields)
+	r.NoteUnmodeled(def, spec, fluxInstanceFields) // rendering ignores any other field, so an edit of one is reported
 	syncSpec := spec.Find("sync")
 	if !syncSpec.Exists() {
 		return
 	}
-	r.Content = manifest.Definitions
-	r.RecordField(syncSpec, "interval", "pullSecret", "provider") // all but these fields
+	r.Content = manifest.Definitions // the output has only Flux objects
+	ignoredFields := []string{"interval", "pullSecret", "provider"}
+	r.RecordField(syncSpec, ignoredFields...)
 	r.RecordField(spec.Find("kustomize"))
-	// Claim the synced folder for this unit, since it distinguishes the management clusters of a repository.
-	if root, found := r.Graph.RootOf(syncSpec.Find("path").Text()); found {
-		s := &render.Source{Root: root, Own: true}
-		r.ClaimFolder(s, s.Path(syncSpec.Find("path").Text()))
+
+	// The synced folder, such as clusters/prod, tells this management cluster from the repository's others.
+	syncPath := syncSpec.Find("path").Text()
+	if root, found := r.Graph.RootOf(syncPath); found {
+		thisRepository := &render.Source{Root: root, Own: true}
+		r.ClaimFolder(thisRepository, thisRepository.Path(syncPath))
 	}
+
 	r.AddStep(func(out *render.Output) {
 		objects := syncObjects(def)
 		if patches := lists.Filter(spec.Find("kustomize", "patches").Items(), patchesSync); len(patches) > 0 {
@@ -48,6 +53,8 @@ func planInstance(r *render.Recipe) {
 				return
 			}
 		}
+
+		// The objects are in no file, so findings about them point to spec.sync.
 		at := def.At(syncSpec)
 		for _, o := range objects {
 			o = manifest.EditedCopy(o, func(root *yaml.Node) { setPosition(root, at) })

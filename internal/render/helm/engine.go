@@ -26,7 +26,7 @@ import (
 func (c *Chart) runEngine(ctx context.Context, release Release, options runOptions) (*rendering, error) {
 	r := c.newRendering()
 	err := sandbox.Run(ctx, func(b *sandbox.Budget) error {
-		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path)
+		b.SetFile(c.files[rawFile(c.root, "Chart.yaml")].path) // errors point here until a template runs
 		rootContext, err := buildRootContext(r.chart, release, options)
 		if err != nil {
 			return NewFault(b.File(), oneLine(redact(err.Error(), release.Sensitive)))
@@ -37,6 +37,7 @@ func (c *Chart) runEngine(ctx context.Context, release Release, options runOptio
 		}
 
 		c.walkTemplates(r.chart, func(name string, file *sourceFile) { r.templates[name] = file })
+		// A release with unknown values also goes through package partial's evaluator, whose output may suffice.
 		if options.maySkipEngine && r.evaluatorReplacesEngine(release) {
 			r.skippedEngine = true
 			return nil
@@ -135,6 +136,7 @@ func buildRootContext(ch *chart.Chart, release Release, options runOptions) (com
 	capabilities := common.DefaultCapabilities.Copy()
 	if release.Helm3 {
 		capabilities.HelmVersion.Version = helm3Version
+		// Helm 3 reads only the first YAML document of values.yaml.
 		if err := keepFirstDefaults(ch); err != nil {
 			return nil, err
 		}
@@ -161,6 +163,7 @@ func buildRootContext(ch *chart.Chart, release Release, options runOptions) (com
 		Revision: 1, IsInstall: !release.Upgrade, IsUpgrade: release.Upgrade,
 	}
 	if release.Upgrade && options.otherRandom {
+		// A second run with other random values reveals the fields that change at every upgrade, as the revision does.
 		releaseOptions.Revision++
 	}
 
@@ -172,7 +175,8 @@ func buildRootContext(ch *chart.Chart, release Release, options runOptions) (com
 	if err := chartutil.ProcessDependencies(ch, values); err != nil {
 		return nil, err
 	}
-	top, err := commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, releaseOptions, capabilities, true)
+	const skipSchemaValidation = true // validatedValues does that
+	top, err := commonutil.ToRenderValuesWithSchemaValidation(ch, release.Values, releaseOptions, capabilities, skipSchemaValidation)
 	if err == nil && release.Helm3 {
 		top["Values"] = common.Values(valuesOfHelm3(ch, release.Values))
 	}

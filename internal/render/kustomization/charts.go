@@ -20,13 +20,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// planHelmChart handles an entry of a kustomization's helmCharts, which kustomize must not render itself.
-// It records the chart as an input of the recipe r. The returned function later renders the chart as
-// `kustomize build --enable-helm` would, and supplies the output to the build.
+// planHelmChart handles o, an entry of helmCharts. It is omitted from what kustomize reads, since kustomize
+// would run the helm binary. The chart becomes an input of r, the recipe of the whole kustomization. The
+// returned function later renders it as `kustomize build --enable-helm` would, and supplies the output.
 func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) supplier {
 	c := recordChart(r, s, o)
 	r.UseResourceChart(o.Name, c)
-	if hasMachineValues(s.Tree, o.Chart) {
+	if hasMachineValues(s.Tree, o.Chart) { // values such as machineDeployments suggest that the chart has pools
 		r.NoteMachineValues()
 	}
 
@@ -46,7 +46,7 @@ func planHelmChart(r *render.Recipe, s *render.Source, o kustomize.Omission) sup
 
 // recordChart makes a local or remote chart an input of r.
 func recordChart(r *render.Recipe, s *render.Source, o kustomize.Omission) *chart.Chart {
-	// Package chart takes r for the recipe of the chart alone, and labels it accordingly. Undo that, so that
+	// chart.Local and chart.Remote give r the chart's name, and may mark it as remote. Undo both, so that
 	// --unrelated with the chart's name leaves out only the chart and not the whole kustomization.
 	names, remote := r.Names, r.Remote
 	defer func() { r.Names, r.Remote = names, remote }()
@@ -58,7 +58,7 @@ func recordChart(r *render.Recipe, s *render.Source, o kustomize.Omission) *char
 		return c
 	}
 
-	content := r.Content // restored like the names
+	content := r.Content // chart.Remote would declare that the whole kustomization may output anything
 	c := chart.Remote(r, entry.Spec.Find("repo").Text(), entry.Spec.Find("name").Text(), cmp.Or(entry.Spec.Find("version").Text(), "*"))
 	r.Content = content
 	r.WillDownload(o.Name, c.Prefetch)
@@ -121,8 +121,8 @@ func helmChartValues(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		}
 		return render.File{Name: name, Text: text}
 	})
-	files = chart.TrimForHelmVersion(r, files...)
-	merged, err := chart.MergeFiles(files)
+	files = chart.TrimForHelmVersion(r, files...) // Helm 3 reads only the first document of each
+	merged, err := chart.MergeFiles(files)        // this also finds invalid files, which mergeInlineValues would ignore
 	inline := entry.Spec.Find("valuesInline")
 	if err != nil || inline.Blank() {
 		return merged, err
@@ -162,20 +162,25 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	for _, m := range rendered.Manifests {
-		f := r.Graph.Parse(m.Template, m.Text, 0)
+		const withoutPositions = 0
+		f := r.Graph.Parse(m.Template, m.Text, withoutPositions)
 		if f.Err != nil {
 			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 		}
 		// A random password in a Secret is harmless. Machine-related objects must be reproducible.
-		beyondConfigMapsAndSecrets := f.Content &^ manifest.Values
-		if m.RandomVariant != nil && beyondConfigMapsAndSecrets != 0 {
+		const configMapsAndSecrets = manifest.Values
+		hasOtherRelevantKinds := f.Content&^configMapsAndSecrets != 0
+		if isRandom := m.RandomVariant != nil; isRandom && hasOtherRelevantKinds {
 			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
 		}
 		documents, err := (&kio.ByteReader{Reader: bytes.NewReader(m.Text), OmitReaderAnnotations: true}).Read()
 		for _, d := range documents {
-			if !skipHooks || d.GetAnnotations()[wellknown.HelmHookAnnotation] == "" {
-				err = cmp.Or(err, d.PipeE(yaml.SetAnnotation(konfig.HelmGeneratedAnnotation, "true")), encoder.Encode(d.YNode()))
+			if skipHooks && d.GetAnnotations()[wellknown.HelmHookAnnotation] != "" {
+				continue
 			}
+			annotateErr := d.PipeE(yaml.SetAnnotation(konfig.HelmGeneratedAnnotation, "true"))
+			encodeErr := encoder.Encode(d.YNode())
+			err = cmp.Or(err, annotateErr, encodeErr)
 		}
 		if err != nil {
 			return nil, helm.NewFault(m.Template, "its output is not a list of Kubernetes objects")

@@ -57,7 +57,7 @@ func (p *Plan) editEntries() []*editEntry {
 
 // editEntry is an item of a list in a kustomization, such as one of patches.
 type editEntry struct {
-	layer *layer
+	layer *layer // the kustomization
 	item  model.Value
 	// ref is the inline text or the path within item, which is replaced if only some fragments are left out.
 	ref model.Value
@@ -71,7 +71,7 @@ type editEntry struct {
 type editFragment struct {
 	text  string
 	edits []Edit
-	// missingInputError is in the error of kustomize if the target or source does not exist. It is nil
+	// missingInputError matches the error of kustomize if the target or source does not exist. It is nil
 	// if kustomize ignores that.
 	missingInputError *regexp.Regexp
 	// leftOut is set once kustomize has failed with that error.
@@ -157,11 +157,12 @@ func missingSourceError(source model.Value) *regexp.Regexp {
 	return regexp.MustCompile(regexp.QuoteMeta("nothing selected by "+id.String()) + `(:|$)`)
 }
 
-// transformerEntry reads the built-in transformers that patch or replace. Their file is not rewritten,
-// so the build can do without them only if there is a single fragment.
+// transformerEntry reads the built-in transformers that patch or replace. Their file can only be left out
+// as a whole. So if it has several fragments, none gets a missingInputError, and all stay in the build.
 func (p *Plan) transformerEntry(l *layer, item model.Value) *editEntry {
 	entry := &editEntry{layer: l, item: item}
-	configurations := lists.FlatMap(p.configurations(l, item.Text()), func(f *manifest.File) []model.Value { return f.Other })
+	nonObjectDocuments := func(f *manifest.File) []model.Value { return f.Other }
+	configurations := lists.FlatMap(p.configurations(l, item.Text()), nonObjectDocuments)
 	for _, config := range configurations {
 		switch config.Get("kind").Text() {
 		case "PatchTransformer", "PatchJson6902Transformer":
@@ -203,8 +204,10 @@ func (p *Plan) generatorEntry(l *layer, item model.Value, kind string) *editEntr
 
 	name := item.Get("name").Text()
 	edit := Edit{Target: kinds.Link{Kind: kind, Name: plainOrEmpty(name)}, Text: manifest.Canonical(item)}
-	for _, ref := range pathValues("", item) {
-		edit.digest += p.tree.ID(p.fileOf(l, ref))
+	filesAndEnvs := pathValues("", item)
+	for _, ref := range filesAndEnvs {
+		contentHash := p.tree.ID(p.fileOf(l, ref))
+		edit.digest += contentHash
 	}
 	namespace := item.Get("namespace").Text()
 	message := `Kind:"` + kind + `", isClusterScoped:false}, Name:"` + name + `", Namespace:"` + namespace + `"} does not exist; cannot merge or replace`
@@ -233,7 +236,7 @@ func plainOrEmpty(name string) string {
 
 // textOf returns the content of the file that ref names, or else the text of ref itself.
 func (p *Plan) textOf(l *layer, ref model.Value) string {
-	if name, isSubstituted := l.substitutes[ref]; isSubstituted {
+	if name, isSubstituted := l.substitutes[ref]; isSubstituted { // for example, the downloaded copy of a remote patch
 		return string(p.suppliedFiles[path.Join(path.Dir(l.file), name)])
 	}
 	name := p.fileOf(l, ref)

@@ -33,7 +33,7 @@ type Edit struct {
 	isReplacement bool
 }
 
-// TargetsPools reports whether a patch or a replacement selects pools, which an omitted part may hold.
+// TargetsPools reports whether any patch or replacement of the build is written for pools.
 func (p *Plan) TargetsPools() bool {
 	for _, entry := range p.editEntries() {
 		for _, fragment := range entry.fragments {
@@ -45,7 +45,7 @@ func (p *Plan) TargetsPools() bool {
 	return false
 }
 
-// poolKind matches the kinds that need no group to be told from those of add-ons.
+// poolKind matches the kinds of pools, clusters and templates that are recognizable without their API group.
 var poolKind = regexp.MustCompile(`Machine(Deployment|Pool|Template)|ControlPlane|KubeadmConfig|(Talos|RKE2|KThrees|K0sWorker|EKS)Config|ClusterClass|HostedCluster|NodePool`)
 
 // poolField matches the path, in a JSON patch or a replacement, of a field that only clusters and pools have.
@@ -55,16 +55,17 @@ var poolField = regexp.MustCompile(`\bspec[/.](topology|template[/.]spec[/.](ver
 func (e Edit) SelectsPools() bool {
 	gk := model.GroupKind{Group: e.Target.Group, Kind: e.Target.Kind}
 	switch {
-	case kinds.RoleOf(gk) == kinds.Product:
+	case kinds.RoleOf(gk) == kinds.Product: // a product such as Rancher turns it into Cluster API objects
 		return true
-	case gk.Group != "":
+	case gk.Group != "": // an auxiliary kind, such as MachineHealthCheck, does not describe machines
 		return kinds.IsMachineAPIGroup(gk.Group) && kinds.RoleOf(gk) != kinds.Auxiliary
 	case gk.Kind == manifest.Cluster.Kind: // databases have that kind too
 		return strings.Contains(e.Text, "topology")
 	case gk.Kind == "" && poolField.MatchString(e.Text):
 		return true
 	}
-	return poolKind.MatchString(gk.Kind) || poolKind.MatchString(e.selector.Get("kind").Text())
+	kindPattern := e.selector.Get("kind").Text() // such as ".*MachineTemplate", for which gk.Kind is empty
+	return poolKind.MatchString(gk.Kind) || poolKind.MatchString(kindPattern)
 }
 
 func (e Edit) kindAndName() kinds.Link { return kinds.Link{Kind: e.Target.Kind, Name: e.Target.Name} }

@@ -15,13 +15,13 @@ func (e *Evaluator) includeAny(name, dot any) (any, error) {
 	switch name := e.narrowToBranch(name).(type) {
 	case string:
 		return e.include(name, dot)
-	case *choice:
+	case *choice: // one of two names, depending on an unknown condition
 		return e.evalEachAlternative(name, func(side any) (any, error) { return e.includeAny(side, dot) })
 	}
-	u := e.summarize(name)
-	return e.evalStandInOrElse(u,
+	unknownName := e.summarize(name)
+	return e.evalStandInOrElse(unknownName,
 		func(standIn string) (any, error) { return e.include(standIn, dot) },
-		func() (any, error) { return e.includeOtherThanStandIn(u, dot) },
+		func() (any, error) { return e.includeOtherThanStandIn(unknownName, dot) },
 	)
 }
 
@@ -37,19 +37,22 @@ func (e *Evaluator) includeOtherThanStandIn(name *unknown, dot any) (any, error)
 // equals its stand-in, and otherwise for the case that it differs.
 func (e *Evaluator) evalStandInOrElse(u *unknown, run func(string) (any, error), otherwise func() (any, error)) (any, error) {
 	standIn, isText := u.standIn.(string)
-	if !isText || u.standInIsFiller {
+	hasProbableText := isText && !u.standInIsFiller
+	if !hasProbableText {
 		return otherwise()
 	}
-	return e.evalIfElse(newCondition(u, "as assumed", likelyToHold), func() (any, error) { return run(standIn) }, otherwise)
+	equalsStandIn := newCondition(u, "as assumed", likelyToHold)
+	return e.evalIfElse(equalsStandIn, func() (any, error) { return run(standIn) }, otherwise)
 }
 
 // capture returns the output of a template.
 func (e *Evaluator) capture(d definition, dot any) (Text, error) {
-	output := e.output
+	callerOutput := e.output
 	e.output = nil
 	err := e.runTemplate(d, dot)
-	output, e.output = e.output, output
-	return output, err
+	captured := e.output
+	e.output = callerOutput
+	return captured, err
 }
 
 // maxRecursion ends a recursion that only an unknown value would end.
@@ -72,17 +75,24 @@ func (e *Evaluator) include(name string, dot any) (any, error) {
 
 // skipTemplate returns the output of a template that is not evaluated: an unknown value that depends on
 // all that the template can read. If it may modify maps, those become unknown too.
-func (e *Evaluator) skipTemplate(template, dot any, modifies bool) *unknown {
-	output := deriveUnknown(e.summarize([]any{template, dot}), "any output", e.sourcesDigest)
+func (e *Evaluator) skipTemplate(template, dot any, mayModifyMaps bool) *unknown {
+	// The output counts as changed if the arguments or the source of any template change.
+	arguments := e.summarize([]any{template, dot})
+	output := deriveUnknown(arguments, "any output", e.sourcesDigest)
+
+	// It is a text without a probable value. It may repeat {{ actions }} of the arguments, which `tpl` would run.
 	output.standInIsFiller, output.shape = true, scalarShape
 	output.causes.tplActions = output.causes.tplActions.possiblyOutsideStandIn()
-	for _, b := range e.branches {
-		output.causes.Sources |= b.when.causes.Sources
+
+	// Whatever makes an enclosing `if` unknown, such as encryption, is also a cause of the unknown output.
+	for _, enclosing := range e.branches {
+		output.causes.Sources |= enclosing.when.causes.Sources
 	}
-	if modifies && !e.isLargeContext(dot) {
-		reachable := deriveUnknown(output, "reachable")
-		reachable.aliases = e.aliasNodeFor(dot)
-		e.writeThroughUnknown(reachable, modification{operation: "a template that depends on a hidden input", value: dot, deep: true})
+
+	if mayModifyMaps && !e.isLargeContext(dot) {
+		anyMapInDot := deriveUnknown(output, "reachable")
+		anyMapInDot.aliases = e.aliasNodeFor(dot)
+		e.writeThroughUnknown(anyMapInDot, modification{operation: "a template that depends on a hidden input", value: dot, deep: true})
 	}
 	return output
 }

@@ -16,7 +16,8 @@ type carriedState struct {
 	log *writeLog
 
 	placeholder *unknown
-	// bit is set in Causes.loopPlaceholders of every value that is computed from the placeholder.
+	// bit identifies the state. Every value that is computed from the placeholder inherits it in
+	// Causes.loopPlaceholders, which shows which states depend on which.
 	bit uint64
 	// initialDigest covers valueBefore, and stepDigest what one iteration assigns. Both are set after the
 	// last pass.
@@ -25,7 +26,9 @@ type carriedState struct {
 
 func (state *carriedState) isWriteLog() bool { return state.log != nil }
 
-// loopAnalysis finds the state that one loop carries.
+// loopAnalysis finds the state that one loop carries, by evaluating its body in passes. In the example
+// above, the first pass shows that the body assigns $all. The next one starts with a placeholder in $all,
+// and may reach further assignments. That repeats until a pass finds nothing new.
 type loopAnalysis struct {
 	evaluator *Evaluator
 	// startedAt is a time of Evaluator.clock. Values that are created later are local to the loop.
@@ -67,32 +70,38 @@ func (a *loopAnalysis) setPlaceholders() {
 			continue
 		}
 		var value any = state.placeholder
-		// An entry that only ever gets a map on first use holds either that map or its old value.
+		// Charts create maps lazily: {{ if not .cache }}{{ $_ := set . "cache" dict }}{{ end }}. Such an entry
+		// cannot hold just anything, but only that map or its old value.
 		if lazy := a.evaluator.lazyMapAt(state.write.location); lazy != nil {
-			value = a.evaluator.choose(newCondition(state.placeholder, "is made", unlikelyToHold), lazy, state.valueBefore)
+			createdByEarlierIteration := newCondition(state.placeholder, "is made", unlikelyToHold)
+			value = a.evaluator.choose(createdByEarlierIteration, lazy, state.valueBefore)
 		}
 		a.evaluator.writeToLocation(state.write, value)
 	}
 }
 
-// addCarriedState tracks what a pass changed, and reports whether any of it had no placeholder yet.
+// addCarriedState tracks what a pass changed, and reports whether it learned anything that needs another pass.
 func (a *loopAnalysis) addCarriedState(pass *branch, logged []*writeLog) (grew bool) {
 	for _, w := range pass.writes {
 		state := a.carriedByLocation[w.location]
 		if state == nil {
-			// The loop's own maps are new in every pass.
-			if a.evaluator.allocations[w.location.mapAddress].createdAt > a.startedAt || same(w.after, a.evaluator.currentValue(w)) {
-				continue
+			mapIsLocalToLoop := a.evaluator.allocations[w.location.mapAddress].createdAt > a.startedAt
+			if mapIsLocalToLoop || same(w.after, a.evaluator.currentValue(w)) {
+				continue // the next iteration sees no difference
 			}
 			state = a.trackLocation(w)
 			grew = true
 		}
-		// The placeholder may be either value, so it may hold the maps and the {{ actions }} of both.
+
+		// The placeholder may be the old or the new value. So a `set` on it may modify the maps of both (its
+		// aliases), and a `tpl` of it may run the {{ actions }} of both.
 		values := []any{state.valueBefore, w.after}
 		if a.evaluator.lazyMapAt(w.location) == nil {
 			a.evaluator.addAliases(state.placeholder.aliases, values, 0)
 		}
-		grew = state.addActions(a.evaluator.summarize(values).causes.tplActions) || grew
+		if actions := a.evaluator.summarize(values).causes.tplActions; state.addActions(actions) {
+			grew = true
+		}
 	}
 	for _, l := range logged {
 		if a.precedesLoop(l.createdAt) && !a.logs[l] {
@@ -105,7 +114,7 @@ func (a *loopAnalysis) addCarriedState(pass *branch, logged []*writeLog) (grew b
 
 func (a *loopAnalysis) trackLocation(w *write) *carriedState {
 	state := a.track(&carriedState{write: w, valueBefore: a.evaluator.currentValue(w)})
-	state.placeholder.mayBeMissing = !w.location.isVariable()
+	state.placeholder.mayBeMissing = !w.location.isVariable() // a map may lack the key, but a variable always exists
 	justBeforeLoop := a.startedAt - 1
 	state.placeholder.aliases = newAliasNode(justBeforeLoop)
 	a.carriedByLocation[w.location] = state

@@ -10,6 +10,7 @@ package partial
 func (e *Evaluator) mergeEntry(function string, old, incoming any, depth int) (any, error) {
 	old, incoming = e.narrowToBranch(old), e.narrowToBranch(incoming)
 	overwrites := function == "mergeOverwrite"
+	incomingIsConcrete := !isSymbolic(incoming)
 	switch {
 	case isMissing(incoming):
 		return old, nil
@@ -17,7 +18,7 @@ func (e *Evaluator) mergeEntry(function string, old, incoming any, depth int) (a
 		return incoming, nil
 	case e.mayBeMap(old) && e.mayBeMap(incoming):
 		return e.mergeMaps(function, old, incoming, depth)
-	case overwrites && (!isSymbolic(incoming) || isNonEmptyText(incoming)):
+	case overwrites && (incomingIsConcrete || isNonEmptyText(incoming)):
 		return incoming, nil
 	case !overwrites && e.isCertainlyNonEmpty(old):
 		return old, nil
@@ -38,13 +39,13 @@ func isNonEmptyText(v any) bool {
 	return ok && u.nonEmpty && !u.mayBeMissing && u.shape == scalarShape
 }
 
-// mayBeNil reports whether an entry may be nil, which `merge` skips. A chart value that hidden values
-// set to null does not count, since Helm removes it.
+// mayBeNil reports whether an entry may be nil, which `merge` skips.
 func (e *Evaluator) mayBeNil(v any) bool {
 	switch v := e.narrowToBranch(v).(type) {
-	case *choice:
+	case *choice: // one of two values, depending on an unknown condition
 		return e.mayBeNil(v.then) || e.mayBeNil(v.otherwise)
 	case *unknown:
+		// An entry that comes straight from .Values is missing instead, since Helm removes a key that is set to null.
 		isChartValue := v.isRawChartValue && v.mayBeMissing
 		return v.shape == anyShape && !isChartValue
 	default:
@@ -57,7 +58,8 @@ func (e *Evaluator) mayBeMap(v any) bool {
 	case *choice:
 		return e.mayBeMap(v.then) || e.mayBeMap(v.otherwise)
 	case *unknown:
-		return v.aliases != nil && v.shape == anyShape
+		mayHoldCollections := v.aliases != nil
+		return mayHoldCollections && v.shape == anyShape
 	default:
 		_, isMap := asMap(v)
 		return isMap
@@ -74,8 +76,8 @@ func (e *Evaluator) mergeMaps(function string, old, incoming any, depth int) (an
 	}
 	if target, ok := old.(*unknown); ok {
 		merged, err := e.mergeWithSprig(function, old, incoming)
-		from, _ := e.asReadableMap(incoming) // it is a map or unknown
-		e.writeEntries(function, target, from)
+		from, _ := e.asReadableMap(incoming)   // it is a map or unknown
+		e.writeEntries(function, target, from) // modifies each map that target may be
 		return merged, err
 	}
 	return e.mergeIntoKnownMap(function, old, incoming, depth)
@@ -95,14 +97,16 @@ func (e *Evaluator) mergeIntoKnownMap(function string, old, incoming any, depth 
 	if !ok {
 		return inPlace()
 	}
-	_, likelyMap := asMap(source.standIn)
-	likelyMap = likelyMap || isMissing(source.standIn)
-	// Hidden values are assumed to have a map where the visible values have one.
+	probableValue := source.standIn
+	_, likelyMap := asMap(probableValue)
+	likelyMap = likelyMap || isMissing(probableValue)
+	// An unreadable values file is assumed not to replace a map in .Values by something else.
 	if source.isRawChartValue && likelyMap {
 		return inPlace()
 	}
 	replaced := func() (any, error) { return e.mergeWithSprig(function, old, incoming) }
-	return e.evalIfElse(newCondition(withWritesSoFar(source), "is a map", likelyMap), inPlace, replaced)
+	sourceIsMap := newCondition(withWritesSoFar(source), "is a map", likelyMap)
+	return e.evalIfElse(sourceIsMap, inPlace, replaced)
 }
 
 // mergeWithSprig has Sprig merge two entries, each wrapped in a map of its own. It modifies neither.
@@ -118,13 +122,15 @@ func (e *Evaluator) mergeWithSprig(function string, old, incoming any) (any, err
 		merged, err := e.call(function, pair)
 		return e.entryOf(merged, key), err
 	}
+
+	// The result is unknown. Its probable value, or stand-in, comes from merging those of the two entries.
 	merged, err := e.apply(function, computing, pair, func(standIns []any) (any, error) {
 		return e.mergeStandIns(function, standIns[0], standIns[1])
 	})
 	if err != nil {
 		return nil, err
 	}
-	// The result may be either value, so it has only the properties that both have.
+	// The result may be either value, so it may refer to the maps of both, and guarantees only what both do.
 	entry := e.entryOf(merged, key).(*unknown)
 	entry.aliases = e.aliasNodeFor(old, incoming)
 	entry.isRawChartValue = isRawOrMissing(old) && isRawOrMissing(incoming)

@@ -3,6 +3,9 @@ package partial
 const (
 	rootID    = "values"
 	globalKey = "global"
+
+	// beforeAnyTemplate is the time, on the evaluator's clock, at which Helm's values are created.
+	beforeAnyTemplate = 0
 )
 
 // MarkOverridable prepares Helm values for a release with a layer of values that cannot be read, such as
@@ -34,20 +37,34 @@ func markOverridable(values, overrides, globalOverrides map[string]any, pathID s
 			values[key] = newOverridable(value, pathID, key)
 		}
 	}
-	values[unknownEntriesKey] = &unknown{id: pathID, causes: Causes{Sources: Assumed}, isRawChartValue: true, aliases: newAliasNode(0)}
+	values[unknownEntriesKey] = newValueOfUnreadableLayer(pathID) // stands for any further keys
 }
 
-// newOverridable returns the unknown value for a visible one that the layer may replace or remove.
+// newValueOfUnreadableLayer returns the unknown value for something that only the unreadable layer may set.
+func newValueOfUnreadableLayer(id string) *unknown {
+	return &unknown{
+		id:              id,
+		causes:          Causes{Sources: Assumed},        // it is unknown because of that layer
+		isRawChartValue: true,                            // no template has transformed it
+		aliases:         newAliasNode(beforeAnyTemplate), // it may be a map, so `set` and `merge` on it are tracked
+	}
+}
+
+// newOverridable returns the unknown value for a visible one that the layer may replace or remove. The
+// visible value becomes its stand-in, which is rendered in its place.
 func newOverridable(value any, pathID, key string) *unknown {
 	u := *new(Evaluator).summarize(value)
 	u.id = hash(pathID, key, u.id)
+
+	// The layer may give it any value, even null, which removes the key.
 	u.mayBeMissing = true
 	u.typeKnown = false
 	u.nonEmpty = false
-	otherSources := u.causes.Sources &^ Assumed // such as encryption
-	u.isRawChartValue = otherSources == 0
+
+	isUnknownForOtherReason := u.causes.Sources&^Assumed != 0 // such as encryption
+	u.isRawChartValue = !isUnknownForOtherReason
 	u.shape = shapeOf(u.standIn)
-	u.aliases = newAliasNode(0)
+	u.aliases = newAliasNode(beforeAnyTemplate)
 	u.causes.Sources |= Assumed
 	return &u
 }
@@ -89,9 +106,9 @@ func markKey(values, overrides map[string]any, path []string, pathID string) {
 	case exists:
 		values[key] = newOverridable(value, pathID, key)
 	default: // only the unreadable layer may set it
-		values[key] = &unknown{
-			id: hash(pathID, key), causes: Causes{Sources: Assumed}, standIn: missing{},
-			mayBeMissing: true, isRawChartValue: true, aliases: newAliasNode(0),
-		}
+		probablyMissing := newValueOfUnreadableLayer(hash(pathID, key))
+		probablyMissing.standIn = missing{}
+		probablyMissing.mayBeMissing = true
+		values[key] = probablyMissing
 	}
 }

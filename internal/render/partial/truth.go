@@ -4,7 +4,9 @@ import "text/template"
 
 // truthOf returns the condition under which a template's `if` takes a value as true. It is a constant
 // for a known value. For an unknown one, such as an encrypted flag, it is an open question whose likely
-// answer is that for the value's stand-in.
+// answer comes from the value's stand-in, the concrete value that is rendered in its place.
+//
+// narrowToBranch and simplify use what the enclosing branches imply: within {{ if .on }}, .on is true.
 func (e *Evaluator) truthOf(v any) condition {
 	v = e.narrowToBranch(v)
 	if m, ok := asMap(v); ok {
@@ -13,11 +15,12 @@ func (e *Evaluator) truthOf(v any) condition {
 	switch v := v.(type) {
 	case missing:
 		return constant(false)
-	case *choice:
+	case *choice: // one of two values, depending on an unknown condition
 		return e.conditionOfChoice(v, e.truthOf)
-	case Text:
+	case Text: // template output with unknown parts
 		return e.truthOf(v.summary())
 	case *unknown:
+		// An unknown map is another value after each `set` or `merge`, so the question includes those writes.
 		if withWritesSoFar(v).nonEmpty {
 			return constant(true)
 		}
@@ -37,7 +40,8 @@ func (e *Evaluator) existenceOf(entry any) condition {
 		return e.conditionOfChoice(entry, e.existenceOf)
 	case *unknown:
 		if entry.mayBeMissing {
-			return e.simplify(newCondition(withWritesSoFar(entry), "exists", !isMissing(entry.standIn)))
+			likelyExists := !isMissing(entry.standIn)
+			return e.simplify(newCondition(withWritesSoFar(entry), "exists", likelyExists))
 		}
 	}
 	return constant(true)
@@ -46,20 +50,21 @@ func (e *Evaluator) existenceOf(entry any) condition {
 // hasEntries returns the condition under which a map is not empty. Its length does not tell, since an
 // entry may exist only under an unknown condition.
 func (e *Evaluator) hasEntries(m map[string]any) condition {
-	if e.isFilledLazyMap(m) {
+	if e.isFilledLazyMap(m) { // the chart creates it on first use, and has certainly put something in
 		return constant(true)
 	}
 	for key, entry := range m {
-		if key != unknownEntriesKey && e.existenceOf(entry).isConstant(true) {
+		isRealKey := key != unknownEntriesKey // that one stands for any further entries, of which there may be none
+		if isRealKey && e.existenceOf(entry).isConstant(true) {
 			return constant(true)
 		}
 	}
 	if len(m) == 0 {
 		return constant(false)
 	}
-	keys := e.summarize(e.keysOnly(m))
-	entries, _ := asMap(keys.standIn)
-	return e.simplify(newCondition(keys, "entries", len(entries) > 0))
+	unknownKeys := e.summarize(e.keysOnly(m)) // the answer does not depend on the values
+	likelyKeys, _ := asMap(unknownKeys.standIn)
+	return e.simplify(newCondition(unknownKeys, "entries", len(likelyKeys) > 0))
 }
 
 // conditionOfChoice combines the conditions that question gives for the two sides of a choice.

@@ -72,21 +72,25 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 		return nil, err
 	}
 
+	// A sync also harms machines if it prunes a Secret that their bootstrap configuration still names.
 	secrets, err := p.prunedSecrets(ctx, NewReader(cluster), desired)
 	if err != nil {
 		return nil, err
 	}
 	live = live.With(lists.Filter(secrets, func(o *model.Object) bool { return !contains(live, o.Reference()) })...)
 
+	// Whether an object is pruned depends on what applied it, so group the live objects by inventory.
 	liveByRef := map[model.Reference]*model.Object{}
 	for _, o := range slices.Concat(prunable, live.All()) {
 		liveByRef[o.Reference()] = o
 	}
 	applied := p.appliedUnits(liveByRef, desired)
 	if unmanaged := unmanagedPools(prunable, liveByRef, objectsOf(applied)); len(unmanaged) > 0 {
-		applied = append(applied, render.Plain(unmanaged))
+		unitWithoutController := render.Plain(unmanaged)
+		applied = append(applied, unitWithoutController)
 	}
 
+	// Plain takes loose objects, and Extra takes units that are already rendered.
 	before := &pipeline.Side{Plain: live, Extra: applied}
 	after := &pipeline.Side{Extra: p.units}
 	isUnchanged := func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }

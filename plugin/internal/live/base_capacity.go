@@ -14,16 +14,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
+// capacityNoteID is the id of the note that a report gets if hosts or IP pools cannot be read.
+const capacityNoteID = capacity.Evidence
+
 // addCapacity adds to r the bare-metal hosts and IP pools from which the desired machines are supplied.
 // A rollout that creates a machine before it deletes one stalls if no host or address is free. They are
 // found by following references, for example:
 //
 //	MachineDeployment -> Metal3MachineTemplate -> Metal3DataTemplate -> IPPool
 //
-// A forbidden read is no error. The report then gets a note with the id capacity.Evidence.
+// A forbidden read is no error, and only causes a note.
 func addCapacity(ctx context.Context, c *source.Cluster, desired *model.Snapshot, r *source.Reading) error {
 	live := r.Snapshot()
-	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacity.Evidence)
+	templates, err := c.FollowAll(ctx, claimingTemplates(desired, live), capacityNoteID)
 	if err != nil {
 		return err
 	}
@@ -82,14 +85,15 @@ func capacityListings(c *source.Cluster, objects []*model.Object, listedKinds ma
 	}
 
 	var out []source.Listing
-	// Evidence marks the kinds that are read for the capacity rule.
 	for _, r := range source.CheckResources() {
-		if r.Evidence != capacity.Evidence || listedKinds[r.Kind] || len(namespaces[r.Kind]) == 0 {
+		isCapacityKind := r.Evidence == capacityNoteID // Each kind names the note for a failure to read it.
+		if !isCapacityKind || listedKinds[r.Kind] || len(namespaces[r.Kind]) == 0 {
 			continue
 		}
 		listedKinds[r.Kind] = true
-		r.Prefer = c.Versions[r.GroupKind()]
-		out = append(out, baseListing(r, namespaces[r.Kind], false))
+		r.Prefer = c.Versions[r.GroupKind()] // This API version is read if the cluster serves it.
+		const needsAllNamespaces = false
+		out = append(out, baseListing(r, namespaces[r.Kind], needsAllNamespaces))
 	}
 	return out
 }
@@ -101,22 +105,29 @@ func capacityKinds(o *model.Object) []string {
 		return nil
 	}
 
+	var (
+		bareMetalHost         = capacity.HostKind.Kind
+		metal3IPPool          = capacity.Metal3PoolKind.Kind
+		inClusterIPPool       = capacity.PoolKind.Kind
+		globalInClusterIPPool = capacity.GlobalPoolKind.Kind
+	)
+
 	var out []string
 	claims, _ := provider.ClaimsOf(o.Kind)
 	// Tinkerbell's Hardware is never listed: it holds the bootstrap data of its machine.
-	if claims.HostKind == capacity.HostKind.Kind {
-		out = append(out, capacity.HostKind.Kind)
+	if claims.HostKind == bareMetalHost {
+		out = append(out, bareMetalHost)
 	}
-	// Via is a template, such as a Metal3DataTemplate, that names the IP pools.
-	if claims.Via.Kind != "" && o.Mentions(claims.Via.Field) {
-		out = append(out, claims.Via.Kind, capacity.Metal3PoolKind.Kind)
+	// Metal3's machines name their IP pools indirectly, in a Metal3DataTemplate.
+	if dataTemplate := claims.Via; dataTemplate.Kind != "" && o.Mentions(dataTemplate.Field) {
+		out = append(out, dataTemplate.Kind, metal3IPPool)
 	}
 
-	if o.Mentions(capacity.GlobalPoolKind.Kind) {
-		out = append(out, capacity.GlobalPoolKind.Kind)
+	if o.Mentions(globalInClusterIPPool) {
+		out = append(out, globalInClusterIPPool)
 	}
-	if o.Mentions(capacity.PoolKind.Kind) || provider.DefinesAddresses(o.Kind) {
-		out = append(out, capacity.PoolKind.Kind)
+	if o.Mentions(inClusterIPPool) || provider.DefinesAddresses(o.Kind) {
+		out = append(out, inClusterIPPool)
 	}
 	return out
 }

@@ -47,12 +47,14 @@ func (m Module) Analyze() Result {
 			a.markAllUnknown()
 		}
 	}
-	if m.Runs[0].Exhausted() {
+	if hitStepLimit := m.Runs[0].Exhausted(); hitStepLimit {
 		a.markAllUnknown()
 	}
-	// A message that no resource was seen to use may have got its MIME-Version in a way that is unknown.
-	for _, header := range a.versionlessFragments {
-		a.VersionUnknown = a.VersionUnknown || !a.reachesResource[header]
+	// A local without MIME-Version is judged where a resource uses it. If no such use was seen, it stays undecided.
+	for _, contentTypeLine := range a.versionlessFragments {
+		if !a.reachesResource[contentTypeLine] {
+			a.VersionUnknown = true
+		}
 	}
 	return a.Result
 }
@@ -73,6 +75,7 @@ func mayBuildMessage(files map[string][]byte) bool {
 }
 
 func mayBeUserData(name, text string) bool {
+	// Some clouds take the user data as a key of the map "metadata", whose keys may be unknown.
 	mayHaveUserDataKey := name == "metadata" && text == trial.UnknownMark
 	return isUserData(name) || mayHaveUserDataKey || mayBeMessage(trial.DecodeText(text))
 }
@@ -97,7 +100,8 @@ type analysis struct {
 // visit checks one evaluated text of an argument, local or output.
 func (a *analysis) visit(t siteText) {
 	chars := t.decodedWithMarks()
-	if chars == derivedMark && isUserData(t.name) { // It is computed from the payload in an unknown way.
+	isUnknownFunctionOfPayload := chars == derivedMark
+	if isUnknownFunctionOfPayload && isUserData(t.name) {
 		a.markAllUnknown()
 	}
 	if !mayBeMessage(chars) {
@@ -108,7 +112,8 @@ func (a *analysis) visit(t siteText) {
 	probe := &analysis{reachesResource: a.reachesResource}
 	probe.checkText(text{{chars: chars}}, t.site.IsArgument)
 	if probe.hasFaults() {
-		a.checkText(locate(chars, t.value.Literals(), t.site.At), t.site.IsArgument)
+		withPositions := locate(chars, t.value.Literals(), t.site.At)
+		a.checkText(withPositions, t.site.IsArgument)
 		return
 	}
 	a.addUndecidedChecks(probe)
@@ -154,7 +159,8 @@ func (a *analysis) checkText(t text, inResource bool) {
 // checkPayloadParts checks that cloud-init renders each part with the bootstrap data, and keeps its
 // lists when it merges the parts. chars is the text of the whole message.
 func (a *analysis) checkPayloadParts(message Part, chars string) {
-	parts := message.leafParts(0)
+	const nestingDepth = 0
+	parts := message.leafParts(nestingDepth)
 	if mayHoldPayload(chars) && !slices.ContainsFunc(parts, func(p Part) bool { return mayHoldPayload(joinLines(p.body)) }) {
 		a.MergeUnknown, a.TypeUnknown = true, true // The payload is in the message, but its part was not found.
 	}

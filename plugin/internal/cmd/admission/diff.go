@@ -101,23 +101,26 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	if i < 0 {
 		return []string{"this version of the plugin has no such policy", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
 	}
-	definition, binding := catalog[i].Objects(installedOptions)
+
+	current := catalog[i]
+	definition, binding := current.Objects(installedOptions)
 	lines, err := specDifferences(obj, definition)
 	if err != nil {
 		return nil, err
 	}
-	if !catalog[i].Warns && refusesAsInvalid(obj) {
+	if refusesRequests := !current.Warns; refusesRequests && refusesAsInvalid(obj) {
 		lines = append(lines, "upgrade now: this policy refuses with HTTP 422, so a forced apply (kubectl, Flux, Argo CD) deletes the object and its machines")
 	}
 	// Early releases of this policy lacked the match condition that exempts controllers.
-	if catalog[i].Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
+	if current.Name == "rollouts" && !hasCondition(obj, "not-the-operator") {
 		lines = append(lines, "upgrade now: this policy refuses the writes of the HyperShift operator and of other controllers that own pools, so their rollouts stall")
 	}
-	bound, ok := installed.Get(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
+
+	installedBinding, ok := installed.Get(model.GroupKind{Group: policy.Group, Kind: "ValidatingAdmissionPolicyBinding"}, "", obj.Name)
 	if !ok {
 		lines = append(lines, "its binding is missing, so it is not enforced")
 	} else {
-		more, err := specDifferences(bound, binding)
+		more, err := specDifferences(installedBinding, binding)
 		if err != nil {
 			return nil, err
 		}
@@ -126,7 +129,10 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	if len(lines) == 0 {
 		return nil, nil
 	}
-	return append(append([]string{"differs"}, lines...), "kubectl rollout-pin admission print "+strings.Join(append([]string{catalog[i].Name}, installedOptions.Args()...), " ")+" | kubectl apply -f -"), nil
+
+	printArgs := append([]string{current.Name}, installedOptions.Args()...)
+	remedy := "kubectl rollout-pin admission print " + strings.Join(printArgs, " ") + " | kubectl apply -f -"
+	return slices.Concat([]string{"differs"}, lines, []string{remedy}), nil
 }
 
 // refusesAsInvalid reports whether a validation has the reason Invalid, which is the default.

@@ -53,12 +53,13 @@ func (r *poller) poll(ctx context.Context) (*pollResult, error) {
 	}
 	r.cluster = observed.Cluster
 	notes, err := r.checkUnreadableKinds(observed)
-	if observed.Note != "" {
-		notes = append(notes, observed.Note)
-	}
 	if err != nil {
 		return nil, err
 	}
+	if observed.Note != "" {
+		notes = append(notes, observed.Note)
+	}
+
 	var out *pollResult
 	if r.change != nil {
 		out, err = r.pollChange(ctx, now, observed)
@@ -107,7 +108,7 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	for _, p := range observed.Pools {
 		out.pools = append(out.pools, newPoolStatus(p, delays.Pools[p.Object.Reference()], observed.Redact))
 	}
-	out.addAbsent(delays.Clusters, observed)
+	out.addAbsent(delays.Clusters, observed) // Clusters that have yet to create a pool are waited for too.
 
 	// With --revision, the pools' health counts only once Flux or Argo CD has applied that commit.
 	if r.revision == nil {
@@ -117,11 +118,13 @@ func (r *poller) pollSelection(ctx context.Context, now time.Time, observed *exp
 	if err != nil {
 		return nil, err
 	}
+	isApplied := status.whyUnsynced == ""
+	wasAppliedAtLastPoll := r.revision.confirming
 	switch {
-	case status.whyUnsynced != "":
+	case !isApplied:
 		out.whyUnsynced = status.whyUnsynced
 		r.revision.confirming = false
-	case !r.revision.confirming:
+	case !wasAppliedAtLastPoll:
 		// The commit is applied, but the pools may have been read before it was. Poll once more, afresh.
 		r.revision.confirming = true
 		r.observer.Refresh()

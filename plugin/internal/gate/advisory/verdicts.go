@@ -19,9 +19,11 @@ func (a Assessment) Verdicts() []rollout.Rollout {
 				continue
 			}
 			r := m.pool.verdict
-			r.Rolls, r.Upgrade, r.Because = m.rolls, u.identity(), []rollout.Cause{u.cause(m.Advisory)}
+			r.Rolls = m.rolls
+			r.Upgrade = u.identity()
+			r.Because = []rollout.Cause{u.cause(m.Advisory)}
 			if r.Rolls != rollout.Yes {
-				r.How = ""
+				r.How = "" // only a certain rollout names its strategy
 			}
 			out = append(out, r)
 		}
@@ -51,7 +53,7 @@ func WithoutUpgrade(upgrade rollout.Rollout) rollout.Rollout {
 }
 
 // Amend merges the verdict of a controller upgrade into that of the pool's own edits. The stricter answer wins:
-// Yes over Unknown over No.
+// Yes over Unknown over No. own wraps a pointer, so the caller's verdict is modified.
 func Amend(own verdict.Pool, ofUpgrade rollout.Rollout) {
 	if own.Rolls == rollout.Refused || own.How == rollout.Deleted {
 		return
@@ -70,7 +72,10 @@ func Amend(own verdict.Pool, ofUpgrade rollout.Rollout) {
 	case rolls == rollout.No:
 		rolls = rollout.Unknown
 	}
-	own.Revise(verdict.Revision{Rolls: rolls, How: how, Reason: reasonOf(ofUpgrade), Edits: ofUpgrade.Because, Additional: true})
+	own.Revise(verdict.Revision{
+		Rolls: rolls, How: how, Reason: reasonOf(ofUpgrade), Edits: ofUpgrade.Because,
+		Additional: true, // keep the reasons that the pool's own edits gave
+	})
 	own.Because = slices.Concat(own.Because, ofUpgrade.Because) // not append, since pools may share the slice
 	own.Upgrade += ofUpgrade.Upgrade + ";"                      // an approval of the pool must cover each upgrade
 }
@@ -90,5 +95,6 @@ func reasonOf(upgrade rollout.Rollout) wording.Reason {
 	if len(upgrade.Because) == 0 {
 		return cause
 	}
-	return wording.Format("%s (%s)", "%s (%s)", cause, upgrade.Because[0].Via[0])
+	advisoryName := upgrade.Because[0].Via[0]
+	return wording.Format("%s (%s)", "%s (%s)", cause, advisoryName) // the key and the sentence have the same layout
 }

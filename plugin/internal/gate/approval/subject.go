@@ -28,7 +28,8 @@ type Subject struct {
 	// These fields are for a unit.
 
 	// unitDigest covers what the unit would be rendered from.
-	unitDigest  string
+	unitDigest string
+	// supplements are further inputs, such as a values file, that the approvals of earlier releases did not cover.
 	supplements []Supplement
 
 	// These fields are for a pool.
@@ -44,7 +45,7 @@ type Subject struct {
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
 func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 	manifests := &manifestCollector{desired: m.Change.New, base: m.Change.Base, mask: m.Mask, manifestAsWritten: m.WrittenManifest}
-	short := cmp.Or(r.Pool, r.Name)
+	short := cmp.Or(r.Pool, r.Name) // r.Pool is the name in a Cluster's topology, if the pool is in one
 	if r.IsControlPlane() {
 		short = "control-plane"
 	}
@@ -68,7 +69,7 @@ func (m *Matcher) actionOf(r rollout.Rollout) Action {
 	case m.MayDelete != nil && m.MayDelete(r):
 		return Delete
 	case r.GatedScaleDown != nil && r.GatedScaleDown.WithRollout:
-		return Replace
+		return Replace // the pool shrinks, and may also roll
 	case r.GatedScaleDown != nil:
 		return ScaleDown
 	case r.How == rollout.Deleted:
@@ -87,7 +88,8 @@ func (m *Matcher) withSupplements(s Subject) Subject {
 	return s
 }
 
-// UnitSubject describes a unit that could not be rendered, by its digest alone.
+// UnitSubject describes a unit that could not be rendered, by its digest alone. Unlike the method of
+// Matcher, it looks up no supplements.
 func UnitSubject(u gate.Unit) Subject {
 	return Subject{
 		ID: u.Kind + "/" + u.Namespace + "/" + u.Name, Target: u.Target, Action: Apply, Namespace: u.Namespace, Owner: u.Name,

@@ -76,7 +76,7 @@ func newPool(v verdict.Pool, managementClusters []*pipeline.Scope) *pool {
 	if old := objects.before(verdict.DefinitionOf(v.Rollout)); old != nil && p.How == rollout.Deleted {
 		p.definition = old
 	}
-	if p.IsNodePool() {
+	if p.IsNodePool() { // The verdict of a NodePool lacks these two facts.
 		p.Cluster = p.definition.Find("spec", "clusterName").Text()
 		p.Most = poolspec.SizeOf(p.definition).AutoscalerMaximum()
 	}
@@ -89,11 +89,14 @@ func (p *pool) losesMachines() bool {
 	switch {
 	case !mayRoll && p.ScaledDown == 0:
 		return false
-	case p.Hosted, p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil: // a hosted control plane, or a new pool
-		return false
+	case p.Hosted:
+		return false // a hosted control plane has no Nodes
+	case p.objects.before(verdict.DefinitionOf(p.Rollout)) == nil:
+		return false // the pool is new
 	case p.How == rollout.Deleted && p.objects.mayDelete(verdict.ClusterOf(p.Rollout)):
 		return false // Cluster API drains no Node of a Cluster that is being deleted
 	}
+	// Unlike mayRoll, this leaves out a rollout that was under way before the change.
 	return p.mayLoseAllMachines() || p.ScaledDown > 0
 }
 
@@ -124,6 +127,7 @@ func groupByCluster(pools []*pool) [][]*pool {
 }
 
 // spansManagementClusters reports whether pools with one cluster name belong to several management clusters.
+// That shows in different folders, or in a pool that occurs twice.
 func spansManagementClusters(pools []*pool) bool {
 	seen := map[string]bool{}
 	for _, p := range pools {

@@ -16,16 +16,17 @@ import (
 // object, unit and file, and applies the gate. An error means bad input, such as a unit (a chart,
 // Kustomization or the like) that the change breaks.
 func Run(change *pipeline.Change, options Options) (*Result, error) {
-	// Find what could not be rendered first: its objects look removed, and must not count as deleted.
+	// First find the gaps, the parts that could not be rendered. Their objects look removed, and must not
+	// count as deleted. Between git revisions, the error of a broken unit is returned only further down.
 	gaps, buildErr := findGaps(change, options.MachineKinds)
 	if buildErr != nil && !change.ComparesRevisions() {
 		return nil, buildErr
 	}
-	withoutOutput := findUnitsWithoutOutput(gaps)
-	unrendered := revisionsWithUnknownOutput(gaps)
+	unitsWithoutOutput := findUnitsWithoutOutput(gaps)
+	incompleteRevisions := revisionsWithUnknownOutput(gaps)
 
 	// A chart and its values arrive separately, so the cluster may get a state that neither revision has.
-	partialSyncs, err := evaluatePartialSyncs(change, unrendered, options)
+	partialSyncs, err := evaluatePartialSyncs(change, incompleteRevisions, options)
 	if err != nil {
 		return nil, cmp.Or(buildErr, err)
 	}
@@ -33,13 +34,13 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	// Evaluate each management cluster separately, since it has its own names and controllers.
 	kapp := newKapp(change) // Carvel kapp renames versioned objects instead of updating them
 	var mgmtResults []mgmtResult
-	for _, plan := range change.Scopes {
-		in, err := prepare(change, plan, kapp, options)
+	for _, managementCluster := range change.Scopes {
+		in, err := prepare(change, managementCluster, kapp, options)
 		if err != nil {
 			return nil, cmp.Or(buildErr, err)
 		}
 		in.partialSyncs = partialSyncs
-		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, withoutOutput, unrendered, kapp, options))
+		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, unitsWithoutOutput, incompleteRevisions, kapp, options))
 	}
 
 	// The other units are applied although one is broken, so the error must not hide what they do.
@@ -53,7 +54,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	objects := accountForObjects(change, mgmtResults, gaps, digests, kapp, options)
 	units := accountForUnits(change, gaps)
 	files, counts := accountForFiles(change, gaps, options.MachineKinds)
-	skipped := skippedEdits(mgmtResults, options.MachineKinds)
+	skipped := skippedEdits(mgmtResults, options.MachineKinds) // those that Flux or Argo CD is told not to apply
 	changes := sortChanges(slices.Concat(objects, skipped, units, files))
 
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
@@ -78,7 +79,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		result.Notes = append(result.Notes, evaluated.remarks.Notes...)
 		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
-		result.Objects += len(lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.SyncPlan.Reports))
+		reportedForThisCluster := lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.SyncPlan.Reports)
+		result.Objects += len(reportedForThisCluster)
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Findings = withTemplateRemedies(result.Findings, change)

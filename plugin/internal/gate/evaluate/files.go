@@ -33,12 +33,14 @@ func accountForFiles(change *pipeline.Change, gaps []Gap, machineKinds []kinds.L
 		entry := c.toChange(name, file)
 		out = append(out, entry)
 
+		isManifestOrRendered := c.hasObjects || c.inherited != nil
+		isCompared := isManifestOrRendered && c.risk == nil && !uses[name].onlyByUnappliedUnits()
 		counts.Changed++
 		switch {
 		case entry.Disposition == Excluded:
 			counts.Excluded++
 		case file.IsSettings(): // settings are read, and may define releases
-		case uses[name].onlyByUnappliedUnits(), c.risk != nil, c.inherited == nil && !c.hasObjects:
+		case !isCompared:
 			counts.Unread++
 		}
 	}
@@ -55,7 +57,7 @@ const nothingReads = "no Kustomization, HelmRelease or Application reads"
 type FileCounts struct {
 	// Unread counts the changed files whose content was not compared as Kubernetes objects.
 	Changed, Unread, Excluded int
-	// NoneDiffers is true if no file changes, in the input or beside it.
+	// NoneDiffers is true if no file changes at all, not even outside the user's selection.
 	NoneDiffers bool
 }
 
@@ -99,9 +101,11 @@ func examineFile(change *pipeline.Change, name string, use fileUse, detector scr
 
 // toChange returns the file's entry in the report. A file with a risk needs an approval of its content.
 func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
-	entry := Change{Type: File, Name: name, OfUnit: c.inherited != nil && c.risk == nil}
+	inheritsDisposition := c.inherited != nil && c.risk == nil
+	entry := Change{Type: File, Name: name, OfUnit: inheritsDisposition}
 	entry.Disposition, entry.Reason = c.disposition()
 	if entry.Disposition == Outside && !c.hasObjects {
+		// The file passes only because nothing is known to read it, which is no news for a README.
 		entry.PassesUnread = !file.IsDocumentation() && !file.IsSettings()
 	}
 	if c.risk == nil {

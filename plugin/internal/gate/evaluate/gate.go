@@ -37,7 +37,8 @@ type gatekeeper struct {
 	neededByRequest map[approvalRequest]*neededApproval
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
-	// mayHaveWholeUnitApprovals is true if the approvals in former_approvals.go can apply.
+	// mayHaveWholeUnitApprovals is true if a changed unit patches a remote base that is not downloaded. An
+	// earlier release may have had it approved as a whole; see former_approvals.go.
 	mayHaveWholeUnitApprovals bool
 }
 
@@ -69,12 +70,13 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 // run applies the limits and approvals. Pools are gated in their own management cluster. Unaccounted
 // changes and unreadable input belong to the change as a whole, and --max-machines limits the sum over
 // all management clusters. With only one, a single pass does all three.
-func (g *gatekeeper) run(mgmtResults []mgmtResult, missing []model.Problem) (gatedVerdicts, error) {
-	unreadable := missing
+func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (gatedVerdicts, error) {
 	if g.change.HasBase() {
-		unreadable = slices.Concat(missing, g.change.Problems())
+		unreadableFiles := g.change.Problems()
+		unreadable = slices.Concat(unreadable, unreadableFiles)
 	} else if g.baseUnknown {
-		unreadable = slices.Concat(missing, problemsWithoutBase(mgmtResults))
+		// A lone ClusterClass, for example, has no pool that could fail the gate, and still must not pass.
+		unreadable = slices.Concat(unreadable, problemsWithoutBase(mgmtResults))
 	}
 	if len(mgmtResults) == 1 {
 		return g.gateCluster(mgmtResults[0], g.limits, g.unaccounted, unreadable)
@@ -114,7 +116,7 @@ func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, e
 	}
 
 	for _, part := range dropDuplicates(parts) {
-		joined.Join(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous)
+		joined.Join(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous) // pools with equal names get their folder
 	}
 	return joined, nil
 }
@@ -123,9 +125,10 @@ func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, e
 func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	total := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
-	if total.Active() {
+	if total.Active() { // --max-machines is set
 		for _, plan := range g.change.Scopes {
-			total.New = total.New.With(lists.Filter(plan.Desired.All(), plan.Reports)...)
+			ownObjects := lists.Filter(plan.Desired.All(), plan.Reports)
+			total.New = total.New.With(ownObjects...)
 		}
 	}
 	total.Rollouts = withScaleDownsAsDeletions(joined.allPools(total.New, total.Base))
@@ -149,6 +152,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 		Unseen:     slices.Concat(unreadable, evaluated.missing.blocking),
 	}
 
+	// The matcher finds the stored approval of each pool. These callbacks give it what only rendering knows.
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
@@ -160,13 +164,18 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 
 	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
 	out.Findings = withRemedies(out.Findings, evaluated.remarks)
+	// One sync needs all its approvals at once, so their time windows must overlap.
 	out.Findings = append(out.Findings, disjointWindows(windowsOf(plan, in, matcher))...)
 	return out, nil
 }
 
 func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Written {
-	object, tokens := mgmt.SyncPlan.AsRendered(ref)
-	return approval.Written{Object: cmp.Or(object, management.Find(ref, mgmt.Written)), Tokens: tokens, HiddenInputs: hiddenBranchSupplements(mgmt, ref)}
+	object, digestsOfUnreadableFields := mgmt.SyncPlan.AsRendered(ref)
+	return approval.Written{
+		Object:       cmp.Or(object, management.Find(ref, mgmt.Written)),
+		Tokens:       digestsOfUnreadableFields,
+		HiddenInputs: hiddenBranchSupplements(mgmt, ref), // template branches that unreadable values may enable
+	}
 }
 
 func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
@@ -177,7 +186,7 @@ func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {
 		Now:            g.now,
 		GeneratingSet:  g.applicationSetKey,
 		Supplements:    g.digests.supplements,
-		Live:           g.approvals.EnforceWindows,
+		Live:           g.approvals.EnforceWindows, // that is set for preflights, whose base is the live cluster
 		EnforceWindows: g.approvals.EnforceWindows,
 	}
 }

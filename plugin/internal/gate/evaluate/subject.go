@@ -20,13 +20,14 @@ type neededApproval struct {
 	request approvalRequest
 	// annotation is the reason in the changed object's allow annotation.
 	annotation string
-	// coveredBy are units whose approvals, all together, also grant the request.
+	// coveredBy are other requests. If all of them are approved, so is this one.
 	coveredBy []approvalRequest
 	// formerDigests are those under which earlier versions of this program may have approved the same
 	// change.
 	formerDigests []string
 }
 
+// note returns the entry for the report's list of what was not evaluated.
 func (s *neededApproval) note() *model.NotEvaluated {
 	return &model.NotEvaluated{ID: unaccountedID, Because: s.request.Message, How: s.request.How}
 }
@@ -39,23 +40,26 @@ func (g *gatekeeper) applicationSetKey(application string) string {
 	return ""
 }
 
-// generatingSets lists the ApplicationSets that generate the units, or nil unless each unit has one.
-func (g *gatekeeper) generatingSets(units []approvalRequest) []approvalRequest {
+// generatingSets turns requests for Applications into requests for the ApplicationSets that generate them.
+// It returns nil if any request has no such set.
+func (g *gatekeeper) generatingSets(requests []approvalRequest) []approvalRequest {
 	var out []approvalRequest
-	for _, u := range units {
-		set := g.applicationSets()[approval.UnitSubject(u).ID]
+	for _, request := range requests {
+		applicationKey := approval.UnitSubject(request).ID
+		set := g.applicationSets()[applicationKey]
 		if set == nil {
 			return nil
 		}
-		digest := g.digests.digestOf(u.Target, set.Key())
-		out = append(out, approvalRequest{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: u.Target, Digest: digest})
+		digest := g.digests.digestOf(request.Target, set.Key())
+		out = append(out, approvalRequest{Kind: set.Kind, Namespace: set.Namespace, Name: set.Name, Target: request.Target, Digest: digest})
 	}
 	return out
 }
 
 // findApplicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
-// Where a set cannot be expanded, the gate asks for an approval of the set. That approval must still
-// count in a run that sees the Applications.
+//
+// If a run lacks the data of a set's generators, it sees no Applications, and asks the user to approve the
+// set. A later run may have that data, and must accept the same approval for each Application.
 func findApplicationSets(change *pipeline.Change) map[string]*render.Unit {
 	sets := map[string]*render.Unit{}
 	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
@@ -77,5 +81,5 @@ func digestCovers(set, application *render.Unit, change *pipeline.Change) bool {
 			return false
 		}
 	}
-	return change.ComparesRevisions()
+	return change.ComparesRevisions() // only git proves that the files are unchanged
 }

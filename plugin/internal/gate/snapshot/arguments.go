@@ -42,8 +42,8 @@ func fieldsOf(o *model.Object) func(path ...string) any {
 
 func isChecksum(text string) bool { return strings.HasPrefix(text, format.ChecksumPrefix) }
 
-// restoreComponentFlags replaces the checksums that restoreChecksums has left by their excerpts. It reads
-// those from input, which still has the snapshot's annotations.
+// restoreComponentFlags replaces the checksums of new and edited patches by their excerpts. It reads the
+// excerpts from input, which still has the snapshot's annotations.
 func (s *Opened) restoreComponentFlags(input, base *model.Snapshot) {
 	var restored []*model.Object
 	for _, o := range s.Objects.All() {
@@ -52,7 +52,7 @@ func (s *Opened) restoreComponentFlags(input, base *model.Snapshot) {
 		}
 		if stored, found := input.Get(o.GroupKind(), o.Namespace, o.Name); found {
 			excerpts, _ := stored.Annotation(format.ArgumentsAnnotation)
-			o = withStoredFlags(o, excerpts, checksumsInBase(o, base))
+			o = withExcerpts(o, excerpts, checksumsInBase(o, base))
 			restored = append(restored, o)
 		}
 
@@ -86,7 +86,9 @@ func checksumsInBase(o *model.Object, base *model.Snapshot) map[string]string {
 	return checksums
 }
 
-func withStoredFlags(o *model.Object, annotation string, inBase map[string]string) *model.Object {
+// withExcerpts replaces each checksum by the excerpt that the annotation has for its field. A checksum that
+// is also in the base stays, or the unchanged patch would look edited.
+func withExcerpts(o *model.Object, annotation string, inBase map[string]string) *model.Object {
 	var excerpts map[string][]json.RawMessage
 	if json.Unmarshal([]byte(annotation), &excerpts) != nil {
 		return o
@@ -100,7 +102,7 @@ func withStoredFlags(o *model.Object, annotation string, inBase map[string]strin
 				return
 			}
 
-			// The checksum makes the excerpt differ from every patch that the base may have.
+			// Keep the checksum as a comment, so that the edit shows even if the old patch equals the excerpt.
 			lines := []string{"# " + n.Value}
 			for _, document := range documents {
 				lines = append(lines, "---", string(document))

@@ -19,14 +19,14 @@ import (
 //
 // The step has then been unmet since 09:00, and is overdue.
 func stoppedReconcile(in *Input, unmet Unmet) Unmet {
-	unmet.explainsPoolStatus = true
+	unmet.explainsPoolStatus = true // the pool's other conditions and its counters only repeat this failure
 	if unmet.Condition.AwaitsHostedCluster() {
-		unmet.PoolEffect = BlocksWork
+		unmet.PoolEffect = BlocksWork // once overdue, an idle pool is only Degraded, not Stuck
 		unmet.SpecialCase = AwaitsHostedCluster
 		return unmet.overdueAfter(in.Clock, limits.HostedCluster.Duration())
 	}
 
-	unmet.PoolEffect = ProvesPendingWork
+	unmet.PoolEffect = ProvesPendingWork // the pool does not count as idle, whatever its counters say
 	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
 	if since, overdue := startOfRetriedFailure(in, unmet.Condition); overdue && since.Before(unmet.Since) {
 		unmet.Since = since
@@ -42,6 +42,7 @@ func startOfRetriedFailure(in *Input, c tree.Condition) (since time.Time, overdu
 		return time.Time{}, false // the condition is older than any retry, so retries do not reset its time
 	}
 
+	// Events give the start directly. Otherwise it is inferred from what the operator has left undone.
 	if since = firstRetry(in, c); !since.IsZero() && in.isOverdue(since, limits.ReconcileError) {
 		return since, true
 	}
@@ -89,8 +90,10 @@ func noCompleteReconcileSince(in *Input) time.Time {
 	}
 
 	// A complete reconcile would also have created the token Secret of an update.
-	if payload := in.Tree.Pool.Condition("ValidGeneratedPayload"); payload.Reason == "NotFound" && !updatingSince.IsZero() {
-		since = tree.Earliest(since, tree.Latest(updatingSince, payload.Changed))
+	payload := in.Tree.Pool.Condition("ValidGeneratedPayload")
+	if lacksToken := payload.Reason == "NotFound"; lacksToken && !updatingSince.IsZero() {
+		updatingWithoutTokenSince := tree.Latest(updatingSince, payload.Changed)
+		since = tree.Earliest(since, updatingWithoutTokenSince)
 	}
 	return since
 }

@@ -39,11 +39,14 @@ func (c *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *
 		return delivery.Unresolved{}, false // the machines are deleted with it, which the verdict reports
 	case c.WithoutOutput.ExplainsAbsence(outcome):
 		return delivery.Unresolved{}, false // it only looks removed, because its release does not render
-	case c.isBeingDeleted(referrer), c.headIndex().embeds(part.Reference):
+	case c.isBeingDeleted(referrer):
 		return delivery.Unresolved{}, false
+	case c.headIndex().embeds(part.Reference):
+		return delivery.Unresolved{}, false // another object has its manifest as text, and may apply it
 	}
 
-	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: c.unused().findSimilar(part)}
+	perhapsIntended := c.unused().findSimilar(part)
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: perhapsIntended}
 	if c.mayOutlivePruning(referrer, part, outcome) {
 		u.Absence = delivery.MayBePruned
 	}
@@ -62,16 +65,16 @@ func (c *checker) mayOutlivePruning(referrer *model.Object, part kinds.Part, out
 	return c.Unrendered.Head || c.headIndex().mayContain(referrer, part.Reference)
 }
 
-// mayExistUnseen reports whether a part that neither the base nor the head has may exist all the same: a name is not
-// known, its kind was not read, or another object has its manifest as text.
+// mayExistUnseen reports whether a part that neither the base nor the head has may exist all the same.
 func (c *checker) mayExistUnseen(referrer *model.Object, part kinds.Part) bool {
 	switch {
 	case c.nameIsPlaceholder(referrer, part), c.baseReadWasRefused(part.GroupKind), c.kindMayBeUnread(part.GroupKind):
 		return true
 	case c.headIndex().mayContain(referrer, part.Reference), c.baseIndex().mayContain(referrer, part.Reference):
-		return true
+		return true // an object may turn out to be the part, once all names and namespaces are known
 	}
-	return c.headIndex().embeds(part.Reference)
+	isTextInOtherObject := c.headIndex().embeds(part.Reference)
+	return isTextInOtherObject
 }
 
 // checkDangling handles a new reference to an object that neither the base nor the head has.
@@ -80,14 +83,18 @@ func (c *checker) checkDangling(referrer *model.Object, part kinds.Part) (delive
 		return delivery.Unresolved{}, false
 	}
 
-	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.NotInInput, Similar: c.unused().findSimilar(part)}
+	perhapsIntended := c.unused().findSimilar(part)
+	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.NotInInput, Similar: perhapsIntended}
+	headIsRendered := !c.Unrendered.Head
 	switch {
-	case c.IsGated && !c.Unrendered.Head && c.resolvedInBaseRevision(referrer, part):
+	case c.IsGated && headIsRendered && c.resolvedInBaseRevision(referrer, part):
+		// Git does not prove what the cluster lacks, so this needs a gate such as --require-approval.
 		u.Absence = delivery.NotInRepository
 	case !c.absenceIsCertain(part.Reference):
-		// The part may be applied from elsewhere, so report it only with a sign of a typo or an omission.
-		return u, u.Similar != nil || c.inputHasOtherParts(referrer)
-	case c.Unrendered.Head:
+		// The base is neither the live cluster nor a full dump of that kind. The part may be applied from
+		// elsewhere, so report it only with a sign of a typo or an omission.
+		return u, perhapsIntended != nil || c.inputHasOtherParts(referrer)
+	case !headIsRendered:
 		return u, true // A release that was not rendered may deliver it.
 	case kinds.RoleOf(referrer.GroupKind()) == kinds.Cluster:
 		return u, true // A Cluster waits for its parts, which may be applied next.
@@ -126,8 +133,9 @@ func (c *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) boo
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}
-	name := part.At.Get("name").Path()
-	return slices.ContainsFunc(outcome.RenderedInHead[0].Opaque, func(hidden render.Opaque) bool { return covers(hidden.Field, name) })
+	namePath := part.At.Get("name").Path()
+	unreadableFields := outcome.RenderedInHead[0].Opaque
+	return slices.ContainsFunc(unreadableFields, func(unreadable render.Opaque) bool { return covers(unreadable.Field, namePath) })
 }
 
 // covers reports whether path is that of field, or of one of its parents.
