@@ -30,6 +30,8 @@ func poolBootstrapIgnition() Rule {
 	}
 }
 
+// checkIgnition evaluates the module with sample inputs (scenarios) that have Ignition data, and looks at the
+// resulting user data. A module that refuses such inputs is fine.
 func checkIgnition(in *Input, pool *flow.Node, out *model.Sink) {
 	if in.Module.Variable(contract.BootstrapFormat) == nil {
 		return // input/required reports it
@@ -60,9 +62,14 @@ func (in *Input) mayRejectIgnition(s *scenario, pool *flow.Node) bool {
 		return true
 	}
 
+	// An assumption names the input values that the static analysis fixes: "ignition" or "ignition with labels".
 	assumption := ignitionFormat
 	if s.Inputs[contract.NodeLabels].LengthInt() > 0 {
 		assumption += withLabelsSuffix
 	}
-	return in.moduleRejects(assumption, pool) != flow.No || in.flowAssuming(assumption).Node(pool.Address()).Exists() == flow.No
+	if conditionMayFail := in.moduleRejects(assumption, pool) != flow.No; conditionMayFail {
+		return true
+	}
+	createsNoPool := in.flowAssuming(assumption).Node(pool.Address()).Exists() == flow.No
+	return createsNoPool
 }

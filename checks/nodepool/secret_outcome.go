@@ -7,13 +7,14 @@ import (
 )
 
 // secretPredictor predicts what happens to a NodePool's Secrets. Each ignition payload has a token and
-// a user-data Secret, and the HyperShift operator treats them by the payload's role. After a new spec.config:
+// a user-data Secret, and the HyperShift operator keeps or removes them. After a new spec.config:
 //
 //	the new payload  effective  each reconcile creates or refreshes its Secrets
 //	the old payload  completed  the reconcile retires it: the token gets an expiry, the user data is deleted
 //	any older one               the janitor, a separate controller, removes its Secrets
 //
 // The deployed payload is the one that the MachineDeployment references: first the old, then the new.
+// A payload is identified by its hash, which ends the names of its Secrets.
 // Some platforms keep the old user data, and the janitor does not run on all; see retention.go.
 type secretPredictor struct {
 	pool *Pool
@@ -28,8 +29,8 @@ func newSecretPredictor(p *Pool) secretPredictor {
 }
 
 // outcome follows the order in which the operator works: it maintains the effective Secrets, then
-// retires the completed ones, and leaves the rest to the janitor. w is one guess at which payload has
-// which role, and says whether the janitor runs on this platform.
+// retires the completed ones, and leaves the rest to the janitor. w is one guess at the effective, deployed
+// and completed payload, and says whether the janitor runs on this platform.
 func (sp secretPredictor) outcome(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
 	case !sp.stop.Step.WritesSecrets():
@@ -56,13 +57,13 @@ func (sp secretPredictor) outcomeOfEffective(s secretRef, w *possibleWorld) secr
 		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
 	case sp.pool.inputHasAllSecrets():
 		return secretOutcome{Fate: Created, because: "this Secret does not exist yet, and the operator creates it at the next reconcile"}
-	case w.Effective == w.deployedHash(), w.Effective == w.completedHash():
+	case w.Effective == w.deployedHash(), w.Effective == w.completedHash(): // It was in use, so it probably exists.
 		return secretOutcome{Fate: Kept, because: "the operator keeps this Secret up to date on every reconcile"}
 	}
 	return secretOutcome{Fate: Created, because: "the operator creates this Secret at the next reconcile if it is missing"}
 }
 
-// outcomeIfAbsent handles a Secret of the deployed or completed hash that the input lacks. Unless the
+// outcomeIfAbsent handles a Secret of the deployed or completed payload that the input lacks. Unless the
 // input has all Secrets, it assumes that the Secret exists.
 func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretOutcome {
 	ofDeployedPayload := s.hasHash(w.deployedHash())
@@ -74,21 +75,21 @@ func (sp secretPredictor) outcomeIfAbsent(s secretRef, w *possibleWorld) secretO
 	case sp.pool.inputHasAllSecrets() && ofCompletedPayload:
 		return secretOutcome{Fate: Deleted, because: "this Secret belongs to the last completed rollout, and was already deleted"}
 	case sp.isRetiredByReconcile(s, w):
-		if !sp.isRetainedByPlatform(s) {
-			return sp.outcomeOfRetired(s)
+		if sp.isRetainedByPlatform(s) {
+			return secretOutcome{Fate: Kept, because: "on this platform, the operator keeps the user data of the last completed rollout while machines may use it"}
 		}
-		return secretOutcome{Fate: Kept, because: "on this platform, the operator keeps the user data of the last completed rollout while machines may use it"}
+		return sp.outcomeOfRetired(s)
 	case ofDeployedPayload:
 		return sp.outcomeOfUnmaintainedDeployed(w)
-	case ofCompletedPayload && w.operatorHasRolloutHash():
+	case ofCompletedPayload && w.operatorHasRolloutHash(): // Only newer operators have that hash.
 		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of the last completed rollout"}
 	}
 	return secretOutcome{Fate: UnknownFate, because: "this Secret is not in the input, and the operator does not maintain it"}
 }
 
-// outcomeOfUnmaintainedDeployed handles the workload's Secrets when another hash is the effective one.
+// outcomeOfUnmaintainedDeployed handles the Secrets of the deployed payload when another is the effective one.
 func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secretOutcome {
-	if w.State == SupersededRollout {
+	if editedDuringRollout := w.State == SupersededRollout; editedDuringRollout {
 		return secretOutcome{Fate: Kept, because: "the operator cleans up this Secret once " + sp.pool.WorkloadName() + " no longer references it"}
 	}
 	return secretOutcome{Fate: Kept, because: "the operator keeps this Secret because " + sp.pool.WorkloadName() + " references it, but does not refresh it"}
@@ -96,11 +97,13 @@ func (sp secretPredictor) outcomeOfUnmaintainedDeployed(w *possibleWorld) secret
 
 // isRetiredByReconcile reports whether a requested change makes the operator expire or delete s.
 func (sp secretPredictor) isRetiredByReconcile(s secretRef, w *possibleWorld) bool {
-	return s.hasHash(w.completedHash()) && w.retiresCompletedSecrets(w.Outdated)
+	hasUnfinishedChange := w.Outdated
+	return s.hasHash(w.completedHash()) && w.retiresCompletedSecrets(hasUnfinishedChange)
 }
 
 func (sp secretPredictor) isRetainedByPlatform(s secretRef) bool {
-	return s.role != TokenSecret && sp.pool.retainsUserData()
+	isUserData := s.role != TokenSecret
+	return isUserData && sp.pool.retainsUserData()
 }
 
 // outcomeOfRetired returns what a reconcile does to a Secret of the completed payload.

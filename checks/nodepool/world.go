@@ -12,10 +12,11 @@ import "strings"
 //	after deploy           bbbb         bbbb          aaaa
 //	after completeRollout  bbbb         bbbb          bbbb
 //
+// The workload is the MachineDeployment or MachineSet that the operator creates for the pool.
 // "" means absent. The short field names are released API, so the code uses accessors such as currentHash.
 type World struct {
-	// Generation is the operator's design. A has only the full hashes, B adds the rollout hashes, and
-	// C adds Target.
+	// Generation is the operator's design. The oldest, A, rolls nodes whenever the full hash changes. B rolls
+	// them only if the rollout hash does. C also records that hash on the workload, as Target.
 	Generation Generation
 
 	// Full hashes cover the whole ignition payload, and name its Secrets.
@@ -59,7 +60,7 @@ type machines struct {
 
 // workloadNeedsNoWrite reports whether generation A has nothing to write to the workload.
 func (w *World) workloadNeedsNoWrite() bool {
-	if w.None {
+	if platformHasNoMachines := w.None; platformHasNoMachines {
 		return w.currentIsCompleted()
 	}
 	return w.currentIsDeployed() && !w.Rewrite

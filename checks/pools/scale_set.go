@@ -30,7 +30,7 @@ func (p *Pool) compareScaleSetModel() {
 	p.Why = append(p.Why, Cause{Cause: rollout.Cause{
 		Path: ref.Get("kind").Text() + " " + ref.Get("name").Text(), From: "old model", To: "latest model", Position: p.Object.At(ref),
 	}})
-	if oldModelCount == 0 || !p.comparison.countedAllOutdated { // the number of outdated machines is unknown
+	if countsAreKnown := oldModelCount > 0 && p.comparison.countedAllOutdated; !countsAreKnown {
 		p.comparison.providerIsUpdating = true
 		p.Rollout.UpToDate = nil
 		p.Rollout.Old = nil
@@ -53,14 +53,13 @@ func (p *Pool) countOldModelInstances(scaleSet *model.Object) int {
 }
 
 // hasOldModel reports whether a Machine's instance lacks the latest model. Azure omits the
-// field when it is false.
+// field when it is false, so a ready instance without the field counts as old.
 func (p *Pool) hasOldModel(m *model.Object) bool {
 	instance := p.resolveRef(m.Get("spec", "infrastructureRef"))
 	if instance == nil {
 		return false
 	}
-	applied, reported := poolspec.Bool(instance.Get("status", "latestModelApplied"))
-	if applied || reported {
+	if applied, reported := poolspec.Bool(instance.Get("status", "latestModelApplied")); reported {
 		return !applied
 	}
 	return instance.Kind == "AzureMachinePoolMachine" && poolspec.IsTrue(instance.Get("status", "ready"))

@@ -13,6 +13,8 @@ import (
 //   - A pin without "allFiles: true" does not cover files that are not manifests, such as user-data.sh.
 //   - A pin without "firstLines: true" may not cover a first line such as #cloud-config.
 //   - A flag such as --open-embedded changes the head's digests, but cannot change the stored ones.
+//
+// The base is what the head is compared with: an earlier output, or only the digests of a pin.
 
 // HeadAgainst returns the head without the parts that base does not cover, as older pins lack files and
 // first lines such as #cloud-config.
@@ -22,13 +24,13 @@ func (c *Comparison) HeadAgainst(base *Side) *Side {
 
 // headHashedLike chooses between the two hashes of the new output: c.Head, with flags such as --open-embedded,
 // and c.HeadWithoutFlags, with only the options in the RenderPin file. Stored digests normally need the latter.
-func (c *Comparison) headHashedLike(earlier *Side) *Side {
+func (c *Comparison) headHashedLike(base *Side) *Side {
 	switch {
 	case c.HeadWithoutFlags == nil:
 		return c.Head // no flag changes the hashes
-	case !earlier.hasOnlyDigests():
+	case !base.hasOnlyDigests():
 		return c.Head // the earlier output was read with the same flags
-	case c.wasPinnedWithSameFlags(earlier):
+	case c.wasPinnedWithSameFlags(base):
 		return c.Head
 	}
 	return c.HeadWithoutFlags
@@ -37,7 +39,8 @@ func (c *Comparison) headHashedLike(earlier *Side) *Side {
 // wasPinnedWithSameFlags recognizes a pin from an earlier release, which hashed with the flags but did not
 // store them. The only sign is that hashing with today's flags reproduces its fingerprint.
 func (c *Comparison) wasPinnedWithSameFlags(pin *Side) bool {
-	return c.partCoveredBy(pin, c.Head.limitedToCasesOf(pin)).sameFingerprint(pin)
+	head := c.Head.limitedToCasesOf(pin) // a case that was added since then would change the fingerprint
+	return c.partCoveredBy(pin, head).sameFingerprint(pin)
 }
 
 // comparedHead returns the head as it is compared with the base, or else with the pin.
@@ -64,8 +67,8 @@ func (c *Comparison) partCoveredBy(base, head *Side) *Side {
 // withoutUncoveredFiles returns the head without the non-manifest files that base lacks, if the pin covers
 // only manifests. Such files may have existed all along.
 func (c *Comparison) withoutUncoveredFiles(base, head *Side) *Side {
-	pinCoversFiles := c.Pinned == nil || c.Pinned.coversAllFiles
-	if pinCoversFiles && !base.coversOnlyManifests {
+	currentPinOmitsFiles := c.Pinned != nil && !c.Pinned.coversAllFiles
+	if omitsFiles := currentPinOmitsFiles || base.coversOnlyManifests; !omitsFiles {
 		return head
 	}
 
@@ -74,7 +77,8 @@ func (c *Comparison) withoutUncoveredFiles(base, head *Side) *Side {
 	for i, o := range outputs {
 		outputs[i].Documents = lists.Filter(o.Documents, func(doc Content) bool {
 			_, inBase := base.Digests.Documents[o.Case][doc.Label]
-			return !doc.isFile || inBase
+			isManifest := !doc.isFile
+			return isManifest || inBase
 		})
 		dropped += len(o.Documents) - len(outputs[i].Documents)
 	}

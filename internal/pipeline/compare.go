@@ -20,6 +20,7 @@ import (
 // as a Flux Kustomization, the cluster's objects are first grouped by the unit that applied them. That
 // shows which of them the Kustomization no longer renders, and so may prune.
 func Compare(head, base *Side, mode Mode) (*Change, error) {
+	// In a file, `status: {}` must not make a manifest look like a dump. Live objects stay as they are.
 	head = head.withoutEmptyStatuses()
 	if !mode.Live {
 		base = base.withoutEmptyStatuses()
@@ -81,7 +82,8 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 	singleCluster := c.BaseIsPlain() || c.HasBase() && !slices.ContainsFunc(baseUnits, hasDefinition)
 	c.Units = target.Compare(headUnits, baseUnits, singleCluster)
 
-	// Without a git diff, any file may have changed.
+	// A unit that only one side has cannot be compared by its output. Without a git diff, its files must count
+	// as edited. In the head, that concerns a unit that may only look new, as its parent fails in the base.
 	for _, u := range c.Units.Base {
 		u.InputsChanged = true
 		u.FromCluster = observed.Has(u.Unit)
@@ -91,7 +93,9 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 		u.InputsChanged = parentIsUnbuiltInBase
 	}
 
-	options := apply.Options{Stored: c.storedObjects(), Live: c.Live, KnownOnlyByName: observed.KnownOnlyByName, ActionWithoutController: apply.Absent}
+	options := apply.Options{Stored: c.storedObjects(), Live: c.Live, KnownOnlyByName: observed.KnownOnlyByName}
+	// The head may be partial. So a plain manifest that only the base has counts as deleted only with --prune.
+	options.ActionWithoutController = apply.Absent
 	if c.Prune {
 		options.ActionWithoutController = apply.Delete
 	}
@@ -119,7 +123,8 @@ func (c *Change) withUnitsOfStoredObjects(baseUnits, headUnits []*render.Unit) (
 		}
 		baseUnits = slices.Clone(observed.Units)
 	}
-	if !c.Live || len(observed.Units) > 0 {
+	baseIsFiles, foundAppliedUnits := !c.Live, len(observed.Units) > 0
+	if baseIsFiles || foundAppliedUnits {
 		baseUnits = append(baseUnits, unitOfUnattributedObjects(stored, observed))
 	}
 	return baseUnits, observed, nil
@@ -142,7 +147,8 @@ func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inven
 	return render.Plain(lists.Filter(stored.All(), func(o *model.Object) bool { return mayComeFromManifest(o) && !attributed[o.Reference()] }))
 }
 
-// mayComeFromManifest is false for an object of a dump that a controller generated.
+// mayComeFromManifest is false for an object of a dump that a controller generated. Of the objects that an API
+// server has stored, only pools and Clusters count.
 func mayComeFromManifest(o *model.Object) bool {
 	_, owned := o.Label(wellknown.TopologyOwnedLabel)
 	_, malformed := render.Malformed(o)
@@ -150,5 +156,6 @@ func mayComeFromManifest(o *model.Object) bool {
 		return false
 	}
 	isPoolOrCluster := kinds.HasVerdict(o.GroupKind())
-	return o.Rendered() || isPoolOrCluster
+	isManifest := o.Rendered() // it has neither a status nor a resourceVersion
+	return isManifest || isPoolOrCluster
 }

@@ -62,10 +62,13 @@ func (r *Revisions) pairUnits(singleCluster bool) *target.Comparison {
 	head, base := r.Head.Units(), r.Base.Units()
 	dropServerFields(head)
 	dropServerFields(base)
+	// A variant is a chart rendered with a values file that no release uses. If only one side has it, its pools
+	// would look new or deleted, so it is left out.
 	return target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)
 }
 
 // renderForNextRound renders what the comparison still needs, and reports whether there was anything.
+// If it replaces the output of a unit, that may define other units, so the initial selection is rendered again.
 func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 	if needed := c.unitsToRenderNext(); len(needed) > 0 {
 		return true, r.renderUnits(needed)
@@ -118,19 +121,24 @@ func (c *Change) markUnpairedUnitsWithEditedFiles() {
 	}
 }
 
-// editsFilesOfChild reports whether a change that makes the parent of u build again also edits u: its Flux
-// or Argo CD object, its manifests, or the units that provide its values. The files of the parent do not
-// count, since they include the repair itself.
+// editsFilesOfChild handles a change that repairs a parent, such as a Kustomization that does not build in the
+// base. Its child u, say a HelmRelease, then appears only in the head, although it may have run all along.
+//
+// It reports whether the change also edits u: its Flux or Argo CD object, its manifests, or the units that provide
+// its values. The files of the parent do not count, since they include the repair itself.
 func (c *Change) editsFilesOfChild(u *target.Unit) bool {
+	// A Kustomization that applies its own manifest, as flux-system does, has no other parent. The repair is
+	// then among its own input files.
+	parent := u.ParentUnit
 	files := u.Definition.Files()
-	if deliversItself := u.ParentUnit == nil; !deliversItself {
+	if parent != nil {
 		files = slices.Concat(files, u.InputFiles)
 	}
 	for _, provider := range u.Providers {
-		if provider != u.Parent {
+		if isParent := provider == u.Parent; !isParent {
 			files = append(files, provider.InputFiles...)
 		}
 	}
-	isBelowEditedChild := u.ParentUnit != nil && u.ParentUnit.InputsChanged
+	isBelowEditedChild := parent != nil && parent.InputsChanged // parents are marked first
 	return isBelowEditedChild || slices.ContainsFunc(files, c.fileChanged)
 }

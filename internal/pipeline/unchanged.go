@@ -22,8 +22,8 @@ import (
 //   - An earlier run rendered it, found nothing machine-related, and cached a summary of its object
 //     names. Nothing refers to those names (withoutUnusedAddOns).
 //
-// Remote charts are returned only once no local unit is left to render, because only then is it known
-// whether one takes its values from a ConfigMap or Secret that they may have.
+// The caller renders the result, and calls again. Local units come first. If one of them turns out to read a
+// ConfigMap or Secret, any remote chart may create that, so none can be ruled out by its text.
 func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.Outcome) []*render.Unit {
 	var local, remote []*render.Unit
 	for _, u := range candidates {
@@ -34,7 +34,7 @@ func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.
 		}
 	}
 
-	canJudgeByText := c.writesOnlyClusterAPI(changes) && shortcut.Allowed()
+	canJudgeByText := c.writesOnlyClusterAPI(changes) && shortcut.Allowed() // only tests forbid shortcuts
 	if canJudgeByText {
 		local = c.withoutUnrelatedByText(local)
 	}
@@ -50,12 +50,14 @@ func (c *Change) selectContextUnits(candidates []*render.Unit, changes []*apply.
 // readsConfigMapOrSecret reports whether a rendered unit asked for one. Local charts that may deliver
 // it are rendered on demand, but remote charts are not.
 func readsConfigMapOrSecret(u *target.Unit) bool {
-	return !u.Pending && slices.ContainsFunc(u.LookedUpObjects, func(ref model.Reference) bool { return ref.Group == "" })
+	isRendered := !u.Pending
+	inCoreGroup := func(ref model.Reference) bool { return ref.Group == "" }
+	return isRendered && slices.ContainsFunc(u.LookedUpObjects, inCoreGroup)
 }
 
 // writesOnlyClusterAPI reports whether the changes only create or update objects of Cluster API other
-// than classes. An unchanged unit then matters only if it has such objects or prerequisites of pools,
-// even if it does not render.
+// than classes. An unchanged unit then matters only if it has such objects, or a prerequisite of a pool
+// such as a Secret that its machines read.
 func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 	for _, o := range changes {
 		switch {
@@ -75,13 +77,19 @@ func (c *Change) writesOnlyClusterAPI(changes []*apply.Outcome) bool {
 // need. It keeps those with a cached summary, which is cheaper to check than the text.
 func (c *Change) withoutUnrelatedByText(units []*render.Unit) []*render.Unit {
 	render.LoadSummaries(units)
-	mayBeDropped := func(u *render.Unit) bool { return !hasCachedSummary(u) && u.IsUnrelated() }
+	mayBeDropped := func(u *render.Unit) bool { return !hasCachedSummary(u) && textRulesOutMachines(u) }
 	if !slices.ContainsFunc(units, mayBeDropped) {
 		return units // this saves the search for prerequisites
 	}
 
 	neededKinds := c.prerequisites().kinds()
-	return lists.Filter(units, func(u *render.Unit) bool { return hasCachedSummary(u) || u.MayDeliverKinds(neededKinds) })
+	return lists.Filter(units, func(u *render.Unit) bool { return hasCachedSummary(u) || mayDeliverMachinesOr(neededKinds, u) })
+}
+
+func textRulesOutMachines(u *render.Unit) bool { return u.IsUnrelated() }
+
+func mayDeliverMachinesOr(otherKinds []string, u *render.Unit) bool {
+	return u.MayDeliverKinds(otherKinds)
 }
 
 // withoutUnusedAddOns drops the units whose cached summary has no object that changes or is referred to.
@@ -94,6 +102,7 @@ func (c *Change) withoutUnusedAddOns(units []*render.Unit) []*render.Unit {
 	return lists.Filter(units, func(u *render.Unit) bool { return u.MayHold(names) })
 }
 
+// hasCachedSummary is true only for add-ons, since no summary is kept of machine-related output.
 func hasCachedSummary(u *render.Unit) bool { return u.IsAddOn() }
 
 func (c *Change) changedOrReferencedNames() render.Names {

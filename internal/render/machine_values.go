@@ -35,13 +35,16 @@ func (u *Unit) ValuesShowMachines() bool { return u.node != nil && u.node.values
 // NoteMachineValues records that a kustomization gives such values to a chart that it includes.
 func (r *Recipe) NoteMachineValues() { r.hasMachineValues = true }
 
+// valuesShowMachines searches the spec of the unit's Flux or Argo CD object. For a Helm release, it also searches
+// the ConfigMaps and Secrets that it looks up, as in valuesFrom, and its values files.
 func (n *node) valuesShowMachines() bool {
+	isHelmRelease := len(n.charts) > 0 || n.id.Kind == manifest.HelmRelease.Kind
 	switch {
 	case n.hasMachineValues:
 		return true
 	case n.isDefined() && HasMachineValues(manifest.Canonical(n.definition.Find("spec"))):
 		return true
-	case len(n.charts) == 0 && n.id.Kind != manifest.HelmRelease.Kind:
+	case !isHelmRelease:
 		return false
 	}
 	return slices.ContainsFunc(n.lookups, lookup.findsMachineValues) || slices.ContainsFunc(n.inputFiles, n.isFileOfMachineValues)
@@ -75,15 +78,13 @@ func (l lookup) findsMachineValues() bool {
 }
 
 func (n *node) isFileOfMachineValues(name string) bool {
-	if kustomize.IsFile(name) {
+	if isKustomization := kustomize.IsFile(name); isKustomization {
 		return false
 	}
 	if isTemplateOrExample := n.isOnlyChartContent(name) && path.Base(name) != "values.yaml"; isTemplateOrExample {
 		return false
 	}
 	file := n.Graph.Manifests(name)
-	if file == nil || len(file.Other) == 0 { // values are a document that is no Kubernetes object
-		return false
-	}
-	return HasMachineValues(manifest.Canonical(file.Document()))
+	hasNonKubernetesDocument := file != nil && len(file.Other) > 0
+	return hasNonKubernetesDocument && HasMachineValues(manifest.Canonical(file.Document()))
 }

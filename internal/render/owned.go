@@ -21,11 +21,13 @@ import (
 type ownership struct {
 	// folder is the one that the unit builds from, "" if it has none in this revision.
 	folder string
-	// named belong to every gap of the unit, and namedByGaps only to the gaps that list them.
-	named, namedByGaps []string
+	// named are the files that the unit's configuration names. Every gap of the unit owns them.
+	named []string
+	// namedByGaps are owned only by the gap that names them, such as that of one plugin.
+	namedByGaps []string
 	// searchPaths are files and folders in which the unit owns whatever no other unit reads.
 	searchPaths []string
-	// unitName is the tool's name for the unit, if that is not part of the unit's digest.
+	// unitName is set by Identify.
 	unitName string
 	// legacyNamed are the named files as earlier versions of this program computed them.
 	legacyNamed []string
@@ -59,7 +61,8 @@ func (r *Recipe) OwnForPart(named []string) {
 // that the approvals that those versions made stay valid.
 func (r *Recipe) OwnedFormerly(named []string) { r.owned.legacyNamed = named }
 
-// Identify makes the gaps of a unit depend on its name. Otherwise a unit that only moves is unchanged.
+// Identify adds a name, such as the release name of a Fleet bundle, to the digests of the unit's gaps. That
+// name may come from the folder, so moving the folder must count as a change although no file is edited.
 func (r *Recipe) Identify(name string) { r.owned.unitName = name }
 
 // recordOwned makes an edit of one of the files force a render of the unit.
@@ -74,8 +77,8 @@ var nonPathFields = []string{"values", "valuesObject", "patches", "postRenderers
 
 // ownNamedFiles records the files that the unit's Flux or Argo CD object names, and that are not yet inputs.
 func (r *Recipe) ownNamedFiles() {
-	if r.Unwrapped {
-		return // the object only wraps other units, which name their own files
+	if onlyEmbedsObjects := r.Unwrapped; onlyEmbedsObjects { // as a ManifestWork does
+		return // the embedded objects name their own files
 	}
 	var named []string
 	for _, text := range textsThatMayNameFiles(r.node.definition.Find("spec")) {
@@ -87,6 +90,7 @@ func (r *Recipe) ownNamedFiles() {
 	r.Own(r.owned.folder, named, nil)
 }
 
+// textsThatMayNameFiles returns the scalars with a dot, which may begin a file extension.
 func textsThatMayNameFiles(v model.Value) []string {
 	if text := v.Text(); strings.Contains(text, ".") {
 		return []string{text}
@@ -100,21 +104,22 @@ func textsThatMayNameFiles(v model.Value) []string {
 	return texts
 }
 
-// resolvePathWord resolves a word of a definition from the unit's folder and from the root.
+// resolvePathWord returns the files that a word may name, from the unit's folder or from the root. pathWords
+// has replaced each computed part with "*", so Argo CD's $values/east.yaml arrives as */east.yaml.
 func (r *Recipe) resolvePathWord(word string) []string {
 	g := r.Graph
-	if !strings.HasPrefix(path.Ext(word), ".") || path.Base(word) == "*" {
+	if path.Ext(word) == "" || path.Base(word) == "*" {
 		return nil
 	}
 	var files []string
 	if r.owned.folder != "" {
 		files = g.filesMatching(path.Join(r.owned.folder, word))
 	}
-	// A bare name is in the chart or folder, which may be remote.
+	// A bare name such as values.yaml means a file of the chart or folder, and never one at the root.
 	if !strings.Contains(word, "/") {
 		return files
 	}
-	word = strings.TrimPrefix(word, "*/") // Argo CD's $ref
+	word = strings.TrimPrefix(word, "*/") // $values stands for the root
 	for _, root := range g.Roots {
 		files = append(files, g.filesMatching(path.Join(root, word))...)
 	}

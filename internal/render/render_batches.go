@@ -12,19 +12,21 @@ import (
 // limit, the others fail unrendered, so that an endless loop does not run once per Cluster.
 const trialReleases = 2
 
-// renderNodes renders, in parallel, the wanted nodes that have no output yet.
+// renderNodes renders, in parallel, the wanted releases and kustomizations that have no output yet. The first
+// batch has the trial releases and everything without a chart. The second has the other releases.
 func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	trialsByChart := map[Chart][]*node{}
 	var firstBatch, secondBatch []*node
 	for _, n := range nodes {
-		switch {
-		case n.isRendered(), n.isPostponed(), !wanted(n):
+		if n.isRendered() || n.isPostponed() || !wanted(n) {
 			continue
-		case n.lastChart() == nil:
+		}
+		switch chart := n.lastChart(); {
+		case chart == nil:
 			firstBatch = append(firstBatch, n)
-		case len(trialsByChart[n.lastChart()]) < trialReleases:
+		case len(trialsByChart[chart]) < trialReleases:
 			firstBatch = append(firstBatch, n)
-			trialsByChart[n.lastChart()] = append(trialsByChart[n.lastChart()], n)
+			trialsByChart[chart] = append(trialsByChart[chart], n)
 		default:
 			secondBatch = append(secondBatch, n)
 		}
@@ -38,15 +40,23 @@ func (g *Graph) renderNodes(nodes []*node, wanted func(*node) bool) {
 	g.prefetch(firstBatch)
 	parallel.Each(parallel.Processors, firstBatch, func(_ int, n *node) { build(n) })
 	parallel.Each(parallel.Processors, secondBatch, func(_ int, n *node) {
-		if gaps := lists.FilterMap(trialsByChart[n.lastChart()], (*node).exceededLimit); len(gaps) == trialReleases {
-			gaps[0].Digests.Inputs = n.Digests().Change
-			n.output = &Output{Gaps: gaps[:1]}
+		failures := lists.FilterMap(trialsByChart[n.lastChart()], (*node).exceededLimit)
+		if allTrialsFailed := len(failures) == trialReleases; allTrialsFailed {
+			n.failLikeTrial(failures[0])
 		} else {
 			build(n)
 		}
 	})
 }
 
+// failLikeTrial gives n a copy of another release's failure. The copy gets the digest of n's own inputs, so that
+// it counts as changed when n is edited.
+func (n *node) failLikeTrial(failure Gap) {
+	failure.Digests.Inputs = n.Digests().Change
+	n.output = &Output{Gaps: []Gap{failure}}
+}
+
+// exceededLimit returns the failure of a release whose render was stopped at a limit.
 func (n *node) exceededLimit() (Gap, bool) {
 	if !n.isRendered() || len(n.output.Gaps) == 0 {
 		return Gap{}, false

@@ -69,11 +69,11 @@ func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 	if !restored {
 		return results, nil
 	}
-	return results, g.expandUntilStable()
+	return results, g.expandUntilStable() // the restored output may define more units
 }
 
-// FailingDependencies lists the units that fail to build in g, the graph of an earlier commit, among those that
-// define or supply some units of a later one.
+// FailingDependencies takes units of a later commit than that of g. It lists those of their dependencies that
+// fail to build in g.
 func (g *Graph) FailingDependencies(units []*Unit) ([]*Unit, error) {
 	var failing []*Unit
 	for _, n := range lists.Distinct(lists.FlatMap(units, func(u *Unit) []*node { return u.node.dependencies() })) {
@@ -88,15 +88,16 @@ func (g *Graph) FailingDependencies(units []*Unit) ([]*Unit, error) {
 	return failing, nil
 }
 
-// dependencies are the other units that define or supply a unit, through any number of units.
+// dependencies are the parent that applies n's Flux or Argo CD object, the units that apply the ConfigMaps,
+// Secrets and sources that n refers to, and theirs in turn.
 func (n *node) dependencies() []*node {
 	found := []*node{n}
 	seen := map[*node]bool{n: true}
 	for i := 0; i < len(found); i++ {
 		next := []*node{found[i].parent}
-		for _, l := range found[i].lookups {
-			for _, p := range l.found {
-				next = append(next, p.provider)
+		for _, reference := range found[i].lookups {
+			for _, object := range reference.found {
+				next = append(next, object.provider)
 			}
 		}
 
@@ -114,15 +115,18 @@ func (n *node) dependencies() []*node {
 func (g *Graph) restore(n, old *node) {
 	copied := *old // the earlier graph may plan its node again
 	n.lastGoodBuild = &copied
-	if n.isDefined() {
-		return
+	if isPlainFolder := !n.isDefined(); isPlainFolder {
+		g.dropUnitsIncludedIn(n, old)
 	}
+}
 
-	// The files that the old build included became units of their own only because the build now fails.
+// dropUnitsIncludedIn undoes a side effect of n's failure. Nothing included the files of its old build any
+// more, so they were discovered as units of their own.
+func (g *Graph) dropUnitsIncludedIn(n, old *node) {
 	g.discovered = slices.DeleteFunc(g.discovered, func(other *node) bool {
 		return other != n && slices.Contains(old.deliveredFiles, other.candidate.File)
 	})
-	g.findOwnURLs()
+	g.findOwnURLs() // the URLs of this repository are inferred from the discovered units
 }
 
 // allDeliveredFiles lists the files that the unit delivers, now or in its last successful build.
@@ -142,7 +146,8 @@ func (u *Unit) exportRestored() {
 	u.Content |= old.Content
 	u.InputFiles = lists.Distinct(append(u.InputFiles, lists.Map(old.inputFiles, old.Graph.Display)...))
 
-	u.node = old // the gaps own the files of that revision
+	// exportOutput asks u.node which files the gaps depend on. Those must be the earlier commit's.
+	u.node = old
 	old.Graph.exportOutput(old.output, u)
 	u.node = n
 }

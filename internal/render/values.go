@@ -63,7 +63,8 @@ func (info *UnitInfo) keysInFiles() []valuesfile.Keys {
 	}
 
 	var keys []valuesfile.Keys
-	for _, name := range slices.Concat(info.inputFiles, info.owned.named) {
+	namedInConfiguration := info.owned.named
+	for _, name := range slices.Concat(info.inputFiles, namedInConfiguration) {
 		if !info.isOnlyChartContent(name) && !configuresTool(name) {
 			keys = append(keys, g.KeysIn(g.Tree, name))
 		}
@@ -79,7 +80,8 @@ func (info *UnitInfo) keysInConfigMaps() []valuesfile.Keys {
 			continue
 		}
 		for _, text := range manifest.DecodedData(found[0].Object) {
-			parsed := info.Graph.Parse("values.yaml", []byte(text), 0)
+			const withoutPositions = 0
+			parsed := info.Graph.Parse("values.yaml", []byte(text), withoutPositions)
 			keys = append(keys, valuesfile.Read(parsed, nil))
 		}
 	}
@@ -93,8 +95,8 @@ func (u *Unit) IsOnlyChartContent(name string) bool {
 }
 
 func (info *UnitInfo) isOnlyChartContent(name string) bool {
-	isNamedByUnit := slices.Contains(info.deliveredFiles, name)
-	if isNamedByUnit || info.getsFromValuesFlag(name) {
+	isAppliedByUnit := slices.Contains(info.deliveredFiles, name)
+	if isAppliedByUnit || info.getsFromValuesFlag(name) {
 		return false
 	}
 	return slices.ContainsFunc(info.charts, func(c Chart) bool { return slices.Contains(c.Files(), name) })
@@ -105,5 +107,6 @@ func (info *UnitInfo) isOnlyChartContent(name string) bool {
 func (info *UnitInfo) getsFromValuesFlag(name string) bool {
 	g := info.Graph
 	isThatFile := func(given File) bool { return path.Clean(given.Name) == g.Display(name) }
-	return info.Definition() == nil && slices.ContainsFunc(g.Values, isThatFile)
+	isStandaloneChart := info.Definition() == nil
+	return isStandaloneChart && slices.ContainsFunc(g.Values, isThatFile)
 }

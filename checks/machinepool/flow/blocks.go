@@ -13,14 +13,18 @@ var metaArguments = []string{"count", "for_each", "provider", "depends_on", "lif
 
 // evalBody returns which inputs each argument of a block depends on (its taints), as an object with a
 // field for each argument that is not in skip. The nested blocks of each type become a list. path is the
-// block's address, with which findings show how an input reaches an argument.
+// block's address, with which findings show how an input reaches an argument. For example:
+//
+//	image = var.a            image depends on a
+//	tag { value = var.b }    tag[0].value depends on b
 func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip []string) *Value {
 	out := &Value{fields: map[string]*Value{}, hasOnlyKnownFields: true}
 	for name, a := range b.Attributes {
 		if slices.Contains(skip, name) {
 			continue
 		}
-		out.fields[name] = i.taintsOf(e, a.Expr).withStep(i.recordsDependencyPaths(), func() Step { return Step{Text: path + "." + name, Range: a.NameRange} })
+		reachesArgument := func() Step { return Step{Text: path + "." + name, Range: a.NameRange} }
+		out.fields[name] = i.taintsOf(e, a.Expr).withStep(i.recordsDependencyPaths(), reachesArgument)
 	}
 
 	for _, nested := range b.Blocks {
@@ -28,7 +32,7 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 		if content == nil || slices.Contains(skip, name) {
 			continue
 		}
-		for _, generated := range i.blockInstances(e, dynamic) {
+		for _, generated := range i.blockInstances(e, dynamic) { // A static block has one instance.
 			v := i.evalBody(generated.env, content, path+"."+name, nil)
 			if dynamic != nil {
 				v = v.withTaint(i.forEachTaint(e, dynamic, path, name))
@@ -42,7 +46,8 @@ func (i *moduleInstance) evalBody(e *env, b *hclsyntax.Body, path string, skip [
 // forEachTaint returns the inputs that decide which blocks a dynamic block generates.
 func (i *moduleInstance) forEachTaint(e *env, dynamic *hclsyntax.Block, path, name string) Taint {
 	collection := i.taintsOf(e, argumentExpr(dynamic.Body, "for_each"))
-	return asIndirectDependency(collection.ownTaint).withStep(func() Step {
+	ofKeysAndLength := collection.ownTaint
+	return asIndirectDependency(ofKeysAndLength).withStep(func() Step {
 		return Step{Text: path + "." + name, Range: dynamic.DefRange()}
 	})
 }
@@ -89,7 +94,7 @@ func (n *Node) BlockTaint(block, argument, selector, selectorValue string) Taint
 		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), b.Dynamic) {
 			v := blocks.fields[indexKey(index)]
 			if v == nil {
-				v = blocks.element()
+				v = blocks.element() // The list lacks this index, so take what any of its blocks depends on.
 			}
 			if selector == "" || n.argumentMayEqual(generated.env, b.Body, selector, selectorValue) {
 				out = join(out, v.child(argument).totalTaint())

@@ -23,7 +23,7 @@ func (v *View) Refuses(n *Node) Certainty {
 }
 
 func (v *View) computeRefuses(n *Node) Certainty {
-	out := No
+	out := No // No < Maybe < Yes, so max means "or".
 	for _, i := range v.run.instances() {
 		for _, variable := range i.module.Variables {
 			out = max(out, i.anyAlwaysFails(variable.Validations, nil, n))
@@ -44,8 +44,8 @@ func (v *View) computeRefuses(n *Node) Certainty {
 func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner, n *Node) Certainty {
 	out := No
 	for _, c := range conditions {
-		// Skip conditions that do not depend on the fixed inputs, or that those inputs meet.
-		if c == nil || !i.fixedInputsScope.Decides(c) {
+		dependsOnFixedInputs := c != nil && i.fixedInputsScope.Decides(c)
+		if !dependsOnFixedInputs {
 			continue
 		}
 		if holds, known := asBool(i.fixedInputsScope.Value(c, nil)); known && holds {
@@ -56,8 +56,7 @@ func (i *moduleInstance) anyAlwaysFails(conditions []hclsyntax.Expression, owner
 	return out
 }
 
-// canPass returns how certain it is that there is a case (an assumed outcome of all unknown conditions)
-// in which n exists, and the condition is true or is skipped because its owner has no instances.
+// canPass returns how certain it is that a user can have the resource n and still pass the condition.
 func (i *moduleInstance) canPass(condition hclsyntax.Expression, owner, n *Node) Certainty {
 	if found := i.passesInSomeCase(condition, owner, n, (*caseEvaluator).isTrue); found != Yes {
 		return found
@@ -74,6 +73,8 @@ func (i *moduleInstance) canPass(condition hclsyntax.Expression, owner, n *Node)
 // conditionTest evaluates a condition under the assumptions of a caseEvaluator.
 type conditionTest func(*caseEvaluator, *moduleInstance, hclsyntax.Expression) bool
 
+// passesInSomeCase tries true and false for each unknown test, such as var.s == "x". It looks for a combination
+// (a case) in which n exists and the condition holds. Terraform skips the conditions of a resource without instances.
 func (i *moduleInstance) passesInSomeCase(condition hclsyntax.Expression, owner, n *Node, holds conditionTest) Certainty {
 	_, found := findCase(func(q *caseEvaluator) bool {
 		if !q.exists(n) {

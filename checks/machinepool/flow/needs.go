@@ -20,7 +20,8 @@ func (n *Node) meetsAllConditions(needs []provider.Need) Certainty {
 	out := Yes
 	for _, need := range needs {
 		met := n.meetsCondition(need)
-		if met == No && need.Unknown { // The effect is not known to be absent without it.
+		effectMayOccurAnyway := need.Unknown
+		if met == No && effectMayOccurAnyway {
 			met = Maybe
 		}
 		out = min(out, met)
@@ -78,7 +79,8 @@ func (n *Node) isEmptyByDefault(list hclsyntax.Expression) bool {
 }
 
 // hasOneOfValues returns how certain it is that an argument has one of the wanted values, assuming the
-// defaults of user variables. defaultValue applies if the argument is absent.
+// defaults of user variables. defaultValue applies if the argument is absent. sites are the places where it
+// is written, of which a repeated block has several.
 func hasOneOfValues(sites []argumentSite, want []string, defaultValue string) Certainty {
 	out := No
 	isSet := false
@@ -119,8 +121,11 @@ func (n *Node) stringList(path string) (out []string, complete bool) {
 	complete = true
 	for _, site := range n.argumentSites(path) {
 		v := site.likelyValue()
-		if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
-			complete = complete && v.IsKnown()
+		if !v.IsKnown() {
+			complete = false
+			continue
+		}
+		if v.IsNull() || !v.CanIterateElements() {
 			continue
 		}
 		for it := v.ElementIterator(); it.Next(); {

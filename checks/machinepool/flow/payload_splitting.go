@@ -2,7 +2,6 @@ package flow
 
 import (
 	"regexp/syntax"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -20,6 +19,7 @@ func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsy
 		return false
 	}
 
+	// argumentText is "" for an argument that is not constant.
 	argumentText := func(n int) string { return textOf(e.evaluate(i.fixedInputsScope, x.Args[n])) }
 	switch name {
 	case "regexall":
@@ -27,7 +27,7 @@ func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsy
 	case "split":
 		return isBlank(argumentText(0))
 	case "trim", "trimprefix", "trimsuffix":
-		return argumentText(1) != "" && isBlank(argumentText(1))
+		return isKnownWhiteSpace(argumentText(1))
 	case "substr":
 		return argumentText(1) == "" // The offset is not constant, as in a loop over chunks.
 	case "replace":
@@ -35,12 +35,14 @@ func (i *moduleInstance) splitsRegardlessOfContent(e *env, name string, x *hclsy
 		if pattern, ok := cutRegexpSlashes(old); ok {
 			return matchesAnyPayload(pattern)
 		}
-		return old != "" && isBlank(old) && isBlank(argumentText(2))
+		return isKnownWhiteSpace(old) && isBlank(argumentText(2))
 	}
 	return false
 }
 
 func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
+
+func isKnownWhiteSpace(s string) bool { return s != "" && isBlank(s) }
 
 // matchesAnyPayload reports whether a regular expression treats all base64 text alike.
 func matchesAnyPayload(pattern string) bool {
@@ -64,12 +66,21 @@ func ignoresContent(re *syntax.Regexp) bool {
 	case syntax.OpLiteral:
 		return isBlank(string(re.Rune))
 	case syntax.OpCharClass:
-		takesAll := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return !inClass(re.Rune, r) })
-		takesNone := !strings.ContainsFunc(base64Alphabet, func(r rune) bool { return inClass(re.Rune, r) })
-		findsLineEnds := takesNone && inClass(re.Rune, '\n')
-		return takesAll || findsLineEnds
+		matched := 0
+		for _, r := range base64Alphabet {
+			if inClass(re.Rune, r) {
+				matched++
+			}
+		}
+		findsLineEnds := matched == 0 && inClass(re.Rune, '\n')
+		return matched == len(base64Alphabet) || findsLineEnds
 	}
-	return !slices.ContainsFunc(re.Sub, func(s *syntax.Regexp) bool { return !ignoresContent(s) })
+	for _, part := range re.Sub {
+		if !ignoresContent(part) {
+			return false
+		}
+	}
+	return true
 }
 
 // inClass reports whether r is in a character class, given as pairs of bounds.

@@ -37,7 +37,7 @@ func Of(o *model.Object, cluster string) Pool {
 func (r Ref) Resolve(pools []Pool) (Ref, bool) {
 	for _, candidate := range r.interpretations() {
 		if slices.ContainsFunc(pools, candidate.Selects) {
-			candidate.Exact = true
+			candidate.Exact = true // it must not be reinterpreted
 			return candidate, true
 		}
 	}
@@ -49,11 +49,12 @@ func (r Ref) interpretations() []Ref {
 	if r.Exact || r.Name == "" {
 		return []Ref{r}
 	}
-	if r.KindWord == "" {
+	if startsWithKind := r.KindWord != ""; !startsWithKind {
 		return r.pathInterpretations()
 	}
 
 	// The first segment was parsed as a kind, but clusters/workers may be a pool in the namespace clusters.
+	// An object of exactly that name wins. Then come the readings with the kind, and the looser ones without it.
 	withoutKind := Ref{Text: r.Text}.withPath(strings.Split(r.Text, "/"))
 	return slices.Concat([]Ref{withoutKind}, r.pathInterpretations(), withoutKind.pathInterpretations())
 }

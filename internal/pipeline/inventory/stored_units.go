@@ -14,6 +14,8 @@ import (
 //   - The input has it too, so it is updated.
 //   - The input has the parent that applied it, which no longer renders it. So it is removed.
 //   - Otherwise the change does not concern it, and the result is nil.
+//
+// o.stored is that object as the cluster has it, or nil if it was not read. o.inputUnits are its namesakes in the input.
 func (f *finder) unitOf(o *owner) *render.Unit {
 	if u, known := f.units[o]; known {
 		return u
@@ -41,7 +43,7 @@ func (f *finder) updatedUnit(o *owner) *render.Unit {
 	unit := newStoredUnit(o, cmp.Or(o.stored, inInput.Definition.Object))
 	unit.ManagementClusterPath, unit.Destination = inInput.ManagementClusterPath, inInput.Destination
 	if o.stored != nil {
-		unit.Parent = f.addToOwners(o.stored)
+		unit.Parent = f.addToOwners(o.stored) // the parent is the unit that has applied this object
 	}
 	return unit
 }
@@ -56,7 +58,8 @@ func (f *finder) removedUnit(o *owner) *render.Unit {
 		definition = f.newNameOnlyObject(o.Reference)
 	}
 	unit := newStoredUnit(o, definition)
-	if unit.Parent = f.addToOwners(definition); unit.Parent == nil {
+	unit.Parent = f.addToOwners(definition)
+	if wasAppliedByInput := unit.Parent != nil; !wasAppliedByInput {
 		return nil
 	}
 	return unit
@@ -70,7 +73,7 @@ func newStoredUnit(o *owner, definition *model.Object) *render.Unit {
 	}
 	unit.ChangeDigest = "stored " + unit.Key() // no rendered unit has this digest, so it counts as changed
 	unit.Definition = &render.Object{Object: definition}
-	if history := definition.Find("status", "history").Items(); len(history) > 0 {
+	if history := definition.Find("status", "history").Items(); len(history) > 0 { // a HelmRelease lists the latest first
 		unit.Chart, unit.ChartVersion = history[0].Find("chartName").Text(), history[0].Find("chartVersion").Text()
 	}
 	return unit

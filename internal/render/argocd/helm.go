@@ -23,7 +23,10 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	read := r.readValuesFiles(source, rel.Source, dir)
 	addBuildVariablesToApproval(r.Recipe, options)
 	hasUnreadableFiles := read.unreadableFingerprint != ""
-	rel.Incomplete = rel.Incomplete || read.hasCiphertext || hasUnreadableFiles || len(def.Opaque) > 0
+	applicationHasUnknownFields := len(def.Opaque) > 0
+	if read.hasCiphertext || hasUnreadableFiles || applicationHasUnknownFields {
+		rel.Incomplete = true // some values are unknown, so a failure to render proves nothing
+	}
 
 	r.noteChartAndValues(rel, options, read.files)
 	r.setValueReaders(rel, options, read.files)
@@ -56,14 +59,17 @@ func (r *sourceBuild) noteChartAndValues(rel *chart.Release, options model.Value
 
 	r.Content |= chart.ContentNamedInValues(options) // a value may hold a whole manifest
 	if r.valuesReadFiles() {
-		r.Content |= rel.Chart.Examples // a value may make the chart print any of its files
+		contentOfAllFiles := rel.Chart.Examples
+		r.Content |= contentOfAllFiles // a value may make the chart print any of its files
 	}
 	r.hasHiddenValues = r.hasHiddenValues || rel.Incomplete || hasUnknownGeneratorParameter(options)
 }
 
 // hasUnknownGeneratorParameter reports whether an ApplicationSet fills in an option with unknown data.
 func hasUnknownGeneratorParameter(options model.Value) bool {
-	return appset.IsOpaque(manifest.Canonical(options, "valueFiles")) // for those, all matching files are read
+	// An unknown part of a file name does no harm, since all files that may match are read.
+	optionsExceptValueFiles := manifest.Canonical(options, "valueFiles")
+	return appset.IsOpaque(optionsExceptValueFiles)
 }
 
 // setValueReaders tells rel how to merge its values once the chart is loaded. An unreadable file may set
@@ -72,7 +78,10 @@ func (r *sourceBuild) setValueReaders(rel *chart.Release, options model.Value, f
 	env := r.env // the next source replaces r.env
 	readerOf := func(files []helmFile) func(*helm.Chart) (chart.Values, error) {
 		return func(c *helm.Chart) (chart.Values, error) {
-			return r.mergeValues(options, env, withoutRepeats(readPackagedFiles(files, c), r.repeatsValuesFiles))
+			all := readPackagedFiles(files, c)
+			// Since 3.5, Argo CD applies a file once even if it is listed twice. r may imitate an older version.
+			keepRepeats := r.repeatsValuesFiles
+			return r.mergeValues(options, env, withoutRepeats(all, keepRepeats))
 		}
 	}
 
@@ -80,7 +89,7 @@ func (r *sourceBuild) setValueReaders(rel *chart.Release, options model.Value, f
 	for i, f := range files {
 		if f.unreadable {
 			r.NoteUnreadable(f.Name)
-			rel.ReadOverrides = readerOf(files[i:])
+			rel.ReadOverrides = readerOf(files[i:]) // f itself has no text
 		}
 	}
 	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || hasRepeats(files)
@@ -103,6 +112,7 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 		}
 	}
 
+	// Helm 3 reads only the first YAML document of a values file, so the others may have to be trimmed.
 	merged, err := chart.MergeFiles(chart.TrimForHelmVersion(r.Recipe, layers...))
 	if err != nil {
 		return nil, err
@@ -112,7 +122,8 @@ func (r *sourceBuild) mergeValues(options model.Value, env buildEnv, files []hel
 	if object := options.Find("valuesObject"); object.Exists() {
 		text, err = manifest.ToJSON(object)
 	}
-	inline, invalid := helm.ParseValues(chart.TrimForHelmVersion(r.Recipe, render.File{Text: text})[0].Text)
+	inlineFile := chart.TrimForHelmVersion(r.Recipe, render.File{Text: text})[0]
+	inline, invalid := helm.ParseValues(inlineFile.Text)
 	if err != nil || invalid != nil {
 		return nil, manifest.Errorf(def.At(options), "the inline values are not valid YAML, or not a map")
 	}

@@ -40,6 +40,7 @@ type objectFacts struct {
 
 // classifyField returns false for a field that needs no mark.
 func classifyField(field partial.Field, object objectFacts) (class fieldClass, isUnknown bool) {
+	// causes.Sources has a bit for each kind of unknown input, so == tests for that kind alone.
 	causes, name := field.Causes, fieldName(field.Path)
 	switch {
 	case causes.Sources == 0:
@@ -71,29 +72,37 @@ func classifyField(field partial.Field, object objectFacts) (class fieldClass, i
 // hasProbableValue reports whether the rendered value is likely the real one. That is so if it could only
 // be overridden by an unreadable values file (Assumed), or differ with the cluster's capabilities.
 func hasProbableValue(causes partial.Causes) bool {
-	return !causes.Has(^(partial.Assumed | partial.Capability))
+	const anyOtherCause = ^(partial.Assumed | partial.Capability)
+	return !causes.Has(anyOtherCause)
 }
 
-// comparedDigests returns the two digests by which a field is compared. Both detect a change, but only
-// token enters stored approvals. They are the field's own, unless it is unpredictable: it depends on
-// a `lookup`, or on a branch on an encrypted value.
+// comparedDigests returns the two digests by which a field is compared. The field counts as changed if either
+// differs, but only token enters users' approvals. Normally token stands for the value, and layout for the
+// template text around it.
+//
+// That is not enough for an unpredictable field of machines: one that depends on a `lookup`, or on a branch on an
+// encrypted value. Any edit makes Helm upgrade the release, and so compute that field again.
 func comparedDigests(field partial.Field, object objectFacts, mayRoll bool) (token, layout string) {
 	if !field.Causes.Has(unpredictable) {
 		return field.Token, field.Layout
 	}
 
-	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.Values
 	// The setting machineKinds may declare that a custom kind makes machines.
 	mayBeCustomMachineField := render.AffectsMachines(field.Path) && render.IsUnknownCustomKind(object.kind)
-	switch {
-	case !mayRoll && !mayBeCustomMachineField:
+	if !mayRoll {
+		if mayBeCustomMachineField {
+			return object.changeDigest, field.Layout
+		}
 		return field.Token, field.Layout
-	case !mayRoll, field.Causes.Has(partial.Lookup), isConfigMapOrSecret:
-		// Any edit makes Helm upgrade the release, and so compute the field again.
+	}
+
+	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.Values
+	if field.Causes.Has(partial.Lookup) || isConfigMapOrSecret {
 		return object.changeDigest, field.Layout
 	}
 
-	// Stored approvals lack the field's token for a branch on an encrypted value, so it joins the layout.
+	// What remains is a branch on an encrypted value. Existing approvals were made without the token of such
+	// a field. As a part of the layout, it detects changes and leaves those approvals valid.
 	layout = field.Token + field.Layout
 	if mayBeCustomMachineField {
 		return object.changeDigest, layout

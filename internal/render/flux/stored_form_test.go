@@ -11,8 +11,8 @@ import (
 
 func TestStoredFormHasTheKeysOfReasons(t *testing.T) {
 	hidden := render.Opaque{Token: "token", Reason: wording.New("key", "reworded")}
-	p := postBuild{values: map[string]string{"zone": "a"}, defined: map[string]render.Opaque{"size": hidden}, otherNames: hidden}
+	p := postBuild{defined: map[string]variable{"size": {uncertainty: hidden}, "zone": {value: "a", hasValue: true, uncertainty: hidden}}, ofUndefined: hidden}
 
 	const stored = "{ token  key  false  false false false false false false false}"
-	assert.Equal(t, "map[zone:a] map[size:"+stored+"] "+stored, p.storedForm())
+	assert.Equal(t, "map[zone:a] map[size:"+stored+" zone:"+stored+"] "+stored, p.storedForm())
 }

@@ -24,23 +24,31 @@ import (
 //	  substitute: {zone: a}
 //
 // Later entries win, so zone is certain. The Secret may override size, and may define any other variable.
-// A field that uses such an uncertain variable is marked with a render.Opaque. Its Token is a fingerprint
-// of what cannot be read, and the field counts as changed if that differs between two revisions.
+// A field that uses such an uncertain variable is uncertain too.
 type postBuild struct {
-	// values has the readable values, also those that may be overridden.
-	values map[string]string
-	// secret says which of them reports must mask.
-	secret map[string]bool
-	// defined says for each variable why it is uncertain. The entry of a certain variable has no Token.
-	defined map[string]render.Opaque
-	// otherNames says the same for all variables that are not in defined.
-	otherNames render.Opaque
+	defined map[string]variable
+	// ofUndefined is the uncertainty of every other name, which an unreadable source may define.
+	ofUndefined uncertainty
 	// userVariables are those from the command line.
 	userVariables  map[string]string
 	willSubstitute likelihood
 }
 
-func isUncertain(variable render.Opaque) bool { return variable.Token != "" }
+type variable struct {
+	value string
+	// hasValue is false if the value cannot be read. A variable with a value is still uncertain if a later
+	// source may override it.
+	hasValue    bool
+	uncertainty uncertainty
+	// isSecret is true if reports must mask the value.
+	isSecret bool
+}
+
+// uncertainty says why a value is uncertain. Its Token joins the fingerprints of all unreadable inputs, such as
+// ciphertext, and is empty for a certain value. The value counts as changed if Token differs between revisions.
+type uncertainty = render.Opaque
+
+func isUncertain(u uncertainty) bool { return u.Token != "" }
 
 // likelihood says whether Flux substitutes at all. Without any variable it does not.
 type likelihood int
@@ -57,7 +65,7 @@ func planPostBuild(r *render.Recipe, spec model.Value) *postBuild {
 		return nil
 	}
 	def := r.Definition()
-	p := &postBuild{values: map[string]string{}, secret: map[string]bool{}, defined: map[string]render.Opaque{}, userVariables: r.Graph.Variables}
+	p := &postBuild{defined: map[string]variable{}, userVariables: r.Graph.Variables}
 	for _, from := range spec.Find("substituteFrom").Items() {
 		ref := model.Reference{GroupKind: model.GroupKind{Kind: from.Find("kind").Text()}, Namespace: def.Namespace, Name: from.Find("name").Text()}
 		switch complete := p.readSource(ref, r.LookUp(ref)); {
@@ -83,12 +91,12 @@ func (p *postBuild) newCheck() substitutionCheck {
 		definedNames:        slices.Sorted(maps.Keys(p.defined)),
 		knownValues:         map[string]string{},
 		hasUnknownValue:     map[string]bool{},
-		hasUnreadableSource: isUncertain(p.otherNames),
+		hasUnreadableSource: isUncertain(p.ofUndefined),
 		mayBeSkipped:        p.willSubstitute == perhaps,
 	}
-	for name, hidden := range p.defined {
-		if value, hasValue := p.values[name]; hasValue && !isUncertain(hidden) {
-			check.knownValues[name] = value
+	for name, v := range p.defined {
+		if v.hasValue && !isUncertain(v.uncertainty) {
+			check.knownValues[name] = v.value
 		} else {
 			check.hasUnknownValue[name] = true
 		}
@@ -101,15 +109,26 @@ func (p *postBuild) newCheck() substitutionCheck {
 	return check
 }
 
-// step returns the render step that substitutes the variables, and marks the fields that stay unknown.
+func (p *postBuild) readableValues() map[string]string {
+	values := map[string]string{}
+	for name, v := range p.defined {
+		if v.hasValue {
+			values[name] = v.value
+		}
+	}
+	return values
+}
+
+// step returns the render step that substitutes the variables, and marks the uncertain fields.
 func (p *postBuild) step(g *render.Graph) render.Step {
 	if p.willSubstitute == never && len(p.userVariables) == 0 {
 		return func(*render.Output) {}
 	}
+	allSourcesAreReadable := !isUncertain(p.ofUndefined)
 	scope := variables.Scope{
-		Given: g.Variables, Flux: p.values, Complete: !isUncertain(p.otherNames),
+		Given: g.Variables, Flux: p.readableValues(), Complete: allSourcesAreReadable,
 		Secret: func(name, value string) bool {
-			if p.secret[name] {
+			if p.defined[name].isSecret {
 				return true
 			}
 			return g.Secret != nil && g.Secret(name, value)
@@ -118,24 +137,34 @@ func (p *postBuild) step(g *render.Graph) render.Step {
 	return func(out *render.Output) {
 		for _, o := range out.Objects {
 			o.Object = scope.Fill(o.Object)
-			p.markHiddenFields(g, o)
+			p.markUncertainFields(o)
+			p.concealSecrets(g, o)
 		}
-		// A remote base that was not downloaded may use any variable, so it changes with each of them. A gap
-		// without a digest later gets that of the whole Kustomization, which covers the variables already.
-		for i, gap := range out.Gaps {
-			if gap.Digests.Inputs != "" && gap.Cause != render.MattersIfChanged {
-				out.Gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, p.storedForm())
-			}
+		p.addToDigestsOf(out.Gaps)
+	}
+}
+
+// addToDigestsOf handles missing output, such as a remote base that was not downloaded. That may use any
+// variable, so an edit of a variable must change the digest of the gap.
+func (p *postBuild) addToDigestsOf(gaps []render.Gap) {
+	for i, gap := range gaps {
+		outputIsMissing := gap.Cause != render.MattersIfChanged
+		hasOwnDigest := gap.Digests.Inputs != "" // otherwise it gets the Kustomization's, which covers the variables
+		if outputIsMissing && hasOwnDigest {
+			gaps[i].Digests.Inputs = manifest.Hash(gap.Digests.Inputs, p.storedForm())
 		}
 	}
 }
 
 // readSource takes the variables of a ConfigMap or Secret, and reports whether those are all that it has.
 func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
-	complete := found.Absent || found.Object != nil
+	knownNotToExist := found.Absent
+	complete := knownNotToExist || found.Object != nil
 	if o := found.Object; o != nil {
 		for name, value := range manifest.DecodedData(o.Object) {
-			complete = complete && !strings.HasPrefix(name, kustomize.UnknownKeys) // this key stands for a missing env file
+			if standsForMissingEnvFile := strings.HasPrefix(name, kustomize.UnknownKeys); standsForMissingEnvFile {
+				complete = false
+			}
 			p.set(name, value, o, cmp.Or(o.Find("stringData", name), o.Find("data", name)).Path())
 		}
 	}
@@ -144,9 +173,11 @@ func (p *postBuild) readSource(ref model.Reference, found render.Found) bool {
 	}
 	// The unreadable source may define any variable, and may override those of earlier sources.
 	reason := mayComeFromMissingSource.With(ref.Kind, ref.Name)
-	p.otherNames = render.Opaque{Token: p.otherNames.Token + found.Token, Reason: reason}
-	for name, old := range p.defined {
-		p.defined[name] = render.Opaque{Token: old.Token + found.Token, Reason: cmp.Or(old.Reason, reason), Encrypted: old.Encrypted}
+	p.ofUndefined = uncertainty{Token: p.ofUndefined.Token + found.Token, Reason: reason}
+	for name, v := range p.defined {
+		v.uncertainty.Token += found.Token
+		v.uncertainty.Reason = cmp.Or(v.uncertainty.Reason, reason)
+		p.defined[name] = v
 	}
 	return false
 }
@@ -163,67 +194,75 @@ func (p *postBuild) set(name, value string, from *render.Object, field string) {
 		}
 	}
 
-	p.defined[name] = uncertaintyOf(value, from, field)
-	p.secret[name] = isSecret
-	if isReadable {
-		p.values[name] = strings.ReplaceAll(value, "\n", "") // as Flux does
-	} else {
-		delete(p.values, name)
+	p.defined[name] = variable{
+		value:       strings.ReplaceAll(value, "\n", ""), // as Flux does
+		hasValue:    isReadable,
+		uncertainty: uncertaintyOf(value, from, field),
+		isSecret:    isSecret,
 	}
 }
 
-// uncertaintyOf joins the fingerprints of all that is unknown about a field, and keeps the last reason.
-func uncertaintyOf(value string, from *render.Object, field string) render.Opaque {
-	var result render.Opaque
-	if reason := render.WhyHidden(value); !reason.IsZero() {
-		result = render.Opaque{Token: value, Reason: reason, Encrypted: render.IsEncrypted(value)}
+// uncertaintyOf combines the uncertainty of an unreadable value, which is its own fingerprint, with what
+// was recorded about the field when its object was rendered. It keeps the last reason.
+func uncertaintyOf(value string, from *render.Object, field string) uncertainty {
+	var result uncertainty
+	if whyUnreadable := render.WhyHidden(value); !whyUnreadable.IsZero() {
+		result = uncertainty{Token: value, Reason: whyUnreadable, Encrypted: render.IsEncrypted(value)}
 	}
-	for _, opaque := range from.Opaque {
-		if opaque.Field == field {
-			result = render.Opaque{Token: result.Token + opaque.Token, Reason: opaque.Reason, Encrypted: opaque.Encrypted}
+	for _, recorded := range from.Opaque {
+		if recorded.Field == field {
+			result = uncertainty{Token: result.Token + recorded.Token, Reason: recorded.Reason, Encrypted: recorded.Encrypted}
 		}
 	}
 	return result
 }
 
-// markHiddenFields marks the fields that depend on hidden variables, and conceals secret values.
-func (p *postBuild) markHiddenFields(g *render.Graph, o *render.Object) {
+// markUncertainFields records in o which of its fields use an uncertain variable.
+func (p *postBuild) markUncertainFields(o *render.Object) {
 	for _, used := range o.Placeholders {
-		hidden, known := p.defined[used.Name]
-		if !known {
-			hidden = p.otherNames
+		ofVariable := p.ofUndefined
+		if v, isDefined := p.defined[used.Name]; isDefined {
+			ofVariable = v.uncertainty
 		}
-		if isUncertain(hidden) {
-			// If a value was filled in, comparing the field shows an edit of its text. Otherwise the token must.
-			text := ""
-			if render.LacksValue(used) {
-				text = used.Text
-			}
-			o.Opaque = append(o.Opaque, render.Opaque{
-				Field:     used.Field,
-				Token:     manifest.Hash(used.Name, text, hidden.Token),
-				Reason:    usesHiddenVariable.With(used.String(), hidden.Reason),
-				Encrypted: hidden.Encrypted,
-				Variable:  used.Name,
-			})
+		if !isUncertain(ofVariable) {
+			continue
 		}
-		if value, ok := p.values[used.Name]; ok && p.secret[used.Name] {
-			g.ConcealValue(used.Name, value)
-			o.Secrets = append(o.Secrets, value)
+
+		// A field that got no value cannot be compared, so its Token must also show an edit of the text.
+		unsubstitutedText := ""
+		if render.LacksValue(used) {
+			unsubstitutedText = used.Text
+		}
+		o.Opaque = append(o.Opaque, uncertainty{
+			Field:     used.Field,
+			Token:     manifest.Hash(used.Name, unsubstitutedText, ofVariable.Token),
+			Reason:    usesHiddenVariable.With(used.String(), ofVariable.Reason),
+			Encrypted: ofVariable.Encrypted,
+			Variable:  used.Name,
+		})
+	}
+}
+
+func (p *postBuild) concealSecrets(g *render.Graph, o *render.Object) {
+	for _, used := range o.Placeholders {
+		if v := p.defined[used.Name]; v.hasValue && v.isSecret {
+			g.ConcealValue(used.Name, v.value)
+			o.Secrets = append(o.Secrets, v.value)
 		}
 	}
 }
 
 // storedForm returns the variables as users' approvals have hashed them, so its result must never change.
 func (p *postBuild) storedForm() string {
-	withKeyAsText := func(hidden render.Opaque) render.Opaque {
-		hidden.Reason = wording.Name(hidden.Reason.Key()) // fmt prints the text of a reason
-		return hidden
+	// fmt would print the text of a reason, which may be reworded. Its key is stable.
+	withStableReason := func(u uncertainty) uncertainty {
+		u.Reason = wording.Name(u.Reason.Key())
+		return u
 	}
 
-	defined := map[string]render.Opaque{}
-	for name, hidden := range p.defined {
-		defined[name] = withKeyAsText(hidden)
+	uncertainties := map[string]uncertainty{}
+	for name, v := range p.defined {
+		uncertainties[name] = withStableReason(v.uncertainty)
 	}
-	return fmt.Sprint(p.values, defined, withKeyAsText(p.otherNames))
+	return fmt.Sprint(p.readableValues(), uncertainties, withStableReason(p.ofUndefined))
 }

@@ -15,27 +15,27 @@ import (
 //	- b: 1     a, 1, b
 //	  c: 2     a, 1, c
 //
-// guards are the conditions of the template branches around the line. notTaken is true if the line is
-// not rendered. Its list items then get no index, so that those of the rendered items stay right.
-func (c *cursor) enterField(indent int, content string, notTaken bool, guards []dependency) (parent []string) {
+// The text has both sides of each `if` on an unknown value. guards are the conditions around the line, and
+// inUntakenBranch is true on the side that is not rendered.
+func (c *cursor) enterField(indent int, content string, inUntakenBranch bool, guards []dependency) (parent []string) {
 	content = strings.TrimRight(content, " \t\r")
 	startsItem := isItem(content)
 	for !c.levels[len(c.levels)-1].encloses(indent, startsItem) {
 		c.levels = c.levels[:len(c.levels)-1]
 	}
 	parent = c.currentPath()
-	for isItem(content) {
-		list := &c.levels[len(c.levels)-1]
-		key := untakenItem
-		if !notTaken {
-			key, list.items = strconv.Itoa(list.items), list.items+1
-		}
-		c.levels = append(c.levels, level{indent: indent, key: key, isItem: true, guards: guards})
-		rest := strings.TrimLeft(content[1:], " ")
-		indent, content = indent+len(content)-len(rest), rest
+
+	for isItem(content) { // "- - x" starts two items
+		index := c.levels[len(c.levels)-1].addItem(inUntakenBranch)
+		c.levels = append(c.levels, level{indent: indent, key: index, isItem: true, guards: guards})
+
+		afterDash := strings.TrimLeft(content[1:], " ")
+		indent += len(content) - len(afterDash)
+		content = afterDash
 	}
 	if key, value, ok := cutKey(content); ok {
-		c.levels, content = append(c.levels, level{indent: indent, key: key, guards: guards}), value
+		c.levels = append(c.levels, level{indent: indent, key: key, guards: guards})
+		content = value
 	}
 	c.scalarIsOpen = multilineScalarStart.MatchString(content)
 	return parent
@@ -52,9 +52,19 @@ type level struct {
 	guards []dependency
 }
 
+// addItem returns the index of the level's next list item. An item that is not rendered is not counted, so
+// that the others have the same index as in the output.
+func (l *level) addItem(inUntakenBranch bool) string {
+	if inUntakenBranch {
+		return untakenItem
+	}
+	l.items++
+	return strconv.Itoa(l.items - 1)
+}
+
 // encloses reports whether a line is below a level. The items of a list may have the
 // indentation of its key.
-func (l level) encloses(indent int, startsItem bool) bool {
+func (l *level) encloses(indent int, startsItem bool) bool {
 	return l.indent < indent || l.indent == indent && startsItem && !l.isItem
 }
 
@@ -66,7 +76,7 @@ func (c *cursor) currentPath() []string {
 
 // pathAbove is the path of the levels that enclose a line with an indentation.
 func (c *cursor) pathAbove(indent int) (path []string) {
-	for _, l := range c.levels[1:] {
+	for _, l := range c.levels[1:] { // the first level is the document itself
 		if l.indent < indent {
 			path = append(path, l.key)
 		}

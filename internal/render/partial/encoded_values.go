@@ -13,28 +13,48 @@ import (
 //
 //	{{ dict "replicas" 3 "key" .secret | toYaml }}              only the leaf "key" is unknown
 //	{{ dict "replicas" 3 "key" .secret | toYaml | fromYaml }}   decode returns the kept value
+//
+// applyOpaque calls the real function, with a concrete stand-in for each unknown part. summarize describes any
+// value as a single unknown one.
 func (e *Evaluator) encode(name string, v any) (any, error) {
 	result, err := e.applyOpaque(name, []any{v})
 	if err != nil {
 		return nil, err
 	}
 	text := e.print(result)
-	if len(text) != 1 {
-		return result, nil
+	if isOnePiece := len(text) == 1; !isOnePiece {
+		return result, nil // the value can be kept only on a piece that is the whole text
 	}
-	text[0].encoded = &encodedValue{value: e.copyAsJSON(v), format: name}
-	if u, ok := v.(*unknown); ok && u.standInIsFiller && u.standIn == nil {
-		text[0].text = "" // there is no probable value, so "null" is not rendered
+
+	whole := &text[0]
+	whole.encoded = &encodedValue{value: e.copyAsJSON(v), format: name}
+	if lacksAnyStandIn(v) {
+		whole.text = "" // "null" would claim to know the value
 	}
-	m, isMap := asMap(v)
-	if _, isChoice := v.(*choice); isChoice {
-		_, isMap = asMap(e.summarize(v).standIn)
-		m, _ = e.asReadableMap(v)
-	}
-	if isMap && m != nil && name == "toYaml" {
-		text[0].encoded.leaves = e.unknownLeaves(m, nil)
+	if m := e.entriesIfMap(v); m != nil && name == "toYaml" {
+		whole.encoded.leaves = e.unknownLeaves(m, nil)
 	}
 	return text, nil
+}
+
+// lacksAnyStandIn reports whether v is unknown, and nil stands in for it only because nothing better was found.
+func lacksAnyStandIn(v any) bool {
+	u, ok := v.(*unknown)
+	return ok && u.standInIsFiller && u.standIn == nil
+}
+
+// entriesIfMap returns nil unless v is a map. A choice, which is one of two values under an unknown condition,
+// counts as a map if it is rendered as one.
+func (e *Evaluator) entriesIfMap(v any) map[string]any {
+	entries, isMap := asMap(v)
+	if _, isChoice := v.(*choice); isChoice {
+		_, isMap = asMap(e.summarize(v).standIn)
+		entries, _ = e.asReadableMap(v)
+	}
+	if !isMap {
+		return nil
+	}
+	return entries
 }
 
 type encodedValue struct {
@@ -51,25 +71,31 @@ type leaf struct {
 	*unknown
 }
 
-// unknownLeaves lists the unknown values within maps and lists, each with its path.
+// unknownLeaves lists the unknown values within maps and lists, each with its path. A map may also have
+// entries of which not even the keys are known. One value under unknownEntriesKey stands for all of those.
 func (e *Evaluator) unknownLeaves(v any, path []string) (out []leaf) {
-	e.chargeVisit(len(path))
-	v, path = e.narrowToBranch(v), slices.Clip(path)
+	e.chargeVisit(len(path)) // this stops at a value that contains itself
+	v = e.narrowToBranch(v)  // the enclosing `if` may decide a choice
+	path = slices.Clip(path)
+
 	m, _ := asMap(v)
 	for _, key := range slices.Sorted(maps.Keys(m)) {
-		if key == unknownEntriesKey {
+		switch {
+		case key == unknownEntriesKey:
 			out = append(out, leaf{path, e.summarize(m[key])})
-		} else if !isMissing(m[key]) {
+		case isMissing(m[key]): // the key was removed, which also changes the unknown entries
+			if rest := m[unknownEntriesKey]; rest != nil {
+				out = append(out, leaf{path, deriveUnknown(e.summarize(rest), "without", key)})
+			}
+		default:
 			out = append(out, e.unknownLeaves(m[key], append(path, key))...)
-		} else if rest := m[unknownEntriesKey]; rest != nil { // the key is removed from the unknown entries
-			out = append(out, leaf{path, deriveUnknown(e.summarize(rest), "without", key)})
 		}
 	}
 	list, _ := v.([]any)
 	for i, item := range list {
 		out = append(out, e.unknownLeaves(item, append(path, fmt.Sprint(i)))...)
 	}
-	if isSymbolic(v) {
+	if isItselfUnknown := isSymbolic(v); isItselfUnknown {
 		out = append(out, leaf{path, e.summarize(v)})
 	}
 	return out

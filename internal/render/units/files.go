@@ -7,30 +7,42 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomization"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// planManifestFile plans a file of plain manifests. A gap stands for what cannot be rendered.
+// This file handles what is found in a repository without a Flux or Argo CD object that applies it. Each function
+// fills a recipe with the files to read, the steps that produce objects, and a gap for what cannot be rendered.
+
+// planManifestFile plans a file of plain manifests.
 func planManifestFile(r *render.Recipe, file string) {
 	g := r.Graph
 	f := g.Store().File(g.Tree, file)
 	r.Read(g.WorkTree(), file)
-	r.Content = f.Content
-	r.Immediate = true
-	if errorMayHideMachines := f.Relevant || f.Unsafe; errorMayHideMachines {
-		gap := render.BrokenGap(f.Err)
-		mayBeNoManifest := f.Template || revision.IsArchive(file)
-		isNamedByUser := slices.Contains(g.Paths, file)
-		if mayBeNoManifest && !isNamedByUser {
-			gap.Cause = render.Unavailable // another tool may process it first, so it need not be broken
-		}
-		r.AddGap(gap)
+	r.Content = f.Content // the categories of its objects
+	r.Immediate = true    // the file is parsed, so deferring the step would save nothing
+
+	hasErrorInRelevantObject, exceedsParserLimit := f.Relevant, f.Unsafe
+	if hasErrorInRelevantObject || exceedsParserLimit {
+		r.AddGap(unparsedFileGap(g, file, f))
 	}
 	r.AddStep(func(out *render.Output) {
 		out.Add(f.Objects)
-		out.Complete = f.Complete
+		out.Complete = f.Complete // the kinds that the file lists in full, as a MachineList does
 	})
 	r.FillVariables()
+}
+
+// unparsedFileGap calls a file broken, unless another tool may expand or unpack it before it is applied. A file
+// that the user names must parse.
+func unparsedFileGap(g *render.Graph, file string, parsed *manifest.File) render.Gap {
+	gap := render.BrokenGap(parsed.Err)
+	isTemplateOrArchive := parsed.Template || revision.IsArchive(file)
+	isNamedByUser := slices.Contains(g.Paths, file)
+	if isTemplateOrArchive && !isNamedByUser {
+		gap.Cause = render.Unavailable
+	}
+	return gap
 }
 
 func planKustomizeFolder(r *render.Recipe, file string) {
@@ -44,6 +56,7 @@ func planSymlink(r *render.Recipe, file string) {
 	r.AddGap(gap)
 }
 
+// planTemplateFile plans another tool's template. It cannot be rendered, which matters only if it is edited.
 func planTemplateFile(r *render.Recipe, file string) {
 	r.Read(r.Graph.WorkTree(), file)
 	gap := render.UnsupportedGap("another tool generates pools from this file")

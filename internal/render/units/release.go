@@ -21,7 +21,7 @@ func planDeclaredRelease(r *render.Recipe) {
 		planUnsupported(r)
 		return
 	case entry.State == render.Removed:
-		r.Immediate = true
+		r.Immediate = true // there is no slow render to defer
 		addRemovalToApproval(r)
 		r.AddGap(render.NewGap(
 			"its entry in the setting releases is removed, so it is unknown whether the Helm release is uninstalled",
@@ -30,10 +30,10 @@ func planDeclaredRelease(r *render.Recipe) {
 		return
 	}
 
-	rel := &chart.Release{CanLookUp: true}
+	rel := &chart.Release{CanLookUp: true} // Helm's `lookup` reaches the cluster
 	rel.Name, rel.Namespace = entry.Name, entry.Namespace
 	rel.Upgrade, rel.IncludeCRDs = true, true
-	unreadableFingerprint := planValuesFiles(r, rel, entry)
+	unreadableFingerprint := planValuesFiles(r, rel, entry) // "" if all values can be read
 	if !findChart(r, rel, entry) {
 		return
 	}
@@ -71,18 +71,20 @@ func findChart(r *render.Recipe, rel *chart.Release, entry render.Release) (ok b
 //     the output must have machines and no such objects, or else the change needs a review.
 func restrictAdopted(r *render.Recipe, entry render.Release) {
 	g := r.Graph
-	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return g.Tree.ID(name) != g.Other.ID(name) })
+	base, head := g.Tree, g.Other // only the base adopts entries
+	edited := slices.ContainsFunc(entry.Values, func(name string) bool { return base.ID(name) != head.ID(name) })
 	r.RecordInCacheKey(fmt.Sprint("adopted ", edited))
 	r.AddStep(func(out *render.Output) {
+		const fluxOrArgoObjects = manifest.Definitions
 		content := out.Content()
-		out.Objects = slices.DeleteFunc(out.Objects, func(o *render.Object) bool { return manifest.ContentOf(o.GroupKind()) == manifest.Definitions })
-		showsAllMachines := content.Has(manifest.Clusters|manifest.Machines) && !content.Has(manifest.Definitions)
+		out.Objects = slices.DeleteFunc(out.Objects, func(o *render.Object) bool { return manifest.ContentOf(o.GroupKind()) == fluxOrArgoObjects })
+		showsAllMachines := content.Has(manifest.Clusters|manifest.Machines) && !content.Has(fluxOrArgoObjects)
 		if edited && !showsAllMachines {
 			gap := render.NewGap(
 				"the change both adds this release to the setting releases and edits its values",
 				"merge the new entry first in a separate change, or review the change and approve it",
 			)
-			gap.Digests.Inputs = manifest.Hash("adopted")
+			gap.Digests.Inputs = manifest.Hash("adopted") // a constant is enough, as the head has no such gap
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})

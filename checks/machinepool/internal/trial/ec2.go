@@ -13,9 +13,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// ec2Instances simulates the data source aws_instances, by applying its filters to the pool's simulated
-// members. If a filter is not understood, the result is nil, which means unknown. But if this must be the
-// query with which the module finds its members, such a filter is guessed to pass them all.
+// ec2Instances simulates the data source aws_instances, by applying its filters to the simulated instances of
+// the pool, its members. p has the templates for their IDs.
+//
+// If a filter is not understood, the result is nil, which means unknown. The exception is the query with which
+// the module finds its own members: there, such a filter is guessed to pass them all.
 func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.Value {
 	members := r.readMembers()
 	filters, allUnderstood := ec2Filters(source)
@@ -28,10 +30,11 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 	}
 
 	if !allUnderstood {
-		if !r.isAssumedToListMembers(source.Declared) && !r.isOnlyQuery(source.Declared) {
+		findsOwnMembers := r.isAssumedToListMembers(source.Declared) || r.isOnlyQuery(source.Declared)
+		if !findsOwnMembers {
 			return nil
 		}
-		r.recordDependency(readsGuessedMembers)
+		r.recordDependency(readsGuessedMembers) // The result now rests on a guess.
 	}
 
 	id := func(m Member) string { return r.placeholdersFor(p, m).fill(p.IDName) }
@@ -42,7 +45,7 @@ func (r *Run) ec2Instances(p *table.Platform, source *Resource) map[string]cty.V
 }
 
 // ec2Instance simulates the data source aws_instance, with the attribute templates of the platform p.
-// It returns nil unless instance_id is that of a simulated member: "i-0a" and its number.
+// It returns nil unless instance_id is that of a simulated member: "i-0a" and a number from firstMemberNumber up.
 func (r *Run) ec2Instance(p *table.Platform, source *Resource) map[string]cty.Value {
 	id, _ := AsString(source.Value("instance_id"))
 	number, err := strconv.Atoi(strings.TrimPrefix(id, "i-0a"))
@@ -76,7 +79,7 @@ type ec2Filter struct {
 // ec2Filters turns the arguments of aws_instances into filters, as the provider does.
 func ec2Filters(source *Resource) (filters []ec2Filter, known bool) {
 	states := source.Value("instance_state_names")
-	if KnownText(states) == "" {
+	if isUnset := KnownText(states) == ""; isUnset {
 		states = StringList("running")
 	}
 	filters = []ec2Filter{{"instance-state-name", states}}
@@ -112,7 +115,7 @@ func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool 
 
 	switch f.name {
 	case "tag:aws:autoscaling:groupName", "tag:eks:nodegroup-name", "tag:eks:cluster-name", "vpc-id":
-		return anyMember
+		return anyMember // The value is taken to be the pool's own.
 	case "image-id", "tag:aws:ec2launchtemplate:version":
 		if items, _ := AsList(f.values); len(items) == 1 {
 			return isUpToDate // The one value is taken to be the current image or version.
@@ -137,10 +140,12 @@ func (r *Run) memberPredicate(p *table.Platform, f ec2Filter) func(Member) bool 
 // ownTagPredicate guesses what a filter on one of the module's own tags selects, or returns nil. A tag
 // with the Kubernetes version misses older instances. One that identifies the pool is on all of them.
 func (r *Run) ownTagPredicate(name, text string) func(Member) bool {
-	if version, _ := AsString(r.readInput(contract.Version)); version != "" && strings.Contains(text, version[1:]) { // a tag with the version, without its "v"
+	version, _ := AsString(r.readInput(contract.Version))
+	if version != "" && strings.Contains(text, version[len("v"):]) {
 		return isUpToDate
 	}
-	if strings.HasPrefix(name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name"))) {
+	identifiesPool := strings.HasPrefix(name, "tag:captf.io/") || strings.Contains(text, KnownText(r.readInput("machinepool_name")))
+	if identifiesPool {
 		return anyMember
 	}
 	return nil

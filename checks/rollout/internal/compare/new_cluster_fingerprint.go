@@ -16,11 +16,16 @@ var dnsLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
 func (t *topology) newClusterFingerprint() []byte {
 	cluster := t.new
 	class := t.after.blueprint
-	// Only a check against an empty old state takes this shortcut.
-	if t.assessment.Base.Objects() > 0 || len(cluster.Placeholders) > 0 || !dnsLabel.MatchString(cluster.Name) {
+	if baseIsEmpty := t.assessment.Base.Objects() == 0; !baseIsEmpty {
 		return nil
 	}
-	if class != nil && class.variesByCluster || t.isRefusedByOtherRules() {
+	hasVariables := len(cluster.Placeholders) > 0
+	if hasVariables || !dnsLabel.MatchString(cluster.Name) {
+		return nil
+	}
+	// A patch or naming template of the class may compute something from the Cluster's name or network.
+	classMayTellClustersApart := class != nil && class.variesByCluster
+	if classMayTellClustersApart || t.isRefusedByOtherRules() {
 		return nil
 	}
 
@@ -29,10 +34,11 @@ func (t *topology) newClusterFingerprint() []byte {
 	if class != nil {
 		prefix = append(prefix, classOf(cluster).namespace...)
 	}
-	prefix = append(prefix, 0)
+	prefix = append(prefix, 0) // a separator
 
 	ignored := appendCIDRs(cluster.Get("spec", "clusterNetwork"), nil)
-	// Mark appends the manifest without its name and the ignored values.
+	// Mark appends the manifest without its name, its namespace and the ignored values. It fails if findings
+	// depend on more than that text, such as the files from which kustomize built it.
 	fingerprint, ok := cluster.Mark(prefix, ignored...)
 	t.assessment.fingerprintBuffer = fingerprint // reused for the next Cluster
 	if !ok {

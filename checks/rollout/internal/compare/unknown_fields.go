@@ -23,7 +23,7 @@ type unknownFieldValues map[unknownFieldKey]any
 type unknownFieldKey struct{ kind, path string }
 
 // unknownFieldsOf collects the unknown fields in an object's spec. It skips those of a health check,
-// which reach no machine.
+// which reach no machine. types caches the fields of Cluster API's Go types, and may be empty.
 func unknownFieldsOf(o *model.Object, types FieldNames) unknownFieldValues {
 	u := unknownFieldValues{}
 	for _, v := range types.Unknown(o) {
@@ -65,15 +65,11 @@ func (m *assessment) unknownFieldNote(p *pool) (model.NotEvaluated, bool) {
 	return unknownFieldsOf(p.new, m.fieldNames).changeNote(unknownFieldsOf(p.old, m.fieldNames))
 }
 
-// unknownFieldNote returns a note if an unknown field changes in the inputs of a generated pool.
+// unknownFieldNote returns a note if an unknown field changes in the inputs of a generated pool. before and
+// after are the objects that the topology controller generates for it.
 func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.NotEvaluated, bool) {
-	if t.unknownFields == nil {
-		types := FieldNames{}
-		t.unknownFields = map[*model.Object]unknownFieldValues{}
-		if t.isClusterInInput() && !t.isClusterUnchanged() {
-			t.unknownFields[t.old] = unknownFieldsOf(t.old, types)
-			t.unknownFields[t.new] = unknownFieldsOf(t.new, types)
-		}
+	if t.unknownFields == nil { // the pools of a Cluster share this result
+		t.unknownFields = t.unknownFieldsOfEditedCluster()
 	}
 
 	old := t.unknownFieldsOfPool(&t.before, p.key, before)
@@ -86,12 +82,24 @@ func (t *topology) unknownFieldNote(p *pool, before, after engine.Made) (model.N
 	return changed.changeNote(old)
 }
 
+// unknownFieldsOfEditedCluster has an entry for the old and the new Cluster, or none if it is not edited.
+func (t *topology) unknownFieldsOfEditedCluster() map[*model.Object]unknownFieldValues {
+	byCluster := map[*model.Object]unknownFieldValues{}
+	if t.isClusterInInput() && !t.isClusterUnchanged() {
+		types := FieldNames{}
+		byCluster[t.old] = unknownFieldsOf(t.old, types)
+		byCluster[t.new] = unknownFieldsOf(t.new, types)
+	}
+	return byCluster
+}
+
 // unknownFieldsOfPool collects the unknown fields that can reach one pool in the old or the new state:
 // those of its own entry, of the Cluster outside all entries, of the class, and of the pool's templates.
 func (t *topology) unknownFieldsOfPool(state *topologyState, key poolKey, generated engine.Made) unknownFieldValues {
 	out := unknownFieldValues{}
 	for field, value := range t.unknownFields[state.cluster] {
-		entryPath := cmp.Or(workerEntries(state.cluster)[key].Path(), "spec.topology.controlPlane")
+		workerEntry := workerEntries(state.cluster)[key] // absent if the pool is the control plane
+		entryPath := cmp.Or(workerEntry.Path(), "spec.topology.controlPlane")
 		if rest, ok := strings.CutPrefix(field.path, entryPath+"."); ok {
 			out[unknownFieldKey{"topology entry", rest}] = value // without the list index, which may change
 		} else if !inSomeEntry(field.path) {

@@ -17,8 +17,9 @@ var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluste
 
 // approveArgs returns the shell-quoted flags that make `approve` see the same change as this run.
 func (f *Flags) approveArgs() []string {
+	comparisonFlagsExceptNow := f.ComparisonFlags("now")
 	var args []string
-	for _, name := range slices.Concat(f.ComparisonFlags("now"), []string{"gate-scale-down"}, repeatedGlobalFlags) {
+	for _, name := range slices.Concat(comparisonFlagsExceptNow, []string{"gate-scale-down"}, repeatedGlobalFlags) {
 		if !f.commandFlags.Changed(name) {
 			continue
 		}
@@ -50,9 +51,10 @@ func (f *Flags) approveArgs() []string {
 // ${NAME:?}, which fails if the variable is unset: an empty value would approve a different change.
 func (f *Flags) quoteSetValue(pair string) string {
 	name, value, _ := strings.Cut(pair, "=")
-	secret := mask.IsCredentialPath(name) || mask.ContainsSecret(value) || mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
+	looksSecret := mask.IsCredentialPath(name) || mask.ContainsSecret(value)
+	reportsWouldMaskIt := mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
 	unprintable := report.Clean(value) != value
-	if value != "" && (secret || unprintable) {
+	if value != "" && (looksSecret || reportsWouldMaskIt || unprintable) {
 		return fmt.Sprintf(`"%[1]s=${%[1]s:?}"`, name)
 	}
 	return workdir.ShellQuote(pair)

@@ -33,13 +33,10 @@ func (c *invocation) verdictWithoutBase(doc *report.Check) (verdict string, note
 // too much skew.
 func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 	if doc.RequireComplete {
-		return false
+		return false // The user accepts no skipped check.
 	}
-	if !c.settings.Evaluates("topology") || !c.settings.Evaluates("nodepool") {
-		return false
-	}
-
-	if !lacksOnlyBase(doc) {
+	skewChecksRan := c.settings.Evaluates("topology") && c.settings.Evaluates("nodepool")
+	if !skewChecksRan || !lacksOnlyBase(doc) {
 		return false
 	}
 
@@ -51,6 +48,7 @@ func (c *invocation) passesWithoutBase(doc *report.Check) bool {
 // Anything else means that pools are missing or unreadable.
 func lacksOnlyBase(doc *report.Check) bool {
 	var missing []model.NotEvaluated
+	// A missing input may hide one subject, a part of the input, or the whole answer. All of them count.
 	for _, extent := range []coverage.GapExtent{coverage.Subject, coverage.Part, coverage.Whole} {
 		missing = append(missing, coverage.Of(doc).Gaps(coverage.Rollouts, extent)...)
 	}

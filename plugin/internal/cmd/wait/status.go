@@ -46,7 +46,9 @@ type poolStatus struct {
 func newPoolStatus(p explainrun.Observed, d propagation.Delay, redact func(string) string) poolStatus {
 	s := poolStatus{Status: p.Status, specFingerprint: arrival.Fingerprint(p.Object), autoscaled: poolspec.SizeOf(p.Object).Autoscaled()}
 	s.generation, _ = p.Object.Get("metadata", "generation").Int()
-	// A pool whose operator has stopped stays Healthy for a while, so a pending step counts as a delay.
+
+	// A pool whose operator has stopped stays Healthy for a while, although it has a step in progress. To keep
+	// waiting for it, treat that step like an edit that has not arrived.
 	if step := p.Underway; step != nil && d.Stage == propagation.Arrived && p.Health == health.Healthy {
 		d = propagation.Delay{Stage: propagation.Underway, Object: step.Object, Reason: step.Reason, Message: step.Text}
 	}
@@ -68,7 +70,8 @@ func (s poolStatus) waitsForPeople() bool {
 	if s.waitState != unfinished || s.Health != health.Suspended {
 		return false
 	}
-	if s.delay.Stage == propagation.Unseen || s.delay.Stage == propagation.Failed {
+	editIsHeldUpByController := s.delay.Stage == propagation.Unseen || s.delay.Stage == propagation.Failed
+	if editIsHeldUpByController {
 		return false
 	}
 	return slices.Contains([]health.HoldKind{health.HoldPaused, health.HoldOnDelete, health.HoldDeferred}, s.Hold)
@@ -101,11 +104,11 @@ func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) p
 			s.WaitingFor = d.Object + ": " + redact(d.Message)
 		}
 	case propagation.Unseen: // No controller has looked at the edit, which may break or repair the pool.
-		isFixedWait := d.GracePeriod != 0
+		isOnlyTimer := d.GracePeriod != 0 // No controller will report progress, so the delay just expires.
 		if looksHealthy || s.Failing() {
 			s = s.withHealth(health.Progressing)
 			s.WaitingFor = d.Object + ": " + redact(d.Message)
-		} else if !isFixedWait && s.Health != health.Deleting {
+		} else if !isOnlyTimer && s.Health != health.Deleting {
 			// The pool is waited for anyway, so only name the delay.
 			s.WaitingFor = d.Object + ": " + redact(d.Message)
 			if s.Health == health.Progressing {

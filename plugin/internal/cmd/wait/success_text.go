@@ -24,7 +24,8 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 		lines = append(lines, "deleted, although the change does not delete this pool: "+name)
 	}
 
-	disappeared := len(p.seenPools) - len(r.pools)
+	deletedWhileWaiting := len(p.seenPools) - len(r.pools)
+	otherDeleted := r.alreadyDeleted + deletedWhileWaiting - len(deletedEarly)
 	for _, count := range []struct {
 		n    int
 		what string
@@ -33,7 +34,7 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 		{len(r.poolsIn(healthy)), "Healthy"},
 		{len(r.poolsIn(idle)), "paused with nothing pending"},
 		{len(r.poolsIn(leftWaiting)), "left waiting by design"},
-		{disappeared - len(deletedEarly) + r.alreadyDeleted, "gone"},
+		{otherDeleted, "gone"},
 	} {
 		if count.n > 0 {
 			parts = append(parts, countPools(count.n)+" "+count.what)
@@ -42,6 +43,7 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 	for _, s := range r.poolsIn(leftWaiting) {
 		lines = append(lines, "not waited for: "+s.ID.String()+" "+s.String())
 	}
+	// A pool that was done stays so while it merely scales or is repaired.
 	for _, s := range r.poolsIn(healthy) {
 		if s.Health != health.Healthy {
 			lines = append(lines, "was Healthy after the edit: "+s.ID.String()+" "+s.String())
@@ -57,8 +59,9 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 // then, and the fixed waits that have ended.
 func (p *progress) rememberForSuccessText(s poolStatus) {
 	p.seenPools[s.ID] = true
-	if s.keptByChange && !p.updatedByChange[s.ID] {
-		p.updatedByChange[s.ID] = s.waitState == healthy || s.waitState == idle
+	if s.keptByChange { // The change does not delete the pool, so its machines should get the change.
+		isDone := s.waitState == healthy || s.waitState == idle
+		p.updatedByChange[s.ID] = p.updatedByChange[s.ID] || isDone
 	}
 	if d := s.delay; d.GracePeriod > 0 {
 		remark := fmt.Sprintf("waited up to %s after an edit of %s, because no controller reports when such an edit has reached the pools", d.GracePeriod, d.Object)

@@ -62,7 +62,8 @@ func (p *planner) addUnblockedPools() error {
 // mayUnblock reports whether the edit of an object that a pool depends on can matter to that pool. If the object
 // is shared, as a ClusterClass is, and its edit rolls or scales another pool, it is assumed to be meant for that one.
 func (e *edit) mayUnblock(pool *Pool, awaitedForAnotherPool bool) bool {
-	shared := pool.inTopology() || kinds.RoleOf(e.ref.GroupKind) == kinds.ControlPlane && e.ref != pool.Definition
+	isControlPlaneOfWorkers := kinds.RoleOf(e.ref.GroupKind) == kinds.ControlPlane && e.ref != pool.Definition
+	shared := pool.inTopology() || isControlPlaneOfWorkers // the pools of a topology share their Cluster and class
 	meantForOthers := shared && awaitedForAnotherPool
 	if e.created {
 		return !meantForOthers
@@ -90,10 +91,12 @@ func (f field) isInformational() bool {
 		return false
 	}
 
-	switch enclosingMap := strings.Join(keys[len(keys)-3:len(keys)-1], "."); enclosingMap {
+	// For spec.template.metadata.labels.team, this is metadata.labels.
+	enclosingMap := strings.Join(keys[len(keys)-3:len(keys)-1], ".")
+	switch enclosingMap {
 	case "metadata.labels", "metadata.annotations":
 		domain, _, _ := strings.Cut(f.name(), "/")
-		isForNodes := strings.HasSuffix("."+domain, ".node."+wellknown.ClusterAPIGroup)
+		isForNodes := strings.HasSuffix("."+domain, ".node."+wellknown.ClusterAPIGroup) // it is only copied to the Nodes
 		return isForNodes || !kinds.IsMachineAPIGroup(domain)
 	case "spec.labels", "spec.nodeLabels", "spec.kubernetesLabels": // of the nodes of a managed pool
 		return true
@@ -112,8 +115,9 @@ func changedPrerequisites(mgmt *pipeline.Scope) prerequisites {
 	changed := prerequisites{secretsAndConfigMaps: map[model.Reference]bool{}}
 	for _, o := range mgmt.Outcomes() {
 		switch {
-		case len(o.Desired) == 0, !o.Changes():
+		case len(o.Desired) == 0, !o.Changes(): // removed or unchanged
 		case slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind):
+			// A SealedSecret or ExternalSecret counts as the Secret that is made from it.
 			changed.secretsAndConfigMaps[kinds.SecretOf(o.Desired[0])] = true
 		case isHostOrIPPool(o.GroupKind):
 			changed.hostsAndIPPools = append(changed.hostsAndIPPools, o.Reference)
@@ -144,6 +148,7 @@ func (n nonRollingPool) readsAnyOf(secretsAndConfigMaps map[model.Reference]bool
 		if !found {
 			continue
 		}
+		// A template may refer to one, as in files[].contentFrom. Holder is the object that it names.
 		isChanged := func(ref provider.ContentReference) bool { return secretsAndConfigMaps[ref.Holder(o.Namespace)] }
 		if slices.ContainsFunc(provider.ContentReferencesOf(o), isChanged) {
 			return true
@@ -159,8 +164,8 @@ func (n nonRollingPool) claimsFromAnyOf(hostsAndIPPools []model.Reference) bool 
 		return ref.Namespace == "" || ref.Namespace == n.pool.Definition.Namespace
 	}
 	makesClaims := func(ref model.Reference) bool {
-		_, described := provider.ClaimsOf(ref.Kind)
-		return described
+		_, claimsHostsOrAddresses := provider.ClaimsOf(ref.Kind)
+		return claimsHostsOrAddresses
 	}
 	return slices.ContainsFunc(hostsAndIPPools, inReach) && slices.ContainsFunc(n.inputs, makesClaims)
 }

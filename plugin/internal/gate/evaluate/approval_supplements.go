@@ -15,8 +15,8 @@ import (
 // Users have stored main digests, so their formula cannot be extended. An input that it omits gets a name
 // and a digest of its own, such as "the values file shop/values-gpu.yaml".
 //
-// A supplement is compared with the approval only if it is marked as Changed. If it is also OnlyIfRecorded,
-// an approval that does not list it still counts.
+// A supplement is compared with the approval only if it is marked as Changed. Two flags excuse an approval that
+// does not list it: OnlyIfRecorded any approval, and VisiblePartInDigest one in the old format.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
 	replacements := d.possibleReplacements(key)
@@ -44,14 +44,17 @@ func (d *unitDigests) recordedInputs(u *target.Unit) []approval.Supplement {
 // rendering did not read them. The real tool may.
 func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
 	base := baseVersionOf(u)
-	if base == nil || u.OwnedDigest() == "" && base.OwnedDigest() == "" {
+	if base == nil {
+		return nil
+	}
+	if ownsNoFiles := u.OwnedDigest() == "" && base.OwnedDigest() == ""; ownsNoFiles {
 		return nil
 	}
 
 	changed := d.change.ComparesRevisions() && u.OwnedDigest() != base.OwnedDigest()
 	if patchesMissingRemoteBase(base) && !patchesMissingRemoteBase(u) {
-		// Earlier releases could not build the old revision, and may have taken the unit for new. Their
-		// approvals then lack this supplement, which must not be required; see former_approvals.go.
+		// Earlier versions of this program could not build such a base, and may have taken the unit for new.
+		// Their approvals then lack this supplement, so it must not be required; see former_approvals.go.
 		changed = false
 	}
 	return []approval.Supplement{{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed}}
@@ -72,8 +75,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 		for _, unrendered := range u.Gaps {
 			file, changed := d.change.Files[unrendered.File]
 			isNew := changed && !file.InBase()
-			unevaluated := !isControllerManaged(u) && rendersDespite(unrendered)
-			if unevaluated && isNew {
+			if isNew && isUnevaluatedFile(u, unrendered) {
 				digests = append(digests, unrendered.Digests.Inputs)
 			}
 		}
@@ -81,23 +83,27 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 	return []approval.Supplement{{Name: "the new files that may replace it", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
 }
 
-// losesFile reports whether a chart or folder that no controller applies loses a file whose effect was not evaluated.
+// isUnevaluatedFile reports whether a gap is a skipped file, such as pool.yaml.j2, in a chart or folder that
+// otherwise renders, and that no Flux or Argo CD object applies.
+func isUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
+	return !isControllerManaged(u) && rendersDespite(gap)
+}
+
+// losesFile reports whether the change removes an unevaluated file of a unit.
 func (d *unitDigests) losesFile(old *target.Unit) bool {
-	if isControllerManaged(old) {
-		return false
-	}
 	for _, unrendered := range old.Gaps {
 		file, changed := d.change.Files[d.change.WithoutRevision(unrendered.File)]
 		removed := changed && !file.InHead()
-		if rendersDespite(unrendered) && removed {
+		if removed && isUnevaluatedFile(old, unrendered) {
 			return true
 		}
 	}
 	return false
 }
 
-// changedValuesFiles returns the edited and removed files with which a script may install a chart. The
-// digest of an approval covers only the first of them.
+// changedValuesFiles handles values files that no known release uses, so that a script may install the chart
+// with them. Each is a gap of the kind UnusedValues. The main digest covers only the first that is edited or
+// removed, so each of those gets a supplement.
 func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 	if !inBothRevisions(u) || !d.change.ComparesRevisions() {
 		return nil
@@ -109,8 +115,10 @@ func (d *unitDigests) changedValuesFiles(u *target.Unit) []approval.Supplement {
 		}
 		name := d.change.WithoutRevision(unrendered.File)
 		digest := valuesDigest(u, name)
-		// A symbolic link is not among the changed files, but its values change when its target is edited.
-		if _, changed := d.change.Files[name]; changed || digest != removedValues {
+		_, isInDiff := d.change.Files[name]
+		// If only the target of a symbolic link is edited, the link has other values without being in the diff.
+		hasOtherValues := digest != removedValues
+		if isInDiff || hasOtherValues {
 			out = append(out, approval.Supplement{Name: "the values file " + name, Digest: digest, Changed: true, VisiblePartInDigest: true})
 		}
 	}

@@ -30,9 +30,9 @@ import (
 // evaluatePartialSyncs lists the pools that may lose machines in a partial sync.
 func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]partialSyncVerdict, error) {
 	var out []partialSyncVerdict
-	for _, state := range pipeline.MixedStates(change) {
+	for _, state := range pipeline.MixedStates(change) { // one for each kind of partial sync
 		kapp := newKapp(state.Change)
-		for _, plan := range state.Change.Scopes {
+		for _, plan := range state.Change.Scopes { // one for each management cluster
 			in, err := prepare(state.Change, plan, kapp, options)
 			if err != nil {
 				return nil, err
@@ -43,7 +43,8 @@ func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrende
 			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
 				outcome := plan.Outcome(verdict.DefinitionOf(p.Rollout))
 				_, scaleDown := sizes.ScaleDown(p.Rollout)
-				if outcome != nil && (harmOf(p.Rollout) != machinesStay || scaleDown != nil) {
+				mayLoseMachines := harmOf(p.Rollout) != machinesStay || scaleDown != nil
+				if outcome != nil && mayLoseMachines {
 					out = append(out, partialSyncVerdict{
 						pool: p, target: outcome.Target, order: state.Order,
 						release: releaseBehind(p, plan, state), scaleDown: scaleDown,
@@ -127,20 +128,32 @@ func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (roll
 	rollouts = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isWorseThanHead(in.mgmt, inHead) })
 	scaleDowns = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isSmallerThanHead(in.mgmt, sizes, inHead) })
 
-	// If the version is not raised, the state after raising it is evaluated too, but only to choose the advice.
-	isHypothetical := func(partial partialSyncVerdict) bool { return partial.order == pipeline.NewChartFirstIfBumped }
-	// A bump reaches the other management clusters too, whose intended rollouts are not known here.
+	// A higher chart version reaches the other management clusters too. What the head intends there is not
+	// known here, so any loss of their machines speaks against it.
 	elsewhere := lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return !partial.existsIn(in.mgmt) })
-	bumpIsSafe := !slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), isHypothetical)
+	bumpWouldHarm := slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), partialSyncVerdict.assumesVersionBump)
+	return realSyncsWithAdvice(rollouts, bumpWouldHarm), realSyncsWithAdvice(scaleDowns, bumpWouldHarm)
+}
 
-	withAdvice := func(partial partialSyncVerdict) (partialSyncVerdict, bool) {
+// assumesVersionBump is true for what would happen if the user raised the chart's version, which the change
+// does not do. Such a verdict serves only to choose the advice.
+func (partial partialSyncVerdict) assumesVersionBump() bool {
+	return partial.order == pipeline.NewChartFirstIfBumped
+}
+
+func realSyncsWithAdvice(verdicts []partialSyncVerdict, bumpWouldHarm bool) []partialSyncVerdict {
+	var out []partialSyncVerdict
+	for _, partial := range verdicts {
+		if partial.assumesVersionBump() {
+			continue
+		}
 		partial.advice = splitAdvice
-		if partial.order == pipeline.OldChartStays && bumpIsSafe {
+		if partial.order == pipeline.OldChartStays && !bumpWouldHarm {
 			partial.advice = bumpAdvice
 		}
-		return partial, !isHypothetical(partial)
+		out = append(out, partial)
 	}
-	return lists.FilterMap(rollouts, withAdvice), lists.FilterMap(scaleDowns, withAdvice)
+	return out
 }
 
 func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
@@ -173,7 +186,8 @@ func (partial partialSyncVerdict) isWorseThanHead(mgmt management.Cluster, inHea
 		return len(outcome.Desired) > 0 // The head keeps the pool as it is.
 	case head.Rolls == rollout.Refused:
 		return false
-	case apply.MayBePrunedEarly(outcome): // the head's verdict is about the same state, but lacks the advice
+	case apply.MayBePrunedEarly(outcome):
+		// The head's verdict already warns that a partial sync may delete the pool, but lacks the advice.
 		return partial.pool.How == rollout.Deleted
 	}
 	return harmOf(partial.pool.Rollout) > harmOf(head.Rollout)

@@ -26,7 +26,7 @@ const (
 	anyContent gapContent = iota
 	// undeliveredContent reaches no cluster.
 	undeliveredContent
-	// noMachineOutput is a part whose templates can produce nothing that a pool depends on.
+	// noMachineOutput is a gap whose templates can produce nothing that a pool depends on.
 	noMachineOutput
 	// noMachineFiles is a broken unit whose files are all available and contain nothing machine-related.
 	noMachineFiles
@@ -34,15 +34,15 @@ const (
 
 // gapChange has the facts that decide the disposition of a gap.
 type gapChange struct {
-	// reason says why the part was not rendered.
+	// reason says why rendering failed.
 	reason string
-	// excluded is true if --ignore or --unrelated names the part.
+	// excluded is true if --ignore or --unrelated names the gap.
 	excluded bool
-	// hidesVisiblePools is true if the part is an unreadable input of pools that are rendered,
+	// hidesVisiblePools is true if the gap is an unreadable input of pools that are rendered,
 	// such as their encrypted values. The user cannot exclude that.
 	hidesVisiblePools bool
 	changed           bool
-	// classChanges is true if a ClusterClass changes that its Clusters could use.
+	// classChanges is true if a ClusterClass changes. That can roll Clusters in a gap that is itself unchanged.
 	classChanges bool
 	// firstApply is true if nothing exists yet.
 	firstApply bool
@@ -75,7 +75,7 @@ func (c gapChange) disposition() (Disposition, string) {
 	return Unaccounted, c.reason
 }
 
-// passesOnlyByOutput reports whether the part passes only because its templates can produce nothing
+// passesOnlyByOutput reports whether the gap passes only because its templates can produce nothing
 // machine-related.
 func (c gapChange) passesOnlyByOutput() bool {
 	if c.content != noMachineOutput {
@@ -89,13 +89,14 @@ func (c gapChange) passesOnlyByOutput() bool {
 // factsOf collects the facts that decide the disposition of a gap.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
+	restIsRendered := rendersDespite(g.Gap)
 	return gapChange{
 		reason:            g.Reason,
 		excluded:          g.Excluded,
 		changed:           g.Changed,
 		classChanges:      slices.ContainsFunc(g.classEdits, classEditMayRoll),
 		firstApply:        !f.change.HasBase(),
-		hidesVisiblePools: rendersDespite(g.Gap) && target.HoldsPools(u.Unit, target.OwnsMachines),
+		hidesVisiblePools: restIsRendered && target.HoldsPools(u.Unit, target.OwnsMachines),
 		whyObjectsStay:    u.WhyObjectsStay,
 		newCluster:        f.isNewCluster(u),
 		content:           f.contentOf(g),
@@ -104,12 +105,15 @@ func (f *gapFinder) factsOf(g Gap) gapChange {
 
 func (f *gapFinder) contentOf(g Gap) gapContent {
 	u := g.Unit
+	addsOrRemovesUnappliedFiles := u.NotApplied && !inBothRevisions(u)
+	mayDeleteAllObjects := !u.DeletionRisk.IsZero()
+	possibleObjectsAreListed := g.Extent == render.OnlyListed
 	switch {
-	case g.Extent == render.NothingApplied, u.NotApplied && !inBothRevisions(u):
+	case g.Extent == render.NothingApplied, addsOrRemovesUnappliedFiles:
 		return undeliveredContent
-	case !u.DeletionRisk.IsZero():
-		return anyContent // all its objects may be deleted, whatever they are
-	case g.Extent == render.OnlyListed && !f.mayContainDependency(u, g.Listed):
+	case mayDeleteAllObjects:
+		return anyContent
+	case possibleObjectsAreListed && !f.mayContainDependency(u, g.Listed):
 		return noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		return noMachineFiles
@@ -120,7 +124,8 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence
 // from the base proves that only if the base is complete, or has other clusters of its kind.
 func (f *gapFinder) isNewCluster(u *target.Unit) bool {
-	if !isControllerManaged(u) || kinds.RoleOf(u.Definition.GroupKind()) != kinds.Product {
+	isClusterOfProduct := isControllerManaged(u) && kinds.RoleOf(u.Definition.GroupKind()) == kinds.Product
+	if !isClusterOfProduct {
 		return false
 	}
 	if inBothRevisions(u) || f.change.BaseIsPlain() { // A dump or a live cluster has no units to compare with.
@@ -139,9 +144,10 @@ func (f *gapFinder) isNewCluster(u *target.Unit) bool {
 
 func classEditMayRoll(edit pipeline.ClassEdit) bool {
 	c := compareObjects(edit.Old, edit.Object, edit.WhyMayChange)
-	if c == nil {
+	if isUnchanged := c == nil; isUnchanged {
 		return false
 	}
 	c.role = kinds.RoleOf(edit.Object.GroupKind())
-	return c.hiddenChange != "" || !c.isHarmless()
+	mayChangeUnseen := c.hiddenChange != "" // as with another encrypted value
+	return mayChangeUnseen || !c.isHarmless()
 }

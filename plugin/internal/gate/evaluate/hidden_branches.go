@@ -21,23 +21,24 @@ import (
 // leave the approval valid. So the approval also stores a digest of all inputs of the chart. It cannot
 // store the digests of the computed fields, which may be digests of secrets.
 func hiddenBranchSupplements(mgmt management.Cluster, ref model.Reference) []approval.Supplement {
-	o := mgmt.SyncPlan.Outcome(ref)
-	if o == nil || len(o.RenderedInHead) == 0 {
+	outcome := mgmt.SyncPlan.Outcome(ref)
+	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return nil
 	}
-	now := computedFieldDigests(o.RenderedInHead)
-	before := computedFieldDigests(o.RenderedInBase)
+	now := computedFieldDigests(outcome.RenderedInHead)
+	before := computedFieldDigests(outcome.RenderedInBase)
 	if len(now)+len(before) == 0 {
 		return nil
 	}
 
-	// An older approval lacks this input. It is refused only if the computed fields are edited in a way
-	// that the rendered manifests do not show.
+	release := outcome.RenderedInHead[0].Unit
+	// An older approval lacks this input. It still counts if the rendered manifests show the whole edit.
+	manifestsShowEdit := outcome.WhyMayChange.IsZero()
 	return []approval.Supplement{{
 		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
-		Digest:              digestOfAllInputs(o.RenderedInHead[0].Unit),
+		Digest:              digestOfAllInputs(release),
 		Changed:             mgmt.Change.ComparesRevisions() && !slices.Equal(now, before),
-		VisiblePartInDigest: o.WhyMayChange.IsZero(),
+		VisiblePartInDigest: manifestsShowEdit,
 	}}
 }
 
@@ -51,12 +52,14 @@ func digestOfAllInputs(unit *target.Unit) string {
 }
 
 // computedFieldDigests identifies the fields that can roll machines, and that a chart computes from unreadable values.
+// rendered has a copy of one object for each release that renders it, and the first counts.
 func computedFieldDigests(rendered []target.DeliveredObject) []string {
 	if len(rendered) == 0 {
 		return nil
 	}
 	var digests []string
-	for _, field := range rendered[0].Opaque {
+	unknownFields := rendered[0].Opaque
+	for _, field := range unknownFields {
 		if field.Computed && render.AffectsSpec(manifest.SplitPath(field.Field)) {
 			digests = append(digests, field.Token+field.Layout) // of the value, and of the text around it
 		}

@@ -13,6 +13,8 @@ import (
 
 // poolsDependOn reports whether pools need an object that may be in g, a remote base or chart which was not
 // rendered. The object is known only by a kind and perhaps a name, such as the target of a kustomize patch.
+//
+// Pools need an object if they refer to it, or if the HelmRelease or other unit that delivers them reads it.
 func (f *gapFinder) poolsDependOn(g Gap, link kinds.Link) bool {
 	switch {
 	case link.Kind == manifest.CRD.Kind:
@@ -24,30 +26,24 @@ func (f *gapFinder) poolsDependOn(g Gap, link kinds.Link) bool {
 	case f.mayContainDependency(g.Unit, []kinds.Link{link}):
 		return true
 	case link.Kind == manifest.ConfigMap.Kind, link.Kind == manifest.Secret.Kind:
-		// A unit may also read the values that it delivers, and pass them on to pools.
-		return slices.ContainsFunc(f.valueSources(), func(v valueSource) bool {
-			return v.feedsMachines && v.kind == link.Kind && v.name == link.Name
-		})
+		return f.holdsValuesOfMachines(link)
 	}
-	return f.isReadForPools(g.Unit, link.Names)
+	matchesLink := link.Names
+	return f.isReadForPools(g.Unit, matchesLink)
+}
+
+// holdsValuesOfMachines reports whether any unit, even that of the gap itself, takes values for its machines
+// from a ConfigMap or Secret.
+func (f *gapFinder) holdsValuesOfMachines(link kinds.Link) bool {
+	return slices.ContainsFunc(f.valueSources(), func(v valueSource) bool {
+		return v.feedsMachines && v.kind == link.Kind && v.name == link.Name
+	})
 }
 
 // poolsNeedUnrenderedObjectOfKind reports whether pools need an object of some kind that no unit renders. Only
 // such an object can be in a gap.
 func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
-	var needed []kinds.Link
-	for _, ref := range f.poolDependencies() {
-		needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
-	}
-	for _, v := range f.valueSources() {
-		needed = append(needed, kinds.Link{Kind: v.kind, Name: v.name})
-	}
-	for _, u := range headAndBaseUnits(f.change) {
-		for _, ref := range u.LookedUpObjects {
-			needed = append(needed, kinds.Link{Kind: ref.Kind, Name: ref.Name})
-		}
-	}
-
+	referenced := f.allReferencedObjects()
 	rendered := map[kinds.Link]bool{}
 	for _, u := range target.DeliveredUnits(f.change.Units.Head) {
 		for _, o := range u.Objects {
@@ -55,25 +51,46 @@ func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
 		}
 	}
 
-	for _, link := range needed {
-		if link.Kind == kind && link.Name != "" && !rendered[link] && f.poolsDependOn(g, link) {
+	for _, link := range referenced {
+		mayBeInGap := link.Kind == kind && !rendered[link]
+		hasName := link.Name != "" // without one, poolsDependOn would call this function again
+		if mayBeInGap && hasName && f.poolsDependOn(g, link) {
 			return true
 		}
 	}
 	return false
 }
 
+// allReferencedObjects lists what any pool or unit refers to.
+func (f *gapFinder) allReferencedObjects() []kinds.Link {
+	var links []kinds.Link
+	for _, ref := range f.poolDependencies() {
+		links = append(links, kinds.Link{Kind: ref.Kind, Name: ref.Name})
+	}
+	for _, v := range f.valueSources() {
+		links = append(links, kinds.Link{Kind: v.kind, Name: v.name})
+	}
+	for _, u := range headAndBaseUnits(f.change) {
+		for _, ref := range u.LookedUpObjects {
+			links = append(links, kinds.Link{Kind: ref.Kind, Name: ref.Name})
+		}
+	}
+	return links
+}
+
 // poolsNeedCRD reports whether a CRD defines pools, or the units that deliver them. An empty name
 // stands for any CRD of the gap.
 func (f *gapFinder) poolsNeedCRD(g Gap, name string) bool {
 	if name == "" {
-		return len(g.Unit.ControllersIn(g.Gap)) > 0
+		installsMachineController := len(g.Unit.ControllersIn(g.Gap)) > 0
+		return installsMachineController
 	}
 
 	_, group, _ := strings.Cut(name, ".")
 	if kinds.IsMachineAPIGroup(group) {
 		return true
 	}
+	// The CRD of HelmRelease, for example, is needed if a HelmRelease delivers pools.
 	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
 		return isControllerManaged(u) && u.Definition.Group() == group && f.isKnownToDeliverPools(u)
 	})

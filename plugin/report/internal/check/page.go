@@ -20,7 +20,7 @@ const ScreenLines = 38
 
 // layout says in how much detail the text report lists pools and findings.
 type layout struct {
-	// owners has a paragraph for each Cluster and NodePool that is listed.
+	// owners has a paragraph for each listed owner of machines: a Cluster or a NodePool.
 	owners []ownerParagraph
 	// unaffectedLine counts those that were left out of owners, if any.
 	unaffectedLine string
@@ -41,7 +41,8 @@ func (d *Check) chooseLayout(style display.Style) layout {
 	unaffected := len(chosen.owners) - len(affected)
 	if unaffected > display.Few || (unaffected > 0 && !d.fitsScreen(style, chosen)) {
 		chosen.owners = affected
-		chosen.unaffectedLine = "Not affected" + VerdictOf(d).Proviso() + ": " + d.ownerCountText(unaffected) + " (-o wide lists them)."
+		proviso := VerdictOf(d).Proviso() // " as far as is known", or ""
+		chosen.unaffectedLine = "Not affected" + proviso + ": " + d.ownerCountText(unaffected) + " (-o wide lists them)."
 	}
 	if !d.repeatsCause(style.Limit) && d.fitsScreen(style, chosen) {
 		return chosen
@@ -71,8 +72,12 @@ func (d *Check) countCauses() int {
 // repeatsCause reports whether one edited line causes several findings that need an approval, so that
 // grouping by cause is clearer. It is false if limit (--limit) is 0, which asks for every finding.
 func (d *Check) repeatsCause(limit int) bool {
-	refusals := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
-	return limit > 0 && len(lists.GroupBy(refusals, func(f *model.Finding) model.Position { return f.Position })) < len(refusals)
+	if limit <= 0 {
+		return false
+	}
+	unapproved := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
+	byPosition := lists.GroupBy(unapproved, func(f *model.Finding) model.Position { return f.Position })
+	return len(byPosition) < len(unapproved)
 }
 
 // layoutText returns the whole report in the given layout.

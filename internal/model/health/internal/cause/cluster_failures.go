@@ -13,9 +13,10 @@ import (
 func clusterFailures(analysis Analysis) [][]chain.Link {
 	var failures [][]chain.Link
 	if analysis.Tree.IsNodePool() {
-		for _, c := range conditions.HostedClusterFailures(analysis.Tree.ParentCluster.Conditions()) {
+		hostedCluster := analysis.Tree.ParentCluster
+		for _, c := range conditions.HostedClusterFailures(hostedCluster.Conditions()) {
 			if analysis.Input.HasLasted(c, limits.ClusterFailure) {
-				failures = append(failures, []chain.Link{conditionLink(analysis.Tree.ParentCluster, c)})
+				failures = append(failures, []chain.Link{conditionLink(hostedCluster, c)})
 			}
 		}
 	}
@@ -33,11 +34,13 @@ func clusterFailures(analysis Analysis) [][]chain.Link {
 
 func infrastructureFailure(analysis Analysis) []chain.Link {
 	reader := analysis.Input.ChainReader()
-	links := reader.CauseChainOf(analysis.Tree.ClusterInfrastructure, reader.Now()) // without past Events
+	ignoreEventsBefore := reader.Now()
+	links := reader.CauseChainOf(analysis.Tree.ClusterInfrastructure, ignoreEventsBefore)
 	if c := analysis.Tree.Cluster.Condition("InfrastructureReady"); c.False() && analysis.Input.HasLasted(c, limits.ClusterFailure) {
 		return append(links, conditionLink(analysis.Tree.Cluster, c))
 	}
 
+	// Even if the Cluster does not show it, a lasting error of its infrastructure counts.
 	if chain.RootCauseIsAtLeast(links, chain.ReportsError) && analysis.Input.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
 		return links
 	}
@@ -46,7 +49,8 @@ func infrastructureFailure(analysis Analysis) []chain.Link {
 
 func controlPlaneFailure(analysis Analysis) []chain.Link {
 	c := analysis.Tree.Cluster.Condition("ControlPlaneAvailable", "ControlPlaneReady")
-	if !c.False() || analysis.Tree.IsControlPlane() {
+	poolIsTheControlPlane := analysis.Tree.IsControlPlane()
+	if !c.False() || poolIsTheControlPlane {
 		return nil
 	}
 	if !analysis.Input.HasLasted(c, limits.ClusterFailure) {
@@ -54,6 +58,7 @@ func controlPlaneFailure(analysis Analysis) []chain.Link {
 	}
 
 	// v1beta1's ControlPlaneReady is also False during a rollout, so assess the control plane itself.
+	// That of a NodePool is hosted, and has no machines to assess.
 	if analysis.Tree.ControlPlane != nil && !analysis.Tree.IsNodePool() {
 		if other := analysis.Input.AssessOther(analysis.Tree.ControlPlane.Object); other.State == steps.OtherFailing {
 			return append(other.Chain, conditionLink(analysis.Tree.Cluster, c))

@@ -10,8 +10,11 @@ import (
 )
 
 // loopInMachineAges detects that a MachineHealthCheck replaces machines in a loop. The sign is a booting
-// Machine that was created at least an hour after the pool began to lack a Node, with no edit, pause or
-// other event to explain the delay. Its predecessors were probably deleted in between.
+// Machine that is much younger than the pool's wait for a Node:
+//
+//	07:00  The pool's condition Available becomes False (lacksNodeSince).
+//	08:00  The user edits the pool. That explains a new Machine, so the wait counts from here (lastResumedAt).
+//	10:25  The booting Machine is created. Others were probably created and deleted since 08:00.
 func loopInMachineAges(in *Input, booting *tree.Object) (loopEvidence, bool) {
 	var newestJoinedCreatedAt time.Time
 	for _, m := range in.Tree.Machines {
@@ -51,8 +54,10 @@ func mayHaveRemediated(in *Input, booting *tree.Object, waitingSince time.Time) 
 	if in.Tree.IsMachinePool() {
 		return true // a scaling group has health checks of its own
 	}
-	if c := in.Tree.ClusterAPIPool.Condition("Remediating"); c.False() && c.HasTime() {
-		return !c.Changed.Before(waitingSince)
+	remediating := in.Tree.ClusterAPIPool.Condition("Remediating") // for a NodePool, that of its MachineDeployment
+	if remediating.False() && remediating.HasTime() {
+		lastRemediationEnded := remediating.Changed
+		return !lastRemediationEnded.Before(waitingSince)
 	}
 	return !in.Tree.LacksHealthCheck(booting)
 }
@@ -70,42 +75,56 @@ func remediationAllowedSince(in *Input, m *tree.Object) time.Time {
 // machine has joined (noneJoined), a rollout has lacked a Node from its start.
 func lacksNodeSince(in *Input, noneJoined bool) time.Time {
 	replaces := in.Tree.IsRollingOut() && in.Tree.Strategy == tree.Replace
-	lacksNodeFromStart := replaces && noneJoined
+	since := firstAbnormalCondition(in, func(o *tree.Object, c tree.Condition) bool { return showsMissingNode(in, o, c) })
+	if replaces && noneJoined {
+		return tree.Earliest(since, firstAbnormalCondition(in, showsRolloutInProgress), newMachineSetCreatedAt(in))
+	}
+	return since
+}
 
+// firstAbnormalCondition returns the time of the oldest abnormal condition that matches, or zero. It searches the
+// objects above the Machines: the pool, its MachineSets and its infrastructure.
+func firstAbnormalCondition(in *Input, matches func(*tree.Object, tree.Condition) bool) time.Time {
 	var first time.Time
 	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
-			if !c.HasTime() || c.Type == "ReachedIgnitionEndpoint" { // that one is also False without any instance
-				continue
-			}
-			showsRolloutStart := lacksNodeFromStart && c.Role() == conditions.RolloutProgress
-			if showsRolloutStart || showsMissingNode(in, o, c) {
-				first = tree.Earliest(first, tree.Latest(c.Changed, o.CreatedAt))
+			isAlsoFalseInEmptyPool := c.Type == "ReachedIgnitionEndpoint"
+			if c.HasTime() && !isAlsoFalseInEmptyPool && matches(o, c) {
+				abnormalSince := tree.Latest(c.Changed, o.CreatedAt)
+				first = tree.Earliest(first, abnormalSince)
 			}
 		}
 	}
-	if !lacksNodeFromStart || len(in.Tree.Sets) < 2 {
-		return first
-	}
-
-	// The creation of the new MachineSet dates the rollout too.
-	// A rollback reuses an older MachineSet, whose age says nothing.
-	newest := in.Tree.NewestSet()
-	if _, reused := newest.Annotation("machinedeployment.clusters.x-k8s.io/revision-history"); newest.UpToDate && !reused {
-		first = tree.Earliest(first, newest.CreatedAt)
-	}
 	return first
+}
+
+func showsRolloutInProgress(_ *tree.Object, c tree.Condition) bool {
+	return c.Role() == conditions.RolloutProgress // such as RollingOut or UpdatingConfig
+}
+
+// newMachineSetCreatedAt returns when the rollout created its MachineSet, or zero. A rollback reuses an older
+// MachineSet, whose age says nothing.
+func newMachineSetCreatedAt(in *Input) time.Time {
+	if len(in.Tree.Sets) < 2 {
+		return time.Time{}
+	}
+	newest := in.Tree.NewestSet()
+	if _, reused := newest.Annotation("machinedeployment.clusters.x-k8s.io/revision-history"); reused || !newest.UpToDate {
+		return time.Time{}
+	}
+	return newest.CreatedAt
 }
 
 // showsMissingNode reports whether an abnormal pool-level condition means that the pool lacks a Node.
 func showsMissingNode(in *Input, o *tree.Object, c tree.Condition) bool {
 	switch c.Role() {
-	case conditions.Summary, conditions.LifecycleStep:
+	case conditions.Summary, conditions.LifecycleStep: // such as Available, or InfrastructureReady
 		return true
-	case conditions.MachineSummary:
-		// A NodePool's summaries are also abnormal while it is scaled to zero.
-		ofNodePool := in.Tree.IsNodePool() && o == in.Tree.Pool
-		return !ofNodePool || in.Tree.HasAvailableMachines()
+	case conditions.MachineSummary: // such as MachinesReady or AllNodesHealthy
+		if ofNodePool := in.Tree.IsNodePool() && o == in.Tree.Pool; ofNodePool {
+			return in.Tree.HasAvailableMachines() // otherwise it may only have been scaled to zero
+		}
+		return true
 	default:
 		return c.Type == "Resized" // in v1beta1, it is False until all replicas are ready
 	}
@@ -127,11 +146,12 @@ func lastResumedAt(in *Input) time.Time {
 	return last
 }
 
-// canBlockNewMachines reports whether the condition, such as Paused or ValidReleaseImage, can keep
-// machines from starting.
+// canBlockNewMachines reports whether the condition can keep machines from starting.
 func canBlockNewMachines(c tree.Condition) bool {
 	switch c.Role() {
-	case conditions.Setting, conditions.Validation, conditions.ClusterValidation:
+	case conditions.Setting, // such as Paused
+		conditions.Validation,        // such as CertificatesAvailable
+		conditions.ClusterValidation: // such as IgnitionEndpointAvailable
 		return true
 	default:
 		return c.Type == "MachinesCreated"

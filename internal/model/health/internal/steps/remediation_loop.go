@@ -114,6 +114,7 @@ func loopInRetryCount(booting *tree.Object) (loopEvidence, bool) {
 // loopInEvents detects a loop from machines that were marked unhealthy one after the other, with no
 // join between them. That shows long before the machines' ages do.
 func loopInEvents(in *Input, booting *tree.Object) (loopEvidence, bool) {
+	// Events count only after the last edit or pause, and after the last machine that joined.
 	start := lastResumedAt(in)
 	for _, m := range in.Tree.Machines {
 		if !isBooting(m) {
@@ -134,10 +135,13 @@ func loopInEvents(in *Input, booting *tree.Object) (loopEvidence, bool) {
 		}
 	}
 
-	if len(unhealthyEvents) < minUnhealthyEventsForLoop || !in.isOverdue(unhealthyEvents[0].LastSeen, limits.Blocked) {
+	if len(unhealthyEvents) < minUnhealthyEventsForLoop {
 		return loopEvidence{}, false
 	}
 	since := unhealthyEvents[0].LastSeen
+	if isTooRecent := !in.isOverdue(since, limits.Blocked); isTooRecent {
+		return loopEvidence{}, false
+	}
 	message := fmt.Sprintf("a health check has replaced %d machines in a row in the last %s, and none has joined since (Events %s)",
 		len(unhealthyEvents), in.ChainReader().Age(since), tree.MarkedUnhealthy)
 	return loopEvidence{message: message, since: since}, true
@@ -149,6 +153,8 @@ func sameReplacementCycle(earlier, later tree.Event) bool {
 }
 
 // loopCauses returns what the booting machine reports, as its predecessors probably failed the same way.
+// It prefers an error of the machine's infrastructure, then what the pool's infrastructure reports, and then
+// the cause of a step that the machine has not finished.
 func loopCauses(in *Input, booting *tree.Object, earlier UnmetList) []chain.Link {
 	links := in.ChainReader().CauseChainOf(booting.Infrastructure, booting.CreatedAt)
 	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.ReportsError }); len(failures) > 0 {
@@ -159,11 +165,12 @@ func loopCauses(in *Input, booting *tree.Object, earlier UnmetList) []chain.Link
 	}
 
 	for _, unmet := range earlier {
-		if unmet.Object != booting || Precedes(JoinNode, unmet.Step) {
+		comesAfterJoining := Precedes(JoinNode, unmet.Step)
+		if unmet.Object != booting || comesAfterJoining {
 			continue
 		}
 
-		// A mere wait for the Node explains nothing.
+		// That the Node is missing explains nothing, unless an object says what it waits for or why it fails.
 		unmet = WithCauses(in, unmet)
 		if booting.HasNode() || chain.RootCauseIsAtLeast(unmet.Causes, chain.ReportsWait) {
 			return []chain.Link{unmet.RootCause()}

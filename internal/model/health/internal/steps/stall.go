@@ -29,7 +29,7 @@ func stalledWork(in *Input, earlier UnmetList) UnmetList {
 	if earlier.explainsPoolStatus() {
 		return nil // an earlier step has its own limit
 	}
-	if !in.Tree.NeverAvailable() {
+	if wasOnceAvailable := !in.Tree.NeverAvailable(); wasOnceAvailable {
 		since = tree.Latest(since, firstAbnormal(in)) // the work is no older than the first abnormal condition
 	}
 
@@ -48,15 +48,17 @@ func stalledWork(in *Input, earlier UnmetList) UnmetList {
 
 // explainsStandstill reports whether an overdue step already explains why the pool makes no progress.
 func explainsStandstill(unmet Unmet) bool {
-	if unmet.ReportAs == Unhealthy || unmet.PoolEffect == BlocksNothing {
+	isMerelyAbnormalCondition := unmet.ReportAs == Unhealthy
+	if isMerelyAbnormalCondition || unmet.PoolEffect == BlocksNothing {
 		return false
 	}
 	return unmet.IsOverdue()
 }
 
 // workWithUnknownStart handles a pool whose edit has no time, as in a dump without managedFields. The edit
-// may be a moment old, so the step is never overdue. If the pool has long been inactive, the state
-// becomes StartUnknown, so that the report says that it cannot tell.
+// may be a moment old, so the step is never overdue. After two hours without activity (NoProgress), the state
+// becomes StartUnknown, so that the report says that it cannot tell. After a day (UndatedEdit), the step also
+// counts the instances of a MachinePool that lack a Node.
 func workWithUnknownStart(in *Input, unmet Unmet) Unmet {
 	if !in.isOverdue(unmet.Since, limits.NoProgress) {
 		return unmet

@@ -25,7 +25,7 @@ func stallLimitOf(in *Input, earlier UnmetList) stallLimit {
 	dated := readDatedConditions(in)
 	providerState, providerIsUpdating := updatingState(in.Tree.Infrastructure)
 	workIsDated := dated.showRunningWork || !in.Tree.Pool.EditedAt().IsZero()
-	awaitedAction := in.AwaitedControllerAction
+	awaitedAction := in.AwaitedControllerAction // what a controller must do before the rollout begins or ends
 
 	switch {
 	case awaitedAction != nil && awaitedAction.Limit > 0:
@@ -72,10 +72,12 @@ func readDatedConditions(in *Input) datedConditions {
 	var dated datedConditions
 	for _, o := range slices.Concat(in.Tree.PoolLevelObjects, in.Tree.Machines) {
 		for _, c := range o.AbnormalConditions() {
+			isRoutine := c.Severity() == "Info" // in v1beta1, this severity means that False is no failure
+			poolHasMachineSets := in.Tree.Manager == tree.ManagedByMachineSets
 			switch role := c.Role(); {
 			case !c.HasTime(), c.Type == "UpToDate", in.Tree.HasDedicatedRule(o, c):
 				// These do not show when work began.
-			case conditions.IsActivityType(c), c.Severity() == "Info" && in.Tree.Manager != tree.ManagedByMachineSets:
+			case conditions.IsActivityType(c), isRoutine && !poolHasMachineSets:
 				dated.showRunningWork = true
 			case role == conditions.Validation, role == conditions.ClusterValidation:
 				// A failed validation has its own time limit.
@@ -122,7 +124,7 @@ func runningWorkLimit(in *Input) time.Duration {
 func progressIsVisible(in *Input) bool {
 	for _, o := range in.Tree.PoolLevelObjects {
 		for _, c := range o.Conditions() {
-			if c.Role() == conditions.MachineSummary && c.HasTime() {
+			if c.Role() == conditions.MachineSummary && c.HasTime() { // such as MachinesReady
 				return true
 			}
 		}
@@ -140,8 +142,9 @@ func rolloutHasStarted(in *Input) bool {
 	}
 
 	upToDate := len(lists.Filter(in.Tree.Machines, func(m *tree.Object) bool { return m.UpToDate }))
-	if upToDate == 0 {
-		return false
+	hasNewMachine, hasOldMachine := upToDate > 0, upToDate < len(in.Tree.Machines)
+	if in.Tree.IsMachinePool() {
+		return hasNewMachine // all its Machines count as up to date, since the provider replaces them
 	}
-	return upToDate < len(in.Tree.Machines) || in.Tree.IsMachinePool()
+	return hasNewMachine && hasOldMachine
 }

@@ -13,7 +13,8 @@ import (
 // that a chart renders, that is the line in the values file, and not the template.
 func (l *Locator) FindingPosition(f *model.Finding) model.Position {
 	ref := f.Object.Reference()
-	return l.refineInString(rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}, ref)
+	edit := rollout.Cause{Path: f.Field, Position: l.editBehind(f, ref)}
+	return l.refineInString(edit, ref) // within a multi-line string, this moves to the first edited line
 }
 
 // editBehind returns the edited line that causes a finding. If the field itself is not edited, its own
@@ -26,9 +27,9 @@ func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Positi
 	}
 	from := strings.TrimSpace(valuesAt(o.Old, f.Field))
 	to := strings.TrimSpace(valuesAt(o.Desired, f.Field))
-	edited := len(o.Old) > 0 && from != to
-	isRightFile := l.inDiff(f.Position) || !edited
-	if f.Line > 0 && isRightFile {
+	fieldChanges := len(o.Old) > 0 && from != to
+	editIsInAnotherFile := fieldChanges && !l.inDiff(f.Position)
+	if hasLine := f.Line > 0; hasLine && !editIsInAnotherFile {
 		return f.Position
 	}
 
@@ -53,7 +54,8 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 	for i := range pools {
 		r := &pools[i]
 		pointsAtManifest := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind
-		if pointsAtManifest && r.Why != "" && !r.UnderWay {
+		causedByChange := !r.UnderWay // a rollout that had already begun has no edit to point at
+		if pointsAtManifest && r.Why != "" && causedByChange {
 			toLocate[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r
 		}
 	}
@@ -67,11 +69,19 @@ func (l *Locator) GateFindings(findings []model.Finding, pools []rollout.Rollout
 			continue
 		}
 		// The finding points at the start of the manifest, which is the edit only if the manifest is removed.
-		if r.How != rollout.Deleted || !l.inDiff(f.Position) {
-			byReason := *r
-			byReason.Because = nil // the causes choose only the line, not the file
-			f.Position = r.FindingPosition(l.likeliestEdit(&byReason, rollout.Cause{Position: f.Position}))
+		manifestIsRemoved := r.How == rollout.Deleted && l.inDiff(f.Position)
+		if !manifestIsRemoved {
+			f.Position = l.editMatchingWhy(r, f.Position)
 		}
 	}
 	return findings
+}
+
+// editMatchingWhy searches the diff by the text r.Why. The changed fields in r.Because then choose only the line
+// within the file that was found, because users' settings suppress findings by their file.
+func (l *Locator) editMatchingWhy(r *rollout.Rollout, manifestStart model.Position) model.Position {
+	withoutFields := *r
+	withoutFields.Because = nil
+	found := l.likeliestEdit(&withoutFields, rollout.Cause{Position: manifestStart})
+	return r.FindingPosition(found)
 }

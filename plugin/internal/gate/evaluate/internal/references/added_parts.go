@@ -39,32 +39,38 @@ func (addition addedPart) reason() wording.Reason {
 // missing. Classes and Clusters are skipped, since the verdicts of a topology compare their templates
 // themselves.
 func (c *checker) addsMissingPart(referrer *model.Object, part kinds.Part) bool {
-	mgmt := c.Mgmt
-	ref := part.Reference
-	switch {
-	case mgmt.FindInBase(ref) != nil, mgmt.FindInDesired(ref) == nil:
-		return false
-	case referrer.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(referrer.GroupKind()) != kinds.Pool:
-		return false
-	case c.baseMayOmit(part):
+	isAdded := c.Mgmt.FindInBase(part.Reference) == nil && c.Mgmt.FindInDesired(part.Reference) != nil
+	if !isAdded {
 		return false
 	}
-	return !c.baseIndex().mayContain(referrer, ref) && !c.baseIndex().embeds(ref)
+	isClassOrCluster := referrer.Group() == wellknown.ClusterAPIGroup && kinds.RoleOf(referrer.GroupKind()) != kinds.Pool
+	if isClassOrCluster {
+		return false
+	}
+	mayHaveExisted := c.baseMayOmit(part) || c.baseMayHaveInOtherForm(referrer, part.Reference)
+	return !mayHaveExisted
 }
 
 // baseMayOmit reports whether a part that the base lacks may have existed all the same.
 func (c *checker) baseMayOmit(part kinds.Part) bool {
-	mgmt := c.Mgmt
-	isPartial := !mgmt.BaseIsComplete && !c.absenceIsCertain(part.Reference)
-	if isPartial || c.baseReadWasRefused(part.GroupKind) || c.Unrendered.Base {
+	listsAllOfKind := c.Mgmt.BaseIsComplete || c.absenceIsCertain(part.Reference)
+	hasUnrenderedRelease := c.Unrendered.Base
+	if !listsAllOfKind || c.baseReadWasRefused(part.GroupKind) || hasUnrenderedRelease {
 		return true
 	}
 	// A saved snapshot leaves out the kinds in a provider's own API group.
-	return part.HasForeignGroup() && !mgmt.Change.Live && !mgmt.Change.ComparesRevisions()
+	mayBeSnapshot := !c.Mgmt.Change.Live && !c.Mgmt.Change.ComparesRevisions()
+	return mayBeSnapshot && part.HasForeignGroup()
+}
+
+// baseMayHaveInOtherForm covers what a lookup by name misses: a manifest whose name has a ${variable} or whose
+// namespace is unknown (mayContain), and one inside another object (embeds).
+func (c *checker) baseMayHaveInOtherForm(referrer *model.Object, ref model.Reference) bool {
+	return c.baseIndex().mayContain(referrer, ref) || c.baseIndex().embeds(ref)
 }
 
 // markUnknown makes the verdict unknown for each pool that gets a missing part, unless it already rolls
-// or is refused.
+// or is refused. A verdict.Pool wraps a pointer, so revising a copy also revises the entry in pools.
 func (c *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEvaluated) {
 	pools := c.Pools
 	if len(added) == 0 {
@@ -101,7 +107,8 @@ func (c *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEva
 
 // rolloutMayStart is false for a pool without machines, and for one whose verdict already says what happens.
 func rolloutMayStart(p verdict.Pool) bool {
-	if p.Empty() || p.How != "" {
+	isRolledOrDeleted := p.How != "" // such as Replace or Deleted
+	if p.Empty() || isRolledOrDeleted {
 		return false
 	}
 	return p.Rolls == rollout.No || p.Rolls == rollout.Unknown
@@ -118,6 +125,7 @@ func (c *checker) newVerdict(o *model.Object) verdict.Pool {
 
 func (c *checker) addedPartNote(addition addedPart) model.NotEvaluated {
 	how := delivered.ReviewAdvice
+	// Only the live cluster, or a dump with all objects of the kind, shows that nobody applied it by hand.
 	if !c.absenceIsCertain(addition.part.Reference) {
 		how = "use --base live to see whether the object already exists in the cluster, or " + how
 	}

@@ -36,7 +36,8 @@ func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model
 		return found
 	}
 
-	// Advice about applying a manifest does not concern a dump that nobody applies.
+	// Objects from git have lost their status, so that they count as manifests. A committed dump that nobody
+	// applies gets it back (AsRead), or it would get advice about applying it.
 	written := model.MapObjects(mgmt.Written, func(o *model.Object) *model.Object {
 		if isArchived(mgmt, o) {
 			return model.AsRead(o)
@@ -56,5 +57,7 @@ func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model
 // change, and no Flux or Argo CD object applies it.
 func isArchived(mgmt management.Cluster, o *model.Object) bool {
 	outcome := mgmt.SyncPlan.Outcome(o.Reference())
-	return outcome != nil && !outcome.Changes() && o.Origin.Unit == "" && model.IsExport(o)
+	isUnchanged := outcome != nil && !outcome.Changes()
+	isAppliedByController := o.Origin.Unit != ""
+	return isUnchanged && !isAppliedByController && model.IsExport(o)
 }
