@@ -53,8 +53,9 @@ func checkLabelsRestricted(in *Input, pool *flow.Node, out *model.Sink) {
 			return // A script may remove the label at boot.
 		}
 
-		steps := labelDelivery(in.flowOf(contract.NodeLabels), pool).Path
-		f := newFindingWithProof(cmp.Or(lastArgumentRange(steps), scenarios.userData(s, pool).at), pool.Address(), steps,
+		pathToUserData := labelDelivery(in.flowOf(contract.NodeLabels), pool).Path
+		at := cmp.Or(lastArgumentRange(pathToUserData), scenarios.userData(s, pool).at)
+		f := newFindingWithProof(at, pool.Address(), pathToUserData,
 			"if var.node_labels contains %s, the user data of %s passes that label on. A kubelet may not set the label, and fails to start", s.description, pool.Address())
 		out.Report(withAdvice(f, "filter var.node_labels in a for expression over k, v with this clause: if "+allowedLabel))
 		return
@@ -73,15 +74,17 @@ func (in *Input) restrictedLabelReachesKubelet(s *scenario, pool *flow.Node) boo
 	}
 
 	key := sortedKeys(s.Inputs[contract.NodeLabels].AsValueMap())[0]
-	data := scenarios.userData(s, pool)
-	control := scenarios.userData(scenariosWithTopic(scenarios.all, someLabelsTopic)[0], pool)
-	switch {
-	case slices.Contains(control.kubeletLabelKeys, sampleLabelKey):
-		// The kubelet's labels are visible, so a copy elsewhere, as in the metadata, does not count.
-		return slices.Contains(data.kubeletLabelKeys, key)
-	case strings.Contains(data.withoutComments, key) && strings.Contains(data.withoutComments, restrictedValue):
+	restricted := scenarios.userData(s, pool)
+	controlScenario := scenariosWithTopic(scenarios.all, someLabelsTopic)[0]
+	control := scenarios.userData(controlScenario, pool)
+
+	if canReadKubeletLabels := slices.Contains(control.kubeletLabelKeys, sampleLabelKey); canReadKubeletLabels {
+		return slices.Contains(restricted.kubeletLabelKeys, key) // A copy elsewhere in the text does not count.
+	}
+	if strings.Contains(restricted.withoutComments, key) && strings.Contains(restricted.withoutComments, restrictedValue) {
 		return true
-	case strings.Contains(control.withoutComments, sampleLabelKey):
+	}
+	if showsHarmlessLabel := strings.Contains(control.withoutComments, sampleLabelKey); showsHarmlessLabel {
 		return false // The restricted label was filtered out.
 	}
 	return in.labelFlowsToInstances(pool, key)
@@ -94,15 +97,21 @@ func (in *Input) labelFlowsToInstances(pool *flow.Node, key string) bool {
 		return false
 	}
 
-	// Edit the key as well as the value, because a module may pass on only the keys.
-	otherRestrictedKey := key + "s"
-	before := stringMap("team", "a", key, "a")
-	after := stringMap("team", "a", otherRestrictedKey, "b")
-	edit := onlyInTextsContaining(key, inputChange(contract.NodeLabels, before, after))
+	assumption := labelsInclude(key)
+	editArrives := labelDelivery(in.flowOfChange(assumption, editOfRestrictedLabel(key)), pool).Certainty == flow.Yes
+	return editArrives && in.moduleRejects(assumption, pool) == flow.No
+}
 
-	withLabel := labelsInclude(key)
-	editArrives := labelDelivery(in.flowOfChange(withLabel, edit), pool).Certainty == flow.Yes
-	return editArrives && in.moduleRejects(withLabel, pool) == flow.No
+// editOfRestrictedLabel changes the key as well as the value, because a module may pass on only the keys:
+//
+//	before  { team = "a", "kubernetes.io/role"  = "a" }
+//	after   { team = "a", "kubernetes.io/roles" = "b" }
+//
+// The analysis stops following the edit at a text that no longer contains the key.
+func editOfRestrictedLabel(key string) flow.Source {
+	before := stringMap("team", "a", key, "a")
+	after := stringMap("team", "a", key+"s", "b")
+	return onlyInTextsContaining(key, inputChange(contract.NodeLabels, before, after))
 }
 
 // labelDelivery reports whether node_labels reaches the user data, or an object that it fetches.

@@ -74,25 +74,35 @@ func (p *Pool) Fresh(c Condition) bool {
 	return !ok || c.ObservedGeneration >= generation
 }
 
-// Current returns the condition of the given type if it is up to date. It must be for the pool's
-// present generation, and no failure or pause may keep the operator from writing it. No other input of
-// the payload may have been edited since, except for UpdatingVersion, which depends on the NodePool
-// alone.
+// Current returns the condition of the given type if it is up to date. It is not if the operator has yet
+// to see an edit, or if a failure or a pause ends its reconcile before it writes the condition.
 func (p *Pool) Current(typ string) (Condition, bool) { return p.upToDateCondition(typ) }
 
 func (p *Pool) upToDateCondition(typ string) (Condition, bool) {
-	c, ok := p.Conditions.Get(typ)
-	failedStep := p.stepOfLastFailure()
-
-	switch {
-	case !ok, !p.Fresh(c), !failedStep.ReportsUpdates(): // missing, stale, or no reconcile gets far enough
-		return Condition{}, false
-	case failedStep != reconcile.None && slices.Contains(conditionsWrittenLast, typ): // the failure comes first
-		return Condition{}, false
-	case typ != UpdatingVersion && p.Pass.InputEdited != "":
+	c, found := p.Conditions.Get(typ)
+	if !found || !p.Fresh(c) || p.failsBeforeWriting(typ) || p.otherInputWasEdited(typ) {
 		return Condition{}, false
 	}
 	return c, !p.Suspended(typ)
+}
+
+// failsBeforeWriting reports whether the operator's last reconcile failed before it reached a condition.
+func (p *Pool) failsBeforeWriting(typ string) bool {
+	failedStep := p.stepOfLastFailure()
+	if reachesUpdatingConditions := failedStep.ReportsUpdates(); !reachesUpdatingConditions {
+		return true
+	}
+	return failedStep != reconcile.None && slices.Contains(conditionsWrittenLast, typ)
+}
+
+// otherInputWasEdited reports whether a condition depends on another object, such as a ConfigMap, that
+// was edited after the last reconcile. The NodePool's generation does not show that.
+func (p *Pool) otherInputWasEdited(typ string) bool {
+	if typ == UpdatingVersion {
+		return false // it depends on the NodePool alone
+	}
+	lastReconcile := p.Pass
+	return lastReconcile.InputEdited != ""
 }
 
 // Suspended reports whether a pause keeps a condition from being written.

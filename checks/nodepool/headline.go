@@ -10,16 +10,21 @@ import (
 // Headline summarizes an explained pool in a few sentences: what blocks the operator, what the rollout
 // state means, the health of the machines, and how recent this information is.
 func (p *Pool) Headline() string {
-	text := p.stateSentence()
-	if block, ok := p.Blocked(); ok && block.Holds() { // it will stop the next reconcile too
-		text = "Blocked: " + block.describe(explainedOperator) + ", and nothing rolls until the cause is fixed. After that: " + text
-	} else if ok {
-		text = capitalize(block.describe(explainedOperator)) + "; the pool has been edited since, so the next reconcile may succeed. " + text
+	text := p.blockPrefix() + p.stateSentence() + " " + health.Headline(p.Health().Assessment)
+	return strings.TrimSpace(text) + p.pauseSuffix() + p.freshnessSuffix()
+}
+
+// blockPrefix names the error that stops the operator's reconcile, such as an invalid release image.
+func (p *Pool) blockPrefix() string {
+	block, isBlocked := p.Blocked()
+	if !isBlocked {
+		return ""
 	}
-
-	text = strings.TrimSpace(text + " " + health.Headline(p.Health().Assessment))
-
-	return text + p.pauseSuffix() + p.freshnessSuffix()
+	cause := block.describe(explainedOperator)
+	if stopsNextReconcile := block.Holds(); stopsNextReconcile {
+		return "Blocked: " + cause + ", and nothing rolls until the cause is fixed. After that: "
+	}
+	return capitalize(cause) + "; the pool has been edited since, so the next reconcile may succeed. "
 }
 
 func (p *Pool) pauseSuffix() string {
@@ -73,12 +78,13 @@ func (p *Pool) stateSentence() string {
 	return p.rolloutSentence()
 }
 
+// steadySentence is for a pool whose spec asks for what its last completed rollout delivered.
 func (p *Pool) steadySentence() string {
 	hash := hashText(p.EffectiveHash)
 	switch {
 	case p.Rollout.Active == Yes:
 		return fmt.Sprintf("Machines are rolling back to payload %s of the last completed rollout, although no condition shows an update.", hash)
-	case p.WorkloadExists == No && p.managesMachines():
+	case p.WorkloadExists == No && p.managesMachines(): // its MachineDeployment or MachineSet is gone
 		return fmt.Sprintf("No change was requested, but %s is missing: the next reconcile recreates it with payload %s.", p.WorkloadName(), hash)
 	case p.Health().Headline() != "", p.hasWorkLeft(): // "Nothing is pending" would contradict the health
 		return fmt.Sprintf("The nodes have the newest payload, %s.", hash)

@@ -6,54 +6,59 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// narrowWorlds returns the Worlds that fit a NodePool's objects. A World is one guess at all the values that
-// the HyperShift operator compares but does not record. Every guess is tried, and those that the pool's
-// conditions or Secrets rule out are dropped.
+// narrowWorlds works out what the HyperShift operator may do next with a NodePool. The operator decides
+// by values that it does not record, such as the hash of the ignition payload that it would generate now.
+// A World is one guess at all of them. Every guess is tried, and those that the pool's conditions or
+// Secrets rule out are dropped.
 func (p *Pool) narrowWorlds(e Evidence) narrowing {
-	secretHashes := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
+	// The name of each Secret ends in the hash of a payload. A condition may name one more Secret as missing.
+	payloadHashes := lists.FilterMap(p.Secrets, func(s *Secret) (string, bool) { return s.Hash, s.Hash != "" })
 	if hash := p.hashOfMissingToken(); hash != "" {
-		secretHashes = append(secretHashes, hash)
+		payloadHashes = append(payloadHashes, hash)
 	}
-	janitor := JanitorWorks(p)
-	return narrow(func(visit func(*World)) {
-		forEachWorld(&e, janitor, secretHashes, p.withMachineStates(visit))
-	}, poolConstraints(p))
+	removesUnusedSecrets := JanitorWorks(p)
+	allWorlds := func(visit func(*World)) {
+		forEachWorld(&e, removesUnusedSecrets, payloadHashes, p.withMachineStates(visit))
+	}
+	return narrow(allWorlds, poolConstraints(p))
 }
 
-// withMachineStates wraps visit to add what the oldest operator design, generation A, depends on besides
-// hashes. If it is unknown whether machines are being replaced, it visits the World once for each answer.
+// withMachineStates completes each World before visit gets it. Only the oldest operators (GenerationA)
+// need that, because their decision also depends on the state of the machines.
 func (p *Pool) withMachineStates(visit func(*World)) func(*World) {
 	rewrites := p.rewritesWorkload()
-	moving := p.Rollout.Active.possibleValues()
+	rollingStates := p.Rollout.Active.possibleValues() // both true and false, if it is unknown
 	return func(w *World) {
 		if w.Generation != GenerationA {
 			visit(w)
 			return
 		}
-		w.None = !p.managesMachines()
+		platformHasNoMachines := !p.managesMachines()
+		w.None = platformHasNoMachines
 		w.Rewrite = rewrites
-		for _, isMoving := range moving {
-			w.Moving = isMoving
+		for _, machinesAreRolling := range rollingStates {
+			w.Moving = machinesAreRolling
 			visit(w)
 		}
 	}
 }
 
-// rewritesWorkload reports whether the next reconcile of generation A writes the workload even if it
-// has the current hash.
+// rewritesWorkload reports whether such an operator's next reconcile updates the pool's MachineDeployment
+// or MachineSet even if that has the current payload.
 func (p *Pool) rewritesWorkload() bool {
-	w := p.Workload
-	if w == nil {
+	if p.Workload == nil {
 		return false
 	}
 
-	hasCustomSecretName := w.Hash != "" && w.Reference != SecretName(UserDataSecret, p.Name, w.Hash)
+	dataSecretName, payloadHash := p.Workload.Reference, p.Workload.Hash
+	hasCustomSecretName := payloadHash != "" && dataSecretName != SecretName(UserDataSecret, p.Name, payloadHash)
 	return hasCustomSecretName || willSwitchTemplate(p) == Yes
 }
 
-// findContradictions describes the observations that exclude each other. A value from --assume may
-// contradict a condition, because it is meant to override it. It is reported only if no operator could
-// produce it, like one hash for two releases.
+// findContradictions describes the observations that no World fits.
+//
+// Users pass --assume to override a condition, so a conflict between the two is not reported. An
+// assumption is reported only if no operator could produce it, like one hash for two releases.
 func findContradictions(p *Pool, n narrowing) []string {
 	conflicts := n.conflicts
 	if len(p.Params.Assume) > 0 {

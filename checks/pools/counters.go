@@ -52,28 +52,32 @@ func reportedCounter(o *model.Object, name string) *int {
 var kindsWithUpdatedReplicas = []string{"MachineDeployment", "KubeadmControlPlane", "RKE2ControlPlane", "KThreesControlPlane"}
 
 // omitsZero reports whether an absent counter means 0. Before v1beta2, a counter that was never above 0
-// is not stored. Other status fields must show that the controller has written the status.
+// is not stored, so `status: {replicas: 3, unavailableReplicas: 3}` has 0 available replicas. An empty
+// status proves nothing, because the controller may not have counted yet.
 func omitsZero(o *model.Object, name string) bool {
-	if o.Version() != "v1beta1" && !strings.HasPrefix(o.Version(), "v1alpha") {
+	isBeforeV1Beta2 := o.Version() == "v1beta1" || strings.HasPrefix(o.Version(), "v1alpha")
+	if !isBeforeV1Beta2 {
 		return false
 	}
 
 	has := func(field string) bool { return o.Get("status", field).Exists() }
 	if name == "upToDateReplicas" {
-		hasStatus := has("readyReplicas") || has("unavailableReplicas")
-		return hasStatus && slices.Contains(kindsWithUpdatedReplicas, o.Kind)
+		hasCountedMachines := has("readyReplicas") || has("unavailableReplicas")
+		return hasCountedMachines && slices.Contains(kindsWithUpdatedReplicas, o.Kind)
 	}
-	if has("replicas") || has("unavailableReplicas") {
-		return true
-	}
-	return o.Group() == wellknown.ClusterAPIGroup && has("observedGeneration")
+	hasCountedMachines := has("replicas") || has("unavailableReplicas")
+	isReconciledCoreKind := o.Group() == wellknown.ClusterAPIGroup && has("observedGeneration")
+	return hasCountedMachines || isReconciledCoreKind
 }
 
 // availableCount returns how many of an owner's n machines are available, from its status or else from
 // the Machines. It returns nil if neither says.
 func availableCount(owner *model.Object, machines []*model.Object, n int) *int {
-	if count := statusCounter(owner, "availableReplicas"); count != nil || len(machines) < n {
+	if count := statusCounter(owner, "availableReplicas"); count != nil {
 		return count
+	}
+	if len(machines) < n {
+		return nil // the input lacks some of the Machines
 	}
 
 	count := 0

@@ -17,13 +17,13 @@ type Entry struct {
 	Kind Kind
 	// Value is the canonical text of a scalar, "" for maps and lists.
 	Value string
-	// Secret is true if the value differs between renders with different secrets. Value is then
-	// dropped.
+	// Secret is true if the value differs between two renders that were given different secrets. Value is
+	// then dropped, so it is neither compared nor shown. Flatten leaves this and the next two fields false.
 	Secret bool
-	// Document is true if the dropped value was an embedded document, so that other changes in it go
-	// unnoticed.
+	// Document is true if such a secret value was a whole embedded document. Edits of its other parts
+	// then go unnoticed.
 	Document bool
-	// Masked is true if the value is part of the fingerprint but must not be shown.
+	// Masked is true if the value is compared, but must not be shown.
 	Masked bool
 }
 
@@ -38,7 +38,7 @@ type Options struct {
 }
 
 // Flatten lists every path of a document, sorted by path. Key order, comments, quoting
-// and layout leave no trace in the result.
+// and layout leave no trace in the result. `files: [a]` gives the map "", the list "/files" and the string "/files/0".
 func Flatten(root model.Value, o Options) []Entry { return flatten(Document{Root: root}, o) }
 
 func flatten(doc Document, o Options) []Entry {
@@ -52,10 +52,12 @@ func flatten(doc Document, o Options) []Entry {
 type flattener struct {
 	options Options
 	entries []Entry
-	// firstLines are kept apart, so that the other entries are the same with and without them.
+	// firstLines are leading comments that have a meaning, such as #cloud-config. They bypass dropIgnored,
+	// so that the other entries are the same with and without them.
 	firstLines []Entry
 }
 
+// document adds the entries of doc below path. depth counts the strings in which doc is embedded.
 func (f *flattener) document(path string, doc Document, depth int) {
 	f.walk(path, doc.Root, depth)
 	if doc.FirstLine != "" && !doc.Root.IsScalar() && !f.options.Ignore.Match(path+firstLinePointer) {
@@ -106,7 +108,7 @@ func (f *flattener) embedded(path string, docs Render, depth int) {
 
 func (f *flattener) add(path string, kind Kind, value string) {
 	if len(f.entries) == cap(f.entries) {
-		// By itself, append grows a long list by only a quarter, and so copies it five times.
+		// Doubling saves copies, because append grows a long slice by only a quarter.
 		f.entries = slices.Grow(f.entries, len(f.entries))
 	}
 	f.entries = append(f.entries, Entry{Path: path, Kind: kind, Value: value})

@@ -51,21 +51,29 @@ func droppedObjects(before, after []*render.Object) map[model.Reference]bool {
 
 // maySyncWithOldDefinition reports whether the definition and the files of a unit change together.
 func (c *Change) maySyncWithOldDefinition(baseUnit *target.Unit) bool {
+	headUnit := baseUnit.OtherSide
 	switch {
-	case baseUnit.Definition == nil, baseUnit.Undelivered, baseUnit.Pending, len(baseUnit.Objects) == 0:
-		return false // no controller is known to have applied anything
-	case !baseUnit.Definition.Find("spec").Exists():
+	case !hasAppliedObjects(baseUnit):
 		return false
-	case baseUnit.OtherSide != nil && sameSpec(baseUnit, baseUnit.OtherSide):
+	case !baseUnit.Definition.Find("spec").Exists():
+		return false // there is no old spec to render with
+	case headUnit != nil && sameSpec(baseUnit, headUnit):
 		return false
 	case !apply.MaySyncWithOldDefinition(baseUnit):
 		return false // for example, it is suspended or waits for its parent
 	case !c.comparesRevisions:
-		return true // which files changed is unknown
+		return true // the base is no git revision, so any file may have changed
 	case baseUnit.Kind == manifest.ApplicationSet.Kind: // its generators may read the names of folders
 		return len(c.Files) > 0
 	}
 	return slices.ContainsFunc(baseUnit.InputFiles, c.fileChanged)
+}
+
+// hasAppliedObjects reports whether Flux or Argo CD is known to have applied anything that it could prune.
+func hasAppliedObjects(u *target.Unit) bool {
+	hasController := u.Definition != nil && !u.Undelivered
+	isRendered := !u.Pending
+	return hasController && isRendered && len(u.Objects) > 0
 }
 
 // sameSpec compares the specs of two definitions, except for fields that the API server has defaulted.
@@ -90,8 +98,9 @@ func ignoresChartEdits(baseUnit *target.Unit, withOldDefinition *render.Unit) bo
 // renderWithOldDefinition renders the files of the head with a definition of the base. It returns nil
 // if that does not build, or reads nothing of the head.
 func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, error) {
-	if len(c.head.Graphs) == 0 && baseUnit.OtherSide != nil {
-		return baseUnit.OtherSide.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
+	hasFilesOfHead := len(c.head.Graphs) > 0
+	if headUnit := baseUnit.OtherSide; headUnit != nil && !hasFilesOfHead {
+		return headUnit.Unit, nil // inside Flux or Argo CD, only the output of the new definition is available
 	}
 	key := baseUnit.Key() + baseUnit.ManagementClusterPath + baseUnit.ChangeDigest
 	if u, known := c.oldDefinitionRenders[key]; known {
@@ -108,7 +117,7 @@ func (c *Change) renderWithOldDefinition(baseUnit *target.Unit) (*render.Unit, e
 // renderDefinition renders the files of s with the definition and sources that a unit has in the base.
 func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 	isSameUnit := func(u *render.Unit) bool { return u.ID == baseUnit.ID }
-	for _, g := range s.Graphs {
+	for _, g := range s.Graphs { // one for each repository
 		graph, err := g.Renderer.Graph(s.ctx, withOnlyDefinition(g.Input, baseUnit))
 		if err != nil {
 			return nil, err
@@ -131,7 +140,8 @@ func (s *Side) renderDefinition(baseUnit *target.Unit) (*render.Unit, error) {
 func withOnlyDefinition(in render.Input, u *target.Unit) render.Input {
 	in.Paths, in.Kustomization, in.Releases = nil, "", nil
 	in.Objects = append(objectsReadBy(u), u.Definition.Object)
-	// A missing file must break the build, which it does only in an input that has a second revision.
+	// The renderer tolerates missing files unless it has an Other revision to compare with. Here they
+	// must break the build.
 	in.Other = cmp.Or(in.Other, in.Tree)
 	return in
 }
@@ -143,9 +153,10 @@ func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 		u = baseUnit.OtherSide // only rendering finds them, and a unit from a cluster is not rendered
 	}
 	var out []*model.Object
-	for _, provider := range lists.Distinct(u.Providers) {
+	for _, provider := range lists.Distinct(u.Providers) { // the units that deliver such objects
 		for _, o := range provider.Objects {
-			if slices.Contains(u.LookedUpObjects, o.Reference()) || o.GroupKind() == manifest.ArtifactGenerator {
+			mayAssembleSource := o.GroupKind() == manifest.ArtifactGenerator // u names only its artifact
+			if slices.Contains(u.LookedUpObjects, o.Reference()) || mayAssembleSource {
 				out = append(out, o.Object)
 			}
 		}
@@ -156,10 +167,11 @@ func objectsReadBy(baseUnit *target.Unit) []*model.Object {
 // wouldBuild reports whether the controller's build would succeed, which it needs in order to prune.
 func wouldBuild(u *render.Unit) bool {
 	switch {
-	case u.Rendered():
+	case u.Rendered(): // completely
 		return true
 	case u.Pending, len(u.Objects) == 0:
 		return false
 	}
+	// Some parts are missing here, such as a remote base, but the controller may get them.
 	return !slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Cause.FailsForReal() })
 }

@@ -34,18 +34,21 @@ func changeMayDependOnOtherRepository(u *target.Unit) bool {
 		return true // the source, ConfigMap or Secret that it names may be there
 	}
 	// The other repository may apply the same definition with patches, and so get other pools.
-	definitionChanges := u.OtherSide == nil || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object)
+	isAddedOrRemoved := u.OtherSide == nil
+	definitionChanges := isAddedOrRemoved || !manifest.Equal(u.Definition.Object, u.OtherSide.Definition.Object)
 	return definitionChanges && u.Content.Has(machineContent)
 }
 
-// affectsNoOtherUnit reports whether a file is documentation, or contains only workloads and unit
-// definitions. No other unit takes its values, source or parameters from those.
+// affectsNoOtherUnit reports whether a file is documentation, or contains only workloads and
+// commonUnitKinds. Unlike a ConfigMap or a GitRepository, those supply no values or source to another
+// Kustomization or HelmRelease.
 func (f ChangedFile) affectsNoOtherUnit() bool {
 	if dir := path.Dir(f.name); f.head.Tree.Exists(dir) != f.base.Tree.Exists(dir) {
 		return false // an ApplicationSet may make an Application of each folder
 	}
-	if !render.MayRead(f.name) && !f.changesValueKeys() {
-		return true
+	mayBeRenderInput := render.MayRead(f.name) || f.changesValueKeys()
+	if !mayBeRenderInput {
+		return true // a README, for example
 	}
 	before, after := f.Manifests()
 	oldText, newText := f.Texts()
@@ -61,7 +64,7 @@ var (
 // reads the text, since the parser drops the kinds that no rule reads.
 func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 	if f == nil {
-		return len(text) == 0
+		return len(text) == 0 // a file that this revision lacks is harmless, but an unparsed one is not
 	}
 	apiVersions := apiVersionLine.FindAllSubmatch(text, -1)
 	hasOnlyObjects := f.Err == nil && len(f.Other) == 0
@@ -76,7 +79,7 @@ func onlyWorkloadsAndUnits(f *manifest.File, text []byte) bool {
 		}
 	}
 	for _, match := range apiVersions {
-		// Another repository may define a custom kind, as a Composition does.
+		// A custom resource may make machines through a Crossplane Composition in the other repository.
 		group := model.GroupOf(string(match[1]))
 		if !isBuiltIn(group) && !isUnitGroup(group) {
 			return false

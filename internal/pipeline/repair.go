@@ -45,9 +45,10 @@ const (
 func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 	repaired := lists.Filter(units.Base, r.isNewRepair)
 	previousCount := len(r.repairs)
-	for i, base := range r.Base.Graphs {
+	for i, base := range r.Base.Graphs { // one for each repository, in the same order as those of the head
 		inGraph := lists.Filter(repaired, func(u *target.Unit) bool { return u.Graph() == base })
-		if len(inGraph) == 0 || base.GitDir == "" {
+		hasHistory := base.GitDir != ""
+		if len(inGraph) == 0 || !hasHistory {
 			continue
 		}
 		if err := r.searchLastBuilds(r.Head.Graphs[i], base, inGraph); err != nil {
@@ -60,24 +61,27 @@ func (r *Revisions) restoreLastBuilds(units *target.Comparison) (bool, error) {
 // isNewRepair reports whether a unit fails in the base and not in the head, and an earlier round of the
 // comparison has not handled it yet.
 func (r *Revisions) isNewRepair(u *target.Unit) bool {
+	inHead := u.OtherSide
 	switch {
-	case u.Undelivered, u.NotApplied, !u.Changed():
-		return false // nothing applies it, or the change leaves it alone
-	case !u.FailsToBuild():
+	case u.Undelivered, u.NotApplied:
+		return false // it is in git, but reaches no cluster
+	case !u.Changed(), !u.FailsToBuild():
 		return false
-	case u.OtherSide != nil && u.OtherSide.FailsToBuild():
+	case inHead != nil && inHead.FailsToBuild():
 		return false // nothing is applied after the change either
 	}
 	return !slices.ContainsFunc(r.repairs, func(repair Repair) bool { return repair.Unit.SameAs(u.Unit) })
 }
 
-// searchLastBuilds records a repair for each unit.
+// searchLastBuilds walks back through the commits, gives each unit of base the output of its last build,
+// and records the result as a Repair.
 func (r *Revisions) searchLastBuilds(head, base *render.Graph, units []*target.Unit) error {
-	h, err := openBuildHistory(base, r.ref)
+	history, err := openBuildHistory(base, r.ref)
 	if err != nil {
 		return err
 	}
-	builds, err := h.restore(base, lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit }), 0)
+	const fromNewestCommit = 0
+	builds, err := history.restore(base, lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit }), fromNewestCommit)
 	if err != nil {
 		return err
 	}
@@ -90,13 +94,14 @@ func (r *Revisions) searchLastBuilds(head, base *render.Graph, units []*target.U
 }
 
 // addUnappliedEdits adds the files edited since the last build to the change, because the repair applies them.
+// inputs are the sorted names of the files that this build read, and are empty if none was found.
 func (r *Revisions) addUnappliedEdits(head, earlier *render.Graph, inputs []string) {
 	if len(inputs) == 0 {
 		return
 	}
 	for _, name := range revision.Diff(earlier.Tree, head.Tree) {
 		if _, read := slices.BinarySearch(inputs, name); read {
-			r.Files[head.Display(name)] = ChangedFile{name, head, earlier}
+			r.Files[head.Display(name)] = ChangedFile{name: name, head: head, base: earlier}
 		}
 	}
 }

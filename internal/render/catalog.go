@@ -16,14 +16,16 @@ import (
 // An empty namespace, in ref or in the object, matches any.
 func (r *Recipe) DeliveredObject(ref model.Reference) *Object {
 	n := r.node
-	if n.isDiscovered() || ref.Name == "" {
+	hasKnownCluster := n.isDefined() // by its HelmRelease or the like
+	listsAllObjects := ref.Name == ""
+	if !hasKnownCluster || listsAllObjects {
 		return nil
 	}
 	catalog := r.Graph.catalogOf(ref.GroupKind)
 	if catalog == nil {
 		return nil
 	}
-	// Find this unit in the catalog, since the choice among objects depends on which unit asks.
+	// The catalog has its own node for each unit. Find that of this unit, since the answer depends on who asks.
 	i := slices.IndexFunc(catalog.defined, func(other *node) bool {
 		return other.id == n.id && other.rootFile() == n.rootFile()
 	})
@@ -57,6 +59,7 @@ func (g *Graph) catalogOf(kind model.GroupKind) *Graph {
 	return g.catalogs.Get(catalogKey{g, kind}, func() *Graph { return g.buildCatalog(kind) })
 }
 
+// buildCatalog reads the revision again, and renders the units that may deliver the kind.
 func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 	filesWithKind := map[string]bool{}
 	for _, name := range g.ManifestsWith(kind.Kind, kind.Group) {
@@ -82,7 +85,8 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 	}
 	catalog.renderNodes(catalog.activeNodes(), func(n *node) bool {
 		mayDeliverKind := mayBeGenerated || slices.ContainsFunc(n.inputFiles, func(name string) bool { return filesWithKind[name] })
-		return mayDeliverKind && !n.Remote
+		needsDownload := n.Remote
+		return mayDeliverKind && !needsDownload
 	})
 	return catalog
 }
@@ -90,8 +94,9 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 // IsCatalog reports whether the graph only serves another one's `lookup`.
 func (g *Graph) IsCatalog() bool { return g.isCatalog }
 
-// findInCatalog returns the objects named ref that other units deliver to the requester's cluster. It
-// keeps those whose unit is nearest to the requester, and returns several only if they differ.
+// findInCatalog returns the objects named ref that other units deliver to the requester's cluster. If
+// clusters/dev and clusters/prod both have one, rankProvider prefers the one nearer to the requester. The
+// result has several objects only if they have the same rank and different content.
 func (g *Graph) findInCatalog(requester *node, ref model.Reference) []*Object {
 	var best []*Object
 	bestScore := ruledOut
@@ -112,9 +117,9 @@ func (g *Graph) findInCatalog(requester *node, ref model.Reference) []*Object {
 			switch score := g.rankProvider(requester, providedObject{o, provider}); {
 			case score > bestScore:
 				best, bestScore = []*Object{o}, score
-			case score == ruledOut, score < bestScore:
+			case score == ruledOut:
 				continue
-			case !manifest.Equal(best[0].Object, o.Object):
+			case score == bestScore && !manifest.Equal(best[0].Object, o.Object):
 				best = append(best, o)
 			}
 		}

@@ -9,7 +9,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// NewGap returns a gap that may contain anything, and whose advice does not propose --unrelated.
+// A Gap is a part of the manifests that could not be rendered, and so may hide a rollout. If its advice is
+// MayBeUnrelated, reports also propose --unrelated, with which users declare that it makes no machines.
+
+// NewGap returns a gap that may contain any object.
 func NewGap(reason, remedy string) Gap {
 	return Gap{Reason: reason, Advice: Advice{Remedy: remedy}}
 }
@@ -36,18 +39,20 @@ func BrokenGap(err *manifest.Error) Gap {
 
 // RemoteError says that something from outside the repository is not available.
 type RemoteError struct {
-	// What becomes the Reason of the gap. Name is the chart or URL, for --unrelated.
+	// What says what is missing. Name is the chart or URL, as --unrelated would name it.
 	What, Name string
 	// Detail becomes Gap.Detail.
 	Detail string
-	// Remedy replaces the advice about downloads where none was tried.
+	// Remedy, if set, replaces the advice about downloads.
 	Remedy string
 	Err    error
 }
 
 func (e *RemoteError) Error() string {
-	if errors.Is(e.Err, fetch.ErrDisabled) && !errors.Is(e.Err, fetch.ErrNotInCopy) {
-		return e.What
+	downloadsAreOff := errors.Is(e.Err, fetch.ErrDisabled)
+	localCopyLacksVersion := errors.Is(e.Err, fetch.ErrNotInCopy)
+	if downloadsAreOff && !localCopyLacksVersion {
+		return e.What // the error would only repeat the advice to use --fetch
 	}
 	return e.What + ": " + e.Err.Error()
 }
@@ -101,9 +106,14 @@ func Malformed(o *model.Object) (Gap, bool) {
 		gap.Position = o.At(o.Value)
 		gap.Cause = NamelessObject
 		return gap, true
-	case o.GroupKind() != manifest.Cluster:
-		return Gap{}, false
+	case o.GroupKind() == manifest.Cluster:
+		return malformedTopology(o)
 	}
+	return Gap{}, false
+}
+
+// malformedTopology returns a gap if a field on the way to a Cluster's pools has the wrong type.
+func malformedTopology(o *model.Object) (Gap, bool) {
 	workers := o.Find("spec", "topology", "workers")
 	for _, v := range []model.Value{o.Find("spec"), o.Find("spec", "topology"), workers} {
 		if v.Exists() && !v.IsMap() {

@@ -11,13 +11,15 @@ import (
 // Charts are rendered as Helm 4 does, but the user's Flux or Argo CD may still have Helm 3, which treats
 // null values differently. A render notes whether the version may matter. If so, this file renders the
 // unit once more as Helm 3 would, so that the caller can compare the two. No digest changes.
+//
+// A unit is, for example, a HelmRelease. Its node in the graph holds the planned steps and their output.
 
 // UsesHelm3 reports whether the steps of the unit must render as Helm 3 would.
 func (info *UnitInfo) UsesHelm3() bool { return info.node.helm3 }
 
 // MayDifferInHelm3 reports whether Helm 3 may give other objects than a unit got from Helm 4.
 func (u *Unit) MayDifferInHelm3() bool {
-	n := u.node.outputNode()
+	n := u.node.outputNode() // u.node, unless the build of an earlier commit replaces its output
 	if n == nil || !n.isRendered() {
 		return false
 	}
@@ -52,24 +54,32 @@ func (n *node) renderWithHelm3() *Output {
 
 type discoveredCopiesKey discover.Candidate
 
-// helm3Copy plans a copy of the node for Helm 3. It returns nil for a chart archive, which gets only
-// its default values.
+// helm3Copy plans a copy of the node for Helm 3, or returns nil.
 func (n *node) helm3Copy() *node {
-	g := n.Graph
-	if n.isDefined() {
-		copied := *n
-		copied.helm3 = true
-		if n.isTopUnit() {
-			copied.topUnit = &copied
-		}
-		g.plan(&copied)
-		return &copied
+	switch {
+	case n.isDefined():
+		return n.helm3CopyOfRelease()
+	case revision.IsArchive(n.candidate.File):
+		return nil // a chart archive gets only its default values
 	}
-	if revision.IsArchive(n.candidate.File) {
-		return nil
-	}
+	return n.helm3CopyOfChartFolder()
+}
 
-	// A discovered chart gives one unit for each of its values files, and they are planned together.
+// helm3CopyOfRelease is for a unit that a HelmRelease, Application or the like defines.
+func (n *node) helm3CopyOfRelease() *node {
+	copied := *n
+	copied.helm3 = true
+	if pointsToItself := n.topUnit == n; pointsToItself {
+		copied.topUnit = &copied
+	}
+	n.Graph.plan(&copied)
+	return &copied
+}
+
+// helm3CopyOfChartFolder is for a chart that was only found among the files. It gives one unit for each
+// of its values files. Those are planned together, and then the one that matches n is picked.
+func (n *node) helm3CopyOfChartFolder() *node {
+	g := n.Graph
 	copies := OncePerGraph(g, discoveredCopiesKey(n.candidate), func() []*node { return g.planDiscovered(n.candidate) })
 	for _, copied := range copies {
 		if copied.id == n.id && copied.destination == n.destination {
@@ -90,6 +100,7 @@ func SwitchToHelm3(units []*Unit) error {
 	}
 
 	for _, g := range lists.Distinct(lists.Map(units, (*Unit).Graph)) {
+		// The new output may define other Flux or Argo CD objects.
 		if err := g.expandUntilStable(); err != nil {
 			return err
 		}

@@ -7,7 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Job is a planned unit: its digests are known, and it can be rendered.
+// Job renders one unit, such as a HelmRelease or Kustomization. Planning has already listed its steps
+// and hashed its inputs. Digests.Change is the hash that tells whether the unit differs between revisions.
 //
 // Jobs with equal inputs share one Output. If a change edits one of a hundred HelmReleases, the base
 // and the head have 200 jobs between them, of which at most 101 run their steps.
@@ -17,12 +18,13 @@ type Job struct {
 	state          *StepState
 	steps          []Step
 	cacheKeyInputs []string
-	// lookupResults is Recipe.LookupResults.
+	// lookupResults returns a digest of what calls of Helm's `lookup` find in this job's revision. It is
+	// nil if the steps make no such calls.
 	lookupResults func(calls []partial.Call) string
 
 	// output is nil until the job is rendered, and helm3Output until Unit.ObjectsOfHelm3 needs it.
 	output, helm3Output *Output
-	// summary is nil unless an earlier run has cached one; see summary.go.
+	// summary describes the output without rendering it. It is nil unless an earlier run has cached one.
 	summary       *summary
 	summaryLoaded bool
 }
@@ -43,20 +45,27 @@ func (j *Job) Render() *Output {
 	keyBeforeLookups := j.cacheKey()
 	j.output = j.cachedOutput(keyBeforeLookups)
 
-	// The cached output may be from a revision in which `lookup` finds other objects. Other results can
-	// lead to other calls, so this repeats until the output fits this revision.
-	for j.lookupResults != nil {
-		results := j.lookupResults(j.output.Asked)
-		if results == j.output.Answered {
-			break
-		}
-		j.cacheKeyInputs = append(j.cacheKeyInputs, "answers", results)
-		j.output = j.cachedOutput(j.cacheKey())
+	if j.lookupResults != nil {
+		j.renderUntilLookupsMatch()
 	}
 
 	j.storeSummary(keyBeforeLookups)
 	j.steps, j.cacheKeyInputs = nil, nil // frees what the planner loaded
 	return j.output
+}
+
+// renderUntilLookupsMatch replaces a cached output from a revision in which `lookup` finds other objects,
+// such as a ConfigMap before its edit. Other results can lead to other calls, so it may take several rounds.
+func (j *Job) renderUntilLookupsMatch() {
+	for {
+		calls, resultsWhenRendered := j.output.Asked, j.output.Answered
+		resultsNow := j.lookupResults(calls)
+		if resultsNow == resultsWhenRendered {
+			return
+		}
+		j.cacheKeyInputs = append(j.cacheKeyInputs, "answers", resultsNow)
+		j.output = j.cachedOutput(j.cacheKey())
+	}
 }
 
 // cacheKey is the same for jobs with the same output.
@@ -65,7 +74,7 @@ func (j *Job) cacheKey() string {
 	if j.UsesHelm3() {
 		parts = append(parts, "Helm 3")
 	}
-	if j.downloadsUnrelated() {
+	if j.downloadsUnrelated() { // the parts that --unrelated names are usually left out
 		parts = append(parts, "with unrelated parts")
 	}
 	return manifest.Hash(parts...)
@@ -84,23 +93,23 @@ func (j *Job) cachedOutput(key string) *Output {
 // StepState is all that a running step may change besides its Output. Steps are closures that are made
 // before the job exists, so the recipe and the job share this value.
 type StepState struct {
-	// planned are the digests as Recipe.Seal computed them.
+	// planned are the digests at the end of planning.
 	planned Digests
-	// lookupResults is a digest of what Helm's `lookup` has found so far, or "" if it has found nothing.
-	lookupResults    string
+	// lookupDigest covers what Helm's `lookup` has found so far. It is "" if that is nothing.
+	lookupDigest     string
 	mayDifferInHelm3 bool
 }
 
 // ChangeDigest returns Digests.Change of the unit. It is not known during planning.
 func (s *StepState) ChangeDigest() string {
-	if s.lookupResults == "" {
+	if s.lookupDigest == "" {
 		return s.planned.Change
 	}
-	return manifest.Hash(s.planned.Change, s.lookupResults)
+	return manifest.Hash(s.planned.Change, s.lookupDigest)
 }
 
 // RecordLookupResults makes the change digest depend on the digest of all results of `lookup` so far.
-func (s *StepState) RecordLookupResults(digest string) { s.lookupResults = digest }
+func (s *StepState) RecordLookupResults(digest string) { s.lookupDigest = digest }
 
 // NoteHelmDifference records that Helm 3 may give other objects than Helm 4.
 func (s *StepState) NoteHelmDifference() { s.mayDifferInHelm3 = true }

@@ -29,22 +29,23 @@ func (e *MissingFileError) Error() string { return e.Name + " does not exist" }
 // FailsToBuild reports whether a unit fails in a way that stops the real tool too, so that nothing
 // of it was applied.
 func (u *Unit) FailsToBuild() bool {
-	return u.node != nil && u.node.lastGoodBuild == nil && u.node.failsToBuild()
-}
-
-// HidesDefinition reports whether u is a folder that fails to build, and that defines the unit other in
-// the other revision. other then only seems to be missing from u's revision.
-func (u *Unit) HidesDefinition(other *Unit) bool {
-	n := other.node
-	switch {
-	case n == nil, !n.isTopUnit():
-		return false
-	case u.node == nil, u.Definition != nil:
-		return false
-	case n.rootFile() != u.node.candidate.File:
+	if u.node == nil {
 		return false
 	}
-	return u.FailsToBuild() || u.IsUnbuilt()
+	usesOutputOfEarlierCommit := u.node.lastGoodBuild != nil
+	return !usesOutputOfEarlierCommit && u.node.failsToBuild()
+}
+
+// HidesDefinition reports whether other, a unit of the other revision, only seems to be missing from
+// u's revision. For example, u is the folder clusters/prod, whose kustomization.yaml is broken, and other is
+// a Flux Kustomization that this folder defines when it builds.
+func (u *Unit) HidesDefinition(other *Unit) bool {
+	isPlainFolder := u.node != nil && u.Definition == nil
+	if !isPlainFolder || other.node == nil {
+		return false
+	}
+	definesOther := other.node.isTopUnit() && other.node.rootFile() == u.node.candidate.File
+	return definesOther && (u.FailsToBuild() || u.IsUnbuilt())
 }
 
 // LacksFile reports whether a gap of a unit stands for a file that the real tool lacks too.
@@ -63,10 +64,10 @@ func (n *node) failsToBuild() bool {
 	switch {
 	case !n.isRendered():
 		return false
-	case n.isDiscovered() && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests:
-		return false // a script may run a chart or template with other inputs
-	case slices.ContainsFunc(n.revisions, func(r Revision) bool { return r.Given }):
-		return false // it reads a branch of another repository, which has its own history
+	case n.isLooseChartOrTemplate():
+		return false // a script may run it with other inputs
+	case n.readsBranchOfOtherRepository():
+		return false // that branch has its own history
 	case n.lacksBuildFolder():
 		return true
 	case slices.ContainsFunc(n.output.stops, Stop.IsCertain):
@@ -75,9 +76,19 @@ func (n *node) failsToBuild() bool {
 	return slices.ContainsFunc(n.output.Gaps, n.stopsRealTool)
 }
 
+// isLooseChartOrTemplate is true for one that was found among the files, and not through a Flux or Argo CD object.
+func (n *node) isLooseChartOrTemplate() bool {
+	return n.isDiscovered() && n.candidate.Kind != discover.Kustomize && n.candidate.Kind != discover.Manifests
+}
+
+func (n *node) readsBranchOfOtherRepository() bool {
+	return slices.ContainsFunc(n.revisions, func(r Revision) bool { return r.Given })
+}
+
 // lacksBuildFolder reports whether the path of the Flux or Argo CD object is missing for the real tool too.
 func (n *node) lacksBuildFolder() bool {
-	return slices.Contains(n.owned.searchPaths, n.missingFolder) && n.isMissingForRealTool(n.missingFolder)
+	isMissingHere := slices.Contains(n.owned.searchPaths, n.missingFolder)
+	return isMissingHere && n.isMissingForRealTool(n.missingFolder)
 }
 
 // stopsRealTool reports whether the real tool would stop at a gap of the output.
@@ -85,7 +96,8 @@ func (n *node) stopsRealTool(gap Gap) bool {
 	if missing, ok := errors.AsType[*MissingFileError](gap.Err); ok {
 		return n.isMissingForRealTool(missing.Name)
 	}
-	if !gap.Cause.FailsForReal() || errors.Is(gap.Err, tree.ErrLimit) {
+	exceedsOurParserLimit := errors.Is(gap.Err, tree.ErrLimit)
+	if !gap.Cause.FailsForReal() || exceedsOurParserLimit {
 		return false
 	}
 
@@ -95,15 +107,18 @@ func (n *node) stopsRealTool(gap Gap) bool {
 		return true
 	}
 	// Any other fault may come from a file that only this clone lacks.
-	return !n.partialSource && !slices.ContainsFunc(g.Tree.Submodules(), g.Tree.Needed)
+	realToolHasMoreFiles := n.partialSource || slices.ContainsFunc(g.Tree.Submodules(), g.Tree.Needed)
+	return !realToolHasMoreFiles
 }
 
 // isMissingForRealTool reports whether the real tool also lacks a path that the revision lacks.
 func (n *node) isMissingForRealTool(name string) bool {
 	g := n.Graph
 	switch {
-	case n.partialSource, !fs.ValidPath(name), revision.WithinAny(name, g.Tree.Submodules()):
-		return false
+	case n.partialSource:
+		return false // the real source has more files, as with spec.include of a GitRepository
+	case !fs.ValidPath(name), revision.WithinAny(name, g.Tree.Submodules()):
+		return false // the path leads out of this clone
 	case n.isDefined():
 		return true // Flux and Argo CD see only what is committed
 	}

@@ -14,10 +14,10 @@ import (
 //	plausible  the gap is excluded             the advice may propose the flag
 //	refuted    the advice says why that fails  the advice does not mention the flag
 func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
-	// A chart that nothing installs is discovered through its templates. Any other unit
-	// reads its files whatever --ignore says.
-	ignored := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
-	if ignored || u.exclusion == byIgnore {
+	// --ignore can name a single template of a chart that nothing installs. A HelmRelease or Kustomization
+	// reads its files regardless, so it can be ignored only as a whole.
+	isIgnoredTemplate := u.Kind == string(discover.Chart) && gap.File != "" && g.Ignored(gap.File)
+	if isIgnoredTemplate || u.exclusion == byIgnore {
 		gap.addUnrelatedAdvice(u)
 		gap.Excluded = true
 		return
@@ -28,15 +28,19 @@ func (g *Graph) setGapExclusion(u *Unit, gap *Gap) {
 	}
 	gap.addUnrelatedAdvice(u)
 
-	isClaimed := u.Excluded || g.IsUnrelated(gap.Name)
+	// The flag may name the whole unit, or only this part.
+	flagCoversGap := u.Excluded || g.IsUnrelated(gap.Name)
+	flagWasRejectedForUnit := u.exclusion == claimRefuted
 	refutation := u.whyClaimFails(gap)
 	isRefuted := refutation != noNote
 	switch {
-	case isClaimed && !isRefuted:
-		gap.Excluded = true
-	case isRefuted && (isClaimed || u.exclusion == claimRefuted):
+	case isRefuted && (flagCoversGap || flagWasRejectedForUnit):
 		gap.rejectUnrelated(refutation)
-	case isRefuted, !u.mayOfferUnrelated(gap):
+	case isRefuted:
+		gap.rejectUnrelated(noNote)
+	case flagCoversGap:
+		gap.Excluded = true
+	case !u.mayOfferUnrelated(gap):
 		gap.rejectUnrelated(noNote)
 	}
 }
@@ -51,7 +55,8 @@ const (
 	noNote           = ""
 )
 
-// whyClaimFails returns the note for a gap that --unrelated cannot excuse, or noNote.
+// whyClaimFails returns the note for a gap that --unrelated cannot excuse, or noNote. A unit ShowsPools
+// if its own files or output have some. It also LeadsToPools if a Flux or Argo CD object below it does.
 func (u *Unit) whyClaimFails(gap *Gap) string {
 	switch {
 	case u.isAddOnBesidePools(gap):
@@ -69,7 +74,7 @@ func (u *Unit) whyClaimFails(gap *Gap) string {
 }
 
 func (u *Unit) refutationNote() string {
-	if u.lostPools().any() {
+	if unbuiltChildrenMayHavePools := u.lostPools().any(); unbuiltChildrenMayHavePools {
 		return leadsToPoolsNote
 	}
 	return showsPoolsNote
@@ -95,17 +100,20 @@ func (n *node) isSeparatePart(gap *Gap) bool {
 	switch {
 	case gap.Name == "":
 		return false
-	case gap.editsOtherObjects(), gap.Kind == ResourceOmitted:
+	case gap.editsOtherObjects():
 		return false
+	case gap.Kind == ResourceOmitted:
+		return false // a remote base of a kustomization may hold the pools' templates
 	}
 	return !slices.ContainsFunc(gap.MayRead.Files, n.fileShowsPools)
 }
 
+// addUnrelatedAdvice proposes the flag for the missing part if possible, since the rest of the unit may
+// have pools. Otherwise it proposes it for the whole unit.
 func (gap *Gap) addUnrelatedAdvice(u *Unit) {
-	// The flag can name a part by itself, as it must if the rest of the unit has pools.
-	isNamedPart := gap.Name != "" && gap.Cause != MattersIfChanged && (gap.kustomize.omitted || len(u.Objects) > 0)
-
-	if isNamedPart {
+	partIsMissing := gap.Cause != MattersIfChanged // otherwise it is rendered, with some unreadable input
+	restIsRendered := gap.kustomize.omitted || len(u.Objects) > 0
+	if gap.Name != "" && partIsMissing && restIsRendered {
 		gap.Advice.proposeUnrelated("unrendered part")
 	} else {
 		gap.Advice.proposeUnrelated(kindName(u.ID))

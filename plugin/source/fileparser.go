@@ -19,6 +19,7 @@ import (
 
 // fileParser parses whole files in memory for package pipeline, which renders a repository.
 type fileParser struct {
+	// kinds reports whether the objects of a kind are wanted. If it is nil, all are.
 	kinds  func(model.GroupKind) bool
 	limits Limits
 	// scanners keeps buffers between calls, since a repository has many small files.
@@ -46,7 +47,7 @@ func (p *fileParser) parse(name string, text []byte, line int) *manifest.File {
 		Ytt:           bytes.Contains(text, []byte(manifest.YttMarker)),
 		SkipRendering: bytes.Contains(text, []byte("+argocd:skip-file-rendering")),
 	}
-	if isFromFile := line > 0; isFromFile && (!files.IsText(name, text) || int64(len(text)) > p.limits.ParseBytes) {
+	if isFromFile := line > 0; isFromFile && p.needsStream(name, text) {
 		p.parseAsStream(f, name, text)
 	} else {
 		p.parseDocuments(f, name, text, line)
@@ -81,23 +82,31 @@ func (p *fileParser) parseDocuments(f *manifest.File, name string, text []byte, 
 		index++
 	}
 	fail := func(err error, broken []byte) {
-		recordError(f, name, err, input.Mentions(broken, input.Unwanted(p.kinds)))
+		skipsKind := input.Unwanted(p.kinds)
+		mentionsWantedKind := input.Mentions(broken, skipsKind)
+		recordError(f, name, err, mentionsWantedKind)
 	}
 	scanner.Scan(name, text, line, take, fail)
 }
 
-// parseAsStream reads archives, other encodings and lists that are too long to parse at once.
+// needsStream is true for archives, other encodings, and texts that are too long to parse at once.
+func (p *fileParser) needsStream(name string, text []byte) bool {
+	return !files.IsText(name, text) || int64(len(text)) > p.limits.ParseBytes
+}
+
+// parseAsStream has three stages: the reader unpacks and decodes the text, the stream parses it, and the
+// merger delivers the documents in order.
 func (p *fileParser) parseAsStream(f *manifest.File, name string, text []byte) {
-	m := &yamlscan.Merger{Document: func(file string, index int, d yamlscan.Document) error {
+	merger := &yamlscan.Merger{Document: func(file string, index int, d yamlscan.Document) error {
 		p.addDocument(f, file, index, d)
 		return nil
 	}}
 	stream := yamlscan.NewStream(yamlscan.Options{Limits: p.limits, Workers: 1, Objects: true, Drop: input.Unwanted(p.kinds)})
-	r := files.NewReader(files.Options{Limits: p.limits, Objects: true, Verbatim: true}, stream)
+	reader := files.NewReader(files.Options{Limits: p.limits, Objects: true, Verbatim: true}, stream)
 
-	send := func(ctx context.Context) error { return r.ReadMemory(ctx, name, text) }
-	if err := stream.Run(context.Background(), send, m); err != nil {
-		recordError(f, name, err, true)
+	send := func(ctx context.Context) error { return reader.ReadMemory(ctx, name, text) }
+	if err := stream.Run(context.Background(), send, merger); err != nil {
+		recordError(f, name, err, alwaysRelevant)
 	}
 }
 
@@ -112,11 +121,13 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 		f.Stats.Documents++
 		return
 	}
+
+	// The collector unpacks lists, and keeps the wanted kinds. The file notes the names of the others.
 	c := collector{kinds: p.kinds, origin: model.Origin{File: name, Document: index, Template: d.Template}}
 	c.skip = func(o *model.Object) { manifest.Skip(f, o) }
 	c.addDocument(d)
 	if c.err != nil {
-		recordError(f, name, c.err, true)
+		recordError(f, name, c.err, alwaysRelevant)
 	}
 	if isManifest := c.out.stats.Documents > 0; !isManifest {
 		f.Other = append(f.Other, d.Value)
@@ -139,6 +150,8 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 func isMachineCRD(o *model.Object) bool {
 	return o.GroupKind() == manifest.CRD && kinds.DescribesMachines(model.GroupKind{Group: o.Find("spec", "group").Text()})
 }
+
+const alwaysRelevant = true
 
 // recordError keeps one error for a file: the first relevant one, or else the first of all. An error is
 // relevant if the broken text may have an object of a wanted kind.

@@ -8,9 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// attribute returns the taints of a resource attribute: the inputs that it depends on. It adds the
-// attribute to the dependency path that findings show. In the cache, nil marks a computation in
-// progress.
+// attribute returns the taints of an attribute of the resource n: the module's inputs whose change
+// would change it, each with a certainty of Yes or Maybe. It adds the attribute to the dependency path
+// that findings show.
 func (n *Node) attribute(name string) *Value {
 	v, started := n.attributes[name]
 	switch {
@@ -20,13 +20,14 @@ func (n *Node) attribute(name string) *Value {
 		return n.instance.valueForReferenceCycle(n.resource.Block.Body)
 	}
 
-	n.attributes[name] = nil
+	n.attributes[name] = nil // started, but not finished
+	// Some attributes also change by themselves, like the id of the most recent aws_ami.
 	taints := n.computeAttribute(name).withTaint(n.selfChangeTaint(name))
 	value := *taints.withStep(n.instance.recordsDependencyPaths(), func() Step {
 		return Step{Text: n.address + "." + name, Range: n.resource.Block.DefRange()}
 	})
-	// Record where the value comes from, unless a data source only repeats a resource of this module.
-	if n.resource.Mode != module.DataRead || n.resourceReadByDataSource() == nil {
+	onlyReadsOwnResource := n.resource.Mode == module.DataRead && n.resourceReadByDataSource() != nil
+	if !onlyReadsOwnResource { // otherwise that resource stays the origin
 		value.copiedFrom = []Origin{{n, name}}
 	}
 	n.attributes[name] = &value
@@ -52,33 +53,36 @@ func (n *Node) computeAttribute(name string) *Value {
 	}
 
 	writtenValue, isWritten := n.writtenArguments().fields[argument]
-	isSet := ifElse(isWritten, n.hasValue(argument), No)
-	if isSet == Yes {
+	isNonNull := n.hasValue(argument)
+	if !isWritten {
+		return valueWithTaint(n.computedAttributeTaint(name))
+	}
+	if isNonNull == Yes {
 		return n.mirroredArgument(argument, writtenValue)
 	}
 
+	// The argument may be null, as with `name = var.name` and a default of null. The provider then computes
+	// the attribute. But a user can set the variable, so both sources count.
 	computed := valueWithTaint(n.computedAttributeTaint(name))
-	if !isWritten {
-		return computed
-	}
-	if isSet == Maybe {
+	if isNonNull == Maybe {
 		computed = computed.atMost(Maybe)
 	}
-	// The argument may be null. If a user sets it, the attribute repeats it.
 	return union(computed, n.mirroredArgument(argument, writtenValue).atMost(Maybe))
 }
 
-// computedAttributeTaint returns the taint of an attribute that the provider fills in. It changes with
-// a replacement, and with the updates that the facts about its type list. For an unknown type, any
-// update may change it.
+// computedAttributeTaint returns the taint of an attribute that the provider fills in. It changes when
+// the resource is replaced. typeFacts, our table of resource types, says whether an update in place
+// changes it too. For a type that the table lacks, any update may.
 func (n *Node) computedAttributeTaint(name string) Taint {
 	t := n.Replacement()
 	if n.typeFacts == nil {
 		return join(t, n.updateTaint().atMost(Maybe))
 	}
-	for _, u := range n.typeFacts.Updates {
-		if slices.Contains(u.Attributes, name) {
-			t = join(t, n.updateTaintExcept(u.Except).atMost(min(n.factsCertainty, n.meetsAllConditions(u.Needs))))
+	for _, rule := range n.typeFacts.Updates {
+		if slices.Contains(rule.Attributes, name) {
+			causesUpdate := n.updateTaintExcept(rule.Except)
+			ruleApplies := min(n.factsCertainty, n.meetsAllConditions(rule.Needs))
+			t = join(t, causesUpdate.atMost(ruleApplies))
 		}
 	}
 	return t
@@ -92,7 +96,7 @@ func (n *Node) computedAttributeTaint(name string) Taint {
 //	triggers_replace = var.s
 //	lifecycle { ignore_changes = [input] }
 func (n *Node) mirroredArgument(name string, written *Value) *Value {
-	effective := n.effectiveArguments().fields[name]
+	effective := n.effectiveArguments().fields[name] // without the parts in ignore_changes
 	if effective == nil {
 		effective = untainted
 	}
@@ -105,7 +109,7 @@ func (n *Node) mirroredArgument(name string, written *Value) *Value {
 // hasValue returns how certain it is that a written argument is not null. A nested block always has a
 // value.
 func (n *Node) hasValue(argument string) Certainty {
-	sites := n.argumentSites(argument)
+	sites := n.argumentSites(argument) // the places that assign it
 	switch {
 	case len(sites) != 1:
 		return Yes

@@ -7,20 +7,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// dataSourceAttribute returns the inputs that an attribute of the data source n depends on.
+// dataSourceAttribute returns the taint of an attribute of the data source n: the module's inputs whose
+// change would change it. For example:
+//
+//	data "aws_ami" "node" { name_regex = var.kubernetes_version }
+//
+// The attribute name_regex just repeats the argument. The provider computes id, so all arguments taint that.
 func (n *Node) dataSourceAttribute(name string) *Value {
-	if written, ok := n.writtenArguments().fields[name]; ok {
-		return written
+	if argument, ok := n.writtenArguments().fields[name]; ok {
+		return argument
 	}
 	t := n.dataSourceTaint()
 	if ownResource := n.resourceReadByDataSource(); ownResource != nil {
 		return ownResource.attribute(name).withTaint(t)
 	}
 	if n.rendersArgumentsInto(name) {
+		// An attribute such as rendered of cloudinit_config embeds the bootstrap data, perhaps in base64.
 		t.payloadEncodings = n.renderedForms(t.payloadEncodings)
 	}
 	out := *valueWithTaint(t)
-	// If the value ends up in a list of instances, a rule asks which ones this query omits.
+	// Remember the data source. If the value lists the pool's instances, a rule asks which ones it omits.
 	out.listings = []listing{{dataSources: []*Node{n}}}
 	return &out
 }
@@ -29,14 +35,14 @@ func (n *Node) dataSourceAttribute(name string) *Value {
 // and through depends_on, which defers the read until a changed dependency is applied.
 func (n *Node) dataSourceTaint() Taint {
 	maxCertainty := Maybe
-	if n.factsCertainty == Yes && n.typeFacts.Reads { // Its arguments are known to decide its result.
+	if argumentsDecideResult := n.factsCertainty == Yes && n.typeFacts.Reads; argumentsDecideResult {
 		maxCertainty = Yes
 	}
 	t := n.effectiveArguments().totalTaint().atMost(maxCertainty)
 	for _, e := range n.resource.DependsOn {
 		t = join(t, n.dependsOnTaint(n.instance, e))
 	}
-	for i := n.instance; i.parent != nil; i = i.parent {
+	for i := n.instance; i.parent != nil; i = i.parent { // depends_on of a module call applies to all that is in it
 		for _, e := range i.call.DependsOn {
 			t = join(t, n.dependsOnTaint(i.parent, e))
 		}
@@ -48,7 +54,7 @@ func (n *Node) dataSourceTaint() Taint {
 func (n *Node) dependsOnTaint(i *moduleInstance, e hclsyntax.Expression) Taint {
 	ref, diags := hcl.AbsTraversalForExpr(e)
 	if diags.HasErrors() || ref.RootName() == "data" {
-		return Taint{}
+		return Taint{} // another data source has no change to apply
 	}
 	t := i.evalReference(nil, ref).totalTaint()
 	if c := i.module.Call(stepName(ref, 1)); ref.RootName() == "module" && c != nil && c.Module != nil {
@@ -85,9 +91,10 @@ func (n *Node) resourceReadByDataSource() *Node {
 // name argument.
 func (n *Node) findReadResource() *Node {
 	for _, a := range module.SortedAttributes(n.resource.Block.Body) {
-		for _, o := range n.instance.taintsOf(n.iteratorEnv(), a.Expr).copiedFrom {
-			if o.node.Managed() && o.node.resource.Type == n.resource.Type {
-				return o.node
+		value := n.instance.taintsOf(n.iteratorEnv(), a.Expr)
+		for _, origin := range value.copiedFrom {
+			if origin.node.Managed() && origin.node.resource.Type == n.resource.Type {
+				return origin.node
 			}
 		}
 	}
@@ -101,8 +108,11 @@ func (n *Node) resourceWithSameName() *Node {
 		return nil
 	}
 	wanted, complete := n.instance.canonicalText(name.Expr)
+	if !complete {
+		return nil // the expression is too large to compare
+	}
 	for _, r := range n.instance.module.Resources {
-		if a := r.Block.Body.Attributes["name"]; r.Type == n.resource.Type && a != nil && complete {
+		if a := r.Block.Body.Attributes["name"]; r.Type == n.resource.Type && a != nil {
 			if text, _ := n.instance.canonicalText(a.Expr); text == wanted {
 				return n.instance.node(r)
 			}

@@ -8,8 +8,12 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// Derive returns a scope in which the given inputs have other values. Expressions that do not depend on
-// those inputs are evaluated by s, so both scopes share the cached results.
+// Derive returns a scope in which the given inputs have other values. The new scope holds only those
+// inputs, and has s as its base. Whatever does not depend on them is taken from the base and its cache.
+// With a new var.size, for example:
+//
+//	max  = var.size * 2         is evaluated again
+//	name = "${var.team}-pool"   is taken from the base
 func (s *Scope) Derive(inputs map[string]cty.Value) *Scope {
 	out := NewScope(s.Module, inputs)
 	out.base = s
@@ -20,18 +24,19 @@ func (s *Scope) Derive(inputs map[string]cty.Value) *Scope {
 // to Derive.
 func (s *Scope) dependsOnChangedInputs(root, attribute string) bool {
 	dependencies := s.Module.inputDependencies(symbol{root, attribute})
-	for input := range s.inputs {
-		if dependencies[input] {
+	for changedInput := range s.inputs {
+		if dependencies[changedInput] {
 			return true
 		}
 	}
 	return false
 }
 
-// canUseBaseValue reports whether s is derived and x has the same value as in the original scope.
+// canUseBaseValue reports whether s is derived and x has the same value as in its base.
 func (s *Scope) canUseBaseValue(x hclsyntax.Expression) bool {
 	return s.base != nil && !slices.ContainsFunc(s.Module.dependenciesOf(x).references, func(t hcl.Traversal) bool {
-		return s.dependsOnChangedInputs(t.RootName(), attributeName(t, 1))
+		referenced := symbolOf(t)
+		return s.dependsOnChangedInputs(referenced.root, referenced.name)
 	})
 }
 
@@ -57,13 +62,17 @@ func (s *Scope) deriveChild(c *Call) *Scope {
 // symbol is the first two steps of a reference, such as var.x, local.x or module.x.
 type symbol struct{ root, name string }
 
+func symbolOf(reference hcl.Traversal) symbol {
+	return symbol{root: reference.RootName(), name: attributeName(reference, 1)}
+}
+
 // inputDependencies returns the input variables on which a symbol depends, directly or indirectly.
-func (m *Module) inputDependencies(n symbol) map[string]bool {
-	if cached, ok := m.dependencyCache.Load(n); ok {
+func (m *Module) inputDependencies(start symbol) map[string]bool {
+	if cached, ok := m.dependencyCache.Load(start); ok {
 		return cached.(map[string]bool)
 	}
 	inputs, seen := map[string]bool{}, map[symbol]bool{}
-	for pending := []symbol{n}; len(pending) > 0; {
+	for pending := []symbol{start}; len(pending) > 0; {
 		n := pending[len(pending)-1]
 		pending = pending[:len(pending)-1]
 		if seen[n] {
@@ -75,11 +84,11 @@ func (m *Module) inputDependencies(n symbol) map[string]bool {
 		}
 		for _, x := range m.definingExprs(n) {
 			for _, t := range m.dependenciesOf(x).references {
-				pending = append(pending, symbol{t.RootName(), attributeName(t, 1)})
+				pending = append(pending, symbolOf(t))
 			}
 		}
 	}
-	m.dependencyCache.Store(n, inputs)
+	m.dependencyCache.Store(start, inputs)
 	return inputs
 }
 

@@ -22,7 +22,7 @@ func reportRelease(id string) func(*Input, *model.Sink) {
 // releaseFinding returns the most serious problem with the pool's release.
 func (p *pool) releaseFinding() (model.Finding, bool) {
 	skew, known := p.skew()
-	refusal := p.releases().Refusal()
+	refusal := p.releases().Refusal() // why the operator's validation fails, or ""
 	clusterCatchesUp := refusal != "" && p.clusterUpgradeAllowsRelease()
 	switch {
 	case clusterCatchesUp && releaseImage(p.before) == releaseImage(p.after):
@@ -66,33 +66,38 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 	f := p.finding(p.after.Get("spec", "release", "image"), format, args...)
 	f.Rule = rule
 	f.Severity = severity
-	refused := rule == releaseRefused
-	if refused {
+	if rule == releaseRefused {
 		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
 	}
 
 	switch {
-	case p.completedVersionAssumed && refused && p.isRefusedWithoutClusterVersion():
+	case p.completedVersionAssumed && p.dependsOnPoolVersion(rule):
 		f.Assumed = true
 		f.Message += " (assuming that the NodePool runs the release image that it has in the base)"
-	case p.cluster.versionAssumed && (!refused || p.isRefusedWithoutCompletedVersion()): // version skew always depends on it
+	case p.cluster.versionAssumed && p.dependsOnClusterVersion(rule):
 		f.Assumed = true
 		f.Message += " (assuming that the HostedCluster runs the version of its release image)"
 	}
 	return f
 }
 
-// isRefusedWithoutClusterVersion is true for a minor downgrade, for example, which depends on the version
-// that the pool runs.
-func (p *pool) isRefusedWithoutClusterVersion() bool {
+// dependsOnPoolVersion reports whether a finding rests on the version that the pool runs today, as the
+// refusal of a minor downgrade does. Such a refusal remains if the cluster's version is left out.
+func (p *pool) dependsOnPoolVersion(rule string) bool {
+	if rule != releaseRefused {
+		return false
+	}
 	releases := p.releases()
 	releases.Cluster = version.Version{}
 	return releases.Refusal() != ""
 }
 
-// isRefusedWithoutCompletedVersion is true for a higher minor than the HostedCluster's, for example, which
-// depends on the version that the cluster runs.
-func (p *pool) isRefusedWithoutCompletedVersion() bool {
+// dependsOnClusterVersion reports whether a finding rests on the version that the HostedCluster runs, as
+// the refusal of a higher minor does. Such a refusal remains if the pool's present version is left out.
+func (p *pool) dependsOnClusterVersion(rule string) bool {
+	if rule != releaseRefused {
+		return true // the other rules are about the skew from the cluster
+	}
 	releases := p.releases()
 	releases.Completed = version.Version{}
 	return releases.Refusal() != ""

@@ -12,21 +12,24 @@ import (
 
 func sshSecretName(hc *model.Object) string { return hc.Get("spec", "sshKey", "name").Text() }
 
-// sshEffects returns what a change of the HostedCluster's SSH key does to the nodes of its pools: they
-// roll if the key's content changes. The base is the existing state. The result never shows the key.
+// sshEffects returns what a change of the HostedCluster's SSH key does to the nodes of its pools. They
+// roll if the key's content changes: spec.sshKey names another Secret, or that Secret is edited. The
+// result never shows the key.
 func (r *poolPairer) sshEffects(c *cluster) []effect {
 	oldName := sshSecretName(c.before)
 	newName := sshSecretName(c.after)
-	inManifests, inBase := r.snapshots.afterAndBefore(nodepool.SecretKind, c.before.Namespace, newName)
-	secret := cmp.Or(inManifests, inBase)
-	newKey := sshKeyIn(secret)
+	applied, existing := r.snapshots.afterAndBefore(nodepool.SecretKind, c.before.Namespace, newName)
+	newSecret := cmp.Or(applied, existing)
+	oldSecret := getObject(r.snapshots.base, nodepool.SecretKind, c.before.Namespace, oldName)
 
-	oldKey := sshKeyIn(getObject(r.snapshots.base, nodepool.SecretKind, c.before.Namespace, oldName))
-	if oldKey == "" && hosted.HasReadableSSHKey(secret) {
+	oldKey, newKey := sshKeyIn(oldSecret), sshKeyIn(newSecret)
+	// Without the old Secret, use the control plane's copy of the key. That is plain text, so it cannot be
+	// compared with a new key that is encrypted or masked.
+	if oldKey == "" && hosted.HasReadableSSHKey(newSecret) {
 		oldKey = r.deployedSSHKey(c.before)
 	}
 
-	if oldName != newName {
+	if oldName != newName { // Another Secret is assumed to have another key, unless both are known.
 		if oldKey != "" && oldKey == newKey {
 			return []effect{noRollout("HostedCluster " + c.after.Name + ": spec.sshKey names another Secret with the same key")}
 		}
@@ -51,7 +54,8 @@ func sshKeyIn(secret *model.Object) string {
 	return dataValue(secret, hosted.SSHKeyEntry)
 }
 
-// deployedSSHKey is the control plane's copy of the public key in base64, or "".
+// deployedSSHKey is the control plane's copy of the public key in base64, or "". HyperShift keeps it in
+// a ConfigMap, as a MachineConfig with one user.
 func (r *poolPairer) deployedSSHKey(hc *model.Object) string {
 	o := getObject(r.snapshots.base, nodepool.ConfigMapKind, nodepool.ControlPlaneNamespace(hc.Namespace, hc.Name), hosted.SSHConfigMap)
 	if o == nil {

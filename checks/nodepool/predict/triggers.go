@@ -18,6 +18,7 @@ import (
 //	spec.platform.agent: agentLabelSelector
 //	the name of Secret pull-secret, not its content
 func Triggers(nodePool, hostedCluster *model.Object) (changes []string, objects []model.Reference) {
+	// Nothing is compared here, so the objects serve as the state after a change.
 	p := &pool{after: nodePool, cluster: &cluster{after: hostedCluster}}
 	if p.isUserProvisioned() {
 		return []string{"nothing: the HyperShift operator manages no machines on this platform"}, nil
@@ -53,6 +54,8 @@ func (p *pool) replacesMachines() bool {
 	return !poolspec.OwnStrategy(p.after).InPlace()
 }
 
+// poolFieldTriggers describes the NodePool's own fields. Those of the ignition payload, such as
+// spec.release, roll every pool. Those of spec.platform count if they change the hash of the machine template.
 func (p *pool) poolFieldTriggers() []string {
 	fields := lists.Map(payloadFields, func(name string) string { return "spec." + name })
 	general := strings.Join(append(fields, p.annotationTriggers(nodepool.NodePoolKind)...), ", ")
@@ -78,10 +81,8 @@ func (p *pool) annotationTriggers(gk model.GroupKind) []string {
 	var out []string
 	for _, key := range slices.Sorted(maps.Keys(templateAnnotations)) {
 		a := templateAnnotations[key]
-		if !a.isReadFrom(gk.Kind) || key == enableSpotAnnotation { // that one is applied in place
-			continue
-		}
-		if a.platform == p.platformType() {
+		isAppliedInPlace := key == enableSpotAnnotation
+		if a.isReadFrom(gk.Kind) && !isAppliedInPlace && a.platform == p.platformType() {
 			out = append(out, "annotation "+key)
 		}
 	}
@@ -102,9 +103,11 @@ func (p *pool) configMapTriggers() []objectTrigger {
 }
 
 func (p *pool) clusterFieldTriggers() string {
-	// Each path is platform.NAME.FIELD, and says whether the API server is private.
-	access := lists.Filter(accessFields, func(path []string) bool { return strings.EqualFold(path[1], p.platformType()) })
-	paths := slices.Concat([][]string{{"sshKey"}}, access, fieldsThatRollAllPools, [][]string{apiPortPath, apiAddressPath, {"fips"}})
+	endpointAccess := lists.Filter(accessFields, func(path []string) bool {
+		platformName := path[1] // as in platform.aws.endpointAccess
+		return strings.EqualFold(platformName, p.platformType())
+	})
+	paths := slices.Concat([][]string{{"sshKey"}}, endpointAccess, fieldsThatRollAllPools, [][]string{apiPortPath, apiAddressPath, {"fips"}})
 	fields := lists.Map(paths, func(path []string) string { return "spec." + strings.Join(path, ".") })
 	fields = append(fields, "spec."+strings.Join(tlsProfilePath, ".")+" (from release 4.23)")
 	fields = append(fields, p.annotationTriggers(nodepool.HostedClusterKind)...)

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// finalizeObstacles merges the obstacles of one cause, adjusts their outlook to the plan, and sorts the
-// worst first.
+// finalizeObstacles decides how much each obstacle, such as a PodDisruptionBudget that allows no eviction,
+// hinders the planned drains of one pool. It merges the obstacles of one cause, and sorts the worst first.
 func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacle {
 	obstacles = mergeByCause(obstacles)
 	for i := range obstacles {
@@ -26,26 +26,30 @@ func (f *forecast) finalizeObstacles(plan *Plan, obstacles []Obstacle) []Obstacl
 	return obstacles
 }
 
-// outlookOfBlock returns the outlook of an obstacle that would block its Nodes for ever. The plan may
-// avoid the block: its drains may not happen, those Nodes may stay, or a timeout may end the wait.
+// outlookOfBlock returns the outlook of an obstacle that would block its Nodes for ever.
 func (p *Plan) outlookOfBlock(o *Obstacle, podsWithVolumes []*pod) Outlook {
 	switch {
 	case p.Tentative:
-		return AtRisk
+		return AtRisk // the drains may not happen at all
 	case len(o.NodeNames()) <= p.KeptNodes:
-		return DependsOnMachine
+		return DependsOnMachine // a scale-down keeps that many Nodes, and they may be the blocked ones
 	case p.Timeout == 0:
 		return Blocked
 	}
+	return p.outlookAfterTimeout(o, podsWithVolumes)
+}
 
-	// The timeout ends the drain, but the Machine then waits for the volumes of the pods that remain.
+// outlookAfterTimeout handles a blocked drain that a timeout ends. The Machine then still waits for the
+// volumes of the pods that were not evicted.
+func (p *Plan) outlookAfterTimeout(o *Obstacle, podsWithVolumes []*pod) Outlook {
+	budgetAllowsSomeEvictions := o.Cause == PodsLost
 	switch {
 	case len(podsWithVolumes) == 0:
 		return TimesOut
 	case maxPodsOnNodes(podsWithVolumes, p.KeptNodes) == len(podsWithVolumes):
 		return DependsOnMachine // all of them may be on Nodes that stay
-	case o.Cause == PodsLost && len(podsWithVolumes) < len(o.Pods):
-		return AtRisk // the budget allows some evictions, which may be those of the pods with volumes
+	case budgetAllowsSomeEvictions && len(podsWithVolumes) < len(o.Pods):
+		return AtRisk // the evicted pods may be those with volumes
 	}
 	return Blocked
 }
@@ -60,7 +64,10 @@ func (f *forecast) podsWithAttachedVolumes(plan *Plan, o *Obstacle) []*pod {
 	var pods []*pod
 	for _, p := range o.Pods {
 		n := f.cluster.Node(p.NodeName)
-		if n.Ready().Status != corev1.ConditionUnknown && slices.ContainsFunc(f.cluster.Volumes(p), n.HasAttached) {
+		if n.Ready().Status == corev1.ConditionUnknown {
+			continue // Cluster API does not wait for the volumes of an unreachable Node
+		}
+		if slices.ContainsFunc(f.cluster.Volumes(p), n.HasAttached) {
 			pods = append(pods, p)
 		}
 	}

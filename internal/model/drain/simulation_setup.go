@@ -6,9 +6,11 @@ import (
 	"slices"
 )
 
-// newSimulation sets up the moment before the first Node is cordoned: the pods are where they run today,
-// and the Nodes that need not wait for a drain have joined. It resets the replicas and counters of the
-// workload, so the previous simulation cannot be used afterwards.
+// newSimulation prepares to play through a rollout for the pods of one PodDisruptionBudget. It sets up
+// the moment before the first Node is cordoned: the pods are where they run today, and the Nodes that need
+// not wait for a drain have joined.
+//
+// All simulations of w share its replicas and counters, so the previous one cannot be used afterwards.
 func (w *budgetWorkload) newSimulation(order drainOrder) *simulation {
 	nodes := w.forecast.nodes
 	sim := &simulation{
@@ -18,7 +20,7 @@ func (w *budgetWorkload) newSimulation(order drainOrder) *simulation {
 		replicasByNode:     make([][]*replica, len(nodes.all)),
 		disruptionsAllowed: spareHealthyPods(w.budget),
 	}
-	for _, counter := range w.counters {
+	for _, counter := range w.counters { // of pods per zone or host, for affinity and spread constraints
 		*counter = newDomainCounter(counter.key)
 	}
 
@@ -30,14 +32,14 @@ func (w *budgetWorkload) newSimulation(order drainOrder) *simulation {
 		}
 	}
 	for _, r := range w.replicas {
-		// Retry a Pending pod only if no Node fits it now. Otherwise it waits for something unknown,
-		// and stays Pending.
+		// A Pending pod that fits no Node today may start on a new one. If it does fit one, it waits for
+		// something that is not simulated, and so never starts.
 		if isUnscheduled(r.pod) && sim.chooseNode(r) == nil {
 			sim.pending = append(sim.pending, r)
 		}
 	}
 
-	sim.makeSchedulable(addedNode)
+	sim.makeSchedulable(addedNode) // these replace no other Node
 	sim.startPools(order)
 	sim.schedule()
 	return sim
@@ -64,8 +66,9 @@ func (sim *simulation) makeSchedulable(from origin) {
 func (sim *simulation) startPools(order drainOrder) {
 	nodes := sim.workload.forecast.nodes
 	rank := sim.drainRanks(order)
-	for _, i := range sim.random.Perm(len(sim.workload.forecast.change.Plans)) {
-		plan := &sim.workload.forecast.change.Plans[i]
+	plans := sim.workload.forecast.change.Plans // one for each pool
+	for _, i := range sim.random.Perm(len(plans)) {
+		plan := &plans[i]
 		pool := &poolProgress{plan: plan, finalSize: nodes.finalSize(plan)}
 		for _, n := range plan.Nodes {
 			pool.notCordoned = append(pool.notCordoned, nodes.byName[n.Name])

@@ -20,12 +20,14 @@ func NewWorkloadCluster(c *workloadcluster.Cluster) (*WorkloadCluster, error) {
 	return tree.NewWorkloadCluster(c)
 }
 
-// Evidence is what the workload cluster adds to a pool's diagnosis.
+// Evidence is what the workload cluster adds to a pool's diagnosis. The management cluster may show only
+// that a drain does not finish, while the workload cluster shows which pod holds it up.
 type Evidence struct {
 	// Cause and Fix replace the cause summary and the advice, unless they are empty.
 	Cause string
 	Fix   string
-	// Report is what a pod or its controller reports, or nil. It becomes the first link of the cause chain.
+	// Report quotes the status of that pod or its controller, or is nil. It becomes the root of the
+	// assessment's Chain, which leads from the cause to its consequences.
 	Report *Link
 	Notes  []string
 	// Unavailable says what could not be looked at, or is nil.
@@ -40,7 +42,10 @@ type EvidenceFinder func(*Report, cause.Analysis, cause.Diagnosis) Evidence
 func NeedsWorkloadCluster(a Assessment) bool { return a.needsWorkloadCluster }
 
 // MachineNamespace is where a pool's Machines and their MachineDrainRules are.
-func MachineNamespace(r *Report) string { return cmp.Or(r.Workload, r.Pool).Namespace }
+func MachineNamespace(r *Report) string {
+	ownerOfMachines := cmp.Or(r.Workload, r.Pool) // a NodePool's MachineDeployment is in another namespace
+	return ownerOfMachines.Namespace
+}
 
 // Refine updates the cause and the advice of a report from its workload cluster. The health and the
 // findings do not change. It returns what could not be read there, or nil.
@@ -50,6 +55,7 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 	a.needsWorkloadCluster = false
 	a.Notes = lists.Distinct(slices.Concat(refined.Assessment.Notes, a.Notes))
 
+	// The new explanation fits the report only if it is for the same health.
 	if updated := refined.Assessment; updated.Health == a.Health {
 		a.Step = updated.Step
 		a.Chain = updated.Chain
@@ -61,23 +67,25 @@ func Refine(r *Report, w *WorkloadCluster, find EvidenceFinder) *workloadcluster
 	return refined.unavailable
 }
 
-// reassessWith assesses a pool again. The pools that it waits for have the same workload cluster.
+// reassessWith repeats the assessment from its original input, with the workload cluster added.
 func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 	in := r.Input
 	in.Holds = r.callerHolds // without the waits that the first assessment added
 	if r.ReportOf != nil {
+		// The pool may wait for another one of its Cluster, such as the control plane. Reassess that too.
 		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).reassessWith(w, find) }
 	}
 	return assess(in, r.plan, w, find)
 }
 
-// addWorkloadEvidence lets the workload cluster's pods explain what the report shows: the oldest wait of
-// a pool that is within its time limits, or else the cause of its failure.
+// addWorkloadEvidence is the step of an assessment that consults the workload cluster. diagnosis explains
+// a failure. oldestWait is set for a pool that is only waiting, and still within its time limits.
 func (r *Report) addWorkloadEvidence(analysis cause.Analysis, diagnosis, oldestWait cause.Diagnosis, find EvidenceFinder) {
+	isOnlyWaiting := oldestWait.Blamed != nil
 	switch {
 	case analysis.Tree.WorkloadCluster() == nil:
 		r.Assessment.needsWorkloadCluster = diagnosis.MayBeCausedInWorkloadCluster() || diagnosis.MayBeCausedByStorageDriver()
-	case oldestWait.Blamed != nil:
+	case isOnlyWaiting:
 		r.refineWait(find(r, analysis, oldestWait))
 	default:
 		r.refineCause(analysis.Tree, diagnosis, find(r, analysis, diagnosis))
@@ -91,7 +99,11 @@ func (r *Report) refineWait(evidence Evidence) {
 	}
 
 	a := &r.Assessment
-	a.wait = Wait{Sentence: evidence.Cause, Report: *cmp.Or(evidence.Report, &a.wait.Report), Fix: evidence.Fix}
+	a.wait.Sentence = evidence.Cause
+	a.wait.Fix = evidence.Fix
+	if evidence.Report != nil {
+		a.wait.Report = *evidence.Report
+	}
 	a.Notes = slices.Insert(a.Notes, 0, evidence.Cause)
 }
 
@@ -103,7 +115,8 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 
 	a := &r.Assessment
 	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
-	a.Advice = []string{text.DrainFix(t, *diagnosis.Blamed, evidence.Fix)}
+	stuckStep := *diagnosis.Blamed
+	a.Advice = []string{text.DrainFix(t, stuckStep, evidence.Fix)} // for a drain, this adds a hint about its timeout
 	if evidence.Report != nil {
 		a.Chain = slices.Insert(a.Chain, 0, *evidence.Report)
 	}

@@ -29,10 +29,11 @@ func PatchExcerpts(kind string, read func(path ...string) any) map[string][]any 
 	}
 
 	excerpts := map[string][]any{}
-	for name, patchSources := range r.config.Documents {
+	// The provider's description lists a machine's configuration files, and the fields that patch each.
+	for configFile, patchSources := range r.config.Documents {
 		for _, patchSource := range patchSources {
 			for field, content := range r.plainTextPatches(patchSource) {
-				if documents, ok := r.keptFieldsIn(name).excerpt(content, patchSource); ok {
+				if documents, ok := r.keptFieldsIn(configFile).excerpt(content, patchSource); ok {
 					excerpts[joinFields(r.specPath, field)] = documents
 				}
 			}
@@ -62,14 +63,14 @@ type keptFields struct {
 	versions []ArgumentSource
 }
 
-func (r *argumentReader) keptFieldsIn(document string) keptFields {
-	inDocument := func(s ArgumentSource) bool { return s.Document == document }
+func (r *argumentReader) keptFieldsIn(configFile string) keptFields {
+	inFile := func(s ArgumentSource) bool { return s.Document == configFile }
 	var keep keptFields
-	for _, c := range r.config.Components {
-		for _, s := range lists.Filter(c.From, inDocument) {
-			keep.arguments = append(keep.arguments, s.expandFields()...)
+	for _, component := range r.config.Components { // the kubelet, the API server and so on
+		for _, flagsField := range lists.Filter(component.From, inFile) {
+			keep.arguments = append(keep.arguments, flagsField.expandFields()...)
 		}
-		keep.versions = append(keep.versions, lists.Filter(c.Version, inDocument)...)
+		keep.versions = append(keep.versions, lists.Filter(component.Version, inFile)...)
 	}
 	return keep
 }
@@ -85,6 +86,7 @@ func (s ArgumentSource) expandFields() []ArgumentSource {
 		return []ArgumentSource{s}
 	}
 
+	// A KubeletConfiguration has separate fields, some of which stand for a flag.
 	var sources []ArgumentSource
 	for field, flag := range kubeflags.KubeletFields() {
 		sources = append(sources, ArgumentSource{Document: s.Document, Field: joinFields(s.Field, field), Flag: flag})
@@ -102,9 +104,9 @@ func (keep keptFields) excerpt(content string, source PatchSource) (documents []
 	documents = []any{}
 	for _, patch := range patches {
 		switch patch := patch.(type) {
-		case Object:
+		case Object: // a merge patch
 			documents = append(documents, keep.reduceFields(nil, patch))
-		case []any:
+		case []any: // a JSON patch
 			documents = append(documents, keep.reduceOperations(patch))
 		}
 	}
@@ -163,7 +165,7 @@ func (keep keptFields) reduceFields(keys []string, fields Object) Object {
 	for key, field := range fields {
 		below := append(slices.Clip(keys), key)
 		switch {
-		case key == "$patch":
+		case key == "$patch": // this directive can remove the flags of earlier patches
 			if field == "delete" || field == "replace" {
 				kept[key] = field
 			}
@@ -176,7 +178,7 @@ func (keep keptFields) reduceFields(keys []string, fields Object) Object {
 
 // reduceList reduces a field that has its flags in a list or a scalar instead of a map.
 func (s ArgumentSource) reduceList(v any) any {
-	if s.Flag != "" {
+	if holdsValueOfOneFlag := s.Flag != ""; holdsValueOfOneFlag {
 		return reduceValue(s.Flag, v)
 	}
 	return lists.Map(flagsIn(v), func(a kubeflags.Argument) any {
@@ -205,7 +207,7 @@ var (
 	nameAndValue = regexp.MustCompile(`^([\w-]+) `)
 )
 
-// reduceName drops a value that is written as part of the name.
+// reduceName hides a value that is written as part of the name: "token hunter" becomes "token value".
 func reduceName(name string) string {
 	if plainName.MatchString(name) {
 		return name
@@ -216,7 +218,7 @@ func reduceName(name string) string {
 	return maskedWord
 }
 
-// reduceImage reduces the reference of an image to its tag, if that is a version.
+// reduceImage reduces the reference of an image to its tag, if that looks like a Kubernetes version.
 func reduceImage(reference string) string {
 	if reference == "" {
 		return ""

@@ -20,6 +20,9 @@ import (
 //	a HelmRelease or other definition    the objects that it applied, depending on its settings
 //
 // So pruning a Namespace deletes a HelmRelease in it, which uninstalls its pools in another namespace.
+//
+// Each Outcome says what a sync does to one object. Its Old has the object's manifests before the change,
+// and RenderedInBase also says which units (HelmReleases, Kustomizations and so on) applied them.
 func cascade(outcomes []*Outcome, base []*target.Unit) {
 	// One deletion can cause another, so repeat. Actions only get more severe, so this ends.
 	d := findDeletions(outcomes)
@@ -70,12 +73,15 @@ func findDeletions(outcomes []*Outcome) deletions {
 	return d
 }
 
-// definesReferencedKind recognizes the one CRD whose deletion does not cascade: a pool or Cluster refers to
-// an object of its kind, and the parser has dropped its spec, as it does for most CRDs. Deleting it fails
-// the check by itself. Users' stored approvals name only that CRD, and would not cover further objects.
+// definesReferencedKind recognizes a CRD such as that of AWSMachineTemplate, while a pool or Cluster refers
+// to an object of that kind. Its deletion fails the check by itself, and does not cascade: the approvals that
+// users have stored name only the CRD, and would not cover further objects.
 func definesReferencedKind(crd *Outcome, outcomes []*Outcome) bool {
-	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 || crd.Old[0].Find("spec").Exists() {
+	if crd.GroupKind != manifest.CRD || len(crd.Old) == 0 {
 		return false
+	}
+	if crd.Old[0].Find("spec").Exists() {
+		return false // the few CRDs whose spec the parser keeps always cascade
 	}
 
 	isInstance := func(part kinds.Part) bool { return manifest.Defines(crd.Old[0], part.GroupKind) }
@@ -107,7 +113,7 @@ func (d deletions) addNamespaceOrCRD(o *Outcome) {
 	}
 
 	switch {
-	case manifest.IsNamespace(o.GroupKind) && o.Name != "default":
+	case manifest.IsNamespace(o.GroupKind) && o.Name != "default": // Kubernetes refuses to delete that one
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
 	case manifest.DefinesKinds(o.GroupKind):
 		group := manifest.DefinedGroup(o.Old[0])
@@ -133,7 +139,7 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 	}
 }
 
-// deleteWithUnit deletes an object along with its unit's definition.
+// deleteWithUnit deletes an object along with the HelmRelease, Kustomization or Application that applied it.
 func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	definitionDeletion := d.deletionOfDefinition(u)
 	if definitionDeletion == nil || !definitionDeletion.Action.isMoreSevereThan(o.Action) {
@@ -144,7 +150,7 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	}
 
 	inherited := effect{definitionDeletion.Action, deletedWithUnit.With(u.String(), definitionDeletion.Why)}
-	if protectionOf(u, o.Old[0], "Delete") == maybeProtected {
+	if protectionOf(u, o.Old[0], "Delete") == maybeProtected { // whether Delete=false protects it depends on Argo CD's version
 		inherited = effect{MayDelete, wording.Join(inherited.why, argoCDVersionAdvice("Delete"))}
 	}
 	if inherited.action.isMoreSevereThan(o.Action) {
@@ -157,7 +163,8 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 // deletionOfDefinition returns the outcome that deletes the Flux or Argo CD object of a unit although
 // the repository still defines it, as when its Namespace is deleted. It is nil if there is none.
 func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
-	if u.Definition == nil || u.OtherSide == nil {
+	isStillInGit := u.OtherSide != nil
+	if u.Definition == nil || !isStillInGit {
 		return nil
 	}
 
@@ -168,7 +175,8 @@ func (d deletions) deletionOfDefinition(u *target.Unit) *Outcome {
 	return d.definitions[definitionKey{ref, u.ParentUnit}]
 }
 
-// deletionRisk says why any object of a unit may be deleted, or returns no reason.
+// deletionRisk says why any object of a unit may be deleted, or returns no reason. Either the unit's
+// definition is deleted and takes its objects along by default, or its target namespace is deleted.
 func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 	if o := d.deletionOfDefinition(u); o != nil && isDeletedWithUnit(u, objectWithoutOverrides()) {
 		return o.Why

@@ -15,6 +15,9 @@ import (
 // An object that the head has in the same target is simply updated. If a pool leaves the folder eu and
 // appears in us, it has usually moved, and gets one entry too. But if those folders each have their own Flux,
 // it is deleted from one cluster and created in another.
+//
+// A unit is Undelivered in a revision that has its files but does not apply them, as in the head of a
+// change that takes a folder out of `resources`.
 func (c *Comparison) collectEntries() {
 	index := &entryIndex{
 		byKey:         make(map[entryKey]*Entry, len(c.Head)),
@@ -86,7 +89,9 @@ func (index *entryIndex) addMovedOrRemoved(base DeliveredObject) {
 	switch {
 	case len(successors) == 1:
 		successors[0].RenderedInBase = []DeliveredObject{inNamespace(base, successors[0].Namespace)}
-	case !base.Unit.Undelivered:
+	case base.Unit.Undelivered:
+		// Nothing applied the object, so it cannot be removed.
+	default:
 		e := index.entryFor(base)
 		e.RenderedInBase = append(e.RenderedInBase, base)
 	}
@@ -114,19 +119,29 @@ func kindAndName(object DeliveredObject) model.Reference {
 
 // isSuccessor reports whether an object that is new in its target is the base's object, moved.
 func isSuccessor(head, base DeliveredObject) bool {
-	sameNamespace := head.Namespace == base.Namespace
-	sameDestination := head.Unit.Destination == base.Unit.Destination
-	switch {
-	case base.Unit.Undelivered:
-		// A file that a controller takes over may have been applied by hand, but a template cannot have been.
-		isTemplate := base.Unit.Kind == string(discover.Chart) || len(base.Placeholders) > 0
-		return !isTemplate && (sameNamespace || !base.Find("metadata", "namespace").Exists())
-	case !sameNamespace:
+	if base.Unit.Undelivered {
+		return mayHaveBeenAppliedByHand(base, head.Namespace)
+	}
+	return head.Namespace == base.Namespace && mayStayInCluster(head, base)
+}
+
+// mayHaveBeenAppliedByHand reports whether a manifest that a controller takes over may already exist in
+// a namespace. A chart or a file with variables cannot have been applied as it is.
+func mayHaveBeenAppliedByHand(object DeliveredObject, namespace string) bool {
+	if object.Unit.Kind == string(discover.Chart) || len(object.Placeholders) > 0 {
 		return false
+	}
+	return object.Namespace == namespace || !object.Find("metadata", "namespace").Exists()
+}
+
+// mayStayInCluster reports whether an object's old and new targets may really be one cluster.
+func mayStayInCluster(head, base DeliveredObject) bool {
+	sameDestination := head.Unit.Destination == base.Unit.Destination // Argo CD's destination, or Flux's kubeConfig
+	switch {
 	case !hasController(base):
 		return hasController(head) || sameDestination // a plain file may have been applied to any cluster
 	case base.Unit.isBelowFlux():
-		return false // its Flux installation proves the old cluster, which other folders only suggest
+		return false // a folder with its own Flux installation is certainly a cluster of its own
 	}
 	return hasController(head) && sameDestination
 }

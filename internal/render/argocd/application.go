@@ -23,19 +23,22 @@ func planApplication(r *render.Recipe) {
 	spec := def.Find("spec")
 	namespace := spec.Find("destination", "namespace").Text()
 	addSyncSettingsToApproval(r, spec)
-	r.NoteUnmodeled(def, spec, applicationFields)
+	r.NoteUnmodeled(def, spec, applicationFields) // rendering ignores all other fields, so their edits are reported
 
+	// Sources can read the commit from $ARGOCD_APP_REVISION. They get a made-up one, and the fields that
+	// depend on it are marked.
 	build := &sourceBuild{Recipe: r, revision: someRevision}
 	build.planSources()
 	build.markUnstableFields()
 
-	// These search the texts, so that a comparison can skip rendering an add-on.
+	// A search of the unrendered texts can show that this is only an add-on, which need not be rendered.
 	r.Unrelated = sync.OnceValue(build.isUnrelated)
 	r.SetKindSearch(build.namesKind)
 
-	if def.Globbing != "" { // an ApplicationSet generated it under only one of Argo CD's two glob modes
-		r.RecordInput(def.Globbing)
-		r.HiddenInput("the ApplicationSet generates this Application only if Argo CD uses its "+def.Globbing+" file globbing", def.Globbing)
+	// The git file generator of an ApplicationSet has two glob modes, and the installed one is unknown.
+	if requiredMode := def.Globbing; requiredMode != "" {
+		r.RecordInput(requiredMode)
+		r.HiddenInput("the ApplicationSet generates this Application only if Argo CD uses its "+requiredMode+" file globbing", requiredMode)
 	}
 	r.FillVariables()
 	r.AddStep(func(out *render.Output) {
@@ -84,9 +87,7 @@ func gitSourceOf(source model.Value) render.GitSource {
 func (r *sourceBuild) isUnrelated() bool {
 	spec := r.Definition().Find("spec")
 	hasUnknownValues := r.hasHiddenValues || r.valuesReadFiles() || len(r.Graph.Variables) > 0
-	filesNameMachinesOrUnits := !r.Remote && r.Content&^manifest.Values != 0 // Values are ConfigMaps and Secrets
-	hasOnlyCharts := len(r.charts) == len(slices.DeleteFunc(slices.Clone(sourcesOf(spec)), providesOnlyValues))
-	if hasUnknownValues || filesNameMachinesOrUnits || !hasOnlyCharts {
+	if hasUnknownValues || r.localFilesMayDefineMachines() || !r.hasOnlyChartSources(spec) {
 		return false
 	}
 	if slices.ContainsFunc(r.charts, func(c *chart.Chart) bool { return !c.IsUnrelated() }) {
@@ -94,6 +95,18 @@ func (r *sourceBuild) isUnrelated() bool {
 	}
 	texts := append(slices.Clone(r.valuesFiles), r.helmOptions)
 	return !slices.ContainsFunc(texts, chart.NamesMachines) && !chart.SpecNamesMachines(spec)
+}
+
+// localFilesMayDefineMachines reports whether the sources mention pools, Flux objects or the like.
+// r.Content is a bit set of the categories of objects that they mention.
+func (r *sourceBuild) localFilesMayDefineMachines() bool {
+	const configMapsAndSecrets = manifest.Values
+	return !r.Remote && r.Content&^configMapsAndSecrets != 0
+}
+
+func (r *sourceBuild) hasOnlyChartSources(spec model.Value) bool {
+	renderedSources := slices.DeleteFunc(slices.Clone(sourcesOf(spec)), providesOnlyValues)
+	return len(r.charts) == len(renderedSources)
 }
 
 // providesOnlyValues is true for a source that exists only so that others can name its files as $ref/FILE.

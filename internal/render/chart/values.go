@@ -19,6 +19,8 @@ import (
 //	values:
 //	  size: large                           # merged last, so it is certain: it is in Overrides
 //	  zone: ${ZONE}                         # not substituted: its path is in Assumed
+//
+// If Overrides is nil, all values but the Assumed ones are certain. Otherwise only those in it can be.
 func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) (helm.Release, error) {
 	var err error
 	if options.Values, err = rel.ReadValues(c); err != nil {
@@ -32,7 +34,7 @@ func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rele
 		if err != nil {
 			return helm.Release{}, err
 		}
-		options.Overrides = helm.MergeValues(Values{}, overrides) // nil would mean that every source is readable
+		options.Overrides = nonNilCopy(overrides)
 	}
 
 	if isSOPSMetadata(options.Values[sopsKey]) {
@@ -40,12 +42,15 @@ func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rele
 		delete(options.Values, sopsKey)
 	}
 	options.Decrypted = true // the real chart gets the plain text of encrypted values
-	if def := r.Definition(); def != nil && rel.Incomplete {
+	hasUnknownValues := rel.Incomplete
+	if def := r.Definition(); def != nil && hasUnknownValues { // def is the HelmRelease or Application
 		options.Assumed = pathsWithVariables(options.Values, nil)
 		assumeOpaqueValues(def, &options)
 	}
 	return options, nil
 }
+
+func nonNilCopy(values Values) Values { return helm.MergeValues(Values{}, values) }
 
 // sopsKey holds the metadata of a file that SOPS encrypted.
 const sopsKey = "sops"
@@ -98,7 +103,7 @@ func pathsWithVariables(v any, path []string) (paths [][]string) {
 
 // assumeOpaqueValues handles a HelmRelease or Application, def, that another chart has produced from
 // inputs that cannot be read. If its field spec.values.size is then unknown (opaque), the value "size"
-// of this release is uncertain too. Setting options.Overrides makes all values uncertain that it lacks.
+// of this release is uncertain too.
 func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 	for _, field := range def.Opaque {
 		keys := manifest.SplitPath(field.Field)
@@ -109,15 +114,18 @@ func assumeOpaqueValues(def *render.Object, options *helm.Release) {
 		}
 
 		pathInValues := keys[valuesIndex+1:]
+		isSingleValue := len(pathInValues) > 0 && value.Present() && !value.IsMap()
 		switch {
 		case render.IsHidden(value.Text()), model.ContainsVariable(value.Text()):
 			continue // ciphertext and variables are already treated as unknown
-		case len(pathInValues) > 0 && value.Present() && !value.IsMap(): // a single value
+		case isSingleValue:
 			options.Assumed = append(options.Assumed, pathInValues)
-		case value.IsScalar(): // all values are in one unknown text, so none is certain
+		case value.IsScalar(): // All values are in one unknown text, as in Argo CD's helm.values, so none is certain.
 			options.Overrides = Values{}
-		case options.Overrides == nil: // a map may have unknown keys, so only the visible values are certain
-			options.Overrides = helm.MergeValues(Values{}, options.Values)
+		default: // A map may have unknown keys, so at most the visible values are certain.
+			if options.Overrides == nil {
+				options.Overrides = nonNilCopy(options.Values)
+			}
 		}
 	}
 }
@@ -129,13 +137,7 @@ func IsSOPSField(path string) bool { return strings.HasPrefix(path, sopsKey+".")
 func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 	var files []render.File
 	for _, name := range rel.DefaultFiles {
-		text, found := c.File(path.Clean(name))
-		if rel.Source != nil {
-			var err error
-			text, err = rel.Source.Tree.ReadFile(name)
-			found = err == nil
-		}
-		if found {
+		if text, found := rel.readDefaultsFile(c, name); found {
 			files = append(files, render.File{Name: name, Text: text})
 		} else if !rel.OptionalDefaults {
 			return nil, manifest.Errorf(model.Position{}, "the values file %s does not exist", name)
@@ -145,4 +147,13 @@ func (rel *Release) readDefaults(c *helm.Chart) (Values, error) {
 		return nil, nil
 	}
 	return MergeFiles(files)
+}
+
+// readDefaultsFile reads from the git source that holds the chart, if there is one, and else from the chart.
+func (rel *Release) readDefaultsFile(c *helm.Chart, name string) (text []byte, found bool) {
+	if rel.Source == nil {
+		return c.File(path.Clean(name))
+	}
+	text, err := rel.Source.Tree.ReadFile(name)
+	return text, err == nil
 }

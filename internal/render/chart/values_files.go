@@ -18,15 +18,17 @@ import (
 // ReadValues records values files as inputs of a release, so that an edit of a value makes the release
 // count as changed. An edit of comments or layout does not.
 func ReadValues(r *render.Recipe, s *render.Source, names []string) {
-	r.ReadAs(func(t *revision.Tree, name string) string { return valuesID(r.Graph, t, name) }, s, names)
+	digestOf := func(t *revision.Tree, name string) string { return valuesID(r.Graph, t, name) }
+	r.ReadAs(digestOf, s, names)
 }
 
 // contentID identifies a file of a chart. Comments and layout of values.yaml do not count.
 func contentID(g *render.Graph, t *revision.Tree, name string) string {
-	if path.Base(name) != "values.yaml" || !t.IsFile(path.Join(path.Dir(name), discover.ChartFile)) {
-		return t.ID(name)
+	isChartDefaults := path.Base(name) == "values.yaml" && t.IsFile(path.Join(path.Dir(name), discover.ChartFile))
+	if isChartDefaults {
+		return valuesID(g, t, name)
 	}
-	return valuesID(g, t, name)
+	return t.ID(name)
 }
 
 // valuesFileKey is the id of a file's content, with the extension that says how to parse it.
@@ -37,8 +39,8 @@ type valuesFileKey struct{ id, extension string }
 func valuesID(g *render.Graph, t *revision.Tree, name string) string {
 	return render.OncePerRenderer(g, valuesFileKey{t.ID(name), path.Ext(name)}, func() string {
 		f := g.Store().File(t, name)
-		isOnePlainDocument := f.Err == nil && f.Stats.Documents == 0 && len(f.Other) == 1
-		if isOnePlainDocument {
+		manifestCount, plainYAMLCount := f.Stats.Documents, len(f.Other)
+		if f.Err == nil && manifestCount == 0 && plainYAMLCount == 1 {
 			if text, err := manifest.ToJSON(f.Document()); err == nil {
 				return manifest.Hash(string(text))
 			}
@@ -55,7 +57,7 @@ func isValuesFile(dir, name string) bool {
 	switch {
 	case !revision.Within(name, dir), relative == "values.yaml":
 		return false
-	case !strings.HasPrefix(path.Ext(name), ".y"):
+	case !strings.HasPrefix(path.Ext(name), ".y"): // .yaml or .yml
 		return false
 	}
 	return first == "ci" || strings.Contains(first, "values")
@@ -65,7 +67,8 @@ func isValuesFile(dir, name string) bool {
 // API groups appear in Helm values, since a chart may copy values into its output.
 func ContentNamedInValues(v model.Value) (c manifest.Content) {
 	manifest.VisitScalars(v, func(leaf model.Value) {
-		if text := leaf.Text(); strings.ContainsAny(text, "/CS") { // a quick test for an apiVersion, ConfigMap or Secret
+		// Skip most texts cheaply: an apiVersion has a slash, ConfigMap a C, and Secret an S.
+		if text := leaf.Text(); strings.ContainsAny(text, "/CS") {
 			c |= manifest.ContentMentionedIn(text)
 		}
 	})

@@ -91,33 +91,43 @@ func parseCopy(generator *render.Object, artifact, operation model.Value) artifa
 
 func hasWildcard(pattern string) bool { return strings.ContainsAny(pattern, "*?[") }
 
-// sourceRoot returns the folder of the source that corresponds to the artifact's root, if the operation
-// only copies files to the same relative paths. Copying apps/web/** to @artifact/web/ gives "apps".
+// sourceRoot returns the folder of the source that corresponds to the artifact's root, if there is one:
+//
+//	from                    to                    root
+//	@repo/apps/web/**       @artifact/web/        apps
+//	@repo/apps/web/a.yaml   @artifact/            apps/web
+//	@repo/apps/web/**       @artifact/frontend/   none, because the folder is renamed
 func (c artifactCopy) sourceRoot() (string, bool) {
-	// Generators could take each other's artifacts without end.
-	if c.templated || c.source.Kind == externalArtifact {
+	isChained := c.source.Kind == externalArtifact // generators could take each other's artifacts without end
+	if c.templated || isChained || c.mayChangeContent() {
 		return "", false
 	}
-	for key, v := range c.operation.Fields() {
-		if !slices.Contains([]string{"from", "to", "exclude"}, key) && v.Text() != "Overwrite" {
-			return "", false // another strategy, or an unknown option, may change the content
-		}
-	}
-	// base is the folder of the source that the destination stands for.
-	base, to := ".", c.operation.Find("to").Text()
+
+	to := c.operation.Find("to").Text()
+	var fromFolder string // the copied files keep their paths below it
 	switch {
 	case c.pattern == c.folder+"/**":
-		base = c.folder
+		fromFolder = c.folder
 	case hasWildcard(c.pattern):
-		// Matches keep their whole path.
+		fromFolder = "."
 	case strings.HasSuffix(to, "/"):
-		base = path.Dir(c.pattern)
+		fromFolder = path.Dir(c.pattern)
 	default:
 		return "", false // it may rename a file
 	}
-	destination := strings.TrimPrefix(path.Clean(to), "@artifact")
-	root, ok := strings.CutSuffix(path.Join("/", base), destination)
-	return path.Join(".", root), ok
+	toFolder := strings.TrimPrefix(path.Clean(to), "@artifact")
+	root, keepsNames := strings.CutSuffix(path.Join("/", fromFolder), toFolder)
+	return path.Join(".", root), keepsNames
+}
+
+// mayChangeContent is true for a strategy other than Overwrite, such as Merge, and for an unknown option.
+func (c artifactCopy) mayChangeContent() bool {
+	for key, v := range c.operation.Fields() {
+		if !slices.Contains([]string{"from", "to", "exclude"}, key) && v.Text() != "Overwrite" {
+			return true
+		}
+	}
+	return false
 }
 
 // includes reports whether the operation copies a file of its source. It selects files and whole folders
@@ -127,7 +137,8 @@ func (c artifactCopy) includes(name string) bool {
 		selected, _ := path.Match(c.pattern, at) // an invalid pattern selects nothing
 		switch {
 		case at == c.folder && at != name:
-			return at == c.pattern // excludes do not apply to a folder that is named
+			// Nothing below the folder matched, so the pattern must name the folder itself. No exclude applies to that.
+			return at == c.pattern
 		case c.excludes(at):
 			return false
 		case selected:
@@ -168,7 +179,8 @@ func commonRoot(copies []artifactCopy) (string, bool) {
 // filteredSource returns the artifact as a view of its source that hides the files that are not copied.
 func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath string) (*render.Source, error) {
 	s, err := openSource(r, copies[0].source, path.Join(root, neededPath))
-	if err != nil || !s.Own { // in this repository, the files themselves show what a changed operation does
+	// In this repository, an edited operation shows in the files that are read. Elsewhere its text must be recorded.
+	if isThisRepository := err == nil && s.Own; !isThisRepository {
 		r.RecordInput(lists.Map(copies, func(c artifactCopy) string { return c.settings })...)
 	}
 	if err != nil {
@@ -183,14 +195,14 @@ func filteredSource(r *render.Recipe, copies []artifactCopy, root, neededPath st
 	return &part, nil
 }
 
-// recordCopies records the operations that make a unit's source as inputs of the unit, and also their
-// files if those can make machines. Plain manifests among the files are still checked by themselves.
+// recordCopies handles an artifact that cannot be rendered. It records the operations as inputs, so that
+// an edit of them is reported. The copied files are recorded too, but only if they may make machines.
 func recordCopies(r *render.Recipe, copies []artifactCopy) {
-	// A scratch recipe collects the files, so that they count only if they can make machines.
-	fileReads := r.Scratch(r.Definition())
+	fileReads := r.Scratch(r.Definition()) // what it records does not reach r yet
 	mayMakeMachines := false
 	for _, c := range copies {
-		r.RecordInput(c.settings, r.LookUp(c.source).Token)
+		sourceFingerprint := r.LookUp(c.source).Token
+		r.RecordInput(c.settings, sourceFingerprint)
 		if c.source.Kind == externalArtifact {
 			continue
 		}

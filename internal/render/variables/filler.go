@@ -53,7 +53,7 @@ func (f *filler) walk(n *yaml.Node, field, key string) {
 			name, value := n.Content[i], n.Content[i+1]
 			f.fillScalar(name, field, key)
 			f.walk(value, tree.Join(field, name.Value), name.Value)
-			if value.Kind != 0 { // fillScalar clears a replica count that has no value
+			if isDropped := value.Kind == 0; !isDropped { // see writeSubstitution
 				kept = append(kept, name, value)
 			}
 		}
@@ -68,7 +68,8 @@ func (f *filler) shouldSubstitute(text string) bool {
 	if f.scope.byFlux() {
 		return true
 	}
-	return model.ContainsVariable(text) && (len(f.scope.Given) > 0 || simpleValue.MatchString(text))
+	userGaveValues := len(f.scope.Given) > 0
+	return model.ContainsVariable(text) && (userGaveValues || simpleValue.MatchString(text))
 }
 
 func (f *filler) fillScalar(n *yaml.Node, field, key string) {
@@ -78,26 +79,17 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	template, readAsYAML := f.templateOf(n)
 	result, err := f.eval(template, f.placeholderAt(n, field))
 	if err != nil {
-		return // no placeholder that anybody could fill in
+		return // the text is not valid for envsubst, so no tool would substitute it
 	}
 
 	original := *n
-	switch {
-	case result.hasUnset && key == "replicas":
-		*n = yaml.Node{}
-		markUnset(result.variables, model.FieldDropped)
-	case result.hasUnset && isNameOrLabel(field, key):
-		replace(n, withNamesForVariables(result.text), readAsYAML)
-		markUnset(result.variables, model.ReplacedByName)
-	default:
-		replace(n, result.text, readAsYAML)
-	}
+	writeSubstitution(n, field, key, result, readAsYAML)
 	for i := range result.variables {
-		result.variables[i].Default = n.Value
+		result.variables[i].Default = n.Value // the whole field after substitution
 	}
 
-	// A variable for the machine stays as it is, even in a name. This is no case of the switch, because
-	// approvals that users have stored hold a digest of the Default that the switch gives.
+	// A variable that the machine fills in must stay, even in a name. It is restored only now, because
+	// approvals that users have stored hold a digest of Default as it is recorded above.
 	if result.hasUnset && f.isFilledAtBoot(field) {
 		*n = original
 		replace(n, result.text, readAsYAML)
@@ -107,12 +99,26 @@ func (f *filler) fillScalar(n *yaml.Node, field, key string) {
 	f.edited = true
 }
 
+// writeSubstitution puts the result into n. Unset variables stay, except where they would be invalid.
+func writeSubstitution(n *yaml.Node, field, key string, result substitution, readAsYAML bool) {
+	switch {
+	case result.hasUnset && key == "replicas":
+		*n = yaml.Node{} // walk drops the field
+		markUnset(result.variables, model.FieldDropped)
+	case result.hasUnset && isNameOrLabel(field, key):
+		replace(n, withNamesForVariables(result.text), readAsYAML)
+		markUnset(result.variables, model.ReplacedByName)
+	default:
+		replace(n, result.text, readAsYAML)
+	}
+}
+
 // templateOf returns the text to substitute in, and whether the result is parsed as YAML or stays a string.
 func (f *filler) templateOf(n *yaml.Node) (template string, readAsYAML bool) {
-	template = spacedPlaceholder.ReplaceAllString(n.Value, "$${$1$2}")
+	template = spacedPlaceholder.ReplaceAllString(n.Value, "$${$1$2}") // ${ NAME } becomes ${NAME}
 	if f.scope.byFlux() {
 		// Flux substitutes in serialized YAML, which has quotes only where it needs them.
-		serialized, _ := kubeyaml.Marshal(map[string]string{"v": template}) // a string always can be
+		serialized, _ := kubeyaml.Marshal(map[string]string{"v": template}) // a string cannot fail
 		return strings.TrimPrefix(string(serialized), "v: "), true
 	}
 	const explicitStyles = yaml.SingleQuotedStyle | yaml.DoubleQuotedStyle | yaml.LiteralStyle | yaml.FoldedStyle | yaml.TaggedStyle
@@ -201,11 +207,11 @@ func markUnset(used []model.Placeholder, use model.Use) {
 	}
 }
 
-// replace puts text into a scalar. If it is plain, it is read as YAML and may become a
-// number, a list or a map.
-func replace(n *yaml.Node, text string, plain bool) {
+// replace puts text into a scalar. With readAsYAML, it may become a number, a list or a map. Text that
+// is invalid YAML, or exceeds the parser's limits, stays a string.
+func replace(n *yaml.Node, text string, readAsYAML bool) {
 	n.Value = text
-	if !plain {
+	if !readAsYAML {
 		return
 	}
 	n.Tag = "!!str"

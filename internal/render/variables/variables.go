@@ -28,7 +28,8 @@ const substituteKey = "kustomize.toolkit.fluxcd.io/substitute"
 // Fill returns the object with values in place of its placeholders. Those without a value
 // stay, except in names and replica counts, where they would only cause errors.
 func (s Scope) Fill(o *model.Object) *model.Object {
-	if !s.mayHaveVariables(o) || o.Repeated() || Disabled(o) {
+	hasDuplicateKeys := o.Repeated()
+	if !s.mayHaveVariables(o) || hasDuplicateKeys || Disabled(o) {
 		return o
 	}
 	root := o.Node()
@@ -51,7 +52,10 @@ func (s Scope) mayHaveVariables(o *model.Object) bool {
 	if !o.Mentions("$") {
 		return false
 	}
-	return s.byFlux() || o.Kind != "Secret" && o.Mentions("${")
+	if s.byFlux() {
+		return true
+	}
+	return o.Kind != "Secret" && o.Mentions("${")
 }
 
 // Disabled reports whether an object opts out of substitution.
@@ -61,22 +65,23 @@ func Disabled(o *model.Object) bool {
 	return label == "disabled" || annotation == "disabled"
 }
 
-// lookUp returns a variable's value and where it came from. A value that Flux is known to substitute
-// wins over the user's, which is the same in both revisions and would hide a change.
-func (s Scope) lookUp(name string) (value string, use model.Use, ok bool) {
-	given, isGiven := s.Given[name]
-	value, ok = s.Flux[name]
+// lookUp returns a variable's value, and how far reports can trust the result. If isSet is false, the
+// default in ${NAME:=default} applies.
+func (s Scope) lookUp(name string) (value string, use model.Use, isSet bool) {
+	userValue, setByUser := s.Given[name]
+	fluxValue, setByFlux := s.Flux[name]
+	certainlySetByFlux := setByFlux && !s.Assumed
 	switch {
-	case isGiven && ok && !s.Assumed && given != value:
-		return value, model.FluxValueKept, true
-	case isGiven:
-		return given, model.ValueGiven, true
-	case !ok && !s.Complete: // a default applies here, but an unknown source may set the variable
-		use = model.DefaultUsed
+	case setByUser && certainlySetByFlux && userValue != fluxValue:
+		// The user's value is the same in both revisions, and would hide an edit of the Kustomization.
+		return fluxValue, model.FluxValueKept, true
+	case setByUser:
+		return userValue, model.ValueGiven, true
+	case !setByFlux && !s.Complete:
+		return "", model.DefaultUsed, false // an unknown source may set the variable
 	case s.Assumed:
-		use = model.ValueAssumed
-	default:
-		use = model.ValueGiven
+		return fluxValue, model.ValueAssumed, setByFlux
 	}
-	return value, use, ok
+	// Flux sets the variable, or nothing does. Then even the default is as certain as a given value.
+	return fluxValue, model.ValueGiven, setByFlux
 }

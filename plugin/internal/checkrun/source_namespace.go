@@ -31,18 +31,23 @@ func (r reader) poolsInWrongNamespace(ctx context.Context, desired, state *model
 	if err != nil {
 		return nil
 	}
-	isChosen := assumed != "default" // a namespace that the user chose is trusted if it has pools
-	if isChosen && slices.ContainsFunc(existing, func(o *model.Object) bool { return o.Namespace == assumed }) {
-		return nil
+	isChosenByUser := assumed != "default"
+	hasPools := slices.ContainsFunc(existing, func(o *model.Object) bool { return o.Namespace == assumed })
+	if isChosenByUser && hasPools {
+		return nil // --namespace is neither missing nor misspelled
 	}
 
-	namespaces := map[model.Reference][]string{}
+	type kindAndName struct {
+		kind model.GroupKind
+		name string
+	}
+	namespaces := map[kindAndName][]string{}
 	for _, o := range existing {
-		name := model.Reference{GroupKind: o.GroupKind(), Namespace: assumed, Name: o.Name}
-		namespaces[name] = append(namespaces[name], o.Namespace)
+		key := kindAndName{o.GroupKind(), o.Name}
+		namespaces[key] = append(namespaces[key], o.Namespace)
 	}
 	for _, o := range created {
-		if others := namespaces[o.Reference()]; len(others) > 0 {
+		if others := namespaces[kindAndName{o.GroupKind(), o.Name}]; len(others) > 0 {
 			return []model.Problem{wrongNamespaceProblem(o, lists.SortedUnique(others))}
 		}
 	}

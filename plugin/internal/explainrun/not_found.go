@@ -29,34 +29,44 @@ func checkNamedPools(req *Request, sc scope, search namespaceSearch) error {
 	name := sc.unmatchedNames[0]
 	namespace := sc.query.namespace
 	if deployments := namedDeployments(sc.snapshot, namespace, name); len(deployments) > 0 {
+		// The name is that of a MachineDeployment of HyperShift, which is explained only through its NodePool.
 		return errors.New(missingNodePoolMessage(deployments[0]))
 	}
 
-	elsewhere := otherNamespacesOf(name, sc, search)
-	where := "in the cluster"
+	namespaceHint := otherNamespacesOf(name, sc, search) // "it is in ...", or empty
+	isInOtherNamespace := namespaceHint != ""
+
+	var where string
 	switch {
-	case !req.readsCluster() && namespace != "" && elsewhere != "":
-		where = "in namespace " + namespace + " of the input"
-	case !req.readsCluster():
-		where = "in the input, which has " + poolCount(sc.totalPools)
-	case namespace != "":
+	case req.readsCluster() && namespace != "":
 		where = "in namespace " + namespace + " of the cluster"
+	case req.readsCluster():
+		where = "in the cluster"
+	case namespace != "" && isInOtherNamespace:
+		where = "in namespace " + namespace + " of the input"
+	default:
+		where = "in the input, which has " + poolCount(sc.totalPools)
 	}
 
-	var unselectedNames []string
-	for o := range sc.excluded {
-		unselectedNames = append(unselectedNames, o.Name)
-	}
-	similar, hasSimilar := model.ClosestWord(name.Name, lists.SortedUnique(unselectedNames))
-	switch {
-	case elsewhere != "":
-		where += ": " + elsewhere
+	var suggestion string
+	switch similar, hasSimilar := sc.similarPoolName(name.Name); {
+	case isInOtherNamespace:
+		suggestion = ": " + namespaceHint
 	case hasSimilar:
-		where += ": did you mean " + similar + "?"
+		suggestion = ": did you mean " + similar + "?"
 	case search.provesNoPools():
-		where += ", which has no pools: " + live.ManagementClusterHint
+		suggestion = ", which has no pools: " + live.ManagementClusterHint
 	}
-	return fmt.Errorf("%w%s", notFound(sc.unmatchedNames, where), refusalHint(sc.snapshot))
+	return fmt.Errorf("%w%s", notFound(sc.unmatchedNames, where+suggestion), refusalHint(sc.snapshot))
+}
+
+// similarPoolName searches the pools that were read but not selected.
+func (sc scope) similarPoolName(mistyped string) (string, bool) {
+	var names []string
+	for o := range sc.excluded {
+		names = append(names, o.Name)
+	}
+	return model.ClosestWord(mistyped, lists.SortedUnique(names))
 }
 
 // notFound returns an error in kubectl's style for names that match no pool.
@@ -81,17 +91,17 @@ func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
 		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(part.Kind), part.Name, placeSearchedFor(req, part), refusalHint(sc.snapshot))
 	}
 
-	var wordsOfSecrets []string
+	var secretArgs []string // the command's arguments that name Secrets
 	for _, part := range sc.machinesAndSecrets.found {
 		if part.Kind == poolname.Secret {
-			wordsOfSecrets = append(wordsOfSecrets, part.Words...)
+			secretArgs = append(secretArgs, part.Words...)
 		} else if part.pool == nil {
 			return errors.New(machineWithoutPool(sc.snapshot, part.object))
 		}
 	}
 
-	namesPoolsToo := slices.ContainsFunc(sc.query.names, func(n poolname.Ref) bool { return !slices.Contains(wordsOfSecrets, n.Text) })
-	if len(wordsOfSecrets) > 0 && namesPoolsToo {
+	namesPoolsToo := slices.ContainsFunc(sc.query.names, func(n poolname.Ref) bool { return !slices.Contains(secretArgs, n.Text) })
+	if len(secretArgs) > 0 && namesPoolsToo {
 		return errors.New("name either Secrets or pools, but not both: explain prints a different report for each")
 	}
 	return nil

@@ -15,8 +15,8 @@ import (
 type Checkout struct {
 	// Pins are its RenderPin files.
 	Pins []PinFile
-	// Place returns the file that a pin at path would be, whether or not it exists. It is nil in the base
-	// of a check that has no earlier revision.
+	// Place returns a PinFile for any path, so that a pin of the other revision can be rendered from the
+	// files of this one. It is nil if there is no base revision.
 	Place func(path string) PinFile
 }
 
@@ -28,7 +28,7 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	unmatchedBasePins, basePinErrors := loadBasePins(ctx, base.Pins)
 
 	var out Result
-	var redirectedBasePins []*loadedPin
+	var redirectedBasePins []*loadedPin // the change points these at another chart
 	for _, file := range head.Pins {
 		pin, err := file.Reader.Pin(ctx, file.Name)
 		if err != nil && file.isForKRMFunction(ctx) {
@@ -46,7 +46,7 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 		}
 
 		baseOutput := base.outputFor(ctx, headPin, basePin)
-		if unreadable := basePinErrors[file.Path]; unreadable != nil && baseOutput.Side == nil {
+		if unreadable := basePinErrors[file.Path]; unreadable != nil && !baseOutput.hasOutput() {
 			baseOutput.Unavailable = unreadable
 		}
 
@@ -60,7 +60,8 @@ func Pins(ctx context.Context, head, base Checkout) (Result, error) {
 	// The base pins that no head pin has matched are those that the change deletes.
 	out.Subjects = len(head.Pins) + len(unmatchedBasePins)
 	for _, removed := range slices.Concat(unmatchedBasePins, redirectedBasePins) {
-		result, err := checkRemovedPin(ctx, &loadedPin{head.Place(removed.Path), removed.Pin}, removed)
+		asIfStillInHead := &loadedPin{head.Place(removed.Path), removed.Pin}
+		result, err := checkRemovedPin(ctx, asIfStillInHead, removed)
 		if err != nil {
 			return out, err
 		}
@@ -117,7 +118,7 @@ func findBasePin(headPin *loadedPin, base []*loadedPin, head []PinFile) *loadedP
 // checkPin renders the output of a pin, and compares it with the fingerprint that the pin stores and with the
 // output of the base.
 func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result, error) {
-	head, err := headPin.Reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
+	headOutput, err := headPin.Reader.PinnedSide(ctx, headPin.Name, headPin.Pin)
 
 	// Output that a build generates is missing from every checkout. That is an error only if the base
 	// had the output.
@@ -130,15 +131,18 @@ func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result,
 		return model.Result{}, err
 	}
 
-	c := AgainstPin(headPin.Name, headPin.Pin, head)
-	c.Base = base.Side
-	out := model.Run(render.Rules(), c)
-	if base.Side == nil && base.Unavailable != nil {
+	comparison := AgainstPin(headPin.Name, headPin.Pin, headOutput)
+	comparison.Base = base.Side
+	out := model.Run(render.Rules(), comparison)
+	if !base.hasOutput() && base.Unavailable != nil {
 		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", headPin.Name, base.Unavailable),
 			"raise the version if the change alters the output"))
 	}
 	return out, nil
 }
+
+// hasOutput reports whether the base's output is known, from a render or from the digests in its pin.
+func (b Base) hasOutput() bool { return b.Side != nil }
 
 func (p *loadedPin) namesOtherChartThan(before *loadedPin) bool {
 	if p.Spec.Chart == nil || before.Spec.Chart == nil {

@@ -8,7 +8,15 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// archiveEntries returns a part for each entry of a cloud-config archive, which is a YAML list.
+// archiveEntries splits a cloud-config archive, which is cloud-init's YAML form of a multipart message:
+//
+//	#cloud-config-archive
+//	- type: text/x-shellscript
+//	  content: |
+//	    #!/bin/sh
+//	    kubeadm join
+//
+// Each part remembers where the Terraform module wrote it, so that findings can point there.
 func (p Part) archiveEntries() []Part {
 	root := p.document()
 	if root == nil || root.Kind != yaml.SequenceNode {
@@ -38,22 +46,25 @@ func (p Part) archiveEntry(entry *yaml.Node) Part {
 			}
 		}
 	}
-	part.body = text{{chars: content.Value, at: p.rangeOf(content)}}.lines()
+	contentWithPosition := text{{chars: content.Value, at: p.rangeOf(content)}}
+	part.body = contentWithPosition.lines()
 	return part
 }
 
-// rangeOf returns the position of an entry's content in the module's source, with all lines of a block
-// scalar.
-func (p Part) rangeOf(scalar *yaml.Node) hcl.Range {
-	keyAt := p.lineOf(scalar).positionOf("content")
-	nextLine := scalar.Line // YAML counts lines from 1, and p.body from 0.
-	if scalar.Style != yaml.LiteralStyle || nextLine >= len(p.body) {
-		return keyAt
+// rangeOf returns where the Terraform module wrote an entry's content. That is the whole block below
+// `content: |` if the module spells it out, and else just the key.
+func (p Part) rangeOf(content *yaml.Node) hcl.Range {
+	keyInModule := p.lineOf(content).positionOf("content")
+	keyIndex := content.Line - 1 // in p.body, the lines of the archive
+	hasBlock := content.Style == yaml.LiteralStyle && keyIndex+1 < len(p.body)
+	if !hasBlock {
+		return keyInModule
 	}
-	blockAt := p.body[nextLine].start()
-	if followsKeyInSource := blockAt.Start.Line == keyAt.Start.Line+1; !followsKeyInSource {
-		return keyAt
+
+	blockInModule := p.body[keyIndex+1].start()
+	if blockInModule.Start.Line != keyInModule.Start.Line+1 {
+		return keyInModule // the block is generated, or inserted from elsewhere
 	}
-	blockAt.End.Line += strings.Count(scalar.Value, "\n")
-	return blockAt
+	blockInModule.End.Line += strings.Count(content.Value, "\n")
+	return blockInModule
 }

@@ -8,35 +8,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 )
 
-// evalTry returns the first argument of try that does not fail. One that is not fully known here may
-// still fail in a real apply, which makes the result unknown.
+// evalTry evaluates Terraform's try, which returns its first argument that does not fail.
+//
+// An argument with unknown parts, as in try(data.x.y.ids[0], ""), succeeds here but may fail in a real
+// apply. An ordinary run then gives an unknown result. Runs that explore branches assume each outcome in turn.
 func (s *scope) evalTry(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	var lastError hcl.Diagnostics
 	for n, expr := range call.Args {
-		v, read, diags := s.evaluateTracked(expr, names)
+		v, dependencies, diags := s.evaluateTracked(expr, names)
 		if diags.HasErrors() {
 			lastError = diags
 			continue
 		}
-		if call.ExpandFinal {
+		if call.ExpandFinal { // try(list...) is not modeled
 			return cty.DynamicVal, nil
 		}
 
 		// The cluster is assumed to have every output that the module tries to read.
-		foundClusterOutput := v.IsKnown() && read.has(s.run.evaluator.inputBit(contract.ClusterOutputs))
+		readsClusterOutputs := dependencies.has(s.run.evaluator.inputBit(contract.ClusterOutputs))
+		foundClusterOutput := readsClusterOutputs && v.IsKnown()
 		if cannotFail(expr, v) || foundClusterOutput {
 			return v, nil
 		}
 
-		// Success is like an unknown condition: later runs assume each outcome in turn.
-		s.run.recordDependency(readsUndecidedCondition)
+		s.run.recordDependency(readsUndecidedCondition) // tells the caller that there are branches to explore
 		if !s.run.exploresBranches() {
 			return cty.DynamicVal, nil
 		}
-		isLast := n == len(call.Args)-1
-		if isLast || v.IsKnown() || s.isAssumedToSucceed(expr) {
-			return v, nil
+		hasFallback := n < len(call.Args)-1
+		isWhollyUnknown := !v.IsKnown()
+		if hasFallback && isWhollyUnknown && !s.isAssumedToSucceed(expr) {
+			continue
 		}
+		return v, nil
 	}
 	return cty.DynamicVal, lastError
 }
@@ -48,7 +52,7 @@ func (s *scope) isAssumedToSucceed(expr hclsyntax.Expression) bool {
 
 // evalCan evaluates can. The result is unknown if the argument may still fail in a real apply.
 func (s *scope) evalCan(call *hclsyntax.FunctionCallExpr, names *hcl.EvalContext) cty.Value {
-	for _, expr := range call.Args {
+	for _, expr := range call.Args { // a valid call has exactly one
 		v, _, diags := s.evaluateTracked(expr, names)
 		if diags.HasErrors() {
 			continue

@@ -20,14 +20,10 @@ type UnknownCause struct {
 }
 
 // CauseOfUnknown finds out why expr is unknown. expr belongs to the resource at address, or to the root
-// module if that is empty.
+// module if that is empty. The search follows locals and the arguments of module calls, so with
+// `locals { config = yamldecode("a: 1") }`, the cause for local.config is "yamldecode()".
 func (r *Run) CauseOfUnknown(address string, expr hclsyntax.Expression) UnknownCause {
-	s := r.root
-	for _, other := range r.root.withDescendants() {
-		if strings.HasPrefix(address, other.addressPrefix) {
-			s = other
-		}
-	}
+	s := r.moduleContaining(address)
 
 	// Prefer a wholly unknown cause, and widen the search only if there is none.
 	for _, mode := range []searchMode{skipPartlyKnown, followPartlyKnownLocals, acceptPartlyKnown} {
@@ -39,7 +35,19 @@ func (r *Run) CauseOfUnknown(address string, expr hclsyntax.Expression) UnknownC
 	return UnknownCause{Text: "the expression", At: expr.Range()}
 }
 
-// searchMode says how a search treats a partly known value, such as a resource.
+// moduleContaining returns the innermost module instance whose prefix, such as "module.pool.", begins address.
+func (r *Run) moduleContaining(address string) *scope {
+	innermost := r.root
+	for _, s := range r.root.withDescendants() { // parents come first
+		if strings.HasPrefix(address, s.addressPrefix) {
+			innermost = s
+		}
+	}
+	return innermost
+}
+
+// searchMode says how a search treats a partly known value, such as a resource. The expression may use
+// only the known parts of such a value, so it is a less likely cause.
 type searchMode int
 
 const (
@@ -61,7 +69,7 @@ func (u *unknownSearch) searchExpr(s *scope, expr hclsyntax.Expression) UnknownC
 
 	for _, reference := range expr.Variables() {
 		v, _ := traverse(s.resolve(reference, emptyContext())) // a failure is unknown
-		v = exportsToUnknown(v)
+		v = exportsToUnknown(v)                                // so are the made-up values of var.captf_cluster_outputs
 		if !u.shouldFollow(v, reference) {
 			continue
 		}
@@ -93,11 +101,13 @@ func (u *unknownSearch) searchReference(s *scope, reference hcl.Traversal) Unkno
 	case "each", "count", "self":
 		return UnknownCause{}
 	case "var":
-		if s.call != nil && s.call.Arguments[shape.StepName(reference, 1)] != nil {
-			return u.searchExpr(s.parent, s.call.Arguments[shape.StepName(reference, 1)].Expr)
+		name := shape.StepName(reference, 1)
+		if isSetByCaller := s.call != nil && s.call.Arguments[name] != nil; isSetByCaller {
+			return u.searchExpr(s.parent, s.call.Arguments[name].Expr)
 		}
 	}
 
+	// If it is unknown which instances a resource has, the cause is in its count or for_each.
 	if r := shape.Resource(s.module, reference); r != nil {
 		if _, known := s.instances(r.Address(), r.Repetition); !known {
 			if found := u.searchExpr(s, cmp.Or(r.Count, r.ForEach, r.Enabled)); found.Text != "" {
@@ -108,6 +118,8 @@ func (u *unknownSearch) searchReference(s *scope, reference hcl.Traversal) Unkno
 	return UnknownCause{Text: s.addressPrefix + module.TraversalText(reference), At: reference.SourceRange()}
 }
 
+// unknownCall finds a call of a function that is not implemented here. KnownFunction accepts yamldecode,
+// although its result is always unknown.
 func unknownCall(expr hclsyntax.Expression) UnknownCause {
 	var found UnknownCause
 	_ = hclsyntax.VisitAll(expr, func(node hclsyntax.Node) hcl.Diagnostics { // the callback returns none

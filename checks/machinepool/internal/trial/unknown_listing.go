@@ -11,7 +11,7 @@ import (
 )
 
 // unknownMemberListing simulates a data source from which the module makes its provider IDs, but whose
-// schema is unknown. The module's own use shows which attributes list the pool's machines:
+// schema is unknown. The module's own use shows which attributes list the pool's members, its machines:
 //
 //	[for m in data.acme_machines.m.list : m.id]
 //
@@ -35,7 +35,10 @@ func (s *scope) unknownMemberListing(declared *module.Resource) map[string]cty.V
 // isSoleMemberListing reports whether, of the data sources behind the provider IDs, only this one can
 // list the machines, and does so in a single query.
 func (r *Run) isSoleMemberListing(declared *module.Resource) bool {
-	if !r.isAssumedToListMembers(declared) || !mayListMembers(declared) || declared.Repeated() {
+	feedsProviderIDs := r.isAssumedToListMembers(declared)
+	isSingleQuery := !declared.Repeated() // it has no count or for_each
+	isCandidate := feedsProviderIDs && isSingleQuery && mayListMembers(declared)
+	if !isCandidate {
 		return false
 	}
 	return !slices.ContainsFunc(r.evaluator.assumedMemberListings, func(other *module.Resource) bool {
@@ -43,12 +46,11 @@ func (r *Run) isSoleMemberListing(declared *module.Resource) bool {
 	})
 }
 
-// mayListMembers is false for a data source that is known to read something else, or that is read once
-// per member.
+// mayListMembers consults our table of data source types, and guesses for a type that it lacks.
 func mayListMembers(declared *module.Resource) bool {
 	facts := typeFactsOf(declared)
 	if facts == noTypeFacts {
-		return !declared.Repeated()
+		return !declared.Repeated() // with count or for_each, it probably reads one member each time
 	}
 	return facts.Members != nil
 }
@@ -92,13 +94,15 @@ func (s *scope) referencedAttribute(expr hclsyntax.Expression, declared *module.
 	for range maxHops {
 		switch x := expr.(type) {
 		case *hclsyntax.FunctionCallExpr:
-			if len(x.Args) == 0 || x.Name != "try" && x.Name != "coalesce" {
+			prefersFirstArgument := x.Name == "try" || x.Name == "coalesce"
+			if !prefersFirstArgument || len(x.Args) == 0 {
 				return ""
 			}
 			expr = x.Args[0]
 		case *hclsyntax.ScopeTraversalExpr:
 			l := s.localOf(x.Traversal)
-			if l == nil || len(x.Traversal) != 2 {
+			isWholeLocal := l != nil && len(x.Traversal) == 2 // local.NAME
+			if !isWholeLocal {
 				return attributeOf(x.Traversal, declared)
 			}
 			expr = l.Expr

@@ -48,6 +48,8 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	}
 
 	result := t.comparePool(p, before, after)
+
+	// Each of these may turn the answer into "unknown".
 	result = t.doubtIfMayRollAnyway(result, p, before, after)
 	result = t.doubtIfTemplateMayBeRefused(result, before, after)
 	return t.doubtIfDeferred(result, p)
@@ -69,6 +71,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 		return unchanged()
 	}
 
+	// The input may lack the ClusterClass or some of its templates.
 	classNote, classIncomplete := t.missingClassNote()
 	needsWholeClass := classIncomplete && t.dependsOnMissingParts(p, comparison, before, after)
 
@@ -82,37 +85,41 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 		}
 	}
 
-	var result outcome
+	withCausesAndSchedule := func(result outcome) outcome {
+		return result.because(t.findCauses(p, result.rolls)).scheduled(comparison.due, comparison.strategy)
+	}
+	mayCatchUpOnUpgrade := t.deferrals[p.key] == resumedMaybeBehind && fixedImageField == ""
 	switch {
 	case needsWholeClass:
-		result = unknown(classNote)
-	case comparison.manualReason != "":
-		result = unknown(manualRolloutNote(p.title(), comparison.manualReason))
+		return withCausesAndSchedule(unknown(classNote))
+	case comparison.manualReason != "": // the provider does not start the rollout by itself
+		return withCausesAndSchedule(unknown(manualRolloutNote(p.title(), comparison.manualReason)))
 	case comparison.replaces:
 		p.TemplateChanges = t.templateChanges(before, after)
 		p.orderRemedy = p.generatedOrderRemedy(before, after)
 		return replaces(comparison.strategy, t.findCauses(p, Yes)).scheduled(comparison.due, comparison.strategy)
 	case comparison.mayReplace:
-		result = unknown(unknownEffectNote(p.title(), "these settings"))
-	case t.deferrals[p.key] == resumedMaybeBehind && fixedImageField == "":
-		result = unknown(model.NotEvaluated{
+		return withCausesAndSchedule(unknown(unknownEffectNote(p.title(), "these settings")))
+	case mayCatchUpOnUpgrade:
+		return withCausesAndSchedule(unknown(model.NotEvaluated{
 			ID:      "machines",
 			Because: "upgrades of " + p.title() + " were deferred before this change, and the base does not show whether an upgrade is waiting",
 			How:     "add the " + p.Kind + " to --base, or use --base live",
-		})
-	default:
-		result = unchanged()
-		if reason := t.resumeReason(p); !reason.IsZero() {
-			result = unknown(pendingChangesNote(reason))
-		}
-		if comparison.due.IsZero() {
-			return result // no edit reaches the machines, so there is no cause to find
-		}
+		}))
 	}
-	return result.because(t.findCauses(p, result.rolls)).scheduled(comparison.due, comparison.strategy)
+
+	// No edit replaces machines now. But ending a pause or OnDelete lets earlier edits take effect.
+	result := unchanged()
+	if reason := t.resumeReason(p); !reason.IsZero() {
+		result = unknown(pendingChangesNote(reason))
+	}
+	if isScheduledForLater := !comparison.due.IsZero(); isScheduledForLater {
+		return withCausesAndSchedule(result)
+	}
+	return result
 }
 
-// isDescribedMachinePool reports whether p is a MachinePool whose provider has a data file.
+// isDescribedMachinePool reports whether p is a MachinePool whose provider's rollout behaviour is known.
 func (p *pool) isDescribedMachinePool(description *provider.Kind) bool {
 	return p.isWorkerEntry() && description.Described()
 }

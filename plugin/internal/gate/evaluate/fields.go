@@ -75,16 +75,18 @@ func sections(object diff.Pair) []string {
 func (d differ) Same(p diff.Pair) bool {
 	switch {
 	case !p.New.Exists() && !d.removes(p.Path.Keys()):
-		return true
+		return true // The manifest omits a field that it is not known to own, such as a default.
 	case !p.Old.Exists() && !p.New.Exists(): // Each is absent or null.
 		dropsNulls := d.hasSchema || d.oldIsStored
 		return p.Old.Null() == p.New.Null() || dropsNulls
 	case p.Old.IsScalar() && p.New.IsScalar():
 		return d.sameScalar(p.Old, p.New)
 	}
-	emptyList := p.New.IsList() && len(p.New.Items()) == 0
-	mayBeDropped := d.oldIsStored && !p.Old.Exists()
-	return mayBeDropped && emptyList
+
+	// The values have different types. But a manifest may say `taints: []` where a controller has dropped it.
+	newIsEmptyList := p.New.IsList() && len(p.New.Items()) == 0
+	isAbsentFromServer := d.oldIsStored && !p.Old.Exists()
+	return newIsEmptyList && isAbsentFromServer
 }
 
 // removes reports whether leaving a field out of the manifest removes it from the object.
@@ -92,7 +94,8 @@ func (d differ) removes(path []string) bool {
 	if d.ownedByApply == nil {
 		return true
 	}
-	ownerIsKnown := d.ownedByApply.Certain && !slices.Contains(path, "*")
+	isInListItem := slices.Contains(path, "*") // the path does not say which item
+	ownerIsKnown := d.ownedByApply.Certain && !isInListItem
 	return ownerIsKnown && d.ownedByApply.Get(path...).Owned()
 }
 
@@ -110,13 +113,20 @@ func isNumberOrBool(v model.Value) bool {
 	return isBool || slices.Contains([]string{"!!int", "!!float"}, v.Tag())
 }
 
-// pairItems pairs the items of equally long lists by position, and those of other lists by name. From
-// [a, b] to [a, c, b], only c differs. An item that changes its order counts as different, since order may matter.
+// pairItems pairs the items of equally long lists by position, and those of other lists by name.
 func pairItems(p diff.Pair) []diff.Part {
-	if parts, ok := p.ItemsByIndex(); ok {
+	if parts, sameLength := p.ItemsByIndex(); sameLength {
 		return parts
 	}
+	return pairItemsInOrderByName(p)
+}
 
+// pairItemsInOrderByName walks both lists once. An unmatched item counts as different whatever its
+// content. That includes one that has moved, since order may matter:
+//
+//	[a, b] to [a, c, b]   a and b are paired, and c is added
+//	[a, b] to [b, a, c]   only a is paired
+func pairItemsInOrderByName(p diff.Pair) []diff.Part {
 	var parts []diff.Part
 	anyItem := diff.Step{Kind: diff.ByIndex}
 	unmatched := func(old, changed model.Value) {
@@ -130,11 +140,11 @@ func pairItems(p diff.Pair) []diff.Part {
 	}
 	for _, item := range p.Old.Items() {
 		if !newNames[itemName(item)] || itemName(item) == "" {
-			unmatched(item, model.Value{})
+			unmatched(item, model.Value{}) // removed
 			continue
 		}
 		for len(unpairedNew) > 0 && itemName(unpairedNew[0]) != itemName(item) {
-			unmatched(model.Value{}, unpairedNew[0])
+			unmatched(model.Value{}, unpairedNew[0]) // inserted before item
 			unpairedNew = unpairedNew[1:]
 		}
 		if len(unpairedNew) == 0 {
@@ -145,7 +155,7 @@ func pairItems(p diff.Pair) []diff.Part {
 		unpairedNew = unpairedNew[1:]
 	}
 	for _, item := range unpairedNew {
-		unmatched(model.Value{}, item)
+		unmatched(model.Value{}, item) // appended
 	}
 	return parts
 }

@@ -20,7 +20,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A MachineSet without a MachineDeployment only adds and removes machines. Its template is for new ones.
+// A standalone MachineSet, which no MachineDeployment owns, never rolls: its template applies only to new
+// machines. But it loses machines if it is scaled down, or if a MachineDeployment adopts it.
 
 var machineSet = model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 
@@ -61,7 +62,7 @@ func adoptionHazard(mgmt management.Cluster, c *objectChange) string {
 	case model.MachineDeploymentKind:
 		for _, set := range objectsAfterChange(mgmt, machineSet, c.new.Namespace) {
 			if mgmt.IsNew(set.Reference()) {
-				continue
+				continue // it has no machines yet
 			}
 			if wouldAdoptAndReplace(c.new, set) && !selectsSet(c.old, set) {
 				return "its selector matches MachineSet " + set.Name + ", so the MachineDeployment may adopt that MachineSet and replace its machines"
@@ -126,8 +127,8 @@ func selectsSet(pool, set *model.Object) bool {
 	return false
 }
 
-// shrinkingMachineSets gives a verdict to each standalone MachineSet that is only scaled down, so that
-// the lost machines are counted.
+// shrinkingMachineSets returns a verdict for each standalone MachineSet that is scaled down, and has no
+// other harmful edit. It says that nothing rolls, but lets the gate count the lost machines like those of a pool.
 func shrinkingMachineSets(mgmt management.Cluster, sizes *size.Reader) []verdict.Pool {
 	var out []verdict.Pool
 	for _, o := range mgmt.Desired.List(machineSet, "") {
@@ -154,6 +155,7 @@ func shrinkingMachineSets(mgmt management.Cluster, sizes *size.Reader) []verdict
 	return out
 }
 
+// isVisibleUpdate is false if the sync deletes or recreates the object, or an unreadable value may change it.
 func isVisibleUpdate(o *apply.Outcome) bool {
 	return o.Action == apply.Update && o.WhyMayChange.IsZero()
 }

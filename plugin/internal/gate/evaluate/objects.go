@@ -25,7 +25,9 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 	relations := newRelations(change, mgmtResults, options.MachineKinds)
 	withoutOutput := findUnitsWithoutOutput(gaps)
 	changed := lists.Map(mgmtResults, func(evaluated mgmtResult) []*objectChange {
-		return withDefinitionHazards(changedObjects(evaluated.mgmt, relations, withoutOutput), evaluated.mgmt, relations, withoutOutput)
+		objects := changedObjects(evaluated.mgmt, relations, withoutOutput)
+		// Add the CRDs whose edit or removal endangers the objects of their kind.
+		return withDefinitionHazards(objects, evaluated.mgmt, relations, withoutOutput)
 	})
 
 	examiner := &objectExaminer{
@@ -45,7 +47,9 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 			examiner.fillInFacts(c, evaluated)
 
 			entry := reporter.toChange(c, evaluated)
-			if entry.Disposition == Outside && c.base == clusterBase {
+			isUnrelatedToMachines := entry.Disposition == Outside
+			comparesWithCluster := c.base == clusterBase
+			if isUnrelatedToMachines && comparesWithCluster {
 				continue // unrelated objects are not read from a cluster, so they all look new
 			}
 			out = append(out, entry)
@@ -54,8 +58,7 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 	return out
 }
 
-// changedObjects lists the objects that differ in one management cluster. The definition of a unit,
-// such as a HelmRelease, is accounted for with that unit.
+// changedObjects lists the objects that differ in one management cluster.
 func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
 	var out []*objectChange
 	if len(mgmt.SyncPlan.Outcomes()) == 0 { // plain manifests, which no unit delivers
@@ -67,29 +70,41 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 		return out
 	}
 	for _, o := range mgmt.SyncPlan.Outcomes() {
-		object := syncplan.LastManifest(o)
-		switch {
-		case !o.Changes(), object == nil, !mgmt.SyncPlan.Reports(object): // nothing to report
-		case withoutOutput.ExplainsAbsence(o): // it only looks removed, because its unit does not render
-		case relations.definesUnit(object) && !manifest.IsWrapper(o.GroupKind): // see accountForUnits
-		case relations.definesUnit(object): // A ManifestWork or the like may also embed the Namespace of a pool.
-			if c := changeOf(mgmt, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
-				out = append(out, c)
-			}
-		default:
-			if c := changeOf(mgmt, o); c != nil {
-				out = append(out, c)
-			}
+		if c := reportableChange(mgmt, o, relations, withoutOutput); c != nil {
+			out = append(out, c)
 		}
 	}
 	return out
+}
+
+// reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
+func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
+	object := syncplan.LastManifest(o)
+	if !o.Changes() || object == nil || !mgmt.SyncPlan.Reports(object) {
+		return nil
+	}
+	if withoutOutput.ExplainsAbsence(o) {
+		return nil // it only looks removed, because its chart or kustomization does not render
+	}
+	if !relations.definesUnit(object) {
+		return changeOf(mgmt, o)
+	}
+
+	// An object that delivers others, such as a HelmRelease, is left to accountForUnits. The exception is
+	// a wrapper, such as a ManifestWork, whose change endangers an embedded Namespace with pools.
+	if manifest.IsWrapper(o.GroupKind) {
+		if c := changeOf(mgmt, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
+			return c
+		}
+	}
+	return nil
 }
 
 // changeOf turns what a sync does to an object into its change, or nil.
 func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 	old := cmp.Or(mgmt.FindInBase(o.Reference), syncplan.First(o.Old))
 	changed := mgmt.FindInDesired(o.Reference)
-	// If a hook that installs a controller is recreated, it is compared like an update.
+	// A sync may delete and recreate a hook Job that installs a controller. That counts as an update.
 	reinstalls := o.Action == apply.Recreate && changed != nil && install.InstallsController(changed)
 	if syncplan.MayDelete(o) && !reinstalls {
 		return &objectChange{action: deleted, old: old}
@@ -98,7 +113,7 @@ func changeOf(mgmt management.Cluster, o *apply.Outcome) *objectChange {
 		return nil // it was dropped because its name is unknown, which fails the gate
 	}
 	if o.Action == apply.Keep && len(changedFields(old, changed)) == 0 {
-		return &objectChange{action: kept, old: old, new: changed}
+		return &objectChange{action: kept, old: old, new: changed} // no longer applied, but not pruned
 	}
 	return compareObjects(old, changed, cmp.Or(o.WhyMayChange.String(), whyAmbiguous(o)))
 }

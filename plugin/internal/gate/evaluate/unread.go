@@ -32,7 +32,8 @@ type fileRisk struct {
 
 // scriptInputDetector looks for those signs. Its function fields compute their results when first needed.
 type scriptInputDetector struct {
-	change       *pipeline.Change
+	change *pipeline.Change
+	// machineKinds count as machine-related, besides those of Cluster API and HyperShift.
 	machineKinds []kinds.Link
 	// baseHasMachines and headHasMachines say whether anything rendered from that revision has some.
 	baseHasMachines, headHasMachines func() bool
@@ -105,8 +106,11 @@ func anyUnit(*target.Unit) bool { return true }
 // includeUnit selects the releases whose charts are tried.
 func (d scriptInputDetector) riskFromSharedKey(name string, includeUnit func(*target.Unit) bool) *fileRisk {
 	before, after := d.change.Files[name].ChangedKeys()
-	if len(before)+len(after) == 0 || d.valuesOfUninstalledCharts()[name] { // those are evaluated with their chart
+	if changesValues := len(before)+len(after) > 0; !changesValues {
 		return nil
+	}
+	if d.valuesOfUninstalledCharts()[name] {
+		return nil // the file is evaluated together with its chart
 	}
 
 	for _, c := range d.charts() {
@@ -144,8 +148,8 @@ func findValuesOfUninstalledCharts(change *pipeline.Change) map[string]bool {
 	return names
 }
 
-// deliversMachines ignores the units of the setting `releases`, which must not excuse the values files
-// of undeclared clusters.
+// deliversMachines reports whether any unit renders machines. The entries of the setting `releases` do not
+// count: a user who has listed envs/dev.yaml there may still install envs/prod.yaml from a script.
 func deliversMachines(units []*target.Unit, machineKinds []kinds.Link) bool {
 	for _, u := range units {
 		if !u.IsDeclared() && target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds)) {

@@ -26,7 +26,7 @@ func (t *poll) traceClusterPools(ctx context.Context, list []Pool) error {
 	}
 	var topologyPools []topologyPool
 	for _, p := range list {
-		t.tracer.hadPools[clusterOf(p)] = true
+		t.tracer.hadPools[clusterOf(p)] = true // remembered for later polls
 		if isDeleting(p.Object) {
 			continue
 		}
@@ -83,21 +83,28 @@ func isManagedByTopology(p Pool, cluster *model.Object) bool {
 	if cluster == nil || !hasTopology(cluster) {
 		return false
 	}
-	entry, worker := EntryOf(p.Object)
-	return !worker || entry != ""
+	nameInTopology, isWorker := EntryOf(p.Object)
+	if !isWorker {
+		return true // a topology always manages the control plane
+	}
+	return nameInTopology != ""
 }
 
 func clusterOf(p Pool) model.Reference {
 	return model.Reference{GroupKind: pools.ClusterKind, Namespace: p.Namespace, Name: p.Cluster}
 }
 
-// poolSpecDelay returns the delay of an edit of the pool itself, or of the instance group of a MachinePool.
+// poolSpecDelay returns the delay of an edit of the pool itself, or of a MachinePool's instance group,
+// such as its AWSMachinePool.
 func (t *poll) poolSpecDelay(p Pool) Delay {
+	// A controller has seen an edit once any condition has the new generation. It has finished only when
+	// status.observedGeneration has it too.
+	unseen := observedGenerationDelay(p.Object)
 	var unfinished Delay
 	if done, ok := p.Get("status", "observedGeneration").Int(); ok && done < generation(p.Object) {
 		unfinished = newDelay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
-	d := firstDelay(observedGenerationDelay(p.Object), unfinished, t.instanceGroupDelay(p))
+	d := firstDelay(unseen, unfinished, t.instanceGroupDelay(p))
 	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.input.Now).Active() {
 		return markPaused(d)
 	}
@@ -109,9 +116,9 @@ func topologyCondition(cluster *model.Object) (conditions.Condition, bool) {
 	return c, c.Type != ""
 }
 
-// topologyDelay reads the condition TopologyReconciled, which the topology controller writes after the
-// pools. The Cluster's status.observedGeneration comes from another controller. Other reasons for a
-// false condition concern upgrades, which the health of a pool covers.
+// topologyDelay says whether the topology controller has processed the Cluster's latest spec. Only the
+// condition TopologyReconciled shows that, since another controller writes status.observedGeneration.
+// The condition is also False during an upgrade. That is no delay here, because the pool's health shows it.
 func topologyDelay(cluster *model.Object) Delay {
 	c, found := topologyCondition(cluster)
 	switch {
@@ -130,7 +137,7 @@ func topologyDelay(cluster *model.Object) Delay {
 // removalDelay is the delay of a pool that its topology no longer lists.
 func (pool topologyPool) removalDelay() Delay {
 	entry, _ := EntryOf(pool.Object)
-	for _, workers := range workerLists {
+	for _, workers := range workerLists { // machineDeployments and machinePools
 		if workers.kind == pool.GroupKind() && !slices.Contains(workers.entries(pool.cluster), entry) {
 			return newDelay(Underway, pool.cluster, "NotDeleted", "pool %s was removed from the topology, and is not deleted yet", entry)
 		}
@@ -146,7 +153,7 @@ func (pool topologyPool) versionDelay() Delay {
 	for _, workers := range workerLists {
 		for _, item := range topology.Get("workers", workers.field).Items() {
 			if workers.kind == pool.GroupKind() && item.Get("name").Text() == entry {
-				want = cmp.Or(item.Get("version").Text(), want)
+				want = cmp.Or(item.Get("version").Text(), want) // a pool may pin its own version
 			}
 		}
 	}

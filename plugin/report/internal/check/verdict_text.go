@@ -42,8 +42,7 @@ func (v *Verdict) lastLine() string {
 	return text
 }
 
-// knowsOfRollouts reports whether some pool is certain to roll or to be deleted. The verdict then begins
-// with that, and has no room for the reason why other pools are unknown.
+// knowsOfRollouts reports whether some pool is certain to roll or to be deleted.
 func (v *Verdict) knowsOfRollouts() bool {
 	return len(v.Impact[Deleted])+len(v.Impact[rollout.Yes]) > 0
 }
@@ -74,11 +73,11 @@ func (v *Verdict) headline() headline {
 	return headlineNoPools
 }
 
-// summary joins the parts of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
-// Failed checks and refusals by admission come first, because no approval overrides them.
+// summary joins the clauses of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
+// Failures of lint and render-version come first, because no approval overrides them.
 func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	parts := v.headlineTexts(describePools)
-	if v.run.status == statusIncomplete { // The reason for a failure goes first.
+	if v.failsAsIncomplete() { // The reason for a failure goes first.
 		parts = slices.Insert(parts, 0, v.incompleteChecksText())
 	} else {
 		parts = append(parts, v.incompleteChecksText())
@@ -91,14 +90,21 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	return display.JoinNonEmpty("; ", parts...)
 }
 
+// failsAsIncomplete reports whether the run fails because of unexamined input, as with --require-complete.
+func (v *Verdict) failsAsIncomplete() bool { return v.run.status == statusIncomplete }
+
 // headlineTexts returns the parts that say whether anything rolls. Some may be empty.
 func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []string {
 	later := ""
 	if list := v.Impact[Later]; len(list) > 0 {
 		later = "rolls later " + describePools(list)
 	}
-	refusal := v.refused.String()
+	refusal := v.refused.String() // what the API server would refuse
+
+	// "nothing rolls" sounds like a pass. So it follows the reason for a failure, if there is one, and is
+	// qualified by a clause such as "1 changed file was not read".
 	refusalOrFailure := cmp.Or(refusal, v.failureText())
+	unreadFiles := v.unreadText()
 
 	switch v.headline() {
 	case headlineRolls:
@@ -107,13 +113,14 @@ func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []
 		return []string{refusal, v.mayRollText() + v.unknownText()}
 	case headlineRollsLater:
 		if v.run.status == statusBlocked { // "not allowed" must be followed by what is not allowed.
-			return []string{refusalOrFailure, later, v.unreadText()}
+			return []string{refusalOrFailure, later, unreadFiles}
 		}
-		return []string{refusalOrFailure, "nothing rolls now", later, v.unreadText()}
+		return []string{refusalOrFailure, "nothing rolls now", later, unreadFiles}
 	case headlineNothingRolls:
-		return []string{refusalOrFailure, v.nothingRollsText(), v.unreadText()}
+		return []string{refusalOrFailure, v.nothingRollsText(), unreadFiles}
 	case headlineNoPools:
-		// There is usually no verdict at all. One that names incomplete checks must not hide a failure.
+		// Without pools, the line is usually empty. If it mentions incomplete checks, it must mention a
+		// failure too, or it would look like a pass.
 		if v.hasIncompleteChecks() {
 			return []string{refusalOrFailure}
 		}
@@ -148,7 +155,7 @@ func (v *Verdict) headlineNamesMissingInput() bool {
 	switch {
 	case v.unknown.mayRoll():
 		return true
-	case v.run.status == statusIncomplete: // The reason for the failure is stated in any case.
+	case v.failsAsIncomplete(): // The reason for the failure is stated in any case.
 		return false
 	}
 	return v.headline() == headlineNothingRolls && v.unreadParts > 0 // "nothing rolls in what could be read"
@@ -176,7 +183,7 @@ func (v *Verdict) failureText() string {
 	switch {
 	case hasUnmentionedFindings:
 		return "the change has " + display.Count(v.run.failingCount, string(v.run.severity))
-	case v.run.status == statusIncomplete && !v.hasIncompleteChecks():
+	case v.failsAsIncomplete() && !v.hasIncompleteChecks():
 		return "not everything was evaluated"
 	}
 	return ""
@@ -185,7 +192,7 @@ func (v *Verdict) failureText() string {
 // rolloutWarnings says if machines are replaced more than once, or if new machines would not start.
 func (v *Verdict) rolloutWarnings() string {
 	text := ""
-	if v.totalReplacements > 0 {
+	if upgradeHasSeveralSteps := v.totalReplacements > 0; upgradeHasSeveralSteps {
 		text = ", with "
 		if slices.ContainsFunc(v.Impact[rollout.Yes], func(r rollout.Rollout) bool { return r.Machines == nil }) {
 			text += "at least "

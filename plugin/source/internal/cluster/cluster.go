@@ -98,11 +98,19 @@ type scope struct {
 	namespace string
 }
 
-// Absent lists the Primary (essential) kinds that the cluster does not serve, so that none exist.
+// Absent lists the Primary kinds that are not installed, which is allowed if they are Optional too.
 func (r *Reading) Absent() []Resource { return r.absent }
 
-// List runs the listings in parallel. A resource that is forbidden or not installed is recorded as a
-// problem. If it is Primary, that is an error.
+// List runs the listings in parallel. Two fields of a Resource decide what a failure means. It is Primary
+// if the command cannot work without seeing its objects, and Optional if its CRD need not be installed:
+//
+//	                       not installed   forbidden
+//	Primary                error           error
+//	Primary and Optional   empty list      error
+//	Optional               empty list      problem
+//	neither                problem         problem
+//
+// A problem is recorded in the Reading, and the command goes on.
 func (c *Cluster) List(ctx context.Context, wanted []Listing) (*Reading, error) {
 	parts := make([]Reading, len(wanted))
 	err := parallel.UntilError(ctx, len(wanted), wanted, func(ctx context.Context, i int, l Listing) error {
@@ -119,7 +127,7 @@ func (c *Cluster) List(ctx context.Context, wanted []Listing) (*Reading, error) 
 }
 
 func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
-	served, err := c.apis.find(ctx, l.Resource)
+	served, err := c.apis.find(ctx, l.Resource) // a wildcard, which has no Kind, can match several
 	if err != nil {
 		return err // a discovery error is not specific to this resource
 	}
@@ -136,8 +144,6 @@ func (c *Cluster) list(ctx context.Context, l Listing, out *Reading) error {
 	return nil
 }
 
-// handleNotInstalled handles a kind that the cluster does not serve. An Optional kind need not be
-// installed, and counts as an empty list. Any other is an error if it is Primary, and else a problem.
 func (c *Cluster) handleNotInstalled(r Resource, out *Reading) error {
 	switch {
 	case r.Optional:
@@ -182,7 +188,8 @@ func (c *Cluster) handleListError(r Resource, namespace string, err error, out *
 		return nil
 	}
 	gone := apierrors.IsNotFound(err)
-	if r.Primary || !apierrors.IsForbidden(err) && !gone {
+	isTolerable := gone || apierrors.IsForbidden(err)
+	if r.Primary || !isTolerable {
 		return c.listError(r, err)
 	}
 	where, role := "in the cluster", "a ClusterRole"

@@ -16,10 +16,11 @@ import (
 // ReviewAdvice is the last remedy for whatever cannot be evaluated.
 const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
 
-// hiddenChangesByDependent finds the objects that may change although their rendered manifests do not. If a
-// template takes its image from an encrypted value whose ciphertext changes, both revisions show the same
-// placeholder, and the template's Outcome has a WhyMayChange. The result maps each object that depends on
-// the template, such as its pool, to that Outcome.
+// hiddenChangesByDependent finds the objects that may change although their rendered manifests do not.
+//
+// Suppose that a machine template takes its image from a Helm value that SOPS encrypts, and the ciphertext
+// is edited. Both revisions render the same placeholder, so only WhyMayChange of the template's Outcome
+// shows the edit. The result maps each user of the template, such as its pool, to that Outcome.
 func hiddenChangesByDependent(plan *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byDependent := map[model.Reference]*apply.Outcome{}
 	for _, o := range plan.Outcomes() {
@@ -58,7 +59,8 @@ func claimsMachinesStay(p verdict.Pool, outcome *apply.Outcome) bool {
 	if p.Rolls != rollout.No {
 		return false
 	}
-	return !p.Empty() && !certainlyNew(outcome)
+	hasNoMachinesYet := p.Empty() || certainlyNew(outcome)
+	return !hasNoMachinesYet
 }
 
 func certainlyNew(o *apply.Outcome) bool {
@@ -68,16 +70,19 @@ func certainlyNew(o *apply.Outcome) bool {
 	return o.Action == apply.Create && o.WhyMayChange.IsZero()
 }
 
-// cannotRoll reports whether an unknown verdict can safely become "no". Between two git revisions, that
-// is so if none of the pool's inputs changed, or if the pool is new and has placeholders, which made
-// its verdict unknown.
+// cannotRoll reports whether a pool that the rules could not evaluate is certain not to roll. outcome is
+// what the sync does to the pool's object. Only a comparison of two git revisions can prove this.
 func cannotRoll(mgmt management.Cluster, r *rollout.Rollout, outcome *apply.Outcome) bool {
-	switch {
-	case outcome == nil, !mgmt.Change.ComparesRevisions():
+	if outcome == nil || !mgmt.Change.ComparesRevisions() {
 		return false
-	case certainlyNew(outcome):
+	}
+	if certainlyNew(outcome) {
+		// The rules stopped at a placeholder such as ${VERSION}. No value of it makes a new pool roll.
 		return len(outcome.Desired[0].Placeholders) > 0
-	case mgmt.SyncPlan.IsAffected(outcome.Reference):
+	}
+
+	// An existing pool stays as it is if the change touches neither it nor any object that the rules read.
+	if mgmt.SyncPlan.IsAffected(outcome.Reference) {
 		return false
 	}
 	for _, input := range r.Inputs {
