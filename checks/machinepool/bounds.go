@@ -32,7 +32,7 @@ type fixedLimits struct {
 	areSet bool
 	// pinned says whether both equal var.replicas. No < Maybe < Yes, so min is "and" and max is "or".
 	pinned flow.Certainty
-	// wrong are the settings that certainly differ from var.replicas.
+	// wrong are the places where a limit is set to a value that certainly differs from var.replicas.
 	wrong []flow.Setting
 	// ignored are the arguments in ignore_changes.
 	ignored []string
@@ -55,7 +55,8 @@ func (in *Input) boundsOf(pool *flow.Node) sizeBounds {
 	}
 	desiredCount := typeFacts(group).Size.Argument
 	countIgnored := group.Ignores(desiredCount)
-	if !countIgnored && !allUnset(group.Settings(desiredCount)) {
+	terraformUpdatesCount := !countIgnored && setsNonNullArgument(group, desiredCount)
+	if terraformUpdatesCount {
 		return sizeBounds{}
 	}
 	return sizeBounds{countIgnored: countIgnored, limits: in.limitsOfGroupAndScalers(group)}
@@ -80,19 +81,21 @@ func (in *Input) limitsOfGroupAndScalers(group *flow.Node) fixedLimits {
 	return all
 }
 
+func setsNonNullArgument(n *flow.Node, argument string) bool { return !allUnset(n.Settings(argument)) }
+
 func allUnset(settings []flow.Setting) bool {
 	return !slices.ContainsFunc(settings, func(s flow.Setting) bool { return !s.Unset })
 }
 
 // limitArguments returns the arguments that hold a resource's size limits, or nil. Some types have a
-// second pair (Or), which applies if it is set.
+// second pair, which applies if it is set.
 func limitArguments(n *flow.Node) *provider.Bounds {
 	if typeFacts(n) == nil || typeFacts(n).Bounds == nil {
 		return nil
 	}
 	limits := typeFacts(n).Bounds
-	if limits.Or != nil && !allUnset(n.Settings(limits.Or.Max)) {
-		return limits.Or
+	if alternative := limits.Or; alternative != nil && setsNonNullArgument(n, alternative.Max) {
+		return alternative
 	}
 	return limits
 }
@@ -108,7 +111,7 @@ func (in *Input) limitsOfResource(n *flow.Node) fixedLimits {
 	}
 	limits := fixedLimits{areSet: true, pinned: flow.Yes, ignored: lists.Filter([]string{arguments.Min, arguments.Max}, n.Ignores)}
 	if len(limits.ignored) > 0 {
-		limits.pinned = flow.No
+		limits.pinned = flow.No // Terraform never updates an ignored limit.
 	}
 	for _, s := range append(low, high...) {
 		equal := in.limitEqualsReplicas(n, s)
@@ -128,17 +131,24 @@ func (in *Input) limitEqualsReplicas(n *flow.Node, s flow.Setting) flow.Certaint
 		}
 		return flow.No
 	}
-	// The value is unknown. It can equal var.replicas only if it depends on that input, so look the
-	// setting up in the analysis that tracks var.replicas with autoscaling off.
-	view := in.flowOfInputAssuming(contract.Replicas, autoscalingOff)
-	inView := view.Node(n.Address())
-	limits := limitArguments(n)
-	for _, other := range slices.Concat(inView.Settings(limits.Min), inView.Settings(limits.Max)) {
-		if other.Attribute == s.Attribute && !mayDependOn(view, other.Taint, contract.Replicas) {
-			return flow.No
-		}
+	if in.limitIsIndependentOfReplicas(n, s) {
+		return flow.No
 	}
 	return flow.Maybe
+}
+
+// limitIsIndependentOfReplicas reports whether no reference leads from var.replicas to a limit while autoscaling
+// is off. That needs another analysis than the one that evaluated the limit, so it is looked up there.
+func (in *Input) limitIsIndependentOfReplicas(n *flow.Node, limit flow.Setting) bool {
+	replicasFlow := in.flowOfInputAssuming(contract.Replicas, autoscalingOff)
+	resource := replicasFlow.Node(n.Address())
+	arguments := limitArguments(n)
+	for _, s := range slices.Concat(resource.Settings(arguments.Min), resource.Settings(arguments.Max)) {
+		if s.Attribute == limit.Attribute && !mayDependOn(replicasFlow, s.Taint, contract.Replicas) {
+			return true
+		}
+	}
+	return false
 }
 
 // groupWhileAutoscaled returns the pool's resource as it is while autoscaling is on. It is nil for

@@ -32,7 +32,8 @@ func poolReplicasFeedback() Rule {
 }
 
 // checkFeedback reports the arguments that depend on var.replicas while autoscaling is on. Another rule
-// covers a group's desired count.
+// covers a group's desired count. The view is a taint analysis, which follows var.replicas through the module's
+// references to each of its resources.
 func (in *Input) checkFeedback(out *model.Sink) {
 	view := in.flowOfInputAssuming(contract.Replicas, autoscalingOn)
 	for _, n := range view.Nodes() {
@@ -51,10 +52,10 @@ func (in *Input) checkFeedback(out *model.Sink) {
 // replicasTaint reports whether an argument of the resource n, other than its desired count, depends on
 // var.replicas. The taint holds the references that prove it.
 func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint, dependsOnReplicas bool) {
-	if !n.Managed() {
+	if isResourceBlock := n.Managed(); !isResourceBlock {
 		return taint, false
 	}
-	sizeArgument := ""
+	sizeArgument := "" // such as desired_capacity
 	if isKnownType(n) && typeFacts(n).Size != nil {
 		sizeArgument = typeFacts(n).Size.Argument
 	}
@@ -63,7 +64,7 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 	if !certainlyDependsOn(view, taint, contract.Replicas) {
 		return taint, false
 	}
-	if n.Exists() == flow.Yes {
+	if alwaysExists := n.Exists() == flow.Yes; alwaysExists {
 		return taint, true
 	}
 
@@ -72,12 +73,12 @@ func (in *Input) replicasTaint(view *flow.View, n *flow.Node) (taint flow.Taint,
 	//	count   = local.on ? 1 : 0
 	//	default = local.on ? var.autoscaling.min : var.replicas
 	//
-	// So analyze it again, with outcomes of the conditions under which it exists.
-	outcomes, mayExist := n.Present()
-	if !mayExist {
+	// So analyze it again, with conditions such as local.on fixed to values for which it exists.
+	conditionsForExistence, found := n.Present()
+	if !found {
 		return taint, false
 	}
-	view = in.dataFlow().OfCase(contract.Replicas, autoscalingOn, outcomes)
+	view = in.dataFlow().OfCase(contract.Replicas, autoscalingOn, conditionsForExistence)
 	taint = view.Node(n.Address()).Without(sizeArgument)
 	return taint, certainlyDependsOn(view, taint, contract.Replicas)
 }

@@ -40,13 +40,17 @@ func (in *Input) inPlaceAdvice(pool *flow.Node, r flow.Roll, input string) strin
 		return "do not use var." + input + " in any argument or trigger that replaces " + pool.Address()
 	}
 	removeInputAdvice := "do not use var." + input + " in the argument " + argument + " of " + resource.Address()
-	if isKnownType(resource) && !isUserDataArgument(resource, argument) && !rollsByTemplateVersion(pool, r) {
+	// The input has to stay in user data, and can stay in a launch template that only new instances use.
+	// For an unknown resource type, any argument may be user data.
+	inputMayStay := !isKnownType(resource) || isUserDataArgument(resource, argument) || rollsByTemplateVersion(pool, r)
+	if !inputMayStay {
 		return removeInputAdvice
 	}
 
-	groupItselfIsReplaced := r.Cause != flow.Rolled
+	isArgumentOfSingleMachine := resource == pool && !isScalingGroup(pool)
+	groupItselfIsReplaced := r.Cause != flow.Rolled // Rolled is the group's own rollout, such as an instance refresh.
 	switch {
-	case resource == pool && !isScalingGroup(pool):
+	case isArgumentOfSingleMachine:
 		return "add " + argument + " to ignore_changes of " + pool.Address() + ", so that running machines keep their old value and only new machines get the current one"
 	case groupItselfIsReplaced:
 		return "make sure that a change of " + resource.Address() + " does not replace " + pool.Address() +
@@ -75,7 +79,9 @@ func isUserDataArgument(n *flow.Node, argument string) bool {
 // newest version by number.
 func rollsByTemplateVersion(pool *flow.Node, r flow.Roll) bool {
 	for _, templateRef := range typeFacts(pool).Launches {
-		if templateRef.Version != "" && slices.ContainsFunc(r.Path, func(s flow.Step) bool { return s.Text == pool.Address()+"."+templateRef.Version }) {
+		versionArgument := templateRef.Version // such as launch_template.version
+		isVersionArgument := func(s flow.Step) bool { return s.Text == pool.Address()+"."+versionArgument }
+		if versionArgument != "" && slices.ContainsFunc(r.Path, isVersionArgument) {
 			return true
 		}
 	}

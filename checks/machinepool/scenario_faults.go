@@ -10,43 +10,56 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// failuresForbiddenByContract returns the failures of a scenario that are the module's fault. False
-// validations and preconditions take precedence over evaluation errors, which they may be there to
-// prevent. A false condition is no fault if the feature is optional, or if users can meet it by setting
-// a variable.
-func (set *scenarioSet) failuresForbiddenByContract(s *scenario) []trial.Failure {
-	rejected := set.failuresCausedBy(s, trial.ConditionFalse)
-	if len(rejected) == 0 {
-		return set.failuresCausedBy(s, trial.EvaluationError)
-	}
-	if !slices.Contains(mandatoryTopics, s.topic) {
-		return nil // A module may decline a feature such as autoscaling.
-	}
-	if s.topic == cloudChangedTopic {
-		return rejected // no variable keeps instances from starting and stopping
-	}
-	return lists.Filter(rejected, s.FailsForAnyUserVariables)
-}
+// Lint evaluates a Terraform module in scenarios. Each differs from a typical pool in one respect, its topic, such
+// as zero replicas. The contract between the Cluster API Terraform provider and its modules says which of these
+// a module must support. It may reject the others with a validation or a precondition.
 
 // mandatoryTopics are those that a module may not reject.
-var mandatoryTopics = []topic{zeroReplicasTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, cloudChangedTopic}
+var mandatoryTopics = []topic{
+	zeroReplicasTopic,
+	noDomainsTopic,       // The pool names no failure domains.
+	nullVersionTopic,     // var.kubernetes_version is null.
+	suffixedVersionTopic, // The version has a distribution's suffix.
+	cloudChangedTopic,    // Instances have started or stopped since the last apply.
+}
+
+// failuresForbiddenByContract returns the failures of a scenario that are the module's fault.
+func (set *scenarioSet) failuresForbiddenByContract(s *scenario) []trial.Failure {
+	rejections := set.failuresCausedBy(s, trial.ConditionFalse)
+	mustBeSupported := slices.Contains(mandatoryTopics, s.topic)
+	switch {
+	case len(rejections) == 0:
+		// Errors in expressions count only here, because a rejection may be meant to prevent them.
+		return set.failuresCausedBy(s, trial.EvaluationError)
+	case !mustBeSupported:
+		return nil // A module may decline a feature such as autoscaling.
+	case s.topic == cloudChangedTopic:
+		return rejections // This happens to every pool, however its user has configured it.
+	}
+	// A rejection is acceptable if the user can avoid it by setting one of the module's own variables.
+	return lists.Filter(rejections, s.FailsForAnyUserVariables)
+}
 
 func (set *scenarioSet) failuresCausedBy(s *scenario, cause trial.Cause) []trial.Failure {
 	return lists.Filter(s.Failures(), func(f trial.Failure) bool { return f.Cause == cause && set.isCausedBy(s, f) })
 }
 
-// isCausedBy reports whether f is due to what the scenario changes from the baseline (the typical pool).
-// The other possible cause is a value that lint made up, such as var.captf_cluster_outputs.
+// isCausedBy reports whether f is due to the scenario's topic, and not to a sample value that lint made up.
 func (set *scenarioSet) isCausedBy(s *scenario, f trial.Failure) bool {
 	if !set.alsoFailsForTypicalPool(f) {
-		return !s.MayBeDueToClusterOutputs(f)
-	}
-	if s.topic != noDomainsTopic || s.MayBeDueToClusterOutputs(f) {
-		return false
+		return s.failsInAnyCluster(f)
 	}
 
-	// A condition that requires three zones fails for the typical pool, which has two, as well as for
-	// none. The empty list is still the cause if the condition holds for some number of zones.
+	// A failure that the typical pool shares is normally unrelated to the topic. The exception is a condition
+	// that requires, say, three zones. It fails for the typical pool, which has two, as well as for none.
+	return s.topic == noDomainsTopic && s.failsInAnyCluster(f) && set.passesWithOtherZones(f)
+}
+
+// failsInAnyCluster is false if f may come only from the value that lint invents for var.captf_cluster_outputs,
+// through which a pool gets the outputs of its cluster's module.
+func (s *scenario) failsInAnyCluster(f trial.Failure) bool { return !s.MayBeDueToClusterOutputs(f) }
+
+func (set *scenarioSet) passesWithOtherZones(f trial.Failure) bool {
 	return slices.ContainsFunc(scenariosWithTopic(set.all, otherDomainsTopic), func(other *scenario) bool { return !other.failsAt(f.At) })
 }
 

@@ -31,7 +31,8 @@ func payloadFaults(p *Pool) []health.Fault {
 
 	fault := p.bootFault(rule, "PayloadNotGenerated", fix.PayloadNotGenerated, p.findingAt(failure.object, failure.at, failure.secretName, failure.message()))
 	// Quote the NodePool's own condition if it shows a problem. Otherwise take only its lastTransitionTime.
-	if condition := conditions.Of(p.Object).Get(ValidPayload); condition.Open() { // Open means abnormal
+	condition := conditions.Of(p.Object).Get(ValidPayload)
+	if showsProblem := condition.Open(); showsProblem {
 		fault.Condition = condition
 	} else {
 		fault.Condition.Changed = condition.Changed
@@ -98,10 +99,11 @@ func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 		}
 	}
 
+	// The token shows no result, so only the condition is left. Is it about a payload that machines need?
 	switch p.State {
-	case ManagementDrift, CompletedDrift: // no rollout is requested, so no machine needs the newest payload
+	case ManagementDrift, CompletedDrift: // No: the newest payload differs, but nothing asks to roll it out.
 		return noPayloadFailure, payloadFailure{}
-	case ContinuedRollout, AdoptedRollout, Undetermined: // the rollout may be to an older payload
+	case ContinuedRollout, AdoptedRollout, Undetermined: // Perhaps not: the rollout may be to an older payload.
 		return checkOnlyForInvalidConfig(p)
 	}
 	return checkPayloadCondition(p, tokenExists)
@@ -111,7 +113,9 @@ func checkPayloadGeneration(p *Pool) (payloadStatus, payloadFailure) {
 func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFailure) {
 	condition, upToDate := p.upToDateCondition(ValidPayload)
 	if !upToDate {
-		if _, hasStaleCondition := p.Conditions.Get(ValidPayload); hasStaleCondition || len(p.Conditions) == 0 {
+		_, hasStaleCondition := p.Conditions.Get(ValidPayload)
+		hasNoStatus := len(p.Conditions) == 0
+		if hasStaleCondition || hasNoStatus {
 			return payloadUnverifiable, payloadFailure{}
 		}
 		return noPayloadFailure, payloadFailure{}
@@ -119,7 +123,8 @@ func checkPayloadCondition(p *Pool, tokenExists bool) (payloadStatus, payloadFai
 
 	// Another rule reports a missing token.
 	onlyLacksToken := !tokenExists && (condition.Reason == "NotFound" || condition.Reason == "FailedToGet")
-	// Older ignition servers record no status, so a node with the payload proves more than the condition.
+	// Older ignition servers never report a result, which leaves the condition without a reason. A node that
+	// has the payload then proves that it was generated.
 	noStatusRecorded := !condition.False() && condition.Reason == ""
 	servedToReadyNodes := noStatusRecorded && anyNodeHasEffectivePayload(p)
 	if condition.True() || onlyLacksToken || servedToReadyNodes {

@@ -30,9 +30,10 @@ type ForecastPass struct {
 	Does  []string `json:"does"`
 }
 
-// Forecast simulates an edit of an explained pool in every possible World (combination of values for
-// the operator's unknown inputs), and returns the reconciles on which all agree. It returns nil if the
-// edit is empty or nothing can be predicted.
+// Forecast predicts the reconciles with which the HyperShift operator would apply an edit. The operator decides
+// by comparing hashes, some of which no object shows. A World is one guess at all of them. So the edit is
+// simulated in every World that fits the objects, and the result has the reconciles on which all agree.
+// It is nil if the edit is empty or nothing can be predicted.
 func (p *Pool) Forecast(e Edit) *Forecast {
 	if p.isDeletingOrUnsupported() || !p.managesMachines() {
 		return nil
@@ -63,14 +64,18 @@ func (p *Pool) Forecast(e Edit) *Forecast {
 func (w World) afterEdit(e Edit) []World {
 	edited := w.withNewHashes(e)
 
-	rolloutUnderWay := w.rolloutInProgress() || w.configChangedSinceCompletion()
-	asksForCompletedRelease := edited.completedHash() != "" && !edited.versionNotCompleted()
-	if mayRevert := rolloutUnderWay && e.isUserRequest() && asksForCompletedRelease; !mayRevert {
+	// The edit can return to X only if the pool has left X, and if it asks for the release of X.
+	hasLeftCompletedState := w.rolloutInProgress() || w.configChangedSinceCompletion()
+	asksForCompletedRelease := edited.completedHash() != "" && edited.requestedVersion() == edited.completedVersion()
+	mayRevert := hasLeftCompletedState && e.isUserRequest() && asksForCompletedRelease
+	if !mayRevert {
 		return []World{edited}
 	}
+
 	reverted := edited
 	if e.Config {
-		reverted.set(inputRequestedConfigHash, cmp.Or(w.Baseline, w.requestedConfigHash())) // Baseline is the hash of X
+		completedConfigHash := w.Baseline // the hash of X, if the operator has recorded it
+		reverted.set(inputRequestedConfigHash, cmp.Or(completedConfigHash, w.requestedConfigHash()))
 	}
 	revertedToCompletedPayload := reverted
 	revertedToCompletedPayload.set(inputCurrentHash, w.completedHash())

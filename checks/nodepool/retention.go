@@ -1,8 +1,16 @@
 package nodepool
 
-// outcomeWithoutJanitor predicts what happens to a Secret on a platform where the operator's secret
-// cleanup (janitor) does not run. w has one possible set of payload hashes: current (which the operator
-// would generate now), deployed (on the workload) and completed (on all nodes).
+// The HyperShift operator creates a token Secret and a user data Secret for each ignition payload of a NodePool,
+// with the payload's hash in their names. It refreshes one such pair. This file predicts what becomes of the
+// others, which depends on the role of their payload:
+//
+//	current    the operator would generate it now
+//	deployed   the pool's MachineDeployment or MachineSet refers to it
+//	completed  it was the last to reach all nodes
+//
+// The objects may not show which payload has which role. A possibleWorld is one guess at that.
+
+// outcomeWithoutJanitor is for a platform on which the operator's cleanup of old Secrets, its janitor, does not run.
 //
 // Every such Secret stays. It is Leftover only if the input shows that no machine needs it. Whether it
 // may be deleted is a stricter question, which package secretstate answers.
@@ -14,7 +22,7 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 		return sp.outcomeOfUnmaintainedDeployed(w)
 	case sp.useOf(s).needed == Yes:
 		return secretOutcome{Fate: Kept, because: "a Machine or MachineSet references this Secret" + noCleanup}
-	case isKeptByJanitor(s, w):
+	case isOfTrackedPayload(s, w):
 		return secretOutcome{Fate: Kept, because: "this Secret belongs to the pool's newest or last completed payload" + noCleanup}
 	case s.role == UserDataSecret && s.hasHash(w.completedHash()):
 		return secretOutcome{Fate: Kept, because: "the machines that the rollout replaces have booted with this Secret" + noCleanup}
@@ -29,13 +37,13 @@ func (sp secretPredictor) outcomeWithoutJanitor(s secretRef, w *possibleWorld) s
 	return secretOutcome{Fate: Leftover, because: reason + noCleanup}
 }
 
-// outcomeWithJanitor predicts what secret cleanup does: it keeps the Secrets of the hashes that the
-// operator knows, and removes any other when that Secret next changes.
+// outcomeWithJanitor predicts what the janitor does: it keeps the Secrets of the payloads that the
+// operator tracks, and removes any other when that Secret next changes.
 func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secretOutcome {
 	switch {
-	case s.hasHash(w.deployedHash()) && isKeptByJanitor(s, w):
+	case s.hasHash(w.deployedHash()) && isOfTrackedPayload(s, w):
 		return sp.outcomeOfUnmaintainedDeployed(w)
-	case isKeptByJanitor(s, w):
+	case isOfTrackedPayload(s, w):
 		return secretOutcome{Fate: Kept, because: "the operator keeps the Secrets of this payload, because it is the pool's newest or last completed one"}
 	case s.role == TokenSecret:
 		return secretOutcome{Fate: Expiring, because: "the HyperShift operator will set this Secret to expire in 2 hours, because the pool has switched to a different payload"}
@@ -43,13 +51,13 @@ func (sp secretPredictor) outcomeWithJanitor(s secretRef, w *possibleWorld) secr
 	return secretOutcome{Fate: Deleted, because: "the HyperShift operator will delete this Secret, because the pool has switched to a different payload"}
 }
 
-// isKeptByJanitor reports whether the Secret has the current hash or, for newer operators (those with a
-// rollout hash), the completed or deployed one.
-func isKeptByJanitor(s secretRef, w *possibleWorld) bool {
+// isOfTrackedPayload reports whether the operator still knows the Secret's payload. Every operator knows the
+// current one. Newer operators, which record a rollout hash, also know the completed and the deployed one.
+func isOfTrackedPayload(s secretRef, w *possibleWorld) bool {
 	if s.hasHash(w.currentHash()) {
 		return true
 	}
 
-	recorded := s.hasHash(w.completedHash()) || s.hasHash(w.deployedHash())
-	return recorded && w.operatorHasRolloutHash()
+	isCompletedOrDeployed := s.hasHash(w.completedHash()) || s.hasHash(w.deployedHash())
+	return isCompletedOrDeployed && w.operatorHasRolloutHash()
 }

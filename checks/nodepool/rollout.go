@@ -14,13 +14,15 @@ func readRollout(p *Pool) Rollout {
 	}
 
 	c := p.Workload.Counters
-	if conditions.AnyKubeletDiffers(p.Workload.Object) { // Cluster API's own counter is then wrong
+	// Since v1.14, Cluster API counts a Machine as outdated if its kubelet has another version than its spec.
+	// HyperShift puts the OpenShift version there, so the counter stays 0, and we must count for ourselves.
+	if conditions.AnyKubeletDiffers(p.Workload.Object) {
 		c.Updated = p.countUpdatedByTemplate()
 		c.NativeUpdated = c.Updated
 	}
 
 	r := Rollout{Desired: c.Desired, Total: c.Total, Updated: c.Updated, Available: c.Available}
-	// The native counters are those in status.v1beta2 of a v1beta1 object.
+	// A v1beta1 object may have a second, "native" set of counters in status.v1beta2, which takes precedence.
 	if c.HasNative && c.NativeUpdated != nil {
 		r.Updated = c.NativeUpdated
 	}
@@ -35,14 +37,12 @@ func readRollout(p *Pool) Rollout {
 	return r
 }
 
-// countUpdatedByTemplate counts the machines that were created from the workload's template. Cluster
-// API's own counter stays 0 from v1.14 on, because it compares the kubelet's version with that of
-// OpenShift.
+// countUpdatedByTemplate counts the machines that were created from the workload's template.
 func (p *Pool) countUpdatedByTemplate() *int {
-	w := p.Workload
+	w, machineSets := p.Workload, p.Revisions
 	all := 0
 	current := 0
-	for _, set := range p.Revisions {
+	for _, set := range machineSets {
 		if n := set.Counters.Total; n != nil {
 			all += *n
 			if set.hasSameTemplate(w) && set.Version == w.Version {
@@ -80,14 +80,19 @@ func isRolloutActive(p *Pool, r Rollout) Answer {
 		return Unknown
 	}
 
-	// While the ignition payload changes, the NodePool records another hash than the workload, or has an
-	// in-progress annotation. Otherwise only outdated machines show a rollout, as for a new machine template.
-	hashes := p.Hashes
-	deployedPayloadHasCompleted := hashes.deployedIsCompleted() && hashes.InProgress.Absent()
-	if p.UpgradeType == "InPlace" || !deployedPayloadHasCompleted {
+	// An InPlace pool has no count of updated machines that could show otherwise.
+	if p.UpgradeType == "InPlace" || !p.hasFinishedPayloadRollout() {
 		return Yes
 	}
+	// A new machine template leaves the payload alone, so only outdated machines show its rollout.
 	return AnswerOf(!r.allUpdated())
+}
+
+// hasFinishedPayloadRollout reports whether all nodes are known to have the workload's ignition payload.
+// The operator deploys a payload by writing its hash to the workload. When the last node has it, the operator
+// records that hash on the NodePool as completed, and removes its in-progress annotation.
+func (p *Pool) hasFinishedPayloadRollout() bool {
+	return p.Hashes.deployedIsCompleted() && p.Hashes.InProgress.Absent()
 }
 
 // allUpdated reports whether every machine is known to match the workload.
@@ -99,13 +104,13 @@ func (r Rollout) allUpdated() bool {
 }
 
 // inferRolloutFromConditions marks the rollout as active if the workload does not show its progress but
-// the operator reports an update. It must run after the state is decided, because conditions do not say
-// whether the workload has been written yet.
+// the operator reports an update. It must run after p.State is set: a condition does not say whether the
+// operator has updated the workload yet, so the state must not be derived from this guess.
 func (p *Pool) inferRolloutFromConditions() {
 	if p.Rollout.Active != Unknown || p.isPausedOrBlocked() {
 		return
 	}
-	if !p.Hashes.Completed.Set() {
+	if hasEverCompleted := p.Hashes.Completed.Set(); !hasEverCompleted {
 		return // a new pool's first machines are not a rollout
 	}
 	if c, _ := p.upToDateCondition(UpdatingTemplate); c.True() || conditionsShowAnyUpdate(p) {

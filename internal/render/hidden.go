@@ -17,25 +17,21 @@ import (
 //
 // and SOPS has encrypted that Secret's values.yaml. The chart is rendered without those values, so an edit
 // of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
-// fingerprint changes. That of an add-on counts only if a pool refers to one of its objects.
+// fingerprint changes.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	r.AddStep(func(out *Output) {
-		content := out.Content()
-		if !r.Remote { // the local files also show the kinds that other values may switch on
-			content |= r.Content
-		}
 		gap := ReviewGap(reason)
-		gap.Extent = OnlyFields
 		gap.Detail = r.Unreadable()
 		gap.Digests.Inputs = manifest.Hash(fingerprint)
-		mayMakeMachines := out.Unbounded || content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions)
-		if mayMakeMachines {
+		if r.hiddenValuesMayReachMachines(out) {
+			gap.Extent = OnlyFields // They may change any field of the rendered objects.
 			out.Gaps = append(out.Gaps, gap)
 			return
 		}
 
-		// An add-on matters only through the objects that a pool may refer to.
+		// The unit is an add-on, so it matters only through objects that a pool may refer to, such as a Secret.
 		gap.Extent, gap.Listed = OnlyListed, out.linksToTemplatedObjects()
+		// That may rest on an assumption, such as that the hidden values hold no pool. The report must state it.
 		for _, other := range out.Gaps {
 			gap.Assumption = cmp.Or(gap.Assumption, other.Assumption)
 		}
@@ -43,6 +39,16 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
+}
+
+func (r *Recipe) hiddenValuesMayReachMachines(out *Output) bool {
+	content := out.Content()
+	if isLocal := !r.Remote; isLocal {
+		content |= r.Content // The files also show the kinds that other values may switch on.
+	}
+	const fluxOrArgoObjects = manifest.Definitions
+	valuesMayAddMachines := out.Unbounded
+	return valuesMayAddMachines || content.Has(manifest.Clusters|manifest.Machines|fluxOrArgoObjects)
 }
 
 // NoteUnreadable records the name of a file or object with values that cannot be read.
@@ -65,15 +71,16 @@ func (r *Recipe) Unreadable() string {
 	return lists.JoinAtMost(lists.Distinct(r.unreadable), 2)
 }
 
-// linksToTemplatedObjects lists the objects from chart templates that a pool may refer to, or whose
-// kind the setting machineKinds may name. It includes those that only the gaps may contain.
+// linksToTemplatedObjects lists the objects of an add-on through which hidden values could affect machines:
+// ConfigMaps and Secrets, which a pool may refer to, and custom kinds, which the user's setting machineKinds may
+// name. It includes those that an unrendered part may contain.
 func (out *Output) linksToTemplatedObjects() []kinds.Link {
 	var links []kinds.Link
 	for _, o := range out.Objects {
 		switch gk := o.GroupKind(); {
 		case o.Origin.Template == "":
-			continue
-		case manifest.ContentOf(gk) == manifest.Values:
+			continue // It comes from no Helm template, so values cannot change it.
+		case manifest.ContentOf(gk) == manifest.Values: // a ConfigMap or Secret
 			links = append(links, o.Link())
 			if o.hasHiddenName() {
 				links = append(links, kinds.Link{Kind: o.Link().Kind, Name: ComputedName})
@@ -94,7 +101,10 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 
 // hasHiddenName reports whether a value that cannot be seen is a part of the name.
 func (o *Object) hasHiddenName() bool {
-	return slices.ContainsFunc(o.Opaque, func(field Opaque) bool { return field.Field == "metadata.name" && !field.Assumed })
+	return slices.ContainsFunc(o.Opaque, func(unknown Opaque) bool {
+		hasProbableValue := unknown.Assumed
+		return unknown.Field == "metadata.name" && !hasProbableValue
+	})
 }
 
 // ComputedName is a wildcard for a name that depends on hidden values. No real object has this name.

@@ -20,7 +20,7 @@ type Variant struct {
 	Unevaluated []string
 }
 
-// variant is what a recipe keeps of a Variant.
+// variant is the part of a Variant that is known before rendering. Its paths are those within the repository.
 type variant struct {
 	file   string
 	edited bool
@@ -47,7 +47,8 @@ func (u *Unit) Variant() *Variant {
 	return v
 }
 
-// approvalUnitKey is the key of the unit whose approval covers the pools of a variant.
+// approvalUnitKey returns the key of the chart with its defaults. The user approves a rollout once for that
+// chart, and not for each of its values files.
 func (g *Graph) approvalUnitKey(v *variant) string {
 	return ID{Kind: v.defaultsUnit.Kind, Name: g.Display(v.defaultsUnit.Name)}.Key()
 }
@@ -61,14 +62,18 @@ func withoutClaimedVariants(nodes []*node) []*node {
 
 	usedByOtherUnits := map[string]bool{}
 	for _, n := range nodes {
-		if n.discoveredRoot.candidate.Kind == discover.Chart {
+		// Only Flux and Argo CD objects and the like can claim a file. A variant itself always reads its own.
+		comesFromStandaloneChart := n.discoveredRoot.candidate.Kind == discover.Chart
+		if comesFromStandaloneChart {
 			continue
 		}
-		for _, name := range slices.Concat(n.inputFiles, n.owned.named) {
+		filesOfUnrenderedParts := n.owned.named
+		for _, name := range slices.Concat(n.inputFiles, filesOfUnrenderedParts) {
 			usedByOtherUnits[name] = true
 		}
 	}
 	return slices.DeleteFunc(nodes, func(n *node) bool {
-		return n.discoveredRoot.variant != nil && usedByOtherUnits[n.discoveredRoot.variant.file]
+		topmostAncestor := n.discoveredRoot // n itself, if it has no parent
+		return topmostAncestor.variant != nil && usedByOtherUnits[topmostAncestor.variant.file]
 	})
 }

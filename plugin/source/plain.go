@@ -16,21 +16,28 @@ import (
 )
 
 // stream reads the files as plain manifests, and reports whether it skipped folders that need
-// rendering. Piped input is read a second time if a Flux Kustomization in it defines postBuild
-// variables.
+// rendering. Piped input, such as the output of `kustomize build`, is recorded, because it may need a second pass:
+//
+//   - It has both a pool with ${VERSION}, and the Flux Kustomization whose postBuild defines that.
+//   - The kind filter has dropped every object; see withTrackedObject.
+//
+// A caller that substitutes no variables, such as explain, always gets a single pass.
 func (o Options) stream(ctx context.Context) (pipeline.Streamed, error) {
 	if o.Variables == nil {
 		return loadPlainManifests(ctx, o)
 	}
-	o.Variables = o.Variables.forStream()
-	o.recordings = files.Recordings{}
+
+	o.Variables = o.Variables.forStream() // a copy, so that postBuild values do not leak into the next input
+	o.recordings = files.Recordings{}     // filled by the first pass, and replayed by the second
 	streamed, err := loadPlainManifests(ctx, o)
-	switch {
-	case err != nil, !o.recordings.Replayable(): // Only recorded pipes get a second pass.
+	if err != nil || !o.recordings.Replayable() {
 		return streamed, err
-	case o.Variables.adoptPostBuildValues(streamed.Objects):
+	}
+
+	if foundValues := o.Variables.adoptPostBuildValues(streamed.Objects); foundValues {
 		return loadPlainManifests(ctx, o)
-	case o.Follow:
+	}
+	if looksForFluxOrArgoOwners := o.Follow; looksForFluxOrArgoOwners {
 		return o.withTrackedObject(ctx, streamed), nil
 	}
 	return streamed, nil
@@ -55,7 +62,7 @@ func (o Options) withTrackedObject(ctx context.Context, streamed pipeline.Stream
 		return streamed // dropped kinds are not checked for errors
 	}
 	for _, tracked := range unfiltered.Objects.Every() {
-		if inventory.MayNameUnit([]*model.Object{tracked}) {
+		if namesItsOwner := inventory.MayNameUnit([]*model.Object{tracked}); namesItsOwner {
 			isRedundant := func(other *model.Object) bool { return other != tracked && other.GroupKind() != manifest.CRD }
 			unfiltered.Objects = unfiltered.Objects.Without(isRedundant)
 			return unfiltered
@@ -78,7 +85,12 @@ func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, erro
 			return c.err
 		},
 		Problem: func(e *Error) {
-			b.Problem(model.Problem{Position: e.Position, Message: e.Problem, How: cmp.Or(e.How, "repair the file, or leave it out with --ignore if it affects no machines"), Idle: e.Idle})
+			b.Problem(model.Problem{
+				Position: e.Position,
+				Message:  e.Problem,
+				How:      cmp.Or(e.How, "repair the file, or leave it out with --ignore if it affects no machines"),
+				Idle:     e.Idle, // true for a file that nothing applies to a cluster
+			})
 		},
 	}
 	summary, err := read(ctx, o, m, asObjects)
@@ -90,7 +102,8 @@ func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, erro
 	s := b.Snapshot()
 
 	// Broken YAML that mentions no wanted kind was ignored, but a check must not pass on that alone.
-	nothingToCheck := s.Objects() == 0 && !summary.Unrendered
+	hasFoldersToRender := summary.Unrendered
+	nothingToCheck := s.Objects() == 0 && !hasFoldersToRender
 	if nothingToCheck && m.IgnoredError != nil && !o.Tolerant {
 		return pipeline.Streamed{}, m.IgnoredError
 	}
@@ -126,6 +139,10 @@ func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (fil
 		return files.Summary{}, stream.Run(ctx, send, m)
 	}
 
+	// An input may hold the error message of the command that should have produced it. Such messages are
+	// recognized, unless the caller wants only raw documents.
+	wantsSummaryOfEachFile := o.Inputs != nil
+	recognizesCommandErrors := objects || wantsSummaryOfEachFile
 	r := files.NewReader(files.Options{
 		Filenames:  o.Filenames,
 		Revision:   o.Revision,
@@ -135,11 +152,11 @@ func read(ctx context.Context, o Options, m *yamlscan.Merger, objects bool) (fil
 		Tolerant:   o.Tolerant,
 		Limits:     o.Limits,
 		Objects:    objects,
-		Verbatim:   !objects && o.Inputs == nil,
+		Verbatim:   !recognizesCommandErrors,
 		Recordings: o.recordings,
 	}, stream)
 	err := stream.Run(ctx, r.Read, m)
-	if o.Inputs != nil {
+	if wantsSummaryOfEachFile {
 		*o.Inputs = r.Inputs
 	}
 	return r.Summary, err

@@ -9,7 +9,8 @@ import (
 )
 
 // Restriction is a data source or filter that omits existing instances from a list of a group's
-// members, because of their state.
+// members, because of their state. For example, Terraform's aws_instances lists only running instances by
+// default, so a stopped one disappears from the module's output.
 type Restriction struct {
 	// Source is the data source that lists only some states. It is nil for a filter in a for
 	// expression.
@@ -39,20 +40,21 @@ func (v *View) Restrictions(output string) (list []Restriction, unknown bool) {
 	if len(listings) == 0 {
 		return nil, false
 	}
-	omissionCounts := map[string]int{}
+	listingsThatOmit := map[string]int{} // by instance state, such as "stopped"
 	for _, listed := range listings {
 		omitted, statesUnknown := listed.excludedStates()
 		unknown = unknown || statesUnknown
 		for _, state := range omitted {
-			omissionCounts[state]++
+			listingsThatOmit[state]++
 		}
 	}
 	// A state is lost only if every listing omits it.
-	keptByAnotherListing := func(state string) bool { return omissionCounts[state] < len(listings) }
+	keptByAnotherListing := func(state string) bool { return listingsThatOmit[state] < len(listings) }
 	for _, listed := range listings {
 		for _, r := range listed.restrictions() {
 			r.Missing = slices.DeleteFunc(slices.Clone(r.Missing), keptByAnotherListing)
-			if len(r.Missing) > 0 && !slices.ContainsFunc(list, func(o Restriction) bool { return o.At == r.At }) {
+			isDuplicate := slices.ContainsFunc(list, func(other Restriction) bool { return other.At == r.At })
+			if len(r.Missing) > 0 && !isDuplicate {
 				list = append(list, r)
 			}
 		}
@@ -77,27 +79,28 @@ func (listed listing) restrictions() []Restriction {
 }
 
 // excludedStates returns the states that any data source or filter of the listing omits.
-func (listed listing) excludedStates() (missing []string, unknown bool) {
+func (listed listing) excludedStates() (omitted []string, unknown bool) {
 	for _, s := range listed.dataSources {
 		r, known := s.stateRestriction()
 		unknown = unknown || !known
 		if r != nil {
-			missing = appendNew(missing, r.Missing...)
+			omitted = appendNew(omitted, r.Missing...)
 		}
 	}
 	states := listed.cloudStates()
 	for _, f := range listed.filters {
-		missing = appendNew(missing, f.excludedStates(states)...)
+		omitted = appendNew(omitted, f.excludedStates(states)...)
 	}
-	return missing, unknown
+	return omitted, unknown
 }
 
 // cloudStates returns the state names of the clouds that the listing's data sources belong to.
 func (listed listing) cloudStates() []provider.States {
 	var out []provider.States
 	for _, s := range listed.dataSources {
-		if _, file := s.instance.run.table.DataSource(s.resource.Type); file != nil {
-			out = append(out, file.States...)
+		knownProviders := s.instance.run.table
+		if _, providerFacts := knownProviders.DataSource(s.resource.Type); providerFacts != nil {
+			out = append(out, providerFacts.States...)
 		}
 	}
 	return out
@@ -116,6 +119,7 @@ func (v *Value) withListings(listings []listing) *Value {
 	return &out
 }
 
+// addFilter returns the listings of a for expression, given those of its collection and its `if` clause f.
 func addFilter(listings []listing, f *filter) []listing {
 	if len(listings) == 0 {
 		return []listing{{filters: []*filter{f}}}

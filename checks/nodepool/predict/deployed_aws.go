@@ -14,16 +14,19 @@ import (
 // the NodePool's, both by paths such as "rootVolume.size". It drops from deployed what the HyperShift operator
 // filled in by default, and adds the fields that the operator does not simply copy.
 func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model.Value) {
-	cluster := p.basePool.Workload.Object.Find("spec", "clusterName").Text()
-	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == cluster+"-worker-profile" {
+	machineDeployment := p.basePool.Workload.Object // or the MachineSet of an in-place pool
+	defaultProfile := machineDeployment.Find("spec", "clusterName").Text() + "-worker-profile"
+	if wanted["instanceProfile"] == "" && deployed["instanceProfile"] == defaultProfile {
 		deployed.drop("instanceProfile")
 	}
 
-	// This condition quotes the image that the operator last found for a pool that names none.
-	found, _ := p.basePool.Conditions.Get("ValidPlatformImage")
-	if wanted["ami"] == "" && strings.Contains(found.Message, strconv.Quote(deployed["ami"])) {
+	// For a pool that names no AMI, the operator picks one, and quotes it in the message of this condition.
+	// The template has no imageType, but that message shows it too.
+	imageCondition, _ := p.basePool.Conditions.Get("ValidPlatformImage")
+	operatorPickedAMI := wanted["ami"] == "" && strings.Contains(imageCondition.Message, strconv.Quote(deployed["ami"]))
+	if operatorPickedAMI {
 		deployed.drop("ami")
-		if strings.HasPrefix(found.Message, "Bootstrap Windows") {
+		if strings.HasPrefix(imageCondition.Message, "Bootstrap Windows") {
 			deployed["imageType"] = "Windows"
 		}
 	}
@@ -42,19 +45,22 @@ func (p *pool) readAWSTemplate(deployed, wanted templateSettings, template model
 	deployed["placement.capacityReservation.marketType"] = market
 }
 
-// differingAWSAnnotation returns an annotation whose setting differs from the template's, or "".
+// differingAWSAnnotation checks the two fields of an AWSMachineTemplate that come from annotations: one of the
+// NodePool, and one of its HostedCluster. It returns an annotation that would disagree with the deployed template
+// once the manifests in state are applied to the existing objects, or "".
 func (p *pool) differingAWSAnnotation(state poolState, template model.Value) string {
 	wantsTokens := appliedAnnotation(p.before, state.Object, httpTokensAnnotation) == "required"
 	hasTokens := template.Follow("instanceMetadataOptions.httpTokens").Text() == "required"
 	if wantsTokens != hasTokens {
 		return httpTokensAnnotation
 	}
-	if p.cluster.before == nil {
+	existingCluster := p.cluster.before
+	if existingCluster == nil {
 		return ""
 	}
 
-	wantsAddress := appliedAnnotation(p.cluster.before, state.cluster, publicIPsAnnotation) == "true"
-	if wantsAddress != poolspec.IsTrue(template.Find("publicIP")) {
+	wantsPublicIP := appliedAnnotation(existingCluster, state.cluster, publicIPsAnnotation) == "true"
+	if wantsPublicIP != poolspec.IsTrue(template.Find("publicIP")) {
 		return publicIPsAnnotation
 	}
 	return ""

@@ -14,7 +14,8 @@ import (
 //	leaves the config alone  B rolls out, so an effect is added, although nothing is edited
 //	edits the config         the result may be A again, so the edit's Yes becomes Unknown
 func (p *pool) withPendingPayload(effects []effect) []effect {
-	// Tuning enters the payload only once the operator accepts it, so no hash shows a pending edit.
+	// If the operator fails at spec.tuningConfig, the nodes still have an earlier tuning, which an edit may
+	// restore. payloadPending cannot see that, because only accepted tuning enters the payload's hash.
 	if p.failingStepInBase() == reconcile.Tuning {
 		effects = downgradeToUnknown(effects, editsTuningConfig)
 	}
@@ -24,7 +25,8 @@ func (p *pool) withPendingPayload(effects []effect) []effect {
 	case pending == nodepool.No:
 		return effects // the base has the deployed payload, so comparing with the base is correct
 	case slices.ContainsFunc(effects, mayEditPayload):
-		return p.withResumedRollout(downgradeToUnknown(effects, mayRevertPendingPayload), nodepool.Unknown)
+		effects = downgradeToUnknown(effects, mayRevertPendingPayload) // the result may be A again
+		return p.withResumedRollout(effects, nodepool.Unknown)
 	}
 	return p.withResumedRollout(effects, pending)
 }
@@ -34,8 +36,9 @@ func (p *pool) withResumedRollout(effects []effect, rolls nodepool.Answer) []eff
 	if slices.ContainsFunc(effects, mayRollThroughPayload) {
 		return effects
 	}
-	if !p.mayRepairPool() && !p.referencedObjectsEditedWhileStopped() {
-		return effects // the change only ends a pause, and pauseEffect already reports the pending change
+	onlyEndsPause := !p.mayRepairPool() && !p.referencedObjectsEditedWhileStopped()
+	if onlyEndsPause {
+		return effects // pauseEffect already reports the pending change
 	}
 
 	phrase := configMayBeUndeployed
@@ -47,8 +50,8 @@ func (p *pool) withResumedRollout(effects []effect, rolls nodepool.Answer) []eff
 
 func editsTuningConfig(e effect) bool { return e.field == "spec."+tuningConfigs.field }
 
-// mayRevertPendingPayload excludes the machine template, which is no part of the payload, and the release,
-// which was already compared with the deployed one.
+// mayRevertPendingPayload reports whether an edit may lead from B back to A unnoticed. The machine template
+// cannot, as it is no part of the payload. A release was already compared with the deployed one.
 func mayRevertPendingPayload(e effect) bool { return e.kind != templateEdit && e.kind != releaseEdit }
 
 // mayEditPayload reports whether the payload may differ from the base's. That includes a return to the
@@ -63,13 +66,17 @@ func mayEditPayload(e effect) bool {
 // payloadPending returns whether the base requests another payload than the deployed one. A refused
 // release does not count, because releaseEffects handles it.
 func (p *pool) payloadPending() nodepool.Answer {
-	switch {
-	// If the reconcile gets far enough to update its conditions, they show the answer.
-	case p.failingStepInBase().ReportsUpdates():
-		return p.explainedBase().WillWrite() // will it give the MachineDeployment another payload?
-	case !p.stoppedByNonConfigField():
-		return nodepool.Unknown // the error itself may be an edit of the payload
-	case p.poolEditedWhileStopped(), p.referencedObjectsEditedWhileStopped(), p.mayHaveUndeployedConfig():
+	if conditionsAreCurrent := p.failingStepInBase().ReportsUpdates(); conditionsAreCurrent {
+		nextReconcileDeploysPayload := p.explainedBase().WillWrite()
+		return nextReconcileDeploysPayload
+	}
+
+	// The operator fails before it updates its conditions. So a pending payload can be ruled out only if the
+	// error is outside the configuration, as in spec.management, and nothing else was edited with it or since.
+	if !p.stoppedByNonConfigField() {
+		return nodepool.Unknown
+	}
+	if p.poolEditedWhileStopped() || p.referencedObjectsEditedWhileStopped() || p.mayHaveUndeployedConfig() {
 		return nodepool.Unknown
 	}
 	return nodepool.No

@@ -23,12 +23,17 @@ import (
 
 // GenerateFromManifests is like Generate, for templates that may lack their provider's defaults. It creates
 // the fields that patches need, and lists them as "AWSClusterTemplate spec.template.spec.bastion.enabled".
-// IsPatchValueError is true of the error if no default can make the patches work.
+// If a patch cannot even compute its value, no default helps, and the error satisfies IsPatchValueError.
 func (b *Blueprint) GenerateFromManifests(cluster *Defaulted, versions map[string]string) (_ *Desired, assumedFields []string, _ error) {
-	desired, failure := b.Generate(cluster, versions)
-	classIsFullyKnown := len(b.Missing) == 0 && !b.External && !b.hasUnknownVariables
-	if failure == nil || !b.hasPatches() || !classIsFullyKnown {
-		return desired, nil, failure
+	desired, firstErr := b.Generate(cluster, versions)
+	if firstErr == nil {
+		return desired, nil, nil
+	}
+	// With a part of the class unknown, the error may have another cause than a missing default.
+	lacksTemplates := len(b.Missing) > 0
+	usesRuntimeExtensions := b.External || b.hasUnknownVariables
+	if !b.hasPatches() || lacksTemplates || usesRuntimeExtensions {
+		return desired, nil, firstErr
 	}
 
 	// Try again with the omitted fields. If that fails too, the first error describes the real templates.
@@ -42,7 +47,7 @@ func (b *Blueprint) GenerateFromManifests(cluster *Defaulted, versions map[strin
 	case IsPatchValueError(err):
 		return nil, nil, err
 	case err != nil:
-		return nil, nil, failure
+		return nil, nil, firstErr
 	}
 	desired, err = toDesired(state)
 	return desired, assumedFields, err
@@ -110,9 +115,10 @@ func addFieldsNeededBy(template *unstructured.Unstructured, operations jsonpatch
 
 		path, empty := fieldNeededBy(operation)
 		if len(path) == 0 || slices.ContainsFunc(path, isListIndex) {
-			continue
+			continue // SetNestedField can create only maps along the path.
 		}
-		if unstructured.SetNestedField(trial.Object, empty, path...) != nil || applyOperation(trial, operation) != nil {
+		fieldRepairsOperation := unstructured.SetNestedField(trial.Object, empty, path...) == nil && applyOperation(trial, operation) == nil
+		if !fieldRepairsOperation {
 			continue
 		}
 		if unstructured.SetNestedField(template.Object, empty, path...) == nil {

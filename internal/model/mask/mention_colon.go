@@ -5,21 +5,22 @@ import (
 	"strings"
 )
 
-// withValueAfterColon completes a mention of the form "name: value". The value of an assignment is hidden
-// more readily than a word of a sentence, so it also decides which of the two this is.
+// withValueAfterColon finds the value for a mention of a name such as "token" in free text, where a colon follows
+// the name. The colon may assign a credential, or only continue an error message. The result records which,
+// because an assigned value is hidden more readily.
 //
-// before is the text before the name, separator is the colon with its quotes and spaces, and at is the
-// offset of the value.
-func (m mention) withValueAfterColon(before, separator string, at int) mention {
-	m = m.withValue(joinedByColon, at)
-	meaning := m.meaningOfColon(before, separator)
-	if meaning != colonInSentence {
+// In `login {token: x}`, before is `login {`, separator is `: `, and valueOffset points at x.
+func (m mention) withValueAfterColon(before, separator string, valueOffset int) mention {
+	m = m.withValue(joinedByColon, valueOffset)
+	switch m.meaningOfColon(before, separator) {
+	case colonInSentence:
+	case colonAssignsWord:
 		m.syntax = joinedByAssignment
-	}
-	if meaning == colonAssignsLine {
+	case colonAssignsLine:
+		m.syntax = joinedByAssignment
 		m.value = m.valueExtendedOver(restOfEntry)
 	}
-	if strings.HasSuffix(strings.ToLower(m.name), "cookie") {
+	if strings.HasSuffix(strings.ToLower(m.name), "cookie") { // Cookie: a=1; b=2
 		m.value = m.valueExtendedOver(moreCookies)
 	}
 	return m
@@ -50,7 +51,7 @@ func (m mention) meaningOfColon(before, separator string) colonMeaning {
 		return colonAssignsLine
 	case strings.HasPrefix(strings.ToLower(m.name), "x-"): // request had X-Api-Key: x and no body
 		return colonAssignsWord
-	case startOfField.MatchString(before) && !m.moreWordsFollow():
+	case startOfField.MatchString(before) && !m.moreWordsFollow(): // {username: robot, token: x}
 		return colonAssignsWord
 	}
 	return colonInSentence
@@ -62,6 +63,7 @@ var (
 	// startOfField ends the text before a field of a struct or map on one line.
 	startOfField = regexp.MustCompile(`(?:[{\["']|, )$`)
 
+	// restOfEntry matches further words, up to a quote, a comment or the end of the line.
 	restOfEntry = regexp.MustCompile(`^(?:[ ,;]+[^\s"'\\#]+)*`)
 	moreCookies = regexp.MustCompile(`^(?:; [\w.-]+=[^\s"'\\;\]]*)*`)
 )
@@ -70,7 +72,8 @@ var (
 // a name that often precedes something harmless, such as "key" or "secret".
 func (m mention) valueExtendedOver(more *regexp.Regexp) span {
 	value := m.value
-	if m.class >= credentialIfAssigned && !m.quoted {
+	nameMeansCredential := m.class >= credentialIfAssigned // A greater class is surer.
+	if nameMeansCredential && !m.quoted {
 		value.end += len(more.FindString(m.text[value.end:]))
 	}
 	return value

@@ -35,7 +35,12 @@ var recentPaths memo.Cache[bool]
 
 func isPrintablePath(path string) bool {
 	keys := strings.FieldsFunc(path, func(r rune) bool { return strings.ContainsRune(`.[]"`, r) })
-	return !slices.ContainsFunc(keys, func(key string) bool { return scriptOrKeyName.MatchString(key) || IsSecretValue(key, "") })
+	return !slices.ContainsFunc(keys, hintsAtScriptOrSecret)
+}
+
+func hintsAtScriptOrSecret(key string) bool {
+	const noValue = ""
+	return scriptOrKeyName.MatchString(key) || IsSecretValue(key, noValue)
 }
 
 // IsBootstrapPath reports whether a dotted path leads into a machine's bootstrap data.
@@ -54,17 +59,26 @@ func IsFreeFormPath(path string) bool { return freeFormField.MatchString(path) }
 // IsCredentialPath reports whether a path of keys, outermost first, leads to a credential. It knows
 // more names than IsSecretKey.
 func IsCredentialPath(path ...string) bool {
-	return fieldRole{}.withName(strings.Join(path, "/")).holdsCredential() || IsSecretKey(path...)
+	return roleByName(strings.Join(path, "/")).holdsCredential() || IsSecretKey(path...)
 }
 
-// CredentialNumber reports whether a number under a name, in the map named parent, is a
-// credential, and not a port or a number of seconds.
+// roleByName returns what a field's name alone says about its value.
+func roleByName(name string) fieldRole { return fieldRole{}.withName(name) }
+
+// CredentialNumber reports whether a number under a name, in the map named parent, is a credential. Any number
+// can be a password. Under other names it must be long, so that a port or a number of seconds stays visible.
 func CredentialNumber(parent, name, number string) bool {
-	numberRole := fieldRole{}.withName(name)
-	if numberRole.class == passwordName {
+	role := roleByName(name)
+	if role.class == passwordName {
 		return true
 	}
-	// The parent is a map such as tokens or secrets. Classes are ordered by certainty.
-	amongCredentials := classOf(strings.TrimSuffix(parent, "s")) >= secretName && !numberRole.isReference
+	onlyPointsAtSecret := role.isReference // as secretName and tokenFile do
+	amongCredentials := namesMapOfCredentials(parent) && !onlyPointsAtSecret
 	return isLongNumber(number, minCredentialLength) && (amongCredentials || IsCredentialPath(name))
+}
+
+// namesMapOfCredentials is true for a name such as tokens, whose singular means a credential at least as surely
+// as "secret" does.
+func namesMapOfCredentials(name string) bool {
+	return classOf(strings.TrimSuffix(name, "s")) >= secretName
 }

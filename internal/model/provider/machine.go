@@ -19,8 +19,8 @@ type Machine struct{ Machine, Config, Infra Object }
 // old spec could not be rebuilt. An empty list then does not mean that the Machine is up to date.
 func (k *Kind) Outdated(controlPlane Object, m Machine, now time.Time) (changes []Change, complete bool) {
 	original, complete := k.specAtCreation(controlPlane, m)
-	// Neither side gets an API version, so that Compare converts the old field names of all versions. A
-	// Machine's recorded configuration keeps the names of the release that wrote it.
+	// A Machine's recorded configuration keeps the field names of the release that wrote it. So both objects go
+	// without an apiVersion, for which Compare accepts the names of all versions.
 	old := Object{"metadata": m.Machine["metadata"], "spec": original}
 	current := Object{"spec": controlPlane["spec"]}
 	for _, c := range k.Compare(State{Object: old}, State{Object: current}, now).Changes {
@@ -51,21 +51,31 @@ func (k *Kind) specAtCreation(controlPlane Object, m Machine) (spec Object, comp
 	// The infrastructure machine records the template that it was cloned from.
 	name, hasName := annotation(m.Infra, wellknown.ClonedFromNameAnnotation)
 	groupKind, hasKind := annotation(m.Infra, "cluster.x-k8s.io/cloned-from-groupkind")
-	if hasName && hasKind && valueAt(k.normalize(State{Object: controlPlane}), templateRefField) != nil {
+	knowsOldTemplate := hasName && hasKind
+	if knowsOldTemplate && k.refersToMachineTemplate(controlPlane) {
 		kind, group, _ := strings.Cut(groupKind, ".")
 		setField(spec, templateRefField, Object{"apiGroup": group, "kind": kind, "name": name})
 	}
 
 	// A field such as rolloutAfter must look newly set, so that its time is compared with the Machine's age.
-	for _, field := range k.Fields(Scheduled, "") {
+	const wholeSpec = ""
+	for _, field := range k.Fields(Scheduled, wholeSpec) {
 		setField(spec, field, nil)
 	}
 
-	complete = k.Described() && hasName && hasKind
-	for _, r := range k.ConfigRecords {
-		complete = r.restore(spec, m) && complete
+	// Only a provider's data file says where its Machines keep copies of the other fields.
+	hasDataFile := k.Described()
+	complete = hasDataFile && knowsOldTemplate
+	for _, record := range k.ConfigRecords {
+		if restored := record.restore(spec, m); !restored {
+			complete = false
+		}
 	}
 	return spec, complete
+}
+
+func (k *Kind) refersToMachineTemplate(controlPlane Object) bool {
+	return valueAt(k.normalize(State{Object: controlPlane}), templateRefField) != nil
 }
 
 // machineVersion returns a Machine's version as its control plane writes it. The Machine may lack the
@@ -95,7 +105,8 @@ func (r Record) read(m Machine) (recorded Object, found bool) {
 	return recorded, err == nil
 }
 
-// restore writes the Machine's copy back into spec, and reports whether there is one.
+// restore writes the Machine's copy back into spec, and reports whether there is one. The copy is either the
+// value of one field (r.Field), or has several top-level fields of the spec (r.Inline).
 func (r Record) restore(spec Object, m Machine) bool {
 	recorded, found := r.read(m)
 	if !found {
@@ -110,7 +121,8 @@ func (r Record) restore(spec Object, m Machine) bool {
 	return true
 }
 
-// pathInManifest converts a normalized field path back to the path that the manifest uses.
+// pathInManifest returns a field's path as the manifest writes it. If a field has moved between API versions,
+// Compare reports its new path (To), while the manifest may still use the old one (From).
 func (k *Kind) pathInManifest(o Object, field string) string {
 	for _, description := range k.ownAndContract() {
 		for _, m := range description.Moved {

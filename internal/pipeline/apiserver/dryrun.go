@@ -30,8 +30,8 @@ type dryRunResult struct {
 	whyInconclusive string
 }
 
-// DryRun sends the changed objects to the API server. Its answers replace what Apply
-// predicted for them.
+// DryRun sends the changed manifests to the API server. out has what Apply predicted without a server: the
+// objects after the change (Desired), and the validation errors (Rejected). The server's answers replace both.
 func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error {
 	changed := lists.Filter(change.manifestsToValidate(), out.mayAlterStored)
 	changed = slices.DeleteFunc(changed, change.isRenamed) // the server would validate them as updates
@@ -77,32 +77,36 @@ func withoutDoubtfulRejection(result dryRunResult, o *model.Object, changed []*m
 }
 
 // usesServerVersion reports whether the rules should see an accepted object as the server mutated it.
-func usesServerVersion(manifest, old *model.Object) bool {
+func usesServerVersion(manifest, stored *model.Object) bool {
 	switch {
 	case manifest.Group() == wellknown.ClusterAPIGroup:
 		return false // the rules emulate the webhooks of these kinds
-	case old == nil:
+	case stored == nil:
 		return true
 	}
-	// Without a known applier, the dry run keeps fields that the real apply may remove.
-	return mergeable(manifest, old) && ownership.Of(old, nil).Certain
+	// If the object does not show which tool applies it, the dry run keeps fields that the real apply may remove.
+	return mergeable(manifest, stored) && showsItsApplier(stored)
 }
 
+func showsItsApplier(stored *model.Object) bool { return ownership.Of(stored, nil).Certain }
+
+// mayAlterStored reports whether applying a manifest may create the object, or change its spec, labels or
+// annotations. An apply removes a label only if the applier owns it.
 func (out *Outcome) mayAlterStored(manifest *model.Object) bool {
-	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
-	if old == nil || !crd.Equal(o.Find("spec"), old.Find("spec")) {
+	desired, stored := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
+	if stored == nil || !crd.Equal(desired.Find("spec"), stored.Find("spec")) {
 		return true
 	}
-	owned := ownership.Of(old, nil)
+	applierFields := ownership.Of(stored, nil)
 	for _, field := range []string{"labels", "annotations"} {
-		now, before := o.Find("metadata", field), old.Find("metadata", field)
-		for key, v := range now.Fields() {
+		after, before := desired.Find("metadata", field), stored.Find("metadata", field)
+		for key, v := range after.Fields() {
 			if !crd.Equal(v, before.Find(key)) {
 				return true
 			}
 		}
 		for key := range before.Fields() {
-			if !now.Find(key).Present() && owned.Get("metadata", field, key).Owned() {
+			if !after.Find(key).Present() && applierFields.Get("metadata", field, key).Owned() {
 				return true
 			}
 		}
@@ -134,10 +138,8 @@ func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Objec
 	case err == nil:
 		return dryRunResult{accepted: crd.WithSpec(manifest, result.Object["spec"])}, nil
 	case apierrors.IsInvalid(err) || denial.MatchString(err.Error()):
-		// Scripts also contain ${...}, so ignore a violation only if its field has a placeholder that
-		// the stored object lacks.
 		found := lists.Filter(parseViolations(err, manifest, stored), func(v crd.Violation) bool {
-			return !crd.HasUnknownValue(manifest, v.Field) || crd.HasUnknownValue(stored, v.Field)
+			return !awaitsSubstitution(v.Field, manifest, stored)
 		})
 		if len(found) == 0 {
 			return dryRunResult{whyInconclusive: "the server rejects a field that holds a placeholder"}, nil
@@ -151,6 +153,12 @@ func (c *Client) dryRunObject(ctx context.Context, manifest, stored *model.Objec
 		return dryRunResult{}, fmt.Errorf("%w: a dry run needs the permissions of a real apply, see gitops/rbac/dry-run.yaml", err)
 	}
 	return dryRunResult{}, errors.New(mask.Objects(err.Error(), manifest, stored))
+}
+
+// awaitsSubstitution reports whether a field has a placeholder such as ${VERSION}, which the real apply would not
+// send. If the stored object has one there too, it is literal text, as in a script.
+func awaitsSubstitution(field string, manifest, stored *model.Object) bool {
+	return crd.HasUnknownValue(manifest, field) && !crd.HasUnknownValue(stored, field)
 }
 
 func parseViolations(err error, manifest, stored *model.Object) []crd.Violation {

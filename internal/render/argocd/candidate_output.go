@@ -28,24 +28,20 @@ type candidateOutput struct {
 
 func (o candidateOutput) mayMakeMachines() bool { return o.bounds.Extent != render.OnlyListed }
 
-// output examines the candidate: first the text of its chart, if it has one, and then its rendered objects.
+// output examines the candidate. It starts from the worst case: any objects, which change with any input.
+// Then it narrows that by the text of the chart, if there is one, and by the rendered objects.
 func (c candidate) output() candidateOutput {
 	digests := c.job.Digests()
-	result := candidateOutput{ // until more is known, it may contain anything, and changes with any input
-		bounds: render.Bounds{Extent: render.AnyObjects},
-		digest: digests.Change + digests.PossibleInputs,
-	}
+	digestOfAllInputs := digests.Change + digests.PossibleInputs
+	result := candidateOutput{bounds: render.Bounds{Extent: render.AnyObjects}, digest: digestOfAllInputs}
 
-	// The real release has another name, and perhaps other values. So one render without machines is
-	// trusted only if all options are known, and the text names no machine kind.
-	isChart := c.build.lastChart != nil
+	isChart := c.helmChart() != nil
 	if isChart {
 		result.bounds = c.boundsOfChartText()
-		if !result.mayMakeMachines() {
+		if textRulesOutMachines := !result.mayMakeMachines(); textRulesOutMachines {
 			return result
 		}
-		namesMachinesOrUnits := c.job.Content&^manifest.Values != 0 // Values are ConfigMaps and Secrets
-		if c.hasUnknownOption || namesMachinesOrUnits {
+		if !c.oneRenderCanRuleOutMachines() {
 			return result
 		}
 	}
@@ -56,8 +52,8 @@ func (c candidate) output() candidateOutput {
 		return result
 	}
 
-	relevant := lists.Filter(rendered.Objects, func(o *render.Object) bool { return mayMakeMachines(o) || mayBeUsedByPool(o) })
-	if !slices.ContainsFunc(relevant, mayMakeMachines) {
+	relevant := lists.Filter(rendered.Objects, func(o *render.Object) bool { return objectMayMakeMachines(o) || mayBeUsedByPool(o) })
+	if !slices.ContainsFunc(relevant, objectMayMakeMachines) {
 		result.bounds = render.Bounds{Extent: render.OnlyListed, Listed: lists.Map(relevant, linkTo)}
 	}
 	if !isChart { // the objects are exact, so an edit of an unrelated one need not count
@@ -66,10 +62,22 @@ func (c candidate) output() candidateOutput {
 	return result
 }
 
+// helmChart is nil if the candidate is not a chart.
+func (c candidate) helmChart() *chart.Chart { return c.build.lastChart }
+
+// oneRenderCanRuleOutMachines reports whether our render of a chart stands for the real release, which has
+// another name, and perhaps other values. It does if all Helm options are known, and the chart mentions no kind
+// of machines, Flux or Argo CD that other values could switch on.
+func (c candidate) oneRenderCanRuleOutMachines() bool {
+	const configMapsAndSecrets = manifest.Values
+	otherRelevantKinds := c.job.Content &^ configMapsAndSecrets
+	return otherRelevantKinds == 0 && !c.hasUnknownOption
+}
+
 // boundsOfChartText returns what the text of the candidate's chart and values can produce.
 func (c candidate) boundsOfChartText() render.Bounds {
 	build := c.build
-	loaded, err := build.lastChart.Load()
+	loaded, err := c.helmChart().Load()
 	if err != nil {
 		return render.Bounds{Extent: render.AnyObjects}
 	}
@@ -79,11 +87,12 @@ func (c candidate) boundsOfChartText() render.Bounds {
 	if build.hasHiddenValues {
 		return bounds
 	}
+	// With all values readable, "any Namespace" can be replaced by the actual names.
 	return chart.NarrowNamespaces(bounds, loaded, build.helmOptions, build.valuesFiles)
 }
 
-// mayMakeMachines is true for machine-related objects, their CRDs, and Flux and Argo CD objects.
-func mayMakeMachines(o *render.Object) bool {
+// objectMayMakeMachines is true for machine-related objects, their CRDs, and Flux and Argo CD objects.
+func objectMayMakeMachines(o *render.Object) bool {
 	if kinds.MachineRelated(o.Object) || manifest.ContentOf(o.GroupKind()) == manifest.Definitions {
 		return true
 	}
@@ -111,8 +120,8 @@ func linkTo(o *render.Object) kinds.Link {
 // missingDownload returns the gap of a chart or source of the candidate that --fetch would download.
 func (c candidate) missingDownload(output candidateOutput) (render.Gap, bool) {
 	gaps := slices.Clip(output.gaps)
-	if c.build.lastChart != nil {
-		if _, err := c.build.lastChart.Load(); err != nil {
+	if c.helmChart() != nil {
+		if _, err := c.helmChart().Load(); err != nil {
 			gaps = append(gaps, render.UnavailableGap(err))
 		}
 	}

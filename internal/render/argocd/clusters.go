@@ -14,18 +14,20 @@ import (
 // which git may hold directly, or as a SealedSecret or ExternalSecret. If such an object computes the labels,
 // no selector can be evaluated for it. That cluster is left out, and an edit of the object needs a review.
 func (set *applicationSet) findClusters() {
-	var hidden []string
+	var unreadableClusters []string
 	for _, o := range set.Find(render.ClusterSecrets) {
 		if manifest.MakesSecret(o.GroupKind()) && hasComputedMetadata(o.Object) {
-			hidden = append(hidden, o.Name, manifest.Canonical(o.Find("spec"), render.FluxSchedulingFields...))
+			specWithoutIntervals := manifest.Canonical(o.Find("spec"), render.FluxSchedulingFields...) // such as refreshInterval
+			unreadableClusters = append(unreadableClusters, o.Name, specWithoutIntervals)
 			continue
 		}
 		set.clusters = append(set.clusters, clusterIn(o.Object))
 		set.hasPlainSecrets = set.hasPlainSecrets || o.GroupKind() == manifest.Secret
 	}
 
-	if len(hidden) > 0 {
-		fingerprint := manifest.Hash(hidden...)
+	if len(unreadableClusters) > 0 {
+		// When this fingerprint changes, the set counts as changed, with an effect that its output does not show.
+		fingerprint := manifest.Hash(unreadableClusters...)
 		set.RecordInput(fingerprint)
 		set.HiddenInput("an ExternalSecret computes the labels or annotations of an Argo CD cluster Secret that the ApplicationSet reads", fingerprint)
 	}
@@ -93,24 +95,26 @@ func MayNameAnotherCluster(old, current *model.Object) bool {
 	return valueSourceDigest(old, "name") != valueSourceDigest(current, "name") || valueSourceDigest(old, "server") != valueSourceDigest(current, "server")
 }
 
-// valueSourceDigest covers what gives a key of the Secret its value. It is empty if the value can be read.
+// valueSourceDigest hashes the parts of a SealedSecret or ExternalSecret that may decide one key of its Secret.
+// With `server: "https://{{ .host }}"` in the template, that includes the source of host. The digest is empty if
+// the template has a literal value.
 func valueSourceDigest(secretSource *model.Object, key string) string {
 	spec := secretSource.Find("spec")
 	template := manifest.SecretTemplate(secretSource)
-	written := template.Find("data", key).Text()
-	if written != "" && !strings.Contains(written, "{{") {
+	valueTemplate := template.Find("data", key).Text()
+	if valueTemplate != "" && !strings.Contains(valueTemplate, "{{") {
 		return ""
 	}
 
-	parts := []string{written, manifest.Canonical(template.Find("templateFrom"))}
-	isRead := func(name string) bool { return name == key || strings.Contains(written, name) }
+	parts := []string{valueTemplate, manifest.Canonical(template.Find("templateFrom"))}
+	mayFeedValue := func(name string) bool { return name == key || strings.Contains(valueTemplate, name) }
 	for name, ciphertext := range spec.Find("encryptedData").Fields() {
-		if isRead(name) {
+		if mayFeedValue(name) {
 			parts = append(parts, ciphertext.Text())
 		}
 	}
 	for _, entry := range spec.Find("data").Items() {
-		if isRead(entry.Find("secretKey").Text()) {
+		if mayFeedValue(entry.Find("secretKey").Text()) {
 			parts = append(parts, manifest.Canonical(entry))
 		}
 	}

@@ -17,15 +17,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// sourceBuild plans the sources of an Application as one repo-server would build them.
+// sourceBuild plans the sources of an Application as Argo CD's repo-server would build them. Planning renders
+// nothing. It adds the steps to the Recipe, and records their inputs, by which a changed Application is recognized.
 type sourceBuild struct {
 	*render.Recipe
 	// revision is a placeholder for the commit, which is not made yet.
 	revision string
 	// repeatsValuesFiles applies a values file as often as it is listed, as Argo CD did before 3.5.
 	repeatsValuesFiles bool
-	// clusters is set when trying a source of an ApplicationSet for a cluster that is not in the input. It
-	// lists those that are, whose names a path such as values/{{name}}.yaml then cannot have.
+	// clusters are those whose Secrets are in the input. It is set only to guess the source that an
+	// ApplicationSet gives some other cluster: values/{{name}}.yaml then cannot be the file of one of these.
 	clusters []appset.Cluster
 
 	// The fields below are filled in as the sources are planned.
@@ -46,8 +47,9 @@ type sourceBuild struct {
 
 func (r *sourceBuild) planSources() {
 	for _, source := range sourcesOf(r.Definition().Find("spec")) {
-		r.RecordField(source, "path", "repoURL", "targetRevision", "name") // all but these; planSource records the location
-		r.NoteUnmodeled(r.Definition(), source, argoSourceFields)
+		exceptLocation := []string{"path", "repoURL", "targetRevision", "name"} // planSource records that.
+		r.RecordField(source, exceptLocation...)
+		r.NoteUnmodeled(r.Definition(), source, argoSourceFields) // An edit of a field that we do not know is reported.
 		r.planSource(source)
 	}
 }
@@ -55,16 +57,16 @@ func (r *sourceBuild) planSources() {
 // planSource plans one source: a published chart, or a folder in git. A source that cannot be opened
 // becomes a render.Gap, which needs an approval if its inputs change.
 func (r *sourceBuild) planSource(source model.Value) {
-	src, name := gitSourceOf(source), source.Find("path").Text()
+	location, dir := gitSourceOf(source), source.Find("path").Text()
 	r.env = newBuildEnv(r.Definition(), source, r.revision)
-	if source.Find("chart").Text() != "" || strings.HasPrefix(src.URL, "oci://") {
+	if source.Find("chart").Text() != "" || strings.HasPrefix(location.URL, "oci://") {
 		r.planPublishedChart(source)
 		return
 	}
 	if providesOnlyValues(source) {
 		return
 	}
-	s, err := r.Open(src, name)
+	s, err := r.Open(location, dir)
 	if err != nil {
 		r.readValuesFiles(source, nil, "") // they may be in this repository, and an edit of them must be noticed
 		r.AddGap(render.UnavailableGap(err))
@@ -73,7 +75,8 @@ func (r *sourceBuild) planSource(source model.Value) {
 	r.planFolder(s, source)
 }
 
-// planFolder plans the folder that a source names, with the tool that Argo CD picks for it.
+// planFolder plans the folder that a source names, with the tool that Argo CD picks for it. s has the files of
+// the source's repository or artifact.
 func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 	dir, ok := r.Folder(s, source.Find("path").Text())
 	if !ok {
@@ -87,6 +90,7 @@ func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 			"its source has "+strings.Join(configuredTools, " and ")+" options, which Argo CD refuses",
 			"remove the options of all tools but one from the source",
 		)
+		// The source is still rendered with the first tool, so the gap counts only if its inputs change.
 		gap.Cause = render.MattersIfChanged
 		gap.Extent = render.OnlyFields
 		r.AddGap(gap)
@@ -112,24 +116,24 @@ func (r *sourceBuild) planFolder(s *render.Source, source model.Value) {
 
 // planPublishedChart plans a source in a Helm repository or an OCI registry.
 func (r *sourceBuild) planPublishedChart(source model.Value) {
-	src, name := gitSourceOf(source), source.Find("chart").Text()
+	location, name := gitSourceOf(source), source.Find("chart").Text()
 	r.RecordField(source.Find("repoURL"))
 	r.noteVariables(source)
-	if render.IsOCI(src.URL) {
+	if render.IsOCI(location.URL) {
 		r.planOCIArtifact(source)
 		return
 	}
-	if !strings.Contains(src.URL, "://") { // Argo CD takes a Helm repository without a scheme for a registry
-		src.URL = "oci://" + src.URL
+	if !strings.Contains(location.URL, "://") { // Argo CD takes a Helm repository without a scheme for a registry
+		location.URL = "oci://" + location.URL
 	}
-	r.planHelm(source, &chart.Release{Chart: chart.Remote(r.Recipe, src.URL, name, src.Ref)}, "")
+	r.planHelm(source, &chart.Release{Chart: chart.Remote(r.Recipe, location.URL, name, location.Ref)}, "")
 }
 
 // planOCIArtifact plans a source whose repoURL starts with oci://. That URL names the artifact itself, and
 // Argo CD ignores the field `chart`. Stored approvals still include that field.
 func (r *sourceBuild) planOCIArtifact(source model.Value) {
-	src, name := gitSourceOf(source), source.Find("chart").Text()
-	c := chart.RemoteByURL(r.Recipe, src.URL, name, src.Ref)
+	location, name := gitSourceOf(source), source.Find("chart").Text()
+	c := chart.RemoteByURL(r.Recipe, location.URL, name, location.Ref)
 	r.Names = append(r.Names, name)
 	inside := source.Find("path")
 	// The chart is at the root of the artifact, unless the source has a path to a folder inside it.
@@ -138,7 +142,7 @@ func (r *sourceBuild) planOCIArtifact(source model.Value) {
 		return
 	}
 	r.RecordInCacheKey(inside.Text())
-	s, err := r.artifactFiles(src)
+	s, err := r.artifactFiles(location)
 	if err == nil {
 		r.planFolder(s, source)
 		return
@@ -149,25 +153,29 @@ func (r *sourceBuild) planOCIArtifact(source model.Value) {
 }
 
 // artifactFiles downloads an OCI artifact. Unlike a git source, it is never taken for this repository.
-func (r *sourceBuild) artifactFiles(src render.GitSource) (*render.Source, error) {
+func (r *sourceBuild) artifactFiles(location render.GitSource) (*render.Source, error) {
 	var t *revision.Tree
 	err := fetch.ErrDisabled
 	if !r.IsExcluded() {
-		t, err = r.Graph.DownloadSource(src)
+		t, err = r.Graph.DownloadSource(location)
 	}
 	if err != nil {
-		return nil, &render.RemoteError{What: "its source is a folder of an OCI artifact", Name: path.Base(src.URL), Err: err}
+		return nil, &render.RemoteError{What: "its source is a folder of an OCI artifact", Name: path.Base(location.URL), Err: err}
 	}
-	s := &render.Source{Tree: t, Root: ".", Label: src.URL + "@" + src.Ref + ":"}
+	s := &render.Source{Tree: t, Root: ".", Label: location.URL + "@" + location.Ref + ":"}
 	r.RecordInCacheKey(s.Label)
 	return s, nil
 }
 
 // planPlugin records what a config management plugin is likely to read, and adds a gap for its output.
-// The plugin is not run, so plain manifests among those files are still checked by themselves.
+// The plugin is not run, so the files are only consulted: plain manifests among them are still checked by themselves.
 func planPlugin(r *render.Recipe, s *render.Source, dir string) {
-	r.Consult(s, lists.Filter(s.Tree.Files(dir), render.MayAffectOutput)...)
-	r.Consult(s, kustomize.Load(s.Tree, r.Graph.Store(), dir, model.Value{}).Inputs...)
+	filesInFolder := lists.Filter(s.Tree.Files(dir), render.MayAffectOutput)
+	r.Consult(s, filesInFolder...)
+	filesOfKustomization := kustomize.Load(s.Tree, r.Graph.Store(), dir, model.Value{}).Inputs
+	r.Consult(s, filesOfKustomization...)
+
+	// Any word in the Application, as in the plugin's env, may be a path from the folder or from the root.
 	manifest.VisitScalars(r.Definition().Find("spec"), func(v model.Value) {
 		for word := range strings.FieldsSeq(v.Text()) {
 			r.Consult(s, lists.Filter([]string{path.Join(dir, word), s.Path(word)}, s.Tree.IsFile)...)
@@ -176,10 +184,11 @@ func planPlugin(r *render.Recipe, s *render.Source, dir string) {
 	// For a source in this repository, the gap also changes with the files that those inputs refer to.
 	if s.IsRenderedRevision() {
 		inputs := lists.SortedUnique(r.InputFiles())
-		r.Own(dir, lists.Filter(r.Graph.ReferencedFiles(inputs), func(name string) bool {
+		indirectInputs := lists.Filter(r.Graph.ReferencedFiles(inputs), func(name string) bool {
 			_, isInput := slices.BinarySearch(inputs, name)
 			return !isInput
-		}), nil)
+		})
+		r.Own(dir, indirectInputs, nil)
 	}
 	r.AddGap(render.UnsupportedGap("it uses a config management plugin of Argo CD, which is not run"))
 }

@@ -62,10 +62,12 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 	gap := ungeneratedGap(result, generated, err)
 
 	if result != generationFailed {
+		// Listing the candidates also extends what an approval of the set covers.
 		if candidates, ok := set.planCandidatesWithApproval(result); ok {
-			// Remote delays the steps until the set is needed, which saves downloads. A set that has generated
-			// Applications cannot wait, because its steps output them.
-			set.Remote = len(generated) == 0 && slices.ContainsFunc(candidates, func(c candidate) bool { return c.job.Remote })
+			// A set that is marked Remote is rendered only on demand, which saves downloads. That is no option if it
+			// has generated some Applications, because only rendering outputs them.
+			needsDownloads := slices.ContainsFunc(candidates, func(c candidate) bool { return c.job.Remote })
+			set.Remote = needsDownloads && len(generated) == 0
 			set.RecordInCacheKey(gap.Reason)
 			set.AddStep(func(out *render.Output) { out.Gaps = append(out.Gaps, set.gapsOfCandidates(gap, candidates)...) })
 			return
@@ -85,7 +87,8 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 		gap := render.NewGap("the clusters generator may also find clusters whose Secrets are not in the input", render.ReviewIt)
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = ", or name the ApplicationSet with --unrelated if the input has the Secrets of all its clusters"
-		if len(generated) > 0 { // the missing Applications are assumed to resemble the generated ones
+		// The missing Applications are assumed to differ from the generated ones only in the values of fields.
+		if len(generated) > 0 {
 			gap.Cause = render.MattersIfChanged
 			gap.Extent = render.OnlyFields
 		}
@@ -105,7 +108,9 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 // otherwise none.
 func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates []candidate) []render.Gap {
 	def := set.Definition()
-	spec := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy") + def.Tokens()
+	specWithoutSyncSettings := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy")
+	digestOfUnreadableFields := def.Tokens()
+	spec := specWithoutSyncSettings + digestOfUnreadableFields
 
 	var gaps, missingDownloads []render.Gap
 	var machineDigests []string
@@ -132,7 +137,8 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 
 	machines := ungenerated
 	machines.Digests.Inputs = manifest.Hash(lists.SortedUnique(machineDigests)...)
-	if len(missingDownloads) > 0 && machines.Err == nil {
+	hasOwnError := machines.Err != nil
+	if len(missingDownloads) > 0 && !hasOwnError {
 		machines = withDownloadAdvice(machines, missingDownloads[0])
 	}
 	return append(gaps, machines)
@@ -148,24 +154,26 @@ func withDownloadAdvice(gap, missing render.Gap) render.Gap {
 	return gap
 }
 
-// readGlobs makes the set depend on every file that its Applications may read.
+// readGlobs makes the set depend on every file that its Applications may read. set.globs are patterns for those,
+// such as clusters/*/config.json. isOtherRepository is true if a generator failed on a repository that we lack.
 func (set *applicationSet) readGlobs(isOtherRepository bool) {
-	s := set.Graph.WorkTree()
-	s.Root, _ = set.Graph.RootOf(probePath(set.Graph, set.globs))
-	s.Own = false // the set does not deliver these files, so they are still checked by themselves
+	repo := set.Graph.WorkTree()
+	// The input may have several root folders. Take the one that has the patterns' first folder.
+	repo.Root, _ = set.Graph.RootOf(probePath(set.Graph, set.globs))
+	repo.Own = false // the set does not deliver these files, so they are still checked by themselves
 	for _, pattern := range set.globs {
-		pattern = s.Path(pattern)
-		base, _ := doublestar.SplitPattern(pattern)
-		if isOtherRepository && base == s.Root {
+		pattern = repo.Path(pattern)
+		fixedFolder, _ := doublestar.SplitPattern(pattern)
+		startsAtRoot := fixedFolder == repo.Root
+		if isOtherRepository && startsAtRoot {
 			continue // nothing suggests that the pattern means files of this repository
 		}
-		if !s.Tree.Confines(base) {
+		if isInInput := repo.Tree.Confines(fixedFolder); !isInInput {
 			continue
 		}
-		set.Read(s, lists.Filter(s.Tree.Files(base), func(name string) bool {
-			// A pattern without a fixed folder would take in the whole repository.
-			if base == s.Root && !discover.IsManifest(name) {
-				return false
+		set.Read(repo, lists.Filter(repo.Tree.Files(fixedFolder), func(name string) bool {
+			if startsAtRoot && !discover.IsManifest(name) {
+				return false // The pattern would otherwise take in the whole repository.
 			}
 			return render.MayAffectOutput(name) && doublestar.MatchUnvalidated(pattern, name)
 		})...)

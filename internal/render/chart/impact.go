@@ -42,10 +42,7 @@ const (
 func typesOf(d partial.Document) []partial.Types {
 	isList := func(kind partial.Scalar) bool { return strings.HasSuffix(kind.Text, "List") }
 	hasItems := len(d.Items.Kinds)+len(d.Items.APIVersions) > 0
-	switch {
-	case !hasItems:
-		return []partial.Types{d.Types}
-	case slices.ContainsFunc(d.Kinds, isList), slices.ContainsFunc(d.Kinds, isComputed):
+	if hasItems && (slices.ContainsFunc(d.Kinds, isList) || slices.ContainsFunc(d.Kinds, isComputed)) {
 		return []partial.Types{d.Types, d.Items}
 	}
 	return []partial.Types{d.Types}
@@ -70,27 +67,30 @@ func impactOf(d partial.Document) impact {
 
 // impactOfType returns the highest impact that the literal parts of a type allow.
 func impactOfType(apiVersion, kind partial.Scalar) impact {
-	probable := impactOfKind(model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text})
+	ofGuessedType := impactOfKind(model.GroupKind{Group: model.GroupOf(apiVersion.Text), Kind: kind.Text})
 	switch {
 	case apiVersion.Computed && kind.Computed:
-		return max(probable, impactUnknownType)
+		return max(ofGuessedType, impactUnknownType)
+	case kind.Computed && isUnrelatedAPI(apiVersion.Text):
+		// The API has no pools, but in v1, for example, the kind may be ConfigMap.
+		return max(ofGuessedType, impactIfReferenced)
 	case kind.Computed:
-		if isUnrelatedAPI(apiVersion.Text) {
-			return max(probable, impactIfReferenced)
-		}
 		return impactOnMachines
 	case apiVersion.Computed && isConfigKind(kind.Text):
-		return max(probable, impactUnknownType)
+		// Only the API group would tell a bootstrap configuration from that of some operator.
+		return max(ofGuessedType, impactUnknownType)
 	case apiVersion.Computed && mayBeRelatedKind(kind.Text):
 		return impactOnMachines
 	}
-	return probable
+	return ofGuessedType
 }
 
 // isUnrelatedAPI reports whether an API has no kind of machines, Flux or Argo CD.
 func isUnrelatedAPI(apiVersion string) bool {
-	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.ContentMentionedIn(apiVersion).Has(manifest.Definitions)
+	return !kinds.HasMachineKinds(model.GroupOf(apiVersion)) && !manifest.ContentMentionedIn(apiVersion).Has(fluxOrArgoObjects)
 }
+
+const fluxOrArgoObjects = manifest.Definitions
 
 // isConfigKind reports whether a kind ends in "Config", as those of bootstrap providers and many
 // operators do.
@@ -104,7 +104,7 @@ func mayBeRelatedKind(kind string) bool {
 func impactOfKind(gk model.GroupKind) impact {
 	role, content := kinds.RoleOf(gk), manifest.ContentOf(gk)
 	switch {
-	case role == kinds.Template, content == manifest.Definitions: // an AWSMachineTemplate, a HelmRelease
+	case role == kinds.Template, content == fluxOrArgoObjects: // an AWSMachineTemplate, a HelmRelease
 		return impactIfEdited
 	case role == kinds.Auxiliary: // a ClusterResourceSet
 		return noImpact
@@ -116,7 +116,8 @@ func impactOfKind(gk model.GroupKind) impact {
 	return noImpact
 }
 
-// typeCauses are the unknown inputs that decide what a document is.
+// typeCauses returns the unknown inputs, such as encrypted values, on which a document's type depends. d.Fields
+// lists its unknown fields, and an empty path means the whole object.
 func typeCauses(d partial.Document) (causes partial.Causes) {
 	for _, field := range d.Fields {
 		path := field.Path

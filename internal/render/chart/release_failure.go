@@ -21,16 +21,23 @@ func failedOutput(r *render.Recipe, rel *Release, renderErr error) *render.Outpu
 	}
 	options, err := withValues(r, rel, c, helm.Release{})
 	if err != nil {
-		// A values file is missing or broken. r.Content still says which kinds the text of all files names.
-		if namesOnlyConfigMapsAndSecrets := r.Content&^manifest.Values == 0; namesOnlyConfigMapsAndSecrets {
-			gap.Bounds = GapBounds(r.Graph, c, rel.Incomplete)
+		// A values file is missing or broken. The chart alone can still set the bounds, unless the release's
+		// files mention a relevant kind other than ConfigMap and Secret.
+		const configMapsAndSecrets = manifest.Values
+		if otherRelevantKinds := r.Content &^ configMapsAndSecrets; otherRelevantKinds == 0 {
+			gap.Bounds = GapBounds(r.Graph, c, rel.hasUnknownValues())
 		}
 		return &render.Output{Gaps: []render.Gap{gap}}
 	}
 
-	gap.Bounds = boundsOf(r.Graph, c, visibleTexts(rel, options)).gapBounds(hiddenInputsOf(r, rel, options))
-	return &render.Output{Gaps: []render.Gap{gap}, Unbounded: gap.Extent != render.OnlyListed}
+	// Start with the kinds that the readable text can produce, and allow for what unreadable values may add.
+	fromReadableText := boundsOf(r.Graph, c, visibleTexts(rel, options))
+	gap.Bounds = fromReadableText.gapBounds(hiddenInputsOf(r, rel, options))
+	mayMakeMachines := gap.Extent != render.OnlyListed
+	return &render.Output{Gaps: []render.Gap{gap}, Unbounded: mayMakeMachines}
 }
+
+func (rel *Release) hasUnknownValues() bool { return rel.Incomplete }
 
 // gapForError tells apart a failed download, a fault in the chart, and an invalid file of the user.
 func gapForError(rel *Release, err error) render.Gap {
@@ -42,7 +49,7 @@ func gapForError(rel *Release, err error) render.Gap {
 	}
 	if invalid, ok := errors.AsType[*manifest.Error](err); ok {
 		gap := render.BrokenGap(invalid)
-		if rel.Incomplete { // the real values may be valid
+		if rel.hasUnknownValues() { // It may render with the real values, so it does not count as broken.
 			gap.Cause = render.RejectsValues
 		}
 		return gap
@@ -56,7 +63,7 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	switch {
 	case !errors.Is(fault, helm.ErrMissingValues): // for example a syntax error
 		gap.Cause = render.Broken
-	case rel.Incomplete: // `required` fails here, but the value may be among those that cannot be read
+	case rel.hasUnknownValues(): // `required` fails here, but the value may be among those that cannot be read
 		gap.Cause = render.LacksValues
 	default: // `required` fails in the cluster too
 		gap.Cause = render.RejectsValues
@@ -76,10 +83,12 @@ func withValuesAdvice(r *render.Recipe, rel *Release, gap render.Gap) render.Gap
 	if gap.Cause != render.LacksValues && gap.Cause != render.RejectsValues {
 		return gap
 	}
-	if r.Definition() == nil { // no HelmRelease or Application gives it any
-		gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
+	// No HelmRelease or Application installs a standalone chart. The user can either pass its values, or
+	// declare with --unrelated that it makes no machines.
+	if isStandaloneChart := r.Definition() == nil; isStandaloneChart {
 		gap.Advice.Remedy = giveValues
 		gap.Advice.MayBeUnrelated = true
+		gap.Advice.UnrelatedWording = render.OrMarkChartUnrelated
 	}
 	if rel.ValuesRemedy != "" {
 		gap.Advice.Remedy += "; " + rel.ValuesRemedy

@@ -31,7 +31,8 @@ func (p *Plan) leaveOutFailedEdit(err error) bool {
 	}
 
 	found := false
-	local := p.localObjects(new(Result))
+	noOutput := new(Result) // The build has failed, so only the resource files show objects.
+	local := p.localObjects(noOutput)
 	for _, entry := range p.editEntries() {
 		if slices.Contains(failed, entry.layer) && entry.markFailedFragments(err, local) {
 			p.rewrite(entry)
@@ -55,17 +56,21 @@ func (p *Plan) layersNamedBy(err error) []*layer {
 	return lists.Filter(p.layers, func(l *layer) bool { return path.Join("/", path.Dir(l.file)) == innermost })
 }
 
-// mayLackObjects reports whether an omitted entry may have objects that the edits of l can reach. A file
-// that does not exist is a fault, and the objects of a PolicyGenerator count as known.
+// mayLackObjects reports whether an omitted entry may have objects that the edits of l can reach.
 func (p *Plan) mayLackObjects(l *layer) bool {
-	for _, o := range p.Omitted {
-		wasSupplied := slices.Contains(o.layer.suppliedItems, o.item)
-		isPolicyGenerator := o.Wrapped != nil
-		if !wasSupplied && !o.Missing && !isPolicyGenerator && l.reaches(o) {
-			return true
-		}
+	return slices.ContainsFunc(p.Omitted, func(o Omission) bool { return o.hidesObjects() && l.reaches(o) })
+}
+
+func (o Omission) hidesObjects() bool {
+	switch {
+	case slices.Contains(o.layer.suppliedItems, o.item):
+		return false // The caller has downloaded or rendered it after all.
+	case o.Missing:
+		return false // A file that does not exist is the user's mistake, and has no objects.
+	case o.Wrapped != nil:
+		return false // It is a PolicyGenerator, which only wraps files that we have read.
 	}
-	return false
+	return true
 }
 
 // reaches reports whether the edits of l apply to the objects of an omitted part.
@@ -83,15 +88,18 @@ func (l *layer) reaches(o Omission) bool {
 
 func (l *layer) isComponent() bool { return l.field("kind").Text() == types.ComponentKind }
 
-// markFailedFragments marks the documents or replacements of an entry that err is about as left out, and
-// reports whether there are any. local has the kinds and names of the objects in the files.
+// markFailedFragments marks the fragments that err is about as left out, and reports whether there are any.
+// An entry, such as an item of patches, has a fragment for each of its YAML documents or replacements. local has
+// the kinds and names of the objects in the files.
 func (entry *editEntry) markFailedFragments(err error, local map[kinds.Link]bool) bool {
-	// Such an edit is probably meant for that object, and has the wrong namespace or API version.
+	// If a patch names a local object and still fails, it probably has the wrong namespace or API version.
+	// That is a real error, so the patch stays in the build.
 	namesLocalObject := func(edit Edit) bool { return !edit.HasSelector() && local[edit.kindAndName()] }
 
 	found := false
 	for _, fragment := range entry.fragments {
-		if fragment.leftOut || fragment.missingInputError == nil || slices.ContainsFunc(fragment.edits, namesLocalObject) {
+		canFail := !fragment.leftOut && fragment.missingInputError != nil // the pattern of kustomize's error for it
+		if !canFail || slices.ContainsFunc(fragment.edits, namesLocalObject) {
 			continue
 		}
 		if fragment.missingInputError.MatchString(err.Error()) {
@@ -113,7 +121,7 @@ func (p *Plan) rewrite(entry *editEntry) {
 		l.removedEntries = append(l.removedEntries, entry.item)
 	case entry.ref == entry.item.Get("patch"): // an inline patch
 		l.replace(entry.ref, text)
-	default:
+	default: // a path, which now leads to a file with the remaining text
 		l.replace(entry.ref, p.addFile(l, []byte(text)))
 	}
 }

@@ -21,10 +21,9 @@ import (
 // The output lacks the objects of the base, so a change of version.yaml does not show there. It shows in
 // the Digest of these edits.
 type PartEdits struct {
-	// Edits are those that were left out, those with a selector that may match objects of the part, and
-	// the replacements that may pass on a value of the part.
+	// Edits are the patches, replacements and the like that may involve an object of the part.
 	Edits []Edit
-	// AppliedLocally are the targets of the edits that need one, and found it outside of the part.
+	// AppliedLocally are the objects outside of the part that a patch without a selector was applied to.
 	AppliedLocally []kinds.Link
 }
 
@@ -47,20 +46,22 @@ func (p *Plan) addPartEdits(out *Result) {
 	}
 
 	local := p.localObjects(out)
-	leavesOutReplacement := slices.ContainsFunc(p.editEntries(), (*editEntry).leavesOutReplacement)
+	anyReplacementLeftOut := slices.ContainsFunc(p.editEntries(), (*editEntry).leavesOutReplacement)
 	for _, o := range p.Omitted {
 		edits := out.Edits[o.Position]
 		for _, entry := range p.editEntries() {
 			if entry.layer.reaches(o) {
-				edits.add(entry, o, local, leavesOutReplacement)
+				edits.add(entry, o, local, anyReplacementLeftOut)
 			}
 		}
 		out.Edits[o.Position] = edits
 	}
 }
 
-// add records what an entry does to a part. local has the kinds and names of the objects that were built.
-func (e *PartEdits) add(entry *editEntry, o Omission, local map[kinds.Link]bool, leavesOutReplacement bool) {
+// add records what an entry, such as an item of patches, may do to the omitted part o. Each YAML document of a
+// patch is a fragment. If kustomize failed on a fragment, the build was repeated with that one left out.
+// local has the kinds and names of the objects that were built.
+func (e *PartEdits) add(entry *editEntry, o Omission, local map[kinds.Link]bool, anyReplacementLeftOut bool) {
 	for _, fragment := range entry.fragments {
 		for _, edit := range fragment.edits {
 			edit.LeftOut = fragment.leftOut
@@ -72,7 +73,9 @@ func (e *PartEdits) add(entry *editEntry, o Omission, local map[kinds.Link]bool,
 				e.AppliedLocally = append(e.AppliedLocally, edit.Target)
 			case !local[edit.kindAndName()]: // its selector does not name a local object
 				e.Edits = append(e.Edits, edit)
-			case edit.isReplacement && leavesOutReplacement: // it may copy what the left-out one would have set
+			case edit.isReplacement && anyReplacementLeftOut:
+				// Replacements can form a chain: the left-out one would copy a value from the part to a local
+				// object, and this one may pass it on.
 				e.Edits = append(e.Edits, edit)
 			}
 		}
@@ -90,7 +93,7 @@ func (entry *editEntry) leavesOutReplacement() bool {
 
 // outputNames lists the names that an object of the part may have after all prefixes and suffixes. An
 // edit may use any name that the object has on its way up: with `namePrefix: x-`, an edit of "a" is
-// about "x-a" or "a" in the output.
+// about "x-a" or "a" in the output. An empty name stands for any, and replaces a pattern.
 func (o Omission) outputNames(name string) []string {
 	if name == "" {
 		return []string{""}
@@ -101,12 +104,13 @@ func (o Omission) outputNames(name string) []string {
 		for i := range names {
 			names[i] = l.field("namePrefix").Text() + names[i] + l.field("nameSuffix").Text()
 		}
-		names = lists.Distinct(append(names, name))
+		names = lists.Distinct(append(names, name)) // The name may already include this layer's prefix and suffix.
 	}
 	return lists.Map(names, plainOrEmpty)
 }
 
-// localObjects has the objects of the files and of the output, by name alone and by kind and name.
+// localObjects returns the set of objects in the resource files and in the output. Each is entered with and
+// without its kind, because a selector may give only a name.
 func (p *Plan) localObjects(built *Result) map[kinds.Link]bool {
 	all := Result{Objects: slices.Clip(built.Objects), Skipped: slices.Clip(built.Skipped)}
 	for _, name := range p.resources {

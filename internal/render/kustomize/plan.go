@@ -29,6 +29,8 @@ func Load(t *revision.Tree, store *manifest.Store, dir string, root model.Value)
 		dir = resolved
 	}
 	p.root = p.addLayer(dir, nil, root)
+	// A remote patch cannot be omitted like a resource, as it changes the other objects. So the plan has an
+	// error until the caller downloads it with SupplyPatches.
 	if p.Err == nil && len(p.RemotePatches) > 0 {
 		p.fail(p.RemotePatches[0].Position, NotFetched(p.RemotePatches[0].URL).String())
 		p.Remote, p.awaitsPatches = true, true
@@ -54,10 +56,11 @@ type Plan struct {
 	Content manifest.Content
 	// Err is set if the kustomization cannot be built at all.
 	Err *manifest.Error
-	// Cyclic is true if the cause is a cycle, Remote if it is a remote patch.
+	// Cyclic is true if Err is about kustomizations that include each other, and Remote if it is about a
+	// remote patch that is not available.
 	Cyclic, Remote bool
-	// KeepVariables is set by a caller that substitutes ${variables}. The schemas of CRDs, which are
-	// otherwise dropped for speed, are then kept if they have one.
+	// KeepVariables is set by a caller that substitutes ${variables}. The build normally drops the schemas of
+	// CRDs for speed. It then keeps those that contain a variable.
 	KeepVariables bool
 
 	tree  *revision.Tree
@@ -88,7 +91,8 @@ type Plan struct {
 }
 
 // layer is one use of a kustomization file in a build. parent is the kustomization that includes it.
-// Kustomize is given value with the changes that the other fields describe.
+// value is the content of the file. Kustomize gets a copy that needs no network: entries are removed, added and
+// replaced as the other fields say.
 type layer struct {
 	file   string
 	value  model.Value
@@ -157,9 +161,11 @@ func (p *Plan) parse(name string) *manifest.File {
 	return f
 }
 
-// hasFatalSyntaxError reports whether a file has a syntax error that cannot be left to kustomize: the file exceeds a
-// limit, or the broken document may be machine-related.
-func hasFatalSyntaxError(f *manifest.File) bool { return f.Unsafe || f.Relevant }
+// hasFatalSyntaxError reports whether a file has a syntax error that cannot be left to kustomize.
+func hasFatalSyntaxError(f *manifest.File) bool {
+	exceedsParserLimits, brokenPartMayAffectMachines := f.Unsafe, f.Relevant
+	return exceedsParserLimits || brokenPartMayAffectMachines
+}
 
 // addLayer adds the kustomization of dir, or replacement if that is present, and all that it refers to.
 func (p *Plan) addLayer(dir string, parent *layer, replacement model.Value) *layer {

@@ -16,10 +16,12 @@ import (
 func (p *Plan) addPlugin(l *layer, item model.Value) {
 	config := p.readPluginConfig(l, item)
 	switch {
-	case config.allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(config.parsed.Other, runsHelm):
-		p.Content |= manifest.Values // it may generate a ConfigMap or Secret
+	case config.allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(config.documents(), runsHelm):
+		// It may generate a ConfigMap or Secret, or change resources as a patch does.
+		p.Content |= configMapsOrSecrets
 		l.patches = append(l.patches, config.name)
-		p.addFiles(l, cmp.Or(config.name, l.file), config.fileRefs)
+		configFile := cmp.Or(config.name, l.file) // An inline configuration is in the kustomization itself.
+		p.addFiles(l, configFile, config.fileRefs)
 	case config.allDocumentsHave("kind", "ksops") && p.holdOnlySecrets(l, config.fileRefs):
 		l.removedEntries = append(l.removedEntries, item)
 		p.addEncryptedSecrets(l, config.fileRefs)
@@ -28,31 +30,39 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 	}
 }
 
+const configMapsOrSecrets = manifest.Values
+
 // pluginConfig is the configuration that an entry of generators or transformers names, or has inline.
 type pluginConfig struct {
 	// name is its file or folder. It is "" if the entry is inline, remote or missing.
 	name string
-	// parsed has the documents of a file or an inline text. Those that configure kustomize are in Other.
+	// parsed is the content of the file or of the inline text.
 	parsed *manifest.File
-	// fileRefs are the paths in those documents.
+	// fileRefs are the paths in its documents.
 	fileRefs []model.Value
 }
 
+// documents returns the YAML documents other than ordinary Kubernetes objects. Plugin configurations are among them.
+func (c pluginConfig) documents() []model.Value { return c.parsed.Other }
+
 func (p *Plan) readPluginConfig(l *layer, item model.Value) pluginConfig {
-	name, parsed := p.locate(l, item.Text()), new(manifest.File)
+	config := pluginConfig{name: p.locate(l, item.Text()), parsed: new(manifest.File)}
+	isInline := strings.Contains(item.Text(), "\n")
 	switch {
-	case strings.Contains(item.Text(), "\n"):
-		parsed = p.store.Parse(l.file, []byte(item.Text()), 0)
-	case name != "" && p.tree.IsFile(name):
-		parsed = p.parse(name)
+	case isInline:
+		const withoutPositions = 0
+		config.parsed = p.store.Parse(l.file, []byte(item.Text()), withoutPositions)
+	case config.name != "" && p.tree.IsFile(config.name):
+		config.parsed = p.parse(config.name)
 	}
-	fileRefs := lists.FlatMap(parsed.Other, func(v model.Value) []model.Value { return pathValues("", v) })
-	return pluginConfig{name: name, parsed: parsed, fileRefs: fileRefs}
+	config.fileRefs = lists.FlatMap(config.documents(), func(v model.Value) []model.Value { return pathValues("", v) })
+	return config
 }
 
 func (c pluginConfig) allDocumentsHave(key, value string) bool {
-	documents := c.parsed.Other
-	if c.parsed.Err != nil || len(documents) == 0 || len(documents) != c.parsed.Stats.Documents {
+	documents := c.documents()
+	hasOtherObjects := len(documents) != c.parsed.Stats.Documents
+	if c.parsed.Err != nil || len(documents) == 0 || hasOtherObjects {
 		return false
 	}
 	return !slices.ContainsFunc(documents, func(v model.Value) bool { return v.Get(key).Text() != value })
@@ -68,7 +78,7 @@ func (p *Plan) holdOnlySecrets(l *layer, fileRefs []model.Value) bool {
 		if name == "" {
 			return false
 		}
-		if f := p.parse(name); len(f.Objects) == 0 || f.Content != manifest.Values || f.Encrypted {
+		if f := p.parse(name); len(f.Objects) == 0 || f.Content != configMapsOrSecrets || f.Encrypted {
 			return false
 		}
 	}
@@ -101,6 +111,8 @@ func (p *Plan) omitPlugin(l *layer, item model.Value, config pluginConfig) {
 		Plugin:      cmp.Or(string(text), item.Text()),
 		Transformer: slices.Contains(l.field("transformers").Items(), item),
 	}
+	// Open Cluster Management's PolicyGenerator only wraps the files that it lists, so its objects are known
+	// without running it. Wrapped stays nil for any other plugin, and for a generator within another.
 	if config.parsed.Stats.Documents > 0 && !p.inPolicyGenerator {
 		o.Wrapped = p.policyGeneratorOutput(l, config.name)
 	}

@@ -14,9 +14,11 @@ import "text/template/parse"
 type lazyMap struct {
 	// owner is kept alive, so that no other map gets its address.
 	owner, entries map[string]any
-	// nonEmpty is false only between the map's creation and its first entry. Different branches may add
-	// different keys, so that no single entry is certain, although `if not $.cache` is certainly false. It
-	// is a template variable, so that branches undo and join its value.
+	// nonEmpty answers `if $.cache`. The entries cannot: if one branch adds the key a and the other adds b,
+	// neither key is certain, although the map certainly has one.
+	//
+	// It starts as true, becomes false in a branch that creates the map, and true again with the first entry.
+	// It is a template variable, so that the evaluator keeps its value for each branch.
 	nonEmpty *variable
 	// sharingEnded is true once the entry got another value, or the map may have lost an entry.
 	sharingEnded bool
@@ -33,14 +35,15 @@ func setsEmptyDict(function string, operands []parse.Node) bool {
 
 // emptyMapFor returns the map to assign for `set target key dict`: the shared one, or else newMap.
 func (e *Evaluator) emptyMapFor(target, key, newMap any) any {
-	owner, _ := asMap(e.narrowToBranch(target))
+	targetInThisBranch := e.narrowToBranch(target)
+	owner, _ := asMap(targetInThisBranch)
 	name, keyIsText := key.(string)
 	underUnknownCondition := len(e.branches) > 0
 	if owner == nil || !keyIsText || !underUnknownCondition {
 		return newMap
 	}
-	isFirstUse := e.existenceOf(e.mapEntry(owner, name)).isConstant(false)
-	if !isFirstUse {
+	entryIsCertainlyMissing := e.existenceOf(e.mapEntry(owner, name)).isConstant(false)
+	if !entryIsCertainlyMissing { // The chart may be resetting a map that it has used.
 		return newMap
 	}
 	entry := location{mapAddress: address(owner), key: name}
@@ -55,8 +58,10 @@ func (e *Evaluator) emptyMapFor(target, key, newMap any) any {
 	return lazy.entries
 }
 
-// newLazyMap registers the shared map for an entry. A branch undoes its writes only to maps that are older
-// than itself, so the map gets the age of its owner, and not that of the branch that happens to come first.
+// newLazyMap registers the shared map for an entry.
+//
+// Before the evaluator runs an `else`, it undoes the writes of the `if`, but only in maps that existed
+// before the `if`. That must include the shared map, so it is backdated to the creation of its owner.
 func (e *Evaluator) newLazyMap(owner map[string]any, entry location) *lazyMap {
 	createdAt := e.allocations[address(owner)].createdAt
 	lazy := &lazyMap{owner: owner, entries: map[string]any{}, nonEmpty: &variable{value: true, createdAt: createdAt}}
@@ -84,24 +89,30 @@ func (e *Evaluator) isFilledLazyMap(m map[string]any) bool {
 	return e.truthOf(lazy.nonEmpty.value).isConstant(true)
 }
 
-// updateLazyMaps notes a write to a lazy map, or to the entry that holds one.
+// updateLazyMaps is called for the write m[key] = value.
 func (e *Evaluator) updateLazyMaps(m map[string]any, key string, value any) {
+	// The write may replace a lazy map, as `set $ "cache" $other` does.
 	replaced := e.lazyByEntry[location{mapAddress: address(m), key: key}]
 	if replaced != nil && !same(value, replaced.entries) {
 		e.endSharing(replaced)
 	}
+
+	// It may also go into a lazy map, as `set $.cache "a" 1` and `unset $.cache "a"` do.
 	written := e.lazyByAddress[address(m)]
-	switch {
-	case written == nil:
+	if written == nil {
 		return
-	case key != unknownEntriesKey && e.existenceOf(value).isConstant(true):
+	}
+	keyIsKnown := key != unknownEntriesKey
+	certainlyAddsEntry := keyIsKnown && e.existenceOf(value).isConstant(true)
+	if certainlyAddsEntry {
 		e.assign(written.nonEmpty, true)
-	default:
+	} else {
 		e.endSharing(written)
 	}
 }
 
-// endSharing also logs the map's age, so that an enclosing loop that relied on the sharing is evaluated again.
+// endSharing stops the use of a shared map. A running `range` that began after the map's creation may have
+// relied on it. That loop finds the creation time in unsharedMapTimes, and is then evaluated again.
 func (e *Evaluator) endSharing(lazy *lazyMap) {
 	if !lazy.sharingEnded {
 		lazy.sharingEnded = true

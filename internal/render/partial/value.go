@@ -9,14 +9,15 @@ import (
 )
 
 // unknown is a template value that cannot be computed here, such as a password that SOPS encrypted,
-// or `b64enc` of that password.
+// or `b64enc` of that password. The chart is rendered with a stand-in for it, while its id shows whether
+// the real value may differ between two revisions.
 type unknown struct {
 	// id is a digest of how the value is computed. Equal ids in two revisions mean equal real values.
 	id     string
 	causes Causes
 	// standIn is the concrete value that is rendered in its place: the probable value, if there is one.
 	standIn any
-	// standInIsFiller is true if no probable value could be computed.
+	// standInIsFiller is true if there is no probable value, so that the stand-in is arbitrary, like fillerText.
 	standInIsFiller bool
 
 	// typeKnown is true if the real value has the type of its stand-in.
@@ -34,7 +35,8 @@ type unknown struct {
 	// aliases tracks the maps that `set` or `merge` on this value may modify. It is nil if the value holds
 	// no map or list.
 	aliases *aliasNode
-	// includedWrites is the digest of the writes to those maps that id already includes.
+	// A write to one of those maps changes this value, and so must change its id. includedWrites is the digest
+	// of the writes that id already accounts for.
 	includedWrites string
 }
 
@@ -80,7 +82,7 @@ const (
 // Causes say what an unknown value depends on.
 type Causes struct {
 	Sources Source
-	// Calls has a bit for each entry of Evaluator.Unanswered. All further entries share the last bit.
+	// Calls has a bit for each `lookup` call in Evaluator.Unanswered. If the bits run out, the rest share the last bit.
 	Calls uint64
 	// loopPlaceholders has a bit for each value from an earlier loop iteration that this one depends on.
 	loopPlaceholders uint64
@@ -114,7 +116,7 @@ const (
 	scalarShape              // a text, a number or a boolean
 )
 
-// shapeOf is the shape of a visible value. What overrides it is taken to have the same.
+// shapeOf returns the shape of a readable value. A hidden value that overrides it is assumed to have that shape too.
 func shapeOf(v any) shape {
 	switch v.(type) {
 	case string, bool, float64, int, int64:
@@ -125,15 +127,24 @@ func shapeOf(v any) shape {
 	return anyShape
 }
 
-// Assume returns an unknown value that is probably the given one. id names what may override it.
+// Assume returns an unknown value that is probably the given one, such as a chart's default that an unreadable
+// values file may override. id names what may override it.
 func Assume(id string, value any, source Source) any {
-	summary := new(Evaluator).summarize(value)
-	if source == Capability { // it is the same cluster, whatever its stand-in is
-		summary = &unknown{standIn: value}
+	// The value may itself have unknown parts. summarize gives it one id, with the causes of all parts.
+	probable := new(Evaluator).summarize(value)
+	if source == Capability {
+		// Both revisions go to the same cluster, so our guess at its version must not enter the id.
+		probable = &unknown{standIn: value}
 	}
+	hasUnknownParts := probable.causes.Sources != 0
+
+	const createdBeforeRendering = 0
 	return &unknown{
-		id: hash("assumed", id, summary.id), causes: summary.causes.With(Causes{Sources: source}), standIn: summary.standIn,
-		isRawChartValue: source == Assumed && summary.causes.Sources == 0, aliases: newAliasNode(0),
+		id:              hash("assumed", id, probable.id),
+		causes:          probable.causes.With(Causes{Sources: source}),
+		standIn:         probable.standIn,
+		isRawChartValue: source == Assumed && !hasUnknownParts,
+		aliases:         newAliasNode(createdBeforeRendering),
 	}
 }
 
@@ -186,7 +197,8 @@ func deriveUnknown(from *unknown, operation ...string) *unknown {
 	return &unknown{id: hash(append(operation, from.id)...), causes: from.causes, standInIsFiller: from.standInIsFiller}
 }
 
-// derivePart is deriveUnknown for an entry or element, through which the container can be modified.
+// derivePart is deriveUnknown for an entry of a map or list. A `set` on such a part also modifies the container,
+// which aliases keeps track of.
 func derivePart(container *unknown, aliases *aliasNode, operation ...string) *unknown {
 	u := deriveUnknown(container, operation...)
 	u.aliases, u.isRawChartValue, u.possibleTexts = aliases, container.isRawChartValue, container.possibleTexts

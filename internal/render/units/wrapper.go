@@ -18,13 +18,18 @@ func planWrapper(r *render.Recipe) {
 		planUnsupported(r)
 		return
 	}
-	r.Immediate, r.Unwrapped = true, true // it is cheap to run, and outputs only embedded objects
-	if r.Graph.Live != nil {
-		return // a preflight cannot read the sources and values of another cluster
+	r.Immediate = true // The steps are so cheap that they always run.
+	r.Unwrapped = true
+
+	// The embedded objects take their sources and values from the cluster that they are sent to. A preflight
+	// Job can read only its own.
+	if runsInPreflightJob := r.Graph.Live != nil; runsInPreflightJob {
+		return
 	}
 	for _, v := range embedded {
 		r.RecordInput(manifest.Canonical(v))
-		r.RecordInCacheKey(fmt.Sprint(def.At(v)))
+		position := def.At(v) // Moving the manifest is no change, but cached objects would have the old lines.
+		r.RecordInCacheKey(fmt.Sprint(position))
 		r.AddStep(func(out *render.Output) { unwrap(r, v, out) })
 	}
 }
@@ -37,29 +42,44 @@ func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 		out.Gaps = append(out.Gaps, render.BrokenGap(manifest.Errorf(def.At(v), "a manifest in the %s cannot be read as JSON", def.Kind)))
 		return
 	}
-	prefix := v.Path() + "."
-	for _, o := range r.Graph.Parse("manifest.json", text, 0).Objects {
-		o.Origin.File, o.Origin.Template = def.Origin.File, def.Origin.Template
-		for _, source := range def.Sources {
-			o.Sources = append(o.Sources, model.Source{File: source.File, Value: source.Value.Follow(v.Path())})
-		}
-		if len(def.Sources) == 0 {
-			o.Sources = []model.Source{{File: def.Origin.File, Value: v}}
-		}
-		for _, p := range def.Placeholders {
-			if field, inside := strings.CutPrefix(p.Field, prefix); inside {
-				p.Field = field
-				o.Placeholders = append(o.Placeholders, p)
+
+	// Parsing the JSON makes the manifest a document of its own. That text is in no file.
+	const withoutPositions = 0
+	pathPrefix := v.Path() + "." // such as "spec.workload.manifests[0]."
+	for _, o := range r.Graph.Parse("manifest.json", text, withoutPositions).Objects {
+		pointAtWrapperFiles(o, def, v)
+		for _, variable := range def.Placeholders {
+			if field, inside := strings.CutPrefix(variable.Field, pathPrefix); inside {
+				variable.Field = field
+				o.Placeholders = append(o.Placeholders, variable)
 			}
 		}
-		object := &render.Object{Object: o, Secrets: def.Secrets}
-		for _, opaque := range def.Opaque {
-			// Ciphertext is found again in the output.
-			if field, inside := strings.CutPrefix(opaque.Field, prefix); inside && !render.IsHidden(o.Follow(field).Text()) {
-				opaque.Field = field
-				object.Opaque = append(object.Opaque, opaque)
-			}
-		}
-		out.Objects = append(out.Objects, object)
+		out.Objects = append(out.Objects, &render.Object{Object: o, Secrets: def.Secrets, Opaque: inheritedUnknownFields(o, def, pathPrefix)})
 	}
+}
+
+// pointAtWrapperFiles makes findings about o point at the place where the wrapper embeds it. If the wrapper was
+// itself built, as by kustomize, its Sources are the manifests and patches that went into it.
+func pointAtWrapperFiles(o *model.Object, wrapper *render.Object, embedded model.Value) {
+	o.Origin.File, o.Origin.Template = wrapper.Origin.File, wrapper.Origin.Template
+	if len(wrapper.Sources) == 0 {
+		o.Sources = []model.Source{{File: wrapper.Origin.File, Value: embedded}}
+		return
+	}
+	for _, source := range wrapper.Sources {
+		o.Sources = append(o.Sources, model.Source{File: source.File, Value: source.Value.Follow(embedded.Path())})
+	}
+}
+
+// inheritedUnknownFields returns the wrapper's fields of unknown value that lie within o, with paths relative
+// to o. It skips those that their text gives away, such as ciphertext, because every output is searched for them.
+func inheritedUnknownFields(o *model.Object, wrapper *render.Object, pathPrefix string) []render.Opaque {
+	var inherited []render.Opaque
+	for _, unknown := range wrapper.Opaque {
+		if field, inside := strings.CutPrefix(unknown.Field, pathPrefix); inside && !render.IsHidden(o.Follow(field).Text()) {
+			unknown.Field = field
+			inherited = append(inherited, unknown)
+		}
+	}
+	return inherited
 }

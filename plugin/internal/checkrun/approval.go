@@ -28,7 +28,8 @@ type Approvals struct {
 	Ledger *approval.Ledger
 	// OnlyLedger is true if approvals among the manifests do not count, as with the setting approvalsDir.
 	OnlyLedger bool
-	// DeliveredFrom is the --dir in the approve commands that a Flux or Argo CD hook prints.
+	// DeliveredFrom is the folder in which a hook or the like would see a new approval. If set, it is the --dir
+	// of the approve commands that are printed.
 	DeliveredFrom string
 	// NeedsFetch is true if approve must download a source to see the pools that the hook sees.
 	NeedsFetch bool
@@ -45,9 +46,9 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	out := evaluate.Approvals{
 		Ledger: a.Ledger, OnlyLedger: a.OnlyLedger, EnforceWindows: a.enforceWindows,
 		Mask:      req.Mask,
-		CountOnly: req.ApproveArgs != nil, // approveCommands then needs no digests of the pending rollouts
+		CountOnly: req.runsFromCommandLine(), // Only other runs print each unapproved rollout; see approveCommands.
 	}
-	if !req.Policy.IsGated() {
+	if !req.Policy.IsGated() { // Without a limit such as --no-rollout, nothing needs an approval.
 		return out, nil
 	}
 	a.Ledger.AddBase(a.inBaseManifests)
@@ -56,6 +57,9 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 	}
 	return out, a.Ledger.Add(a.inHeadManifests)
 }
+
+// runsFromCommandLine is false for a hook or KRM function.
+func (req *Request) runsFromCommandLine() bool { return req.ApproveArgs != nil }
 
 // addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
 // it refused.
@@ -66,8 +70,8 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 	if len(gateResult.ApprovedUnits) > 0 {
 		doc.Notes = append(doc.Notes, "Approved without being evaluated: "+lists.JoinAtMost(lists.Distinct(gateResult.ApprovedUnits), maxNamesInMessage)+".")
 	}
-	if len(gateResult.Windows) > 0 {
-		last := slices.MaxFunc(gateResult.Windows, time.Time.Compare).UTC().Format(time.RFC3339)
+	if windowStarts := gateResult.Windows; len(windowStarts) > 0 {
+		last := slices.MaxFunc(windowStarts, time.Time.Compare).UTC().Format(time.RFC3339)
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight Jobs block this change until "+last+".")
 	}
 
@@ -90,7 +94,7 @@ func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []s
 		}
 		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
 	}
-	if req.ApproveArgs != nil {
+	if req.runsFromCommandLine() {
 		return []string{command(req.ApproveArgs()...)}
 	}
 	digests := lists.Map(pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })

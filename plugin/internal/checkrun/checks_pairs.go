@@ -32,13 +32,13 @@ type objectChange struct {
 //	apps renders cfg     infra renders cfg             cfg from apps, since it has moved
 //	apps renders cfg     apps and infra render cfg     none for the copy in infra
 //
-// An entry has all copies of one object in one cluster. A unit's OtherSide is itself in the other revision.
+// An entry has all copies of one object in one cluster.
 func pairInUnits(entries []*target.Entry) []objectChange {
 	removed := findRemovedObjects(entries)
 	var out []objectChange
 	for _, e := range entries {
 		for _, proposed := range e.RenderedInHead {
-			if !proposed.Unit.SelectedOnEitherSide() {
+			if selectedByUser := proposed.Unit.SelectedOnEitherSide(); !selectedByUser {
 				continue
 			}
 			out = append(out, objectChange{
@@ -57,7 +57,7 @@ func pairInUnits(entries []*target.Entry) []objectChange {
 func baseVersionOf(head target.DeliveredObject, e *target.Entry) *render.Object {
 	var moved *render.Object
 	for _, base := range e.RenderedInBase {
-		if base.Unit == head.Unit.OtherSide {
+		if areFromSameUnit(base, head) {
 			return base.Object
 		}
 		if staysInUnit(base, e) {
@@ -72,9 +72,12 @@ func baseVersionOf(head target.DeliveredObject, e *target.Entry) *render.Object 
 }
 
 // staysInUnit reports whether the unit that rendered an object in the base still does in the head.
-func staysInUnit(old target.DeliveredObject, e *target.Entry) bool {
-	return slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return head.Unit.OtherSide == old.Unit })
+func staysInUnit(base target.DeliveredObject, e *target.Entry) bool {
+	return slices.ContainsFunc(e.RenderedInHead, func(head target.DeliveredObject) bool { return areFromSameUnit(base, head) })
 }
+
+// areFromSameUnit compares across revisions. Each has its own Unit for a Kustomization, and OtherSide links the two.
+func areFromSameUnit(base, head target.DeliveredObject) bool { return head.Unit.OtherSide == base.Unit }
 
 // removedObjects are the objects that their unit no longer renders. A ConfigMap with a hash in its name,
 // for example, is removed with every edit, and must still be compared with its successor.
@@ -99,13 +102,15 @@ func findRemovedObjects(entries []*target.Entry) removedObjects {
 // renameCandidates returns the objects that a unit of the head may have renamed: its own or, if the unit
 // is new, those of any unit of its cluster.
 func (r removedObjects) renameCandidates(u *target.Unit, cluster target.Key) []*render.Object {
-	if u.OtherSide == nil {
+	unitInBase := u.OtherSide
+	if unitInBase == nil {
 		return r.byCluster[cluster]
 	}
-	return r.byUnit[u.OtherSide]
+	return r.byUnit[unitInBase]
 }
 
-// pairByName pairs each object with the object of the same name in state, the content of one cluster.
+// pairByName is for a base without units: state is just the objects of one cluster before the change. It takes
+// the previous version of each object from there, by name.
 func pairByName(objects []objectChange, state []*model.Object) []objectChange {
 	isProposed := map[model.Reference]bool{}
 	for _, o := range objects {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -17,7 +18,7 @@ import (
 // checkSettingsEdits refuses a change that makes the settings invalid. Some settings are read from the
 // base revision, so nothing else uses the change's values, and they would fail only after the merge.
 func (p Policy) checkSettingsEdits(ctx context.Context) error {
-	if p.base == p.revisions.Current {
+	if p.base == p.editedSettings() {
 		return nil // there is no earlier version of the settings
 	}
 
@@ -33,10 +34,13 @@ func (p Policy) checkSettingsEdits(ctx context.Context) error {
 	return p.checkNewApprovalsDir(ctx)
 }
 
+// editedSettings returns the settings file after the change. p.base is the same file before it.
+func (p Policy) editedSettings() *config.Loaded { return p.revisions.Current }
+
 // checkAddedLookupFiles validates the new entries of the setting lookup, which answer Helm's lookup function.
 func (p Policy) checkAddedLookupFiles(ctx context.Context) error {
 	inBase := lookupPaths(p.base)
-	for _, name := range lookupPaths(p.revisions.Current) {
+	for _, name := range lookupPaths(p.editedSettings()) {
 		if slices.Contains(inBase, name) {
 			continue
 		}
@@ -52,7 +56,7 @@ func (p Policy) checkAddedLookupFiles(ctx context.Context) error {
 
 func (p Policy) checkEditedCRDs(ctx context.Context) error {
 	inBase := crdPaths(p.base)
-	edited := lists.Filter(crdPaths(p.revisions.Current), func(path string) bool {
+	edited := lists.Filter(crdPaths(p.editedSettings()), func(path string) bool {
 		return !slices.Contains(inBase, path) || source.Differs(ctx, p.baseRef, path)
 	})
 	for _, path := range edited {
@@ -63,6 +67,7 @@ func (p Policy) checkEditedCRDs(ctx context.Context) error {
 	return nil
 }
 
+// checkNewApprovalsDir loads the approvals of the new folder into a throwaway ledger, to see that they are valid.
 func (p Policy) checkNewApprovalsDir(ctx context.Context) error {
 	if p.currentApprovalsDir() == "" || !p.changesApprovalsDir() {
 		return nil
@@ -74,7 +79,7 @@ func (p Policy) checkNewApprovalsDir(ctx context.Context) error {
 }
 
 func (p Policy) currentApprovalsDir() string {
-	current := p.revisions.Current
+	current := p.editedSettings()
 	return current.Path(current.ApprovalsDir)
 }
 
@@ -102,15 +107,17 @@ func (p Policy) withoutWarningsThatBlockRepair(ctx context.Context, warnings []m
 // isRepaired reports whether the base has an unusable value of a setting that the change relaxes.
 func (p Policy) isRepaired(ctx context.Context, setting string) bool {
 	if setting == "crds" {
+		// Its entries are paths, so only reading them shows whether the removed ones were broken.
 		return !p.dropsUsableCRDs(ctx)
 	}
-	return p.revisions.IsSkippedAt(ctx, p.baseRef, setting)
+	wasInvalidInBase := p.revisions.IsSkippedAt(ctx, p.baseRef, setting)
+	return wasInvalidInBase
 }
 
 // dropsUsableCRDs reports whether the change removes an entry of the setting crds that has CRDs, in the
 // base or in a file that git does not track.
 func (p Policy) dropsUsableCRDs(ctx context.Context) bool {
-	current := crdPaths(p.revisions.Current)
+	current := crdPaths(p.editedSettings())
 	for _, path := range crdPaths(p.base) {
 		if slices.Contains(current, path) {
 			continue

@@ -10,14 +10,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
+// A Terraform module's user data must be right in every branch of its conditionals, but lint cannot know all
+// conditions. So it evaluates the module several times. Each such run assumes other outcomes for the
+// undecided conditions, and this file applies those assumptions.
+
 // decideCondition returns true or false for a condition, even if it is unknown or users can change it.
 // It splits the condition at !, && and ||, follows locals, and takes each undecided operand from the
 // run's assumptions. So var.x == "" and var.x != "" get opposite answers throughout a module.
 func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalContext) bool {
-	v, read, _ := s.evaluateTracked(condition, names) // a failure is unknown
-	isDecided := FullyKnown(v) && !read.has(readsUserVariables)
-	if isDecided || !s.run.chargeSteps(stepsPerBlock) {
-		return PartialToUnknown(v).RawEquals(cty.True)
+	v, dependencies, _ := s.evaluateTracked(condition, names) // a failure is unknown
+	if isDecided := FullyKnown(v) && !dependencies.has(readsUserVariables); isDecided {
+		return isCertainlyTrue(v)
+	}
+	if hasBudgetLeft := s.run.chargeSteps(stepsPerBlock); !hasBudgetLeft {
+		return isCertainlyTrue(v)
 	}
 
 	switch x := condition.(type) {
@@ -41,17 +47,26 @@ func (s *scope) decideCondition(condition hclsyntax.Expression, names *hcl.EvalC
 	return s.assumeCondition(condition, v)
 }
 
-// assumeCondition returns the assumed outcome of a condition that cannot be split. withDefaults is its
-// value with the defaults of all variables, which is the default answer if it is known.
+func isCertainlyTrue(v cty.Value) bool { return PartialToUnknown(v).RawEquals(cty.True) }
+
+// assumeCondition returns the assumed outcome of a condition that cannot be split. withDefaults is its value
+// with the defaults of all variables. Assumptions are kept for the positive form, the question: for a != b, that
+// is "a == b?". Unless the run varies it, the answer follows from withDefaults, or is yes if that is unknown.
 func (s *scope) assumeCondition(condition hclsyntax.Expression, withDefaults cty.Value) bool {
-	key, negated := questionKey(condition)
-	key = s.instancePath + key
-	isUnknown := !FullyKnown(withDefaults)
-	isTrue := withDefaults.RawEquals(cty.True)
-	if negated {
-		return !s.run.assumedOutcomes.chooseBool(key, isUnknown || !isTrue)
+	question, negated := questionKey(condition)
+	defaultAnswer := true
+	if FullyKnown(withDefaults) {
+		defaultAnswer = withDefaults.RawEquals(cty.True)
+		if negated {
+			defaultAnswer = !defaultAnswer
+		}
 	}
-	return s.run.assumedOutcomes.chooseBool(key, isUnknown || isTrue)
+
+	answer := s.run.assumedOutcomes.chooseBool(s.instancePath+question, defaultAnswer)
+	if negated {
+		return !answer
+	}
+	return answer
 }
 
 // questionKey identifies a condition among the assumptions. a != b is the negation of a == b, and a > 0,
@@ -90,9 +105,9 @@ func expressionKey(expr hclsyntax.Expression) string {
 	return strings.Join(words, " ")
 }
 
-// evalAssumedBranch evaluates the branch of a conditional that the run's assumptions select. It falls
-// back to the other branch if that one fails, or is a tested reference without a value, as var.x is by
-// default in `var.x != null ? var.x : fallback`.
+// evalAssumedBranch evaluates the branch of a conditional that the run's assumptions select. An assumption
+// changes no variable. In `var.x != null ? var.x : fallback`, var.x stays null even if the condition is assumed to
+// be true. So if the selected branch is such an empty reference, or fails, the other one is used.
 func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	s.run.recordDependency(readsUndecidedCondition)
 	taken, other := x.TrueResult, x.FalseResult
@@ -101,11 +116,14 @@ func (s *scope) evalAssumedBranch(x *hclsyntax.ConditionalExpr, names *hcl.EvalC
 	}
 
 	v, diags := s.evaluate(taken, names)
-	if diags.HasErrors() || isReferenceTestedBy(taken, x.Condition) && KnownText(exportsToUnknown(v)) == "" {
+	if diags.HasErrors() || (isReferenceTestedBy(taken, x.Condition) && isCertainlyEmpty(v)) {
 		return s.evaluate(other, names)
 	}
 	return v, nil
 }
+
+// isCertainlyEmpty is true for null, "" and the like. Simulated outputs of the cluster's module count as unknown.
+func isCertainlyEmpty(v cty.Value) bool { return KnownText(exportsToUnknown(v)) == "" }
 
 func isReferenceTestedBy(branch, condition hclsyntax.Expression) bool {
 	_, isReference := branch.(*hclsyntax.ScopeTraversalExpr)
@@ -124,5 +142,7 @@ func (s *scope) assumedElement(collection cty.Value, key hclsyntax.Expression) c
 	}
 
 	elements := collection.AsValueSlice()
-	return elements[s.run.assumedOutcomes.choose(s.instancePath+"["+expressionKey(key)+"]", len(elements), 0)]
+	const defaultIndex = 0
+	question := s.instancePath + "[" + expressionKey(key) + "]"
+	return elements[s.run.assumedOutcomes.choose(question, len(elements), defaultIndex)]
 }

@@ -20,11 +20,15 @@ func (t *topology) fingerprint() []byte {
 	if t.isNewCluster() {
 		return t.newClusterFingerprint()
 	}
+	// Through builtin variables, the patches of the class may depend on a Cluster's name or namespace.
 	usage := t.builtinUsage()
 
-	// An edited Cluster, or one whose name may be invalid or may affect the patches, has no duplicates.
-	edited := t.isClusterInInput() && !t.isClusterUnchanged()
-	if edited || usage.forbidsSharing || !dnsLabel.MatchString(t.new.Name) {
+	isEdited := t.isClusterInInput() && !t.isClusterUnchanged()
+	patchesMayTellClustersApart := usage.forbidsSharing
+	if isEdited || patchesMayTellClustersApart {
+		return nil
+	}
+	if nameIsValid := dnsLabel.MatchString(t.new.Name); !nameIsValid {
 		return nil
 	}
 	// If a patch changes from {{ .builtin.cluster.name }} to "prod", all Clusters roll except prod.
@@ -37,13 +41,15 @@ func (t *topology) fingerprint() []byte {
 // uneditedClusterFingerprint serializes everything that the Cluster's objects are generated from,
 // except its name. It is nil if the Cluster cannot be decoded.
 func (t *topology) uneditedClusterFingerprint(usage builtinUsage) []byte {
-	topology, err := poolspec.Decode(t.new.Get("spec", "topology"))
-	fields, ok := topology.(engine.Object)
+	decoded, err := poolspec.Decode(t.new.Get("spec", "topology"))
+	topologyFields, ok := decoded.(engine.Object)
 	if err != nil || !ok {
 		return nil
 	}
-	delete(fields, "workers") // poolSignature describes them below
-	parts := []any{classOf(t.new).namespace, classOf(t.new).name, !t.isClusterInInput(), fields}
+	delete(topologyFields, "workers") // poolSignature describes them below
+	class := classOf(t.new)
+	isOnlyInOldState := !t.isClusterInInput()
+	parts := []any{class.namespace, class.name, isOnlyInOldState, topologyFields}
 	if usage.readsNamespace {
 		parts = append(parts, t.new.Namespace)
 	}
@@ -51,16 +57,17 @@ func (t *topology) uneditedClusterFingerprint(usage builtinUsage) []byte {
 		parts = append(parts, controlPlane.Get("spec", "version").Text())
 	}
 
-	values := []model.Value{t.new.Get("metadata", "labels"), t.new.Get("metadata", "annotations")}
-	// The topology is covered separately, and the other fields differ for every Cluster.
-	skipped := []string{"topology", "controlPlaneRef", "infrastructureRef", "controlPlaneEndpoint"}
+	// Add the metadata and the rest of the spec, without the fields that differ for every Cluster.
+	otherFields := []model.Value{t.new.Get("metadata", "labels"), t.new.Get("metadata", "annotations")}
+	skippedKeys := []string{"topology", "controlPlaneRef", "infrastructureRef", "controlPlaneEndpoint"}
 	for key, field := range t.new.Get("spec").Fields() {
-		if !field.IsMap() || !slices.Contains(skipped, key) {
-			parts = append(parts, key)
-			values = append(values, field)
+		if field.IsMap() && slices.Contains(skippedKeys, key) { // Any other type is malformed, and counts.
+			continue
 		}
+		parts = append(parts, key)
+		otherFields = append(otherFields, field)
 	}
-	for _, v := range values {
+	for _, v := range otherFields {
 		part, err := poolspec.Decode(v)
 		if err != nil {
 			return nil

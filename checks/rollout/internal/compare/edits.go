@@ -26,10 +26,12 @@ func (e edit) value() model.Value {
 	return e.old
 }
 
+func (e edit) addsOrRemoves() bool { return e.old.Present() != e.new.Present() }
+
 // narrowed gives an added or removed value a more precise path, by descending while there is only one
 // child. Adding the item {name: registry, value: mirror} becomes an edit of that item's value.
 func (e edit) narrowed() edit {
-	for e.old.Present() != e.new.Present() {
+	for e.addsOrRemoves() {
 		child, ok := onlyChild(e.value())
 		if !ok {
 			break
@@ -69,7 +71,7 @@ func onlyChild(v model.Value) (child model.Value, ok bool) {
 //	undo: 1   {replicas: 5, version: v1.32.1}
 type treeDiffer struct {
 	edits []edit
-	// undo is the index of the edit that the merged tree leaves out, or undoNothing.
+	// undo is the index of the edit that the copy leaves out, or undoNothing.
 	undo int
 	err  error
 }
@@ -79,7 +81,7 @@ const undoNothing = -1
 // findEdits lists where two values differ.
 func findEdits(old, changed model.Value) ([]edit, error) {
 	differ := treeDiffer{undo: undoNothing}
-	differ.merge(old, changed, changed)
+	differ.walk(old, changed, changed)
 	return differ.edits, differ.err
 }
 
@@ -87,30 +89,32 @@ func findEdits(old, changed model.Value) ([]edit, error) {
 // findEdits, which walks the trees in the same order.
 func withoutEdit(old, changed model.Value, undo int) (any, error) {
 	differ := treeDiffer{undo: undo}
-	out, _ := differ.merge(old, changed, changed)
+	out, _ := differ.walk(old, changed, changed)
 	return out, differ.err
 }
 
-// merge returns the merged value, and whether it is present. parent is the new map or list around the
-// value, at which the edit of a removed field points.
-func (d *treeDiffer) merge(old, changed, parent model.Value) (any, bool) {
+// walk records the edits between two values. It returns a copy of changed without the edit d.undo, or false if
+// the field is then absent. parent is the new map or list around changed, at which a removal is reported.
+func (d *treeDiffer) walk(old, changed, parent model.Value) (any, bool) {
 	switch {
 	case old.IsMap() && changed.IsMap():
-		return d.mergeMaps(old, changed), true
+		return d.walkMaps(old, changed), true
 	case listOrAbsent(old) && listOrAbsent(changed):
 		if items, ok := pairItems(old.Items(), changed.Items()); ok && len(items) > 0 {
-			if !changed.Present() {
-				changed = parent
+			container := changed
+			if listIsRemoved := !changed.Present(); listIsRemoved {
+				container = parent
 			}
-			out := d.mergeList(items, changed)
-			return out, len(out) > 0 || changed.IsList()
+			out := d.walkItems(items, container)
+			// A removed list comes back if the undo restores one of its items.
+			return out, len(out) > 0 || container.IsList()
 		}
 	}
-	return d.mergeWhole(old, changed, parent)
+	return d.walkLeaf(old, changed, parent)
 }
 
-// mergeWhole is merge for values that count as a single edit, such as scalars or a reordered list.
-func (d *treeDiffer) mergeWhole(old, changed, parent model.Value) (merged any, present bool) {
+// walkLeaf is walk for values that count as a single edit, such as scalars or a reordered list.
+func (d *treeDiffer) walkLeaf(old, changed, parent model.Value) (copied any, present bool) {
 	oldData := d.decode(old)
 	newData := d.decode(changed)
 	if old.Present() == changed.Present() && reflect.DeepEqual(oldData, newData) {
@@ -141,10 +145,10 @@ func (d *treeDiffer) decode(v model.Value) any {
 	return out
 }
 
-func (d *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
+func (d *treeDiffer) walkMaps(old, changed model.Value) map[string]any {
 	out := map[string]any{}
 	for key, v := range changed.Fields() {
-		if value, ok := d.merge(old.Get(key), v, changed); ok {
+		if value, ok := d.walk(old.Get(key), v, changed); ok {
 			out[key] = value
 		}
 	}
@@ -153,17 +157,17 @@ func (d *treeDiffer) mergeMaps(old, changed model.Value) map[string]any {
 		if changed.Get(key).Present() {
 			continue
 		}
-		if value, ok := d.merge(v, changed.Get(key), changed); ok {
+		if value, ok := d.walk(v, changed.Get(key), changed); ok {
 			out[key] = value
 		}
 	}
 	return out
 }
 
-func (d *treeDiffer) mergeList(items []itemPair, changed model.Value) []any {
+func (d *treeDiffer) walkItems(items []itemPair, container model.Value) []any {
 	out := []any{}
 	for _, item := range items {
-		if value, ok := d.merge(item.old, item.new, changed); ok {
+		if value, ok := d.walk(item.old, item.new, container); ok {
 			out = append(out, value)
 		}
 	}

@@ -23,11 +23,14 @@ type providerChange struct {
 func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 	prediction := c.description.Compare(c.old, c.new, m.Now)
 	p.ignoredEdits = prediction.Ignored
+	futureRolloutAt := prediction.Due // zero unless a field such as rolloutAfter schedules one
 	if len(prediction.Changes) == 0 {
-		return unchanged().scheduled(prediction.Due, "")
+		const noStrategy = ""
+		return unchanged().scheduled(futureRolloutAt, noStrategy)
 	}
 
-	causes := append([]Cause{}, m.providerCauses(p, c, prediction)...)
+	// The outcome lists the edits even if they replace no machines, or if that is in doubt.
+	causes := append([]Cause{}, m.providerCauses(p, c, prediction)...) // never nil
 	result := unchanged().because(causes)
 	switch {
 	case prediction.ManualReason != "":
@@ -41,7 +44,7 @@ func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 	case prediction.Rolls():
 		result = replaces(strategyOf(prediction), causes)
 	}
-	return result.scheduled(prediction.Due, strategyOf(prediction))
+	return result.scheduled(futureRolloutAt, strategyOf(prediction))
 }
 
 // trackedObject is an object that the change may edit.
@@ -54,9 +57,8 @@ type trackedObject struct {
 // trackObject returns an object's old and new content, and records it in c as a possible cause. An
 // object that only the old or only the new state has, or whose change admission refuses, counts as unchanged.
 func (m *assessment) trackObject(c *providerChange, old, changed *model.Object) (before, after engine.Object) {
-	bothExist := old != nil && changed != nil
-	mayChange := bothExist && old != changed
-	if !mayChange || m.isObjectRefused(changed) {
+	isInOneStateOnly := old == nil || changed == nil
+	if isInOneStateOnly || old == changed || m.isObjectRefused(changed) {
 		content := m.oldStore.data(cmp.Or(old, changed))
 		return content, content
 	}
@@ -75,27 +77,35 @@ func (m *assessment) providerCauses(p *pool, c *providerChange, prediction provi
 	for _, object := range c.tracked {
 		from := object.old.Get("spec")
 		to := object.new.Get("spec")
-		spec := object.content["spec"]
-		list, _ := findEdits(from, to) // both objects were decoded before
-		for i, e := range list {
+		edits, _ := findEdits(from, to) // both objects were decoded before
+		for i, e := range edits {
 			cause := object.cause(e)
-			if object.new != p.new {
+			if isPoolItself := object.new == p.new; !isPoolItself {
 				cause.Via = []string{object.new.Kind + " " + object.new.Namespace + "/" + object.new.Name}
 			}
 			all = append(all, cause)
-			// object.content is part of c.new, so this reverts the edit for Compare.
-			object.content["spec"], _ = withoutEdit(from, to, i)
-			if !c.description.Compare(c.old, c.new, m.Now).Covers(prediction) {
+
+			specWithoutEdit, _ := withoutEdit(from, to, i)
+			allChangesRemain := m.predictWithSpec(c, object, specWithoutEdit).Covers(prediction)
+			if !allChangesRemain {
 				decisive = append(decisive, cause)
 			}
 		}
-		object.content["spec"] = spec
 	}
 
 	if len(decisive) == 0 {
 		return all
 	}
 	return decisive
+}
+
+// predictWithSpec predicts the change as if one of its objects had another spec. It swaps that spec into c.new
+// for the duration of the call.
+func (m *assessment) predictWithSpec(c *providerChange, object trackedObject, spec any) provider.Verdict {
+	original := object.content["spec"]
+	object.content["spec"] = spec
+	defer func() { object.content["spec"] = original }()
+	return c.description.Compare(c.old, c.new, m.Now)
 }
 
 func strategyOf(prediction provider.Verdict) string {

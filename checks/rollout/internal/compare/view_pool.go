@@ -14,13 +14,17 @@ import (
 
 // Pool is a control plane, MachineDeployment or MachinePool before and after a change. A standalone
 // pool is written as an object; any other is generated from a Cluster's topology.
+//
+// It is the read-only view that rules get of the internal pool. Of Clusters that differ only in their names, just
+// one is evaluated, and the others share its results. So Rollout and pool may belong to that other Cluster, while
+// Object, Namespace and Cluster are always this pool's own.
 type Pool struct {
 	// Rollout is the verdict: whether machines are replaced, how, how many, and why.
 	*Rollout
 	// Object defines the pool after the change: the pool itself, or the Cluster of a topology.
 	// Old is that object in the base, nil if the base lacks it.
 	Object, Old *model.Object
-	// Namespace and Cluster are the pool's own. Rollout may be shared with an equal Cluster, and name that.
+
 	Namespace, Cluster string
 
 	assessment *assessment
@@ -79,17 +83,19 @@ func (p Pool) Steps() []*MachineSpec { return p.pool.newMachines.after }
 // which a patch may have copied the name of another Cluster or pool, as in {{ .builtin.cluster.name }}-nodes.
 func (p Pool) WithOwnNames(spec *MachineSpec, name string) string {
 	generatedFor := spec.names
-	if generatedFor == nil || *generatedFor == (poolNames{p.Cluster, p.Pool}) {
+	own := poolNames{cluster: p.Cluster, pool: p.Pool} // p.Pool is the name of the topology entry, such as md-0.
+	if generatedFor == nil || *generatedFor == own {
 		return name
 	}
-
-	switch {
-	case generatedFor.pool == "":
-		return strings.ReplaceAll(name, generatedFor.cluster, p.Cluster)
-	case len(generatedFor.pool) > len(generatedFor.cluster): // one may begin with the other
-		return strings.NewReplacer(generatedFor.pool, p.Pool, generatedFor.cluster, p.Cluster).Replace(name)
+	if generatedFor.pool == "" {
+		return strings.ReplaceAll(name, generatedFor.cluster, own.cluster)
 	}
-	return strings.NewReplacer(generatedFor.cluster, p.Cluster, generatedFor.pool, p.Pool).Replace(name)
+
+	// One name may begin with the other, so the longer one must be tried first.
+	if len(generatedFor.pool) > len(generatedFor.cluster) {
+		return strings.NewReplacer(generatedFor.pool, own.pool, generatedFor.cluster, own.cluster).Replace(name)
+	}
+	return strings.NewReplacer(generatedFor.cluster, own.cluster, generatedFor.pool, own.pool).Replace(name)
 }
 
 // Observed is the pool's own object in the base, nil if the base lacks it.
@@ -155,8 +161,8 @@ func (p Pool) InTopology() bool { return p.pool.topology != nil }
 
 // Entry is the pool's part of spec.topology. It is absent for a standalone pool.
 func (p Pool) Entry() model.Value {
-	if p.Object != p.pool.new {
-		return p.TopologyEntry(p.Object) // the verdict is that of another Cluster
+	if sharesOtherClustersResult := p.Object != p.pool.new; sharesOtherClustersResult {
+		return p.TopologyEntry(p.Object)
 	}
 	return p.pool.entry
 }
@@ -198,7 +204,8 @@ func (p Pool) ChangesVersion() bool {
 	return t.before.version(p.pool.key) != t.after.version(p.pool.key)
 }
 
-// EndsUpgradeDeferral reports whether the change ends the deferral of a pool whose version the base does not show.
+// EndsUpgradeDeferral reports whether the change lifts a deferral, such as the annotation defer-upgrade, from a
+// pool whose running version is unknown. That pool may be behind its Cluster, and would then be upgraded.
 func (p Pool) EndsUpgradeDeferral() bool {
 	return p.InTopology() && p.pool.topology.deferrals[p.pool.key] == resumedMaybeBehind
 }

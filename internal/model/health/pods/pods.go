@@ -21,25 +21,32 @@ const maxNotes = 2
 // that a drain hangs, or that a Node is not ready. The workload cluster shows the pod that uses up the
 // PodDisruptionBudget, or the network plugin that does not start. Find is a health.EvidenceFinder.
 func Find(r *health.Report, analysis cause.Analysis, diagnosis cause.Diagnosis) health.Evidence {
-	missingInput := drain.MissingInput(analysis.Tree.WorkloadCluster().Cluster, nil)
-	if !analysis.Tree.WorkloadCluster().HasRead(workloadcluster.NodeKind) {
+	workload := analysis.Tree.WorkloadCluster()
+	missingInput := drain.MissingInput(workload.Cluster, nil)
+	if !workload.HasRead(workloadcluster.NodeKind) {
 		return health.Evidence{Unavailable: missingInput}
 	}
 
-	rules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), analysis.Tree.WorkloadCluster().DrainRules)
-	evidence := drainEvidence(analysis, diagnosis, rules)
-	if diagnosis.Blamed != nil && diagnosis.ExternalCause == nil {
+	// MachineDrainRules come from a dump, or were read along with the workload cluster.
+	drainRules := slices.Concat(r.Snapshot.List(drain.RuleKind, health.MachineNamespace(r)), workload.DrainRules)
+	evidence := drainEvidence(analysis, diagnosis, drainRules)
+
+	// This is the step of a machine's life at which the pool fails or waits, such as joining or draining.
+	stalled := diagnosis.Blamed
+	explainedByOtherObject := diagnosis.ExternalCause != nil
+	if stalled != nil && !explainedByOtherObject {
 		evidence = withSystemPods(evidence, analysis, diagnosis)
 	}
 
-	overdue := diagnosis.MayBeCausedInWorkloadCluster() && takesTooLong(diagnosis.Blamed)
-	if overdue && diagnosis.Blamed.Step != steps.Drain {
-		evidence.Notes = append(notesAboutNode(analysis, diagnosis), evidence.Notes...)
-	}
-	if overdue && lacksNode(analysis, diagnosis.Blamed) {
-		evidence.Unavailable = &workloadcluster.UnavailableError{
-			Because: "none of the cluster's Nodes belongs to " + diagnosis.Blamed.Object.Subject(),
-			How:     "check that --workload names the right cluster, and that its dump is current",
+	if diagnosis.MayBeCausedInWorkloadCluster() && takesTooLong(stalled) {
+		if stalled.Step != steps.Drain { // drainEvidence has written the notes for a drain.
+			evidence.Notes = append(notesAboutNode(analysis, diagnosis), evidence.Notes...)
+		}
+		if lacksNode(analysis, stalled) {
+			evidence.Unavailable = &workloadcluster.UnavailableError{
+				Because: "none of the cluster's Nodes belongs to " + stalled.Object.Subject(),
+				How:     "check that --workload names the right cluster, and that its dump is current",
+			}
 		}
 	}
 
@@ -49,18 +56,19 @@ func Find(r *health.Report, analysis cause.Analysis, diagnosis cause.Diagnosis) 
 	return evidence
 }
 
-// takesTooLong reports whether a step is overdue, or would be without its longer timeout.
+// takesTooLong reports whether a step has passed its usual time limit, even if a longer timeout will still end it.
 func takesTooLong(unmet *steps.Unmet) bool { return unmet.IsOverdue() || unmet.AwaitsTimeout() }
 
 // lacksNode reports whether a step needs an existing Node, and the workload cluster has none for it.
 func lacksNode(analysis cause.Analysis, unmet *steps.Unmet) bool {
 	switch {
 	case unmet.Step == steps.JoinNode:
-		return false
+		return false // A Machine that has not joined is expected to have none.
 	case unmet.Object.IsMachine():
 		return unmet.Object.Node == nil
 	}
-	return len(analysis.Tree.Nodes) == 0
+	nodesOfPool := analysis.Tree.Nodes
+	return len(nodesOfPool) == 0
 }
 
 // notesAboutNode says whether the workload cluster has a Node for the diagnosed Machine.

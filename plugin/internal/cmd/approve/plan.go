@@ -56,7 +56,8 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 			}
 
 			record := newRecord(run, desired, needed, namespaces)
-			if needed.isApproved() && !isNamed && !o.hasWindow() {
+			userWantsRewrite := isNamed || o.hasWindow()
+			if needed.isApproved() && !userWantsRewrite {
 				record.Reason = needed.existing.Reason
 				plan.alreadyApproved = append(plan.alreadyApproved, record)
 			} else {
@@ -90,6 +91,8 @@ type neededApproval struct {
 
 func (n neededApproval) isApproved() bool { return n.existing.Reason != "" }
 
+// neededApprovals lists what needs an approval in one management cluster. The Matcher has the evaluated change
+// for that cluster, and finds the approvals that are already stored.
 func neededApprovals(management *approval.Matcher) []neededApproval {
 	var out []neededApproval
 	for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
@@ -106,14 +109,18 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 	return out
 }
 
-// newRecord chooses the ConfigMap for an approval. The pools of one Cluster, their owner, share one.
+// newRecord chooses where an approval is stored. Approvals are entries of ConfigMap manifests, with one
+// ConfigMap for all pools of a Cluster.
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
 	if len(needed.deliveredBy) > 0 {
-		record.deliveredDir = deliveredDir(run, desired, needed.deliveredBy[0], record.fileName())
+		// The preflight Job of an Argo CD Application needs the approval in a folder that this Application applies.
+		applier := needed.deliveredBy[0]
+		record.deliveredDir = deliveredDir(run, desired, applier, record.fileName())
 	}
 	// Put the approval into the pool's namespace, unless the change may delete that namespace.
-	if needed.Action == approval.Replace || namespaceInUse[needed.Namespace] {
+	poolRemains := needed.Action == approval.Replace
+	if poolRemains || namespaceInUse[needed.Namespace] {
 		record.namespace = needed.Namespace
 	}
 	return record
@@ -157,7 +164,8 @@ func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
 		}
 		parts := strings.Split(subject, "/")
 		namespace, owner := parts[1], parts[2] // The kind comes first.
-		records = append(records, approvalRecord{Entry: e, namespace: namespace, configMapName: approval.ManifestName("", namespace, owner)})
+		const unknownManagementCluster = ""
+		records = append(records, approvalRecord{Entry: e, namespace: namespace, configMapName: approval.ManifestName(unknownManagementCluster, namespace, owner)})
 	}
 	return records, nil
 }

@@ -23,17 +23,21 @@ import (
 func (o *renderCheckOptions) reportComparison(c *render.Comparison, whyIncomplete string) error {
 	doc := renderDocument(o.Command, c)
 	missingBaseNote := model.NotEvaluated{ID: "base", Because: whyIncomplete, How: "render the base in another checkout and give it with --base PATH"}
-	if whyIncomplete != "" && c.Base == nil {
+	baseOutputIsUnreadable := whyIncomplete != ""
+	hasBaseDigests := c.Base != nil
+	if baseOutputIsUnreadable && !hasBaseDigests {
 		recordCoverage(doc, missingBaseNote)
 		return o.SuppressAndWrite(doc, suppression.RunInputs{Clock: time.Now().UTC()})
 	}
 	recordCoverage(doc)
 
 	// Here the verdict stands, and a note only says why the changed paths cannot be listed.
+	differsFromBase := doc.BaseFingerprint != doc.HeadFingerprint
+	differsFromPin := doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin
 	switch {
-	case whyIncomplete != "" && doc.BaseFingerprint != doc.HeadFingerprint:
+	case baseOutputIsUnreadable && differsFromBase:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, missingBaseNote)
-	case c.Base == nil && (doc.Verdict == render.MissingBump || doc.Verdict == render.StalePin):
+	case !hasBaseDigests && differsFromPin:
 		doc.Result.NotEvaluated = append(doc.Result.NotEvaluated, model.NotEvaluated{
 			ID: "base", Because: "the pin file stores only digests, so it cannot show the changed paths",
 			How: "run `render-version check` with --base-ref REVISION or --base PATH",
@@ -77,8 +81,10 @@ func recordCoverage(doc *report.Render, notCompared ...model.NotEvaluated) {
 		Gaps:     coverage.NewGaps(coverage.Subject, slices.Concat(doc.Result.NotEvaluated, notCompared)...),
 	}
 	if doc.Verdict != render.OK {
-		compared.Examined++ // A verdict counts even if all output has disappeared.
+		// A change that removes all output leaves no objects to count, but it was compared, and fails.
+		compared.Examined++
 	}
+	// This adds the gaps to the report as "not evaluated" notes, or nothingCompared if nothing was examined.
 	record := coverage.Record{{Check: coverage.RenderVersions, Result: compared, IfNoSubject: nothingCompared}}
 	record.AddTo(doc, &doc.Result)
 }

@@ -39,7 +39,8 @@ func (p pair) compare() Change {
 	return c
 }
 
-// compareSameKind compares two objects of one kind field by field.
+// compareSameKind compares two objects of one kind field by field. Each field has its Text as written, its
+// Value after resolving variables and normalizing, and its place At in the manifest.
 func (p pair) compareSameKind(c *Change) {
 	// The Cluster API Operator fills in the version and defaults of a live provider object, so a manifest that
 	// omits them changes nothing.
@@ -53,20 +54,27 @@ func (p pair) compareSameKind(c *Change) {
 		}
 	}
 
+	p.compareAllSettings(c, oldHasDefaults)
+}
+
+// compareAllSettings records the flags and environment variables that differ.
+func (p pair) compareAllSettings(c *Change, oldHasDefaults bool) {
 	names := slices.AppendSeq(slices.Collect(maps.Keys(p.old.Settings)), maps.Keys(p.desired.Settings))
 	for _, name := range lists.SortedUnique(names) {
-		was, had := p.old.Settings[name]
-		is, has := p.desired.Settings[name]
+		old, inOld := p.old.Settings[name]
+		desired, inDesired := p.desired.Settings[name]
+		isKnownToReplaceMachines := c.Controller.HasAdvisoryFor(name)
 		switch {
-		case !has && oldHasDefaults: // the operator fills it in again
-		case was.Value != is.Value:
-			c.recordSetting(name, is)
-			changedThroughVariable := was.Text == is.Text
-			if changedThroughVariable && c.Controller.HasAdvisoryFor(name) {
-				c.indirectValues = append(c.indirectValues, is.Value)
+		case !inDesired && oldHasDefaults: // the operator fills it in again
+		case old.Value != desired.Value:
+			c.recordSetting(name, desired)
+			// An approval covers the text. If only a variable in it changes, it must cover the value too.
+			if old.Text == desired.Text && isKnownToReplaceMachines {
+				c.indirectValues = append(c.indirectValues, desired.Value)
 			}
-		case had != has && !c.Controller.HasAdvisoryFor(name): // a flag without a value; for an advisory, empty means unset
-			c.recordSetting(name, is)
+		case isKnownToReplaceMachines: // Only its value counts, so empty is the same as absent.
+		case inOld != inDesired: // A flag without a value is added or removed.
+			c.recordSetting(name, desired)
 		}
 	}
 }
@@ -106,6 +114,7 @@ func (p pair) compareAdvisorySettings(c *Change) {
 	}
 }
 
+// recordBuild records that the controller gets another image or version.
 func (c *Change) recordBuild(in *install.Installation, edited install.Setting) {
 	texts := lists.Map(in.Build, func(s install.Setting) string { return s.Text })
 	c.newBuild = in.Object.Kind + " " + strings.Join(texts, " ")

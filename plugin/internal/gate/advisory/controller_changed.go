@@ -29,32 +29,48 @@ var controllerChangedRule = model.Rule[Assessment]{Meta: model.Meta{
 	Passes: example("v1.11.4", "v1.11.4"),
 }, Check: func(a Assessment, out *model.Sink) {
 	for _, u := range a.upgrades {
-		if u.isBundled {
-			continue
+		// A distribution such as k0rdent upgrades its bundled providers along with itself. Only the
+		// distribution is reported.
+		if !u.isBundled {
+			a.reportChangedController(&u, out)
 		}
-
-		f := u.finding(u.String(), safeUpgradeSteps)
-		f.Subject = subjectPrefix + u.Controller.Name
-		switch {
-		case !u.changesAnything():
-			f.Severity, f.Fix = model.Info, nil
-		case len(u.pools) > 0:
-			f.Message += "; this controller manages " + describePools(u.pools) + a.describeEffect(&u)
-		case u.Object == nil: // a planned upgrade is about the pools that were asked for
-			f.Message, f.Severity, f.Fix = f.Message+"; this controller manages none of these pools", model.Info, nil
-		default:
-			f.Message += "; the input contains no pool that this controller manages, so the effect on machines was not checked"
-		}
-		if u.mayRollKnownPools() || len(u.withoutVisiblePools) > 0 {
-			f.Fix = nil // the advisory's finding has more specific advice
-		}
-		if why := u.whyNotCovered(); why != "" && f.Severity != model.Info {
-			f.Message += ". This upgrade is not known to be safe, because " + why
-			out.Skip(model.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
-		}
-		out.Report(f)
 	}
 }}
+
+// reportChangedController gives the general warning about an upgrade. Upgrades that are known to replace
+// machines are listed in advisories, which get findings of their own.
+func (a Assessment) reportChangedController(u *upgrade, out *model.Sink) {
+	f := u.finding(u.String(), safeUpgradeSteps)
+	f.Subject = subjectPrefix + u.Controller.Name
+
+	isOnlyPlanned := u.Object == nil // The user named it with --upgrade, so no manifest changes.
+	switch {
+	case !u.changesAnything(): // No image, version or setting is known to differ.
+		f.Severity, f.Fix = model.Info, nil
+	case len(u.pools) > 0:
+		f.Message += "; this controller manages " + describePools(u.pools) + a.describeEffect(u)
+	case isOnlyPlanned:
+		f.Message += "; this controller manages none of these pools"
+		f.Severity, f.Fix = model.Info, nil
+	default:
+		f.Message += "; the input contains no pool that this controller manages, so the effect on machines was not checked"
+	}
+	if u.advisoryWarnsOfRollout() {
+		f.Fix = nil // the advisory's finding has more specific advice
+	}
+
+	// The lack of an advisory proves nothing for a release that nobody has reviewed.
+	if why := u.whyNotCovered(); why != "" && f.Severity != model.Info {
+		f.Message += ". This upgrade is not known to be safe, because " + why
+		out.Skip(model.NotEvaluated{ID: "provider", Object: f.Object, Because: why, How: "read the release notes, and try the upgrade on one cluster"})
+	}
+	out.Report(f)
+}
+
+func (u *upgrade) advisoryWarnsOfRollout() bool {
+	mayRollPoolsOutsideInput := len(u.withoutVisiblePools) > 0
+	return u.mayRollKnownPools() || mayRollPoolsOutsideInput
+}
 
 // describeEffect returns a clause on whether an upgrade replaces machines. It is "" if the advisories do
 // not cover the upgrade, or if the finding of a bundled controller has the answer.
@@ -64,7 +80,7 @@ func (a Assessment) describeEffect(u *upgrade) string {
 	})
 
 	switch {
-	case u.mayRollKnownPools(), len(u.withoutVisiblePools) > 0:
+	case u.advisoryWarnsOfRollout():
 		return "; a known issue with this change can replace machines"
 	case bundledMayRoll, u.whyNotCovered() != "":
 		return ""

@@ -12,9 +12,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/diff"
 )
 
-// observation is what one poll shows of an object that the awaited commit edits: for each edited field, whether
-// it has the old value, the new one or a third. Its methods date those values by metadata.managedFields, in which
-// the applier is the field manager that syncs the manifests, such as Flux.
+// observation is what one poll of the cluster shows of an object that the awaited commit edits. If that commit
+// changes a field from A to B, the live field has the old value A, the new value B, or a third value C.
+//
+// C may come from a later commit, which includes the awaited one, but also from an earlier commit or a manual edit.
+// So the methods read in metadata.managedFields who wrote a value, and when. The applier is the field manager that
+// syncs the manifests, such as Flux.
 type observation struct {
 	edit *edit
 	live *model.Object
@@ -61,7 +64,8 @@ func (obs observation) describeFields(want ...fieldState) string {
 	return lists.JoinAtMost(paths, 2)
 }
 
-// withPossibleDefaultsAs returns a copy in which the fields in the state maybeDefault have the given one.
+// withPossibleDefaultsAs returns a copy that settles the doubtful fields. Those are fields that the commit removes,
+// and that now have a value which may be only the API server's default.
 func (obs observation) withPossibleDefaultsAs(state fieldState) observation {
 	obs.fields = slices.Clone(obs.fields)
 	for i, f := range obs.fields {
@@ -100,8 +104,8 @@ func (obs observation) matchesManifest(o *model.Object) bool {
 	return true
 }
 
-// changedByApplierSince reports whether a sync has changed a field between the first poll and this one, other
-// than to its old value. It needs no date of a commit.
+// changedByApplierSince reports whether we have watched a sync happen: the applier has given a field a new or
+// third value since the first poll.
 func (obs observation) changedByApplierSince(first observation) bool {
 	for i, f := range obs.fields {
 		if f.state == hasOldValue || f.liveValue == first.fields[i].liveValue {
@@ -114,8 +118,8 @@ func (obs observation) changedByApplierSince(first observation) bool {
 	return false
 }
 
-// hasApplyTimeAfter reports whether managedFields date the sync of a new or third value at least margin after
-// a commit. This also finds a sync from before the first poll.
+// hasApplyTimeAfter reports whether the applier wrote a new or third value at least margin after a commit was made.
+// Unlike changedByApplierSince, it also finds a sync from before the first poll.
 func (obs observation) hasApplyTimeAfter(committed time.Time, margin time.Duration) bool {
 	if committed.IsZero() {
 		return false
@@ -129,8 +133,8 @@ func (obs observation) hasApplyTimeAfter(committed time.Time, margin time.Durati
 			return true
 		}
 		// An added or removed field may have had the same value all along, as a default.
-		edited := !isUnset(f.old) && !isUnset(f.new)
-		if f.state == hasNewValue && edited {
+		isAddedOrRemoved := isUnset(f.old) || isUnset(f.new)
+		if f.state == hasNewValue && !isAddedOrRemoved {
 			return true
 		}
 	}
@@ -139,7 +143,8 @@ func (obs observation) hasApplyTimeAfter(committed time.Time, margin time.Durati
 
 // notAppliedSince reports whether an object existed before a commit, and no sync has written its edited fields since.
 func (obs observation) notAppliedSince(committed time.Time) bool {
-	if !obs.live.Get("metadata", "creationTimestamp").Time().Before(committed) {
+	existedBefore := obs.live.Get("metadata", "creationTimestamp").Time().Before(committed)
+	if !existedBefore {
 		return false
 	}
 	for _, f := range obs.fields {
@@ -155,7 +160,8 @@ func (obs observation) notAppliedSince(committed time.Time) bool {
 func (obs observation) hadValuesBefore(committed time.Time) bool {
 	limit := committed.Add(-clockSkew)
 	for _, f := range obs.fields {
-		if written := f.lastWritten(obs.live); written.IsZero() || !written.Before(limit) {
+		written := f.lastWritten(obs.live)
+		if isKnownToBeOlder := !written.IsZero() && written.Before(limit); !isKnownToBeOlder {
 			return false
 		}
 	}

@@ -13,33 +13,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
-// pausedByDesign finds the pools whose pause is intended: it is older than the first poll, or git
-// declares it. That omits pools that somebody paused during the wait, as to stop a bad rollout.
+// pausedByDesign finds the pools whose pause is intended, while the wait command polls the cluster for a commit's
+// rollouts. A pause is intended if it is older than the first poll, or if git declares it. Otherwise somebody has
+// paused the pool during the wait, perhaps to stop a bad rollout.
+//
+// live has the objects in the cluster for each awaited pool.
 func (p *poll) pausedByDesign(ctx context.Context, live map[*Pool][]propagation.Pool) map[model.Reference]bool {
-	latest := sync.OnceValue(func() commitObjects { return p.follower.latestManifests(ctx) })
+	renderLatestCommit := sync.OnceValue(func() commitObjects { return p.follower.latestManifests(ctx) })
 	byDesign := map[model.Reference]bool{}
-	for _, pool := range p.follower.plan.Pools {
-		for _, livePool := range live[pool] {
-			ref := livePool.Reference()
-			paused := pool.isPausedBy(p.input.Now, livePool.Object, p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster)))
-			progress := p.follower.progressOfPool(livePool)
+	for _, awaited := range p.follower.plan.Pools {
+		for _, livePool := range live[awaited] {
+			liveCluster := p.find(clusterOf(livePool.Kind, livePool.Namespace, livePool.Cluster))
+			paused := awaited.isPausedBy(p.input.Now, livePool.Object, liveCluster)
+			progress := p.follower.progressOfPool(livePool) // This is kept from poll to poll.
 			progress.pausedInEveryPoll = paused && (p.isFirst() || progress.pausedInEveryPoll)
 
-			if paused && !byDesign[ref] {
-				byDesign[ref] = progress.pausedInEveryPoll || pool.isPausedInGit(p.input.Now, latest)
+			if ref := livePool.Reference(); paused && !byDesign[ref] {
+				byDesign[ref] = progress.pausedInEveryPoll || awaited.isPausedInGit(p.input.Now, renderLatestCommit)
 			}
 		}
 	}
 	return byDesign
 }
 
-// isPausedInGit reports whether the awaited commit pauses the pool, or the latest one does. That is rendered
-// only if needed.
-func (p *Pool) isPausedInGit(now time.Time, latest func() commitObjects) bool {
-	if p.isPausedBy(now, p.manifests...) {
+// isPausedInGit reports whether the awaited commit pauses the pool, or the latest one does.
+func (p *Pool) isPausedInGit(now time.Time, renderLatestCommit func() commitObjects) bool {
+	if inAwaitedCommit := p.manifests; p.isPausedBy(now, inAwaitedCommit...) {
 		return true
 	}
-	return p.isPausedBy(now, slices.Concat(latest()[p.Definition].objects, latest()[p.Cluster].objects)...)
+	latest := renderLatestCommit()
+	poolManifests, clusterManifests := latest[p.Definition].objects, latest[p.Cluster].objects
+	return p.isPausedBy(now, slices.Concat(poolManifests, clusterManifests)...)
 }
 
 // latestManifests returns the objects of the last commit after the change, if the clone has one.

@@ -32,7 +32,7 @@ type parser struct {
 // Document is one parsed document.
 type Document struct {
 	model.Value
-	// index counts the documents of its text.
+	// index is the document's position among those of its chunk, from 0.
 	index int
 	// SplitItems are the items of a List that were parsed separately, and so are not in Value.
 	SplitItems    []model.Value
@@ -45,10 +45,10 @@ type Document struct {
 	FirstLine string
 }
 
-// parse returns the documents of a chunk (the text between two "---"), and their count with those of
-// unwanted kinds. If pasted text explains an error, pasteError gives the clearer message.
-func (p parser) parse(c chunk, file string) (docs []Document, documents int, err error) {
-	docs, documents, err = p.parseText(c, file)
+// parse returns the documents of a chunk (the text between two "---"). total also counts those that were
+// dropped for their kind. Damage from copy and paste, such as a Markdown code fence, gets its own error.
+func (p parser) parse(c chunk, file string) (docs []Document, total int, err error) {
+	docs, total, err = p.parseText(c, file)
 	if cause := pasteError(c, file, err); cause != nil {
 		docs, err = nil, cause
 	}
@@ -59,11 +59,11 @@ func (p parser) parse(c chunk, file string) (docs []Document, documents int, err
 	if errors.As(err, &e) {
 		e.Template = c.template
 	}
-	return docs, documents, err
+	return docs, total, err
 }
 
 // parseText chooses the fastest parser that can read a text. The full YAML parser is the fallback.
-func (p parser) parseText(c chunk, file string) (docs []Document, documents int, err error) {
+func (p parser) parseText(c chunk, file string) (docs []Document, total int, err error) {
 	if err := checkUTF8(c, file); err != nil {
 		return nil, 0, err
 	}
@@ -81,11 +81,11 @@ func (p parser) parseText(c chunk, file string) (docs []Document, documents int,
 }
 
 // parseJSONOrFlowYAML reads a text that begins with a bracket: {"kind": "List"}, or {kind: List}.
-func (p parser) parseJSONOrFlowYAML(c chunk, file string) (docs []Document, documents int, err error) {
-	docs, documents, jsonErr := p.parseJSON(c, file)
-	isMeantAsJSON := jsonErr == nil || documents > 0 || input.JSONName(file)
+func (p parser) parseJSONOrFlowYAML(c chunk, file string) (docs []Document, total int, err error) {
+	docs, total, jsonErr := p.parseJSON(c, file)
+	isMeantAsJSON := jsonErr == nil || total > 0 || input.JSONName(file)
 	if isMeantAsJSON {
-		return docs, documents, jsonErr
+		return docs, total, jsonErr
 	}
 
 	docs, yamlErr := p.parseYAML(c, file)
@@ -110,10 +110,16 @@ func (p parser) parsePlainYAML(c chunk, column int) (doc Document, ok bool) {
 	if c.rendered {
 		line = 0 // The text is in no file, so its nodes get no positions.
 	}
-	options := tree.Options{Line: line, Begin: column, Depth: p.limits.Depth / 2, Managers: trim.KeepsManagedFields, Excess: p.unusedFields}
+	options := tree.Options{
+		Line:     line,
+		Begin:    column,
+		Depth:    p.limits.Depth / 2, // A deeper text goes to the full parser, which enforces the exact limit.
+		Managers: trim.KeepsManagedFields,
+		Excess:   p.unusedFields,
+	}
 	t, ok := scan.Scan(c.data, options)
 	if !ok {
-		t, ok = tree.ScanList(scan, c.data, options)
+		t, ok = tree.ScanList(scan, c.data, options) // The root may be a list instead of a map.
 	}
 	if !ok {
 		return doc, false
@@ -131,29 +137,30 @@ func laterError(a, b error) error {
 }
 
 // parseJSON reads consecutive JSON values. After an error, it still returns the values before it.
-func (p parser) parseJSON(c chunk, file string) (out []Document, documents int, err error) {
+func (p parser) parseJSON(c chunk, file string) (out []Document, total int, err error) {
 	reader := jsonscan.NewReader(c.data, jsonscan.Options{File: file, Line: c.line, Rendered: c.rendered, Depth: p.limits.Depth, Drop: p.drop})
 	checkSize := sync.OnceValue(func() error { return docsize.Check(c.data) })
 	for {
-		droppedBefore := reader.DroppedItems()
-		t, err := reader.Next()
+		itemsDroppedBefore := reader.DroppedItems()
+		t, err := reader.Next() // This skips documents of unwanted kinds.
+		earlierDocuments := len(out) + reader.Dropped()
 		if errors.Is(err, io.EOF) {
-			return out, len(out) + reader.Dropped(), nil
+			return out, earlierDocuments, nil
 		}
 		if err != nil {
-			return out, len(out) + reader.Dropped(), input.PublicError(err)
+			return out, earlierDocuments, input.PublicError(err)
 		}
 		v := model.ValueOf(t)
 		if reader.MayRepeatKeys() {
 			// Only toTree records repeated keys. It needs far more memory, so the size is checked first.
 			if err := checkSize(); err != nil {
-				return out, len(out) + reader.Dropped(), sizeError(err, c, file)
+				return out, earlierDocuments, sizeError(err, c, file)
 			}
 			if v, err = p.toTree(v.Node(), file, tree.Preparer{}); err != nil {
-				return out, len(out) + reader.Dropped(), err
+				return out, earlierDocuments, err
 			}
 		}
-		out = append(out, Document{Value: v, index: len(out) + reader.Dropped(), droppedItems: reader.DroppedItems() > droppedBefore})
+		out = append(out, Document{Value: v, index: earlierDocuments, droppedItems: reader.DroppedItems() > itemsDroppedBefore})
 	}
 }
 

@@ -50,7 +50,7 @@ func EvidenceOf(o *tree.Object) []Evidence {
 			return e.Type == link.Type && (link.Message == "" || link.Message == e.Message)
 		})
 		if !repeated {
-			all = append(all, Evidence{Link: link, Condition: c})
+			all = append(all, Evidence{Link: link, Condition: c, Source: FromCondition})
 		}
 	}
 
@@ -67,14 +67,16 @@ func EvidenceOfFormerMachines(t *tree.Tree) []Evidence {
 		link := eventLink(t.Pool.Object, event)
 		link.Message = "its former " + event.Kind + " " + event.Name + " had " + link.Message
 		if event.Reason == tree.MarkedUnhealthy {
-			link.Significance = ReportsWait // it does not say what was wrong
+			// A MachineHealthCheck's Event does not say what was wrong, so it ranks as low as a mere wait.
+			link.Significance = ReportsWait
 		}
 		all = append(all, Evidence{Link: link, LastSeen: event.LastSeen, Source: FromEvent})
 	}
 	return all
 }
 
-// failureFields returns the failure that FailureOf finds, and then all other failure messages.
+// failureFields returns the object's main failure, and then any other failureMessage or errorMessage in its
+// status. StatusPaths has the places at which different API versions keep those.
 func failureFields(o *tree.Object) []Link {
 	first, fails := FailureOf(o)
 	if !fails {
@@ -111,17 +113,23 @@ func CompareEvidence(a, b Evidence) int {
 	return cmp.Or(cmp.Compare(b.rank(), a.rank()), b.Time().Compare(a.Time()))
 }
 
-// rank returns the significance, but lowers it for running work and vague summary conditions.
+// rank returns the significance for sorting. Two sorts of abnormal condition explain nothing, unless they report
+// an error: one about running work, such as Updating, and one that only repeats others.
 func (e Evidence) rank() Significance {
 	if e.Source != FromCondition || e.Significance == ReportsError {
 		return e.Significance
 	}
-
-	isSummary := e.Condition.Role() == conditions.Summary || e.Condition.Role() == conditions.MachineSummary
-	if conditions.IsActivityType(e.Condition) || isSummary && conditions.HasGenericReason(e.Condition) {
+	if conditions.IsActivityType(e.Condition) || onlyRepeatsOthers(e.Condition) {
 		return ReportsNothing
 	}
 	return e.Significance
+}
+
+// onlyRepeatsOthers is true for a condition that sums up those of the object or of its Machines, and gives no
+// specific reason.
+func onlyRepeatsOthers(c tree.Condition) bool {
+	isSummary := c.Role() == conditions.Summary || c.Role() == conditions.MachineSummary
+	return isSummary && conditions.HasGenericReason(c)
 }
 
 // IsCurrent is false for an Event that an API server would already have deleted.

@@ -9,19 +9,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// evaluateHooks applies the time limit to a Machine whose deletion waits for hook annotations. A
-// provider's own hook, such as kcp-cleanup, does known work that takes a while. Nothing shows whether the
-// owner of any other hook is still working, so that gets the short limits.Hook.
+// evaluateHooks decides whether a Machine's deletion has waited too long for its hook annotations. unmet is
+// that unfinished step. It is returned with its state, and with a SpecialCase if there is more specific advice.
+//
+// A provider's own hook, such as kcp-cleanup, does known work that takes a while. Nothing shows whether the
+// owner of a third-party hook is still working, so that counts as a fault, which has a shorter time limit.
 func evaluateHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) Unmet {
 	m := unmet.Object
-	limit := limits.ProviderHook
+	limit, faultLimit := limits.ProviderHook, limits.Hook
 
+	mayHaveThirdPartyHook := !onlyProviderHooks(m, hooks)
+	isControlPlaneMachine := in.Tree.Manager == tree.ManagedByControlPlane
 	switch {
-	case !onlyProviderHooks(m, hooks):
-		times.hasFault = true // a third party's hook is treated as a failure, so that it is listed as a blocker at once
-	case in.Tree.Manager == tree.ManagedByControlPlane:
+	case mayHaveThirdPartyHook:
+		times.hasFault = true // This also lists it as a blocker at once.
+	case isControlPlaneMachine:
 		unmet.SpecialCase = ControlPlaneHook
 	case in.Tree.IsBareMetal():
+		// The provider is releasing the host, so its infrastructure machine shows what holds that up.
 		limit = limits.BareMetal
 		unmet.SpecialCase = AwaitsBareMetalHostRelease
 		unmet.Causes = in.ChainReader().CauseChainOf(m.Infrastructure, times.startedAt)
@@ -30,7 +35,7 @@ func evaluateHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) Unme
 	if unmet.Condition.Message == "" && len(hooks) > 0 {
 		unmet.Condition.Message = "its deletion is blocked by annotation " + strings.Join(hooks, " and ")
 	}
-	unmet.Since, unmet.State = times.evaluate(in.Clock, limit.Duration(), limits.Hook)
+	unmet.Since, unmet.State = times.evaluate(in.Clock, limit.Duration(), faultLimit)
 	return unmet
 }
 
@@ -45,6 +50,8 @@ func hooksOf(m *tree.Object, s deletionStage) []string {
 	return hooks
 }
 
+// onlyProviderHooks reports whether there are hooks, and all are known by name. The name follows the slash, as
+// in pre-terminate.delete.hook.machine.cluster.x-k8s.io/kcp-cleanup.
 func onlyProviderHooks(m *tree.Object, hooks []string) bool {
 	for _, key := range hooks {
 		_, name, hasName := strings.Cut(key, "/")

@@ -10,10 +10,14 @@
 //     deletion.
 //   - Deleting an infrastructure pool or cluster: fails as a deletion.
 //
-// New ciphertext in an encrypted replicas may be any number, so it warns rollout/scale-down, without a
-// count. If the chart writes the field under an if on an encrypted value, the size may be removed, and
-// the pool is unknown. Neither is reported against a cluster, or for an encrypted autoscaling maximum.
-// Removing an encrypted size fails the gate, and so does a rollout of that pool under --max-machines.
+// A size that SOPS has encrypted may be any number:
+//
+//   - If the ciphertext of replicas changes, rollout/scale-down warns without a count.
+//   - If a chart writes replicas only under an `if` on an encrypted value, the field may disappear. The
+//     pool's verdict is then unknown.
+//   - Removing the size fails the gate. So does a rollout of that pool under --max-machines.
+//
+// The first two do not apply to an autoscaling maximum, or when comparing with a live cluster.
 package size
 
 import (
@@ -37,14 +41,15 @@ type Reader struct {
 // NewReader returns a Reader for the pools of one management cluster.
 func NewReader(mgmt management.Cluster) *Reader { return &Reader{mgmt: mgmt} }
 
-// IsNew reports whether the base has neither the pool nor its entry in a topology.
+// IsNew reports whether the pool did not exist before the change. r is the verdict about it. A pool is
+// defined either by its own object, or by an entry in the spec.topology of a Cluster.
 func (s *Reader) IsNew(r *rollout.Rollout) bool {
 	old := s.mgmt.FindInBase(verdict.DefinitionOf(r))
 	if old == nil {
 		return true
 	}
-	isEntry := !hasOwnObject(r) && r.Pool != ""
-	return isEntry && !s.entries.find(r, old).Present()
+	isWorkerEntry := !hasOwnObject(r) && workerEntryName(r) != ""
+	return isWorkerEntry && !s.entries.find(r, old).Present()
 }
 
 // size is what the base or the desired state says about a pool's number of machines.
@@ -95,7 +100,7 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 
 	// The pool is an entry of a Cluster's topology. Only a control plane exists without its entry.
 	entry := s.entries.find(r, o)
-	if r.Pool != "" && !entry.Present() {
+	if workerEntryName(r) != "" && !entry.Present() {
 		return size{}
 	}
 	out := size{object: o, scaling: poolspec.ScalingOfEntry(o, r.Kind, entry, find)}
@@ -109,8 +114,11 @@ func (s *Reader) sizeIn(r *rollout.Rollout, find poolspec.Finder) size {
 // isFromCluster reports whether the pool was read from a cluster or a dump, and so shows its real size.
 func (s size) isFromCluster() bool { return management.CameFromAPIServer(s.object) }
 
+// workerEntryName is the pool's name in spec.topology.workers, such as md-0. A control plane has none.
+func workerEntryName(r *rollout.Rollout) string { return r.Pool }
+
 func isControlPlane(r *rollout.Rollout) bool {
-	return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")
+	return workerEntryName(r) == "" && strings.HasSuffix(r.Kind, "ControlPlane")
 }
 
 // isHosted reports whether the replicas of a control plane are pods, and no machines.
@@ -119,6 +127,6 @@ func isHosted(r *rollout.Rollout) bool {
 	return isControlPlane(r) && hasNoMachines
 }
 
-// hasOwnObject is true for a pool of Cluster API that has its own manifest, and false for an entry in the
-// spec.topology of a Cluster. It is also false for a NodePool, whose verdict has no API group either.
+// hasOwnObject reports whether the pool is a Cluster API object with its own manifest. Only the verdicts of
+// those record an API group, and not those of topology entries or of HyperShift's NodePools.
 func hasOwnObject(r *rollout.Rollout) bool { return r.Group != "" }
