@@ -7,18 +7,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// currentHashConstraints works out the current hash: that of the ignition payload which the HyperShift
-// operator wanted in its last reconcile. The objects record only the deployed hash (on the
-// MachineDeployment) and the completed one (on the NodePool). But an older operator, which rolls out
-// every new payload at once, leaves these traces, best first:
+// currentHashConstraints narrows down which ignition payload (the nodes' boot configuration) the HyperShift
+// operator wanted in its last reconcile. Each payload is named by a hash, and has a token Secret:
+//
+//	completed  all nodes have had it       recorded on the NodePool
+//	deployed   new machines boot with it   recorded on the MachineDeployment
+//	current    the operator wants it       not recorded
+//
+// An older operator, which rolls out every new payload at once, leaves these traces of it, best first:
 //
 //  1. ValidGeneratedPayload says that the Secret "token-workers-c3481e6f" is missing.
-//  2. UpdatingConfig names a related hash, and the token Secrets show which payloads are not retired.
+//  2. UpdatingConfig names a related hash, and the token Secrets show which payloads are not set to expire.
 //     If the two disagree, both are possible: the reconcile may have stopped between writing them.
 //  3. The conditions report no update, so the deployed hash is still the current one.
 func currentHashConstraints(p *Pool) []constraint {
 	if _, upToDate := p.upToDateCondition(UpdatingConfig); !upToDate {
-		return nil
+		return nil // The traces may be from before the last edit.
 	}
 	if hash := p.hashOfMissingToken(); hash != "" {
 		return currentHashIsOneOf("condition ValidGeneratedPayload, which reports the missing token secret "+SecretName(TokenSecret, p.Name, hash), hash)
@@ -43,13 +47,14 @@ func currentHashConstraints(p *Pool) []constraint {
 	return currentHashIsOneOf(strings.Join(sources, "; "), append(fromCondition, fromTokens...)...)
 }
 
-// isIdleWithoutSecrets reports whether an input without all Secrets, such as that of `hypershift dump
-// cluster`, shows a last reconcile that ran to its end and found nothing to update.
+// isIdleWithoutSecrets reports whether the last reconcile ran to its end and found nothing to update. It is
+// the fallback for an input that lacks some Secrets, as the output of `hypershift dump cluster` does.
 func (p *Pool) isIdleWithoutSecrets() bool {
-	if p.inputHasAllSecrets() || !p.lastReconcileIsCurrent() {
+	if p.inputHasAllSecrets() {
 		return false
 	}
-	if !p.Hashes.deployedIsCompleted() || !conditionsRuleOutUpdate(p) {
+	looksIdle := p.lastReconcileIsCurrent() && p.Hashes.deployedIsCompleted() && conditionsRuleOutUpdate(p)
+	if !looksIdle {
 		return false
 	}
 	if c, ok := p.upToDateCondition(ValidPayload); ok && !c.True() {
@@ -69,15 +74,19 @@ func (p *Pool) isIdleWithoutSecrets() bool {
 	return !slices.ContainsFunc(p.Secrets, contradicts)
 }
 
-// currentHashIsOneOf rejects each World, or guess at the operator's hashes, that has another current hash.
-// Newer operators may postpone the current payload, so their traces rule out nothing.
+// currentHashIsOneOf returns the constraint for a trace, which reports cite as source. A World is one guess
+// at the operator's design and hashes. The constraint rules out the guesses with another current hash.
 func currentHashIsOneOf(source string, hashes ...string) []constraint {
 	if len(hashes) == 0 {
 		return nil
 	}
 	return []constraint{{
 		observation: source, citedFor: []operatorInput{inputCurrentHash}, kind: heuristic,
-		allows: func(w *World) bool { return w.operatorHasRolloutHash() || slices.Contains(hashes, w.currentHash()) },
+		allows: func(w *World) bool {
+			// A newer operator may postpone the current payload, so its traces rule out nothing.
+			isNewerOperator := w.operatorHasRolloutHash()
+			return isNewerOperator || slices.Contains(hashes, w.currentHash())
+		},
 	}}
 }
 
@@ -118,8 +127,8 @@ func (p *Pool) currentHashesFromTokens() []string {
 		return []string{completed}
 	}
 
-	// If a reconcile stopped before it wrote the workload, the newest token is not yet the deployed
-	// one.
+	// The deployed payload is the current one, unless a reconcile created a newer token and then stopped
+	// before it updated the MachineDeployment.
 	newest, ok := p.newestToken()
 	if deployed := p.Hashes.Deployed.Value; ok && slices.Contains(unexpiring, deployed) {
 		return slices.Compact([]string{deployed, newest.Hash})

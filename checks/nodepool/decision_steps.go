@@ -2,7 +2,7 @@ package nodepool
 
 import "fmt"
 
-// decisionSteps explains for the report how the operator decides the pool's rollout state. That
+// decisionSteps explains for the report how HyperShift's operator decides a NodePool's rollout state. That
 // decision is a tree of yes-or-no questions. Unknown inputs allow several routes through the tree, so
 // the answers of all routes are merged: an answer is Unknown where they disagree. A step looks like this:
 //
@@ -26,7 +26,7 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 			continue
 		}
 		because := p.explainAnswer(q, answer, possible)
-		if timesAsked[q] < len(p.Routes) {
+		if onlyOnSomeRoutes := timesAsked[q] < len(p.Routes); onlyOnSomeRoutes {
 			because = "on this path, " + because
 		}
 		out = append(out, Step{Question: string(q), Answer: answer, Because: because})
@@ -34,9 +34,13 @@ func decisionSteps(p *Pool, possible []*possibleWorld) []Step {
 	return out
 }
 
-// explainAnswer returns the reason for an answer as text that quotes the compared values. A payload is
-// current if the operator would generate it now, deployed if the pool's workload references it, and
-// completed once all nodes have it. The rollout hash covers only the part that users request.
+// explainAnswer returns the reason for an answer, and quotes the compared values. Each is a Fact, whose
+// Basis says where it was read or why it is unknown. The hashes identify the nodes' boot configuration:
+//
+//	Current    what the operator would generate now
+//	Deployed   what the pool's MachineDeployment or MachineSet (its workload) refers to
+//	Completed  what last reached all nodes
+//	Rollout    only the part of Current that users request
 func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorld) string {
 	hashes := p.Hashes
 	versions := p.Versions
@@ -68,16 +72,18 @@ func (p *Pool) explainAnswer(q Question, answer Answer, possible []*possibleWorl
 	case AskRequestRecorded:
 		return describeRecordedRequest(p)
 	case AskRequestMatches:
-		return describeComparison("recorded request", p.recordedRequest(), "rollout hash", hashes.Rollout, negate(answer))
+		differs := negate(answer)
+		return describeComparison("recorded request", p.recordedRequest(), "rollout hash", hashes.Rollout, differs)
 	case AskDeployedAhead:
 		return describeComparison("deployed", hashes.Deployed, "completed", hashes.Completed, answer)
 	}
 
-	// The remaining question is AskTargetDeployed: does the MachineDeployment need no write?
-	if p.Gates.PlatformTemplate == Yes {
+	// The remaining question is AskTargetDeployed: is the MachineDeployment already as the operator wants it?
+	if templateChanges := p.Gates.PlatformTemplate == Yes; templateChanges {
 		return "the machine template is about to be switched"
 	}
-	return describeComparison("deployed", hashes.Deployed, "current", hashes.Current, negate(answer))
+	differs := negate(answer)
+	return describeComparison("deployed", hashes.Deployed, "current", hashes.Current, differs)
 }
 
 // describeComparison returns text such as "deployed X differs from current Y". If differs is
@@ -105,15 +111,15 @@ func factText(f Fact) string {
 	return f.Value
 }
 
-// recordedRequest returns the rollout hash for which the last rollout was started. The operator copies it
-// to the NodePool and, unless it has the earlier design B, to the workload, whose copy it prefers.
+// recordedRequest returns the rollout hash for which the last rollout was started. The operator writes it
+// to both the NodePool and the workload, and prefers the workload's copy.
 func (p *Pool) recordedRequest() Fact {
-	target := p.Hashes.WorkloadTarget
-	inProgress := p.Hashes.InProgress
-	if p.Operator.Value == GenerationB || target.Absent() {
-		return inProgress
+	onWorkload, onNodePool := p.Hashes.WorkloadTarget, p.Hashes.InProgress
+	writesOnlyNodePool := p.Operator.Value == GenerationB // an earlier design of the operator
+	if writesOnlyNodePool || onWorkload.Absent() {
+		return onNodePool
 	}
-	return target
+	return onWorkload
 }
 
 func describeRecordedRequest(p *Pool) string {

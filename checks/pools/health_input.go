@@ -16,7 +16,13 @@ import (
 // That package serves HyperShift's NodePools too. For them, Workload and Parent are other objects
 // than Pool and Cluster; here they are the same.
 func (p *Pool) healthInput() health.Input {
+	p.guessUpToDateByVersion()
+
 	_, paused := p.findPause()
+	rolloutCauses := p.Why
+	// A managed control plane, such as that of EKS, has no Machines that could show its progress.
+	isSettledWithoutMachines := p.comparison.isOfManagedControlPlane() && !p.comparison.providerIsUpdating
+
 	in := health.Input{
 		Now:       p.input.Now,
 		Clock:     p.input.Clock,
@@ -29,18 +35,18 @@ func (p *Pool) healthInput() health.Input {
 		Parent:         p.cluster,
 		Infrastructure: p.infrastructurePool(),
 		Machines:       p.machines,
-		Current:        p.upToDateObjects(),
+		Current:        p.comparison.upToDate,
 		AllMachines:    p.comparison.sawAllMachineObjects && len(p.machines) > 0,
 
 		Manager:    p.machineManager(),
 		Work:       p.pendingWork(),
 		Paused:     paused,
-		Converged:  p.comparison.isOfManagedControlPlane() && !p.comparison.providerIsUpdating,
+		Converged:  isSettledWithoutMachines,
 		Requested:  p.rolloutRequestedAt(),
 		Holds:      p.waitsByDesign(),
 		Faults:     append(p.topologyFaults(), p.endlessFaults()...),
-		Edits:      lists.Map(p.Why, Cause.String),
-		Attributed: slices.ContainsFunc(p.Why, p.isCausedByEdit), // p.Why has the causes of the rollout
+		Edits:      lists.Map(rolloutCauses, Cause.String),
+		Attributed: slices.ContainsFunc(rolloutCauses, p.isCausedByEdit),
 	}
 
 	if in.Manager != health.NoMachines {
@@ -68,7 +74,8 @@ func (p *Pool) rolloutRequestedAt() time.Time {
 	afterHasPassed := p.timer.Passed(after)
 	switch {
 	case p.upgradeIsOnlyInTopology() && p.pendingTopologyUpgrade.By != nil:
-		return parseTime(p.pendingTopologyUpgrade.By.At)
+		lastWrite := p.pendingTopologyUpgrade.By // from the Cluster's managedFields
+		return parseTime(lastWrite.At)
 	case afterHasPassed:
 		return after
 	}
@@ -82,15 +89,17 @@ func (p *Pool) upgradeIsOnlyInTopology() bool {
 	return p.pendingTopologyUpgrade != nil && !outdated
 }
 
-// upToDateObjects are the Machines and MachineSets that match the spec.
-func (p *Pool) upToDateObjects() map[*model.Object]bool {
+// guessUpToDateByVersion is for a pool whose Machines could not all be compared with its spec. The best
+// sign of a new Machine is then that it runs the wanted version.
+func (p *Pool) guessUpToDateByVersion() {
+	if p.comparison.countedAllOutdated {
+		return
+	}
 	for _, m := range p.machines {
-		// Without a full comparison, the version is the best sign of a new machine.
-		if !p.comparison.countedAllOutdated && sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
+		if sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
 			p.markUpToDate(m)
 		}
 	}
-	return p.comparison.upToDate
 }
 
 func (p *Pool) machineManager() health.Manager {
@@ -121,7 +130,7 @@ func (p *Pool) pendingWork() health.Work {
 	return health.NoWork
 }
 
-// machineCounts come from the comparison, or else from the pool's own status.
+// machineCounts come from comparing the Machines with the spec, or else from the pool's own status.
 func (p *Pool) machineCounts() health.Counts {
 	c := health.Counts{
 		Total:     statusCounter(p.Object, "replicas"),

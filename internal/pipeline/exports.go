@@ -21,6 +21,7 @@ import (
 //	kubectl rollout-pin check -f shop.yaml --base live
 //
 // Only the base shows that the export was edited, so this file renders it once both sides are known.
+// Until then, the objects of such a file are in Side.Plain, which is nil for a side that was rendered.
 
 // UnrenderedExports lists the exported Flux and Argo CD objects that Load did not render.
 func UnrenderedExports(s *Side) []*model.Object {
@@ -44,7 +45,7 @@ func RenderEditedExports(head, base *Side) (newHead, newBase *Side, err error) {
 		return nil, nil, err
 	}
 
-	// A dump shows what the old definitions delivered. If only those were saved, render them too.
+	// The rendered pools need old ones to compare with. If the base has only the exports, render it too.
 	if len(UnrenderedExports(base)) > 0 && !hasPoolsFromCluster(base.Plain) {
 		base, err = base.renderExports(edited)
 	}
@@ -74,11 +75,11 @@ func editedExports(head, base *Side) exportSet {
 	for _, o := range exports {
 		_, inBase := before.Get(o.GroupKind(), o.Namespace, o.Name)
 		isEdited := differs(o.Reference()) || slices.ContainsFunc(sourcesAndValues(o), differs)
-		// If the base lacks the HelmRelease or has rendered it, only its pools can be compared. A dump
-		// has those already.
-		baseIsRendered := base.Plain == nil
-		lacksPoolsToCompare := (!inBase || baseIsRendered) && !isDump
-		if isEdited || lacksPoolsToCompare {
+		// Without an unrendered export in the base, an edit shows only in the pools. The head must be
+		// rendered to get those, unless it is a dump that has them.
+		baseHasExport := inBase && base.Plain != nil
+		poolsAreNeeded := !baseHasExport && !isDump
+		if isEdited || poolsAreNeeded {
 			edited[o.Reference()] = true
 		}
 	}
@@ -113,13 +114,17 @@ func hasPoolsFromCluster(s *model.Snapshot) bool {
 func (set exportSet) withoutOtherExports(units []*render.Unit) []*render.Unit {
 	units = slices.DeleteFunc(units, set.belongsToOtherExport)
 
+	// A unit's Definition is its Flux or Argo CD object. The saved files themselves are units without one.
+	isSelectedRelease := func(u *render.Unit) bool { return u.Definition != nil && u.Selected }
+	isFiles := func(u *render.Unit) bool { return u.Definition == nil }
+
 	rendered := map[model.Reference]bool{}
-	for _, u := range lists.Filter(units, func(u *render.Unit) bool { return u.Definition != nil && u.Selected }) {
+	for _, u := range lists.Filter(units, isSelectedRelease) {
 		for _, o := range u.Objects {
 			rendered[o.Reference()] = true
 		}
 	}
-	for _, u := range lists.Filter(units, func(u *render.Unit) bool { return u.Definition == nil }) {
+	for _, u := range lists.Filter(units, isFiles) {
 		u.Objects = slices.DeleteFunc(u.Objects, func(o *render.Object) bool {
 			return ownership.IsFromCluster(o.Object) && rendered[o.Reference()]
 		})

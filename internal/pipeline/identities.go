@@ -20,6 +20,7 @@ func Identities(c *Change) []identity.Object {
 		isListed[o.Latest().Reference()] = true
 	}
 
+	// Each outcome is one object in one management cluster, with its manifests before and after the change.
 	isReported := c.reportedOutcomes()
 	for _, o := range c.outcomes {
 		rendered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
@@ -37,11 +38,12 @@ func Identities(c *Change) []identity.Object {
 // reportedOutcomes has the objects that can get a verdict or finding. The others are only context.
 func (c *Change) reportedOutcomes() map[*apply.Outcome]bool {
 	reported := map[*apply.Outcome]bool{}
-	for _, s := range c.Scopes {
-		for _, o := range s.orderedOutcomes {
-			if !s.unreported[o.Reference] {
-				reported[o] = true
+	for _, managementCluster := range c.Scopes {
+		for _, o := range managementCluster.orderedOutcomes {
+			if isOnlyContext := managementCluster.unreported[o.Reference]; isOnlyContext {
+				continue
 			}
+			reported[o] = true
 		}
 	}
 	return reported
@@ -53,6 +55,7 @@ func ClusterOfOutput(u *target.Unit) identity.Cluster {
 }
 
 // ClusterOfDefinition returns the management cluster that has the unit's own Flux or Argo CD object.
+// An Application may deploy to another cluster, but is itself stored where its parent deploys to.
 func ClusterOfDefinition(u *target.Unit) identity.Cluster {
 	cluster := identity.Cluster{Folder: u.Environment, Path: u.ManagementClusterPath}
 	if u.Parent != nil {
@@ -71,14 +74,16 @@ func (c *Change) definitionsWithSameNames() []identity.Object {
 			continue
 		}
 		o := identity.Object{Cluster: ClusterOfDefinition(u), New: u.Definition.Object}
-		o.Reported = u.SelectedOnEitherSide() && (!c.ChangedOnly || unitOrDeliveryChanges(u))
+		if isNamedByFilename := u.SelectedOnEitherSide(); isNamedByFilename {
+			o.Reported = !c.ChangedOnly || unitOrDeliveryChanges(u)
+		}
 		if old := u.OtherSide; old != nil && old.Definition != nil {
 			o.Old = old.Definition.Object
 		}
 		all = append(all, o)
 	}
 	for _, u := range c.Units.Base {
-		if u.Definition != nil && u.OtherSide == nil {
+		if isRemoved := u.OtherSide == nil; isRemoved && u.Definition != nil {
 			all = append(all, identity.Object{Cluster: ClusterOfDefinition(u), Old: u.Definition.Object, Reported: u.Selected})
 		}
 	}

@@ -13,10 +13,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// `approve` writes a ConfigMap with a digest of the inputs of a unit, such as a HelmRelease. Users commit
-// it, and the gate accepts a rollout while the digest matches. This file adds the inputs that all kinds
-// of units share. If a text or the order of the calls changed, those approvals would stop matching after
-// an upgrade of this program. So a new input goes into Unit.Supplements, which is stored separately.
+// A unit, such as a HelmRelease, has two digests of its inputs:
+//
+//   - The change digest shows whether the unit differs between two revisions. RecordInput adds to it.
+//   - The approval digest is what `approve` writes into a ConfigMap that users commit. The gate accepts a
+//     rollout while it matches. It must hold no secret, and be the same in CI and inside the cluster.
+//
+// This file adds the inputs that all kinds of units share. Do not change their texts or their order, or
+// committed approvals stop matching. A new input goes into Unit.Supplements, which is stored separately.
 
 // ApprovalInputs are the texts that Digests.Approval hashes, in order. Only files named approvals.go
 // may change them, which a test enforces.
@@ -58,15 +62,18 @@ func (r *Recipe) addIdentityToApproval() {
 // approval digest gets it with secret values left out, while the digest that detects changes sees those too.
 func (r *Recipe) RecordField(v model.Value, except ...string) {
 	def := r.node.definition
-	// Inline values are compared by their parsed content, but stored approvals hold their original text.
-	if parts := r.Graph.digestPartsWithValues(v, except); parts != nil {
-		r.Approval().AddIgnoringChanges(def.Public(v, except...))
-		r.RecordInput(parts...)
+	withoutSecrets := def.Public(v, except...)
+
+	// The field may hold Helm values as text, like an Application's helm.values. Reformatting that text is
+	// no change, but stored approvals cover it as it is written.
+	if withParsedValues := r.Graph.digestPartsWithValues(v, except); withParsedValues != nil {
+		r.Approval().AddIgnoringChanges(withoutSecrets)
+		r.RecordInput(withParsedValues...)
 		return
 	}
 
-	r.Approval().Add(def.Public(v, except...))
-	if len(def.Placeholders) > 0 {
+	r.Approval().Add(withoutSecrets)
+	if hasVariables := len(def.Placeholders) > 0; hasVariables { // Their values may have been left out above.
 		r.RecordInput(manifest.Canonical(v, except...))
 	}
 }
@@ -82,7 +89,7 @@ var FluxSchedulingFields = []string{
 // source is this repository. It identifies another one by URL and revision (see RecordRemote), so that
 // it is valid whether or not that repository can be downloaded.
 func (r *Recipe) RecordSourceContent(s *Source, texts ...string) {
-	if s.Own {
+	if isThisRepository := s.Own; isThisRepository {
 		r.Approval().Add(texts...)
 	} else {
 		r.RecordInput(texts...)
@@ -97,8 +104,8 @@ func (r *Recipe) RecordRemote(src GitSource, name string) {
 // addMissingFolderToApproval adds the path of a folder that has no files to identify it.
 func (r *Recipe) addMissingFolderToApproval(dir string) { r.Approval().Add(dir) }
 
-// addObjectToApproval adds the parts of a looked-up object that are not secret. The caller records a
-// fingerprint of the whole content, which detects the changes that are ignored here.
+// addObjectToApproval adds an object that the unit reads, as through valuesFrom, without its secret parts.
+// Changes of those are detected by a separate fingerprint of the content.
 func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys []string, use entryUse) {
 	switch {
 	case ref.GroupKind == manifest.ConfigMap && use == asValues:
@@ -109,8 +116,8 @@ func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys 
 		r.Approval().Add(o.Public(o.Find("spec"), FluxSchedulingFields...))
 	}
 
-	// A masked field is identified by its token. For SOPS that is a hash of the ciphertext, which reveals
-	// nothing and is the same in a preflight.
+	// A Masked field holds a placeholder for an unreadable value, so its Token is added instead. For SOPS
+	// that is a hash of the ciphertext, which reveals nothing and is the same inside the cluster.
 	for _, field := range o.Opaque {
 		switch {
 		case !field.Masked:
@@ -127,9 +134,9 @@ func (r *Recipe) addObjectToApproval(ref model.Reference, o *Object, unusedKeys 
 // That digest cannot include them: users have stored it, and a preflight does not see them all.
 func (u *Unit) Supplements() map[string]string {
 	out := map[string]string{}
-	maps.Copy(out, u.Unmodeled)
+	maps.Copy(out, u.Unmodeled) // fields that may change the output, but that rendering ignores
 	n := u.node
-	if n == nil || n.isDiscovered() {
+	if n == nil || n.isDiscovered() { // Only Flux and Argo CD objects have more.
 		return out
 	}
 	if supplement := n.Graph.Planner.Kind(n.definition.GroupKind()).Supplement; supplement != nil {

@@ -8,10 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// renderCounterpart finds and renders the unit of g that corresponds to a node of another revision. It
+// The nodes of a Graph are the units of one revision, and form trees:
+//
+//	clusters/eu/kustomization.yaml   discovered among the files; the rootFile of all below it
+//	  Kustomization flux-system      defined by a Flux object; the topUnit of all below it
+//	    Kustomization apps           defined too
+
+// renderCounterpart finds and renders the unit of g that corresponds to a unit of another revision. It
 // returns nil if there is none.
 func (g *Graph) renderCounterpart(original *node) (*node, error) {
-	// Rendering may supply a value, for which the unit is planned again.
+	// Complete renders the unit. That may reveal a value that the unit reads, and then it must be rendered again.
 	for range maxRounds {
 		n := g.counterpart(original)
 		if n == nil || n.isRendered() {
@@ -27,8 +33,8 @@ func (g *Graph) renderCounterpart(original *node) (*node, error) {
 // counterpart returns the unit of g that is the same as original, or nil unless there is exactly one.
 //
 // A name is not enough, since each cluster of a repository may have a Kustomization "apps". So the
-// ancestors must match too, and the file in which the first of them was discovered. A broken
-// kustomization.yaml changes that file, so one in a folder above or below is the second choice.
+// ancestors and the root file must match too. But if a kustomization.yaml is broken in one revision, the
+// same units are discovered from another root file. So one in a folder above or below is the second choice.
 func (g *Graph) counterpart(original *node) *node {
 	sameDefinitions := lists.Filter(slices.Concat(g.discovered, g.defined), original.hasSameDefinitions)
 	found := lists.Filter(sameDefinitions, func(n *node) bool { return n.rootFile() == original.rootFile() })
@@ -55,7 +61,8 @@ func (n *node) hasSameDefinitions(other *node) bool {
 	return n.parent.hasSameDefinitions(other.parent)
 }
 
-// hasNestedRoot reports whether two units descend from the same file, found through nested folders.
+// hasNestedRoot reports whether the two top units are written in the same file, and the folder of one
+// root file contains the other.
 func (n *node) hasNestedRoot(other *node) bool {
 	if n.topUnit.definition.Origin.File != other.topUnit.definition.Origin.File {
 		return false

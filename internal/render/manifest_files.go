@@ -31,11 +31,13 @@ func (g *Graph) manifestFiles() []string {
 	return lists.SortedUnique(lists.Filter(files, discover.IsManifest))
 }
 
-// EveryManifest returns a digest of all manifests of the revision and of the dumps for `lookup`.
+// EveryManifest returns a cached digest of all manifests of the revision, and of the files of --lookup,
+// which answer Helm's `lookup`.
 func (g *Graph) EveryManifest() string {
 	return g.manifestDigests.Get(g, func() string {
-		ids := lists.Map(g.manifestFiles(), g.Tree.ID)
-		return manifest.Hash(append(ids, lists.Map(g.Lookup, func(f File) string { return string(f.Text) })...)...)
+		contentIDs := lists.Map(g.manifestFiles(), g.Tree.ID)
+		lookupTexts := lists.Map(g.Lookup, func(f File) string { return string(f.Text) })
+		return manifest.Hash(append(contentIDs, lookupTexts...)...)
 	})
 }
 
@@ -47,25 +49,38 @@ func (g *Graph) Manifests(name string) *manifest.File {
 	return g.store.File(g.Tree, name)
 }
 
-// Approvals lists the approval ConfigMaps in charts, and in files that no unit delivers.
+// Approvals lists the ConfigMaps of the approve command that the output of Flux and Argo CD objects may
+// lack: those in files that none of them delivers, and those in charts.
 func (g *Graph) Approvals() []*model.Object {
-	objects := lists.FlatMap(g.discovered, (*node).objects)
-	visitedCharts := map[Chart]bool{nil: true}                 // nil skips the units without a chart
-	for _, n := range slices.Concat(g.discovered, g.defined) { // a chart may not render
-		if visitedCharts[n.lastChart()] {
+	undelivered := lists.FlatMap(g.discovered, (*node).objects)
+	return lists.FilterMap(append(undelivered, g.approvalsInCharts()...), func(o *Object) (*model.Object, bool) {
+		if _, isApproval := o.Label(manifest.ApprovalLabel); !isApproval {
+			return nil, false
+		}
+		withDisplayPaths := o.Relabel(g.positionFile)
+		return withDisplayPaths.Object, true
+	})
+}
+
+// approvalsInCharts reads approvals straight from the files of all charts, since a chart may fail to render.
+func (g *Graph) approvalsInCharts() []*Object {
+	var approvals []*Object
+	visited := map[Chart]bool{}
+	for _, unit := range slices.Concat(g.discovered, g.defined) {
+		chart := unit.lastChart()
+		if chart == nil || visited[chart] {
 			continue
 		}
-		visitedCharts[n.lastChart()] = true
-		for _, name := range n.lastChart().Files() {
-			if g.IsApproval(g.Tree, name) {
-				objects = append(objects, lists.Map(g.store.File(g.Tree, name).Objects, func(o *model.Object) *Object { return &Object{Object: o} })...)
+		visited[chart] = true
+
+		for _, name := range chart.Files() {
+			if !g.IsApproval(g.Tree, name) {
+				continue
+			}
+			for _, o := range g.store.File(g.Tree, name).Objects {
+				approvals = append(approvals, &Object{Object: o})
 			}
 		}
 	}
-	return lists.FilterMap(objects, func(o *Object) (*model.Object, bool) {
-		if _, ok := o.Label(manifest.ApprovalLabel); !ok {
-			return nil, false
-		}
-		return o.Relabel(g.positionFile).Object, true
-	})
+	return approvals
 }

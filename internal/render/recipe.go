@@ -7,8 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Recipe is a unit that is being planned. A planner records what the unit reads, and adds the steps
-// that will render it. For a file of manifests, that is:
+// Recipe says how to render one unit, such as a HelmRelease or a kustomization. The planner for that kind
+// records what the unit reads, and adds the steps that will render it. For a file of manifests, that is:
 //
 //	r.Read(r.Graph.WorkTree(), "pools.yaml")
 //	r.AddStep(func(out *Output) { out.Add(r.Graph.Manifests("pools.yaml").Objects) })
@@ -18,6 +18,7 @@ import (
 // render. A step must therefore read only what the planner has recorded.
 type Recipe struct {
 	*UnitInfo
+	// StepState is what running steps may read and change besides their Output. The Job shares it.
 	StepState *StepState
 	// LookupResults is set if the steps may call Helm's `lookup`, whose arguments planning cannot foresee.
 	// It returns a digest of what the calls find in this revision.
@@ -34,7 +35,7 @@ func (g *Graph) recipeFor(n *node) *Recipe {
 	return &Recipe{UnitInfo: &UnitInfo{Graph: g, node: n}, StepState: new(StepState)}
 }
 
-// AddStep adds a step. Steps run in order, and only if no equal recipe has run.
+// AddStep adds a step. Steps run in order, unless the output for the same inputs is cached.
 func (r *Recipe) AddStep(step Step) { r.steps = append(r.steps, step) }
 
 // AddGap records a part that cannot be rendered. Without a digest it gets that of the unit.
@@ -46,14 +47,16 @@ func (r *Recipe) AddGap(g Gap) {
 // FillVariables substitutes the variables that the user gave, and notes those that have no value.
 func (r *Recipe) FillVariables() {
 	g := r.Graph
-	if g.Variables == nil {
+	if substitutionIsOff := g.Variables == nil; substitutionIsOff {
 		return
 	}
 	r.AddStep(func(out *Output) {
 		for _, o := range out.Objects {
-			if !manifest.DefinesUnit(o.GroupKind()) || len(g.Variables) > 0 {
-				o.Object = variables.Scope{Given: g.Variables, Secret: g.Secret}.Fill(o.Object)
+			isFluxOrArgoObject := manifest.DefinesUnit(o.GroupKind())
+			if isFluxOrArgoObject && len(g.Variables) == 0 {
+				continue
 			}
+			o.Object = variables.Scope{Given: g.Variables, Secret: g.Secret}.Fill(o.Object)
 		}
 	})
 }
@@ -78,8 +81,8 @@ func (r *Recipe) Seal() *Job {
 	return job
 }
 
-// Scratch starts a recipe that does not become a unit. A planner uses one to try another definition,
-// such as an Application that an ApplicationSet may generate, or to render its own in another way.
+// Scratch starts a throwaway recipe for def, a Flux or Argo CD object, and leaves r's unit as it is.
+// A planner uses it to try out an Application that an ApplicationSet may generate, for example.
 func (r *Recipe) Scratch(def *Object) *Recipe {
 	n := *r.node
 	n.definition = def
@@ -88,7 +91,7 @@ func (r *Recipe) Scratch(def *Object) *Recipe {
 }
 
 // RecordInputsOf makes the unit depend on what a scratch recipe has read. It must be called before that
-// recipe is sealed. The approval digest does not change.
+// recipe is sealed. Those inputs count for detecting a change, but not for Digests.Approval.
 func (r *Recipe) RecordInputsOf(scratch *Recipe) {
 	r.RecordInput(scratch.RecordedInputs()...)
 	r.RecordInCacheKey(scratch.inputs.cacheKey...)

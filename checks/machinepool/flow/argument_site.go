@@ -32,16 +32,17 @@ type argumentSite struct {
 	blockExists Certainty
 }
 
-// taints returns what the argument depends on, even if ignore_changes covers it.
+// taints returns the inputs on which the argument depends, as in taint analysis, even if ignore_changes covers it.
 func (site argumentSite) taints() *Value {
 	return site.instance.taintsOf(site.env, site.expr).atPath(site.subpath...)
 }
 
-// valueWithFixedInputs evaluates the argument with only the inputs whose values the analysis fixes.
+// valueWithFixedInputs evaluates the argument. Variables are unknown, unless the analysis gives them a value.
 func (site argumentSite) valueWithFixedInputs() cty.Value {
 	return site.valueIn(site.instance.fixedInputsScope)
 }
 
+// valueWithDefaults also assumes that the user leaves the module's variables at their defaults.
 func (site argumentSite) valueWithDefaults() cty.Value {
 	return site.valueIn(site.instance.userDefaultsScope)
 }
@@ -82,21 +83,24 @@ func attributeValue(v cty.Value, name string) cty.Value {
 	for isListOfOne(v) {
 		v = v.Index(cty.NumberIntVal(0))
 	}
+	absent, unknown := cty.NullVal(cty.DynamicPseudoType), cty.DynamicVal
 	switch {
 	case v.IsNull():
-		return cty.NullVal(cty.DynamicPseudoType)
+		return absent
 	case !v.IsKnown():
-		return cty.DynamicVal
-	case v.Type().IsObjectType() && v.Type().HasAttribute(name):
-		return v.GetAttr(name)
+		return unknown
+	case v.Type().IsObjectType():
+		if v.Type().HasAttribute(name) {
+			return v.GetAttr(name)
+		}
+		return absent
 	case v.Type().IsMapType():
 		if has := v.HasIndex(cty.StringVal(name)); has.IsKnown() && has.True() {
 			return v.Index(cty.StringVal(name))
 		}
-	case !v.Type().IsObjectType():
-		return cty.DynamicVal
+		return absent
 	}
-	return cty.NullVal(cty.DynamicPseudoType)
+	return unknown
 }
 
 func (n *Node) nonNullSites(path string) []argumentSite {
@@ -107,16 +111,19 @@ func (n *Node) argumentSites(path string) []argumentSite {
 	return findArgumentSites(n.instance, n.iteratorEnv(), n.resource.Block.Body, strings.Split(path, "."), Yes)
 }
 
+// findArgumentSites follows a path through nested blocks. A dynamic block may generate several blocks or
+// none, so a site is only as certain as the least certain block around it.
 func findArgumentSites(i *moduleInstance, e *env, b *hclsyntax.Body, path []string, blockExists Certainty) []argumentSite {
 	name := path[0]
 	if a := b.Attributes[name]; a != nil {
 		return []argumentSite{{instance: i, env: e, expr: a.Expr, subpath: path[1:], attribute: a, blockExists: blockExists}}
 	}
+	if len(path) == 1 {
+		return nil // A block of this name is no argument.
+	}
+
 	var out []argumentSite
 	for _, block := range module.Blocks(b, name) {
-		if len(path) == 1 {
-			break
-		}
 		for _, generated := range i.blockInstances(e, block.Dynamic) {
 			out = append(out, findArgumentSites(i, generated.env, block.Body, path[1:], min(blockExists, generated.exists))...)
 		}
@@ -143,7 +150,7 @@ func splitPath(path string) []string { return strings.Split(path, ".") }
 
 func indexKey(n int) string { return strconv.Itoa(n) }
 
-// Argument returns the taint of an argument, without the parts in ignore_changes. "*" means all
+// Argument returns what an argument depends on, without the parts in ignore_changes. "*" means all
 // arguments.
 func (n *Node) Argument(path string) Taint { return taintAtPath(n.effectiveArguments(), path) }
 

@@ -54,23 +54,28 @@ func (p *pool) deployedTemplate() model.Value {
 	return model.Value{}
 }
 
-// differsFromDeployedTemplate returns whether the pool, before or after the change, requests another
-// machine template than the deployed one, and in which field.
+// differsFromDeployedTemplate returns whether state, the NodePool before or after the change, requests
+// another machine template than the deployed one, and in which field. Both sides are flattened into maps
+// from a path below spec.platform.NAME, such as "rootVolume.size", to its value.
 func (p *pool) differsFromDeployedTemplate(state poolState, template model.Value) (differs nodepool.Answer, field string) {
 	name := strings.ToLower(p.platformType())
 	root := "spec.platform." + name
-	hc, _ := p.cluster.beforeAndAfter()
-	wanted := platforms[name].hashedSettings(state.Follow(root), hc)
-	wanted.drop("spec") // the HostedCluster's settings, whose paths begin with spec, are not compared
+	oldHostedCluster, _ := p.cluster.beforeAndAfter()
+
+	// Only the settings that the operator hashes lead to a new template. Those that come from the
+	// HostedCluster are listed under "spec", and are not compared here.
+	wanted := platforms[name].hashedSettings(state.Follow(root), oldHostedCluster)
+	wanted.drop("spec")
 
 	deployed := templateSettings{}
 	for poolField, templateField := range copiedFields[name] {
 		deployed.add(poolField, template.Follow(templateField))
 	}
 
+	// Adjust deployed for what the operator does besides copying, such as filling in defaults.
 	switch name {
 	case "agent":
-		normalizeAgent(deployed, template, hc)
+		normalizeAgent(deployed, template, oldHostedCluster)
 	case "aws":
 		if key := p.differingAWSAnnotation(state, template); key != "" {
 			return nodepool.Yes, "annotation " + key
@@ -103,8 +108,9 @@ func isCopiedField(platformName, path string) bool {
 
 // isFullyTranslated reports whether the comparison covers every field of block, which is spec.platform.NAME.
 func isFullyTranslated(platformName string, block model.Value) bool {
+	knownFields := platforms[platformName].fields
 	for key := range block.Fields() {
-		if !slices.Contains(platforms[platformName].fields, key) {
+		if !slices.Contains(knownFields, key) {
 			return false
 		}
 	}

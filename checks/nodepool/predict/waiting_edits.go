@@ -8,14 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 )
 
-// poolEditedWhileStopped reports whether other edits of the NodePool are waiting than the one that paused
-// it or made the HyperShift operator fail. They roll out when the operator continues:
+// The HyperShift operator stops reconciling a NodePool that is paused or invalid. Edits pile up meanwhile,
+// so a harmless-looking change that resumes the pool may roll it. This file looks for such waiting edits.
+
+// poolEditedWhileStopped reports whether the NodePool has a waiting edit, besides the one that stopped it:
 //
 //	generation 4  the last complete reconcile, in the observedGeneration of AutorepairEnabled
 //	generation 5  an invalid release stops the operator
 //	generation 6  some other edit, which no node has seen
 func (p *pool) poolEditedWhileStopped() bool {
-	// This condition is written last, after the workload.
+	// The operator writes this condition at the end of a reconcile.
 	last, found := p.basePool.Conditions.Get("AutorepairEnabled")
 	if !found || last.ObservedGeneration == 0 {
 		return false
@@ -24,7 +26,8 @@ func (p *pool) poolEditedWhileStopped() bool {
 	generation, _ := p.before.Find("metadata", "generation").Int()
 	edits := generation - last.ObservedGeneration
 	if equalValues(p.before.Get("spec"), p.after.Get("spec")) {
-		return edits > 0 // the repair leaves the NodePool alone, so none of its edits caused the stop
+		// The checked change resumes the pool without editing it, so another object had stopped it.
+		return edits > 0
 	}
 	return edits > 1 // the first edit is the one that stopped the pool
 }
@@ -48,8 +51,9 @@ func (p *pool) referencedObjectsEditedWhileStopped() bool {
 	return false
 }
 
-// platformMayBeEdited is false if managedFields show that the platform settings of the pool and its
-// HostedCluster were last written before the operator stopped, as after a pause with `kubectl patch`.
+// platformMayBeEdited reports whether an edit of the machine template may be waiting. That template is made
+// from spec.platform and some annotations of the NodePool and its HostedCluster. Only the times in
+// managedFields can rule that out, as they do after a pause with `kubectl patch`.
 func (p *pool) platformMayBeEdited() bool {
 	if p.stoppedByPlatformSettings() || p.poolEditedWhileStopped() {
 		return true
@@ -73,12 +77,19 @@ func (p *pool) platformMayBeEdited() bool {
 // writtenWhileStopped reports whether managedFields show that a field may have been written since the
 // operator stopped or was paused.
 func (p *pool) writtenWhileStopped(o *model.Object, path ...string) bool {
-	block, _ := p.basePool.Blocked()
-	since := block.Changed
-	if active, _ := p.basePool.Conditions.Get("ReconciliationActive"); active.False() {
-		since = active.Changed
-	}
+	// One apply writes several objects, so a write just before the stop may not have been reconciled either.
+	const margin = time.Minute
 
+	stopped := p.operatorStoppedAt()
 	written := conditions.FieldEditedAt(o, path...)
-	return !written.IsZero() && written.After(since.Add(-time.Minute)) // one apply writes several objects
+	return !written.IsZero() && written.After(stopped.Add(-margin))
+}
+
+// operatorStoppedAt returns when the pool was paused, or else when it began to fail. It is zero if unknown.
+func (p *pool) operatorStoppedAt() time.Time {
+	if active, _ := p.basePool.Conditions.Get("ReconciliationActive"); active.False() {
+		return active.Changed
+	}
+	failingCondition, _ := p.basePool.Blocked()
+	return failingCondition.Changed
 }

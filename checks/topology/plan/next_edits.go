@@ -6,19 +6,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
-// NextEdits tells a user how to make a change that Cluster API's admission webhook refuses as a whole,
-// such as an upgrade that leaves a pool's pinned version more than three minors behind. It returns the
-// shortest sequence of accepted edits, each of which must roll out before the next. Pinning a pool
-// between the old and the new topology version can take one extra edit. settled is false while an
-// earlier upgrade is still running.
+// NextEdits splits a change that Cluster API's webhook refuses into edits that it accepts. An upgrade
+// from v1.30 to v1.32, for example, may have to stop at v1.31. Each edit must roll out before the next. The
+// result is nil if no sequence works, as for a downgrade. settled is false while an earlier upgrade is running.
 //
-// If the desired state is itself refused, the edits lead to the nearest accepted one. A pin that would
-// be too far behind is raised as little as possible. A pin above the topology version raises that
-// version too, after the other pools are pinned. The result is nil if there is no such sequence, as for
-// a downgrade. NextEdits does not check whether the change is accepted as it is.
+// A pin is a pool's own version in the topology. If the desired pins can never be accepted, the edits lead
+// to the nearest state that can:
 //
-// It follows the pinning proposal's rules, which the draft implementation accepts too. Errors about
-// syntax, feature gates and annotations must be fixed first.
+//   - A pin more than three minors behind is raised as little as possible.
+//   - A pin above the topology version raises that version too, after the other pools are pinned.
+//
+// The sequence is the shortest, except that a new pin between the old and the new topology version can
+// take one extra edit. It is valid under both the pinning proposal and its draft implementation.
+//
+// The caller must know that the change is refused, and not for its syntax, feature gates or annotations.
 func NextEdits(in Input, settled bool) []Edit {
 	if in.Create {
 		return createEdit(in)
@@ -29,7 +30,7 @@ func NextEdits(in Input, settled bool) []Edit {
 	}
 	var out []Edit
 	if deferred := s.poolsToUndefer(); len(deferred) > 0 {
-		out = append(out, Edit{Release: deferred})
+		out = append(out, Edit{Release: deferred}) // removes their defer-upgrade and hold annotations
 	} else if !settled {
 		out = append(out, Edit{Wait: true})
 	}
@@ -44,17 +45,17 @@ func NextEdits(in Input, settled bool) []Edit {
 // deferred pool is behind, so the first step removes the pools' defer annotations, and the last step
 // sets them.
 func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
-	var steps []*Edit
+	var upgrades []*Edit
 	for i := range edits {
-		if !edits[i].Version.IsZero() {
-			steps = append(steps, &edits[i])
+		if changesTopologyVersion := !edits[i].Version.IsZero(); changesTopologyVersion {
+			upgrades = append(upgrades, &edits[i])
 		}
 	}
-	if len(steps) < 2 {
+	if len(upgrades) < 2 {
 		return edits
 	}
 
-	first, last := steps[0], steps[len(steps)-1]
+	first, last := upgrades[0], upgrades[len(upgrades)-1]
 	alreadyUndeferred := s.poolsToUndefer()
 	for i := range s.in.Pools {
 		p := &s.in.Pools[i]
@@ -73,6 +74,7 @@ func (s *editSearch) postponeDeferrals(edits []Edit) []Edit {
 }
 
 // createEdit returns the edit that creates a cluster, with each pin moved to the nearest accepted version.
+// Pools with the same pin share one PinEdit.
 func createEdit(in Input) []Edit {
 	edit := Edit{Create: true, Version: Choice{Version: in.To}}
 	indexByPin := map[string]int{}

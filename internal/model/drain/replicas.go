@@ -86,15 +86,17 @@ func (f *forecast) countsInBudget(p *pod) bool {
 		return !isDaemonOrStatic(p) // it may start on a new Node
 	}
 
-	plan := f.evictedBy[p]
-	isEvicted := plan != nil
+	drain := f.evictedBy[p]
+	isEvicted := drain != nil
 	switch {
 	case !isEvicted:
 		return false
 	case len(p.Budgets) > 1:
 		return false // Kubernetes refuses to evict it, which is reported separately
-	case plan.Kubectl && toleratesCordon(p):
-		return false // it can start again on its Node, and a drain like kubectl's does not evict it twice
+	case drain.Kubectl && toleratesCordon(p):
+		// Its replacement can start on the same Node, and gives the disruption back. A drain that works
+		// like `kubectl drain` does not evict that replacement.
+		return false
 	}
 	return p.Healthy()
 }
@@ -107,8 +109,11 @@ func (w *budgetWorkload) ensureReplica(p *pod) *replica {
 		return r
 	}
 
-	r := &replica{pod: p, fit: &nodeFit{}, isEvictable: isUnscheduled(p) || w.forecast.evictedBy[p] != nil}
-	if !isDaemonOrStatic(p) {
+	mayMove := isUnscheduled(p) || w.forecast.evictedBy[p] != nil
+	r := &replica{pod: p, isEvictable: mayMove}
+	if isDaemonOrStatic(p) {
+		r.fit = &nodeFit{} // It is bound to its Node, so it fits no other.
+	} else {
 		r.fit = w.forecast.fitOf(p)
 	}
 	w.byPod[p] = r
@@ -129,7 +134,7 @@ func (w *budgetWorkload) addConstraints(r *replica) {
 	for _, term := range r.pod.Affinity {
 		group := resolver.selectedBy(r.pod, term)
 		if slices.ContainsFunc(group.pods, isDaemonOrStatic) {
-			continue // new Nodes get such pods too
+			continue // New Nodes get such pods too, so the term is met there.
 		}
 		if counter := w.ensureCounter(counterKey{group: group}); counter != nil {
 			r.affinity = append(r.affinity, counter)
@@ -142,6 +147,7 @@ func (w *budgetWorkload) addConstraints(r *replica) {
 }
 
 func (w *budgetWorkload) addSpreadConstraints(r *replica) {
+	// The scheduler considers only the Nodes that have the topology keys of all of the pod's constraints.
 	var keys []string
 	for i := range r.pod.Spread {
 		keys = append(keys, r.pod.Spread[i].TopologyKey)
@@ -174,7 +180,8 @@ func (w *budgetWorkload) ensureCounter(key counterKey) *domainCounter {
 	if counter, found := w.counters[key]; found {
 		return counter
 	}
-	if max(len(key.group.pods), len(w.replicas)) > len(w.budget.Pods)+maxRelatedPods {
+	limit := len(w.budget.Pods) + maxRelatedPods
+	if len(key.group.pods) > limit || len(w.replicas) > limit {
 		return nil
 	}
 

@@ -16,8 +16,8 @@ import (
 )
 
 // Assess reports whether a pool is healthy and, if not, why. It links the pool's objects into a tree,
-// finds the unmet steps (work that a controller has not finished), and picks the cause. plan only
-// affects the wording of Headline and Next.
+// finds the unmet steps (work that a controller has not finished), and picks the cause. plan, which is
+// what the caller knows of the rollout, only affects the wording of Headline and Next.
 func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 
 // assess implements Assess. workload and findEvidence are nil unless the pool's workload cluster was
@@ -25,12 +25,6 @@ func Assess(in Input, plan Plan) *Report { return assess(in, plan, nil, nil) }
 func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence EvidenceFinder) *Report {
 	t := tree.Build(in.forTree(workload))
 	analysis, awaitedPools := in.findUnmet(t)
-
-	// The report's copy of the input also lists the waits by design that the analysis found. A second
-	// assessment of the pool must start from the caller's alone.
-	in.Empty = t.WantsNoMachines
-	callerHolds := in.Holds
-	in.Holds = analysis.Holds
 
 	// The first overdue step is the cause. Without one, the oldest wait is shown instead.
 	diagnosis := cause.Diagnose(analysis)
@@ -41,10 +35,14 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
 
+	// Tell the caller which further objects would explain more, and when a time limit ends next.
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
 	r.Assessment.Due = awaitedPools.timer.Due()
+
+	// A second assessment of the pool must start from the same arguments.
 	r.plan = plan
-	r.callerHolds = callerHolds
+	r.callerHolds = in.Holds
+
 	r.addWorkloadEvidence(analysis, diagnosis, oldestWait, findEvidence)
 	return r
 }
@@ -58,7 +56,7 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Analysis, *otherPools) {
 	stepsInput := in.forSteps(t, timer, awaitedPools)
 	found := steps.Find(stepsInput)
 
-	// Some unmet steps are waits by design, and join the holds that the caller knows.
+	// A hold is a wait by design, such as a pause. The caller knows some, and the steps show others.
 	holds := slices.Clone(in.Holds)
 	for _, unmet := range found.HoldSteps {
 		holds = append(holds, text.Hold(t, unmet))
@@ -80,6 +78,10 @@ func (in *Input) findUnmet(t *tree.Tree) (cause.Analysis, *otherPools) {
 }
 
 func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Report {
+	// The report's copy of the input includes what the analysis has found.
+	in.Empty = analysis.Tree.WantsNoMachines
+	in.Holds = analysis.Holds
+
 	r := &Report{
 		Input:          in,
 		Assessment:     newAssessment(analysis, diagnosis),
@@ -92,12 +94,12 @@ func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Re
 	for _, unmet := range analysis.Steps.OverdueOrBlocking {
 		r.reported = append(r.reported, newReportedStep(unmet))
 	}
-	r.Blockers, r.Latent = findBlockers(analysis)
+	r.Blockers, r.Latent = findBlockers(analysis) // Latent ones would block only the next rollout.
 	r.fillDeprecated(analysis)
 	return r
 }
 
-// nextSteps says what the controllers do next. It is empty if the user must act.
+// nextSteps says what happens next. It is empty if the assessment already has advice for the user.
 func (r *Report) nextSteps(analysis cause.Analysis, diagnosis cause.Diagnosis, plan Plan) []string {
 	if len(r.Assessment.Advice) > 0 {
 		return nil

@@ -14,7 +14,9 @@ import (
 // maxDetails keeps the finding of a large pool readable.
 const maxDetails = 10
 
-// findingWithDetails returns a finding with the first detail in its message, and the others as related.
+// findingWithDetails returns the finding for a problem, with what the pool's objects report as details.
+// Each detail comes from a chain.Link: one condition, failure message or Event of one object. The first
+// goes into the message, and the others become related entries.
 func (r *Report) findingWithDetails(p Problem) model.Finding {
 	f := r.Finding(p, chain.Sanitize(p.Message))
 	if details := r.relatedDetails(p); len(details) > 0 {
@@ -33,7 +35,8 @@ func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 	var related []model.Related
 	for _, group := range lists.GroupBy(unquoted, func(l chain.Link) string { return l.Object.Kind + l.Text() }) {
 		link := group[0]
-		if len(related) < maxDetails || link.Object == r.Pool {
+		isOfPoolItself := link.Object == r.Pool
+		if len(related) < maxDetails || isOfPoolItself {
 			message := link.Text() + andMore(len(group)-1)
 			related = append(related, model.Related{Subject: link.Subject(), Message: message, Position: link.Object.At(link.At)})
 		}
@@ -41,8 +44,8 @@ func (r *Report) relatedDetails(alreadyQuoted ...Problem) []model.Related {
 	return related
 }
 
-// withoutQuoted returns one link for each condition of an object, except the quoted conditions. A
-// report without a condition type is identified by its reason.
+// withoutQuoted returns one link for each condition of an object, except the quoted conditions. An
+// Event or failure message has no condition type, so it is identified by its reason.
 func withoutQuoted(links []chain.Link, alreadyQuoted []Problem) []chain.Link {
 	type conditionKey struct {
 		object    *model.Object
@@ -64,7 +67,8 @@ func withoutQuoted(links []chain.Link, alreadyQuoted []Problem) []chain.Link {
 	return unquoted
 }
 
-// stepLinks returns the causes of all reported steps, and the overdue steps without a finding of their own.
+// stepLinks returns the details of the steps at which the pool is held up, such as a Machine's drain. Those
+// are the causes of each step and, once it is overdue, its own condition, unless another finding has that.
 func (r *Report) stepLinks() []chain.Link {
 	var links []chain.Link
 	for _, s := range r.reported {
@@ -77,13 +81,19 @@ func (r *Report) stepLinks() []chain.Link {
 		link := chain.ConditionLink(s.Object, s.Condition)
 		blocksDeletion := s.kind == steps.Blocking && steps.IsDeletion(s.Step)
 		if blocksDeletion && link.Message != "" {
-			// Quote only the message, as the output field blockedBy does.
-			link.Reason = cmp.Or(link.Type, link.Reason)
-			link.Type = ""
+			link = withOnlyMessage(link) // to agree with blockedBy in the JSON report
 		}
 		links = append(links, link)
 	}
 	return links
+}
+
+// withOnlyMessage drops "TYPE is False (REASON)" from a link's text, by clearing its type. The type moves to
+// Reason, where withoutQuoted still recognizes the condition.
+func withOnlyMessage(link chain.Link) chain.Link {
+	link.Reason = cmp.Or(link.Type, link.Reason)
+	link.Type = ""
+	return link
 }
 
 func andMore(n int) string {

@@ -23,9 +23,28 @@ const skippedArgument = `(?:"[^"\n]*"|'[^'\n]*'|[^\s;|&]+?)`
 // wordGap separates two words. Python and JSON print a command as a list of quoted ones.
 const wordGap = `(?:\\*["'],\s*\\*["']|\s+)`
 
-// commandCharacter is a character of a command. A separator of the shell ends it, unless it is inside a word,
-// is an escaped line end, or begins a parameter of a header such as "; charset=".
-const commandCharacter = `(?:\\\n|; [\w-]+=|[^\n;|&]|[;|&][^\s;|&])`
+// commandCharacter matches one step through a command, and does not pass the shell separator that ends it.
+const commandCharacter = `(?:` +
+	`\\\n` + // an escaped line end
+	`|; [\w-]+=` + // a parameter of an HTTP header, such as "; charset="
+	`|[^\n;|&]` + // an ordinary character
+	`|[;|&][^\s;|&]` + // a separator inside a word
+	`)`
+
+// closingQuote is what capturedArgument leaves out, if the argument is quoted.
+const closingQuote = `\\*["']?`
+
+// printCommand is echo with an optional flag, or printf with an optional format such as '%s\n'.
+const printCommand = `(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?)`
+
+const pipeOrRedirect = ` ?(?:\||>>?) ?`
+
+// takesNameAndPassword is a command whose next two arguments are a name and its password.
+const takesNameAndPassword = `(?:` +
+	`htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*` + // htpasswd -b FILE, without -n
+	`|htpasswd -\w*b\w*(?: \S*/\S*)?` + // htpasswd -nb, which needs no file
+	`|wpa_passphrase|user set password` +
+	`)`
 
 // otherArguments is the text between a program and one of its options.
 const otherArguments = wordGap + `(?:` + commandCharacter + `*?` + wordGap + `)?`
@@ -50,13 +69,13 @@ var anyProgramPatterns = []credentialPattern{
 	// racadm -u root -p SECRET
 	newPattern(wordGap+`(?:-[uUD]|--user(?:name)?)(?:=|`+wordGap+`)`+skippedArgument+wordGap+`-[pPw]`+wordGap+capturedArgument, argumentUnlessPortOrPath, passwordOptions...),
 	// racadm -p SECRET -u root
-	newPattern(wordGap+`-[pPw]`+wordGap+capturedArgument+`\\*["']?`+wordGap+`(?:-[uU]|--user(?:name)?)\b`, argumentUnlessPortOrPath, passwordOptions...),
+	newPattern(wordGap+`-[pPw]`+wordGap+capturedArgument+closingQuote+wordGap+`(?:-[uU]|--user(?:name)?)\b`, argumentUnlessPortOrPath, passwordOptions...),
 	// ctr images pull -u ci:SECRET
 	newPattern(`(?:^|`+wordGap+`)-[uU]`+wordGap+capturedArgument, passwordAfterUser, " -u ", ` -u\`),
-	// docker login -p SECRET. A word that ends in a colon shows a sentence: "login failed: ssh -p 22".
+	// docker login -p SECRET. No word in between may end in a colon, so that "login failed: ssh -p 22" stays.
 	newPattern(`\blogin`+wordGap+`(?:[^\s;|&]*[^\s;|&:]`+wordGap+`)*?-p(?:=|`+wordGap+`)?`+capturedArgument, wholeArgument, "login"),
 	// echo 'SECRET' | docker login --password-stdin
-	newPattern(`\b(?:echo(?: -\w+)?|printf(?: ["']?%s(?:\\+n)?["']?)?) `+capturedArgument+`\\*["']? ?(?:\||>>?) ?`+commandCharacter+`*?`+readsCredential, wholeArgument, "echo", "printf"),
+	newPattern(`\b`+printCommand+` `+capturedArgument+closingQuote+pipeOrRedirect+commandCharacter+`*?`+readsCredential, wholeArgument, "echo", "printf"),
 	// kinit robot <<< 'SECRET'
 	newPattern(readsCredential+commandCharacter+`*?<<< ?`+capturedArgument, wholeArgument, "<<<"),
 }
@@ -83,7 +102,7 @@ var knownProgramPatterns = []credentialPattern{
 	// vault login SECRET, and pro attach SECRET, unless SECRET is a plain word
 	newPattern(`\b(?:vault (?:login|operator unseal)|(?:pro|ua) attach)(?: -\S+)* `+capturedArgument, argumentUnlessPlainWord, "vault", "attach"),
 	// htpasswd -b /etc/users robot SECRET, htpasswd -nb robot SECRET, and wpa_passphrase office SECRET
-	newPattern(`\b(?:htpasswd -[^\Wn]*b[^\Wn]* [^\s;|&-][^\s;|&]*|htpasswd -\w*b\w*(?: \S*/\S*)?|wpa_passphrase|user set password) `+skippedArgument+` `+capturedArgument, wholeArgument, "pass"),
+	newPattern(`\b`+takesNameAndPassword+` `+skippedArgument+` `+capturedArgument, wholeArgument, "pass"),
 	// CREATE USER kine IDENTIFIED BY 'SECRET', and ConvertTo-SecureString "SECRET"
 	newPattern(`(?i)\b(?:identified by|ConvertTo-SecureString(?: -String)?) (\\*["'][^"'\\\n]*)`, wholeArgument, "identified by", "securestring"),
 	// openssl enc -d -k SECRET

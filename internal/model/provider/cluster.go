@@ -18,7 +18,8 @@ type ClusterChange struct {
 
 // CompareCluster says which edits of an infrastructure cluster or hosted control plane may roll the
 // Cluster's MachinePools. In an AWSCluster, for example, additionalTags reaches every AWSMachinePool,
-// whereas bastion concerns no pool and is left out.
+// whereas bastion concerns no pool and is left out. That comes from the kind's description (a Kind), which lists
+// its fields by the effect of editing them.
 func CompareCluster(old, changed Object) ClusterChange {
 	var out ClusterChange
 	k := clusterLevelKind(GroupKind(changed))
@@ -40,6 +41,8 @@ func CompareCluster(old, changed Object) ClusterChange {
 	return out
 }
 
+// replacesNoMachine consults the kind's own description, and that of the fields which Cluster API's
+// contract gives to all providers. An edit of an immutable field is refused, and so replaces nothing.
 func (k *Kind) replacesNoMachine(p path) bool {
 	return slices.ContainsFunc(k.ownAndContract(), func(description *Kind) bool {
 		return p.within(description.Harmless...) || p.within(description.NewMachinesOnly...) || p.within(description.Immutable.fields()...)
@@ -56,8 +59,10 @@ func clusterLevelKind(group, kind string) *Kind {
 	switch {
 	case described && (k.Role == RoleCluster || k.Role == RoleHosted):
 		return k
-	case described, !strings.HasSuffix(group, groupSuffix):
-		return nil
+	case described:
+		return nil // It has another role.
+	case !strings.HasSuffix(group, groupSuffix):
+		return nil // It belongs to no Cluster API provider.
 	case IsManaged(kind):
 		return builtinCatalog().contracts[RoleHosted]
 	case strings.HasSuffix(group, "infrastructure"+groupSuffix) && strings.HasSuffix(kind, "Cluster"):
@@ -71,15 +76,16 @@ func (k *Kind) unknownClusterChanges(old, changed State) []Change {
 	c := CompareCluster(old.Cluster, changed.Cluster)
 	fields := c.Unclassified
 
-	// Compare copies inherited fields into the pool's spec, and judges them there. That needs a description
-	// of the pool's kind, and the same field names before and after.
+	// Inherited fields are normally not unknown: Compare judges them as if they were in the pool's own spec.
+	// That needs a description of the pool's kind, and the same field names before and after.
 	judgedWithPool := k.Described() && apiVersion(old.Cluster) == apiVersion(changed.Cluster)
 	if !judgedWithPool {
 		fields = append(fields, c.ReachesPools...)
 	}
 	var out []Change
 	for _, field := range fields {
-		out = append(out, Change{Path: field, Effect: Unknown, Topic: Bootstrap}) // the topic of any other configuration
+		// Bootstrap is also the topic for configuration that fits no other.
+		out = append(out, Change{Path: field, Effect: Unknown, Topic: Bootstrap})
 	}
 	return out
 }

@@ -22,28 +22,32 @@ import (
 //
 // againstCluster is true if the old manifest has real values, and no tokens to compare with.
 func (o *Outcome) compareOpaqueFields(againstCluster bool) {
+	desired, old := o.Desired[0], o.Old[0] // There are more only if the object is defined twice.
+
 	var placeholderFields, lookupFields [][]string
 	for _, field := range o.differingOpaqueFields() {
 		keys := manifest.SplitPath(field.Field)
-		holdsPlaceholder := field.Masked
-		switch {
-		case againstCluster && awaitsLookup(field, keys):
-			lookupFields = append(lookupFields, keys)
-		case againstCluster && !holdsPlaceholder:
-			continue // the rules themselves report a variable without a value
+		holdsPlaceholder, holdsProbableValue := field.Masked, field.Assumed
+
+		if againstCluster {
+			if awaitsLookup(field, keys) {
+				lookupFields = append(lookupFields, keys)
+			} else if !holdsPlaceholder {
+				continue // The rules themselves report a ${VARIABLE} without a value.
+			}
 		}
-		if holdsProbableValue := field.Assumed; holdsProbableValue && visiblyChanged(o.Desired[0].Value, o.Old[0].Value, keys) {
-			continue // the rules judge it like any edit
+		if holdsProbableValue && visiblyChanged(desired.Value, old.Value, keys) {
+			continue // The rules judge it like any edit.
 		}
 
-		if holdsPlaceholder && canTakeOldValue(o.Desired[0], keys) {
+		if holdsPlaceholder && canTakeOldValue(desired, keys) {
 			placeholderFields = append(placeholderFields, keys)
 		}
 		o.recordPossibleChange(field, keys, againstCluster)
 	}
 
-	o.Desired[0] = withOldValues(o.Desired[0], o.Old[0], placeholderFields)
-	o.Desired[0] = withStoredFields(o.Desired[0], o.Old[0], lookupFields)
+	desired = withOldValues(desired, old, placeholderFields)
+	o.Desired[0] = withStoredFields(desired, old, lookupFields)
 }
 
 // recordPossibleChange notes a field that may replace machines or resize a pool. The first reason is kept.
@@ -68,8 +72,9 @@ func canTakeOldValue(o *model.Object, keys []string) bool {
 	return value.Present()
 }
 
-// addHiddenReplicas records a replicas field that may change. Any number passes the gate, but dropping
-// the field does not, and `if .Values.replicas` drops it for zero.
+// addHiddenReplicas records an unreadable replicas field that may change. Another number only scales the
+// pool, which the gate allows. But a field inside `if .Values.replicas` (Conditional) vanishes if the value
+// becomes zero, and the gate does not allow that.
 func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	switch {
 	case !kinds.OwnsMachines(o.GroupKind): // not a pool
@@ -80,7 +85,7 @@ func (o *Outcome) addHiddenReplicas(field render.Opaque) {
 	}
 }
 
-// differingOpaqueFields lists the unreadable fields whose digests only the head or only the base has.
+// differingOpaqueFields lists the unreadable fields that are added, removed, or computed differently.
 func (o *Outcome) differingOpaqueFields() []render.Opaque {
 	inHead := o.RenderedInHead[0].Opaque
 	var inBase []render.Opaque
@@ -134,7 +139,8 @@ func withStoredFields(o, stored *model.Object, fields [][]string) *model.Object 
 	})
 }
 
-// comparablePrefix cuts a path at the first field that one side lacks, or at a list whose items cannot be paired.
+// comparablePrefix returns the part of a path to copy as a whole. For spec.files[2].content, that is
+// spec.files if one side lacks the list, or if the lists differ in length so that items cannot be paired.
 func comparablePrefix(now, old model.Value, field []string) []string {
 	for i, key := range field {
 		if now.IsList() && len(now.Items()) != len(old.Items()) {

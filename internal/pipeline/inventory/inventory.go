@@ -28,6 +28,7 @@ type Inventory struct {
 	// PoolsOfOtherUnits are the pools whose units are outside the input.
 	PoolsOfOtherUnits []*model.Object
 
+	// observed is Units as a set.
 	observed map[*render.Unit]bool
 }
 
@@ -40,7 +41,8 @@ func (inv *Inventory) Has(u *render.Unit) bool { return inv.observed[u] }
 //
 // If complete is true, an object that the snapshot lacks does not exist.
 func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Inventory, error) {
-	if !slices.ContainsFunc(input, func(u *render.Unit) bool { return u.Definition != nil }) {
+	isFluxOrArgoObject := func(u *render.Unit) bool { return u.Definition != nil }
+	if !slices.ContainsFunc(input, isFluxOrArgoObject) {
 		return new(Inventory), nil
 	}
 	owners, err := findOwners(input, cluster)
@@ -110,12 +112,15 @@ func deletionMayDeleteMachines(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
 	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk):
 		return true
-	case gk == manifest.CRD:
+	case gk == manifest.CRD: // Its name is PLURAL.GROUP.
 		return kinds.DescribesMachines(model.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
 	}
+	// A product such as Rancher turns the objects of its own kinds into Cluster API objects.
 	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
 }
 
+// deletionMatters reports whether pruning an object can affect machines. An object that a controller
+// generated is not pruned, even if it has copied the labels of a delivered one.
 func (f *finder) deletionMatters(o *model.Object) bool {
 	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
 		return false
@@ -139,13 +144,14 @@ func (f *finder) attributeToUnits(o *model.Object) {
 // addToOwners adds an object to the units that own it, and returns the first of them.
 func (f *finder) addToOwners(object *model.Object) *render.Unit {
 	var first *render.Unit
-	for _, o := range f.owners.ownersOf(object) {
-		if !f.stillRenders(o, object.Reference()) && slices.ContainsFunc(o.inputUnits, mayHideObjects) {
-			continue // the unit is reported as not rendered, which says more than a possible deletion
+	for _, owner := range f.owners.ownersOf(object) {
+		looksRemoved := !f.stillRenders(owner, object.Reference())
+		if looksRemoved && slices.ContainsFunc(owner.inputUnits, mayHideObjects) {
+			continue // It may be in a part that failed to render, and that failure is reported instead.
 		}
-		u := f.unitOf(o)
+		u := f.unitOf(owner)
 		if u == nil {
-			continue
+			continue // The change does not concern this owner.
 		}
 		u.Objects = append(u.Objects, &render.Object{Object: object})
 		u.Content |= manifest.ContentOf(object.GroupKind())

@@ -30,6 +30,7 @@ func (c *Comparison) assignTargets() {
 		}
 	}
 	// This rule comes last, as it only concerns folders that the others leave in one environment.
+	// Its folders are separate only for this change, so splitFrom keeps the environment to report them under.
 	c.splitFrom = map[string]string{}
 	for _, folder := range foldersThatKeepARemovedUnit(head, base, environments) {
 		c.splitFrom[folder] = innermost(environments, folder)
@@ -73,8 +74,8 @@ func innermost(folders map[string]bool, name string) string {
 	return ""
 }
 
-// foldersWithOwnFlux makes an environment of each Flux installation, if the base has several or
-// its only one moves to become one of several.
+// foldersWithOwnFlux makes an environment of each folder with a Flux installation, if the base has
+// several. It also does if the change reorganizes one into several, as from cluster to eu and us.
 func foldersWithOwnFlux(head, base *layout) []string {
 	before := base.fluxFolders()
 	after := head.fluxFolders()
@@ -95,8 +96,8 @@ func onlyInstallationMoves(before, after []string) bool {
 // applied, and one cluster cannot contain both objects.
 func foldersWithSameNames(_, base *layout) []string {
 	var folders []string
-	for _, units := range base.definers {
-		folders = append(folders, distinguishingFolders(units)...)
+	for _, unitsWithSameObject := range base.definers {
+		folders = append(folders, distinguishingFolders(unitsWithSameObject)...)
 	}
 	return folders
 }
@@ -128,16 +129,20 @@ func mayBeMistake(gk model.GroupKind, headDefiners, baseDefiners []*Unit) bool {
 // controller, such as Cluster API. A management cluster runs it once.
 func foldersWithOwnControllers(head, base *layout) []string {
 	before := base.foldersWithPoolsAndController()
-	if len(before) == 0 && !head.keepsPoolFoldersOf(base) {
-		return nil // the only cluster moves, and must not look deleted
+	wasOneCluster := len(before) == 0
+	if wasOneCluster && !head.keepsPoolFoldersOf(base) {
+		return nil // Its pools move to another folder. If that were a new environment, they would look deleted.
 	}
 	return append(before, head.foldersWithPoolsAndController()...)
 }
 
-// foldersThatKeepARemovedUnit handles folders that seem to be one cluster, but repeat a Flux or Argo CD
-// object. If eu and us both have the HelmRelease cni, and the change removes that of us, it would seem to
-// delete that of eu too. So eu becomes an environment. The changed folder stays where it is if it can, so
-// that the removal still affects everything else there.
+// foldersThatKeepARemovedUnit handles folders that seem to be one cluster, but repeat a Flux or Argo CD object:
+//
+//	eu/cni.yaml   HelmRelease cni   stays
+//	us/cni.yaml   HelmRelease cni   is removed by the change
+//
+// In one cluster, that would delete the release of eu too. So eu becomes an environment. It is eu that is
+// split off, and not us, so that the removal still affects the rest of the old environment.
 func foldersThatKeepARemovedUnit(head, base *layout, environments map[string]bool) []string {
 	repeatedInBase := base.foldersByDefinition(environments)
 	maps.DeleteFunc(repeatedInBase, func(_ entryKey, folders []string) bool { return len(folders) < 2 })
@@ -172,7 +177,8 @@ func splitByPresence(folders, remaining []string) (present, absent []string) {
 	return present, absent
 }
 
-// mayShareCluster reports whether nothing suggests that the unit is delivered separately.
+// mayShareCluster reports whether a unit may be applied to the same cluster as its neighbors. The signs
+// against that are a Flux installation above it, being a standalone chart, and lying outside of --filename.
 func (u *Unit) mayShareCluster() bool {
 	if u.isBelowFlux() || u.Kind == string(discover.Chart) {
 		return false

@@ -68,20 +68,23 @@ type Wrapped struct {
 	Objects []kinds.Link
 }
 
-// addWrapped adds a file or a folder. It is not ok if that is missing or may hold machines.
+// addWrapped adds the objects at one path of a PolicyGenerator: a file, a folder or a kustomization.
+// It returns false if they cannot all be read, or may be machine-related.
 func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 	if name == "" || !p.tree.Exists(name) {
 		return false
 	}
 	files, mayBeRenamed := p.tree.Files(name), patched
 	if isKustomization := File(p.tree, name) != ""; isKustomization {
-		// The folder may hold the generator itself, so its plan must not look into plugins.
-		built := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, inPolicyGenerator: true}
-		built.addLayer(name, nil, model.Value{})
-		if built.Err != nil || len(built.Omitted)+len(built.RemotePatches) > 0 {
+		// Find the files that the kustomization reads. One of them may be this generator, so
+		// inPolicyGenerator keeps the search from looking into plugins again.
+		nested := &Plan{tree: p.tree, store: p.store, isInput: map[string]bool{}, inPolicyGenerator: true}
+		nested.addLayer(name, nil, model.Value{})
+		hasUnreadParts := len(nested.Omitted) > 0 || len(nested.RemotePatches) > 0
+		if nested.Err != nil || hasUnreadParts {
 			return false
 		}
-		files, mayBeRenamed = built.Inputs, true
+		files, mayBeRenamed = nested.Inputs, true
 	}
 	for _, file := range files {
 		text, err := p.tree.ReadFile(file)
@@ -102,18 +105,20 @@ func mayHoldMachines(text []byte) bool {
 
 var configMapOrSecret = regexp.MustCompile(`kind["']?:\s*["']?(ConfigMap|\w*Secret)\b|(configMap|secret)Generator`)
 
-// add lists the objects of a file. If the text has more ConfigMaps or Secrets than were parsed, or a
-// patch may rename them, it also adds links without a name, which match any.
+// add lists the objects of a file. The final name of a ConfigMap or Secret is unknown if it may be renamed, or
+// if the text has one that is not among the objects, as with a configMapGenerator. The file then counts as
+// every ConfigMap and Secret, which is what a Link without a name means.
 func (w *Wrapped) add(objects []*model.Object, text []byte, mayBeRenamed bool) {
-	withUnknownName := len(configMapOrSecret.FindAll(text, -1))
+	inText := len(configMapOrSecret.FindAll(text, -1))
+	withKnownName := 0
 	for _, o := range objects {
 		ref := manifest.SecretOf(o) // the Secret that o produces, or else o itself
 		w.Objects = append(w.Objects, kinds.Link{Group: ref.Group, Kind: ref.Kind, Name: ref.Name})
 		if !mayBeRenamed && slices.Contains([]model.GroupKind{manifest.ConfigMap, manifest.Secret}, ref.GroupKind) {
-			withUnknownName--
+			withKnownName++
 		}
 	}
-	if withUnknownName > 0 {
+	if inText > withKnownName {
 		w.Objects = append(w.Objects, kinds.Link{Kind: manifest.ConfigMap.Kind}, kinds.Link{Kind: manifest.Secret.Kind})
 	}
 }

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// Each line of a rendered YAML document has a path, such as a.b, and dependencies: the unknown values and
+// conditions that make it uncertain. This file passes dependencies between lines that YAML itself links.
+
 // markRepeatedKeys handles a key that a template writes twice:
 //
 //	a:
@@ -19,6 +22,7 @@ import (
 func (d *documentDraft) markRepeatedKeys(documentGuards []dependency) {
 	counts := map[string]int{}
 	for _, l := range d.lines {
+		// Skip the lines of branches that are not rendered, and those that only continue a value.
 		if l.notTaken || !l.opensPath {
 			continue
 		}
@@ -32,7 +36,7 @@ func (d *documentDraft) markRepeatedKeys(documentGuards []dependency) {
 
 // shareCauses makes each line below path uncertain for all the reasons for which any of them is.
 func (d *documentDraft) shareCauses(path []string, documentGuards []dependency) {
-	shared := dependency{role: placementRole}
+	shared := dependency{role: placementRole} // It decides where a line ends up, and not what it says.
 	for _, l := range d.lines {
 		for _, dep := range l.dependencies {
 			if l.isBelow(path) && !hasGuard(documentGuards, dep) {
@@ -74,16 +78,18 @@ func (d *documentDraft) followAliases() {
 
 // aliasDependencies returns a dependency on each line that the alias on aliasLine may repeat.
 func (d *documentDraft) aliasDependencies(anchorPaths map[string][][]string, alias string, aliasLine int) (dependencies []dependency) {
-	anyName := len(d.lines[aliasLine].dependencies) > 0 // the real line may name another anchor
+	aliasIsUncertain := len(d.lines[aliasLine].dependencies) > 0
 	var paths [][]string
-	for name, at := range anchorPaths {
-		if name == alias || anyName || strings.Contains(name, unknownMark) {
+	for anchor, at := range anchorPaths {
+		// If either name is uncertain, the real names may be equal.
+		anchorIsUncertain := strings.Contains(anchor, unknownMark)
+		if anchor == alias || aliasIsUncertain || anchorIsUncertain {
 			paths = append(paths, at...)
 		}
 	}
 	for _, l := range d.lines[:aliasLine] {
 		if slices.ContainsFunc(paths, l.isBelow) {
-			dependencies = append(dependencies, l.digest())
+			dependencies = append(dependencies, l.digest()) // covers the line's text and its own dependencies
 		}
 	}
 	return dependencies

@@ -8,9 +8,7 @@ package partial
 // Both functions modify their first argument and the maps within it. A map that the target lacks is
 // shared, not copied.
 func (e *Evaluator) mergeAll(function string, args []any) (result any, err error) {
-	// Sprig's own writes cannot be undone or tracked, so it runs only if neither is needed.
-	needsNoTracking := len(e.branches) == 0 && len(e.referrersByMap) == 0 && len(e.lookupsByMap) == 0
-	if needsNoTracking && e.isFullyKnown(args) {
+	if !e.mustSeeEachWrite() && e.isFullyKnown(args) {
 		return e.call(function, args)
 	}
 	result = args[0]
@@ -22,7 +20,15 @@ func (e *Evaluator) mergeAll(function string, args []any) (result any, err error
 	return result, nil
 }
 
-// merge modifies a map as Sprig does, entry by entry.
+// mustSeeEachWrite reports whether Sprig may not modify maps by itself. Inside an `if` on an unknown value,
+// writes must be undone for the other branch. And a write may also change an unknown value or a result of
+// `lookup` that shares the map.
+func (e *Evaluator) mustSeeEachWrite() bool {
+	return len(e.branches) > 0 || len(e.referrersByMap) > 0 || len(e.lookupsByMap) > 0
+}
+
+// merge merges one source into a target, which is a map, a wholly unknown value, or a choice between two
+// values that an unknown condition decides.
 func (e *Evaluator) merge(function string, target, source any, depth int) (any, error) {
 	e.chargeVisit(depth)
 	target = e.narrowToBranch(target)
@@ -40,6 +46,12 @@ func (e *Evaluator) merge(function string, target, source any, depth int) (any, 
 	if into == nil {
 		into = e.trackNewMap(map[string]any{})
 	}
+	return e.mergeMapEntries(function, into, from, depth)
+}
+
+// mergeMapEntries modifies into, and returns it. Besides its known keys, either map may have entries whose
+// keys are unknown. One unknown value under unknownEntriesKey stands for all of those.
+func (e *Evaluator) mergeMapEntries(function string, into, from map[string]any, depth int) (any, error) {
 	keys := sortedKnownKeys(from)
 	oldUnknownEntries := unknownEntriesOf(into)
 	// If the source has entries with unknown keys, they may also collide with any key of the target.
@@ -66,13 +78,13 @@ func (e *Evaluator) merge(function string, target, source any, depth int) (any, 
 	return into, nil
 }
 
-// mergedUnknownEntries returns the value that stands for the entries with unknown keys after a merge. It
-// is still a chart value that no template has transformed only if both sides are.
+// mergedUnknownEntries returns the value that stands for the entries with unknown keys after a merge.
 func (e *Evaluator) mergedUnknownEntries(function string, old, incoming any) *unknown {
 	rest := e.newUnknownEntries(function, old, incoming)
+	// It is still a chart value that no template has transformed only if both sides are.
 	rest.isRawChartValue = isRawOrMissing(old) && isRawOrMissing(incoming)
 	if source, ok := incoming.(*unknown); ok && isMissing(old) {
-		rest.aliases = source.aliases
+		rest.aliases = source.aliases // The maps are shared, so a later write to them reaches the source too.
 	}
 	return rest
 }
@@ -82,7 +94,8 @@ func isRawOrMissing(v any) bool {
 	return isMissing(v) || ok && u.isRawChartValue
 }
 
-// mergeIntoUnknown writes the entries of from through an unknown target, and returns the result.
+// mergeIntoUnknown returns the result of merging into a wholly unknown target. Sprig returns the target
+// itself, so the result keeps its aliases: the maps that a write to it may modify.
 func (e *Evaluator) mergeIntoUnknown(function string, target *unknown, from map[string]any) *unknown {
 	out := deriveUnknown(target, "merged")
 	out.aliases = target.aliases
@@ -96,6 +109,8 @@ func (e *Evaluator) mergeIntoUnknown(function string, target *unknown, from map[
 	return out
 }
 
+// writeEntries applies the merge to every map that the target may be. A deep modification merges into an
+// entry instead of replacing it, and one without a key may hit any entry.
 func (e *Evaluator) writeEntries(function string, target *unknown, from map[string]any) {
 	for _, key := range sortedKnownKeys(from) {
 		e.writeThroughUnknown(target, modification{operation: function, key: key, value: from[key], deep: e.mayBeMap(from[key])})
@@ -108,7 +123,8 @@ func (e *Evaluator) writeEntries(function string, target *unknown, from map[stri
 // mergeStandIns has Sprig merge the concrete values that are rendered for an unknown target and source. In
 // a branch that is not rendered, the target must not change, so it works on a copy.
 func (e *Evaluator) mergeStandIns(function string, target, source any) (any, error) {
-	if m, _ := asMap(target); m == nil || e.inUnlikelyBranch(anySource) {
+	inUnrenderedBranch := e.inUnlikelyBranch(anySource)
+	if m, _ := asMap(target); m == nil || inUnrenderedBranch {
 		target = e.deepCopy(target)
 	}
 	return e.call(function, []any{target, e.deepCopy(source)})

@@ -12,8 +12,9 @@ import (
 //	branchStart (.on), unknownPiece "hidden", branchEnd
 //	branchStart (not .on), literalPiece "b", branchEnd
 //
-// With the stand-ins true and "hidden" for the two values, the first branch is taken, and the text renders
-// as "ahidden".
+// So that the output can still be parsed, each unknown value has a stand-in: a concrete value that is
+// rendered in its place. With the stand-ins true and "hidden", the first branch is taken, and the text
+// renders as "ahidden".
 type Text []piece
 
 type pieceKind uint8
@@ -32,9 +33,10 @@ type piece struct {
 	kind pieceKind
 	text string
 	// id is a digest of how the unknown value, or the branch's condition, is computed.
-	id     string
+	id string
+	// causes says why it is unknown, for example because an input is encrypted.
 	causes Causes
-	// standInIsFiller is true if text is not a probable value.
+	// standInIsFiller is true if text is arbitrary, and false if it is what the value probably is.
 	standInIsFiller bool
 	// layout records how `indent` and `trim` change the real text of an unknown value or a branch.
 	layout string
@@ -77,7 +79,8 @@ func (t Text) summary() *unknown {
 	isTaken := t.takenPieces()
 	for i, p := range t {
 		causes := p.causes
-		// The text may go to `tpl`, so its {{ actions }} are noted. One may span adjacent literals.
+		// If the text is later passed to `tpl`, any {{ actions }} in it run, so the result must record them.
+		// An action may span adjacent literals, which are therefore joined first.
 		if p.kind == literalPiece {
 			literalRun.WriteString(p.text)
 			if endsRun := i == len(t)-1 || t[i+1].kind != literalPiece; endsRun {
@@ -89,6 +92,7 @@ func (t Text) summary() *unknown {
 			standIn.WriteString(p.text)
 			u.standInIsFiller = u.standInIsFiller || p.standInIsFiller
 		} else {
+			// The real text may have this piece's actions, although the stand-in lacks them.
 			causes.tplActions = causes.tplActions.possiblyOutsideStandIn()
 		}
 		u.causes = u.causes.With(causes)
@@ -164,19 +168,12 @@ func (e *Evaluator) print(v any) Text {
 	case Text:
 		return v
 	case *choice:
-		output := e.output
-		e.output = nil
-		_, _ = e.evalEachAlternative(v, func(side any) (any, error) { // printing does not fail
-			e.emit(side)
-			return nil, nil
-		})
-		output, e.output = e.output, output
-		return output
+		return e.printAlternatives(v)
 	}
 	u := e.summarize(v)
 	text := noValue
 	if u.standIn != nil {
-		text = fmt.Sprint(e.budget.Encode(u.standIn))
+		text = fmt.Sprint(e.budget.Encode(u.standIn)) // Encode only charges for the value's size.
 	} else if u.standInIsFiller {
 		text = ""
 	}
@@ -184,4 +181,18 @@ func (e *Evaluator) print(v any) Text {
 		return Text{{text: text}}
 	}
 	return Text{{kind: unknownPiece, text: text, id: u.id, causes: u.causes, standInIsFiller: u.standInIsFiller}}
+}
+
+// printAlternatives prints a value that an unknown condition selects, with a branch for each alternative.
+// Branches are written to e.output, so it is set aside meanwhile.
+func (e *Evaluator) printAlternatives(c *choice) Text {
+	outer := e.output
+	e.output = nil
+	_, _ = e.evalEachAlternative(c, func(side any) (any, error) { // printing does not fail
+		e.emit(side)
+		return nil, nil
+	})
+	printed := e.output
+	e.output = outer
+	return printed
 }

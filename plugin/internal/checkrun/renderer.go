@@ -29,19 +29,11 @@ type renderer struct {
 
 // newRenderer prepares rendering and downloads. If cluster is not nil, Helm charts may query it.
 func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (renderer, error) {
-	// The setting unrelated and its flag have globs of the charts that need no download. Invalid globs in a
-	// base revision were dropped when it was read, so only those of the work tree fail here.
-	if err := settings.CheckUnrelated(r.Policy.base); err != nil {
+	if err := r.validateUnrelatedGlobs(); err != nil {
 		return renderer{}, err
 	}
-
-	options, _ := r.sourceOptions().Pipeline()
+	options, _ := r.sourceOptions().Pipeline() // The second result describes the files to read.
 	options.Unrelated = r.Policy.options.Unrelated
-	for _, glob := range options.Unrelated {
-		if !doublestar.ValidatePattern(glob) {
-			return renderer{}, fmt.Errorf("--unrelated %q is not a valid glob: close its brackets and braces", glob)
-		}
-	}
 
 	sourcesAsWritten, resolvedSources, err := localSources(r.Input.Sources)
 	if err != nil {
@@ -63,6 +55,22 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 
 	options.Remote = &render.Remote{Chart: client.Chart, Git: client.Git, Artifact: client.Artifact, File: client.File, Local: resolvedSources, Cluster: chartCluster}
 	return renderer{options: options, downloads: client}, nil
+}
+
+// validateUnrelatedGlobs checks the globs by which users name charts that create no machines: first those
+// in the settings file, and then those of --unrelated. The settings of a base revision never fail here,
+// since their invalid globs were dropped when they were read.
+func (r reader) validateUnrelatedGlobs() error {
+	settingsFile := r.Policy.base // that of the work tree, if there is no base revision
+	if err := settings.CheckUnrelated(settingsFile); err != nil {
+		return err
+	}
+	for _, glob := range r.Policy.options.Unrelated {
+		if !doublestar.ValidatePattern(glob) {
+			return fmt.Errorf("--unrelated %q is not a valid glob: close its brackets and braces", glob)
+		}
+	}
+	return nil
 }
 
 // localSources parses the URL=PATH pairs of --source. given has them as written, and resolved has
@@ -95,6 +103,7 @@ func offlineChartCluster(given render.Capabilities) (render.Cluster, error) {
 	return render.Cluster{Given: given, ParserFor: parserFor}, nil
 }
 
+// parserFor returns a parser that keeps the objects of a kind, even if that kind affects no machines.
 func parserFor(kind model.GroupKind) manifest.Parser {
 	options, _ := source.Options{Kinds: func(gk model.GroupKind) bool { return gk == kind }}.Pipeline()
 	return options.Parse

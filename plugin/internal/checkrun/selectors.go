@@ -29,8 +29,8 @@ type Selector struct {
 //	--namespace team-b   matches other objects. It is trusted, since the job of that team must pass.
 //	--namespace taem-a   matches nothing, and would let the rollout pass unseen.
 //
-// A typo is an error if rollouts are limited, or if the command acts on the result (VerdictsOnly). Otherwise
-// it gets a note.
+// A typo gets a note. It is an error if it hides a change from the gate, or from a command that acts on the
+// verdicts instead of printing a report (VerdictsOnly).
 func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Result) ([]model.NotEvaluated, error) {
 	excluded := lists.Filter(evaluation.Changes, func(c evaluate.Change) bool {
 		return c.Type == evaluate.Object && c.Disposition == evaluate.Excluded
@@ -38,12 +38,13 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 	// A new version of a controller may roll pools whose manifests do not change.
 	changedControllers := advisory.Changed(evaluation.Findings)
 	if len(excluded)+len(changedControllers) == 0 {
-		return nil, nil
+		return nil, nil // The selectors hide nothing.
 	}
 
 	var notes []model.NotEvaluated
 	isGenerated := generatedByHyperShift(objectsOf(input.first.change))
 	for _, s := range req.Selectors {
+		// The search includes the unchanged objects that the check itself skipped.
 		found, allObjects, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })
 		if err != nil {
 			return nil, err
@@ -60,7 +61,7 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 		how := unknownNameAdvice(s.Value, choices)
 		hiddenChanges := slices.Concat(lists.Map(withoutAuxiliaryKinds(excluded, allObjects), evaluate.Change.Title), changedControllers)
 		switch {
-		case len(hiddenChanges) == 0: // only auxiliary kinds change, so a note is enough
+		case len(hiddenChanges) == 0: // Only objects such as health checks change, so the note is enough.
 		case req.VerdictsOnly:
 			return nil, fmt.Errorf("%s, and hides the change of %s: %s", problem, report.Clean(hiddenChanges[0]), how)
 		case req.Policy.IsGated():

@@ -17,8 +17,8 @@ const (
 	archiveFormat                       // #cloud-config-archive
 )
 
-// format returns the handler for the part. For some content types, cloud-init decides by the first
-// line.
+// format returns the handler for one MIME part of the user data. Some content types select a handler. For
+// generic ones, and even for text/x-shellscript, cloud-init goes by the first line of the body instead.
 func (p Part) format() partFormat {
 	detected := formatByFirstLine(p.body)
 	switch mediaType := p.mediaType(); {
@@ -34,21 +34,22 @@ func (p Part) format() partFormat {
 		if detected == templateFormat || detected == unknownFormat {
 			return detected
 		}
+		return otherFormat // It is not a template of a cloud-config.
 	case p.inArchive:
 		return archivedFormat(mediaType, detected, p.body)
 	case mediaType == "text/x-shellscript":
-		// Unknown content of this type is a script, in all likelihood.
-		if detected != unknownFormat {
-			return detected
+		if detected == unknownFormat {
+			return otherFormat // Unknown content of this type is a script, in all likelihood.
 		}
+		return detected
 	case mediaType == "", mediaType == "text/plain", mediaType == "text/x-not-multipart", p.compressed():
 		return detected
 	}
 	return otherFormat
 }
 
-// archivedFormat returns the format of an archive entry. Its type is never corrected, and the default
-// is cloud-config.
+// archivedFormat is format for an entry of a #cloud-config-archive. There, the first line counts only if
+// the entry declares no type, and a body without any known header is a cloud-config.
 func archivedFormat(mediaType string, detected partFormat, body []line) partFormat {
 	switch first := firstLine(body); {
 	case mediaType != "":
@@ -68,14 +69,8 @@ func formatByFirstLine(body []line) partFormat {
 	case first == payloadMark:
 		return templateFormat
 	case strings.HasPrefix(first, "## template: jinja"):
-		rest := fromFirstVisible(body)[1:]
-		second := firstLine(rest)
-		if second == payloadMark || strings.HasPrefix(second, "#cloud-config") {
-			return templateFormat
-		}
-		if startsUnknown(second) {
-			return unknownFormat
-		}
+		afterHeader := fromFirstVisible(body)[1:]
+		return formatOfJinjaBody(afterHeader)
 	case strings.HasPrefix(first, "#cloud-config-archive"):
 		return archiveFormat
 	case strings.HasPrefix(first, "#cloud-config-jsonp"):
@@ -83,6 +78,17 @@ func formatByFirstLine(body []line) partFormat {
 	case strings.HasPrefix(first, "#cloud-config"):
 		return cloudConfigFormat
 	case strings.HasPrefix(first, "#include"), startsUnknown(first):
+		return unknownFormat
+	}
+	return otherFormat
+}
+
+// formatOfJinjaBody tells a template of a cloud-config from other templates, such as that of a script.
+func formatOfJinjaBody(body []line) partFormat {
+	switch first := firstLine(body); {
+	case first == payloadMark, strings.HasPrefix(first, "#cloud-config"):
+		return templateFormat
+	case startsUnknown(first):
 		return unknownFormat
 	}
 	return otherFormat

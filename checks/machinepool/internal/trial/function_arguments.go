@@ -35,8 +35,12 @@ func callFunction(name string, args []cty.Value, at hcl.Range) (cty.Value, hcl.D
 
 var functions = &hcl.EvalContext{Functions: language.Functions}
 
-// argumentFor returns the nth argument of a call. Partly known strings stay if the function only moves
-// or joins them, and otherwise become unknown.
+// argumentFor returns the nth argument of a call, in one of three forms:
+//
+//   - As it is, if the function only moves its strings around.
+//   - With UnknownMark in place of a wholly unknown value (markIfUnknown), if the function builds a text.
+//     The result of join then still shows the items that are known.
+//   - Otherwise with its partly known strings made wholly unknown (PartialToUnknown), which is always safe.
 func argumentFor(name string, args []cty.Value, n int) cty.Value {
 	v := unknownUnlessKeysKnown(args[n])
 	switch name {
@@ -85,8 +89,8 @@ func hasOnlyStringVerbs(format cty.Value) bool {
 	return known && strings.Count(pattern, "%") == strings.Count(pattern, "%s")
 }
 
-// isMultiline recognizes user data, whose edited text is useful even if the edit may have missed an
-// unknown part.
+// isMultiline recognizes user data. replace and trim cannot see into its unknown parts, so their result
+// may be inexact. That is still more useful to the rules than wholly unknown user data.
 func isMultiline(subject cty.Value) bool {
 	text, _ := AsString(subject)
 	return strings.Contains(text, "\n")
@@ -113,13 +117,13 @@ func haveDistinctKnownEndings(list cty.Value) bool {
 	return known && len(lists.SortedUnique(endings)) == len(items)
 }
 
-// markInexactIfEdited appends inexactMark, which keeps a text from counting as fully known, to the
-// result of replace or trim if the call removed the marks of unknown parts.
+// markInexactIfEdited keeps the result of replace or trim from counting as fully known if an argument
+// was not. An unknown replacement, for example, leaves no UnknownMark if the search text is not found.
 func markInexactIfEdited(v cty.Value, function string, args []cty.Value) cty.Value {
 	if function != "replace" && !strings.HasPrefix(function, "trim") {
 		return v
 	}
-	if text, isText := AsString(PartialToUnknown(v)); isText && !FullyKnown(cty.TupleVal(args)) {
+	if text, looksFullyKnown := AsString(PartialToUnknown(v)); looksFullyKnown && !FullyKnown(cty.TupleVal(args)) {
 		return cty.StringVal(text + inexactMark)
 	}
 	return v

@@ -61,9 +61,11 @@ func (t *topology) changesBelow(old, updated engine.Object, path ...string) []Te
 	return out
 }
 
-// isFieldMasked reports whether the values of a generated field may hold a secret.
+// isFieldMasked reports whether the values of a generated field must be hidden. Bootstrap configuration
+// may hold a secret anywhere, so only the other fields of infrastructure templates can be shown.
 func (t *topology) isFieldMasked(apiVersion, path string) bool {
-	if !strings.HasPrefix(apiVersion, "infrastructure.") || mask.IsBootstrapPath(path) {
+	isInfrastructure := strings.HasPrefix(apiVersion, "infrastructure.")
+	if !isInfrastructure || mask.IsBootstrapPath(path) {
 		return true
 	}
 	return t.before.mustMask(path) || t.after.mustMask(path)
@@ -113,15 +115,23 @@ func (b *blueprint) writesMaskedValue(field string) bool {
 // mayPatchField reports whether a JSON patch mentions a top-level field, or replaces the whole spec.
 func mayPatchField(op model.Value, topField string) bool {
 	path := op.Get("path").Text()
-	return strings.Contains(path, topField) || strings.HasPrefix("/spec/template/spec", path) //nolint:gocritic // the patch may replace a parent
+	replacesSpec := strings.HasPrefix("/spec/template/spec", path) //nolint:gocritic // path is the prefix: the spec, or a parent of it
+	return replacesSpec || strings.Contains(path, topField)
 }
 
 // isMaskedSource reports whether a patch's valueFrom may yield a secret, or the name of a pool or Cluster.
 func (b *blueprint) isMaskedSource(valueFrom model.Value) bool {
-	const harmlessText = "value" // so that only the names decide
-	names := identifiers.FindAllString(valueFrom.Get("variable").Text()+" "+valueFrom.Get("template").Text(), -1)
-	if !mask.IsPrintable(strings.Join(names, "."), harmlessText) {
+	if mentionsSecretName(valueFrom) {
 		return true
 	}
-	return b.builtinUsage.writesName && builtinUsageOf(valueFrom).writesName
+	anyPatchWritesName := b.builtinUsage.writesName
+	return anyPatchWritesName && builtinUsageOf(valueFrom).writesName
+}
+
+// mentionsSecretName reports whether a word in a patch's variable or template suggests a secret. It asks
+// whether a harmless value could be printed from a field whose path consists of those words.
+func mentionsSecretName(valueFrom model.Value) bool {
+	const harmlessValue = "value"
+	words := identifiers.FindAllString(valueFrom.Get("variable").Text()+" "+valueFrom.Get("template").Text(), -1)
+	return !mask.IsPrintable(strings.Join(words, "."), harmlessValue)
 }

@@ -18,14 +18,14 @@ type topologyState struct {
 	blueprint *blueprint
 	// versionOverrides holds the versions of pools that differ from the topology's, by poolKey.String.
 	versionOverrides map[string]string
-	// representatives maps a pool to the equal pool that is generated in its place.
+	// representatives saves time: of several equal pools, only one is generated. It maps the others to that one.
 	representatives map[poolKey]poolKey
 	// unpatched is true if patches could not be applied because templates are missing.
 	unpatched bool
 
 	// The remaining fields are the results of generate. generated is nil if it fails.
 	generated *engine.Desired
-	// assumedFields are fields that patches need and templates omit, so that the provider must fill them in.
+	// assumedFields are patched by the class, but absent from its templates. The provider is assumed to default them.
 	assumedFields []string
 	refusals      []engine.Refusal
 	err           error
@@ -49,15 +49,15 @@ func (t *topology) generate() {
 		t.before.refusals = t.after.refusals
 		t.before.assumedFields = t.after.assumedFields
 		t.before.err = t.after.err
-	case defaulted != nil && t.before.sameVariables(&t.after):
+	case defaulted != nil && t.before.sameVariables(&t.after): // the defaulted Cluster can be reused
 		t.before.generateFrom(t.before.blueprint, defaulted)
 	default:
 		t.before.generate()
 	}
 }
 
-// generate runs the topology controller's generator for this state. It returns the defaulted Cluster, or
-// nil if defaulting fails.
+// generate runs the topology controller's generator, and stores its results or its error in the state. It
+// returns the Cluster with the defaults of its variables, or nil if it did not get that far.
 func (state *topologyState) generate() *engine.Defaulted {
 	cluster, err := state.store.dataOrError(state.cluster)
 	state.err = err
@@ -67,14 +67,15 @@ func (state *topologyState) generate() *engine.Defaulted {
 
 	b := state.blueprint
 	cluster = state.withoutDuplicatePools(cluster)
-	if b == nil {
-		if cluster, b, state.err = withPlaceholderClass(cluster); state.err != nil {
+	if !state.hasClass() {
+		cluster, b, err = withPlaceholderClass(cluster)
+		if err != nil {
+			state.err = err
 			return nil
 		}
 	}
-
-	state.err = b.err
-	if state.err != nil {
+	if b.err != nil {
+		state.err = b.err
 		return nil
 	}
 
@@ -139,10 +140,12 @@ func (state *topologyState) isFullyGenerated() bool {
 	}
 
 	b := state.blueprint
-	if !b.isReadable() || len(b.Missing) > 0 {
+	if !b.isReadable() {
 		return false
 	}
-	return !b.External && !state.unpatched
+	lacksTemplates := len(b.Missing) > 0
+	lacksPatches := b.External || state.unpatched // External patches need an extension, which cannot be called.
+	return !lacksTemplates && !lacksPatches
 }
 
 func (state *topologyState) failsForMissingTemplates() bool {
@@ -172,7 +175,7 @@ func (state *topologyState) sameVariables(other *topologyState) bool {
 	return a.compare(b).sameVariables && isIdentical(state.cluster, other.cluster)
 }
 
-// workerClass is the part of the ClusterClass that an entry names. It is absent for a control plane.
+// workerClass returns the class of an entry in spec.topology.workers. It is absent for a control plane.
 func (state *topologyState) workerClass(kind string, entry model.Value) model.Value {
 	if !state.hasClass() {
 		return model.Value{}

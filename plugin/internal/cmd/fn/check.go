@@ -23,7 +23,8 @@ import (
 func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*report.Check, error) {
 	if !req.Policy.IsGated() {
 		req.PoolsOptional = call.isConfiguredForOtherChecks()
-		req.Groups = lists.Filter(manifestGroups, call.settings.Evaluates)
+		isSelected := call.settings.Evaluates // by spec.checks or, without that, by default
+		req.Groups = lists.Filter(manifestGroups, isSelected)
 		if len(req.Groups) == 0 {
 			return report.NewCheck(req.Policy.Options().Profile, nil, model.Result{}), nil
 		}
@@ -35,8 +36,8 @@ func checkChange(ctx context.Context, req checkrun.Request, call *invocation) (*
 	return result.Report, nil
 }
 
-// manifestGroups are the values of spec.checks that the code of the `check` command handles. Of "render"
-// it has only the rules about how YAML is written, such as repeated keys; checkRenderVersions has the rest.
+// manifestGroups are the values of spec.checks that select rules of the `check` command. For "render",
+// those are the rules about YAML, such as repeated keys. Version bumps are left to checkRenderVersions.
 var manifestGroups = []string{"topology", "machinepool", "nodepool", "render"}
 
 // newRequest builds the request of `check -f -`, with the functionConfig as its settings.
@@ -46,14 +47,7 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 		return nil, err
 	}
 	o.output.ApplySettings(call.settings)
-
-	options := checkrun.Options{FailOn: o.output.FailOn, RequireComplete: o.output.RequireComplete, Ignore: input.Ignore}
-	options, err := options.WithSettings(call.settings)
-	if err != nil {
-		return nil, err
-	}
-	const noBaseRef = "" // A function compares no git revisions.
-	policy, err := checkrun.NewPolicy(ctx, options, o.SettingsRevisions(), noBaseRef)
+	policy, err := o.newPolicy(ctx, call, input.Ignore)
 	if err != nil {
 		return nil, err
 	}
@@ -79,15 +73,36 @@ func (o *fnOptions) newRequest(ctx context.Context, call *invocation) (*checkrun
 	}, nil
 }
 
+// newPolicy decides what fails the run. It starts from the options that `check` takes as flags, and applies
+// the functionConfig as `check` applies its settings file.
+func (o *fnOptions) newPolicy(ctx context.Context, call *invocation, ignore []string) (checkrun.Policy, error) {
+	flags := checkrun.Options{FailOn: o.output.FailOn, RequireComplete: o.output.RequireComplete, Ignore: ignore}
+	options, err := flags.WithSettings(call.settings)
+	if err != nil {
+		return checkrun.Policy{}, err
+	}
+	const noBaseRef = "" // A function compares no git revisions.
+	return checkrun.NewPolicy(ctx, options, o.SettingsRevisions(), noBaseRef)
+}
+
 // isConfiguredForOtherChecks reports whether the user runs the function for something other than machine
 // pools: to catch a missing version bump, or to lint Terraform modules. A build without pools is then
 // no sign of a mistake.
 func (c *invocation) isConfiguredForOtherChecks() bool {
-	switch {
-	case len(c.settings.Checks) > 0:
-		return !slices.ContainsFunc([]string{"topology", "machinepool", "nodepool"}, c.isGroupListed)
-	case c.settings.RenderPin != nil, len(c.settings.Modules) > 0:
-		return true
+	if listed := c.settings.Checks; len(listed) > 0 {
+		return !slices.ContainsFunc(listed, isAboutPools)
 	}
-	return slices.ContainsFunc(c.inputItems, render.IsPin) || slices.ContainsFunc(c.inputItems, rendercheck.HasVersion)
+	lintsModules := len(c.settings.Modules) > 0
+	return lintsModules || c.tracksRenderVersions()
+}
+
+func isAboutPools(group string) bool {
+	return group == "topology" || group == "machinepool" || group == "nodepool"
+}
+
+// tracksRenderVersions reports whether the build has a version that must rise when its output changes.
+// Users declare one in a RenderPin object, or in an item's annotation rollout-pin.dev/render-version.
+func (c *invocation) tracksRenderVersions() bool {
+	hasRenderPin := c.settings.RenderPin != nil || slices.ContainsFunc(c.inputItems, render.IsPin)
+	return hasRenderPin || slices.ContainsFunc(c.inputItems, rendercheck.HasVersion)
 }

@@ -41,30 +41,39 @@ func (c *invocation) compareWithPin(ctx context.Context, pin *render.Pin, name s
 // findRenderPin returns the pin that the functionConfig names or contains, or else the first among the
 // items, or nil. name identifies it in errors.
 func (o *fnOptions) findRenderPin(ctx context.Context, call *invocation) (pin *render.Pin, name string, err error) {
-	node := call.settings.RenderPin
-	if node != nil && node.Kind == yaml.ScalarNode {
-		text, err := source.ReadFile(ctx, "", node.Value)
-		if err != nil {
-			return nil, "", err
+	switch setting := call.settings.RenderPin; {
+	case setting == nil:
+		i := slices.IndexFunc(call.inputItems, render.IsPin)
+		if i < 0 {
+			return nil, "", nil
 		}
-		pin, err := rendercheck.ParsePin(node.Value, text)
-		return pin, node.Value, err
+		item := call.inputItems[i]
+		name = "RenderPin " + item.Get("metadata", "name").Text()
+		pin, err = parseInlinePin(name, item.Node())
+	case setting.Kind == yaml.ScalarNode: // renderPin: FILE
+		name = setting.Value
+		pin, err = readPinFile(ctx, name)
+	default:
+		name = call.originOf("renderPin")
+		pin, err = parseInlinePin(name, setting)
 	}
-	name = call.originOf("renderPin")
-	for _, item := range call.inputItems {
-		if node == nil && render.IsPin(item) {
-			node, name = item.Node(), "RenderPin "+item.Get("metadata", "name").Text()
-		}
+	return pin, name, err
+}
+
+func readPinFile(ctx context.Context, file string) (*render.Pin, error) {
+	text, err := source.ReadFile(ctx, "", file)
+	if err != nil {
+		return nil, err
 	}
-	if node == nil {
-		return nil, "", nil
-	}
+	return rendercheck.ParsePin(file, text)
+}
+
+func parseInlinePin(name string, node *yaml.Node) (*render.Pin, error) {
 	text, err := yaml.Marshal(node)
 	if err != nil {
-		return nil, "", fmt.Errorf("%s: %w", name, err)
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	pin, err = render.ParseItemsPin(name, text)
-	return pin, name, err
+	return render.ParseItemsPin(name, text)
 }
 
 // readVersion reads the version from the file that a pin names, relative to the file that holds the pin.
@@ -78,11 +87,12 @@ func readVersion(ctx context.Context, pin *render.Pin, pinFile string) (render.V
 	return version, err
 }
 
-// baseMatchingPin returns the base if it matches the pin, or else nil. Unlike the pin's digests, the
-// base can show which fields changed.
+// baseMatchingPin returns the objects of spec.base if they are the very build that was pinned, or else nil.
+// With them a finding can show which fields changed, which the pin's digests cannot.
 func baseMatchingPin(pin *render.Pin, objects []*model.Object) *render.Side {
 	values := lists.Map(objects, func(o *model.Object) model.Value { return o.Value })
-	base := render.NewSide(pin.Pinned.Side().Version, nil, pinnedOutput(pin, values))
+	pinnedVersion := pin.Pinned.Side().Version
+	base := render.NewSide(pinnedVersion, nil, pinnedOutput(pin, values))
 	if base.Digests.Fingerprint != pin.Pinned.Fingerprint {
 		return nil
 	}

@@ -47,20 +47,25 @@ func (s *manifestCollector) collect(pool rollout.Rollout) []*excerpt {
 }
 
 func (s *manifestCollector) existsOnlyInCluster(e *excerpt) bool {
-	// For stored digests, even an empty status marks a live object. AsRead still has such a status.
+	// Rendered means that an object has neither a status nor a resourceVersion. Loading may have dropped an
+	// empty status, but existing approvals were computed with it, so AsRead brings it back.
 	isLive := !model.AsRead(e.object).Rendered()
 	return isLive && getObject(s.desired, e.object.Reference()) == nil
 }
 
-// include adds an excerpt with the fields that pick selects, and then those of the templates that these
-// fields name.
+// include adds an excerpt with the fields that pick selects. Any references among those fields, such as an
+// infrastructureRef, end up in providerRefs. Their objects are included too, without the fields for scaling.
 func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 	o := s.find(ref)
 	if o == nil || slices.ContainsFunc(s.excerpts, func(e *excerpt) bool { return e.object.Reference() == ref }) {
 		return
 	}
 	written := s.asWritten(ref)
-	e := &excerpt{object: o, fields: map[string]field{}, mask: s.mask, inputDigests: written.Tokens, supplements: written.HiddenInputs}
+	e := &excerpt{
+		object: o, fields: map[string]field{}, mask: s.mask,
+		// A value that cannot be read, such as an encrypted one, is covered by digests of its inputs.
+		inputDigests: written.Tokens, supplements: written.HiddenInputs,
+	}
 	pick(e)
 	s.excerpts = append(s.excerpts, e)
 	for _, providerRef := range e.providerRefs {
@@ -98,7 +103,8 @@ func (s *manifestCollector) isRemoved(pool rollout.Rollout) bool {
 	if o == nil {
 		return pool.How == rollout.Deleted || s.find(ref) == nil
 	}
-	return isTopologyEntry(pool) && pool.Pool != "" && !pool.TopologyEntry(o).Exists()
+	isTopologyWorker := isTopologyEntry(pool) && pool.Pool != ""
+	return isTopologyWorker && !pool.TopologyEntry(o).Exists()
 }
 
 // includeStandalonePool adds a pool or control plane of Cluster API that has a manifest of its own.
@@ -132,8 +138,10 @@ func (s *manifestCollector) includeHostedControlPlane(pool rollout.Rollout) {
 	if kind, known := provider.Lookup(ref.Group, ref.Kind); known && kind.Role == provider.RoleHosted {
 		s.include(ref, func(e *excerpt) {
 			e.addFieldsExcept("spec", e.object.Get("spec"), slices.Concat(scaling, []string{"replicas"})...)
-			e.providerRefs = nil        // do not follow its references
-			e.outsideEntryDigest = true // approvals of earlier releases lack this object, and must still match
+			e.providerRefs = nil // do not follow its references
+			// Approvals of earlier releases lack this object. To keep them matching, it stays out of the
+			// approval's combined digest, and is compared separately.
+			e.outsideEntryDigest = true
 		})
 	}
 }

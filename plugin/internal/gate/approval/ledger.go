@@ -13,10 +13,12 @@ import (
 //	Pull request 2  rolls it again, and replaces that approval by one with generation 2.
 //	git revert      brings back the first state with generation 1. The base has 2, so it is used up.
 type Ledger struct {
+	// These are keyed by Entry.Subject, which names the pool. Several management clusters (targets) may
+	// have a pool of that name, so Entry.Overlaps tells whether two approvals can mean the same one.
 	current, base map[string][]Entry
 
-	// History returns the manifests from which a commit before the base removed an entry. It is called
-	// at most once, when a subject has no entry in the base. It may be nil.
+	// History searches git for the approvals that were deleted before the base, which stay used up. It is
+	// called at most once, when a pool has no approval in the base. It may be nil.
 	History func() []*model.Object
 	// removed are the entries of History, nil until they are needed.
 	removed map[string][]Entry
@@ -41,9 +43,10 @@ func (l *Ledger) Add(objects []*model.Object) error {
 // the cluster before the change that it is for.
 func (l *Ledger) AddBase(objects []*model.Object) {
 	for _, o := range objects {
-		if o.Rendered() {
-			_ = indexEntries(l.base, o) // a change that repairs a manifest must be able to pass
+		if isLive := !o.Rendered(); isLive {
+			continue
 		}
+		_ = indexEntries(l.base, o) // A change that repairs a damaged approval must be able to pass.
 	}
 }
 

@@ -23,9 +23,9 @@ import (
 type rolloutState int
 
 const (
-	rolloutNotPolled rolloutState = iota
-	rolloutAwaited
-	rolloutSeen
+	rolloutNotPolled rolloutState = iota // There is no earlier record to compare with.
+	rolloutAwaited                       // rolloutStart.before is set, and the pool has not moved on from it.
+	rolloutSeen                          // The rollout has begun, and may be over.
 )
 
 // rolloutStart follows one NodePool until its predicted rollout has begun.
@@ -51,7 +51,8 @@ func rolloutRecordOf(pool *model.Object) rolloutRecord {
 	record.completedConfigHash, _ = pool.Annotation(nodepool.AnnotationCompleted)
 
 	for _, c := range conditions.Of(pool) {
-		// Reverting an edit that the operator rejected rolls nothing, and only repairs a condition.
+		// If the change reverts an edit that the operator rejected, nothing rolls. The only sign of it is
+		// that a condition such as ValidMachineConfig turns True again.
 		isPassedValidation := c.True() && slices.Contains(conditions.ReconcileStoppingTypes, c.Type)
 		if (isPassedValidation || slices.Contains(updatingTypes, c.Type)) && c.Changed.After(record.changedAt) {
 			record.changedAt = c.Changed
@@ -79,16 +80,19 @@ func (p *poll) awaitRollout(pool *Pool, live propagation.Pool) propagation.Delay
 
 	start := &p.follower.progressOfPool(live).rollout
 	record := rolloutRecordOf(live.Object)
-	switch {
-	case !p.hasEditWithStatus(pool, applied): // the sync is still to come, so keep this record to compare with
+	if syncHasBegun := p.hasEditWithStatus(pool, applied); !syncHasBegun {
 		*start = rolloutStart{state: rolloutAwaited, before: record}
 		return propagation.Delay{}
-	case isUpdating(live.Object), start.state == rolloutAwaited && record.differsFrom(start.before):
+	}
+
+	rolledBetweenPolls := start.state == rolloutAwaited && record.differsFrom(start.before)
+	switch {
+	case isUpdating(live.Object), rolledBetweenPolls:
 		start.state = rolloutSeen
 	case start.state == rolloutNotPolled:
 		// The command started after the sync, so only timestamps can show that the rollout is over.
 		*start = rolloutStart{state: rolloutAwaited, before: record}
-		if !record.changedAt.Before(p.earliestArrival(pool)) {
+		if rolledSinceSync := !record.changedAt.Before(p.earliestArrival(pool)); rolledSinceSync {
 			start.state = rolloutSeen
 		}
 	}
@@ -108,7 +112,8 @@ func (p *Pool) rollsWithoutNewGeneration() bool {
 	if p.Definition.GroupKind != manifest.NodePool || p.Effect != Changed || !p.rolls {
 		return false
 	}
-	return slices.ContainsFunc(p.edits, func(e *edit) bool { return e.ref != p.Definition && !e.created })
+	updatesOtherObject := func(e *edit) bool { return e.ref != p.Definition && !e.created }
+	return slices.ContainsFunc(p.edits, updatesOtherObject)
 }
 
 // mustRoll reports whether the prediction, which was made from the manifests, holds for the live pool.
@@ -119,10 +124,12 @@ func (p *poll) mustRoll(pool *Pool, live propagation.Pool) bool {
 	}
 
 	for _, e := range pool.edits {
-		// A later change may have undone this one, or this one reverts a commit that was never applied.
 		progress := p.follower.progressOf(e)
-		if progress.status != applied || progress.lastSeen.hadValuesBefore(p.commitTime()) {
-			return false
+		if progress.status != applied {
+			return false // A later change may have undone this one.
+		}
+		if progress.lastSeen.hadValuesBefore(p.commitTime()) {
+			return false // Nothing changed in the cluster, as when this reverts a commit that was never applied.
 		}
 	}
 	return true
@@ -142,7 +149,9 @@ func (p *poll) earliestArrival(pool *Pool) time.Time {
 				times = append(times, written)
 			}
 			// managedFields has no time for a removed field, and the sync of a later commit overwrites the time.
-			if written.IsZero() || len(p.follower.history.Later) > 0 {
+			// All that is known then is that the edit arrived after it was committed.
+			hasLaterCommits := len(p.follower.history.Later) > 0
+			if written.IsZero() || hasLaterCommits {
 				times = append(times, p.commitTime())
 			}
 		}

@@ -15,25 +15,29 @@ import (
 // not stop every later check, so it is only reported as not rendered.
 func (f *gapFinder) isFatal(g Gap) bool {
 	u := g.Unit
-	isNamed := u.File != "" || u.Name != ""
+	isStream := u.File == "" && u.Name == "" // plain manifests, which have no build to break
+	hasKustomizeFlag := f.change.Strict
 	failsInClusterToo := g.Cause.FailsForReal()
 	switch {
 	case g.Excluded, rendersDespite(g.Gap):
 		return false
-	case f.change.Strict && u.Kind == string(discover.Kustomize):
-		return true
-	case g.Cause == render.NamelessObject && f.userNamed(g.File): // In other files, it may be a patch.
+	case hasKustomizeFlag && u.Kind == string(discover.Kustomize):
+		return true // With -k, the user has asked for exactly this build.
+	case g.Cause == render.NamelessObject && f.userNamed(g.File):
+		// An object without a name may be a patch, but not in a file that the user passed as a manifest.
 		return true
 	case !g.Changed:
 		return false
-	case inBothRevisions(u) && isNamed:
-		return failsInClusterToo && !failedToRender(baseVersionOf(u))
+	case inBothRevisions(u) && !isStream:
+		renderedBefore := !failedToRender(baseVersionOf(u))
+		return failsInClusterToo && renderedBefore
 	case failsInClusterToo && f.breaksExistingDefinition(u):
 		return true
 	}
 	return pipeline.IsFatalGap(u.Unit, g.Gap) // There is no earlier version to compare with.
 }
 
+// failedToRender also counts a failure that happens only here, for lack of values.
 func failedToRender(u *target.Unit) bool {
 	return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return gap.Cause.Fails() })
 }
@@ -61,10 +65,12 @@ func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	return err
 }
 
-// mayBeTemplateFolder reports whether a kustomization that defines no unit lies outside of all Flux
-// and Argo CD objects, in a repository that has some.
+// mayBeTemplateFolder reports whether a broken kustomization may be a skeleton that is never applied: the
+// repository uses Flux or Argo CD, but none of their objects refers to this folder.
 func (f *gapFinder) mayBeTemplateFolder(u *target.Unit) bool {
-	if u.Kind != string(discover.Kustomize) || u.Name == "." || u.Content.Has(manifest.Definitions) {
+	isUnreferenced := u.Kind == string(discover.Kustomize)
+	mayBeEntryPoint := u.Name == "." || u.Content.Has(manifest.Definitions) // the root, or it has Flux or Argo CD objects
+	if !isUnreferenced || mayBeEntryPoint {
 		return false
 	}
 	if f.breaksExistingDefinition(u) {

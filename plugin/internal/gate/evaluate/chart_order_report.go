@@ -12,9 +12,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// withPartialSyncRollouts reports the pools that may roll or be deleted while a release has only one of its
-// new chart and its new values. Each gets the verdict "unknown" in place of a milder one for the finished
-// sync (the head), and a note with advice. Possible deletions are also recorded in remarks, for the gate.
+// withPartialSyncRollouts reports the pools that are at risk halfway through a sync.
+//
+// Suppose that a commit renames a value both in a chart and in its HelmRelease. The finished sync (the head)
+// changes no pool. But Flux may combine the old chart with the new values, which renders no pool at all.
+//
+// worse has the verdicts for such a state, and pools those for the head. A milder verdict in pools becomes
+// "unknown", and each pool at risk gets a note with advice. Possible deletions are added to remarks, for the gate.
 func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
 	if len(worse) == 0 {
 		return pools, notes
@@ -41,8 +45,11 @@ func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []v
 	return pools, notes
 }
 
-// amend gives the head's verdict the causes and size of the partial sync, and makes it unknown. A verdict that
-// is already as severe stays, because users' baselines match findings by their reason.
+// amend makes the head's verdict unknown, with the causes and size of the partial sync. It edits the
+// verdict in place, since a verdict.Pool embeds a pointer to its Rollout.
+//
+// Harm rises from none through replacement to deletion. A verdict with as much harm stays as it is,
+// because users' baselines match findings by their reason.
 func (partial partialSyncVerdict) amend(head verdict.Pool) {
 	if harmOf(head.Rollout) >= harmOf(partial.pool.Rollout) {
 		return
@@ -53,10 +60,11 @@ func (partial partialSyncVerdict) amend(head verdict.Pool) {
 
 	causes := slices.Clone(partial.pool.Because)
 	if partial.pool.How == rollout.Deleted && len(causes) > 0 {
-		causes[0].Via = []string{partial.reason().String()}
+		causes[0].Via = []string{partial.reason().String()} // how the edit reaches the machines
 	}
 	head.Because = causes
-	head.Machines, head.Most = partial.pool.Machines, partial.pool.Most
+	head.Machines = partial.pool.Machines
+	head.Most = partial.pool.Most                        // the autoscaler's maximum
 	head.Why, head.WhyKey, head.UnderWay = "", "", false // The head's explanation no longer applies.
 	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: partial.pool.How, Reason: partial.reason(), Edits: causes})
 }

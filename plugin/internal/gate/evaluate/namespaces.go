@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -16,22 +17,31 @@ import (
 func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 	gk := c.object().GroupKind()
 	switch {
-	case c.action == kept:
+	case c.action == kept: // It leaves the manifests, but is not pruned.
 		return ""
 	case manifest.IsWrapper(gk):
 		return wrapperHazard(c, poolNamespaces)
-	case !manifest.IsNamespace(gk), c.action == created:
-		return ""
-	case !hasComputedName(c.old), len(poolNamespaces()) == 0:
+	case manifest.IsNamespace(gk) && c.action != created && hasComputedName(c.old):
+		return computedNamespaceHazard(c, poolNamespaces)
+	}
+	return ""
+}
+
+// computedNamespaceHazard is namespaceHazard for a Namespace such as ${TEAM}, which may be that of any pool.
+func computedNamespaceHazard(c *objectChange, poolNamespaces func() []string) string {
+	switch {
+	case len(poolNamespaces()) == 0:
 		return ""
 	case c.action == deleted:
 		return "the change deletes a Namespace whose name cannot be computed, and that Namespace may contain a pool"
-	case c.hiddenChange != "":
+	case c.hiddenChange != "": // An unreadable input changes, such as an encrypted value, and may rename it.
 		return "this Namespace may contain a pool, and " + c.hiddenChange
 	}
 	return ""
 }
 
+// findPoolNamespaces lists the namespaces that have pools, or objects from which a product such as Rancher
+// makes pools, in any management cluster.
 func findPoolNamespaces(mgmtResults []mgmtResult) []string {
 	var names []string
 	for _, o := range existingObjects(mgmtResults) {
@@ -44,7 +54,7 @@ func findPoolNamespaces(mgmtResults []mgmtResult) []string {
 
 func hasComputedName(o *model.Object) bool {
 	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
-		return p.Field == "metadata.name" && p.Use >= model.Unsubstituted
+		return p.Field == "metadata.name" && render.LacksValue(p)
 	})
 }
 

@@ -16,7 +16,7 @@ type objectReporter struct {
 	digests *unitDigests
 	// mask replaces the values that came from Secrets.
 	mask func(string) string
-	// coveredClassEdits need no approval of their own; see classEditsOfUnits.
+	// coveredClassEdits, the result of classEditsOfUnits, need no approval of their own.
 	coveredClassEdits map[objectKey]bool
 }
 
@@ -42,10 +42,18 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 // approvalFor describes the approval that lets a change with an unknown effect pass.
 func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, entry Change) *neededApproval {
 	o := c.object()
-	needed := &neededApproval{coveredBy: r.requestOfDeliveringUnit(mgmt, o), request: approvalRequest{
-		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Object: o, Position: entry.Position,
-		Message: entry.Title() + ": " + entry.Reason, Note: entry.Reason, How: c.advice(), Digest: r.digest(mgmt, c),
-	}}
+	needed := &neededApproval{
+		coveredBy: r.requestOfDeliveringUnit(mgmt, o),
+		request: approvalRequest{
+			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
+			Target:  mgmt.SyncPlan.Folder, // A management cluster is named by its folder in the repository.
+			Message: entry.Title() + ": " + entry.Reason,
+			Note:    entry.Reason,
+			How:     c.advice(),
+			Digest:  r.digest(mgmt, c),
+		},
+	}
+	// The finding shows that folder only if another management cluster may have an object of this name.
 	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {
 		needed.request.Folder = mgmt.SyncPlan.Folder
 	}
@@ -55,6 +63,8 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	return needed
 }
 
+// advice says what to do about an unknown effect. An edited class or template is judged through the pools
+// that use it, so adding those helps. The exception is a template that Carvel's kapp creates under a new name.
 func (c *objectChange) advice() string {
 	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers()
 	if lacksPoolsThatUseIt && !c.kappVersioned {
@@ -63,8 +73,9 @@ func (c *objectChange) advice() string {
 	return reviewAdvice
 }
 
-// classEditsOfUnits returns the edited ClusterClasses and templates that are part of the approval of an
-// unrendered HelmRelease or the like, because that may contain their Clusters.
+// classEditsOfUnits returns the edited ClusterClasses and templates that another approval covers. If a
+// HelmRelease cannot be rendered (a Gap), it may hide Clusters of an edited class. It then blocks the gate,
+// and its approval includes the edit of that class.
 func classEditsOfUnits(gaps []Gap) map[objectKey]bool {
 	out := map[objectKey]bool{}
 	for _, g := range lists.Filter(gaps, Gap.Blocks) {
@@ -101,7 +112,7 @@ func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, clas
 }
 
 // requestOfDeliveringUnit names the HelmRelease, Kustomization or Application that applies an object, if any.
-// A run that could not render it asked for an approval of it as a whole, which also covers the object.
+// An earlier run that could not render it may have had it approved as a whole, which also covers the object.
 func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, object *model.Object) []approvalRequest {
 	o := mgmt.SyncPlan.Outcome(object.Reference())
 	if o == nil {

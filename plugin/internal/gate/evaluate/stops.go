@@ -36,7 +36,7 @@ func (f *gapFinder) addStops(u *target.Unit) {
 		return
 	}
 
-	// Only a rendered base shows that the fault is new.
+	// A base that was read from the cluster shows no stops, so against it an old stop would look new.
 	if !hasRenderedBase(u) && !slices.ContainsFunc(blockedUnits, hasRenderedBase) {
 		return
 	}
@@ -59,9 +59,9 @@ func (f *gapFinder) requireApprovalOfStops(u *target.Unit, stops []render.Stop) 
 	f.add(Gap{Gap: gap, Unit: u, Changed: true, approvalDigest: gapApprovalDigest(u, gap)}, describe)
 }
 
-// poolUnitsStoppedBy lists the units with pools that Flux no longer applies because of the stops of u.
-// A failing build counts against every unit that waits for u and may have pools. A broken
-// dependsOn only makes u wait, and counts only against the units that are known to have pools.
+// poolUnitsStoppedBy lists the units with pools that Flux no longer applies: u, and those that wait for it.
+// If the build of u fails, a unit counts if it may have pools. A broken dependsOn is milder, as u only
+// waits, so then a unit counts only if it is known to have pools.
 func (f *gapFinder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*target.Unit {
 	if slices.ContainsFunc(stops, stopsBuild) {
 		return lists.Filter(f.withDependents(u, waitsFor), f.mayDeliverPools)
@@ -74,10 +74,11 @@ func (f *gapFinder) poolUnitsStoppedBy(u *target.Unit, stops []render.Stop) []*t
 // stopsBuild is false for a unit that only waits for a missing dependency.
 func stopsBuild(stop render.Stop) bool { return stop.Kind != render.LostDependency }
 
-// isKnownToDeliverPools is false for a chart that was not read. A waiting unit applies nothing, and a
-// change of such a chart fails the gate anyway.
+// isKnownToDeliverPools reports whether a unit or a descendant has pools in its output or, if its chart was
+// not downloaded, shows other signs of them. To miss such a chart is safe: its changes fail the gate anyway.
 func (f *gapFinder) isKnownToDeliverPools(u *target.Unit) bool {
-	if target.HoldsPools(u.Unit, target.ShapesMachines(f.machineKinds)) || u.ShowsPools() {
+	isPool := target.ShapesMachines(f.machineKinds)
+	if target.HoldsPools(u.Unit, isPool) || u.ShowsPools() {
 		return true
 	}
 	return slices.ContainsFunc(u.Children, f.isKnownToDeliverPools)
@@ -92,7 +93,7 @@ func digestOfStops(stops []render.Stop) string {
 	for _, stop := range stops {
 		parts = append(parts, stop.Reason.Key())
 		if stop.Kind == render.NotAnObject {
-			parts = append(parts, stop.Subject)
+			parts = append(parts, stop.Subject) // the name of the invalid file, which the reason lacks
 		}
 	}
 	return manifest.Hash(parts...)
@@ -122,7 +123,8 @@ func waitsFor(u, other *target.Unit) bool {
 	return slices.Contains(u.Providers, other.Unit) || target.DependsOn(u, other)
 }
 
-// waitsForUpdate is like waitsFor, but the cluster already has the values and sources of an unchanged unit.
+// waitsForUpdate is like waitsFor, except that values and sources count only if the other unit changes.
+// Otherwise the cluster has them already.
 func waitsForUpdate(u, other *target.Unit) bool {
 	if other.Changed() {
 		return waitsFor(u, other)

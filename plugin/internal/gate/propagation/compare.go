@@ -52,9 +52,10 @@ func (t *poll) compareWithClasses(ctx context.Context, topologyPools []topologyP
 		return nil, err
 	}
 	out := map[model.Reference]Delay{}
-	err := engine.With(nil, func() {
+	var knownFeatureGates map[string]bool // none
+	err := engine.With(knownFeatureGates, func() {
 		for _, group := range lists.GroupBy(candidates, func(c candidate) *model.Object { return c.cluster }) {
-			desired, whyIncomplete := t.generate(group[0].class, group[0].cluster, currentVersions(group))
+			desired, whyIncomplete := t.generate(group[0].class, group[0].cluster, versionsToKeep(group))
 			for _, c := range group {
 				result := comparison{whyIncomplete: whyIncomplete}
 				if desired != nil {
@@ -71,13 +72,17 @@ func (t *poll) compareWithClasses(ctx context.Context, topologyPools []topologyP
 
 // candidates selects the pools to compare: those whose inputs were edited recently or whose topology is
 // paused, unless they already compared as equal.
+//
+// A difference that outlasts reconcileTimeout is no pending edit. It comes from a webhook, or from another
+// release of Cluster API than the built-in one, so it only gets a note.
 func (t *poll) candidates(topologyPools []topologyPool, classes map[model.Reference]*class) []candidate {
 	var out []candidate
 	for _, pool := range topologyPools {
 		c := candidate{topologyPool: pool, class: classes[model.ClassOf(pool.cluster)]}
 		c.editedAt = c.class.editedAt
 		c.inputsVersion = fmt.Sprint(c.class.version, generation(pool.cluster))
-		// Before Cluster API 1.9 the condition does not say which generation it is about.
+		// TopologyReconciled normally shows whether an edit of the Cluster was applied. Before Cluster API 1.9
+		// it has no observedGeneration, so such an edit needs the comparison too.
 		if condition, _ := topologyCondition(pool.cluster); condition.ObservedGeneration == 0 {
 			c.editedAt = slices.MaxFunc([]time.Time{c.editedAt, t.editedAt(pool.cluster)}, time.Time.Compare)
 		}
@@ -110,9 +115,9 @@ func (t *poll) delayOf(c candidate, result comparison) Delay {
 	return Delay{}
 }
 
-// currentVersions returns the version of each worker pool that differs from the topology's, so that the
-// generator keeps it. The arrival of a new version is part of the pool's health.
-func currentVersions(group []candidate) map[string]string {
+// versionsToKeep returns the versions of the worker pools that do not have the topology's version, by
+// KIND/ENTRY. Generating with them keeps a pending upgrade out of the comparison: the pool's health covers that.
+func versionsToKeep(group []candidate) map[string]string {
 	out := map[string]string{}
 	for _, c := range group {
 		entry, worker := EntryOf(c.Object)
@@ -146,7 +151,7 @@ func (t *poll) comparePool(pool topologyPool, desired *engine.Desired) compariso
 	case pools.MachinePoolKind:
 		generated = desired.MachinePools[entry]
 	}
-	if pool.versionDelay().Stage != Arrived {
+	if awaitsUpgrade := pool.versionDelay().Stage != Arrived; awaitsUpgrade {
 		return comparison{} // the controller does not update a pool until it is its turn to upgrade
 	}
 	// Generated names end in random letters, and patches can copy them into templates.

@@ -18,6 +18,10 @@ const maxSubgraphs = 40
 // pool, it draws the whole chart and highlights the possible routes through it. For several, it draws
 // only the routes, in a subgraph each. For many, it draws one chart that counts the pools on each
 // route.
+//
+// There are two charts, each a value of type flow: deferringFlow for newer operators, and immediateFlow for
+// older ones. If the input leaves questions open, a pool has several routes, perhaps in both charts.
+// Cluster API's pools have no chart. states gives the order in which states are counted.
 func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []nodepool.State) string {
 	g := &decisionGraph{states: states}
 	g.WriteString("flowchart TD\n")
@@ -37,7 +41,7 @@ func Mermaid(nodePools []*nodepool.Pool, clusterPools []*pools.Pool, states []no
 	return g.String()
 }
 
-// drawWholeChart draws each decision tree in which the pool has a route, and highlights what it can reach.
+// drawWholeChart draws each chart in which the pool has a route, and highlights what it can reach.
 func (g *decisionGraph) drawWholeChart(p *nodepool.Pool) {
 	g.line("about[%s]", display.MermaidLabel("NodePool "+p.ID()+": "+p.Headline()))
 	visited := visitedFlows(p)
@@ -146,8 +150,8 @@ func nodeTextWithHash(p *nodepool.Pool, n flowNode) string {
 	return nodeText(n)
 }
 
-// drawOutsideCharts draws one question and one state for a pool that no tree applies to, such as one that is
-// being deleted.
+// drawOutsideCharts draws one question and one state for a pool that no chart applies to, such as one that is
+// being deleted. Their node IDs are NAME_q and NAME_s, and the Mermaid class "taken" highlights them.
 func (g *decisionGraph) drawOutsideCharts(name string, p *nodepool.Pool) {
 	question, answer := QuestionOutsideCharts(p.State)
 	g.line("%s_q{%s}:::taken", name, display.MermaidLabel(question))
@@ -173,15 +177,7 @@ func yesNo(yes bool) string {
 // counted by state.
 func (g *decisionGraph) drawClusterPools(list []*pools.Pool) {
 	if len(list) > maxSubgraphs {
-		counts := map[nodepool.State]int{}
-		for _, p := range list {
-			counts[nodepool.State(p.State)]++
-		}
-		for _, s := range g.states {
-			if counts[s] > 0 {
-				g.line("own_%s([%s]):::taken", s, display.MermaidLabel(string(s)+" ("+display.Count(counts[s], "pool")+")"))
-			}
-		}
+		g.drawClusterPoolCounts(list)
 		return
 	}
 	for i, p := range list {
@@ -193,5 +189,17 @@ func (g *decisionGraph) drawClusterPools(list []*pools.Pool) {
 			cause = p.Why[0].String()
 		}
 		g.arrow(name, name+"_s", label{text: cause, highlighted: true})
+	}
+}
+
+func (g *decisionGraph) drawClusterPoolCounts(list []*pools.Pool) {
+	counts := map[nodepool.State]int{}
+	for _, p := range list {
+		counts[nodepool.State(p.State)]++
+	}
+	for _, s := range g.states {
+		if counts[s] > 0 {
+			g.line("own_%s([%s]):::taken", s, display.MermaidLabel(string(s)+" ("+display.Count(counts[s], "pool")+")"))
+		}
 	}
 }

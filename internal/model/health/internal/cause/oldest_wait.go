@@ -12,8 +12,10 @@ import (
 )
 
 // DiagnoseOldestWait tells a user who watches a normal rollout what it is waiting for, such as the Node
-// of one Machine. It explains the oldest step that is within its time limit in the same way as a failure.
-// The result is zero if there is no such step, or if the pool's diagnosis already blames one.
+// of one Machine. Of the steps that controllers have yet to finish (steps.Unmet), it picks the oldest that
+// is worth showing, and explains it in the same way as a failure.
+//
+// The result is zero if there is none, or if the pool's diagnosis already blames a step for a failure.
 func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 	if diagnosis.Blamed != nil {
 		return Diagnosis{}
@@ -40,8 +42,8 @@ func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
 		return Diagnosis{}
 	}
 
-	// The timer records each age that is read, so that a watching command knows when to assess again.
-	// Those commands do not show this diagnosis, so it gets a throwaway timer.
+	// Reading an age from the pool's timer makes a watching command assess the pool again later. Such
+	// commands do not show this diagnosis, so it uses a copy of the input with a throwaway timer.
 	input := *analysis.Input
 	input.Clock.Timer = clock.Timer{}.At(analysis.Input.ChainReader().Now())
 	analysis.Input = &input
@@ -52,7 +54,8 @@ func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
 
 // isRecentProblem reports whether a controller reports a problem that is too new to change the health.
 func isRecentProblem(unmet steps.Unmet) bool {
-	return !unmet.WaitsByDesign() && unmet.HasRealCondition() && conditions.UsefulMessage(unmet.Condition) != ""
+	controllerExplainsIt := unmet.HasRealCondition() && conditions.UsefulMessage(unmet.Condition) != ""
+	return controllerExplainsIt && !unmet.WaitsByDesign()
 }
 
 // isWorthShowing reports whether a wait delays the pool, and says more than its machine counts.
@@ -63,7 +66,9 @@ func isWorthShowing(unmet steps.Unmet) bool {
 	case unmet.Object.IsMachine(), len(unmet.Causes) > 0:
 		return true
 	}
-	return unmet.Step != steps.ReachDesiredReplicas && unmet.HasRealCondition()
+	onlyCountsMachines := unmet.Step == steps.ReachDesiredReplicas
+	isReportedByController := unmet.HasRealCondition()
+	return isReportedByController && !onlyCountsMachines
 }
 
 // compareWaits puts failures first, then waits of Machines, then those of the pool, each oldest first.
@@ -72,8 +77,10 @@ func compareWaits(a, b steps.Unmet) int {
 }
 
 func waitRank(unmet steps.Unmet) int {
+	// Some blockers are routine in a normal rollout, such as an eviction that is refused for a while.
+	isFailure := unmet.IsOverdueOrBlocking() && !unmet.IsRoutine()
 	switch {
-	case unmet.IsOverdueOrBlocking() && !unmet.IsRoutine():
+	case isFailure:
 		return 0
 	case unmet.Object.IsMachine():
 		return 1

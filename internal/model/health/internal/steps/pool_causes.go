@@ -14,21 +14,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-// poolCauses looks for the reason behind a step that only the pool's own status shows. For example, a
-// MachinePool says InfrastructureReady=False with the reason NotReady, and its provider's object has the
-// error. The result lists what the objects report, the root cause first. It is nil if none explains more.
+// poolCauses looks for the reason behind a problem (unmet) that a pool reports without naming a Machine:
+//
+//	MachinePool     InfrastructureReady=False, with the reason NotReady
+//	AWSMachinePool  the cloud's error
+//
+// Each link of the result quotes one object, the root cause first. It is nil if no object explains more.
 func poolCauses(in *Input, unmet Unmet) []chain.Link {
 	c := unmet.Condition
 	if unmet.Step == BootstrapData || unmet.Step == CreateInstance {
-		if unmet.Object == in.Tree.Infrastructure {
+		// These steps are a provider's work, so only its objects can explain them.
+		if isProviderObject := unmet.Object == in.Tree.Infrastructure; isProviderObject {
 			return in.ChainReader().CauseChainOf(unmet.Object, unmet.Since)
 		}
 		return in.ChainReader().CauseChainOrNoReason(responsibleObject(unmet.Object, unmet.Step), c, unmet.Since)
 	}
 
 	// A condition that already names a specific reason needs no further cause.
-	vague := c.Role() == conditions.Summary || conditions.HasGenericReason(c)
-	if c.Type != "" && !vague {
+	repeatsOtherConditions := c.Role() == conditions.Summary // as Ready and Available do
+	isVague := repeatsOtherConditions || conditions.HasGenericReason(c)
+	if unmet.HasRealCondition() && !isVague {
 		return nil
 	}
 
@@ -37,20 +42,21 @@ func poolCauses(in *Input, unmet Unmet) []chain.Link {
 		return append(providerIgnoresResize(in), countersDisagree(in)...)
 	}
 
-	rootCause := best[0]
-	if rootCause.Object.Kind == "Node" {
-		return best
-	}
-
-	// A summary of the Machines explains more than another condition that only waits.
-	onlyWaits := rootCause.Type != "" && rootCause.Significance < chain.ReportsError
-	if c.Role() == conditions.MachineSummary && onlyWaits {
+	// A condition such as MachinesReady says what is wrong with the Machines, which explains more than a wait.
+	if c.Role() == conditions.MachineSummary && isMereWait(best[0]) {
 		return nil
 	}
 	return best
 }
 
-// mostSignificantChain returns the cause chain of the pool-level object or Node that explains most.
+// isMereWait reports whether a link is a condition that reports no error, and says nothing about a Node.
+func isMereWait(link chain.Link) bool {
+	isCondition := link.Type != ""
+	return isCondition && link.Significance < chain.ReportsError && link.Object.Kind != "Node"
+}
+
+// mostSignificantChain returns the chain that explains most. It tries the Nodes, and the pool-level
+// objects: the pool itself, its MachineSets and the provider's object.
 func mostSignificantChain(in *Input, since time.Time) []chain.Link {
 	// Backwards, so that a MachineSet or the provider's object wins a tie with the pool that repeats it.
 	var best []chain.Link
@@ -91,10 +97,12 @@ func poolObjectChain(in *Input, o *tree.Object, since time.Time) []chain.Link {
 // merely repeat it.
 func canBeCause(in *Input, o *tree.Object, c tree.Condition) bool {
 	switch role := c.Role(); {
-	case in.Tree.HasDedicatedRule(o, c), role == conditions.RolloutProgress:
-		return false
+	case in.Tree.HasDedicatedRule(o, c):
+		return false // it is reported separately
+	case role == conditions.RolloutProgress:
+		return false // every rollout has it
 	case conditions.AwaitsInitialization(c) && len(in.Tree.Machines) == 0:
-		return true // the other summaries only say that the members are too few
+		return true // the API server has never answered, which says more than that members are missing
 	case role == conditions.Summary && conditions.HasGenericReason(c):
 		return false // like Ready with the reason NotReady
 	case role == conditions.MachineSummary && in.Tree.InputHasAllMachines:
