@@ -82,8 +82,8 @@ type Settings struct {
 	FailOn string `json:"failOn,omitempty"`
 	// RequireComplete makes a command exit with code 3 if a check could not run because its input was missing.
 	RequireComplete *bool `json:"requireComplete,omitempty"`
-	// StuckAfter allows each step of a rollout at least this much time before the
-	// pool is reported as Stuck or Degraded. Write a duration such as `45m`.
+	// StuckAfter gives slow pools more time before they are reported as Stuck or Degraded.
+	// Any shorter time limit is raised to this duration, such as `45m`.
 	StuckAfter string `json:"stuckAfter,omitempty"`
 	// Emit says whether the KRM function returns the objects that it received (`items`) or no objects (`none`).
 	Emit string `json:"emit,omitempty"`

@@ -53,17 +53,17 @@ func poolGauge(name, help string, labels ...string) *prometheus.Desc {
 }
 
 var (
-	poolHealth    = poolGauge("health", "The label health gives the pool's health, and the label reason says why the pool is not Healthy. The value is always 1.", "health", "reason")
+	poolHealth    = poolGauge("health", "The label `health` gives the pool's health, and the label `reason` says why the pool is not Healthy. The value is always 1.", "health", "reason")
 	healthSeconds = poolGauge("health_duration_seconds", "The number of seconds since the pool's health last changed. The gauge is absent if the cluster does not record that time.")
 	desired       = poolGauge("desired_machines", "The number of machines that the pool should have.")
 	upToDate      = poolGauge("up_to_date_machines", "The number of machines that match the pool's current spec.")
 	available     = poolGauge("available_machines", "The number of machines in the pool that are available.")
-	secretState   = poolGauge("secret_state", "The label state gives the state of a NodePool's token and user data Secrets, such as Settled. The value is always 1.", "state")
+	secretState   = poolGauge("secret_state", "The label `state` gives the state of a NodePool's token and user data Secrets, such as Settled. The value is always 1.", "state")
 
-	findings   = define("rollout_pin_findings", "The number of problems that explain reports for each rule and severity. Suppressed findings are not counted.", []string{"rule", "severity"})
+	findings   = define("rollout_pin_findings", "The number of problems that `explain` reports for each rule and severity. Suppressed findings are not counted.", []string{"rule", "severity"})
 	success    = define("rollout_pin_read_success", "The value is 1 if the last attempt to read the pools succeeded for every management cluster and every kind of pool, and 0 otherwise.", nil)
-	unreadable = define("rollout_pin_unreadable_kind", "The label kind names a Kubernetes kind that explain could not list, so the other gauges may omit some pools. The value is always 1.", []string{"kind"})
-	lastRead   = define("rollout_pin_last_successful_read_timestamp_seconds", "The Unix time at which explain last read the pools successfully, or 0 if no attempt has succeeded.", nil)
+	unreadable = define("rollout_pin_unreadable_kind", "The label `kind` names a Kubernetes kind that `explain` could not list, so the other gauges may omit some pools. The value is always 1.", []string{"kind"})
+	lastRead   = define("rollout_pin_last_successful_read_timestamp_seconds", "The Unix time at which `explain` last read the pools successfully, or 0 if no attempt has succeeded.", nil)
 )
 
 // ContentType returns the media type of the output of Write.
