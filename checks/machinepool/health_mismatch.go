@@ -45,6 +45,7 @@ func (s *scenario) isStable() bool {
 
 // checkHealthyWhenStable finds a stable pool that is reported as unhealthy. Like the other checks here,
 // it is called for each scenario: an evaluation of the module with sample inputs and a simulated cloud.
+// An output may be unknown there, in which case healthy and unhealthy are both false.
 func checkHealthyWhenStable(in *Input, s *scenario) *violation {
 	if !in.seesSimulatedCloud(s) || !s.isStable() {
 		return nil
@@ -127,19 +128,26 @@ func checkOneStoppedInstance(in *Input, s *scenario) *violation {
 		return nil
 	}
 
-	allStopped := &scenario{cloud: &trial.Cloud{Desired: s.Cloud.Desired}}
-	for _, m := range s.Cloud.Members {
-		m.State = trial.Stopped
-		allStopped.cloud.Members = append(allStopped.cloud.Members, m)
-	}
-	in.scenarios().start(allStopped)
-	if allStopped.health().unhealthy() {
+	if in.evaluateWithAllStopped(s).health().unhealthy() {
 		return in.outputViolation(contract.Health, "the output health.healthy stays true as long as any other instance is running").
 			withAdvice("set healthy to true only if every instance is running, for example with alltrue()")
 	}
 	return nil
 }
 
+// evaluateWithAllStopped evaluates the module for a cloud that has the instances of s, all of them stopped.
+func (in *Input) evaluateWithAllStopped(s *scenario) *scenario {
+	cloud := &trial.Cloud{Desired: s.Cloud.Desired}
+	for _, m := range s.Cloud.Members {
+		m.State = trial.Stopped
+		cloud.Members = append(cloud.Members, m)
+	}
+	allStopped := &scenario{cloud: cloud}
+	in.scenarios().start(allStopped)
+	return allStopped
+}
+
+// instanceStates returns the known states in the module's instances output.
 func (s *scenario) instanceStates() []string {
 	instances, _ := trial.AsList(s.Output(contract.Instances))
 	return lists.FilterMap(instances, func(v cty.Value) (string, bool) {
@@ -168,7 +176,7 @@ func checkStoppedInstanceState(in *Input, s *scenario) *violation {
 }
 
 // distinguishesInstanceStates reports whether the instances output has two different states in any
-// scenario. It has not in a module that hard-codes state = "running".
+// scenario. It is false for a module that hard-codes state = "running".
 func (in *Input) distinguishesInstanceStates() bool {
 	return slices.ContainsFunc(scenariosWithTopic(in.scenarios().succeeding, cloudChangedTopic), func(s *scenario) bool {
 		return len(lists.SortedUnique(s.instanceStates())) > 1

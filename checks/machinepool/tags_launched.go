@@ -25,7 +25,7 @@ func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.
 	}
 	var missing, steps []string
 	for _, launched := range typeFacts(pool).Launched {
-		if !isLaunchedTaggedOrAbsent(view, pool, templates, launched) {
+		if isLaunchedWithoutTags(view, pool, templates, launched) {
 			missing = append(missing, launched.What)
 			steps = append(steps, launchedTagAdvice(pool, launched))
 		}
@@ -38,22 +38,25 @@ func (in *Input) checkLaunchedTags(view *flow.View, pool *flow.Node, out *model.
 	out.Report(withAdvice(f, joinWithAnd(steps)))
 }
 
-func isLaunchedTaggedOrAbsent(view *flow.View, pool *flow.Node, templates []*flow.Node, launched provider.Launched) bool {
-	// Some things, such as network interfaces, exist only if a block (OnlyWith) gives them a subnet.
-	exists := launched.OnlyWith == ""
+// isLaunchedWithoutTags reports whether the group creates something, and var.captf_tags reaches none of the
+// arguments that can tag it. launched.Tags lists those, each on the group or on its launch templates.
+func isLaunchedWithoutTags(view *flow.View, pool *flow.Node, templates []*flow.Node, launched provider.Launched) bool {
+	// Some things, such as network interfaces, exist only if a certain block gives them a subnet.
+	requiredBlock := launched.OnlyWith
+	exists := requiredBlock == ""
 	for _, tags := range launched.Tags {
 		resources := templates
 		if tags.On == provider.Group {
 			resources = []*flow.Node{pool}
 		}
 		for _, n := range resources {
-			exists = exists || len(n.Settings(launched.OnlyWith+".subnet_id")) > 0
+			exists = exists || len(n.Settings(requiredBlock+".subnet_id")) > 0
 			if mayDependOn(view, tagsOf(n, tags), contract.Tags) {
-				return true
+				return false
 			}
 		}
 	}
-	return !exists
+	return exists
 }
 
 // tagsOf returns the inputs on which a tags argument depends. If it is in a repeated block, only the
@@ -65,12 +68,12 @@ func tagsOf(n *flow.Node, tags provider.LaunchedTags) flow.Taint {
 	return n.BlockTaint(tags.Block, strings.TrimPrefix(tags.Argument, tags.Block+"."), tags.When, tags.Is)
 }
 
-// launchedTagAdvice says how to tag something that a group launches, such as a volume. launched.Tags
-// lists the arguments that can do so.
+// launchedTagAdvice says how to tag something that a group launches, such as a volume.
 func launchedTagAdvice(group *flow.Node, launched provider.Launched) string {
 	tags := launched.Tags[0]
 	if needsBlock := tags.Block != ""; needsBlock {
-		// On AWS, the last way is a tag_specifications block in the launch template.
+		// AWS tags instances with a tag block of the group, or with tag_specifications in the launch
+		// template. Advise the latter, which is listed last.
 		tags = launched.Tags[len(launched.Tags)-1]
 		return fmt.Sprintf("add a %s block with %s = %q and tags from var.captf_tags", tags.Block, tags.When, tags.Is)
 	}

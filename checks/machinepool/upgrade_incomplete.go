@@ -42,10 +42,19 @@ func (in *Input) poolThatRollsOnUpgrade(s *scenario) *flow.Node {
 	if pool == nil || isManagedNodePool(pool) {
 		return nil
 	}
-	if !isVerifiedType(pool) || in.versionReplacesInstances(in.versionChangeView(pool), pool) == flow.No {
+	if !isVerifiedType(pool) {
+		return nil // What replaces its instances was not checked for this provider.
+	}
+	if in.replacesNoInstance(in.versionChangeView(pool), pool) {
 		return nil
 	}
 	return pool
+}
+
+// replacesNoInstance reports whether an upgrade certainly leaves the pool's instances alone. upgrade is the
+// static analysis of which arguments a change of var.kubernetes_version reaches.
+func (in *Input) replacesNoInstance(upgrade *flow.View, pool *flow.Node) bool {
+	return in.versionReplacesInstances(upgrade, pool) == flow.No
 }
 
 // checkEveryUpgradeRolls analyzes the module with each of easilyMissedUpgrades as the only change of
@@ -61,7 +70,8 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 
 	for _, upgrade := range easilyMissedUpgrades {
 		change := versionChange(upgrade.from, upgrade.to)
-		if in.versionReplacesInstances(in.flowOfChange(upgrade.to, change), pool) == flow.No {
+		cacheKey := upgrade.to
+		if in.replacesNoInstance(in.flowOfChange(cacheKey, change), pool) {
 			v := newViolation(pool.Resource().Block.DefRange(), pool.Address(), "no instance of %s is replaced, so the Nodes keep the old Kubernetes version", pool.Address())
 			v.inputDescription = "an upgrade from " + upgrade.from + " to " + upgrade.to
 			return v.withAdvice("use all of var.kubernetes_version, not just a part of it, in the trigger or name that replaces the instances")
@@ -73,17 +83,20 @@ func checkEveryUpgradeRolls(in *Input, s *scenario) *violation {
 // checkRollsWithAndWithoutAutoscaling finds a trigger for upgrades that works for only one value of
 // var.autoscaling.enabled.
 func checkRollsWithAndWithoutAutoscaling(in *Input, s *scenario) *violation {
-	var assumption string
+	var assumption string // names the input values that the static analysis takes as given
 	switch s.topic {
 	case typicalPoolTopic:
-		assumption = autoscalingOff
+		assumption = anyVersionPrefix + autoscalingOff
 	case autoscaledTopic:
-		assumption = autoscalingOn
+		assumption = anyVersionPrefix + autoscalingOn
 	default:
 		return nil
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
-	if pool == nil || in.versionReplacesInstances(in.flowOfInputAssuming(contract.Version, anyVersionPrefix+assumption), pool) != flow.No {
+	if pool == nil {
+		return nil
+	}
+	if upgrade := in.flowOfInputAssuming(contract.Version, assumption); !in.replacesNoInstance(upgrade, pool) {
 		return nil
 	}
 	return newViolation(pool.Resource().Block.DefRange(), pool.Address(), "a new Kubernetes version replaces no instance of %s, "+
@@ -129,7 +142,7 @@ func checkImageFollowsPatch(in *Input, s *scenario) *violation {
 	}
 	laterPatch, nextMinor := upgrades[0], upgrades[1]
 	if s != laterPatch {
-		return nil
+		return nil // Run once, for the scenario that the finding describes.
 	}
 	pool := in.poolThatRollsOnUpgrade(s)
 	if pool == nil {

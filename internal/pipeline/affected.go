@@ -16,7 +16,8 @@ import (
 func (s *Scope) markAffected() {
 	objects := s.objectsWithReferences()
 	s.deps = manifest.NewDependencies(objects)
-	s.affected = s.deps.Users(s.refsWhere((*apply.Outcome).Changes)...)
+	changed := s.refsWhere((*apply.Outcome).Changes)
+	s.affected = s.deps.Users(changed...) // these objects, and all that refer to them, even indirectly
 
 	// Rules compare the pools of a Cluster with its control plane, so they are affected together. A pool
 	// names its Cluster, while a control plane is named by it.
@@ -66,18 +67,28 @@ func (s *Scope) markUnreported() {
 		}
 	}
 
+	reportsUsers := !s.change.OnlySelected
 	for _, o := range s.orderedOutcomes {
-		isWantedUser := usesSelected[o.Reference] && !s.change.OnlySelected
+		isWantedUser := reportsUsers && usesSelected[o.Reference]
 		isChangedDependency := usedBySelected[o.Reference] && o.Changes()
-		wanted := isInSelectedUnit(o) || isWantedUser || isChangedDependency
-		// In a mixed state, a release has its old chart with its new values, or the reverse.
-		isAffected := s.affected[o.Reference] || s.change.isAffectedInMixedState(o.Reference)
-		if !wanted || s.change.ChangedOnly && !isAffected {
+		reported := isInSelectedUnit(o) || isWantedUser || isChangedDependency
+		if s.change.ChangedOnly {
+			reported = reported && s.isAffectedDuringOrAfterSync(o.Reference)
+		}
+		if !reported {
 			s.unreported[o.Reference] = true
 		}
 	}
 }
 
+// isAffectedDuringOrAfterSync also counts the mixed states through which a sync may pass: a release has its
+// old chart with its new values, or the reverse.
+func (s *Scope) isAffectedDuringOrAfterSync(ref model.Reference) bool {
+	return s.affected[ref] || s.change.isAffectedInMixedState(ref)
+}
+
+// isInSelectedUnit reports whether a chart, kustomization or file that the user selected outputs the object,
+// before or after the change.
 func isInSelectedUnit(o *apply.Outcome) bool {
 	isSelected := func(m target.DeliveredObject) bool { return m.Unit.SelectedOnEitherSide() }
 	return slices.ContainsFunc(o.RenderedInHead, isSelected) || slices.ContainsFunc(o.RenderedInBase, isSelected)

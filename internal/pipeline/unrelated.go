@@ -15,11 +15,12 @@ import (
 // With --unrelated, a user claims that a remote chart or source has no pools, so the first comparison does
 // not download it. If the change edits such a unit, as by raising the chart version of a HelmRelease, the
 // caller can test the claim: ChangedSkippedUnits finds those units, and CompareWithDownloads compares
-// again with their charts. They are no methods, because those would become part of the public API.
+// again with their charts. They are not methods, because those would become part of the public API.
 
 // ChangedSkippedUnits lists the units of head and base that were not downloaded, and whose output may change.
 func ChangedSkippedUnits(c *Change) []*render.Unit {
-	if !c.HasBase() || len(c.head.Graphs) == 0 {
+	renderedRepositories := c.head.Graphs
+	if !c.HasBase() || len(renderedRepositories) == 0 {
 		return nil
 	}
 	units := target.DeliveredUnits(slices.Concat(c.Units.Head, c.Units.Base))
@@ -29,10 +30,12 @@ func ChangedSkippedUnits(c *Change) []*render.Unit {
 }
 
 func (c *Change) skippedContentChanges(u *target.Unit) bool {
-	if c.BaseIsPlain() { // a cluster or a dump
-		return !isAsStored(u, c.base.Plain)
+	if baseIsClusterOrDump := c.BaseIsPlain(); baseIsClusterOrDump {
+		return !isUnchangedInCluster(u, c.base.Plain)
 	}
-	if isAddedOrRemoved := u.OtherSide == nil; isAddedOrRemoved || !u.DeletionRisk.IsZero() {
+	isAddedOrRemoved := u.OtherSide == nil // OtherSide is the same unit in the other revision
+	objectsMayBeDeleted := !u.DeletionRisk.IsZero()
+	if isAddedOrRemoved || objectsMayBeDeleted {
 		return true
 	}
 	sameGitRefs := slices.Equal(u.Revisions, u.OtherSide.Revisions)
@@ -40,9 +43,9 @@ func (c *Change) skippedContentChanges(u *target.Unit) bool {
 	return !sameGitRefs || !slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
 }
 
-// isAsStored reports whether a cluster or dump has the same spec, values and sources for a unit. It
-// cannot show that for files in git.
-func isAsStored(u *target.Unit, cluster *model.Snapshot) bool {
+// isUnchangedInCluster reports whether a cluster or dump has the same spec, values and sources for a unit's
+// Definition, such as its HelmRelease. It is false for a unit that reads files in git, which a cluster lacks.
+func isUnchangedInCluster(u *target.Unit, cluster *model.Snapshot) bool {
 	if u.Definition == nil || len(u.InputFiles) > 0 {
 		return false
 	}

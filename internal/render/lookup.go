@@ -26,8 +26,9 @@ type Found struct {
 	Delivered []*Object
 }
 
-// Find returns the objects that a unit may mean by a name. The unit is planned again if they
-// change; the caller records what it uses of them.
+// Find returns the objects in git that a unit may mean by a name. A unit that is rendered later may output a
+// better match, so the lookup is remembered, and this unit is planned again if its result changes. Find
+// records no input: the caller must do that for what it uses.
 func (r *Recipe) Find(ref model.Reference) []*Object {
 	g, origin := r.lookupOrigin(ref)
 	found := g.findNearest(origin, ref)
@@ -55,6 +56,7 @@ const (
 
 func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Found {
 	found := Found{Delivered: r.Find(ref), Token: fmt.Sprint(ref)}
+	// The kinds differ if a SealedSecret, for example, was found for a Secret.
 	if len(found.Delivered) == 1 && found.Delivered[0].GroupKind() == ref.GroupKind {
 		found.Object = found.Delivered[0]
 	}
@@ -64,8 +66,10 @@ func (r *Recipe) lookUp(ref model.Reference, dataKeys []string, use entryUse) Fo
 	for _, o := range found.Delivered {
 		found.Token += r.recordObject(ref, o, dataKeys, use)
 	}
-	// The caller records what it uses of a Flux source, which it cannot do if there are several.
-	if isConfigMapOrSecret(ref) || len(found.Delivered) > 1 {
+	// A recorded input makes the unit count as changed when it changes. Of a Flux source, the caller
+	// records only what it uses, such as the URL. It cannot do that if the name is ambiguous.
+	isAmbiguous := len(found.Delivered) > 1
+	if isConfigMapOrSecret(ref) || isAmbiguous {
 		r.RecordInput(found.Token)
 	}
 	return found
@@ -80,7 +84,7 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 	switch {
 	case o != nil:
 		found.Object = &Object{Object: o}
-	case err == nil:
+	case err == nil: // The cluster lacks it, but an encrypted object in git is still going to be applied.
 		found.Absent = found.Object == nil
 	}
 	if err != nil && isConfigMapOrSecret(ref) {
@@ -105,7 +109,9 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 		}
 	}
 	r.addObjectToApproval(ref, o, unused, use)
-	return manifest.Hash(fmt.Sprintf("%q", data), manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)) + o.Tokens()
+	specWithoutScheduling := manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)
+	digestsOfUnknownFields := o.Tokens()
+	return manifest.Hash(fmt.Sprintf("%q", data), specWithoutScheduling) + digestsOfUnknownFields
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.

@@ -46,6 +46,9 @@ const (
 )
 
 // rankProvider scores how likely it is that the requester means the object p.
+//
+// Units form trees. A root is a file or folder that was discovered in the repository. Below it are the units
+// that Flux or Argo CD objects define. The highest of those, such as flux-system, is the top unit of its subtree.
 func (g *Graph) rankProvider(requester *node, p providedObject) int {
 	// Each of these outweighs all before it. Shared parent folders add 1 each, and only break ties.
 	const (
@@ -56,8 +59,9 @@ func (g *Graph) rankProvider(requester *node, p providedObject) int {
 	)
 	provider := p.provider
 	score := lowestRank
+	isBesideRequester := provider == requester.parent && requester.isTopUnit()
 	switch {
-	case provider == requester.parent && requester.isTopUnit():
+	case isBesideRequester:
 		return sameFile // as for the GitRepository that `flux bootstrap` writes beside its Kustomization
 	case provider.isDiscovered() && g.claims.isApplied(provider.candidate.File):
 		return ruledOut // this is the raw file, and the index also has the object as Flux or Argo CD applies it

@@ -24,17 +24,18 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 	g.NoteURL(src.URL)
 	s, err := r.locate(src.withFullTag(), url, neededPath)
 	if s == nil || !s.Own {
-		r.RecordRemote(src, neededPath)
+		r.RecordRemote(src, neededPath) // An approval of the unit then covers the URL, the ref and the path.
 	}
 	if s != nil {
+		isBranchOfOtherRepository := src.Branch && !s.IsRenderedRevision() && !s.Own
 		r.revisions = append(r.revisions, Revision{
 			Name:  src.Name,
 			URL:   url,
 			Ref:   src.Revision(),
-			Exact: s.Exact(),
-			Given: src.Branch && !s.IsRenderedRevision() && !s.Own,
+			Exact: s.Exact(), // false if the work tree stands in for the ref
+			Given: isBranchOfOtherRepository,
 		})
-		r.RecordInCacheKey(s.Label)
+		r.RecordInCacheKey(s.Label) // The label, such as "v1.0.0:", precedes the file names in the output.
 	}
 	return s, err
 }
@@ -42,6 +43,7 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 // locate finds the files of a source. url is src.URL in its normalized form.
 func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) {
 	g := r.Graph
+	// --source URL=PATH gives a local copy. If PATH is this repository, it declares the URL to be ours.
 	localCopy, hasLocalCopy := cmp.Or(g.Remote, new(Remote)).Local[url]
 	if hasLocalCopy && localCopy != g.GitDir {
 		return g.openLocalCopy(localCopy, src), nil
@@ -105,11 +107,11 @@ func (r *Recipe) openOwnRepository(src GitSource, url, root string) *Source {
 }
 
 func (r *Recipe) downloadOtherRepository(src GitSource) (*revision.Tree, error) {
-	if r.IsExcluded() {
+	if userDeclinesDownload := r.IsExcluded(); userDeclinesDownload {
 		return nil, fetch.ErrDisabled
 	}
 	if r.postpone(src) {
-		return nil, errPostponed
+		return nil, errPostponed // A comparison of two revisions may turn out not to need it.
 	}
 	return r.Graph.DownloadSource(src)
 }

@@ -27,19 +27,25 @@ func (n *Node) MayMove() bool {
 // argument does. For example, the id of a data source aws_ami with most_recent = true changes when a new
 // image is published, so any later apply may roll the nodes. typeFacts.Moves lists such attributes.
 func (n *Node) selfChangeTaint(attribute string) Taint {
-	if n.typeFacts == nil || n.instance.run.trackedInputBits[Moving] == 0 {
+	if n.typeFacts == nil {
+		return Taint{}
+	}
+	if tracksMoving := n.instance.run.trackedInputBits[Moving] != 0; !tracksMoving {
 		return Taint{}
 	}
 	var t Taint
 	for _, m := range n.typeFacts.Moves {
 		if slices.Contains(m.Attributes, attribute) {
 			origin := Step{Text: m.What + " (" + n.address + ")", Range: n.resource.Block.DefRange()}
-			t = join(t, n.newMovingTaint(origin).atMost(min(n.factsCertainty, n.meetsMoveConditions(m))))
+			// factsCertainty is only Maybe if typeFacts is not verified for this version of the provider.
+			certainty := min(n.factsCertainty, n.meetsMoveConditions(m)) // No < Maybe < Yes
+			t = join(t, n.newMovingTaint(origin).atMost(certainty))
 		}
 	}
 	return t
 }
 
+// newMovingTaint returns a certain dependency on Moving. A Taint has one bit for each tracked input.
 func (n *Node) newMovingTaint(origin Step) Taint {
 	bit := n.instance.run.trackedInputBits[Moving]
 	if bit == 0 {
@@ -52,17 +58,18 @@ func (n *Node) newMovingTaint(origin Step) Taint {
 // way that m describes. It cannot if an argument or a filter pins it to one result.
 func (n *Node) meetsMoveConditions(m provider.Move) Certainty {
 	pinningArgument, requiredArgument := m.Without, m.With
+	isSet := func(argument string) bool { return len(n.nonNullSites(argument)) > 0 }
 	switch {
-	case pinningArgument != "" && len(n.nonNullSites(pinningArgument)) > 0:
+	case pinningArgument != "" && isSet(pinningArgument):
 		return No
-	case requiredArgument != "" && len(n.nonNullSites(requiredArgument)) == 0:
+	case requiredArgument != "" && !isSet(requiredArgument):
 		return No
 	case len(m.Containing) > 0 && !anyContains(n.nonNullSites(requiredArgument), m.Containing):
 		return No // For example, an SSM parameter moves only if its name has a part such as /latest/.
 	case n.hasExactFilter(m.ExactFilters):
 		return No
 	}
-	return n.meetsAllConditions(m.Needs)
+	return n.meetsAllConditions(m.Needs) // such as most_recent = true
 }
 
 // hasExactFilter reports whether a filter block has one of the names and no wildcard in its values.
@@ -71,7 +78,8 @@ func (n *Node) hasExactFilter(names []string) bool {
 		for _, generated := range n.instance.blockInstances(n.iteratorEnv(), block.Dynamic) {
 			name := findArgumentSites(n.instance, generated.env, block.Body, []string{"name"}, generated.exists)
 			values := findArgumentSites(n.instance, generated.env, block.Body, []string{"values"}, generated.exists)
-			if hasOneOfValues(name, names, "") == Yes && !anyContains(values, []string{"*", "?"}) {
+			const noDefault = ""
+			if hasOneOfValues(name, names, noDefault) == Yes && !anyContains(values, []string{"*", "?"}) {
 				return true
 			}
 		}

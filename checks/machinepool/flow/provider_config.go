@@ -9,13 +9,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// ProviderTaint returns the taint of an argument in the resource's provider configuration.
+// ProviderTaint returns the inputs on which an argument of the resource's provider block depends.
 func (n *Node) ProviderTaint(path string) Taint {
 	config, i, _ := n.providerConfig()
 	if config == nil {
 		return Taint{}
 	}
-	return taintAtPath(i.evalBody(nil, config.Block.Body, i.addressPrefix+"provider."+config.Address(), nil), path)
+	address := i.addressPrefix + "provider." + config.Address()
+	arguments := i.evalBody(nil, config.Block.Body, address, nil)
+	return taintAtPath(arguments, path)
 }
 
 // ProviderBlock is the configuration that the resource uses, nil without one.
@@ -36,7 +38,9 @@ func (n *Node) featureEnabled(need provider.Need) Certainty {
 	case config == nil:
 		return ifElse(need.Default == "true", Yes, No)
 	}
-	return hasOneOfValues(findArgumentSites(i, nil, config.Block.Body, featurePath(need), Yes), []string{"true"}, need.Default)
+	const blockExists = Yes
+	flag := findArgumentSites(i, nil, config.Block.Body, featurePath(need), blockExists)
+	return hasOneOfValues(flag, []string{"true"}, need.Default)
 }
 
 func featurePath(need provider.Need) []string {
@@ -48,7 +52,7 @@ func featurePath(need provider.Need) []string {
 func (n *Node) providerConfig() (config *module.Provider, where *moduleInstance, known bool) {
 	name := n.resource.Provider
 	if name == "" {
-		name, _, _ = strings.Cut(n.resource.Type, "_")
+		name, _, _ = strings.Cut(n.resource.Type, "_") // aws_instance uses aws
 	}
 	for i := n.instance; i != nil; i = i.parent {
 		if p := i.module.Provider(name); p != nil {
@@ -58,14 +62,17 @@ func (n *Node) providerConfig() (config *module.Provider, where *moduleInstance,
 			break
 		}
 		switch {
-		case i.call.Providers != nil:
+		case i.call.Providers != nil: // providers = { aws = aws.west }
 			name = i.call.Providers[name]
 			if name == "" {
 				return nil, nil, false
 			}
-		case strings.Contains(name, "."):
+		case hasProviderAlias(name):
 			return nil, nil, false // A module does not inherit an aliased configuration.
 		}
 	}
-	return nil, nil, !strings.Contains(name, ".")
+	return nil, nil, !hasProviderAlias(name)
 }
+
+// hasProviderAlias is true for aws.west, and false for aws.
+func hasProviderAlias(name string) bool { return strings.Contains(name, ".") }

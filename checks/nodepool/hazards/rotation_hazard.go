@@ -28,9 +28,10 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Passes: example("", sampleSettled),
 }, Check: func(p *nodepool.Pool, out *model.Sink) {
 	// A user data Secret is named after the hash of its payload.
-	bootHash := p.Evidence.Hashes.Deployed // the Secret that the MachineDeployment references
-	refreshedHash := p.EffectiveHash       // the Secret whose token the operator refreshes
-	if isDeletingOrUnsupported(p) || bootHash.Absent() || bootHash.Is(refreshedHash) {
+	bootHash := p.Evidence.Hashes.Deployed  // the Secret that the MachineDeployment references
+	refreshedHash := p.EffectiveHash        // the Secret whose token the operator refreshes
+	referencesNoSecret := bootHash.Absent() // false if the reference is merely unknown
+	if isDeletingOrUnsupported(p) || referencesNoSecret || bootHash.Is(refreshedHash) {
 		return
 	}
 	if !bootHash.Known {
@@ -38,7 +39,7 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		return
 	}
 
-	switch stillBootsDeployedPayload(p) {
+	switch bootsFromUnrefreshedSecret(p) {
 	case nodepool.Unknown:
 		out.Skip(missingHash(p))
 	case nodepool.Yes:
@@ -50,21 +51,22 @@ var rotationHazard = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	}
 }}
 
-// stillBootsDeployedPayload returns whether machines may still be created with the payload that the
+// bootsFromUnrefreshedSecret returns whether machines may still be created with the Secret that the
 // MachineDeployment references, although the operator refreshes the token of another one. That is so
 // during an unfinished rollout, and in the state CompletedDrift, in which the operator maintains the
 // Secrets of the last completed rollout:
 //
 //	MachineDeployment       user-data-workers-8d3fc104  new machines boot from this Secret
 //	last completed rollout  user-data-workers-c3481e6f  the operator refreshes only this one
-func stillBootsDeployedPayload(p *nodepool.Pool) nodepool.Answer {
-	hashes := p.Evidence.Hashes
-	completedIsNotDeployed := hashes.Completed.Known && hashes.Completed.Value != hashes.Deployed.Value
+func bootsFromUnrefreshedSecret(p *nodepool.Pool) nodepool.Answer {
+	bootHash, completedHash := p.Evidence.Hashes.Deployed, p.Evidence.Hashes.Completed
+	bootsOtherThanCompleted := completedHash.Known && completedHash.Value != bootHash.Value
+	refreshedHashUnknown := p.EffectiveHash == ""
 	stateUnknown := p.State == nodepool.Undetermined || p.State == ""
 	switch {
-	case p.State == nodepool.CompletedDrift && completedIsNotDeployed:
+	case p.State == nodepool.CompletedDrift && bootsOtherThanCompleted:
 		return nodepool.Yes
-	case p.EffectiveHash == "" && stateUnknown:
+	case refreshedHashUnknown && stateUnknown:
 		return nodepool.Unknown
 	case p.Rollout.Complete == nodepool.No:
 		return nodepool.Yes

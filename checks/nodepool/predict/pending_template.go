@@ -18,11 +18,11 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 		return p.withPendingTemplateIfUnreadable(effects)
 	}
 
-	pending, _ := p.differsFromDeployedTemplate(p.stateBefore(), template)
-	if pending == nodepool.No {
+	baseHasPendingEdit, _ := p.differsFromDeployedTemplate(p.stateBefore(), template)
+	if baseHasPendingEdit == nodepool.No {
 		return effects // the base has the deployed template, so comparing with the base is correct
 	}
-	if pending == nodepool.Unknown && !p.platformMayBeEdited() {
+	if baseHasPendingEdit == nodepool.Unknown && p.platformUneditedSinceStop() {
 		return effects
 	}
 
@@ -40,10 +40,15 @@ func (p *pool) withPendingTemplate(effects []effect) []effect {
 	return append(effects, effect{rolls: differs, kind: templateEdit, field: field, reason: reason})
 }
 
+// platformUneditedSinceStop reports whether managedFields show that the platform settings, from which the
+// template is made, were last written before the operator stopped. Then no edit of them is pending.
+func (p *pool) platformUneditedSinceStop() bool { return !p.platformMayBeEdited() }
+
 // withPendingTemplateIfUnreadable handles a base that lacks the deployed template. On the Agent platform,
-// the hash in the template's name still shows which spec it was made from. Elsewhere, only traces of edits do.
+// the hash in the template's name still shows which spec it was made from. On other platforms, a pending
+// edit can only be suspected.
 func (p *pool) withPendingTemplateIfUnreadable(effects []effect) []effect {
-	if p.deployedAgentTemplateNameMatches(p.before) || !p.platformMayBeEdited() {
+	if p.deployedAgentTemplateNameMatches(p.before) || p.platformUneditedSinceStop() {
 		return effects // no edit is pending
 	}
 	if p.deployedAgentTemplateNameMatches(p.after) {
@@ -81,7 +86,8 @@ func withTemplateRestored(effects []effect) []effect {
 	for i, e := range effects {
 		if e.kind == templateEdit && e.rolls == nodepool.Yes {
 			e.kind = ordinaryEdit
-			effects[i] = e.withAnswer(nodepool.No, wording.Unstored(", but the result is the machine template that is already deployed"))
+			appendedClause := wording.Unstored(", but the result is the machine template that is already deployed")
+			effects[i] = e.withAnswer(nodepool.No, appendedClause)
 		}
 	}
 	return effects

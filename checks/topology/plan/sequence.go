@@ -3,9 +3,10 @@ package plan
 import "slices"
 
 // buildSequence returns the edits that upgrade a Cluster with pinned pools, or false if there are none.
-// The schedule names the topology versions (stops) at which pins are added or removed. Between those,
-// the topology takes the shortest path, and pins are raised before they fall too far behind. To go from
-// v1.32.0 to v1.33.0 and remove a pin of v1.31.0 at the end:
+// A pin is a pool's own version, and a stop is an index into s.stops, the topology versions that may be set.
+// The schedule names the stops at which pins are added or removed. Between those, the topology takes the
+// shortest path, and pins are raised before they fall too far behind. To go from v1.32.0 to v1.33.0 and
+// remove a pin of v1.31.0 at the end:
 //
 //	the path to the stop  set the topology version to v1.33.0
 //	at the stop           raise the pin to v1.33.0; then remove it
@@ -19,7 +20,8 @@ func (s *editSearch) buildSequence(schedule pinSchedule) ([]Edit, bool) {
 	pending := stopEdits{pins: s.editPinsAtStart(schedule)}
 	for _, stop := range s.requiredStops(schedule) {
 		if len(pending.pins) > 0 {
-			current.pinsRaisedAt = current.stop // tells the search that raising pins here costs no extra edit
+			// The user edits pins here anyway, so the search may assume that they are raised at no extra cost.
+			current.pinsRaisedAt = current.stop
 		}
 		path, ok := s.shortestPath(current, stop)
 		if !ok {
@@ -74,11 +76,13 @@ func (s *editSearch) appendPathEdits(out []Edit, path []searchState) []Edit {
 
 // appendPinEdits merges pins into the last edit if that changes only other pins, and else adds an edit.
 func appendPinEdits(edits []Edit, pins []PinEdit) []Edit {
-	last := len(edits) - 1
-	switch {
-	case len(pins) == 0:
+	if len(pins) == 0 {
 		return edits
-	case last < 0, !edits[last].Version.IsZero(), edits[last].editsSamePools(pins):
+	}
+	last := len(edits) - 1
+	lastEditsOnlyPins := last >= 0 && edits[last].Version.IsZero()
+	canMerge := lastEditsOnlyPins && !edits[last].editsSamePools(pins)
+	if !canMerge {
 		return append(edits, Edit{Pins: pins})
 	}
 	edits[last].Pins = append(edits[last].Pins, pins...)

@@ -19,6 +19,7 @@ func (k *Kind) Compare(old, changed State, now time.Time) Verdict {
 		// Only what Cluster API requires of every provider is known.
 		return k.contract.Compare(old, changed, now)
 	}
+	// vars are what the CEL conditions in k can read. As in a CRD's rules, self is new and oldSelf is old.
 	vars := variables{self: k.normalize(changed), oldSelf: k.normalize(old), cluster: old.Cluster, name: stringAt(changed.Object, "metadata.name")}
 	vars.poolAnnotations, _ = valueAt(changed.MachinePool, "metadata.annotations").(Object)
 
@@ -48,8 +49,9 @@ func (k *Kind) compareFields(old, changed Object, vars variables, now time.Time)
 		// A field that a live object has and the manifest lacks may be a webhook's default, and no edit.
 		oldIsLive := valueAt(old, "metadata.resourceVersion") != nil
 		mayBeDefault := oldIsLive && d.to == nil
+		providerDefersEdit := rule.IgnoredUntil != "" // for example, until the next rollout
 		switch {
-		case rule.IgnoredUntil != "" && !mayBeDefault:
+		case providerDefersEdit && !mayBeDefault:
 			verdict.Ignored = append(verdict.Ignored, IgnoredEdit{Path: c.Path, Until: rule.IgnoredUntil, Note: rule.Note})
 		case c.Effect == None: // dropped below
 		case c.Effect == Scheduled:
@@ -143,14 +145,17 @@ func topicOf(p path) Topic {
 func effectOfRolloutTime(d difference, created, now time.Time) (Effect, time.Time) {
 	from, to := parseTime(d.from), parseTime(d.to)
 	// The machines date from the object's creation, or from the old rollout time if that has passed.
-	alreadyRolledSince := !from.After(now) && !to.After(from)
-	machinesAreOlder := to.After(created) && !alreadyRolledSince
+	machinesCreated := created
+	if oldTimeHasPassed := !from.After(now); oldTimeHasPassed && from.After(created) {
+		machinesCreated = from
+	}
+	isInFuture := to.After(now)
 	switch {
 	case to.IsZero() && !isZero(d.to): // not a timestamp
 		return Unknown, time.Time{}
-	case to.After(now) && !to.Equal(from): // a new time in the future
+	case isInFuture && !to.Equal(from):
 		return Scheduled, to.UTC()
-	case !to.After(now) && machinesAreOlder:
+	case !isInFuture && machinesCreated.Before(to):
 		return Replace, time.Time{}
 	}
 	return None, time.Time{}

@@ -17,27 +17,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
-// applyOverrideFiles merges the .argocd-source*.yaml files of a folder into a source.
+// applyOverrideFiles returns an Application's spec.source with the overrides that Argo CD finds in its
+// folder. For the Application argocd/shop, these are merge patches in .argocd-source.yaml,
+// .argocd-source-shop.yaml and .argocd-source-argocd_shop.yaml. s has the repository's files.
 func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source model.Value) model.Value {
-	def := r.Definition()
-	for _, suffix := range []string{"", "-" + def.Name, "-" + def.Namespace + "_" + def.Name} {
+	app := r.Definition()
+	for _, suffix := range []string{"", "-" + app.Name, "-" + app.Namespace + "_" + app.Name} {
 		name := path.Join(dir, ".argocd-source"+suffix+".yaml")
 		if !s.Tree.IsFile(name) {
 			continue
 		}
-		r.Read(s, name)
+		r.Read(s, name) // records the file as an input of the Application
 		f := r.Graph.Store().File(s.Tree, name)
-		if f.Err == nil && !f.Document().Exists() {
+		if isEmptyFile := f.Err == nil && !f.Document().Exists(); isEmptyFile {
 			continue
 		}
-		original, _ := manifest.ToJSON(source) // merging fails without it
+		original, _ := manifest.ToJSON(source) // an error here or below makes MergePatch fail
 		patch, _ := manifest.ToJSON(f.Document())
 		merged, err := jsonpatch.MergePatch(original, patch)
 		if err != nil || f.Err != nil {
 			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(model.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
 			continue
 		}
-		source = r.Graph.Parse(name, merged, 0).Document()
+		const withoutPositions = 0
+		source = r.Graph.Parse(name, merged, withoutPositions).Document()
 	}
 	return source
 }
@@ -75,7 +78,8 @@ func isZero(key string, v model.Value) bool {
 	case key == "jsonnet":
 		return len(v.Find("extVars").Items())+len(v.Find("tlas").Items())+len(v.Find("libs").Items()) == 0
 	case v.IsScalar():
-		return v.Text() == "" || poolspec.Text(v) == "false" || !v.Exists()
+		isFalse := poolspec.Text(v) == "false" // in any YAML spelling, such as no
+		return v.Text() == "" || isFalse || !v.Exists()
 	}
 	return v.Blank()
 }

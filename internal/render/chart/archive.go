@@ -43,25 +43,26 @@ func IsCandidate(g *render.Graph, c discover.Candidate) bool {
 func archiveDestination(g *render.Graph, name string) string {
 	thisChart := packagedChart(g, name)
 	ownVersion, err := version.NewVersion(thisChart.Version())
-	entries, _ := g.Tree.ReadDir(path.Dir(name)) // it holds the archive
+	hasValidVersion := err == nil
+	entries, _ := g.Tree.ReadDir(path.Dir(name)) // the archive was just read from there
 	for _, entry := range entries {
 		other := packagedChart(g, path.Join(path.Dir(name), entry.Name()))
 		if other == nil || other.Name() != thisChart.Name() {
 			continue
 		}
-		if err != nil { // without a valid version, it cannot be the newest
+		if !hasValidVersion { // so it cannot be the newest
 			return path.Base(name)
 		}
-		if v, invalid := version.NewVersion(other.Version()); invalid == nil && v.GreaterThan(ownVersion) {
+		if otherVersion, err := version.NewVersion(other.Version()); err == nil && otherVersion.GreaterThan(ownVersion) {
 			return path.Base(name)
 		}
 	}
 	return "packaged " + thisChart.Name()
 }
 
-// packagedTemplateGaps makes the gate ask for the real values if a new archive changes a template for
-// machines, or a helper. Rendering with the defaults need not show such a change, so the gap has a digest
-// of their text, which is compared between the revisions.
+// packagedTemplateGaps handles a new archive that edits a template for machines, or a helper. Rendering with
+// the default values need not show that edit. So it returns a gap, a part whose output is unknown, with a
+// digest of those templates. If the digest differs between the revisions, the gate asks for the real values.
 func packagedTemplateGaps(g *render.Graph, name string, c *helm.Chart) []render.Gap {
 	machines, templates := surveyOf(g, c).machineTemplates, c.Templates()
 	if len(machines) == 0 {
@@ -73,5 +74,6 @@ func packagedTemplateGaps(g *render.Graph, name string, c *helm.Chart) []render.
 			texts = append(texts, templates[template])
 		}
 	}
-	return []render.Gap{valuesGap(name, 1, "the chart's templates change, and with values other than the defaults the edit may replace machines", manifest.Hash(texts...))}
+	const line = 1
+	return []render.Gap{valuesGap(name, line, "the chart's templates change, and with values other than the defaults the edit may replace machines", manifest.Hash(texts...))}
 }

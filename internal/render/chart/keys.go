@@ -49,7 +49,8 @@ type templatePicker func(templatesByName map[string]string) []string
 func keysInTree(g *render.Graph, t *revision.Tree, dir string, files []string, pick templatePicker) *valuesfile.Chart {
 	templates := map[string]string{}
 	for _, file := range files {
-		visitTexts(t, file, 0, func(name, text string) {
+		const archiveDepth = 0
+		visitTexts(t, file, archiveDepth, func(name, text string) {
 			if strings.Contains("/"+name, "/templates/") {
 				templates[file+name] = text // file may be a packaged subchart with many templates
 			}
@@ -81,9 +82,11 @@ func findKeys(g *render.Graph, texts []string, defaults, metadata []byte) *value
 		return nil
 	}
 
+	const withoutPositions = 0
 	keys := new(valuesfile.Chart)
-	keys.AddFile(valuesfile.Read(g.Parse("values.yaml", defaults, 0), defaults))
-	for _, dependency := range g.Parse(discover.ChartFile, metadata, 0).Document().Find("dependencies").Items() {
+	keys.AddFile(valuesfile.Read(g.Parse("values.yaml", defaults, withoutPositions), defaults))
+	chartYAML := g.Parse(discover.ChartFile, metadata, withoutPositions).Document()
+	for _, dependency := range chartYAML.Find("dependencies").Items() {
 		keys.AddSubchart(cmp.Or(dependency.Find("alias").Text(), dependency.Find("name").Text()))
 	}
 	for _, text := range texts {
@@ -94,7 +97,7 @@ func findKeys(g *render.Graph, texts []string, defaults, metadata []byte) *value
 
 var calledTemplate = regexp.MustCompile(`\b(?:include|template)\s+"([^"]*)"`)
 
-// machineTemplates lists the templates that may give something machine-related, with the named
+// machineTemplates lists the templates that may output a machine-related object, with the named
 // templates that they call. It is empty if the chart has no such object.
 func machineTemplates(templates map[string]string) []string {
 	all := slices.Collect(maps.Values(templates))
@@ -102,10 +105,11 @@ func machineTemplates(templates map[string]string) []string {
 		return nil
 	}
 
-	related := manifest.Definitions // a Flux or Argo CD object may pass values on to a chart with pools
+	const gitOpsObjects, configMapsAndSecrets = manifest.Definitions, manifest.Values
+	related := gitOpsObjects // a Flux or Argo CD object may pass values on to a chart with pools
 	mentionsHyperShift := func(text string) bool { return strings.Contains(text, wellknown.HyperShiftGroup) }
 	if slices.ContainsFunc(all, mentionsHyperShift) {
-		related |= manifest.Values // NodePools refer to ConfigMaps and Secrets
+		related |= configMapsAndSecrets // NodePools refer to them
 	}
 
 	direct := lists.Filter(all, func(text string) bool {

@@ -56,15 +56,15 @@ func (a *lookupAnswers) get(call partial.Call) partial.Answer {
 }
 
 // record makes the answers to some calls an input of the unit, and returns their digest.
-func (a *lookupAnswers) record(calls []partial.Call) (answered string) {
+func (a *lookupAnswers) record(calls []partial.Call) (digest string) {
 	for _, call := range calls {
 		if found := a.get(call); found.Known {
 			text, _ := json.Marshal(found) // it was decoded from JSON
-			answered = manifest.Hash(answered, fmt.Sprint(call), string(text))
+			digest = manifest.Hash(digest, fmt.Sprint(call), string(text))
 		}
 	}
-	a.recipe.StepState.RecordLookupResults(answered)
-	return answered
+	a.recipe.StepState.RecordLookupResults(digest)
+	return digest
 }
 
 // setByServer are the fields that a manifest does not show.
@@ -88,9 +88,9 @@ func answerLookup(r *render.Recipe, call partial.Call) partial.Answer {
 		return partial.Answer{}
 	}
 	inCluster := dumpOf(g).answer(call)
-	getLive := clusterOf(g).Get
-	targetsConnectedCluster := getLive != nil && r.Destination() == ""
-	if !inCluster.Known && targetsConnectedCluster {
+	getLive := clusterOf(g).Get // nil without a connection
+	installsInSameCluster := r.Destination() == ""
+	if !inCluster.Known && getLive != nil && installsInSameCluster {
 		inCluster = getLive(call)
 	}
 
@@ -147,8 +147,9 @@ func dumpOf(g *render.Graph) *dump {
 	})
 }
 
-// shouldRenderChart prevents recursion and downloads while a `lookup` is being answered. To find the
-// object, the repository is rendered once more, as a "catalog". That includes only self-contained charts.
+// shouldRenderChart prevents recursion and downloads while a `lookup` is being answered. To find out whether
+// git has the object, the repository is rendered once more, as a catalog of its objects. That render skips
+// the charts that need a download, or that call `lookup` themselves.
 func shouldRenderChart(g *render.Graph, c *Chart) bool {
 	if !g.IsCatalog() {
 		return true

@@ -16,7 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
-// Render renders a release as `helm template` does. Its error is a fault (see AsFault) or that of ctx.
+// Render renders a release as `helm template` does. Its error is a fault of the chart, or that of ctx.
 //
 // It also finds the output that may differ in the real release:
 //
@@ -55,6 +55,8 @@ type chosenRun struct {
 	evaluationFailure string
 }
 
+// runEngineOrEvaluator takes the result of Helm's engine, unless unknown inputs may change it. It then takes
+// the evaluator's, and falls back to the engine's if the evaluator fails.
 func (c *Chart) runEngineOrEvaluator(ctx context.Context, release Release) (chosenRun, error) {
 	evaluate := sync.OnceValues(func() (*rendering, error) { return c.evaluate(ctx, release, runOptions{}) })
 
@@ -161,15 +163,23 @@ func hasSamePosition(a *manifest.Error, other error) bool {
 
 // needsEvaluation reports whether unknown inputs may change the engine's result or avert its error.
 func (r *rendering) needsEvaluation(release Release, err error) bool {
-	if err != nil && !r.failedToExecute {
-		return false
+	if failedBeforeExecution := err != nil && !r.failedToExecute; failedBeforeExecution {
+		return false // as for a syntax error
 	}
 	if r.lacksAnswer || release.hidesValues() {
 		return true
 	}
-	// A value can hold a template.
-	usesCapabilities := r.mentions("Capabilities") || r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
-	return usesCapabilities && (release.UnknownKubeVersion || release.OtherAPIs != NotServed)
+	mayServeUnlistedAPIs := release.OtherAPIs != NotServed
+	capabilitiesAreUnknown := release.UnknownKubeVersion || mayServeUnlistedAPIs
+	return capabilitiesAreUnknown && r.mayReadCapabilities(release)
+}
+
+// mayReadCapabilities searches the templates, and also the values if `tpl` may run those as templates.
+func (r *rendering) mayReadCapabilities(release Release) bool {
+	if r.mentions("Capabilities") {
+		return true
+	}
+	return r.mentions("tpl") && strings.Contains(fmt.Sprint(release.Values, r.chart.Values), ".Capabilities")
 }
 
 // evaluatorReplacesEngine reports whether a successful evaluation makes a run of the engine needless.

@@ -6,27 +6,36 @@ import (
 	"strings"
 )
 
-// endLine adds the finished line of template output to the document, under the path of its YAML field.
-// That field then depends on the line's unknown values, and on its guards: the unknown conditions of the
-// branches around it. Lines of untaken branches are recorded too, but stay out of the document's text.
+// endLine adds the finished line of template output to the document, under the path of its YAML field:
+//
+//	{{- if .on }}
+//	password: {{ .secret }}
+//	{{- end }}
+//
+// If both values are unknown, the field password depends on .secret, and on its guard, the condition .on.
+// Rendering goes on with made-up stand-ins for them. If the stand-in for .on is false, the branch is not
+// taken. Its line then stays out of the document's text, but is recorded, since the real value may be true.
 func (c *cursor) endLine() {
 	// White space is content in a multi-line scalar, so even a branch that adds nothing else counts.
-	if c.scalarIsOpen && isBlank(c.line.renderedText) && len(c.guards) > 0 {
+	isBlankInScalar := c.scalarIsOpen && isBlank(c.line.renderedText)
+	isIndentedInScalar := c.continuesScalar(indentOf(c.line.renderedText))
+	if isBlankInScalar && len(c.guards) > 0 {
 		c.addGuardsToLine()
 	}
-	if c.continuesScalar(indentOf(c.line.renderedText)) {
-		c.applyInlineBoundaries()
+	if isIndentedInScalar {
+		c.applyInlineBoundaries() // trailing spaces count too, and so does the place of an {{ end }} among them
 	}
 
 	l := c.line
 	l.notTaken = c.notTaken
-	l.inMultilineScalar = c.scalarIsOpen && isBlank(l.renderedText) || c.continuesScalar(indentOf(l.renderedText))
+	l.inMultilineScalar = isBlankInScalar || isIndentedInScalar
 	c.line = pendingLine{}
 	c.lineCount++
 	if !c.notTaken {
 		c.draft.text.WriteString(l.renderedText + "\n")
 	}
 	c.placeLine(l)
+	// With the real values, the next lines may be nested below a key of an untaken branch.
 	c.untakenParents = append(c.untakenParents, l.untakenParents...)
 }
 
@@ -46,7 +55,7 @@ func (c *cursor) classifyLine(l *pendingLine, indent int) lineKind {
 	startsWithUnknown := len(l.leadingUnknowns) > 0
 	if l.inMultilineScalar {
 		switch {
-		case blank && !l.hasContent:
+		case blank && !l.hasContent: // an unknown value is content, even if its stand-in is blank
 			return blankScalarLine
 		case blank && startsWithUnknown && !c.continuesScalar(indent): // real text would end the scalar
 			return unknownFieldsLine
@@ -79,6 +88,7 @@ func (c *cursor) placeLine(l pendingLine) {
 		l.path = c.currentPath()
 	case fieldLine:
 		content := l.renderedText[indent:]
+		// An untaken list item must not shift the indexes of the rendered ones.
 		isUntakenItem := l.hasContent && c.notTaken && !l.continuesTakenItem
 		parent = c.enterField(indent, content, isUntakenItem, l.firstGuards)
 		c.closeUntakenParents(indent, isItem(content))
@@ -97,7 +107,7 @@ func (c *cursor) placeLine(l pendingLine) {
 // gets a line without text.
 func (c *cursor) recordLine(l pendingLine, parent []string) {
 	l.fullPath = l.path
-	l.path = cutAtUntakenItem(l.path)
+	l.path = cutAtUntakenItem(l.path) // the untaken items of a list have no index, and count as one field
 	c.draft.lines = append(c.draft.lines, l.line)
 
 	// `{{ .secret }}: 1` may set any field of the parent.
@@ -124,9 +134,11 @@ func (c *cursor) recordDependencies(path []string, guards []dependency, values .
 	c.draft.lines = append(c.draft.lines, l)
 }
 
-// listPosition records how many items precede an untaken list item, which has no index.
+// listPosition is for a line that may add list items with the real values. They have no index, so it returns
+// how many items precede them in each enclosing list. Moving the line then counts as a change.
 func (c *cursor) listPosition(l pendingLine, indent int) (dependencies []dependency) {
-	if !c.notTaken && len(l.leadingUnknowns) == 0 {
+	mayAddItems := c.notTaken || len(l.leadingUnknowns) > 0
+	if !mayAddItems {
 		return nil
 	}
 	for _, level := range c.levels {

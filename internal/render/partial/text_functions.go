@@ -12,6 +12,9 @@ import (
 // `include "labels" . | nindent 4`, one unknown label must not make the others unknown, so these work on
 // the pieces of a Text: literals, unknown values, and the starts and ends of branches on such values.
 // handled is false for any other call.
+//
+// The real text of an unknown piece cannot be compared between revisions. Instead, its id is a digest of how
+// the value is computed, and its layout lists the indenting and trimming that was applied to it.
 func (e *Evaluator) textFunction(name string, args []any) (result any, handled bool, err error) {
 	switch n := len(args); {
 	case name == "include" && n == 2:
@@ -19,11 +22,11 @@ func (e *Evaluator) textFunction(name string, args []any) (result any, handled b
 	case name == "tpl" && n == 2:
 		result, err = e.tpl(args[0], args[1])
 	case n == 0 || e.isFullyKnown(args[n-1]):
-		return nil, false, nil
+		return nil, false, nil // The piped value is known, so the real function can run.
 	case (name == "toYaml" || name == "toJson") && n == 1:
 		result, err = e.encode(name, args[0])
 	case !isSymbolic(args[n-1]):
-		return nil, false, nil
+		return nil, false, nil // It is a map or list with unknown entries, and the functions below take text.
 	case slices.Contains([]string{"fromYaml", "fromYamlArray", "fromJson", "fromJsonArray"}, name) && n == 1:
 		result, err = e.decode(name, args[0])
 	case name == "toString" && reflect.TypeOf(args[0]) == reflect.TypeFor[Text]():
@@ -42,8 +45,7 @@ func (e *Evaluator) textFunction(name string, args []any) (result any, handled b
 	return result, true, err
 }
 
-// indent models `indent` and `nindent`. The real text of an unknown piece cannot be indented here, so the
-// step is noted in its layout, which enters the digest by which revisions are compared.
+// indent models `indent` and `nindent`.
 func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	e.budget.CheckSize(float64(width))
 	pad := strings.Repeat(" ", width)
@@ -70,7 +72,8 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 // of the unknown values and branches at that end, where an edit of it still changes the digest.
 func trim(t Text) Text {
 	t = slices.Clone(t)
-	if len(t) == 1 && t[0].kind == unknownPiece && t[0].layout == "" {
+	isBareUnknown := len(t) == 1 && t[0].kind == unknownPiece && t[0].layout == ""
+	if isBareUnknown { // `.secret | trim` is just another unknown value
 		t[0].text, t[0].id = strings.TrimSpace(t[0].text), hash("trim", t[0].id)
 		return t
 	}
@@ -93,26 +96,28 @@ func trim(t Text) Text {
 
 // trimOneSide trims the pieces in the given order, up to the first one that certainly has text.
 func trimOneSide(t Text, order []int, side string, cut func(string, func(rune) bool) string) {
-	isTaken := t.takenPieces()
-	trimming := true // until rendered text is reached
-	depth := 0       // not 0 within a branch, in either direction
-	var uncertainPieces []int
-	removed := "" // the white space that the real text may keep, each with its place
+	isRendered := t.takenPieces() // false within a branch that is not taken
+	trimming := true              // until rendered text is reached
+	depth := 0                    // not 0 within a branch, in either direction
+	var uncertainPieces []int     // the indexes of the unknown values and branches so far
+	removed := ""                 // the white space that the real text may keep, each with its place
 	for _, i := range order {
 		p := &t[i]
 		depth += p.kind.depthChange()
 		if p.kind == unknownPiece || p.kind == branchStart {
 			uncertainPieces = append(uncertainPieces, i)
 		}
-		if trimming && isTaken[i] {
+		if trimming && isRendered[i] {
 			kept := cut(p.text, unicode.IsSpace)
-			if p.kind == literalPiece && (len(uncertainPieces) > 0 || depth != 0) {
-				removed += strconv.Itoa(len(uncertainPieces)) + strconv.Quote(strings.Replace(p.text, kept, "", 1))
+			realTextMayKeepIt := len(uncertainPieces) > 0 || depth != 0
+			if p.kind == literalPiece && realTextMayKeepIt {
+				place, whiteSpace := len(uncertainPieces), strings.Replace(p.text, kept, "", 1)
+				removed += strconv.Itoa(place) + strconv.Quote(whiteSpace)
 			}
 			p.text = kept
 			trimming = kept == ""
 		}
-		if p.kind == literalPiece && depth == 0 && !isBlank(p.text) {
+		if certainlyHasText := p.kind == literalPiece && depth == 0 && !isBlank(p.text); certainlyHasText {
 			break
 		}
 	}

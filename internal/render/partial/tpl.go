@@ -9,16 +9,18 @@ import (
 
 // tpl evaluates Helm's `tpl`, whose text may be wholly or partly unknown.
 //
-// Text from an unreadable input is assumed to have no {{ actions }}, so `tpl .secret .` is just .secret.
-// If visible text with actions went into the value, its stand-in is run as the likely template, and a
-// second branch covers the case that the real text differs.
+// An unknown value has a stand-in, with which rendering goes on: its probable value, or else arbitrary filler.
+//
+//   - Text from an unreadable input is assumed to have no {{ actions }}, so `tpl .secret .` is just .secret.
+//   - Suppose that values.yaml sets name to "{{ .Release.Name }}", and an unreadable Secret may override it.
+//     The result then has two alternatives: the output of that stand-in, and an unknown value.
 func (e *Evaluator) tpl(source, dot any) (any, error) {
 	switch source := e.narrowToBranch(source).(type) {
 	case string:
 		return e.tplString(source, dot)
-	case *choice:
+	case *choice: // one of two values, depending on an unknown condition
 		return e.evalEachAlternative(source, func(side any) (any, error) { return e.tpl(side, dot) })
-	case Text:
+	case Text: // literal text with unknown parts
 		u := source.summary()
 		u.standInIsFiller = false // its literal parts are worth running, even with filler between them
 		return e.tplUnknown(source, u, dot)
@@ -31,7 +33,9 @@ func (e *Evaluator) tpl(source, dot any) (any, error) {
 // tplUnknown takes the text both as it was given, and summarized as one unknown value.
 func (e *Evaluator) tplUnknown(source any, summary *unknown, dot any) (any, error) {
 	standIn, _ := summary.standIn.(string)
-	mayHaveActions := summary.causes.tplActions.has(actionsOutsideStandIn) || strings.Contains(standIn, "{{")
+	// tplActions says which {{ actions }} may have gone into the value, even if its stand-in does not show them.
+	mayHaveHiddenActions := summary.causes.tplActions.has(actionsOutsideStandIn)
+	mayHaveActions := mayHaveHiddenActions || strings.Contains(standIn, "{{")
 	if !mayHaveActions {
 		return source, nil
 	}
@@ -45,13 +49,16 @@ func (e *Evaluator) tplUnknown(source any, summary *unknown, dot any) (any, erro
 // if the text may have actions that running the stand-in has not covered.
 func (e *Evaluator) tplOtherThanStandIn(text *unknown, dot any) *unknown {
 	actions := text.causes.tplActions
-	if !actions.has(actionsOutsideStandIn) {
+	if mayHaveHiddenActions := actions.has(actionsOutsideStandIn); !mayHaveHiddenActions {
 		output := deriveUnknown(text, "tpl")
 		output.causes = output.causes.withoutActions()
 		return output
 	}
-	modifiesMaps := actions.has(modifyingActions) || actions.has(callingActions) && e.anyTemplateModifiesMaps()
-	return e.skipTemplate(text, dot, modifiesMaps)
+
+	// Hidden actions cannot be run, so the output depends on all that they can read. They may also modify
+	// a map in dot, as `set` does, or `include` a template that does.
+	mayModifyMaps := actions.has(modifyingActions) || (actions.has(callingActions) && e.anyTemplateModifiesMaps())
+	return e.skipTemplate(text, dot, mayModifyMaps)
 }
 
 // tplString runs a known text. Its definitions last only for this call.

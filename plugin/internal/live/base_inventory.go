@@ -76,7 +76,8 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 		return pruneInventory{}, err
 	}
 	// The listing has only metadata or names, so read the pruned objects in full.
-	pruned := lists.Filter(found.Undelivered(desired), func(o *model.Object) bool { return !isGitOpsKind(o.GroupKind()) })
+	noLongerDesired := found.Undelivered(desired)
+	pruned := lists.Filter(noLongerDesired, func(o *model.Object) bool { return !isGitOpsKind(o.GroupKind()) })
 	pruned = append(pruned, cascadeDeleted(pruned, found.PoolsOfOtherUnits)...)
 	reading, err = c.FollowAll(ctx, lists.Map(pruned, (*model.Object).Reference), "")
 	if err != nil {
@@ -107,7 +108,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	var gitOpsGroups []string
 	namespaces := lists.Map(desired.All(), func(o *model.Object) string { return o.Namespace })
 	for _, u := range units {
-		if !inventory.IsOwner(u) {
+		if tracksItsObjects := inventory.IsOwner(u); !tracksItsObjects {
 			continue
 		}
 		gitOpsGroups = append(gitOpsGroups, u.Definition.Group())
@@ -127,13 +128,14 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 		if !isGitOps && !isPool {
 			continue
 		}
-		if !r.List || listed[r.String()] {
+		if mayList := r.List; !mayList || listed[r.String()] {
 			continue
 		}
 		listed[r.String()] = true
 		r.Metadata = isPool // The labels of a pool are enough.
 		r.Primary = false   // A forbidden list is no error,
 		r.Optional = true   // and neither is a missing CRD.
+		// If the list across all namespaces is forbidden, those of the manifests are listed.
 		out = append(out, source.Listing{Resource: r, Otherwise: namespaces})
 	}
 	return out
@@ -155,9 +157,9 @@ func cascadeDeleted(pruned, otherPools []*model.Object) []*model.Object {
 	return out
 }
 
-// mayHideDeletion reports whether the forbidden list of a kind may hide the deletion of a pool. That of
-// clusters or pools always may. That of HelmReleases, for example, may only if one of otherPools is
-// labelled as part of a HelmRelease, which could be one that the change removes.
+// mayHideDeletion reports whether a deleted pool may go unnoticed because listing a kind is forbidden.
+// That is always so for clusters and pools. For a GitOps kind such as HelmRelease, it is so only if one of
+// otherPools is labelled as part of a HelmRelease, which could be one that the change removes.
 func mayHideDeletion(refused model.GroupKind, otherPools []*model.Object) bool {
 	if !isGitOpsKind(refused) {
 		return kinds.HasVerdict(refused)

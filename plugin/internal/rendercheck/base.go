@@ -40,28 +40,32 @@ func (b Base) Damaged() bool {
 	if b.Unavailable == nil {
 		return false
 	}
-	return b.origin == renderedWithoutVersion || !isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored, errNotCommitted, source.ErrAbsent)
+	versionIsUnreadable := b.origin == renderedWithoutVersion
+	chartDoesNotRender := isAny(b.Unavailable, helm.ErrChart, helm.ErrNotVendored)
+	outputIsNotCommitted := isAny(b.Unavailable, errNotCommitted, source.ErrAbsent)
+	fileIsUnreadable := !chartDoesNotRender && !outputIsNotCommitted
+	return versionIsUnreadable || fileIsUnreadable
 }
 
 // ReadBase returns the output before a change, for one RenderPin file. A pin names a chart or rendered files,
-// and lists cases, which are sets of inputs such as Helm values. head and pin are the file and its content after
-// the change, and base and basePin before it. If the change adds the file, basePin is nil.
+// and lists cases, which are sets of inputs such as Helm values. If the change adds the file, basePin is nil.
 //
 // The change may edit the pin too. The base then gets the pin's new options and cases, so that those edits do
 // not look like changed output.
-func ReadBase(ctx context.Context, head PinFile, pin *render.Pin, base PinFile, basePin *render.Pin) Base {
-	headPin := &loadedPin{head, pin}
+func ReadBase(ctx context.Context, headFile PinFile, headPin *render.Pin, baseFile PinFile, basePin *render.Pin) Base {
+	head := &loadedPin{headFile, headPin}
 	if basePin == nil {
-		return headPin.baseForNewPin(ctx, base)
+		return head.baseForNewPin(ctx, baseFile)
 	}
 
-	earlierPin := &loadedPin{base, basePin}
-	out := earlierPin.renderAsBase(ctx)
-	if out.Side != nil && !hashAlike(pin, basePin) {
-		out.Side = rehashedIfUnchanged(ctx, out.Side, earlierPin, headPin)
+	base := &loadedPin{baseFile, basePin}
+	out := base.renderAsBase(ctx)
+	// An edit of ignorePaths or openEmbedded gives the same output another fingerprint.
+	if out.Side != nil && !hashAlike(headPin, basePin) {
+		out.Side = rehashedIfUnchanged(ctx, out.Side, base, head)
 	}
 	if out.Unavailable == nil {
-		out.Side = WithNewCases(ctx, out.Side, head, pin, base, basePin)
+		out.Side = WithNewCases(ctx, out.Side, headFile, headPin, baseFile, basePin)
 	}
 	return out
 }
@@ -112,7 +116,8 @@ func checkCommitted(base *render.Side, pinned *render.Pinned) error {
 	if pinned == nil || base.Version.Text() != pinned.Side().Version.Text() {
 		return nil // the stored digests, if any, are for another version
 	}
-	// An older pin omits scripts and other files, which must not make up for missing documents.
+	// A pin from an older release has no digests of scripts and other files that are not manifests.
+	// HeadAgainst then leaves those out, so that they do not make up for missing documents.
 	documentsThatPinCovers := (&render.Comparison{Head: base}).HeadAgainst(pinned.Side())
 	for _, output := range documentsThatPinCovers.Outputs {
 		if len(output.Documents) < len(pinned.Documents[output.Case]) {

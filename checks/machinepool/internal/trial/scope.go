@@ -65,7 +65,7 @@ func (s *scope) evaluateAll() {
 }
 
 // value evaluates a whole argument. If that fails, it records the failure and returns an unknown value,
-// so that its users do not fail too.
+// so that its users do not fail too. names binds the block's own names, such as count and each.
 func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Value {
 	v, read, diags := s.evaluateTracked(expr, names)
 	if !diags.HasErrors() {
@@ -81,13 +81,14 @@ func (s *scope) value(expr hclsyntax.Expression, names *hcl.EvalContext) cty.Val
 	return cty.DynamicVal
 }
 
-// recordFailure adds a failure to the current declaration. read holds the dependencies of the failing
-// expression.
+// recordFailure adds a failure to the declaration that is being evaluated. read has what the failing
+// expression itself has read, which may be less than the whole declaration has.
 func (s *scope) recordFailure(cause Cause, at hcl.Range, reason string, read dependencySet) {
 	c := s.run.currentDeclaration
 	c.failures = append(c.failures, Failure{Cause: cause, At: at, Subject: c.subject, Reason: reason, dependencies: c.dependencies, exprDependencies: read})
 }
 
+// checkConditions records each validation or precondition that is false, or cannot be decided.
 func (s *scope) checkConditions(conditions []hclsyntax.Expression, names *hcl.EvalContext) {
 	for _, condition := range conditions {
 		// Track the condition's dependencies apart from those of its block.
@@ -184,6 +185,7 @@ func (s *scope) outputs(c *module.Call, wanted string) cty.Value {
 		child := s.child(c, i)
 		fields := map[string]cty.Value{}
 		for _, o := range c.Module.Outputs {
+			// In module.NAME[KEY].OUTPUT, the step after the name is a key, so wanted names no output.
 			if c.Repeated() || wanted == "" || wanted == o.Name {
 				fields[o.Name] = child.output(o).value
 			}
@@ -198,6 +200,8 @@ func (s *scope) resolve(t hcl.Traversal, names *hcl.EvalContext) (cty.Value, hcl
 	root := t.RootName()
 	for ; names != nil; names = names.Parent() {
 		if v, bound := names.Variables[root]; bound {
+			// A run that tries both sides of conditionals must know which of them a user can switch. That
+			// includes those in a template file, to which a user's variable is passed under another name.
 			if s.run.exploresBranches() && isUserSettable(names, root) {
 				s.run.recordDependency(readsUserVariables)
 			}

@@ -58,6 +58,9 @@ func (u builtinUsage) union(other builtinUsage) builtinUsage {
 
 // builtinUsageOf classifies the variables that patches read. A read that is not known to be harmless
 // forbids sharing.
+//
+// A read is Within a variable if it is at or below it. It also Touches the variables below itself: a read
+// of builtin.cluster touches builtin.cluster.name.
 func builtinUsageOf(patches model.Value) builtinUsage {
 	var out builtinUsage
 	for _, r := range variableReads(patches) {
@@ -75,10 +78,12 @@ func builtinUsageOf(patches model.Value) builtinUsage {
 	return out
 }
 
-// readsOnlyTopology reports whether a read yields only values from spec.topology. Within means that the
-// read is at or below a variable; Touches also matches a read of its parent.
+// readsOnlyTopology reports whether a read yields only values from spec.topology.
 func readsOnlyTopology(r patchvars.Read) bool {
-	return !r.Touches("builtin") || slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
+	if isUserVariable := !r.Touches("builtin"); isUserVariable {
+		return true
+	}
+	return slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
 }
 
 // variableReads lists the variables that a list of patches, or any part of one, reads.
@@ -131,8 +136,10 @@ func (t *topology) builtinUsage() builtinUsage {
 		}
 	}
 	if oldClass, newClass := t.before.blueprint, t.after.blueprint; oldClass != nil && newClass != nil {
-		// If the change edits how names are written, one duplicate may roll while another does not.
-		out.forbidsSharing = out.forbidsSharing || !reflect.DeepEqual(oldClass.nameUsage, newClass.nameUsage)
+		// If the change edits a naming template, or a patch that writes a name, one duplicate may roll
+		// while another does not.
+		writesNamesDifferently := !reflect.DeepEqual(oldClass.nameUsage, newClass.nameUsage)
+		out.forbidsSharing = out.forbidsSharing || writesNamesDifferently
 	}
 	return out
 }

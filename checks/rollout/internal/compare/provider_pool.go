@@ -32,11 +32,14 @@ func (m *assessment) compareMachinePool(p *pool) outcome {
 
 	oldInfra := m.oldStore.resolve(p.new, InfrastructurePath...)
 	infra := m.newStore.resolve(p.new, InfrastructurePath...)
-	c.old.Cluster, c.new.Cluster = m.trackObject(c, m.clusterSettings(m.oldStore, p.new), m.clusterSettings(m.newStore, p.new))
-	c.old.BootstrapConfig, c.new.BootstrapConfig = m.trackObject(c, m.oldStore.resolve(p.new, bootstrapPath...), m.newStore.resolve(p.new, bootstrapPath...))
+	oldSettings, newSettings := m.clusterSettings(m.oldStore, p.new), m.clusterSettings(m.newStore, p.new)
+	c.old.Cluster, c.new.Cluster = m.trackObject(c, oldSettings, newSettings)
+	oldBootstrap, newBootstrap := m.oldStore.resolve(p.new, bootstrapPath...), m.newStore.resolve(p.new, bootstrapPath...)
+	c.old.BootstrapConfig, c.new.BootstrapConfig = m.trackObject(c, oldBootstrap, newBootstrap)
 	c.old.Object, c.new.Object = m.trackObject(c, oldInfra, infra)
 
-	imageUnknown := infra == nil && c.description.ImageField != ""
+	infraSelectsImage := c.description.ImageField != ""
+	imageUnknown := infra == nil && infraSelectsImage
 	if imageUnknown {
 		c.description = genericMachinePool() // the provider's rules would treat the missing object as empty
 	}
@@ -76,6 +79,7 @@ func (m *assessment) checkInfrastructure(result outcome, p *pool, infra infrastr
 	case infra.new == nil:
 		return result
 	case m.isObjectRefused(infra.new) && result.rolls == No:
+		// Admission rejects only the infrastructure object, so the pool has no refusals of its own.
 		return refused(nil).because(result.causes).scheduled(result.due, result.how)
 	case infra.old == nil:
 		return result.inDoubt(model.NotEvaluated{
@@ -84,7 +88,10 @@ func (m *assessment) checkInfrastructure(result outcome, p *pool, infra infrastr
 			How:     "add " + name + " to --base",
 		})
 	case result.rolls == Yes && !infra.withNewVersion: // the infrastructure alone causes the rollout
-		if note, incomparable := model.WhyIncomparable(withPlaceholderVersions(infra.old, infra.new)); incomparable {
+		// An unresolved variable puts that in doubt, unless it is a version that both sides share,
+		// such as ${KUBERNETES_VERSION}.
+		before, after := withPlaceholderVersions(infra.old, infra.new)
+		if note, incomparable := model.WhyIncomparable(before, after); incomparable {
 			return result.inDoubt(note)
 		}
 	}

@@ -24,13 +24,16 @@ type generatedComparison struct {
 // compareGenerated compares the objects that a ClusterClass topology generates for a pool before and
 // after the change. It uses Cluster API's own logic if it can, or else the data that describes the provider.
 func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison, error) {
-	// Generated templates have random names. In old and changed, those differ only if the content does.
-	old, changed, editedInPlace := engine.AlignedView(before, after)
-	if controller, builtin := rolloutLogicOf(p.Kind); builtin {
-		if engine.Equal(old, changed) {
+	// Generated templates have random names, which would make every pool seem to roll. In oldPool and
+	// newPool, the references have different names only if the content of the templates differs.
+	oldPool, newPool, editedInPlace := engine.AlignedView(before, after)
+	now := p.topology.assessment.Now
+	if controller, isClusterAPIKind := rolloutLogicOf(p.Kind); isClusterAPIKind {
+		if engine.Equal(oldPool, newPool) {
 			return generatedComparison{}, nil
 		}
-		reasons, err := controller.Replaces(old, changed, engine.Observed{}, p.topology.assessment.Now)
+		var noLiveState engine.Observed
+		reasons, err := controller.Replaces(oldPool, newPool, noLiveState, now)
 		return generatedComparison{
 			replaces:   reasons.Replace != "",
 			mayReplace: reasons.Unsure != "",
@@ -40,14 +43,14 @@ func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison,
 	}
 
 	description := p.providerDescription(after)
-	verdict := description.Compare(p.providerState(before, old), p.providerState(after, changed), p.topology.assessment.Now)
+	verdict := description.Compare(p.providerState(before, oldPool), p.providerState(after, newPool), now)
 	out := generatedComparison{due: verdict.Due, strategy: strategyOf(verdict), manualReason: verdict.ManualReason}
 	out.ignored = verdict.Ignored
 	switch {
 	case verdict.Rolls():
-		out.replaces = verdict.Changes[0].Path != ""
+		out.replaces = true
 	case verdict.Effect == provider.Unknown:
-		out.mayReplace = verdict.Changes[0].Path != ""
+		out.mayReplace = true
 	case editedInPlace && !description.Described():
 		out.mayReplace = true // an unknown provider may react to the edit of an object that a MachinePool refers to
 	}

@@ -24,11 +24,12 @@ var imageVersion = Rule{Meta: model.Meta{
 }, Check: func(change *compare.Change, out *model.Sink) {
 	imageOf := oncePerSpec(readImage)
 	for p := range change.AffectedPools() {
-		// The rule rollout/version-without-image reports such a pool.
+		// If a fixed image keeps the new version from replacing any machine, rollout/version-without-image reports it.
 		if keepsImage(p) {
 			continue
 		}
 
+		// An upgrade across several minors has a step for each version at which the pool gets machines.
 		for step := range upgradeSteps(p) {
 			spec := step.machine
 			image := imageOf(spec)
@@ -75,6 +76,7 @@ func changesMinorAt(p compare.Pool, spec *compare.MachineSpec) bool {
 
 // imageHasOldKubelet reports whether an image that the change keeps still has the kubelet of the old version.
 func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provider.Image) bool {
+	// If the ClusterClass lacks a template or has external patches, the real image may be another.
 	imageKnown := image.Field != "" && !spec.IncompleteClass
 	if !imageKnown || hasUnsetVariable(spec.Infrastructure.Manifest, image.Field) {
 		return false
@@ -82,7 +84,8 @@ func imageHasOldKubelet(p compare.Pool, spec *compare.MachineSpec, image provide
 
 	// If the name has another version than the old one, an earlier change already selected the new image.
 	_, otherVersion := provider.OtherImageVersion(spec.Infrastructure.Kind, spec.Infrastructure.Field, p.Before().Version)
-	return otherVersion == "" && toProviderMachine(spec).KubeletSource() == provider.KubeletInImage
+	alreadyHasNewImage := otherVersion != ""
+	return !alreadyHasNewImage && toProviderMachine(spec).KubeletSource() == provider.KubeletInImage
 }
 
 // hasUnsetVariable reports whether a field holds the placeholder of an unresolved variable. o may be nil.

@@ -44,7 +44,8 @@ var missingSecret = Rule{Meta: model.Meta{
 
 	// Pools that the change does not touch may read the removed content too.
 	if s.removesAnything() {
-		for p := range change.OtherPools(func(string) bool { return true }) {
+		inAnyNamespace := func(string) bool { return true }
+		for p := range change.OtherPools(inAnyNamespace) {
 			removed = append(removed, lists.Filter(s.findMissing(p), func(found missingContent) bool { return found.removedByChange })...)
 		}
 	}
@@ -91,16 +92,18 @@ func (s secretsCheck) removalFinding(readers []missingContent) model.Finding {
 
 	// If the old state is a live Secret, others may have written the key, and applying a manifest keeps it.
 	keyOfLiveObject := lost.key != "" && ownership.IsFromCluster(s.before[lost.Reference].object)
-	mayStay := keyOfLiveObject && !kinds.MakesSecret(o.GroupKind())
+	isSealedOrExternalSecret := kinds.MakesSecret(o.GroupKind())
+	keyMayStay := keyOfLiveObject && !isSealedOrExternalSecret
 	// An external patch may remove the reference.
 	certainlyRead := slices.ContainsFunc(readers, func(r missingContent) bool { return !r.pool.HasExternalPatches() })
-	if mayStay || !certainlyRead {
+	if keyMayStay || !certainlyRead {
 		f.Severity = model.Warning
 	}
 	return f
 }
 
 // alreadyMissingFinding reports a pool that reads a key which was already missing before the change.
+// That is an error if the change adds the reference, and otherwise a warning.
 func (s secretsCheck) alreadyMissingFinding(found missingContent) model.Finding {
 	p := found.pool
 	data := s.after[found.Reference]
@@ -131,11 +134,11 @@ func (s secretsCheck) changeAddsReference(found missingContent) bool {
 	before := p.Before()
 	switch {
 	case p.HasExternalPatches():
-		return false
+		return false // A runtime extension may remove the reference.
 	case p.IsCreated():
 		return true
 	case !before.Bootstrap.Known(), before.IncompleteClass:
-		return false
+		return false // The old configuration may have had it too.
 	}
 
 	for _, ref := range s.referencesOf(before) {

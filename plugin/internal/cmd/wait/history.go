@@ -96,17 +96,18 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	head := newest[0]
 
 	base = clone.Commit(ctx, base)
-	// Dirty means that the change is uncommitted, so HEAD counts as an earlier commit.
-	h := arrival.History{
-		Head:  head,
-		Dirty: base == head.ID || source.Differs(ctx, "HEAD", clone.Dir),
-	}
+	// If the base is HEAD itself, the change can only be in the work tree.
+	changeIsUncommitted := base == head.ID || source.Differs(ctx, "HEAD", clone.Dir)
+	h := arrival.History{Head: head, Dirty: changeIsUncommitted}
 	// The clone may get more commits while wait runs, so this search can be repeated.
 	h.FindLater = func(ctx context.Context) []arrival.Commit { return laterCommits(ctx, clone, head.ID, paths) }
 	h.Later = h.FindLater(ctx)
 	h.Precedes = func(ctx context.Context, commit string) bool {
-		// A shallow clone may not connect the base with HEAD.
-		return commit == base || relateCommits(ctx, clone, commit, head.ID) == synced.Contains
+		if commit == base {
+			return true // A shallow clone may not connect the base with HEAD.
+		}
+		headContainsCommit := relateCommits(ctx, clone, commit, head.ID) == synced.Contains
+		return headContainsCommit
 	}
 
 	sinceBase := len(firstParentCommits(ctx, clone, paths, base+"..HEAD"))
@@ -118,7 +119,8 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	h.Truncated = len(commits) > limit
 	for i, commit := range commits[:min(len(commits), limit)] {
 		commit.AfterBase = i < sinceBase
-		if h.Dirty || commit.ID != head.ID {
+		// HEAD itself is earlier only than an uncommitted change.
+		if commit.ID != head.ID || changeIsUncommitted {
 			h.Earlier = append(h.Earlier, commit)
 		}
 	}

@@ -15,7 +15,8 @@ import (
 //	In CI           The chart cannot be fetched, so its pools are unknown. The user approves the HelmRelease.
 //	In the cluster  The chart is rendered, and a pool rolls. The approval of the HelmRelease must count for it.
 //
-// Units are named as "Kind/namespace/name".
+// Units are named as "Kind/namespace/name". subject is what an approval of the pool itself would cover. Its
+// excerpts are the relevant fields of each manifest that shapes the pool's machines.
 func (m *Matcher) matchDeliveringUnit(r rollout.Rollout, subject Subject) (gate.Approval, bool) {
 	for _, unit := range m.deliveringUnits(r, subject) {
 		if answer, matched := m.matchCoveringUnit(unit, r); matched && !m.causedOutsideUnit(unit, r, subject) {
@@ -36,9 +37,10 @@ func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate
 	}
 
 	for _, id := range candidates {
-		if len(m.Ledger.current[id]) == 0 {
+		if approvals := m.Ledger.current[id]; len(approvals) == 0 {
 			continue
 		}
+		// An approval stores a digest of the unit's inputs. A chart with several values files has further ones.
 		digests := []string{m.Change.UnitDigest(id)}
 		if m.ChartDigests != nil {
 			digests = append(digests, m.ChartDigests(definitionOf(r))...)
@@ -46,7 +48,8 @@ func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate
 
 		for _, digest := range digests {
 			covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, unitDigest: digest, excerpts: noExcerpts}
-			if answer, matched = m.match(m.withSupplements(covering)); matched {
+			covering = m.withSupplements(covering) // adds the inputs that are stored apart from the digest
+			if answer, matched = m.match(covering); matched {
 				return answer, true
 			}
 		}
@@ -94,7 +97,7 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 	old := getObject(m.Change.Base, o.Reference())
 	switch {
 	case old == o:
-		return false
+		return false // The manifest is the base's own, so it is not edited.
 	case s.scaleDown != nil && s.scaleDown.Holder == o.Reference():
 		return true // It sets the lower size.
 	case s.Action == ScaleDown:
@@ -104,8 +107,8 @@ func (m *Matcher) contributesToRollout(o *model.Object, r rollout.Rollout, s Sub
 	differs := func(path string) bool {
 		return old == nil || canonical(old.Follow(path)) != canonical(o.Follow(path))
 	}
-	// The list of causes has only the first of the reasons for which a NodePool rolls.
-	if len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind {
+	// r.Because lists the edited fields for which the pool rolls. For a NodePool, it has only the first.
+	if causesAreIncomplete := len(r.Because) == 0 || r.Kind == manifest.NodePool.Kind; causesAreIncomplete {
 		return differs("spec") || differs("data")
 	}
 	// Only the causes are compared, since a live object has defaults that a manifest lacks.

@@ -60,7 +60,7 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	}
 
 	var fields []field
-	toolIgnoresReplicas := o.IgnoresSize()
+	toolIgnoresReplicas := o.IgnoresSize() // as with Argo CD's ignoreDifferences
 	for _, f := range changedFields(old, changed) {
 		newUnreadable := isUnreadableValue(o.RenderedInHead, o.Desired[0], f.new)
 		// In the new manifest, an unreadable value may supply the field that seems to be removed.
@@ -75,8 +75,8 @@ func comparableFields(o *apply.Outcome, schemas *crd.Catalog) []field {
 	return fields
 }
 
-// isContainedIn reports whether a manifest gives every changed field its new value.
-func (e *edit) isContainedIn(o *model.Object) bool {
+// hasNewValuesIn reports whether a manifest gives every changed field its new value.
+func (e *edit) hasNewValuesIn(o *model.Object) bool {
 	for _, f := range e.fields {
 		if !diff.Equal(f.new, f.path.In(o.Value), manifestDiffRules{}) {
 			return false
@@ -108,12 +108,16 @@ func normalized(o *model.Object, schemas *crd.Catalog) *model.Object {
 	if !crd.AffectsMachines(o.GroupKind()) {
 		return o
 	}
-	if o.Version() == "v1beta1" && engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != wellknown.HyperShiftGroup {
+	if o.Version() == "v1beta1" && hasClusterAPIGoType(o) {
 		if o = toV1Beta2(o); o == nil {
 			return nil
 		}
 	}
 	return schemas.For(o).Default(crd.WithCurrentReferences(o))
+}
+
+func hasClusterAPIGoType(o *model.Object) bool {
+	return engine.TypeOf(o.APIVersion, o.Kind) != nil && o.Group() != wellknown.HyperShiftGroup
 }
 
 func toV1Beta2(o *model.Object) *model.Object {
@@ -142,7 +146,7 @@ func isUnreadableValue(rendered []target.DeliveredObject, o *model.Object, v mod
 	path := manifest.SplitPath(v.Path())
 	for _, object := range rendered {
 		for _, unreadable := range object.Opaque {
-			isFieldValue := !unreadable.Guard // a guard only decides whether the object exists
+			isFieldValue := !unreadable.Guard // a Guard is an unknown condition that only decides whether the object exists
 			if isFieldValue && pathsOverlap(path, manifest.SplitPath(unreadable.Field)) {
 				return true
 			}

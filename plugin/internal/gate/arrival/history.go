@@ -54,7 +54,8 @@ type Commit struct {
 	AfterBase bool
 }
 
-// historyOf returns the history that applies to an edit. An uncommitted edit has no date and no later commits.
+// historyOf returns the history that applies to an edit, which is what the change does to one object. If the
+// edit is only in the work tree, neither Head nor a later commit has it, so those are left out.
 func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 	h := f.history
 	if !h.Dirty {
@@ -66,15 +67,18 @@ func (f *Follower) historyOf(ctx context.Context, e *edit) (History, error) {
 	}
 
 	atHead, readable := objects[e.ref]
-	differs := slices.ContainsFunc(atHead.objects, func(o *model.Object) bool { return !e.isContainedIn(o) })
-	if !readable || atHead.absent || differs {
+	manifests := atHead.objects // one for each management cluster that gets the object
+	lacksNewValues := func(o *model.Object) bool { return !e.hasNewValuesIn(o) }
+	isCommitted := readable && !atHead.absent && !slices.ContainsFunc(manifests, lacksNewValues)
+	if !isCommitted {
 		h.Head = Commit{}
 		h.Later = nil
 	}
 	return h, nil
 }
 
-// firstCommitMatching finds the first of the commits whose manifest has the observed values.
+// firstCommitMatching finds the first of the commits whose manifest gives the edited fields the values that
+// were observed in the live object.
 func (f *Follower) firstCommitMatching(ctx context.Context, commits []Commit, observed observation) (_ Commit, found bool, err error) {
 	for _, commit := range commits {
 		objects, err := f.manifestsAt(ctx, commit)
@@ -88,7 +92,8 @@ func (f *Follower) firstCommitMatching(ctx context.Context, commits []Commit, ob
 	return Commit{}, false, nil
 }
 
-// revertOf finds the later commit that reverts an edit, unless the last commit has changed the fields again.
+// revertOf explains a live object that has the values from before an edit. It finds the later commit that
+// reverts the edit, unless the newest commit has changed the fields again.
 func (f *Follower) revertOf(ctx context.Context, withOldValues observation) (_ Commit, found bool, err error) {
 	if len(f.history.Later) == 0 {
 		return Commit{}, false, nil
@@ -119,9 +124,12 @@ func (f *Follower) firstCommitWithout(ctx context.Context, commits []Commit, ref
 	return Commit{}, false, nil
 }
 
-// resolveDefaults decides the fields in state maybeDefault, which the change removes but which still
-// have a value. That is either the default, so the change has arrived, or a value from an earlier
-// commit.
+// resolveDefaults decides the fields in state maybeDefault. Suppose that the change removes "maxSurge: 3", and
+// the live object has maxSurge 1:
+//
+//   - If an earlier commit has 1, the cluster may still be at that commit. The field then has neither its old
+//     nor its new value, but a third one.
+//   - Otherwise 1 is taken to be the default, so the change has arrived.
 func (f *Follower) resolveDefaults(ctx context.Context, current observation) (observation, error) {
 	if !current.anyField(maybeDefault) {
 		return current, nil

@@ -13,6 +13,7 @@ import (
 func (p *poll) delayOfLivePool(pool *Pool, live propagation.Pool) propagation.Delay {
 	switch {
 	case pool.arrivalUnobservable:
+		// A changed Secret, for example, is never read. So wait a while for the pool to change or roll.
 		return p.awaitReaction(live)
 	case pool.Effect == Deleted:
 		return p.delayOfDeletion(pool, live)
@@ -33,6 +34,7 @@ func (p *poll) delayOfDeletion(pool *Pool, live propagation.Pool) propagation.De
 
 // delayOfEdits returns the delay of the first edited object of a pool that can still be expected to arrive.
 func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
+	// The cluster may have gone straight to a later commit, so that no poll saw this one.
 	laterChangeApplied := p.hasEditWithStatus(pool, supersededBeforeSeen)
 	for _, e := range pool.edits {
 		d, delayed := p.delays[e]
@@ -40,12 +42,18 @@ func (p *poll) delayOfEdits(pool *Pool) propagation.Delay {
 		switch {
 		case !delayed: // it has arrived
 		case laterChangeApplied && !exists: // the later change may have removed what this one created
-		case pool.Effect == Unblocked && e.refused && exists: // the edit of an existing template will never be accepted
+		case pool.Effect == Unblocked && e.refused && exists:
+			// The change only lets an earlier rollout go on, as by adding a missing template. This one
+			// exists already, and the API server is expected to refuse its edit.
 		default:
 			return d
 		}
 	}
 	return propagation.Delay{}
+}
+
+func (p *poll) isOvertakenByLaterChange(pool *Pool) bool {
+	return p.hasEditWithStatus(pool, supersededBeforeSeen, appliedThenChanged)
 }
 
 func (p *poll) hasEditWithStatus(pool *Pool, wanted ...editStatus) bool {
@@ -57,6 +65,7 @@ func isDeleting(o *model.Object) bool {
 }
 
 // reportAbsentPool adds to the result a pool that the commit concerns, and that the cluster does not have.
+// A Pool may also stand for all pools of a Cluster, or for all NodePools that use a ConfigMap.
 func (p *poll) reportAbsentPool(pool *Pool) {
 	deletedWhileWaiting := pool.Effect != Created && p.follower.everSeen[pool]
 	switch {
@@ -95,7 +104,7 @@ func (p *poll) reportPoolYetToAppear(pool *Pool) {
 		p.result.Absent[pool.Definition] = d
 	case definition == nil:
 		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotCreated", "it does not exist yet")
-	case pool.lacksEntry(definition) && !p.hasEditWithStatus(pool, supersededBeforeSeen, appliedThenChanged):
+	case pool.lacksEntry(definition) && !p.isOvertakenByLaterChange(pool):
 		// An edit that only removes fields of a topology entry seems to have arrived if the entry is missing.
 		p.result.Absent[pool.Definition] = notArrived(pool.Definition, "NotApplied", "its topology has no pool "+pool.Entry+" yet")
 	case pool.inTopology(): // the topology controller has yet to create it

@@ -61,6 +61,7 @@ func editMissingFromOutput(change *pipeline.Change, name string, machineKinds []
 	return ""
 }
 
+// outputOfReaders returns the rendered objects of the releases and other units that load a file.
 func outputOfReaders(units []*target.Unit, file string) []*model.Object {
 	var out []*model.Object
 	for _, u := range units {
@@ -106,6 +107,7 @@ func (c *objectChange) mayExplain(output *objectChange) bool {
 		return kinds.EmbedsMachineManifest(output.object()) // The template may put the file into a ConfigMap.
 	}
 	if output.action != updated || c.action != updated {
+		// A creation or deletion has no edited fields to compare, so the same action or name must do.
 		return output.action == c.action || output.object().Name == c.object().Name
 	}
 	changed := paths(output.fields)
@@ -151,7 +153,8 @@ func isUnusedChartFile(change *pipeline.Change, name string) bool {
 		if isVariantWith(u, name) && variantShowsEdit(u) {
 			return false // The chart was also rendered with this file as its values, and that shows the edit.
 		}
-		if !change.Files[name].IsUnusedValuesIn(u.Unit) {
+		installsChartWithoutTheseValues := change.Files[name].IsUnusedValuesIn(u.Unit)
+		if !installsChartWithoutTheseValues {
 			return false
 		}
 		templatesMayReadIt = templatesMayReadIt || slices.ContainsFunc(u.Charts(), chart.MayReadFiles)
@@ -160,5 +163,6 @@ func isUnusedChartFile(change *pipeline.Change, name string) bool {
 	if !templatesMayReadIt {
 		return true
 	}
-	return len(changesBetween(outputOfReaders(change.Units.Base, name), outputOfReaders(change.Units.Head, name))) == 0
+	oldOutput, newOutput := outputOfReaders(change.Units.Base, name), outputOfReaders(change.Units.Head, name)
+	return len(changesBetween(oldOutput, newOutput)) == 0
 }

@@ -19,7 +19,8 @@ import (
 //	This release      builds it without the base and its patches. It sees the
 //	                  local pools and the HelmReleases that the kustomization defines, and gates each.
 //
-// Such an approval must cover all that the build now shows.
+// A user who upgrades while such a change is open has only the whole-unit approval. It must therefore count
+// for every pool and HelmRelease that the build now shows.
 
 // mayHaveWholeUnitApprovals reports whether any changed unit may have a whole-unit approval.
 func mayHaveWholeUnitApprovals(change *pipeline.Change) bool {
@@ -75,7 +76,8 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 			return answer
 		}
 	}
-	if hasEditsBeyondRepair(a.gate.change, u) {
+	// The approval of a Kustomization covers a HelmRelease in it, but not an edit of that release's chart.
+	if ownFilesAreEdited := hasEditsBeyondRepair(a.gate.change, u); ownFilesAreEdited {
 		return gate.Approval{}
 	}
 	return approvalOfAll(a.changedSuppliers(u), func(supplier *target.Unit) gate.Approval {
@@ -84,6 +86,7 @@ func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Appro
 }
 
 // changedSuppliers lists the changed units that deliver the definition, the values or the source of u.
+// Parent delivers the first, and Providers the others. OtherSide is u in the other revision.
 func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
 	suppliers := append([]*render.Unit{u.Parent}, u.Providers...)
 	if inBothRevisions(u) {
@@ -120,12 +123,13 @@ func (a approver) formerRequests(u *target.Unit) []approvalRequest {
 		return requests
 	}
 
-	if isControllerManaged(head) {
+	if isControllerManaged(head) { // A Flux or Argo CD object defines it, and the approval names that.
 		add(head.ID, head.ApprovalDigest)
 	}
 	// A Kustomization such as flux-system is defined in its own folder. Without building that folder,
 	// earlier releases did not see the Kustomization, and so named the folder in the approval.
 	if folder, found := head.UnbuiltFolder(); found {
+		// The approval was for one of the folder's missing parts, or for its failed build.
 		for _, gapDigest := range folder.GapDigests {
 			add(folder.ID, manifest.Hash(folder.Approval, gapDigest))
 		}

@@ -16,7 +16,8 @@ type objectExaminer struct {
 	mgmtResults []mgmtResult
 	relations   *relations
 	kapp        *kapp
-	coverage    map[objectKey]verdictCoverage
+	// coverage says for each object how far the verdicts of pools (rolls or not) account for its change.
+	coverage map[objectKey]verdictCoverage
 	// dependencies caches the dependencies of each management cluster, by its index in mgmtResults.
 	dependencies manifest.Memo[int, dependencies]
 }
@@ -34,7 +35,9 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 		c.comparesTwoDumps = management.CameFromAPIServer(c.old) && management.CameFromAPIServer(c.new)
 	}
 
-	f.relations.classify(c)
+	f.relations.classify(c) // sets the role and the relation
+
+	// A hazard is a way to harm machines that do not refer to the object, as by deleting their Namespace.
 	c.hazard = cmp.Or(
 		c.hazard,
 		namespaceHazard(c, f.relations.poolNamespaces),
@@ -44,7 +47,8 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	)
 
 	// The other facts are costly, and no rule reads them for these objects.
-	if c.coverage == ownVerdict || c.role == kinds.Auxiliary || c.isUnrelated() {
+	hasOwnVerdict := c.coverage == ownVerdict // as a pool has
+	if hasOwnVerdict || c.role == kinds.Auxiliary || c.isUnrelated() {
 		return
 	}
 
@@ -68,14 +72,16 @@ func (f *objectExaminer) referrersInAllClusters(c *objectChange, key objectKey) 
 
 		refs := f.dependencies.Get(i, func() dependencies { return findDependencies(mgmt) })
 		here, usedByClassHere := referrersOf(c, mgmt, refs)
-		found = max(found, here) // current outranks excluded, and that outranks former
+		// A pool that refers to it now outranks one that the user excluded, and that outranks a former referrer.
+		found = max(found, here)
 		usedByClass = usedByClass || usedByClassHere
 	}
 	return found, usedByClass
 }
 
-// baseKindOf says what the absence of an object from the base proves. Files that have one object of a kind are
-// taken to have all of them.
+// baseKindOf says how much of the old state is known: all that the cluster has (clusterBase), all of the
+// user's manifests (completeBase), or perhaps only some (partialBase). Files that have one object of a kind
+// are taken to have all of that kind.
 func baseKindOf(mgmt management.Cluster, c *objectChange) baseKind {
 	switch {
 	case mgmt.Change.ComparesRevisions():

@@ -8,12 +8,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
 
-// With --unrelated the user says that a remote chart or base, which is not rendered (a Gap), creates no
-// machines. Its change then passes. This file finds the changes that must fail all the same, because they
-// affect machines that are defined elsewhere:
+// With --unrelated the user says that a remote chart or kustomize resource, which is not rendered (a Gap),
+// creates no machines. Its change then passes. This file finds the changes that must fail all the same,
+// because they affect machines that are defined elsewhere:
 //
 //   - The chart that installs Cluster API, Flux or Argo CD is removed, and its CRDs with it.
-//   - A patch for the remote base targets an object that pools need, such as their Namespace.
+//   - A patch for the remote resource targets an object that pools need, such as their Namespace.
 
 // whyNotUnrelated says how a changed gap may affect pools although it makes none, or returns "".
 func (f *gapFinder) whyNotUnrelated(g Gap) string {
@@ -27,7 +27,8 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 	if f.removesGitOpsToolOfPools(g) {
 		return "it installs the Flux or Argo CD that applies pools, and pruning that tool's CRDs can delete the pools"
 	}
-	for _, link := range g.Unit.ObjectsAtStake(g.Gap) {
+	possiblyChangedObjects := g.Unit.ObjectsAtStake(g.Gap)
+	for _, link := range possiblyChangedObjects {
 		if f.poolsDependOn(g, link) {
 			return "it may change " + describeLink(link) + ", on which pools may depend"
 		}
@@ -36,19 +37,22 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 }
 
 func removesController(g Gap) bool {
-	return g.InBase && g.Unit.LosesController(g.Gap, headOf(g.Unit))
+	changeRemovesGap := g.InBase
+	return changeRemovesGap && g.Unit.LosesController(g.Gap, headOf(g.Unit))
 }
 
-// removesGitOpsToolOfPools reports whether a gap that only the base has installs Flux or Argo CD in a
+// removesGitOpsToolOfPools reports whether a gap that the change removes installs Flux or Argo CD in a
 // cluster where that tool applies pools.
 func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
-	if !g.InBase {
+	if changeRemovesGap := g.InBase; !changeRemovesGap {
 		return false
 	}
 
 	removedAPIGroups := g.Unit.LostGitOpsGroups(g.Gap, headOf(g.Unit))
 	return slices.ContainsFunc(f.change.Units.Base, func(u *target.Unit) bool {
-		if !isControllerManaged(u) || !slices.Contains(removedAPIGroups, u.Definition.Group()) {
+		// Definition is the unit's Kustomization, HelmRelease or Application.
+		losesItsCRD := isControllerManaged(u) && slices.Contains(removedAPIGroups, u.Definition.Group())
+		if !losesItsCRD {
 			return false
 		}
 		return mayBeSameTarget(clusterThatReconciles(u), g.Unit.Target) && f.isKnownToDeliverPools(u)
@@ -56,7 +60,7 @@ func (f *gapFinder) removesGitOpsToolOfPools(g Gap) bool {
 }
 
 // clusterThatReconciles returns the cluster that has the Application or Kustomization itself, which may
-// apply its objects to another.
+// apply its objects to another. That is the destination of its parent, or else the management cluster.
 func clusterThatReconciles(u *target.Unit) target.Key {
 	cluster := target.Key{Folder: u.Target.Folder}
 	if u.ParentUnit != nil && isControllerManaged(u.ParentUnit) {

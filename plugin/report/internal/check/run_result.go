@@ -45,14 +45,15 @@ func (d *Check) runResult(findings []*model.Finding) runResult {
 
 	result := runResult{status: d.runStatus(findings, outcome)}
 	if failing := outcome.Findings; len(failing) > 0 {
+		// Error has the lowest rank.
 		worst := slices.MinFunc(failing, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
 		mistakes := lists.Filter(failing, func(f *model.Finding) bool { return f.Severity == worst.Severity && !isAboutLimit(f) })
 		result.severity, result.failingCount = worst.Severity, len(mistakes)
 	}
 	result.failedChecks = findFailedChecks(findings, result.severity)
 
+	// Now apply the real --fail-on never. It waives the findings, but --require-complete can still fail the run.
 	if d.FailOn == "never" && result.status.isCausedByFinding() {
-		// --require-complete can still fail the run.
 		result.failureWaived = d.outcome(d.FailOn).Status == coverage.Passed
 	}
 	return result
@@ -60,6 +61,7 @@ func (d *Check) runResult(findings []*model.Finding) runResult {
 
 func (d *Check) runStatus(findings []*model.Finding, outcome coverage.Outcome) runStatus {
 	exceedsLimit := func(f *model.Finding) bool { return f.Suppressed == nil && isAboutLimit(f) }
+	hasLimits := d.gated
 	switch {
 	case slices.ContainsFunc(findings, exceedsLimit):
 		return statusBlocked
@@ -67,7 +69,7 @@ func (d *Check) runStatus(findings []*model.Finding, outcome coverage.Outcome) r
 		return statusFailed
 	case outcome.Status != coverage.Passed:
 		return statusIncomplete
-	case d.gated:
+	case hasLimits:
 		return statusAllowed
 	}
 	return statusUngated

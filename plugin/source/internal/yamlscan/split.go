@@ -39,14 +39,15 @@ type splitter struct {
 	maxDocumentBytes int64
 	// maxFileBytes is 0 for no limit.
 	maxFileBytes, bytesRead int64
-	messages                Messages
+	// messages says how to treat the warnings and errors that kubectl wrote into its redirected output.
+	messages Messages
 
 	// The document that is being collected.
 	buf          []byte
 	startLine    int
-	hasContent   bool // something that is no comment was seen
-	hasDirective bool // a %TAG line was seen
-	template     string
+	hasContent   bool   // something that is no comment was seen
+	hasDirective bool   // a %TAG line was seen
+	template     string // becomes chunk.template
 	// preamble is the start of the comments above the content.
 	preamble []byte
 
@@ -179,7 +180,7 @@ func mayEndDocument(line []byte) bool {
 	case '{', byteOrderMark[0]:
 		return true
 	case '-', '.':
-		return line[1] == line[0]
+		return line[1] == line[0] // the start of "---" or "..."
 	}
 	return false
 }
@@ -279,7 +280,8 @@ func (s *splitter) addLine(line []byte) (done bool) {
 		s.pushedBack = bytes.Clone(line)
 		return true
 	case isMarker(line, '.'):
-		// The marker belongs to no document: go on as if it were a comment.
+		// "..." belongs to no document. The next one gets a comment in its place, so that the line is
+		// counted, and any unread rest of it is skipped.
 		s.pushedBack = []byte("#\n")
 		if !endsWithNewline(line) {
 			s.pushedBack = s.pushedBack[:1]

@@ -51,7 +51,7 @@ func withClues(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 
 // lacksExplanation reports whether an overdue step names neither an error nor its own obstacle.
 func lacksExplanation(analysis Analysis, diagnosis Diagnosis) bool {
-	unmet := diagnosis.Blamed
+	unmet := diagnosis.Blamed // the step at which the pool fails, such as creating an instance
 	switch {
 	case unmet == nil, !unmet.IsOverdue(), diagnosis.ExternalCause != nil:
 		return false
@@ -80,7 +80,8 @@ func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 	return clues
 }
 
-// rank is the significance of the evidence, with a bonus that lifts known errors above the others.
+// rank is the significance of the evidence, in which an error outranks details, and those a bare wait.
+// Known errors get a bonus.
 func (c clue) rank() chain.Significance {
 	const knownErrorBonus = chain.ReportsError // the highest significance
 	if c.isKnownError {
@@ -91,11 +92,12 @@ func (c clue) rank() chain.Significance {
 
 // causeIsVague reports whether the cause only says that something is missing.
 func (d Diagnosis) causeIsVague() bool {
-	cause := d.Chain[0]
+	cause := d.Chain[0] // the chain leads from the root cause back to the pool
 	if cause.Significance < chain.ReportsDetails {
 		return true
 	}
-	return cause.Type != "" && conditions.HasGenericReason(tree.Condition{Reason: cause.Reason})
+	isCondition := cause.Type != ""
+	return isCondition && conditions.HasGenericReason(tree.Condition{Reason: cause.Reason})
 }
 
 func saySameThing(link, other chain.Link) bool {
@@ -113,8 +115,10 @@ func saySameThing(link, other chain.Link) bool {
 func addsToCause(candidate clue, diagnosis Diagnosis) bool {
 	evidence := candidate.evidence
 	switch {
-	case evidence.Message == "", conditions.IsActivityType(evidence.Condition):
+	case evidence.Message == "":
 		return false
+	case conditions.IsActivityType(evidence.Condition):
+		return false // a condition such as Updating only says that work goes on
 	case evidence.Significance == chain.ReportsError:
 		return true
 	case evidence.Object.Kind == "Cluster" && evidence.Source == chain.FromCondition:
@@ -142,7 +146,8 @@ func isRelevantNow(analysis Analysis, e chain.Evidence) bool {
 	if !analysis.Input.ChainReader().IsCurrent(e) || analysis.Tree.MachineJoinedSince(e.Time()) {
 		return false
 	}
-	if e.Source != chain.FromCondition || e.Significance == chain.ReportsError {
+	isWaitingCondition := e.Source == chain.FromCondition && e.Significance != chain.ReportsError
+	if !isWaitingCondition {
 		return true
 	}
 	return analysis.Input.Clock.Timer.Reached(e.Since.Add(minEvidenceAge))

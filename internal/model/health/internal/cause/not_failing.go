@@ -26,12 +26,14 @@ const (
 )
 
 // explainHold explains a wait by design, such as a pause. If the pool waits for another pool that fails,
-// the wait will not end, so that failure becomes the root cause.
+// the wait will not end, so that failure becomes the root cause. A diagnosis has a Chain of quotes from
+// objects, which begins with the root cause and leads back to the pool.
 func explainHold(analysis Analysis) Diagnosis {
 	hold := analysis.Holds[0]
 	diagnosis := Diagnosis{Since: hold.Condition.Changed, Chain: []chain.Link{chain.ConditionLink(hold.Object, hold.Condition)}}
 
-	for _, o := range hold.Others {
+	awaitedPools := hold.Others
+	for _, o := range awaitedPools {
 		if o == nil {
 			continue
 		}
@@ -66,7 +68,7 @@ func explainUnknown(analysis Analysis) Diagnosis {
 
 	switch undated := stepsWithUnknownStart(analysis); {
 	case len(undated) > 0:
-		link = undated[0].RootCause()
+		link = undated[0].RootCause() // Without a start time, the step may be overdue or not.
 	case analysis.Tree.HasStatus():
 		link.Reason = StatusIncomplete
 		link.Message = "its status does not say how many machines are available"
@@ -81,7 +83,7 @@ func explainUnknown(analysis Analysis) Diagnosis {
 	}
 
 	diagnosis.Chain = []chain.Link{link}
-	if len(analysis.Holds) > 0 {
+	if len(analysis.Holds) > 0 { // A pause or the like is not the cause, but is listed beside it.
 		diagnosis.OtherFailures = []chain.Link{chain.ConditionLink(analysis.Holds[0].Object, analysis.Holds[0].Condition)}
 	}
 	return diagnosis
@@ -92,7 +94,11 @@ func healthySince(pool *tree.Object) time.Time {
 	var last time.Time
 	for _, c := range pool.Conditions() {
 		switch c.Role() {
-		case conditions.LifecycleStep, conditions.ControlPlanePreflight, conditions.Summary, conditions.MachineSummary, conditions.RolloutProgress:
+		case conditions.LifecycleStep, // one step of provisioning is done
+			conditions.ControlPlanePreflight, // a member may be added or removed
+			conditions.Summary,               // sums up the pool's other conditions
+			conditions.MachineSummary,        // sums up those of its Machines
+			conditions.RolloutProgress:       // a rollout, scaling or deletion runs
 			last = tree.Latest(last, c.Changed)
 		default:
 		}

@@ -40,14 +40,17 @@ func machineProvisioning(in *Input) UnmetList {
 		}
 	}
 
-	shownByMachine := found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == prerequisite.Step })
-	if prerequisite.Step != NoStep && !shownByMachine {
+	// If no Machine reports the cluster's prerequisite, the pool does.
+	clusterIsNotReady := prerequisite.Step != NoStep
+	reportedByMachine := found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == prerequisite.Step })
+	if clusterIsNotReady && !reportedByMachine {
 		found = append(found, poolAwaitsCluster(in, prerequisite))
 	}
 	return found
 }
 
-// machineStep evaluates the first step that a Machine has not completed, if there is one.
+// machineStep evaluates the first step that a Machine has not completed, if there is one. The step is
+// reported as Blocking if a condition says what it waits for, and as Stalled if nothing gives a reason.
 func machineStep(in *Input, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 	if unmet, failed := terminalFailure(in, m); failed {
 		return withEffectOnPool(unmet), true
@@ -62,7 +65,7 @@ func machineStep(in *Input, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 	}
 
 	unmet := Unmet{Step: step, Object: m, Condition: m.MostSpecific(c), ReportAs: Blocking}
-	if c.Type == "" {
+	if hasNoCondition := c.Type == ""; hasNoCondition {
 		unmet.ReportAs = Stalled
 		unmet.Condition = tree.Condition{
 			Reason:  NoProgress,
@@ -78,7 +81,8 @@ func machineStep(in *Input, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 }
 
 // withEffectOnPool sets what a Machine's step means for its pool. A rollout waits for an up-to-date
-// Machine, whose problem so explains why the pool is not ready. An outdated Machine is replaced anyway.
+// Machine, so its problem explains why the pool is not ready. An outdated Machine is replaced anyway, so
+// it is merely Unhealthy. A step that is not Blocking is shown only once it is past its time limit.
 func withEffectOnPool(unmet Unmet) Unmet {
 	if !unmet.Object.UpToDate {
 		unmet.ReportAs = Unhealthy
@@ -110,7 +114,8 @@ func provisioningStep(m *tree.Object) (Step, tree.Condition) {
 	case instance.False(), conditions.IsAbnormal(instance):
 		return CreateInstance, instance
 	case instance.True() && m.LacksInstance():
-		// A success is never a cause, so quote the condition that waits for the provider ID.
+		// Metal3 reports Ready while its host is still being imaged. A True condition explains no wait,
+		// so quote NodeHealthy, which waits for the provider ID.
 		return CreateInstance, m.AbnormalConditions().Get("NodeHealthy")
 	}
 	return stepByPhase(m.Phase(), bootstrap, instance, node)

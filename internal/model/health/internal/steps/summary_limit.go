@@ -11,24 +11,28 @@ import (
 // observeSummary chooses the time limit for a pool's condition that summarizes its machines, such as
 // MachinesReady. In a healthy rollout one machine after the other is not ready, so the condition stays
 // False. Its limit therefore restarts whenever a Machine changes.
+//
+// unmet has that condition, and earlier has the other problems that were found in the pool so far.
 func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 	unmet.Since = summaryStart(in, unmet.Since)
 	if conditions.IsFailure(unmet.Condition) {
 		return observation{unmet: unmet, limit: limits.PoolCondition.Duration(), searchPoolForCause: true}
 	}
 
-	hasWork := hasPendingWork(in, earlier)
+	hasWork := hasPendingWork(in, earlier) // machines have to be created, replaced or removed
 	if hasWork {
+		// It is also progress if a condition of the pool, its infrastructure or a MachineSet became healthy.
 		unmet.Since = tree.Latest(unmet.Since, lastSuccess(in.Tree.PoolLevelObjects))
 	}
 
+	machinesAreSettled := !hasWork && !isChangingOrUnavailable(in, earlier)
 	var limit time.Duration
 	switch {
 	case in.Tree.IsRollingOut():
 		limit = limits.RolloutSummary.Duration()
 	case awaitsFirstInstance(in, unmet):
 		limit = limits.Instance.Duration()
-	case !hasWork && !isChangingOrUnavailable(in, earlier) && isClusterAPIPoolNotReady(in, unmet):
+	case machinesAreSettled && isClusterAPIPoolNotReady(in, unmet):
 		// The replica counts are right, so no booting machine explains it. It would block the next rollout.
 		unmet.ReportAs = Blocking
 		limit = limits.PoolCondition.Duration()
@@ -51,6 +55,8 @@ func awaitsFirstInstance(in *Input, unmet Unmet) bool {
 	return !in.Tree.IsBareMetal() && !mayBeNewCluster
 }
 
+// isClusterAPIPoolNotReady reports whether an overall condition such as Ready is False on the Cluster API
+// object. That is the pool itself, or the MachineDeployment or MachineSet behind a NodePool.
 func isClusterAPIPoolNotReady(in *Input, unmet Unmet) bool {
 	if unmet.Object != in.Tree.ClusterAPIPool {
 		return false

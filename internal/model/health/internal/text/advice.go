@@ -20,8 +20,9 @@ import (
 // the fix for its error, if the message is a known one, and a line that says where to look, such as
 // "check VSphereMachine m and the logs of its controller: kubectl logs -n capv-system ...".
 func Advice(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
+	hasFailingStep := diagnosis.Blamed != nil // a step is a drain, for example, or the creation of an instance
 	switch {
-	case diagnosis.Blamed != nil:
+	case hasFailingStep:
 		return append(adviceForFailure(analysis.Tree, diagnosis), adviceForHealthCheck(analysis.Tree, diagnosis)...)
 	case diagnosis.Health == cause.Suspended:
 		return adviceForHolds(analysis.Holds, diagnosis.FailingPool)
@@ -37,17 +38,20 @@ func Advice(analysis cause.Analysis, diagnosis cause.Diagnosis) []string {
 
 // adviceForFailure combines the fix for a known error, which may be empty, with the advice for the step.
 func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
-	fix := expandPlaceholders(t, *diagnosis.Blamed, knownErrorOf(diagnosis).Fix)
-	if diagnosis.Chain[0].Reason == chain.PoolExhausted {
+	failing, rootCause := *diagnosis.Blamed, diagnosis.Chain[0]
+	fix := expandPlaceholders(t, failing, knownErrorOf(diagnosis).Fix)
+	if rootCause.Reason == chain.PoolExhausted {
 		return []string{fix} // an IP pool is full, and no log tells more
 	}
-	if diagnosis.ExternalCause != nil {
-		return []string{cmp.Or(fix, adviceForExternalCause(t, diagnosis.Chain[0]))}
+	if diagnosis.ExternalCause != nil { // something outside the machines fails, such as the control plane
+		return []string{cmp.Or(fix, adviceForExternalCause(t, rootCause))}
 	}
 
 	advice := adviceForStep(t, diagnosis)
-	if diagnosis.Blamed.SpecialCase == steps.RemediationLoop && lacksNetwork(*diagnosis.Blamed) {
-		fix = expandPlaceholders(t, *diagnosis.Blamed, repairNetwork(t))
+	// The step's advice normally names a missing network plugin. But if a health check keeps replacing the
+	// machines, that advice is about the loop.
+	if failing.SpecialCase == steps.RemediationLoop && lacksNetwork(failing) {
+		fix = expandPlaceholders(t, failing, repairNetwork(t))
 	}
 
 	// Skip the fix if the step's advice already contains its first clause, as the advice for an
@@ -56,8 +60,9 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	if fix == "" || strings.Contains(advice[0], action) {
 		return advice
 	}
-	if diagnosis.Blamed.Step == steps.Drain && remedyTemplate(t, *diagnosis.Blamed) != "" {
-		return append(advice, fix) // the obstacle of a drain is more specific than the kind of error
+	namesObstacleOfDrain := failing.Step == steps.Drain && remedyTemplate(t, failing) != ""
+	if namesObstacleOfDrain {
+		return append(advice, fix) // a pod or budget is more specific than the kind of error
 	}
 	return slices.Insert(advice, 0, fix)
 }

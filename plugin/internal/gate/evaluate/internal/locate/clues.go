@@ -25,7 +25,8 @@ type clues struct {
 	movedToFiles []string
 }
 
-// cluesOf collects the clues from what the sync does to a pool and to the objects that it uses.
+// cluesOf collects the clues for one cause of a rollout. outcomes have the old and the new manifests of the
+// pool and of the objects that it uses.
 func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*apply.Outcome) clues {
 	c := valueClues(cause.Path, outcomes)
 	if cause.Path == "" { // No field is known, but the text of the reason may quote the edited value.
@@ -34,15 +35,16 @@ func (l *Locator) cluesOf(r *rollout.Rollout, cause rollout.Cause, outcomes []*a
 
 	pathInRepository := l.mgmt.Change.WithoutRevision
 	for _, o := range outcomes {
-		if len(o.RenderedInBase) == 0 {
+		if isCreated := len(o.RenderedInBase) == 0; isCreated {
 			continue
 		}
 		old := o.RenderedInBase[0]
 		oldFile := pathInRepository(old.Origin.File)
 		if r.How == rollout.Deleted {
 			c.deletedFiles = append(c.deletedFiles, oldFile)
-			for release := old.Unit; release != nil && release.Definition != nil; release = release.ParentUnit {
-				c.deletedFiles = append(c.deletedFiles, pathInRepository(release.Definition.Origin.File))
+			// A unit's Definition is its HelmRelease, Kustomization or Application.
+			for unit := old.Unit; unit != nil && unit.Definition != nil; unit = unit.ParentUnit {
+				c.deletedFiles = append(c.deletedFiles, pathInRepository(unit.Definition.Origin.File))
 			}
 		}
 		if len(o.RenderedInHead) > 0 && o.RenderedInHead[0].Origin.File != oldFile {
@@ -102,7 +104,7 @@ func (c clues) score(e edit) int {
 		value := lineValue(line)
 		return containsValue(text, value) && !strings.Contains(other, value)
 	}
-	key, _ := keyValue(e.added + e.removed)
+	key, _ := keyValue(e.added + e.removed) // the first key, so normally that of the added line
 	switch {
 	case namesAnyFile(c.deletedFiles, e.File, e.removed), namesAnyFile(c.movedToFiles, e.File, e.added):
 		return namesAffectedFile

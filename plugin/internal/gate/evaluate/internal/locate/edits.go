@@ -70,9 +70,11 @@ func compareFile(name string, f pipeline.ChangedFile) *fileDiff {
 		if op.Tag == 'e' { // equal lines
 			continue
 		}
-		removed, added := before[op.I1:op.I2], now[op.J1:op.J2]
+		// The removed and the added lines of a hunk are paired in order.
+		hunkStart, afterHunk := op.J1, op.J2
+		removed, added := before[op.I1:op.I2], now[hunkStart:afterHunk]
 		for i := range max(len(removed), len(added)) {
-			at := min(op.J1+i, op.J2, last) // A line that is only removed is placed at the line after the hunk.
+			at := min(hunkStart+i, afterHunk, last) // A line that is only removed is placed after the hunk.
 			e := edit{Position: model.Position{File: name, Line: at + 1, Column: indent(now[at]) + 1}, context: enclosing(now, at)}
 			if i < len(added) {
 				e.added = added[i]
@@ -104,14 +106,18 @@ func isComment(removed, added string) bool {
 
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
-// enclosing lists the key of a line and those of its parents, with the values on those lines.
+// enclosing lists the key of a YAML line and those of its parents, with the values on those lines. For
+// "replicas: 3" below "spec:", that is replicas, 3 and spec.
 func enclosing(lines []string, at int) (words []string) {
-	for depth := indent(lines[at]) + 1; at >= 0 && depth > 0; at-- {
-		if line := lines[at]; indent(line) < depth && strings.TrimSpace(line) != "" {
-			key, value := keyValue(line)
-			depth = indent(line)
-			words = append(words, lists.Filter([]string{key, value}, func(word string) bool { return word != "" })...)
+	maxIndent := indent(lines[at])
+	for i := at; i >= 0 && maxIndent >= 0; i-- {
+		line := lines[i]
+		if indent(line) > maxIndent || strings.TrimSpace(line) == "" {
+			continue
 		}
+		key, value := keyValue(line)
+		words = append(words, lists.Filter([]string{key, value}, func(word string) bool { return word != "" })...)
+		maxIndent = indent(line) - 1 // Its parent is indented less.
 	}
 	return words
 }

@@ -35,9 +35,9 @@ func downgradeUncertainSecrets(mgmt management.Cluster, findings []model.Finding
 	return findings
 }
 
-// mayStay reports whether it is unknown if an object is pruned. Of a live Secret only the name is
-// known, and not the annotations that may protect it.
-func mayStay(o *apply.Outcome, live bool) bool {
+// mayStay reports whether an object that the change removes may survive the sync. If the base is a live
+// cluster, only the name of a Secret is read, and not the annotations that may protect it from pruning.
+func mayStay(o *apply.Outcome, baseIsLive bool) bool {
 	if o.Action == apply.MayDelete {
 		return true
 	}
@@ -45,16 +45,19 @@ func mayStay(o *apply.Outcome, live bool) bool {
 	if !deleted {
 		return false
 	}
-	return live && !ownership.IsFromCluster(o.Old[0])
+	wasReadInFull := ownership.IsFromCluster(o.Old[0])
+	return baseIsLive && !wasReadInFull
 }
 
 // mayHideKeys reports whether an object may have keys that cannot be seen. Encrypted values do not
 // count, since SOPS leaves the keys readable.
 func mayHideKeys(o *apply.Outcome) bool {
-	if o.WhyMayChange.IsZero() || len(o.RenderedInHead) == 0 {
+	mayChangeInvisibly := !o.WhyMayChange.IsZero()
+	if !mayChangeInvisibly || len(o.RenderedInHead) == 0 {
 		return false
 	}
-	return slices.ContainsFunc(o.RenderedInHead[0].Opaque, func(field render.Opaque) bool { return !field.Encrypted })
+	unreadableFields := o.RenderedInHead[0].Opaque
+	return slices.ContainsFunc(unreadableFields, func(field render.Opaque) bool { return !field.Encrypted })
 }
 
 // secretGeneratorKind matches the kinds with which other operators make Secrets. The parser skips those.
@@ -62,7 +65,7 @@ var secretGeneratorKind = regexp.MustCompile(`kind["']?:\s*["']?(\w+Secret|Secre
 
 // mayBeRegenerated reports whether a changed file may replace a deleted Secret with an object that generates it.
 func mayBeRegenerated(o *apply.Outcome, files map[string]pipeline.ChangedFile) bool {
-	if len(o.Desired) > 0 {
+	if isKept := len(o.Desired) > 0; isKept {
 		return false
 	}
 

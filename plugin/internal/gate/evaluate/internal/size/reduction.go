@@ -43,13 +43,14 @@ type reduction struct {
 
 func (r reduction) shrinks() bool { return r.machines > 0 || r.warning != "" }
 
+// lowerReplicas finds a value of replicas that is, or may be, below the pool's size.
 func lowerReplicas(before, after size, controlPlane bool) reduction {
 	wanted := after.replicas().Count()
 	if wanted == nil || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling) {
 		return reduction{}
 	}
 
-	current := before.current()
+	current := before.current() // nil if the pool's size is unknown
 	if before.scaling.IgnoresReplicas() && !before.isFromCluster() {
 		current = nil // The change turns the autoscaler off, and the manifest's replicas had no effect so far.
 	}
@@ -77,9 +78,10 @@ func lowerReplicas(before, after size, controlPlane bool) reduction {
 	return change
 }
 
-// turnsOffAutoscaler reports whether a provider begins to apply the replicas that it ignored. An
-// annotation that only the live pool has does not show that, because applying the manifest leaves it.
+// turnsOffAutoscaler reports whether a provider begins to apply the replicas that it ignored.
 func turnsOffAutoscaler(before, after size) bool {
+	// A live pool may have the annotation replicas-managed-by from elsewhere. Applying a manifest without
+	// it then does not remove it, so it is left out of the comparison.
 	if !ownership.Removes(before.object, after.object, "metadata", "annotations", poolspec.ReplicasManagedBy) {
 		before.scaling.Declared.ManagedBy = model.Value{}
 	}
@@ -101,7 +103,8 @@ func (s size) upperBound(current *int) *int {
 // lowerMaximum finds a new autoscaling maximum that is known to be below the pool's size.
 func lowerMaximum(before, after size) reduction {
 	oldMaximum, maximum := before.maximum(), after.maximum()
-	if maximum == nil || oldMaximum != nil && *maximum >= *oldMaximum {
+	isNewOrLower := maximum != nil && (oldMaximum == nil || *maximum < *oldMaximum)
+	if !isNewOrLower {
 		return reduction{}
 	}
 
@@ -113,8 +116,10 @@ func lowerMaximum(before, after size) reduction {
 	case current != nil && *maximum < *current:
 		change.machines = *current - *maximum
 		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current)
-	case current != nil && before.isFromCluster(), !before.scaling.Autoscaled():
+	case current != nil && before.isFromCluster():
 		return reduction{} // The real size is within the maximum.
+	case !before.scaling.Autoscaled():
+		return reduction{} // No autoscaler can have taken the pool above its replicas.
 	case *maximum < oldMinimum:
 		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's previous minimum of %d, so the pool may shrink to that maximum", *maximum, oldMinimum)
 	case *maximum == 0:
