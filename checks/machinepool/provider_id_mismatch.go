@@ -1,7 +1,6 @@
 package machinepool
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -32,7 +31,7 @@ func outputProviderIDMismatch() Rule {
 
 // checkIDsMatchNodes compares provider_id_list with the IDs of the simulated Nodes of a typical pool.
 // Those are spread over two zones, so a module that puts the first zone into every ID gets some of them
-// wrong. A platform describes the IDs of one kind of group or machine.
+// wrong.
 func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic {
 		return nil
@@ -41,14 +40,13 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 	if len(nodes) == 0 {
 		return nil
 	}
-	platform := cmp.Or(s.Platform(), table.PlatformOf(in.poolResources()[0].Resource().Type))
-	isOtherPlatform := func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != platform }
-	if !s.simulatesGroup() && slices.ContainsFunc(in.poolResources(), isOtherPlatform) {
-		return nil // Machines of several kinds have IDs of different forms.
+	platform, isUniform := in.platformOfNodes(s)
+	if !isUniform {
+		return nil
 	}
 
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
-		if form, found := distributionIDForm(id); found {
+		if form, found := distributionIDForm(id); found { // the Kubernetes distribution sets the ID, and not the cloud
 			if v := in.checkNodeNameID(id, form); v != nil {
 				return v
 			}
@@ -61,9 +59,22 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 		v := in.outputViolation(contract.ProviderIDList, "the provider_id_list output contains %s, which is not the provider ID of any Node. "+
 			"Cluster API cannot match this entry to a Node", quoteOutputValue(id))
 		v.inputDescription = "instances in the zones " + strings.Join(knownStrings(s.Inputs[failureDomains]), " and ")
-		return v.withAdvice("build each ID from %s", platform.IDAdvice).asWarningIf(in.matchesInAnotherZone(s, id, nodes) || in.setsOwnProviderID())
+		// If the user data gives the kubelet a provider ID, that may have any form.
+		mayBeCorrect := in.matchesInAnotherZone(s, id, nodes) || in.setsOwnProviderID()
+		return v.withAdvice("build each ID from %s", platform.IDAdvice).asWarningIf(mayBeCorrect)
 	}
 	return nil
+}
+
+// platformOfNodes returns the description of the pool's provider IDs. isUniform is false for single machines
+// of several kinds, whose IDs have different forms.
+func (in *Input) platformOfNodes(s *scenario) (platform *table.Platform, isUniform bool) {
+	if s.simulatesGroup() {
+		return s.Platform(), true
+	}
+	platform = table.PlatformOf(in.poolResources()[0].Resource().Type)
+	isOtherPlatform := func(n *flow.Node) bool { return table.PlatformOf(n.Resource().Type) != platform }
+	return platform, !slices.ContainsFunc(in.poolResources(), isOtherPlatform)
 }
 
 // checkNodeNameID checks an ID such as rke2://NAME.
@@ -125,13 +136,14 @@ func knownSuffix(text string) string {
 	return pieces[len(pieces)-1]
 }
 
+// checkInstancesAreListed finds an entry of the instances output whose ID is not in provider_id_list.
 func checkInstancesAreListed(in *Input, s *scenario) *violation {
 	if s.topic != typicalPoolTopic {
 		return nil
 	}
 	listed := knownStrings(s.Output(contract.ProviderIDList))
 	if len(listed) != typicalReplicas {
-		return nil
+		return nil // Only a list with one ID for each instance can be compared.
 	}
 
 	instances, _ := trial.AsList(s.Output(contract.Instances))

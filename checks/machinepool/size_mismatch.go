@@ -44,7 +44,7 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 		return nil
 	}
 	if s.topic == noDomainsTopic && in.poolEmptiedBy(s) != nil {
-		return nil // pool/domains-empty reports it
+		return nil // The cause is an empty list of failure domains, which pool/domains-empty reports.
 	}
 
 	_, machines := in.activeGroupsAndMachines(s)
@@ -59,7 +59,8 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 
 	v := newViolation(setting.at, first.Address(), "%s of %s is %d instead of %d",
 		setting.name, joinWithAnd(lists.Map(machines, (*flow.Node).Address)), count, s.replicas())
-	onlyCountDecides := len(in.nodeMachines()) == 1 && first.Resource().Count != nil && len(in.callRepetitions(first)) == 0
+	isInRepeatedModule := len(in.callRepetitions(first)) > 0
+	onlyCountDecides := len(in.nodeMachines()) == 1 && first.Resource().Count != nil && !isInRepeatedModule
 	if onlyCountDecides {
 		return v.withAdvice(fixedSizeAdvice, setting.name)
 	}
@@ -69,7 +70,8 @@ func checkMachineCount(in *Input, s *scenario) *violation {
 // checkFixedSize finds a size of a scaling group other than var.replicas while autoscaling is off.
 func checkFixedSize(in *Input, s *scenario) *violation {
 	pool := in.poolResourceWithTotalSize(s)
-	if s.size.autoscaled || pool == nil || !isScalingGroup(pool) {
+	hasOneGroupResource := pool != nil && isScalingGroup(pool)
+	if s.size.autoscaled || !hasOneGroupResource {
 		return nil
 	}
 
@@ -94,8 +96,11 @@ func checkFixedLimits(in *Input, s *scenario) *violation {
 	if s.size.autoscaled || pool == nil {
 		return nil
 	}
-	if !s.hasExactlyOneGroup() || s.replicas() == 0 {
-		return nil
+	if !s.hasExactlyOneGroup() {
+		return nil // the limits of each group are for only a part of the pool
+	}
+	if s.replicas() == 0 {
+		return nil // several clouds need a maximum of 1
 	}
 
 	resources := in.groupAndEnabledScalers(s, pool)

@@ -35,6 +35,7 @@ func poolVersionSuffix() Rule {
 func checkVersionSuffix(in *Input, out *model.Sink) {
 	findings := in.suffixFailureFindings()
 	if len(in.poolResources()) > 0 {
+		// The view follows the suffix only while it keeps its "+". A name such as v1-31-4-rke2r1 is intended.
 		view := in.verbatimSuffixView()
 		for _, n := range lists.Filter(view.Nodes(), isKnownType) {
 			findings = append(findings, in.fullVersionLookupFindings(view, n)...)
@@ -45,11 +46,13 @@ func checkVersionSuffix(in *Input, out *model.Sink) {
 		out.Report(f)
 	}
 	if len(findings) == 0 {
-		reportFirstViolation(checkSuffixHasNoEffect, eachUserData(checkNoSuffixedDownload))(in, out)
+		checkWrongValues := reportFirstViolation(checkSuffixHasNoEffect, eachUserData(checkNoSuffixedDownload))
+		checkWrongValues(in, out)
 	}
 }
 
-// suffixFailureFindings reports the failures for the first sample suffix that causes any.
+// suffixFailureFindings looks at the scenarios that evaluate the module with a suffixed sample version. It
+// reports the failing expressions of the first one that has any.
 func (in *Input) suffixFailureFindings() []model.Finding {
 	scenarios := in.scenarios()
 	for _, s := range scenariosWithTopic(scenarios.all, suffixedVersionTopic) {
@@ -77,8 +80,9 @@ func checkSuffixHasNoEffect(in *Input, s *scenario) *violation {
 				return newViolation(a.At, r.Address, "%s of %s includes the version's suffix (the part from the +), which image names do not contain", a.Path, r.Address).withAdvice("%s", in.stripAdvice(a.At))
 			}
 		}
-		if slices.Contains(scenarios.typicalPool.Resources(), r) {
-			continue // Scenarios share the object of a resource that does not read the changed input.
+		// A resource that does not read the version is the very object of the scenario without a suffix.
+		if ignoresVersion := slices.Contains(scenarios.typicalPool.Resources(), r); ignoresVersion {
+			continue
 		}
 
 		for _, a := range r.Arguments {
@@ -119,6 +123,8 @@ func checkNoSuffixedDownload(in *Input, s *scenario, data *userData) *violation 
 	return nil
 }
 
+// fullVersionLookupFindings reports the first image argument of a resource that the suffix reaches, as in
+// "node-${var.kubernetes_version}-*". The finding shows the references that lead there.
 func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []model.Finding {
 	for _, path := range typeFacts(n).Images {
 		versionTaint := n.Written(path)
@@ -137,6 +143,7 @@ func (in *Input) fullVersionLookupFindings(view *flow.View, n *flow.Node) []mode
 // its own finding.
 func passesOtherDataSource(steps []flow.Step, address string) bool {
 	return slices.ContainsFunc(steps, func(s flow.Step) bool {
-		return strings.Contains("."+s.Text, ".data.") && !strings.HasPrefix(s.Text, address)
+		isDataSource := strings.HasPrefix(s.Text, "data.") || strings.Contains(s.Text, ".data.")
+		return isDataSource && !strings.HasPrefix(s.Text, address)
 	})
 }

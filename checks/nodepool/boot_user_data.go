@@ -55,15 +55,16 @@ type secretUser struct {
 // MachineSet), its MachineSets with replicas and its Machines reference, sorted by name.
 func referencedBootstrapSecrets(p *Pool) []bootstrapSecret {
 	byName := map[string][]secretUser{}
+	addUser := func(secretName string, u secretUser) { byName[secretName] = append(byName[secretName], u) }
 	if p.Workload != nil {
-		byName[p.Workload.Reference] = append(byName[p.Workload.Reference], workloadUser(p.Workload))
+		addUser(p.Workload.Reference, workloadUser(p.Workload))
 	}
 
-	for _, set := range p.Revisions {
-		if n := poolspec.Text(poolspec.SizeOf(set.Object).Replicas); n != "0" {
-			u := workloadUser(set)
-			u.needsSecret = !hasEnoughMachines(set)
-			byName[set.Reference] = append(byName[set.Reference], u)
+	for _, machineSet := range p.Revisions {
+		if !poolspec.SizeOf(machineSet.Object).ScaledToZero() {
+			u := workloadUser(machineSet)
+			u.needsSecret = !hasEnoughMachines(machineSet)
+			addUser(machineSet.Reference, u)
 		}
 	}
 
@@ -73,7 +74,7 @@ func referencedBootstrapSecrets(p *Pool) []bootstrapSecret {
 			at:          m.Object.Get("spec", "bootstrap", "dataSecretName"),
 			needsSecret: p.needsUserData(m),
 		}
-		byName[m.Reference] = append(byName[m.Reference], u)
+		addUser(m.Reference, u)
 	}
 
 	delete(byName, "")
@@ -124,14 +125,15 @@ func (secret bootstrapSecret) isExpectedlyGone(p *Pool) bool {
 		return true
 	}
 
-	// When a change is requested (Outdated), the operator deletes the user-data of the payload that
-	// last reached all nodes (Completed).
+	// When a change is requested, the operator deletes the user-data of the payload that last reached all nodes.
+	changeIsPending := p.Outdated
 	completed := p.Evidence.Hashes.Completed
 	belongsToCompletedPayload := completed.Set() && secret.name == SecretName(UserDataSecret, p.Name, completed.Value)
-	if belongsToCompletedPayload && p.Outdated != No {
+	if belongsToCompletedPayload && changeIsPending != No {
 		return true
 	}
-	return p.Outdated == Yes && p.Workload != nil
+	// Any other Secret is excused only by a change that is certain, and a workload that can roll it out.
+	return changeIsPending == Yes && p.Workload != nil
 }
 
 // reportedUser returns the user that a finding names: one that needs the Secret, if there is any.
@@ -173,10 +175,14 @@ func (secret bootstrapSecret) missingFinding(p *Pool) model.Finding {
 	if _, stranded := secret.strandedMachine(p); stranded {
 		f.Fix = &model.Fix{Description: secret.remedy(p)}
 	}
-	if !secret.allUsersHaveBooted() || !p.isKubeVirt() {
-		return f
+	if secret.allUsersHaveBooted() && p.isKubeVirt() {
+		return withKubeVirtAdvice(p, f)
 	}
+	return f
+}
 
+// withKubeVirtAdvice completes the finding about machines that run, but that KubeVirt's provider cannot reconcile.
+func withKubeVirtAdvice(p *Pool, f model.Finding) model.Finding {
 	remedy := "let a rollout replace these machines"
 	switch {
 	case p.UpgradeType == "InPlace":

@@ -56,8 +56,9 @@ func (p *Pool) isReplacingOrScaling() bool {
 		return true
 	}
 
-	countsMachines := p.comparison.countedAllOutdated && !p.comparison.isOfManagedControlPlane()
-	return countsMachines && p.comparison.totalMachines < valueOrZero(p.Rollout.Desired)
+	// A managed control plane reports a version instead of machines.
+	totalIsKnown := p.comparison.countedAllOutdated && !p.comparison.isOfManagedControlPlane()
+	return totalIsKnown && p.comparison.totalMachines < valueOrZero(p.Rollout.Desired)
 }
 
 // holdFor describes one of the reasons in WaitingFor. All but ForDeletion delay an upgrade that the
@@ -76,11 +77,12 @@ func (p *Pool) holdFor(reason string) health.Hold {
 		return p.pendingUpgradeHold(others, "the upgrade of "+names, "the pool upgrades when another pool of the Cluster has finished upgrading")
 	case ForControlPlane:
 		return p.pendingUpgradeHold([]*model.Object{p.controlPlane()}, "the upgrade of the control plane", "the pool upgrades when the control plane has finished upgrading")
-	case ForChain:
+	case ForChain: // a chained upgrade, which pools with a pinned version do not follow
 		others := lists.Filter(p.otherUpgradingWorkers(), p.isUnpinnedWorker)
 		return p.pendingUpgradeHold(others, "the other pools to finish this step of the upgrade", "the upgrade takes several steps of one minor version each")
 	case ForHook:
 		h := p.topologyConditionHold("the upgrade continues when the lifecycle hook in the Cluster's TopologyReconciled condition stops blocking")
+		// A hook excuses the wait only for a limited time.
 		h.Ends = h.Condition.Changed.Add(p.input.Clock.Limit(health.TopologyLimit))
 		return h
 	}
@@ -90,8 +92,8 @@ func (p *Pool) holdFor(reason string) health.Hold {
 // pendingUpgradeHold describes an upgrade that waits for other pools.
 func (p *Pool) pendingUpgradeHold(others []*model.Object, until, advice string) health.Hold {
 	c := health.Condition{Reason: "UpgradePending", Message: "its upgrade to " + p.pendingTopologyUpgrade.To + " waits for " + until}
-	if p.pendingTopologyUpgrade.By != nil {
-		c.Changed = parseTime(p.pendingTopologyUpgrade.By.At)
+	if lastEdit := p.pendingTopologyUpgrade.By; lastEdit != nil {
+		c.Changed = parseTime(lastEdit.At)
 	}
 	return health.Hold{Kind: health.HoldOthersFirst, Object: p.Object, Condition: c, Others: others, Until: until, Advice: advice}
 }

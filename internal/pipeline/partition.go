@@ -27,20 +27,15 @@ import (
 func (c *Change) scopes() []*Scope {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
-	allKeys := lists.Map(keys, c.Units.ReportedKey)
-	keysByDuplicateNames := lists.Map(p.keysByDuplicateNames.sorted(), c.Units.ReportedKey)
-	hasSeveralEnvironments := len(keysByDuplicateNames) > 1
+	nameOf := p.scopeNamer(c.Units)
+	hasSeveralEnvironments := len(p.keysByDuplicateNames.sorted()) > 1
 
 	var scopes []*Scope
 	for _, key := range keys {
 		s := p.newScope(c, key)
-		// Users' approvals store the name of a scope. So if controllers split prod further, both parts
-		// are still called "prod".
-		enclosingName := scopeName(c.Units.ReportedKey(p.keysByDuplicateNames.scopeOf(key)), keysByDuplicateNames)
-		ownName := scopeName(c.Units.ReportedKey(key), allKeys)
-		s.Folder = cmp.Or(enclosingName, ownName)
-		s.markAffected()
-		s.markUnreported()
+		s.Folder = nameOf(key)
+		s.markAffected()   // the objects that the change can reach
+		s.markUnreported() // those that the user did not ask about
 
 		reportsNothing := len(s.unreported) == len(s.orderedOutcomes)
 		if reportsNothing && key != outermostScope {
@@ -51,6 +46,18 @@ func (c *Change) scopes() []*Scope {
 	}
 	p.markReportedTwice(scopes)
 	return scopes
+}
+
+// scopeNamer returns a function that names a scope. Users' approvals store that name, so the environment
+// comes first: if prod is split further because it installs a controller twice, both parts are still "prod".
+func (p *partition) scopeNamer(units *target.Comparison) func(target.Key) string {
+	allScopes := lists.Map(p.keys.sorted(), units.ReportedKey)
+	allEnvironments := lists.Map(p.keysByDuplicateNames.sorted(), units.ReportedKey)
+	return func(key target.Key) string {
+		environmentName := scopeName(units.ReportedKey(p.keysByDuplicateNames.scopeOf(key)), allEnvironments)
+		ownName := scopeName(units.ReportedKey(key), allScopes)
+		return cmp.Or(environmentName, ownName)
+	}
 }
 
 // outermostScope is the key of the scope for the top of the repository, which always exists.
@@ -66,7 +73,7 @@ type partition struct {
 	objects []objectCopies
 	// keys are the targets that have a scope of their own.
 	keys *scopeKeys
-	// keysByDuplicateNames are those of them that have one because they repeat an object's name.
+	// keysByDuplicateNames are the environments: those keys that repeat an object's name, like prod and test above.
 	keysByDuplicateNames *scopeKeys
 	// isDuplicated has those repeated names.
 	isDuplicated map[model.Reference]bool
@@ -166,7 +173,9 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 
 		s.orderedOutcomes = append(s.orderedOutcomes, o)
 		s.outcomes[o.Reference] = o
-		if p.keys.scopeOf(o.Target) != key || isMerged(o) {
+		belongsToOtherScope := p.keys.scopeOf(o.Target) != key
+		standsForSeveralCopies := isMerged(o)
+		if belongsToOtherScope || standsForSeveralCopies {
 			s.unreported[o.Reference] = true
 		}
 	}

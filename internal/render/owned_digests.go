@@ -17,7 +17,10 @@ import (
 // file. The digest unreadFiles invalidates an approval after such an edit. It omits the unit's inputs, which
 // the approval already covers.
 func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
-	hasKnownInputs := gap.Cause == MattersIfChanged && !gap.MayRead.FilesAlwaysCount
+	// A gap in a unit that was rendered reads no further files, unless it says so. Neither does a gap that
+	// is only a document without a name.
+	unitWasRendered := gap.Cause == MattersIfChanged
+	hasKnownInputs := unitWasRendered && !gap.MayRead.FilesAlwaysCount
 	if hasKnownInputs || gap.Cause == NamelessObject {
 		return
 	}
@@ -29,12 +32,13 @@ func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
 
 	gap.Digests.ownedFiles = n.owned.digest(g.Tree, n.owned.unitName, compared)
 	gap.Digests.unreadFiles = n.owned.digest(g.Tree, n.owned.unitName, unread)
+	// Approvals that earlier releases wrote hold the digest of another list of files.
 	gap.Digests.formerUnreadFiles = n.owned.digest(g.Tree, "", g.withoutApprovals(n.owned.legacyNamed))
 
 	for _, name := range owned {
 		u.InputFiles = append(u.InputFiles, g.Display(name))
 		if file := g.Manifests(name); file != nil && gap.Cause.Fails() { // a repaired build may output these objects
-			u.Content |= file.Content
+			u.Content |= file.Content // a bit for each relevant group of kinds
 		}
 	}
 }
@@ -44,6 +48,7 @@ func (g *Graph) withoutApprovals(names []string) []string {
 }
 
 // digest hashes an optional unit name, and the names and contents of files. It is "" if there is neither.
+// A Rancher Fleet bundle has such a name, which may come from its folder, so that a move counts as a change.
 func (o ownership) digest(t *revision.Tree, unitName string, files []string) string {
 	var parts []string
 	if unitName != "" {
@@ -66,12 +71,14 @@ func (o ownership) relativeName(name string) string {
 	return path.Base(name)
 }
 
-// filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit.
+// filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit: those that its
+// configuration names, and those near the unit that no unit uses.
 func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
 	nearby := lists.FlatMap(n.owned.searchPaths, g.Tree.Files)
 	// If Flux or Argo CD fails because a listed resource is missing, a nearby file matters only if it
 	// may be that manifest under another name.
-	if n.isDefined() && n.isMissingFileGap(gap) {
+	isAppliedByController := n.isDefined()
+	if isAppliedByController && n.isMissingFileGap(gap) {
 		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
 	}
 
@@ -112,7 +119,7 @@ func (g *Graph) fileUsage() *usedFiles {
 	users := &usedFiles{read: map[string]bool{}, named: map[string]bool{}}
 	for _, n := range g.activeNodes() {
 		if n.isDiscovered() && g.isUndelivered(n) {
-			continue
+			continue // a manifest that the kustomization around it does not list
 		}
 		for _, name := range n.inputFiles {
 			users.read[name] = true

@@ -8,8 +8,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A comparison of two revisions often does not need another repository. A unit that reads one is
-// "postponed": it is planned without the download and stays pending, until Complete plans it again.
+// A Flux Kustomization or an Application may read another repository. A comparison of two revisions often
+// does not need its output, so the download is postponed: the unit is planned without it and stays pending.
+// If a caller asks for the output after all, Graph.Complete downloads the source and plans the unit again.
 
 // errPostponed makes a planner treat a postponed source like one that is not available.
 var errPostponed = errors.New("it is not downloaded yet")
@@ -26,9 +27,15 @@ type remoteSources struct {
 func (r *Recipe) postpone(src GitSource) bool {
 	g, sources := r.Graph, r.node.sources
 	switch {
-	case !g.isComparison(), g.Remote == nil, g.isCatalog, g.wantsAllSources: // only a comparison can skip downloads
+	case !g.isComparison(), g.wantsAllSources:
 		return false
-	case sources == nil, sources.wanted, !strings.Contains(src.URL, ":"):
+	case g.isCatalog: // the graph exists to answer Helm's `lookup`, which needs the objects now
+		return false
+	case g.Remote == nil, !strings.Contains(src.URL, ":"): // downloads are off, or the source has no remote address
+		return false
+	case sources == nil: // only a unit with a Flux or Argo CD object can wait
+		return false
+	case sources.wanted:
 		return false
 	}
 	sources.postponed = append(sources.postponed, src)
@@ -63,7 +70,7 @@ func (g *Graph) replanPostponed(nodes []*node) bool {
 	for _, n := range nodes {
 		n.sources.wanted = true
 		for _, src := range n.sources.postponed {
-			downloads = append(downloads, func() { _, _ = g.DownloadSource(src) })
+			downloads = append(downloads, func() { _, _ = g.DownloadSource(src) }) // Planning asks again, and handles any error.
 		}
 	}
 	downloadInParallel(downloads)

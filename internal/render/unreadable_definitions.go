@@ -2,6 +2,7 @@ package render
 
 import (
 	"regexp"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -11,19 +12,21 @@ import (
 // be followed, because it is in a Helm template or in broken YAML, or because a patch sets its path. Such
 // an object may apply any folder of the repository, including one with pools.
 func (n *node) hasUnreadableDefinitions() bool {
-	for _, name := range lists.Filter(n.inputFiles, MayAffectOutput) {
-		file := n.Graph.Manifests(name)
-		isPlain := file != nil && file.Err == nil && len(file.Other) == 0
-		if isPlain && !n.isOnlyChartContent(name) {
-			continue
-		}
+	return slices.ContainsFunc(lists.Filter(n.inputFiles, MayAffectOutput), n.mayHideDefinition)
+}
 
-		signs := n.Graph.definitionSignsIn(name)
-		if signs.readsGit || signs.patchesPath && !n.isOnlyChartContent(name) {
-			return true
-		}
+func (n *node) mayHideDefinition(name string) bool {
+	if n.isOnlyChartContent(name) { // a file of a chart may be a template even if it parses, but is no patch
+		return n.Graph.definitionSignsIn(name).readsGit
 	}
-	return false
+
+	file := n.Graph.Manifests(name)
+	hasOnlyValidObjects := file != nil && file.Err == nil && len(file.Other) == 0
+	if hasOnlyValidObjects {
+		return false // its definitions can be read
+	}
+	signs := n.Graph.definitionSignsIn(name)
+	return signs.readsGit || signs.patchesPath
 }
 
 // definitionSigns are what the text of a file shows of Flux and Argo CD objects.
@@ -37,7 +40,7 @@ type definitionSigns struct {
 var (
 	// gitSourceField matches a field by which a definition reads a repository, and no published chart.
 	gitSourceField = regexp.MustCompile(`\bpath["']?\s*:|GitRepository`)
-	// pathPatch matches a JSON patch or a replacement of that path.
+	// pathPatch matches a JSON patch or a replacement of that path, such as /spec/path or spec.sources.0.path.
 	pathPatch = regexp.MustCompile(`spec[/.](sources?[/.](\d+[/.])?)?path\b`)
 )
 

@@ -24,8 +24,8 @@ import (
 // objects, charts and kustomizations) of a repository. It is for this module's commands; other programs
 // call Load.
 func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
-	if wanted := o.Kinds; wanted != nil && o.Variables != nil {
-		o.Kinds = withRenderKinds(wanted)
+	if o.rendersGitOpsObjects() {
+		o.Kinds = withRenderKinds(o.Kinds) // so that o.stream, below, keeps them too
 	}
 	options := pipeline.Options{Parse: newFileParser(withRenderKinds(o.Kinds), o.Limits), Namespace: o.Namespace}
 	in := pipeline.Input{
@@ -47,6 +47,10 @@ func (o Options) Pipeline() (pipeline.Options, pipeline.Input) {
 	}
 	return options, in
 }
+
+// rendersGitOpsObjects reports whether Flux and Argo CD objects among plain manifests are to be rendered. A
+// caller asks for that by setting Variables, even without any values.
+func (o Options) rendersGitOpsObjects() bool { return o.Variables != nil }
 
 // withRenderKinds extends a kind filter by what rendering reads, such as HelmReleases and the ConfigMaps
 // with their values. A nil filter already allows everything.
@@ -85,14 +89,15 @@ func (o Options) renderSnapshot(ctx context.Context) (*model.Snapshot, error) {
 func (o Options) checkRendered(unit *render.Unit) error {
 	isNamedKustomization := o.Kustomize != "" && unit.Definition == nil
 	for _, gap := range unit.Gaps {
-		if isNamedKustomization || !o.Tolerant && pipeline.IsFatalGap(unit, gap) {
+		if isNamedKustomization || (!o.Tolerant && pipeline.IsFatalGap(unit, gap)) {
 			return pipeline.Fault(unit, gap)
 		}
 	}
 	return nil
 }
 
-// onlyWantedKinds drops the objects that were read only for rendering.
+// onlyWantedKinds drops the objects that were read only for rendering. It keeps one that has the key kind
+// or apiVersion twice, since either value may apply.
 func (o Options) onlyWantedKinds(s *model.Snapshot) *model.Snapshot {
 	isUnwanted := func(gk model.GroupKind) bool { return !o.Kinds(gk) }
 	if o.Kinds == nil || !slices.ContainsFunc(s.Kinds(), isUnwanted) {
@@ -129,9 +134,12 @@ func (o Options) renderRepository(ctx context.Context) (*pipeline.Side, error) {
 }
 
 // needsRendering reports whether reading skipped a chart or kustomization, or found Flux or Argo CD
-// objects. Those count only for a caller that asks for variables to be substituted.
+// objects to render.
 func (o Options) needsRendering(plain pipeline.Streamed) bool {
-	return plain.Unrendered || o.Variables != nil && slices.ContainsFunc(plain.Objects.Kinds(), manifest.DefinesUnit)
+	if plain.Unrendered {
+		return true
+	}
+	return o.rendersGitOpsObjects() && slices.ContainsFunc(plain.Objects.Kinds(), manifest.DefinesUnit)
 }
 
 // sendKustomization sends the objects of a kustomization as text, for Documents.

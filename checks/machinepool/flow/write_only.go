@@ -26,7 +26,11 @@ func (n *Node) writeOnlyVersionArgument(name string) string {
 }
 
 // limitWriteOnlyTaints returns the arguments v, in which a write-only argument depends only on the
-// inputs that also change its version.
+// inputs that also change its version. Here a new var.bootstrap_data never reaches the cloud, so the
+// dependency of value_wo on it is dropped:
+//
+//	value_wo         = var.bootstrap_data
+//	value_wo_version = 1
 func (n *Node) limitWriteOnlyTaints(v *Value) *Value {
 	if len(v.fields) == 0 || v.isWholeResource() {
 		return v
@@ -47,7 +51,7 @@ func (n *Node) limitedArgument(block *Value, name string) *Value {
 	argument := block.fields[name]
 	versionName := n.writeOnlyVersionArgument(name)
 	if versionName == "" {
-		if argument.isList {
+		if mayBeNestedBlocks := argument.isList; mayBeNestedBlocks {
 			return n.limitWriteOnlyTaints(argument)
 		}
 		return argument
@@ -60,10 +64,13 @@ func (n *Node) limitedArgument(block *Value, name string) *Value {
 	return argument.mapTaints(func(t Taint) Taint { return intersect(changesVersion, t) })
 }
 
-// whyArgumentIsStale explains why a change of the source with this bit does not update the resource.
-func (n *Node) whyArgumentIsStale(bit inputSet) (why string, at hcl.Range) {
-	for _, name := range sortedKeys(n.writtenArguments().fields) {
-		if n.writtenArguments().fields[name].totalTaint().certainty(bit) == No {
+// whyArgumentIsStale explains why a change of an input does not update the resource, although an argument
+// reads it. The argument is then either write-only or in ignore_changes.
+func (n *Node) whyArgumentIsStale(input inputSet) (why string, at hcl.Range) {
+	arguments := n.writtenArguments().fields
+	for _, name := range sortedKeys(arguments) {
+		mayReadInput := arguments[name].totalTaint().certainty(input) != No
+		if !mayReadInput {
 			continue
 		}
 		if version := n.writeOnlyVersionArgument(name); version != "" && !n.Ignores(name) {

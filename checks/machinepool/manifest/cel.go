@@ -27,18 +27,24 @@ func CELChanges() string {
 //	taints      the number of taints
 //	bounds      low and high as numbers, or "" for a value that is not a number
 func CELVariables() []model.Variable {
+	oldPools := "(oldObject == null || variables.tooMany ? [] : " + celPools("oldObject") + ")"
+	const (
+		indexedByID = ".transformMapEntry(i, p, {string(p.id): p})"
+		newPools    = "(variables.tooMany ? [] : variables.after)"
+		onlyChanged = ".filter(p, variables.before[?string(p.id)].orValue({}) != p)"
+		withBounds  = ".map(p, {'id': p.id, 'entry': p.entry, 'low': p.low, 'high': p.high, 'sized': p.sized, 'taints': p.taints, " +
+			"'bounds': dyn((p.low + p.high).map(v, " + celSize + "))})"
+	)
 	return []model.Variable{
 		{Name: "after", CEL: celPools("object")},
 		{Name: "tooMany", CEL: fmt.Sprintf("size(variables.after) > %d", MostPools)},
-		// The old pools are indexed by id, so that the next variable can drop those that did not change.
-		{Name: "before", CEL: "(oldObject == null || variables.tooMany ? [] : " + celPools("oldObject") + ").transformMapEntry(i, p, {string(p.id): p})"},
-		{Name: "pools", CEL: "(variables.tooMany ? [] : variables.after).filter(p, variables.before[?string(p.id)].orValue({}) != p)" +
-			".map(p, {'id': p.id, 'entry': p.entry, 'low': p.low, 'high': p.high, 'sized': p.sized, 'taints': p.taints, 'bounds': dyn((p.low + p.high).map(v, " + celSize + "))})"},
+		{Name: "before", CEL: oldPools + indexedByID},
+		{Name: "pools", CEL: newPools + onlyChanged + withBounds},
 	}
 }
 
-// celSize is a CEL expression that parses the annotation value v as an int32, or gives ” if it is none.
-// [x].map(t, ...)[0] only gives x the name t.
+// celSize is a CEL expression that parses the annotation value v as an int32, or else gives an empty string.
+// It uses [x].map(t, ...)[0] in place of a local variable t = x.
 const celSize = "[string(v)].map(t, t.matches('^[+-]?0*[0-9]{1,10}$') && int(t) >= -2147483648 && int(t) <= 2147483647 ? dyn(int(t)) : dyn(''))[0]"
 
 // celPools returns a CEL expression that lists the pools of a MachinePool or of a Cluster's topology.
@@ -80,7 +86,8 @@ func (f celPoolFields) annotationAsList(key string) string {
 }
 
 // celInvalidSizeRange reports the pools whose size annotations are not a valid range. A topology entry
-// with only one annotation passes, as its class may set the other.
+// with only one annotation passes, as its class may set the other. Each pool becomes a pair of its id and its
+// problem, and each pair with a problem becomes a message.
 const celInvalidSizeRange = "variables.pools.filter(p, size(p.bounds) == 2 || (size(p.bounds) == 1 && !p.entry)).map(p, [p.id, dyn(" +
 	"size(p.high) == 0 ? 'only " + wellknown.AutoscalerMinSizeAnnotation + " is set' : " +
 	"size(p.low) == 0 ? 'only " + wellknown.AutoscalerMaxSizeAnnotation + " is set' : " +
@@ -89,7 +96,10 @@ const celInvalidSizeRange = "variables.pools.filter(p, size(p.bounds) == 2 || (s
 	"p.bounds[0] > p.bounds[1] ? 'the minimum is above the maximum' : '')" +
 	"]).filter(p, p[1] != '').map(p, string(p[0]) + ': autoscaling stays off, because ' + string(p[1]))"
 
-const celReplicasWithAutoscaling = "variables.pools.filter(p, p.entry && p.sized && size(p.bounds) == 2 && p.bounds.all(b, b != '' && b >= 0) && p.bounds[0] <= p.bounds[1])" +
+const celHasValidRange = "size(p.bounds) == 2 && p.bounds.all(b, b != '' && b >= 0) && p.bounds[0] <= p.bounds[1]"
+
+// celReplicasWithAutoscaling reports the topology entries that set both replicas and a valid range.
+const celReplicasWithAutoscaling = "variables.pools.filter(p, p.entry && p.sized && " + celHasValidRange + ")" +
 	".map(p, string(p.id) + ': replicas is set although the pool has autoscaler annotations, so Cluster API would keep undoing the autoscaling; remove replicas')"
 
 const celTainted = "variables.pools.filter(p, p.taints > 0).map(p, string(p.id) + ': taints are not accepted on machine pools')"

@@ -45,6 +45,7 @@ func OrderOf(n Node) Ordering {
 // orderWalker shares the limits on steps and depth of a walker, whose enter method fails beyond them.
 type orderWalker struct{ *walker }
 
+// leastStable combines the orderings of lists that are joined, or of which any one may be the result.
 func leastStable(list ...Ordering) Ordering {
 	out := Ordering{Distinct: len(list) > 0}
 	for _, o := range list {
@@ -55,6 +56,7 @@ func leastStable(list ...Ordering) Ordering {
 	return out
 }
 
+// order analyzes an expression. Its parts are in the same Frame, which resolves the names in them.
 func (w *orderWalker) order(n Node) Ordering {
 	if n.Expr == nil || !w.enter() {
 		return Ordering{Order: UnknownOrder}
@@ -70,7 +72,7 @@ func (w *orderWalker) order(n Node) Ordering {
 	case *hclsyntax.LiteralValueExpr, *hclsyntax.TupleConsExpr, *hclsyntax.ObjectConsExpr:
 		return Ordering{Order: Stable}
 	case *hclsyntax.ForExpr:
-		if e.KeyExpr != nil {
+		if buildsMap := e.KeyExpr != nil; buildsMap {
 			return Ordering{Order: Stable}
 		}
 		return w.iterationOrder(Node{n.Frame, e.CollExpr})
@@ -98,7 +100,8 @@ func (w *orderWalker) callOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering 
 		return Ordering{Order: Stable}
 	case "distinct":
 		o := w.argumentsOrder(n, e, 1)
-		o.Distinct, o.Named = true, false
+		o.Distinct = true
+		o.Named = false // The call is visible without following a reference.
 		return o
 	case "tolist", "compact", "reverse", "slice", "matchkeys", "nonsensitive", "sensitive", "chunklist":
 		return w.argumentsOrder(n, e, 1)
@@ -110,6 +113,7 @@ func (w *orderWalker) callOrder(n Node, e *hclsyntax.FunctionCallExpr) Ordering 
 	return Ordering{Order: UnknownOrder}
 }
 
+// argumentsOrder returns the worst order among the first count arguments of a call.
 func (w *orderWalker) argumentsOrder(n Node, e *hclsyntax.FunctionCallExpr, count int) Ordering {
 	if len(e.Args) == 0 || e.ExpandFinal {
 		return Ordering{Order: UnknownOrder}
@@ -148,15 +152,16 @@ func (w *orderWalker) referenceOrder(n Node) Ordering {
 	}
 	var list []Ordering
 	for _, a := range w.expand(Alternative{Node: n}) {
+		isDefinedElsewhere := a.Followed // in a local, an output or an argument of a module call
 		if t, isReference := a.Expr.(*hclsyntax.ScopeTraversalExpr); isReference {
-			list = append(list, Ordering{Order: w.unresolvedReferenceOrder(a.Frame, t.Traversal), Named: a.Followed})
+			list = append(list, Ordering{Order: w.unresolvedReferenceOrder(a.Frame, t.Traversal), Named: isDefinedElsewhere})
 			continue
 		}
-		if a.Expr == nil || a.Expr == n.Expr {
+		if a.Expr == nil || a.Expr == n.Expr { // The value is unknown, or expanding made no progress.
 			return Ordering{Order: UnknownOrder}
 		}
 		o := w.order(a.Node)
-		o.Named = o.Named || a.Followed
+		o.Named = o.Named || isDefinedElsewhere
 		list = append(list, o)
 	}
 	return leastStable(list...)
@@ -171,7 +176,12 @@ func (w *orderWalker) unresolvedReferenceOrder(f *Frame, t hcl.Traversal) Order 
 	case "local", "module":
 		return UnknownOrder
 	}
-	if r := Resource(f.Module, t); r != nil && refersToAllInstances(t, r.Mode != module.Managed) && r.Repeated() {
+	r := Resource(f.Module, t)
+	if r == nil {
+		return Unstable
+	}
+	isDataSource := r.Mode != module.Managed
+	if refersToAllInstances(t, isDataSource) && r.Repeated() { // it has count or for_each
 		return Stable
 	}
 	return Unstable

@@ -132,15 +132,26 @@ const (
 
 // payloadExample returns an example of an idle pool whose token Secret has the given hash and payload.
 func payloadExample(hash, text string) model.Example {
-	return example("", sampleCluster+sampleSettled, "c3481e6f", hash,
-		userDataItemStart+"workers-c3481e6f", "  stringData: {config: "+text+"}\n"+userDataItemStart+"workers-"+hash)
+	return example("", sampleCluster+sampleSettled, deployedPayloadEdits(hash, text)...)
+}
+
+// deployedPayloadEdits returns the replacements that make the sample pool run another payload. They add it
+// to the end of the token Secret, which is where the user-data Secret begins.
+func deployedPayloadEdits(hash, text string) []string {
+	const sampleHash = "c3481e6f"
+	userDataStart := userDataItemStart + "workers-"
+	tokenData := "  stringData: {config: " + text + "}\n"
+	return []string{
+		sampleHash, hash,
+		userDataStart + sampleHash, tokenData + userDataStart + hash,
+	}
 }
 
 // managementExample returns an example of a pool that runs one payload and would get another.
 func managementExample(generation, fromHash, from, toHash, to string) model.Example {
 	next := secretItem("token-workers-"+toHash, "2026-09-20T10:20:00Z") + "  stringData: {config: " + to + "}\n"
-	return example("--operator-generation "+generation+" --assume hash="+toHash, updatedCluster+sampleSettled+next, "c3481e6f", fromHash,
-		userDataItemStart+"workers-c3481e6f", "  stringData: {config: "+from+"}\n"+userDataItemStart+"workers-"+fromHash)
+	args := "--operator-generation " + generation + " --assume hash=" + toHash
+	return example(args, updatedCluster+sampleSettled+next, deployedPayloadEdits(fromHash, from)...)
 }
 
 // updatedCluster is a HostedCluster ahead of its pool.

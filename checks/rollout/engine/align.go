@@ -30,7 +30,7 @@ func AlignedView(old, changed Made) (before, after Object, edited bool) {
 	after = changed.Object
 	poolName, _, _ := unstructured.NestedString(before, "metadata", "name")
 	after = withName(after, poolName, "metadata", "name")
-	for path, newTemplate := range changed.Templates {
+	for path, newTemplate := range changed.Templates { // by the path of the reference, such as spec.template.spec.infrastructureRef
 		oldPath := path
 		if _, found := old.Templates[path]; !found {
 			oldPath = pathInOtherAPIVersion(path)
@@ -93,13 +93,17 @@ func pathInOtherAPIVersion(path string) string {
 // withWebhookDefaults returns a template as the controller's dry run would see it: in v1beta2, with the defaults
 // that older webhooks wrote.
 func withWebhookDefaults(o Object) Object {
-	if o["kind"] != "KubeadmConfigTemplate" {
-		if converted, err := ToHub(o); err == nil && isV1Beta1(o) {
-			return converted
-		}
-		return o
+	if o["kind"] == "KubeadmConfigTemplate" {
+		return withPreviousKubeadmDefaults(o)
 	}
+	if asV1Beta2, err := ToHub(o); err == nil && isV1Beta1(o) {
+		return asV1Beta2
+	}
+	return o
+}
 
+// withPreviousKubeadmDefaults returns a KubeadmConfigTemplate unchanged if it cannot be converted.
+func withPreviousKubeadmDefaults(o Object) Object {
 	t, err := decodeConfigTemplate(o)
 	if err != nil {
 		return o

@@ -17,7 +17,7 @@ const maxRequestsByName = 3
 // against a cluster starts with a few kinds, then fetches these, and assesses again. Each
 // costs a request, so a step that is within its time limit asks for less than a failing one.
 func objectsToFetch(analysis cause.Analysis, diagnosis cause.Diagnosis, others *otherPools) []model.Reference {
-	refs := analysis.Tree.NotInInput(diagnosis.Controllers...)
+	refs := analysis.Tree.NotInInput(diagnosis.Controllers...) // the Deployments of those controllers
 	for _, m := range analysis.Tree.Machines {
 		refs = append(refs, tree.UnresolvedReferences(m.WithProviderObjects()...)...)
 	}
@@ -31,14 +31,14 @@ func objectsToFetch(analysis cause.Analysis, diagnosis cause.Diagnosis, others *
 
 	// The failure of a pool that this one waits for, such as the control plane, can be the cause.
 	for _, other := range others.assessed {
-		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Machine"), other.Pool))...)
+		refs = append(refs, missingList(analysis.Tree, tree.ClusterAPIKind("Machine"), other.Pool)...)
 		refs = append(refs, other.missingObjects...)
 	}
 
 	needsExplanation := diagnosis.Health != Healthy && diagnosis.Health != Unknown
 	lacksCluster := analysis.Tree.Cluster == nil && analysis.Tree.ClusterAPIPool != nil
 	if needsExplanation && lacksCluster {
-		refs = append(refs, analysis.Tree.NotInInput(allInNamespace(tree.ClusterAPIKind("Cluster"), analysis.Tree.ClusterAPIPool.Object))...)
+		refs = append(refs, missingList(analysis.Tree, tree.ClusterAPIKind("Cluster"), analysis.Tree.ClusterAPIPool.Object)...)
 	}
 	return refs
 }
@@ -49,20 +49,20 @@ func objectsForTimeLimit(t *tree.Tree, unmet steps.Unmet) []model.Reference {
 	var refs []model.Reference
 	switch unmet.Step {
 	case OperatorReconcile:
-		refs = t.NotInInput(allInNamespace(EventKind, t.Pool.Object))
+		refs = missingList(t, EventKind, t.Pool.Object)
 	case ObserveEdit:
 		refs = t.NotInInput(t.ControllersNeededBy(unmet.Object.Object)...)
 	case BootstrapData:
 		refs = tree.UnresolvedReferences(t.Pool.WithProviderObjects()...)
 	case JoinNode:
-		refs = t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), unmet.Object.Object))
+		refs = missingList(t, tree.ClusterAPIKind("MachineHealthCheck"), unmet.Object.Object)
 	default:
 	}
 
 	if !steps.IsCreation(unmet.Step) {
 		return refs
 	}
-	if !t.EverInitialized() {
+	if !t.EverInitialized() { // The cluster may have no API server yet, which a new machine waits for.
 		return append(refs, missingClusterObjects(t)...)
 	}
 	// The control plane shows whether it delayed a machine, which would otherwise look like a
@@ -75,7 +75,7 @@ func objectsForOldestWait(t *tree.Tree, oldestWait cause.Diagnosis) []model.Refe
 	if oldestWait.Blamed == nil {
 		return nil
 	}
-	return append(t.NotInInput(oldestWait.Controllers...), t.NotInInput(allInNamespace(EventKind, oldestWait.Blamed.Object.Object))...)
+	return append(t.NotInInput(oldestWait.Controllers...), missingList(t, EventKind, oldestWait.Blamed.Object.Object)...)
 }
 
 // objectsForFailure lists what can explain a failure: providers' objects, health checks, controllers and Events.
@@ -83,7 +83,7 @@ func objectsForFailure(analysis cause.Analysis) []model.Reference {
 	t := analysis.Tree
 	refs := append(tree.UnresolvedReferences(t.Pool.WithProviderObjects()...), missingClusterObjects(t)...)
 	if len(t.Machines) > 0 {
-		refs = append(refs, t.NotInInput(allInNamespace(tree.ClusterAPIKind("MachineHealthCheck"), t.Machines[0].Object))...)
+		refs = append(refs, missingList(t, tree.ClusterAPIKind("MachineHealthCheck"), t.Machines[0].Object)...)
 	}
 
 	// Events are in the namespace of their object.
@@ -102,6 +102,11 @@ func missingClusterObjects(t *tree.Tree) []model.Reference {
 	return tree.UnresolvedReferences(slices.Concat(tree.DistinctNonNil(t.Cluster), t.ClusterInfrastructure.Subtree())...)
 }
 
+// missingList asks for all objects of a kind in the namespace of neighbor, unless the input has them all.
+func missingList(t *tree.Tree, kind model.GroupKind, neighbor *model.Object) []model.Reference {
+	return t.NotInInput(allInNamespace(kind, neighbor))
+}
+
 func allInNamespace(kind model.GroupKind, o *model.Object) model.Reference {
 	return model.Reference{GroupKind: kind, Namespace: o.Namespace}
 }
@@ -114,8 +119,8 @@ func mergeRequests(wanted []model.Reference) []model.Reference {
 
 	var requests []model.Reference
 	for _, group := range lists.GroupBy(lists.Distinct(wanted), listOf) {
-		// Deployments are always read by name.
-		if len(group) > maxRequestsByName && group[0].GroupKind != tree.DeploymentKind {
+		mayList := group[0].GroupKind != tree.DeploymentKind // for Deployments, we ask users only for the verb get
+		if len(group) > maxRequestsByName && mayList {
 			requests = append(requests, listOf(group[0]))
 		} else {
 			requests = append(requests, group...)

@@ -25,7 +25,8 @@ func generatedWords(text string) []span {
 		if word.end-word.start < minGeneratedLength {
 			continue
 		}
-		isDigest := digestLabel.MatchString(text[max(0, word.start-len(" sha256:")):word.start])
+		textBefore := text[max(0, word.start-len(" sha256:")):word.start]
+		isDigest := digestLabel.MatchString(textBefore)
 		if isDigest && hexadecimal.MatchString(text[word.start:word.end]) {
 			continue
 		}
@@ -54,12 +55,11 @@ func mayHaveGeneratedWord(text string) bool {
 		if len(run) < minGeneratedLength {
 			continue
 		}
-		isLong := len(run) >= minRandomCaseLength
 		hasDigit := strings.ContainsFunc(run, unicode.IsDigit)
-		if hasDigit && (isLong || strings.ContainsFunc(run, unicode.IsUpper)) {
+		if hasDigit && (len(run) >= minSingleCaseLength || strings.ContainsFunc(run, unicode.IsUpper)) {
 			return true // hasRandomAlphanumerics may accept it.
 		}
-		if isLong && 2*caseChanges(run) >= minRandomCaseLength {
+		if len(run) >= minRandomCaseLength && caseChanges(run) >= minRandomCaseLength/2 {
 			return true // hasRandomCase may accept it.
 		}
 	}
@@ -89,6 +89,7 @@ func splitWord(text string, word span) []span {
 // The lengths of the shortest words that hasRandomAlphanumerics and hasRandomCase accept.
 const (
 	minGeneratedLength  = 8
+	minSingleCaseLength = 16
 	minRandomCaseLength = 16
 )
 
@@ -101,7 +102,8 @@ var (
 	hexadecimal = regexp.MustCompile(`^[0-9a-f]+\.?$`)
 	// resourceID is the id of an instance, an image or another resource of AWS.
 	resourceID = regexp.MustCompile(`\b(?:i|ami|vol|snap|subnet|sg|vpc|eni|lt|nat|igw|rtb|cr|eipalloc)-[0-9a-f]{17}\b`)
-	// termWithDigit is a part of names such as Metal3Machine and InvalidIpv6Address.
+	// termWithDigit is a part of names such as Metal3Machine and InvalidIpv6Address. Short terms such as S3
+	// count only before a word, as in S3Bucket. The group captures the start of that word, so that it can stay.
 	termWithDigit = regexp.MustCompile(`(?i:metal3|route53|base64|sha(?:256|512)|x509|oauth2|ipv[46]|v\d(?:alpha|beta)\d)|RKE2|EC2|^(?:Ec2|S3|K[038]s)([A-Z][a-z]{3})`)
 )
 
@@ -144,9 +146,12 @@ func caseChanges(run string) int {
 // digit between letters, and at least 16 characters, or 8 in mixed case.
 func hasRandomAlphanumerics(text string) bool {
 	for _, run := range letterRun.FindAllString(text, -1) {
-		inner := strings.TrimFunc(run, unicode.IsDigit)
-		mixed := strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower)
-		if strings.ContainsFunc(inner, unicode.IsDigit) && (len(run) >= 16 || len(run) >= minGeneratedLength && mixed) {
+		hasInnerDigit := strings.ContainsFunc(strings.TrimFunc(run, unicode.IsDigit), unicode.IsDigit)
+		minLength := minSingleCaseLength
+		if strings.ContainsFunc(run, unicode.IsUpper) && strings.ContainsFunc(run, unicode.IsLower) {
+			minLength = minGeneratedLength
+		}
+		if hasInnerDigit && len(run) >= minLength {
 			return true
 		}
 	}

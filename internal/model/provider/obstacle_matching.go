@@ -59,7 +59,7 @@ func (row *Obstacle) match(m *NewMachine) Match {
 	}
 
 	if row.Field != "" {
-		if isZero(valueAt(m.bootstrapConfig(), row.Field)) {
+		if isUnset := isZero(valueAt(m.bootstrapConfig(), row.Field)); isUnset {
 			return found
 		}
 		found.SettingField = joinFields(m.configRoot(), row.Field)
@@ -131,7 +131,7 @@ func (row *Obstacle) isCertain(m *NewMachine, a kubeflags.Argument) bool {
 	if len(row.Flags) > 0 && len(m.Arguments.Unreadable) > 0 {
 		return false // an unreadable argument may override the setting
 	}
-	certain, _ := row.Certain.evaluateWith(m.celVariables(a))
+	certain, _ := row.Certain.evaluateWith(m.celVariables(a)) // an expression that fails proves nothing
 	return certain
 }
 
@@ -150,10 +150,11 @@ func (row *Obstacle) readsInfrastructure() bool {
 	if row.Image != "" {
 		return true
 	}
-	if row.Before != nil {
-		return false // the row is about an edit, and compares only the old and the new bootstrap configuration
+	if isAboutEdit := row.Before != nil; isAboutEdit {
+		return false // it compares only the old and the new bootstrap configuration
 	}
-	return len(row.Infrastructure) > 0 && row.When != nil
+	isForCertainProviders := len(row.Infrastructure) > 0
+	return isForCertainProviders && row.When != nil // the CEL expression may read their objects
 }
 
 func (row *Obstacle) readsBootstrap() bool {

@@ -22,6 +22,7 @@ func (options Options) markOrphaningUnits(outcomes []*Outcome, base []*target.Un
 
 // whyObjectsStay says why the objects of a removed unit stay, or returns "" if any may be deleted or changed.
 func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) string {
+	// The real objects may be unknown, so ask what happens to one without annotations about pruning.
 	removal := options.effectOfRemoval(u, objectWithoutOverrides())
 	if removal.action != Keep && preservesResources(u) {
 		removal = effect{Keep, wording.Unstored(u.String() + " is removed, and has preserveResourcesOnDeletion")}
@@ -43,11 +44,15 @@ func (options Options) whyObjectsStay(u *target.Unit, outcomes []*Outcome) strin
 
 // preservesResources reports whether an ApplicationSet's Applications are deleted without their objects.
 func preservesResources(u *target.Unit) bool {
-	if !definedBy(u, manifest.ApplicationSet) || u.InputsChanged {
+	if !definedBy(u, manifest.ApplicationSet) {
 		return false
 	}
+	if u.InputsChanged {
+		return false // the change may also edit the files that the Applications apply
+	}
 	preserves := manifest.IsTrue(u.Definition.Find("spec", "syncPolicy", "preserveResourcesOnDeletion"))
-	return preserves && !u.Definition.Mentions("resources-finalizer")
+	mayAddFinalizer := u.Definition.Mentions("resources-finalizer") // with it, Argo CD deletes the objects anyway
+	return preserves && !mayAddFinalizer
 }
 
 // keepsRunning reports whether a unit that left git may go on syncing, because its parent is not certain
@@ -56,8 +61,9 @@ func (options Options) keepsRunning(u *target.Unit) bool {
 	return hasController(u.ParentUnit) && options.effectOnDefinition(u).action != Delete
 }
 
-// affectsOrphans reports whether the outcome o may affect the objects that a removed unit leaves
-// behind: it deletes a Namespace or CRD, or changes a source or values that the unit still reads.
+// affectsOrphans reports whether o, the effect of the change on one object, may reach the objects that a
+// removed unit leaves behind: it deletes a Namespace or CRD, or changes a source or values that the unit
+// still reads.
 func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 	if !o.Changes() {
 		return false
@@ -73,7 +79,7 @@ func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 // that reads it apply something else.
 func changesOutputOfReader(o *Outcome) bool {
 	switch {
-	case o.Action == Keep: // it is not pruned either, but its file may be edited
+	case o.Action == Keep: // it stays in the cluster like the unit's objects, so only an edit matters
 		return !slices.EqualFunc(o.Desired, o.Old, manifest.Equal)
 	case o.Action == Delete && o.Group == wellknown.FluxSourceGroup:
 		return false // without its source, a unit applies nothing

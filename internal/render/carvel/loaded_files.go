@@ -40,8 +40,9 @@ func (p *Project) filesUsedBy(s *source) []string {
 	}
 
 	for _, match := range readCall.FindAllStringSubmatch(s.code, -1) {
-		isComputed := match[1] == "" || strings.Contains(match[0], "list(")
-		if isComputed {
+		literalArgument := match[1]
+		mayReadAnyFile := literalArgument == "" || strings.Contains(match[0], "list(")
+		if mayReadAnyFile {
 			files = append(files, lists.Filter(p.g.Tree.Files(path.Dir(s.file)), p.mayBeData)...)
 		}
 	}
@@ -49,10 +50,14 @@ func (p *Project) filesUsedBy(s *source) []string {
 }
 
 var (
-	loadCall     = regexp.MustCompile(`\b(?:load|data\.read)\(\s*["']([^"']+)["']\s*[,)]`)
-	readCall     = regexp.MustCompile(`\bdata\.(?:read|list)\(\s*(["'][^"']+["']\s*\))?`)
+	// loadCall captures the name in load("helpers.star", ...) and data.read("user-data.txt").
+	loadCall = regexp.MustCompile(`\b(?:load|data\.read)\(\s*["']([^"']+)["']\s*[,)]`)
+	// readCall matches every data.read and data.list, and captures the argument if it is one plain string.
+	readCall = regexp.MustCompile(`\bdata\.(?:read|list)\(\s*(["'][^"']+["']\s*\))?`)
+	// readInFolder captures the folder in data.read("scripts/" + name), also with .format or %.
 	readInFolder = regexp.MustCompile(`\bdata\.read\(\s*["'](/?[\w.-][\w./-]*)/[^"'/]*["']\s*[+.%]`)
-	libraryCall  = regexp.MustCompile(`\blibrary\.get\(\s*["']@?([^"']+)["']`)
+	// libraryCall captures the name in library.get("pools").
+	libraryCall = regexp.MustCompile(`\blibrary\.get\(\s*["']@?([^"']+)["']`)
 )
 
 const libraryFolder = "_ytt_lib"
@@ -64,8 +69,9 @@ func (p *Project) mayBeData(name string) bool {
 	return render.MayAffectOutput(name) && !isManifestOrTemplate
 }
 
-// resolve finds a file, or those in a folder. Which folders ytt gets is not known, and it merges them,
-// so a name may start at any folder above the source, or else anywhere.
+// resolve finds the file with a name, or the files in the folder with that name. Names are relative to the
+// folders of `ytt -f`, which are unknown. So it tries each folder above the template, the nearest first,
+// and then takes every path of the repository that contains the name.
 func (p *Project) resolve(from, name string) []string {
 	for dir := range revision.Ancestors(path.Dir(from)) {
 		if found := path.Join(dir, name); p.g.Tree.Exists(found) {

@@ -16,15 +16,20 @@ import (
 
 var (
 	// kindInCode matches Starlark such as {"kind": "Cluster"} and doc["kind"] == "Cluster".
-	kindInCode   = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
-	typeField    = regexp.MustCompile(`^(apiVersion|kind):\s*["']?([\w./-]+)`)
+	kindInCode = regexp.MustCompile(`\bkind["']?\]?\s*(?::|==?)\s*["'](\w+)`)
+	// typeField captures the key and the value of a line such as `kind: Cluster`.
+	typeField = regexp.MustCompile(`^(apiVersion|kind):\s*["']?([\w./-]+)`)
+	// computedKind matches `kind: #@ expression` and `kind: (@= expression @)`.
 	computedKind = regexp.MustCompile(`^kind:.*(#@|\(@)`)
 )
 
 // writesMachines reports whether a source holds or selects a machine-related object.
 func (p *Project) writesMachines(s *source) bool {
-	// The apiVersion may be in code or in the YAML, or a kapp-controller App may fetch the objects.
-	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 || len(p.appsWithPools(s)) > 0 {
+	// s.code is the Starlark after each "#@", and s.text is the whole file.
+	if kinds.MentionsMachineAPI(s.code) || len(kinds.ManifestsInText(s.text)) > 0 {
+		return true
+	}
+	if len(p.appsWithPools(s)) > 0 {
 		return true
 	}
 
@@ -50,7 +55,8 @@ const unknownKind = "?"
 // unknownGroup is that of a fragment without an apiVersion, or with a computed one.
 const unknownGroup = "?"
 
-// documentKinds lists the kinds of the objects in a source. A key "kind" in data values is none.
+// documentKinds lists the kinds of the objects in a source. A file of ytt's data values has no objects,
+// even if it has a key "kind".
 func (s *source) documentKinds() []model.GroupKind {
 	if s.isValues() {
 		return nil
@@ -58,8 +64,9 @@ func (s *source) documentKinds() []model.GroupKind {
 	return s.kindsInText()
 }
 
-// kindsInText pairs the apiVersion and kind lines of each document, which may have a kind in each branch
-// of an `if`. `#@ end` after a kind also closes a document, as it may end a function that returns one.
+// kindsInText pairs the apiVersion and kind lines of each document. A document may have several kinds, one
+// in each branch of an `#@ if`. It ends at "---", or at an `#@ end` after its kind, because it may be the
+// body of a function.
 func (s *source) kindsInText() []model.GroupKind {
 	var found []model.GroupKind
 	group := unknownGroup
@@ -122,7 +129,8 @@ func (p *Project) findMachineKinds() map[string]bool {
 	for _, name := range p.manifests {
 		f := p.g.Manifests(name)
 		all := lists.Map(f.Objects, (*model.Object).GroupKind)
-		if f.Ytt || f.Relevant { // a template may not parse, or have no name
+		hasBrokenObject := f.Relevant
+		if f.Ytt || hasBrokenObject { // Objects lacks the documents that do not parse, or have no name
 			all = append(all, p.sourceOf(name).documentKinds()...)
 		}
 		for _, gk := range lists.Filter(all, isMachineKind) {
@@ -132,11 +140,14 @@ func (p *Project) findMachineKinds() map[string]bool {
 	return found
 }
 
+// appsWithPools returns the kapp-controller Apps in a source that may fetch and deploy machine pools.
 func (p *Project) appsWithPools(s *source) []*model.Object {
 	if !strings.Contains(s.text, manifest.KappApp.Group) {
 		return nil
 	}
-	return lists.Filter(p.g.Parse(s.file, []byte(s.text), 0).Objects, func(o *model.Object) bool {
+	const withoutPositions = 0
+	parsed := p.g.Parse(s.file, []byte(s.text), withoutPositions)
+	return lists.Filter(parsed.Objects, func(o *model.Object) bool {
 		return o.GroupKind() == manifest.KappApp && Fetches(p.g, o) == Pools
 	})
 }

@@ -12,28 +12,32 @@ import (
 
 // setCapabilities fills in the Kubernetes version and APIs that a release does not set itself: from the
 // user's flags, else from the live cluster, else from the APIs that the chart's templates test for.
-func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, s templateSurvey) {
+func setCapabilities(r *render.Recipe, rel *Release, options *helm.Release, templates templateSurvey) {
 	cluster := clusterOf(r.Graph)
 	var live render.Capabilities
-	targetsConnectedCluster := cluster.Discover != nil && r.Destination() == ""
-	if targetsConnectedCluster && s.usesCapabilities {
+	const controllersOwnCluster = ""
+	targetsConnectedCluster := cluster.Discover != nil && r.Destination() == controllersOwnCluster
+	if targetsConnectedCluster && templates.usesCapabilities {
 		live = cluster.Discover()
 	}
 
 	options.KubeVersion = cmp.Or(options.KubeVersion, cluster.Given.KubeVersion, live.KubeVersion)
 	options.UnknownKubeVersion = options.KubeVersion == ""
+
+	testedMachineAPIs := templates.apiVersions // those of Cluster API and HyperShift
+	isUnderArgoCD := rel.TemplateOnly
 	switch given := cluster.Given.APIVersions; {
 	case len(options.APIVersions) > 0: // the release lists them itself
 	case len(given) == 0 && len(live.APIVersions) > 0:
 		// Under Flux they replace Helm's built-in list. Argo CD passes them to `helm template`, which keeps it.
 		options.APIVersions = live.APIVersions
-		options.OnlyListedAPIs = !rel.TemplateOnly
+		options.OnlyListedAPIs = !isUnderArgoCD
 	case slices.ContainsFunc(given, isMachineAPI):
 		options.APIVersions = given
 	case len(given) > 0: // without the machine APIs, the chart's pools would vanish from both revisions
-		options.APIVersions = slices.Concat(given, s.apiVersions)
+		options.APIVersions = slices.Concat(given, testedMachineAPIs)
 	default: // nothing is known, but a management cluster serves the APIs of machines
-		options.APIVersions = s.apiVersions
+		options.APIVersions = testedMachineAPIs
 		options.Serves = isMachineAPI
 		options.OtherAPIs = helm.ProbablyNotServed
 	}
@@ -56,7 +60,7 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 			options, rendered = served, other
 		}
 	}
-	dropUnparsed(g, rendered)
+	dropUnparsed(g, rendered) // a stand-in for an unknown value may have made a document invalid YAML
 	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs}
 }
 
@@ -64,7 +68,8 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
-			if needsAPI := !isRendered(d) && d.Guard.Causes.Has(partial.Capability); needsAPI && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
+			isInsideCapabilityTest := d.Guard.Causes.Has(partial.Capability)
+			if isInsideCapabilityTest && !isRendered(d) && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
 				count++
 			}
 		}

@@ -25,17 +25,22 @@ var helmfileText = regexp.MustCompile(`(?m)^helmfiles:|^bases:[^:]*\.(ya?ml|gotm
 func IsHelmfile(t *revision.Tree, store *manifest.Store, name string) bool {
 	extension := path.Ext(name)
 	switch {
-	case markerKind(name) != "":
+	case markerKind(name) != "": // a well-known name, such as helmfile.yaml or kustomization.yaml
 		return markerKind(name) == Helmfile
 	case extension != ".yaml" && extension != ".yml" && extension != ".gotmpl":
 		return false
 	case t.IsFile(path.Join(path.Dir(name), ChartFile)) && strings.Contains(path.Base(name), "values"):
-		return false
+		return false // the values of a chart may have any keys
 	}
 
 	if extension != ".gotmpl" {
-		if f := store.File(t, name); f.Err == nil || hasKubernetesObjects(f) {
-			return !hasKubernetesObjects(f) && slices.ContainsFunc(f.Other, listsReleases)
+		parsed := store.File(t, name)
+		if hasKubernetesObjects(parsed) {
+			return false
+		}
+		if parsed.Err == nil {
+			plainDocuments := parsed.Other
+			return slices.ContainsFunc(plainDocuments, listsReleases)
 		}
 	}
 	// A template does not parse as YAML, so its text is searched.
@@ -43,6 +48,7 @@ func IsHelmfile(t *revision.Tree, store *manifest.Store, name string) bool {
 	return helmfileText.Match(text)
 }
 
+// listsReleases reports whether a document has only keys of helmfile, and names a chart or further helmfiles.
 func listsReleases(document model.Value) bool {
 	for key := range document.Fields() {
 		if !slices.Contains(helmfileKeys, key) {

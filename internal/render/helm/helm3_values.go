@@ -23,7 +23,9 @@ func valuesOfHelm3(ch *chart.Chart, given map[string]any) map[string]any {
 	for _, sub := range ch.Dependencies() {
 		name := sub.Name()
 		value, isSet := given[name]
-		if isSetToNull := isSet && value == nil; isSetToNull && values[name] == nil { // that drops the parent's values for it
+		isSetToNull := isSet && value == nil
+		if isSetToNull && values[name] == nil {
+			// `name: null` drops the parent's defaults for the subchart. Its own defaults and the globals remain.
 			values[name] = valuesOfHelm3(sub, withGlobals(nil, values))
 			continue
 		}
@@ -81,7 +83,8 @@ func copyValue(value any) any {
 	return value
 }
 
-// withGlobals puts the globals of a parent over those of a subchart, unless only one of two values is a map.
+// withGlobals merges the parent's `global` into the values of a subchart. The parent wins, except for a key
+// that is a map on one side and not on the other. If either `global` is itself no map, nothing is merged.
 func withGlobals(subchartValues, parent map[string]any) map[string]any {
 	if !isTableOrUnset(subchartValues, common.GlobalKey) || !isTableOrUnset(parent, common.GlobalKey) {
 		return subchartValues
@@ -89,11 +92,15 @@ func withGlobals(subchartValues, parent map[string]any) map[string]any {
 
 	ownGlobals := tableAt(subchartValues, common.GlobalKey)
 	inherited := maps.Clone(tableAt(parent, common.GlobalKey))
-	maps.DeleteFunc(inherited, func(key string, _ any) bool {
-		_, isSet := ownGlobals[key]
-		return isSet && isTableOrUnset(ownGlobals, key) != isTableOrUnset(inherited, key)
+	maps.DeleteFunc(inherited, func(key string, parentValue any) bool {
+		ownValue, isSet := ownGlobals[key]
+		_, ownIsTable := ownValue.(map[string]any)
+		_, parentIsTable := parentValue.(map[string]any)
+		return isSet && ownIsTable != parentIsTable
 	})
-	return overlay(map[string]any{common.GlobalKey: overlay(inherited, ownGlobals, keepNulls)}, subchartValues, keepNulls)
+
+	globals := overlay(inherited, ownGlobals, keepNulls)
+	return overlay(map[string]any{common.GlobalKey: globals}, subchartValues, keepNulls)
 }
 
 func tableAt(values map[string]any, key string) map[string]any {

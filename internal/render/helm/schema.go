@@ -25,17 +25,8 @@ import (
 // the real value at a path is unknown, so that a violation there is ignored.
 func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbox.Budget, isHidden func(path []string) bool) *manifest.Error {
 	if file := c.files[rawFile(ch, schemaFile)]; file != nil {
-		b.SetFile(file.path)
-		err := file.schema.validate(values, b)
-		if invalid, ok := errors.AsType[*jsonschema.ValidationError](err); ok {
-			if found := violations(invalid, isHidden); len(found) > 0 {
-				slices.Sort(found)
-				e := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
-				e.Err = ErrMissingValues
-				return e
-			}
-		} else if err != nil {
-			return NewFault(file.path, "invalid schema: "+err.Error())
+		if err := file.validateAgainstSchema(values, b, isHidden); err != nil {
+			return err
 		}
 	}
 	for _, sub := range ch.Dependencies() {
@@ -47,6 +38,28 @@ func (c *Chart) validateValues(ch *chart.Chart, values map[string]any, b *sandbo
 		}
 	}
 	return nil
+}
+
+// validateAgainstSchema checks values against a file that is a chart's values.schema.json.
+func (file *sourceFile) validateAgainstSchema(values map[string]any, b *sandbox.Budget, isHidden func(path []string) bool) *manifest.Error {
+	b.SetFile(file.path)
+	err := file.schema.validate(values, b)
+	if err == nil {
+		return nil
+	}
+	invalid, isAboutValues := errors.AsType[*jsonschema.ValidationError](err)
+	if !isAboutValues {
+		return NewFault(file.path, "invalid schema: "+err.Error())
+	}
+
+	found := violations(invalid, isHidden)
+	if len(found) == 0 {
+		return nil
+	}
+	slices.Sort(found)
+	fault := NewFault(file.path, "the values do not match the schema: "+strings.Join(slices.Compact(found), "; "))
+	fault.Err = ErrMissingValues
+	return fault
 }
 
 const (
@@ -108,9 +121,10 @@ func (s *valuesSchema) compile() error {
 // chargeForReferences limits the work of validation, which references can multiply exponentially. A format
 // is the validator's only callback, so each subschema with a reference gets one that charges the budget.
 func (s *valuesSchema) chargeForReferences(compiler *jsonschema.Compiler, pointers []string) {
+	const bytesPerReference = 512
 	step := &jsonschema.Format{Name: stepFormat, Validate: func(any) error {
 		s.budget.Step()
-		s.budget.Allocate(512)
+		s.budget.Allocate(bytesPerReference)
 		return nil
 	}}
 	for _, pointer := range pointers {
@@ -172,14 +186,19 @@ func mayBeNegated(pointer string) bool {
 	})
 }
 
+// onlyGroupsCauses reports whether each cause of an error is a violation by itself, unlike those of anyOf.
+func onlyGroupsCauses(err *jsonschema.ValidationError) bool {
+	switch err.ErrorKind.(type) {
+	case *kind.Schema, *kind.Group, *kind.AllOf, *kind.Reference:
+		return true
+	}
+	return false
+}
+
 // violations describes the failed keywords without quoting any value.
 func violations(err *jsonschema.ValidationError, isHidden func(path []string) bool) []string {
-	switch err.ErrorKind.(type) {
-	case *kind.Schema, *kind.Group, *kind.AllOf, *kind.Reference: // each of their causes is a violation by itself
-	default:
-		if isHidden(err.InstanceLocation) {
-			return nil
-		}
+	if !onlyGroupsCauses(err) && isHidden(err.InstanceLocation) {
+		return nil
 	}
 	var found []string
 	for _, cause := range err.Causes {

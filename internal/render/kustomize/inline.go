@@ -19,11 +19,18 @@ import (
 //
 //	resources: [../base]   becomes   resources: [../base/pool.yaml]
 func (p *Plan) inlineBases(l *layer) *layer {
-	// The copy below would lose the changes that are pending for remote entries.
-	rewritten := len(l.removedEntries)+len(l.suppliedResources)+len(l.substitutes) > 0
-	if rewritten || len(l.value.Get("resources").Items()) == 0 || p.usesAnyField("buildMetadata", "openapi") {
+	hasRewrittenEntries := len(l.removedEntries)+len(l.suppliedResources)+len(l.substitutes) > 0
+	if hasRewrittenEntries {
+		return l // The copy below would lose what is to be removed or put in place of remote entries.
+	}
+	if len(l.value.Get("resources").Items()) == 0 {
 		return l
 	}
+	if p.usesAnyField("buildMetadata", "openapi") {
+		return l // Origin annotations record the path of each file. A custom schema gets no shortcut either.
+	}
+
+	// plainBase names files from the root of the tree, but resources are relative to the kustomization.
 	toRoot := "./"
 	if dir := path.Dir(l.file); dir != "." {
 		toRoot = strings.Repeat("../", strings.Count(dir, "/")+1)
@@ -51,7 +58,7 @@ func (p *Plan) plainBase(l *layer, ref string) []string {
 	}
 	for up := l; up != nil; up = up.parent {
 		if revision.Within(up.file, dir) {
-			return nil // kustomize refuses a base around its user as a cycle
+			return nil // as in `resources: [..]`, which kustomize must still refuse as a cycle
 		}
 	}
 	file := File(p.tree, dir)

@@ -15,7 +15,9 @@ import (
 )
 
 // runWithRetries runs kustomize, and tries again after the two failures that this package may have caused:
-// a patch whose target may be in an omitted base, and a patch that needs what trimming removed.
+//
+//   - A patch finds no target, which may be in a remote base that was not downloaded. The patch is left out.
+//   - A patch needs something that trimmedInput removed. The next attempt gets the full input.
 func (p *Plan) runWithRetries() ([]byte, error) {
 	mode := trimmedInput
 	for {
@@ -43,7 +45,8 @@ const (
 
 // runKustomize runs kustomize in this process, on a file system that has only the plan's inputs.
 func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
-	if p.usesAnyField("openapi", "bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars") {
+	replacesSchema := p.usesAnyField("openapi")
+	if replacesSchema || p.usesAnyField(deprecatedFields...) {
 		globals.Lock()
 		defer globals.Unlock()
 		defer silenceStderr()()
@@ -52,7 +55,7 @@ func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
 		defer globals.RUnlock()
 		openapi.Schema() // loading it on demand would race with other builds
 	}
-	if p.usesAnyField("openapi") {
+	if replacesSchema {
 		defer openapi.ResetOpenAPI()
 	}
 	defer func() {
@@ -60,8 +63,10 @@ func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
 			err = errors.New("kustomize panicked")
 		}
 	}()
+
 	options := krusty.MakeDefaultOptions()
-	options.Reorder, options.LoadRestrictions = krusty.ReorderOptionUnspecified, types.LoadRestrictionsNone
+	options.Reorder = krusty.ReorderOptionUnspecified     // the default of `kustomize build`
+	options.LoadRestrictions = types.LoadRestrictionsNone // the file system already limits what can be read
 	built, err := krusty.MakeKustomizer(options).Run(newSandbox(p, mode), path.Join("/", path.Dir(p.root.file)))
 	if err != nil {
 		return nil, err
@@ -78,6 +83,8 @@ func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
 // which it writes about deprecated fields.
 var globals sync.RWMutex
 
+var deprecatedFields = []string{"bases", "commonLabels", "imageTags", "patchesJson6902", "patchesStrategicMerge", "vars"}
+
 func (p *Plan) usesAnyField(fields ...string) bool {
 	for _, component := range p.mounts {
 		if component.usesAnyField(fields...) {
@@ -89,8 +96,8 @@ func (p *Plan) usesAnyField(fields ...string) bool {
 	})
 }
 
-// asJSON is AsYaml without its slow conversion of JSON to YAML. ok is false if there are variables,
-// whose type depends on their quoting.
+// asJSON is AsYaml without its slow conversion of JSON to YAML. ok is false if there are variables
+// such as ${REPLICAS}: JSON would quote them, and so turn the substituted number into a string.
 func asJSON(built resmap.ResMap) (text []byte, ok bool) {
 	for _, resource := range built.Resources() {
 		document, err := resource.MarshalJSON()

@@ -37,8 +37,7 @@ func (e *Evaluator) assign(v *variable, value any) {
 	v.value = value
 }
 
-// setEntry assigns to a map entry. The value missing{} deletes it, unless the map may have unknown
-// entries. There it is stored, to show that this key is not among them.
+// setEntry assigns to a map entry, or deletes it if the value is missing{}.
 func (e *Evaluator) setEntry(m map[string]any, key string, value any) {
 	before, existed := m[key]
 	if existed && same(before, value) {
@@ -46,7 +45,11 @@ func (e *Evaluator) setEntry(m map[string]any, key string, value any) {
 	}
 	w := &write{location: location{mapAddress: address(m), key: key}, targetMap: m, before: before, existed: existed}
 	e.recordWrite(w, e.allocations[address(m)].createdAt)
-	if isMissing(value) && m[unknownEntriesKey] == nil {
+
+	// If unreadable values may add to the map, an absent key may be one of theirs. Such a map must store
+	// missing{} to remember a deletion.
+	allKeysAreKnown := m[unknownEntriesKey] == nil
+	if isMissing(value) && allKeysAreKnown {
 		delete(m, key)
 	} else {
 		m[key] = value
@@ -86,16 +89,20 @@ func (e *Evaluator) undoWrites(b *branch) {
 	}
 }
 
+// currentValue reads the location of a write.
 func (e *Evaluator) currentValue(w *write) any {
-	switch {
-	case w.location.isVariable():
+	if w.location.isVariable() {
 		return w.location.variable.value
-	case w.location.key == unknownEntriesKey && w.targetMap[unknownEntriesKey] == nil:
-		return missing{}
-	case w.location.key == unknownEntriesKey:
-		return w.targetMap[unknownEntriesKey]
 	}
-	return e.mapEntry(w.targetMap, w.location.key)
+	if w.location.key != unknownEntriesKey {
+		return e.mapEntry(w.targetMap, w.location.key)
+	}
+
+	// The write is to the one value that stands for all entries of the map whose keys are unknown.
+	if unknownEntries := w.targetMap[unknownEntriesKey]; unknownEntries != nil {
+		return unknownEntries
+	}
+	return missing{}
 }
 
 func (e *Evaluator) writeToLocation(w *write, value any) {
@@ -142,7 +149,7 @@ func (e *Evaluator) trackNewValue(v any) any {
 		for _, item := range v {
 			e.trackNewValue(item)
 		}
-	case []string:
+	case []string: // sortAlpha modifies these in place
 		e.allocations[reflect.ValueOf(v).Pointer()] = allocation{v, e.nextTimestamp()}
 	}
 	return v

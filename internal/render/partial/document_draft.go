@@ -46,13 +46,13 @@ func (d *documentDraft) document() Document {
 		}
 	}
 	if d.mayAddDocuments && len(out.Kinds) > 0 {
-		out.addUnknownType()
+		out.addUnknownType() // an unknown text may contain "---" and an object of any kind
 	}
 	return out
 }
 
-// fields groups the lines by their paths. It hashes the text and the dependencies of each field's lines
-// into Token and Layout, the digests by which two revisions of the field are compared.
+// fields groups the lines by their paths. Each field gets two digests by which its revisions are compared:
+// Token covers its text and its unknown values, and Layout how those are assembled, such as their indentation.
 func (d *documentDraft) fields(documentGuards []dependency) []Field {
 	var fields []Field
 	indexByPath := map[string]int{}
@@ -82,11 +82,17 @@ func (d *documentDraft) fields(documentGuards []dependency) []Field {
 
 // kindLine returns the line with `kind`, or else the first. Its conditions are those of the document.
 func (d *documentDraft) kindLine() line {
-	// A document that the stand-ins produce has its kind in a taken branch, and any other in an untaken one.
-	isKind := func(l line) bool { return slices.Equal(l.path, []string{"kind"}) && l.notTaken == !d.hasContent }
-	return d.lines[max(0, slices.IndexFunc(d.lines, isKind))]
+	// Each side of an `if` may have a kind. If the document is rendered, so is the one that counts.
+	for _, l := range d.lines {
+		isRendered := !l.notTaken
+		if slices.Equal(l.path, []string{"kind"}) && isRendered == d.hasContent {
+			return l
+		}
+	}
+	return d.lines[0]
 }
 
+// add makes the field depend on an unknown value or condition. Causes keep why it is unknown.
 func (f *Field) add(dep dependency) {
 	if dep.id != "" {
 		f.Token = hash(f.Token, dep.id)

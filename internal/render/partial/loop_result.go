@@ -28,7 +28,8 @@ func (a *loopAnalysis) finish(pass *branch) loopEffect {
 	return changesNothing
 }
 
-// digestStates sets the digests of the initial value and of the step for each state.
+// digestStates sets the digests of the initial value and of the step for each state. A digest is an unknown
+// value of which only two parts matter: its id, and its causes, which say what it was computed from.
 func (a *loopAnalysis) digestStates(pass *branch) (usedPlaceholder bool) {
 	for _, state := range a.states {
 		state.initialDigest = a.evaluator.summarize(state.valueBefore)
@@ -46,7 +47,8 @@ func (a *loopAnalysis) digestStates(pass *branch) (usedPlaceholder bool) {
 // placeholdersIn returns a bit for each placeholder of this loop that a value was computed from.
 func (a *loopAnalysis) placeholdersIn(causes Causes) uint64 { return causes.loopPlaceholders & a.bits }
 
-// emitOutput emits the output of the pass as a branch that is not rendered.
+// emitOutput records what the loop's body writes, like the untaken side of an `if`: it is left out of the
+// rendered text, but still counts when two revisions are compared.
 func (a *loopAnalysis) emitOutput(pass *branch) (usedPlaceholder bool) {
 	pass.output = slices.Clone(pass.output)
 	for i := range pass.output {
@@ -57,7 +59,8 @@ func (a *loopAnalysis) emitOutput(pass *branch) (usedPlaceholder bool) {
 			usedPlaceholder = true
 		}
 	}
-	a.evaluator.emitBranch(pass, true)
+	const notTaken = true
+	a.evaluator.emitBranch(pass, notTaken)
 	return usedPlaceholder
 }
 
@@ -78,17 +81,24 @@ func (a *loopAnalysis) assignResults(loopRuns condition) {
 		if lazy := a.evaluator.lazyMapAt(state.write.location); lazy != nil {
 			value = lazy // the loop only ever assigns this map, which it creates on first use
 		}
+		// The text is only hashed, to give each state a condition of its own.
 		isAssigned := newCondition(result, "replaces place "+strconv.Itoa(i), unlikelyToHold)
 		a.evaluator.writeToLocation(state.write, a.evaluator.choose(isAssigned, value, state.valueBefore))
 	}
 }
 
+// unknownResult returns the value of a variable or map entry after the loop has assigned to it.
 func (state *carriedState) unknownResult(digest *unknown, loopRuns condition) *unknown {
 	result := deriveUnknown(digest, "loop result", loopRuns.key())
 	result.causes = result.causes.With(loopRuns.causes)
-	result.causes.tplActions = result.causes.tplActions.possiblyOutsideStandIn()
+
+	// No value is probable, so an arbitrary text is rendered in its place. If it is passed to `tpl`, that text
+	// lacks any {{ actions }} that the real value has.
 	result.standInIsFiller = true
-	result.mayBeMissing, result.aliases = state.placeholder.mayBeMissing, state.placeholder.aliases
+	result.causes.tplActions = result.causes.tplActions.possiblyOutsideStandIn()
+
+	result.mayBeMissing = state.placeholder.mayBeMissing
+	result.aliases = state.placeholder.aliases // `set` on the result may modify the same maps
 	return result
 }
 
@@ -118,6 +128,20 @@ func (a *loopAnalysis) withHistory(u *unknown) *unknown {
 	return out
 }
 
+// withIndirectPlaceholders adds to a set of placeholder bits those that their steps read, until no more are
+// found. After `$a = $b` in the loop's body, whatever uses $a also depends on $b.
+func (a *loopAnalysis) withIndirectPlaceholders(bits uint64) uint64 {
+	for before := uint64(0); before != bits; {
+		before = bits
+		for _, state := range a.states {
+			if bits&state.bit != 0 {
+				bits |= state.stepDigest.causes.loopPlaceholders
+			}
+		}
+	}
+	return bits
+}
+
 // history returns a digest of the carried state that a value depends on, directly or not, or nil.
 func (a *loopAnalysis) history(causes Causes) *unknown {
 	used := a.placeholdersIn(causes)
@@ -127,16 +151,7 @@ func (a *loopAnalysis) history(causes Causes) *unknown {
 	if digest := a.histories[used]; digest != nil {
 		return digest
 	}
-	// Add the state that those locations depend on in turn, until no more is found.
-	all := used
-	for before := uint64(0); before != all; {
-		before = all
-		for _, state := range a.states {
-			if all&state.bit != 0 {
-				all |= state.stepDigest.causes.loopPlaceholders
-			}
-		}
-	}
+	all := a.withIndirectPlaceholders(used)
 	var parts []any
 	for _, state := range a.states {
 		if all&state.bit != 0 {

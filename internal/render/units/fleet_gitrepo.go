@@ -25,10 +25,14 @@ import (
 func planGitRepo(r *render.Recipe) {
 	def := r.Definition()
 	spec := def.Find("spec")
-	r.Immediate = true
-	r.RecordField(spec, gitRepoSchedulingFields...)
+	r.Immediate = true // there is nothing slow to put off
 
-	sharedSettings := def.Public(spec, slices.Concat(gitRepoSchedulingFields, []string{"paths", "bundles"})...)
+	// An edit of any field but these counts as a change of the GitRepo.
+	ignoredFields := gitRepoSchedulingFields
+	r.RecordField(spec, ignoredFields...)
+
+	notShared := slices.Concat(ignoredFields, []string{"paths", "bundles"})
+	sharedSettings := def.Public(spec, notShared...) // the rest of spec as text, without secret variables
 	entries := slices.Concat(spec.Find("paths").Items(), spec.Find("bundles").Items())
 	if len(entries) == 0 {
 		entries = []model.Value{{}} // Fleet then reads the root of the repository
@@ -48,7 +52,7 @@ var gitRepoSchedulingFields = []string{
 // the fields that apply to all entries.
 func planGitRepoPath(r *render.Recipe, entry model.Value, sharedSettings string) {
 	g := r.Graph
-	name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".")
+	name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".") // a bundle is {base, options}, and a path is a string
 	folders := g.FoldersOf(r.Definition().Find("spec", "repo").Text(), name)
 
 	var optionFiles []string
@@ -65,13 +69,14 @@ func planGitRepoPath(r *render.Recipe, entry model.Value, sharedSettings string)
 	gap.Digests.Inputs = manifest.Hash(sharedSettings, manifest.Canonical(entry))
 	gap.MayRead = render.GapInputs{Files: optionFiles, FilesAlwaysCount: len(optionFiles) > 0}
 	if content := contentWithCharts(g, folders); content.machines {
+		// If the targets have selectors, an edit of a Fleet Cluster or ClusterGroup matters too.
 		gap.MayRead.Objects = clusterInputs([]string{sharedSettings})
 	} else { // it matters only if a pool refers to one of its objects
 		gap.Bounds = render.Bounds{Extent: render.OnlyListed, Listed: content.links}
 	}
 
-	r.OwnForPart(optionFiles) // an edit of these files counts as a change of the gap
-	r.RecordInCacheKey(fmt.Sprint(gap.Extent, gap.Listed))
+	r.OwnForPart(optionFiles)                              // an edit of these files counts as a change of the gap
+	r.RecordInCacheKey(fmt.Sprint(gap.Extent, gap.Listed)) // the folders' content may differ although the GitRepo is equal
 	r.AddGap(gap)
 }
 
@@ -97,8 +102,9 @@ func mayInstallMachines(g *render.Graph, dir string) bool {
 		bundle := g.NewRecipe(discover.Candidate{Kind: discover.Fleet, File: file})
 		planChartBundle(bundle, file)
 		for _, gap := range bundle.RunSteps().Gaps {
-			isClaimedUnrelated := g.IsUnrelated(gap.Name, path.Dir(file)) && !bundle.FilesShowPools()
-			if gap.Extent != render.OnlyListed && !isClaimedUnrelated {
+			isAddOn := gap.Extent == render.OnlyListed
+			isClaimedUnrelated := g.IsUnrelated(gap.Name, path.Dir(file)) && !bundle.FilesShowPools() // with --unrelated
+			if !isAddOn && !isClaimedUnrelated {
 				return true
 			}
 		}

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
-// This file reads the CRDs of --crds and of the setting crds.
+// Users give the CRDs of their cluster with --crds, or with the setting crds in .rollout-pin.yaml. A pull
+// request can edit that file, so the policy has two versions of it: that of the base revision, and the current one.
 
 // crdsSetting names the setting in errors.
 const crdsSetting = "the setting crds"
@@ -69,7 +70,10 @@ func crdPaths(s *config.Loaded) []string { return lists.Map(s.CRDs, s.Path) }
 
 // appliesNewCRDs reports whether a new entry of the setting crds applies before it is merged. It does only if
 // rollouts are limited neither now nor by the settings of the base revision.
-func (p Policy) appliesNewCRDs() bool { return !p.IsGated() && p.baseTrust == nil }
+func (p Policy) appliesNewCRDs() bool {
+	watchesForLoosenedSettings := p.baseTrust != nil
+	return !p.IsGated() && !watchesForLoosenedSettings
+}
 
 // defersCRDs reports whether the change has edits of the setting crds or its files that apply only
 // after the merge.
@@ -87,7 +91,8 @@ func (a *apiServer) defersCRDs(ctx context.Context) bool {
 		}
 	}
 	return slices.ContainsFunc(a.readFromBase, func(path string) bool {
-		return !slices.Contains(current, path) || source.Differs(ctx, p.baseRef, path)
+		isRemovedFromSetting := !slices.Contains(current, path)
+		return isRemovedFromSetting || source.Differs(ctx, p.baseRef, path)
 	})
 }
 

@@ -42,7 +42,7 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
-	if base != nil && r.requiresNonEmptyBase(head) {
+	if base != nil && !r.leavesEmptyBaseToSecondRead(head) {
 		if err := RequireBase(s.Base, base.Snapshot()); err != nil {
 			return nil, err
 		}
@@ -72,7 +72,7 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		c.missingInput = append(c.missingInput, failedRenders(baseFileContents)...) // the pools of such a file would look new
 	}
 	if slices.ContainsFunc(s.Base, isPipe) {
-		c.rereading = piped
+		c.rereading = piped // a pipe cannot be read a second time
 	}
 	return c, nil
 }
@@ -92,7 +92,7 @@ func (s Files) baseInput(ctx context.Context, r reader, fileContents *coverage.I
 	if err != nil {
 		return in, err
 	}
-	in.NoteURL = r.trustURL
+	in.NoteURL = r.trustURL // the head may download from hosts that the base already uses
 	in.Releases, err = releasesIn(r.Policy.revisions, s.Base)
 	return in, err
 }
@@ -109,12 +109,12 @@ func (s Files) loadBase(ctx context.Context, options pipeline.Options, in pipeli
 	return side, nil
 }
 
-// requiresNonEmptyBase reports whether a base without objects is an error. There is one exception: files
-// that hold only kinds without an effect on machines look empty, because those kinds are skipped. With
-// --checks render, a second read keeps them, and decides.
-func (r reader) requiresNonEmptyBase(head *pipeline.Side) bool {
+// leavesEmptyBaseToSecondRead reports whether it is too early to refuse a base without objects. The first read
+// skips the kinds that cannot affect machines, so files with only such kinds look empty. With --checks render,
+// a second read keeps them.
+func (r reader) leavesEmptyBaseToSecondRead(head *pipeline.Side) bool {
 	readsAgain := r.runsGroup(RenderGroup) && !r.readsEveryKind
-	return !readsAgain || !isEmpty(head.Snapshot())
+	return readsAgain && isEmpty(head.Snapshot())
 }
 
 // BaseFileArgument prefixes "./" to a file name that would have a special meaning as a value of --base.

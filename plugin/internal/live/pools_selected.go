@@ -29,7 +29,7 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	listed := r.Snapshot()
 	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
 	namespaces := clusterNamespaces(r, includeHosted)
-	if wasRefused(listed, pools.ClusterKind) {
+	if wasRefused(listed, pools.ClusterKind) { // Any requested namespace may then have a Cluster.
 		namespaces = append(namespaces, requested...)
 	}
 	withoutCluster, err := otherPoolNamespaces(ctx, c, r, requested, namespaces)
@@ -48,8 +48,9 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	return r, nil
 }
 
-// WithMachines adds to a result of PoolsAndClusters the machines of the given pools' clusters. It
-// returns false if a hosted control plane is not in the namespace that its name implies.
+// WithMachines adds to a result of PoolsAndClusters the machines of the given pools' clusters. Those of
+// a NodePool are expected in the namespace that its HostedCluster's name implies, such as clusters-demo.
+// complete is false if that has no MachineDeployment or MachineSet, so that they may be elsewhere.
 func WithMachines(ctx context.Context, c *source.Cluster, r *source.Reading, nodePools []*model.Object, clusterPools []*pools.Pool) (snapshot *model.Snapshot, complete bool, err error) {
 	var wanted []source.Listing
 	controlPlaneNamespaces := lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
@@ -84,8 +85,11 @@ const manyNamespaces = 16
 
 // listingsIn returns listings for some namespaces or, without any, for all.
 func listingsIn(namespaces []string, resources ...source.Resource) []source.Listing {
-	if namespaces = lists.SortedUnique(namespaces); len(namespaces) >= manyNamespaces {
-		return listings(resources, nil, namespaces)
+	namespaces = lists.SortedUnique(namespaces)
+	var ifForbidden []string
+	if len(namespaces) >= manyNamespaces {
+		// Ask once for the whole cluster, and for each namespace only if RBAC forbids that.
+		namespaces, ifForbidden = nil, namespaces
 	}
-	return listings(resources, namespaces, nil)
+	return listings(resources, namespaces, ifForbidden)
 }

@@ -26,8 +26,8 @@ func (m *assessment) evaluateTopologies() {
 		switch {
 		case t.representative == nil:
 			continue // it is a representative itself
-		case t.isClusterInInput() && !t.representative.hasNothingToReport():
-			notShareable = append(notShareable, t) // refusals and notes name the Cluster, so it needs its own
+		case t.needsOwnEvaluation():
+			notShareable = append(notShareable, t)
 		case !t.isNewCluster():
 			t.copyVerdictsFrom(t.representative)
 		default:
@@ -42,8 +42,15 @@ func (m *assessment) evaluateTopologies() {
 	evaluateInParallel(notShareable)
 }
 
-// chooseRepresentatives returns the first topology with each fingerprint, and all that have none. It
-// points each other topology at its representative.
+// needsOwnEvaluation reports whether a duplicate cannot reuse the result of its representative, because that
+// has refusals or notes, which name the Cluster.
+func (t *topology) needsOwnEvaluation() bool {
+	// For a Cluster that is only in the base, as when just its ClusterClass is edited, copyVerdictsFrom is enough.
+	return t.isClusterInInput() && !t.representative.hasNothingToReport()
+}
+
+// chooseRepresentatives returns the first topology with each fingerprint, and points the later ones at it.
+// A topology with an empty fingerprint shares nothing, and represents only itself.
 func chooseRepresentatives(topologies []*topology) []*topology {
 	var representatives []*topology
 	byFingerprint := map[string]*topology{}
@@ -81,7 +88,8 @@ func (t *topology) copyVerdictsFrom(representative *topology) {
 	for i, p := range t.pools {
 		original := representative.pools[i]
 		p.copyVerdict(original)
-		if p.isControlPlaneEntry() && original.Machines != nil && *original.Machines == 0 {
+		hasNoMachines := original.Machines != nil && *original.Machines == 0
+		if p.isControlPlaneEntry() && hasNoMachines {
 			p.Machines = original.Machines // a hosted control plane
 		}
 		for _, n := range original.notes {

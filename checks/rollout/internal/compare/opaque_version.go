@@ -28,10 +28,13 @@ func fillSharedVersions(o, other *model.Object) *model.Object {
 		v := o.Follow(p.Field)
 		// The value may also contain a resolved variable, which may differ.
 		sameValue := v.IsScalar() && v.Text() == other.Follow(p.Field).Text()
-		switch {
-		case !isSharedVersion(p, other), !sameValue:
+		if canFill := sameValue && isSharedVersion(p, other); !canFill {
 			unresolved = append(unresolved, p)
-		case !slices.ContainsFunc(filled, func(r model.Replacement) bool { return r.Value.Path() == v.Path() }):
+			continue
+		}
+		// One field may have several variables, as in v${MINOR}.${PATCH}.
+		alreadyFilled := slices.ContainsFunc(filled, func(r model.Replacement) bool { return r.Value.Path() == v.Path() })
+		if !alreadyFilled {
 			filled = append(filled, model.Replacement{Value: v, By: anyVersion})
 		}
 	}

@@ -41,22 +41,23 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 		return health.Evidence{Unavailable: &workloadcluster.UnavailableError{Because: err.Error(), How: "correct the MachineDrainRule"}}
 	}
 
+	workload := analysis.Tree.WorkloadCluster()
 	var evidence health.Evidence
 	reported := map[string]bool{}
 	for _, r := range running {
 		drainer := r.drainer(analysis.Tree.Cluster)
 		drainer.Rules = decoded
-		result := drain.CurrentObstacles(analysis.Tree.WorkloadCluster().Cluster, r.node, drainer)
+		result := drain.CurrentObstacles(workload.Cluster, r.node, drainer)
 		evidence.Unavailable = cmp.Or(evidence.Unavailable, result.Unavailable)
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
 		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(diagnosis.Blamed) {
-			evidence.Notes = append(evidence.Notes, r.notesWithoutObstacle(analysis.Tree.WorkloadCluster(), result)...)
+			evidence.Notes = append(evidence.Notes, r.notesWithoutObstacle(workload, result)...)
 		}
 		for i := range obstacles {
 			if o := &obstacles[i]; !reported[o.Subject] {
 				reported[o.Subject] = true
-				evidence = withObstacle(evidence, analysis.Tree.WorkloadCluster().Cluster, r, o)
+				evidence = withObstacle(evidence, workload.Cluster, r, o)
 			}
 		}
 	}
@@ -64,7 +65,8 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 }
 
 func withObstacle(evidence health.Evidence, c *workloadcluster.Cluster, r runningDrain, o *drain.Obstacle) health.Evidence {
-	if !r.isDiagnosedCause || evidence.Cause != "" {
+	becomesCause := r.isDiagnosedCause && evidence.Cause == ""
+	if !becomesCause {
 		evidence.Notes = append(evidence.Notes, "the drain of Node "+r.node.Name+" waits: "+o.Reason)
 		return evidence
 	}
@@ -88,18 +90,21 @@ func failureBehind(c *workloadcluster.Cluster, o *drain.Obstacle) (failure, bool
 		}
 	}
 
-	// The budget is used up by a pod that does not exist, so ask its controller why.
-	if o.Cause != drain.BudgetUsedUp || len(o.Unhealthy) > 0 {
+	budgetLacksPod := o.Cause == drain.BudgetUsedUp && len(o.Unhealthy) == 0
+	if !budgetLacksPod {
 		return failure{}, false
 	}
-	p := o.Pods[0]
-	return creationFailure(c, workloadcluster.Ref{Kind: p.Controller.Kind, Namespace: p.Namespace, Name: p.Controller.Name}, time.Time{})
+	// The Events of its siblings' controller may say why that pod does not exist.
+	sibling := o.Pods[0]
+	controller := workloadcluster.Ref{Kind: sibling.Controller.Kind, Namespace: sibling.Namespace, Name: sibling.Controller.Name}
+	var sinceAnyTime time.Time
+	return creationFailure(c, controller, sinceAnyTime)
 }
 
 // runningDrains returns the pool's drains, those that the diagnosis blames first.
 func runningDrains(analysis cause.Analysis, diagnosis cause.Diagnosis) []runningDrain {
 	c := analysis.Tree.WorkloadCluster()
-	var blamed steps.Unmet
+	var blamed steps.Unmet // The zero value matches no drain.
 	if diagnosis.MayBeCausedInWorkloadCluster() {
 		blamed = *diagnosis.Blamed
 	}

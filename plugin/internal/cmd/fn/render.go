@@ -54,25 +54,35 @@ func (o *fnOptions) checkRenderVersions(ctx context.Context, req *checkrun.Reque
 			return groupResult{}, err
 		}
 		versions.Merge(found)
-		entry.Result.Examined = annotatedItems + 1
+		entry.Result.Examined = annotatedItems + 1 // the pin counts as one
 	case annotatedItems > 0 && !call.hasBase():
 		versions.Merge(renderNotCompared(nil, "the function has no base to compare the annotation "+render.DefaultVersionKey+" with", checkrun.GiveBase))
 	default:
 		entry.Result.Examined = annotatedItems
-		entry.Result.NotNeeded = !call.isGroupListed("render") // Unless the user asked, there may be nothing to check.
+		entry.Result.NotNeeded = !call.asksForRenderCheck() // By default, a build without versions is no problem.
 	}
 	entry.Result.Gaps = coverage.NewGaps(coverage.Subject, versions.NotEvaluated...)
 
+	found, err := call.suppressRenderFindings(req, versions.Findings)
+	return groupResult{found: found, coverage: entry}, err
+}
+
+// suppressRenderFindings applies the user's suppressions, which work on a report, to the findings.
+func (c *invocation) suppressRenderFindings(req *checkrun.Request, findings []model.Finding) (model.Result, error) {
 	doc := &report.Render{}
 	doc.Name = "fn"
-	doc.Result.Findings = versions.Findings
-	if len(doc.Result.Findings) == 0 {
-		return groupResult{found: doc.Result, coverage: entry}, nil
+	doc.Result.Findings = findings
+	if len(findings) == 0 {
+		return doc.Result, nil
 	}
-	items := source.Memory(lists.Map(call.built.items, builtItem.Node), req.Input.Files.Namespace, nil)
-	err = req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
-	return groupResult{found: doc.Result, coverage: entry}, err
+	items := source.Memory(lists.Map(c.built.items, builtItem.Node), req.Input.Files.Namespace, nil)
+	err := req.Suppressions.Apply(doc, suppression.RunInputs{Clock: req.Now, Snapshots: []*model.Snapshot{items}})
+	return doc.Result, err
 }
+
+// asksForRenderCheck reports whether the functionConfig lists render under checks. Otherwise this check runs
+// only by default, and skips what it cannot compare reliably.
+func (c *invocation) asksForRenderCheck() bool { return c.isGroupListed("render") }
 
 // isGroupListed reports whether the functionConfig names a group of checks explicitly.
 func (c *invocation) isGroupListed(group string) bool {
@@ -92,7 +102,7 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 	switch {
 	case err != nil && versioned:
 		return out, err
-	case err != nil && c.isGroupListed("render"):
+	case err != nil && c.asksForRenderCheck():
 		// The base may be a chart or the like, which the other groups accept. Add a note instead of failing.
 		out.Merge(renderNotCompared(nil, "the base is not plain manifests, so the removal of a render version would go unnoticed", "give the previous build as the base"))
 	}
@@ -105,7 +115,7 @@ func (c *invocation) compareVersions(ctx context.Context, readBase func() ([]*mo
 		return out, err
 	}
 	alignNamespaces(base, head, cmp.Or(namespace, "default"))
-	if !c.isGroupListed("render") {
+	if !c.asksForRenderCheck() {
 		for _, o := range lists.Filter(base, isVersionedLiveObject) {
 			out.Merge(renderNotCompared(o.Ref(), "the object has a render version, but its base comes from a cluster and not from rendered manifests",
 				"give the previous build as the base, or list render under checks to compare anyway"))

@@ -23,7 +23,8 @@ import (
 // ConfigMaps, so it keeps only the kinds that the hook reads, and no secret value.
 func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *mask.Secrets) *model.Snapshot {
 	objects = lists.Filter(objects, func(object *model.Object) bool { return desired.Reads(object.GroupKind()) })
-	// Skip the objects of the previous snapshot, which the application delivers too.
+	// Skip the objects of the previous snapshot, which the application delivers too. If the input is
+	// nothing but a snapshot, keep it.
 	if manifests := slices.DeleteFunc(slices.Clone(objects), isFromSnapshot); len(manifests) > 0 {
 		objects = manifests
 	}
@@ -31,9 +32,8 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 	b := model.NewBuilder()
 	seen := map[model.Reference]*model.Object{}
 	for _, object := range objects {
-		if other := seen[object.Reference()]; other != nil && kinds.DescribesMachines(object.GroupKind()) && !manifest.Equal(other, object) {
-			fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(fmt.Sprintf(
-				"warning: %s %s/%s is defined more than once, and the snapshot holds only one of the definitions; pass only the manifests of one management cluster", object.Kind, object.Namespace, object.Name))))
+		if earlier := seen[object.Reference()]; earlier != nil {
+			o.warnIfDefinitionsDiffer(earlier, object)
 		}
 		seen[object.Reference()] = object
 		if len(object.Duplicates) > 0 {
@@ -49,6 +49,15 @@ func (o *snapshotOptions) prepareForStorage(objects []*model.Object, secrets *ma
 	return b.Snapshot()
 }
 
+func (o *snapshotOptions) warnIfDefinitionsDiffer(earlier, object *model.Object) {
+	if !kinds.DescribesMachines(object.GroupKind()) || manifest.Equal(earlier, object) {
+		return
+	}
+	warning := fmt.Sprintf("warning: %s %s/%s is defined more than once, and the snapshot holds only one of the definitions; pass only the manifests of one management cluster",
+		object.Kind, object.Namespace, object.Name)
+	fmt.Fprintln(o.ErrOut, report.Clean(o.Variables.Mask(warning)))
+}
+
 func isFromSnapshot(o *model.Object) bool {
 	_, marked := o.Annotation(format.VersionAnnotation)
 	return marked
@@ -61,11 +70,13 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 		return object
 	}
 	edited := manifest.EditedCopy(object, func(root *yaml.Node) {
+		// A secret value may have been copied into any field. Mask turns it into the name of its variable.
 		manifest.VisitScalars(object.Value, func(v model.Value) {
 			if masked := o.Variables.Mask(v.Text()); masked != v.Text() && v.Path() != "apiVersion" && v.Path() != "kind" {
 				manifest.SetAt(root, manifest.SplitPath(v.Path()), manifest.StringNode(masked))
 			}
 		})
+		// Placeholders record the fields in which rendering substituted a variable, with their original text.
 		for _, p := range object.Placeholders {
 			if mustRestore(object, p) {
 				manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))

@@ -106,14 +106,8 @@ func installations(objects []*model.Object) []*install.Installation {
 
 // predecessor returns the installation of the base that another one changes, or nil if the base has none.
 func (s installationSets) predecessor(in *install.Installation) *install.Installation {
-	deployment := s.generatedDeployment(in)
 	if in.Form == install.InstallJob {
-		// A finished Job may be gone, and a failed one has installed nothing. So the Deployment shows best what
-		// runs. But if the desired objects have that Deployment too, it is just another manifest in git.
-		if deployment != nil && s.isAbsentAfterChange(deployment) {
-			return deployment
-		}
-		if old := cmp.Or(s.earlierJob(in), deployment); old != nil {
+		if old := s.predecessorOfJob(in); old != nil {
 			return old
 		}
 	}
@@ -121,8 +115,8 @@ func (s installationSets) predecessor(in *install.Installation) *install.Install
 		return old
 	}
 
-	if in.IsAddOnSetting() {
-		return deployment
+	if in.IsAddOnSetting() { // A new ConfigMap is compared with the settings that the operator runs with.
+		return s.generatedDeployment(in)
 	}
 
 	// The controller may move to another kind of object, as a provider does to the Cluster API Operator.
@@ -132,6 +126,17 @@ func (s installationSets) predecessor(in *install.Installation) *install.Install
 		}
 	}
 	return nil
+}
+
+// predecessorOfJob prefers the Deployment that an installer has generated to an earlier Job. It shows best
+// what runs, because a finished Job may be gone, and a failed one has installed nothing.
+func (s installationSets) predecessorOfJob(job *install.Installation) *install.Installation {
+	deployment := s.generatedDeployment(job)
+	// If the desired objects have that Deployment too, it is just another manifest in git.
+	if deployment != nil && s.isAbsentAfterChange(deployment) {
+		return deployment
+	}
+	return cmp.Or(s.earlierJob(job), deployment)
 }
 
 // adjustsExistingController reports whether an installation is a ConfigMap with settings for a controller

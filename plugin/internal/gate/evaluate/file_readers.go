@@ -91,13 +91,18 @@ func strictestChangedGaps(gaps []Gap) map[*target.Unit]*Gap {
 
 // accountsForFile reports whether a unit that reads a changed file tells what the change of that file does.
 func accountsForFile(change *pipeline.Change, u *target.Unit, name string) bool {
-	// A script may still install a values file that the change removes from the setting `releases`.
-	wasDeclared := u.IsDeclared() && slices.Contains(change.Units.Base, u)
-	if wasDeclared && change.Files[name].InHead() {
+	// The setting `releases` tells us which charts the user's scripts install. If a change drops an entry
+	// but keeps its values file, the script may still install it. So only the head's entries speak for the file.
+	isOldReleasesEntry := u.IsDeclared() && slices.Contains(change.Units.Base, u)
+	if isOldReleasesEntry && change.Files[name].InHead() {
 		return false
 	}
-	// A chart may be rendered on the guess that the file is its values. That counts only if the edit shows.
-	return !isVariantWith(u, name) || variantShowsEdit(u)
+	// A variant is a trial render of a chart with a file that looks like its values. The guess counts only
+	// if the output has pools, and the chart evaluates the edited values.
+	if isVariantWith(u, name) {
+		return variantShowsEdit(u)
+	}
+	return true
 }
 
 // inheritancePriority puts first what a user most needs to know about a file that several units read.

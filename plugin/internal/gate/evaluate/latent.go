@@ -26,7 +26,9 @@ import (
 // hidesMachineChange reports whether a new or edited gap of the head may hide a change of existing machines.
 func (f *gapFinder) hidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
-	case u.NotApplied: // manifests that their kustomization leaves out
+	case u.NotApplied:
+		// A manifest that its kustomization leaves out may be applied by hand. Only two git revisions show
+		// that it was edited.
 		return f.change.ComparesRevisions()
 	case isAddedUnit(u):
 		return f.newUnitHidesMachineChange(u, gap)
@@ -45,11 +47,14 @@ func (f *gapFinder) newUnitHidesMachineChange(u *target.Unit, gap render.Gap) bo
 		return false // a new GitRepo of Rancher Fleet only adds bundles, and against a cluster nothing shows that it changes
 	case isControllerManaged(u) && u.Definition.GroupKind() == manifest.KappApp:
 		return false // likewise, a new kapp App only adds what it fetches
-	case f.mayContainDependency(u, gap.Listed), f.editsUnpairedCopy(u, gap):
+	case f.mayContainDependency(u, gap.Listed):
+		return true // it may create something that existing pools use, such as the ConfigMap of a NodePool
+	case f.editsUnpairedCopy(u, gap):
 		return true
 	}
 	// Against a cluster or a dump, a Flux or Argo CD object looks new even if its machines exist.
-	return isControllerManaged(u) && f.change.BaseIsPlain()
+	baseHasNoUnits := f.change.BaseIsPlain()
+	return isControllerManaged(u) && baseHasNoUnits
 }
 
 // editsUnpairedCopy recognizes an edited chart or template that only looks new. With `-f after --base
@@ -94,7 +99,8 @@ func (f *gapFinder) templateIsAccountedFor(units []*target.Unit, u *target.Unit,
 // chart with a file that looks like its values, does not count.
 func readByAnotherUnit(units []*target.Unit, u *target.Unit, file string) bool {
 	for _, other := range units {
-		if other.File == u.File || other.Variant() != nil {
+		isSameChart := other.File == u.File // the path of Chart.yaml
+		if isSameChart || other.Variant() != nil {
 			continue
 		}
 		if slices.Contains(other.InputFiles, file) {

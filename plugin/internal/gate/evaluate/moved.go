@@ -25,8 +25,8 @@ import (
 func (f *gapFinder) movedWithUnit(old *target.Unit, gap render.Gap) bool {
 	oldChartRemains := f.chartRemains(old)
 	for _, u := range f.change.Units.Head {
-		isNewWithGap := isAddedUnit(u) && hasEqualGap(u, gap)
-		if isNewWithGap && (!oldChartRemains || u.File == old.File) {
+		isInAnotherChart := oldChartRemains && u.File != old.File
+		if isAddedUnit(u) && hasEqualGap(u, gap) && !isInAnotherChart {
 			return true
 		}
 	}
@@ -39,10 +39,11 @@ func (f *gapFinder) isEditedOrRemoved(old *target.Unit, name string) bool {
 		return false
 	}
 	copies := f.copiesOfRemoved()[name] // new files with the same content
-	if !f.chartRemains(old) {
-		return len(copies) == 0
+	isMoved := len(copies) > 0
+	if f.chartRemains(old) {
+		isMoved = slices.ContainsFunc(copies, func(file string) bool { return f.belongsToChart(old, file) })
 	}
-	return !slices.ContainsFunc(copies, func(file string) bool { return f.belongsTo(old, file) })
+	return !isMoved
 }
 
 // chartRemains reports whether the head has a chart of the base in the same place.
@@ -53,9 +54,9 @@ func (f *gapFinder) chartRemains(old *target.Unit) bool {
 	return inBothRevisions(old) || slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool { return u.File == old.File })
 }
 
-// belongsTo reports whether a new file is inside the chart of old, or is a values file for it outside
+// belongsToChart reports whether a new file is inside the chart of old, or is a values file for it outside
 // of all charts.
-func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
+func (f *gapFinder) belongsToChart(old *target.Unit, file string) bool {
 	current := old
 	if inBothRevisions(old) {
 		current = headVersionOf(old)
@@ -68,5 +69,6 @@ func (f *gapFinder) belongsTo(old *target.Unit, file string) bool {
 			return false
 		}
 	}
+	// The chart has a gap for each unused file that looks like its values.
 	return slices.ContainsFunc(current.Gaps, func(gap render.Gap) bool { return gap.File == file })
 }

@@ -33,7 +33,7 @@ func (c *objectChange) disposition() (Disposition, string) {
 
 func (c *objectChange) firstMatchingRule() (Disposition, string) {
 	switch {
-	case c.hazard != "" && !c.excluded:
+	case c.hazard != "" && !c.excluded: // such as the deletion of a pool's Namespace
 		return Unaccounted, c.hazard
 	case c.isUnrelated() && c.renderedBy != "":
 		return Evaluated, "it is an input of " + c.renderedBy
@@ -49,7 +49,7 @@ func (c *objectChange) firstMatchingRule() (Disposition, string) {
 		return NoEffect, "it defines a kind that pools or Clusters refer to, and the change removes nothing that they need"
 	case c.kappVersioned:
 		return Unaccounted, "kapp applies the edited template under a new name, which may roll the pools that use the template"
-	case c.coverage == ownVerdict:
+	case c.coverage == ownVerdict: // a rule says whether this very object rolls
 		return c.dispositionWithVerdict()
 	case c.editsOnlyIgnoredMetadata():
 		return NoEffect, "the change edits only metadata that no controller acts on"
@@ -78,15 +78,20 @@ func (c *objectChange) dispositionWithVerdict() (Disposition, string) {
 	return Evaluated, "the rules checked whether the change replaces its machines"
 }
 
+// mayChangeInvisibly reports whether the object may change although its manifests do not show it, as when
+// it gets another encrypted value. hiddenChange then has the reason.
+func (c *objectChange) mayChangeInvisibly() bool { return c.hiddenChange != "" }
+
 func (c *objectChange) dispositionOfCreation() (Disposition, string) {
+	actsByItself := c.role != kinds.Unrelated && c.role != kinds.Template
 	switch {
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.hiddenChange != "" && c.role != kinds.Unrelated && c.role != kinds.Template:
+	case c.mayChangeInvisibly() && actsByItself:
 		return Unaccounted, c.hiddenChange
 	case kinds.HasVerdict(c.object().GroupKind()) && c.role != kinds.Cluster: // a pool that should have got a verdict
 		return Unaccounted, "no rule could tell whether this object's machines are replaced"
-	case c.role == kinds.Product && c.base == partialBase:
+	case c.role == kinds.Product && c.base == partialBase: // a vendor's kind that makes pools, such as Rancher's Cluster
 		return Unaccounted, c.whyRelated + ", and the base does not show whether the object already exists"
 	case c.relation == hostsMachines:
 		return NoEffect, "it is a new host, on which no machine runs yet"
@@ -134,7 +139,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return Unaccounted, "the change unpauses this object, so any edits that were made during the pause now take effect"
 	case c.coverage == verdictInput:
 		return Evaluated, "it is evaluated with the pools that reference it"
-	case c.hiddenChange == "" && c.isHarmless():
+	case !c.mayChangeInvisibly() && c.isHarmless():
 		return NoEffect, "none of the changed fields replaces machines"
 	case c.referrers == excludedReferrers:
 		return Excluded, "your filters do not select the pools that reference it"
@@ -144,7 +149,7 @@ func (c *objectChange) dispositionOfUpdate() (Disposition, string) {
 		return NoEffect, "no ClusterClass uses this template, and a pool rolls only when the name of its template changes"
 	case c.mayRollReferrers():
 		return c.dispositionWithoutReferrers()
-	case c.hiddenChange != "":
+	case c.mayChangeInvisibly():
 		return Unaccounted, c.hiddenChange
 	}
 	return Unaccounted, joinReasons(c.whyRelated, unknownEffect(paths(c.fields)))
@@ -156,10 +161,13 @@ func (c *objectChange) mayRollReferrers() bool {
 	return slices.Contains(roles, c.role) || c.relation == configuresNodes
 }
 
+// baseShowsAllPools is true if the old state is the live cluster, or a dump of it.
+func (c *objectChange) baseShowsAllPools() bool { return c.base == clusterBase }
+
 // dispositionWithoutReferrers handles an edit that could roll pools, when no such pool has a verdict.
 func (c *objectChange) dispositionWithoutReferrers() (Disposition, string) {
 	switch {
-	case c.base == clusterBase && c.referrers != currentReferrers:
+	case c.baseShowsAllPools() && c.referrers != currentReferrers:
 		return NoEffect, "the cluster has no pool that uses it"
 	case c.role == kinds.Class:
 		return Unaccounted, "the ClusterClass changes, but no Cluster that uses it was found, so its effect is unknown"
@@ -192,7 +200,7 @@ func (c *objectChange) infrastructureUpdate() (Disposition, string) {
 		return Unaccounted, unknownEffect(change.Unclassified)
 	case c.coverage != noVerdict:
 		return Evaluated, "it is evaluated with the pools of its cluster"
-	case c.base != clusterBase && len(change.ReachesPools) > 0:
+	case !c.baseShowsAllPools() && len(change.ReachesPools) > 0:
 		return c.dispositionWithoutReferrers()
 	}
 	return NoEffect, "none of the changed fields replaces machines"

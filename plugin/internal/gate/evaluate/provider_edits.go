@@ -20,27 +20,37 @@ import (
 // hostedClusterRolls reports whether an edit of a HostedCluster may roll its NodePools. They may not be
 // in the input, so it evaluates a minimal NodePool in their place.
 func hostedClusterRolls(old, changed *model.Object, now time.Time) bool {
-	pool := manifest.EditedCopy(old, func(root *yaml.Node) {
+	pool := minimalNodePool(old)
+	empty := model.NewBuilder().Snapshot()
+	verdicts, _ := predict.Evaluate(&predict.Input{
+		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
+	})
+	certainlyStays := len(verdicts) == 1 && verdicts[0].Rolls == nodepool.No
+	return !certainlyStays
+}
+
+// minimalNodePool starts from a copy of the HostedCluster, to keep its name, namespace and origin, and
+// replaces all of its YAML.
+func minimalNodePool(cluster *model.Object) *model.Object {
+	pool := manifest.EditedCopy(cluster, func(root *yaml.Node) {
 		root.Content = nil
 		for path, text := range map[string]string{
-			"apiVersion":         old.APIVersion,
+			"apiVersion":         cluster.APIVersion,
 			"kind":               manifest.NodePool.Kind,
-			"metadata.name":      old.Name,
-			"spec.clusterName":   old.Name,
-			"spec.release.image": old.Find("spec", "release", "image").Text(),
-			"spec.platform.type": old.Find("spec", "platform", "type").Text(),
+			"metadata.name":      cluster.Name,
+			"spec.clusterName":   cluster.Name,
+			"spec.release.image": cluster.Find("spec", "release", "image").Text(),
+			"spec.platform.type": cluster.Find("spec", "platform", "type").Text(),
 		} {
 			manifest.SetAt(root, strings.Split(path, "."), manifest.StringNode(text))
 		}
 	})
 	pool.Kind = manifest.NodePool.Kind
-	empty := model.NewBuilder().Snapshot()
-	verdicts, _ := predict.Evaluate(&predict.Input{
-		New: empty.With(changed, pool), Base: empty.With(old, pool), Whole: true, Parameters: nodepool.Parameters{Now: now},
-	})
-	return len(verdicts) != 1 || verdicts[0].Rolls != nodepool.No
+	return pool
 }
 
+// infrastructurePoolRolls reports whether an edit of an AWSMachinePool or the like may replace machines. That
+// is assumed if either version cannot be decoded.
 func infrastructurePoolRolls(old, changed *model.Object) bool {
 	before := provider.State{Object: manifest.ToMap(old)}
 	after := provider.State{Object: manifest.ToMap(changed)}
@@ -54,15 +64,18 @@ func infrastructurePoolRolls(old, changed *model.Object) bool {
 // a hosted control plane in what is known about its provider. Unknown fields are listed as Unclassified.
 // The result is empty for other objects.
 func (c *objectChange) providerClusterChange() provider.ClusterChange {
-	if c.isAcceptedUpdate() && c.role == kinds.InfrastructureCluster && !kinds.IsMachineAPIGroup(c.new.Group()) {
+	if !c.isAcceptedUpdate() {
+		return provider.ClusterChange{}
+	}
+	if c.role == kinds.InfrastructureCluster && !kinds.IsMachineAPIGroup(c.new.Group()) {
 		return provider.ClusterChange{Unclassified: paths(lists.Filter(c.fields, c.mayHaveEffect))} // the provider has no description
 	}
-	if !c.isAcceptedUpdate() || !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
+	if !provider.IsClusterLevel(c.new.Group(), c.new.Kind) {
 		return provider.ClusterChange{}
 	}
 	change := provider.CompareCluster(manifest.ToMap(c.old), manifest.ToMap(c.new))
 	if ownership.IsFromCluster(c.old) && c.old.APIVersion == c.new.APIVersion {
-		// A stored object also differs in what its controller filled in.
+		// An object from the cluster also has fields that its controller filled in. Omitting those is no edit.
 		change.Unclassified = lists.Filter(change.Unclassified, c.touchesPath)
 	}
 	return change

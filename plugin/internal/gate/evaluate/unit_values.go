@@ -31,6 +31,7 @@ type valueSource struct {
 	creators []*target.Unit
 }
 
+// findValueSources lists the ConfigMaps and Secrets that are read by a unit which has or may have machines.
 func (f *gapFinder) findValueSources() []valueSource {
 	units := headAndBaseUnits(f.change)
 	creators := valueCreators(units)
@@ -62,15 +63,16 @@ func (f *gapFinder) findValueSources() []valueSource {
 
 // mayComeFrom reports whether an object in the templates of an add-on may be this source.
 func (v valueSource) mayComeFrom(addOn *target.Unit, templated kinds.Link) bool {
-	if templated.Kind != v.kind || isVersionOf(v.reader, addOn) { // A release does not create its own values.
-		return false
+	isTheAddOn := func(u *target.Unit) bool { return isVersionOf(u, addOn) } // in the base or the head
+	if templated.Kind != v.kind || isTheAddOn(v.reader) {
+		return false // A release does not create its own values.
 	}
 	if templated.Name != "" && templated.Name != render.ComputedName {
 		return templated.Name == v.name
 	}
 
 	// A computed name could be any. But Helm does not take over an object that something else creates.
-	createdElsewhere := slices.ContainsFunc(v.creators, func(creator *target.Unit) bool { return !isVersionOf(creator, addOn) })
+	createdElsewhere := slices.ContainsFunc(v.creators, func(creator *target.Unit) bool { return !isTheAddOn(creator) })
 	return v.feedsMachines && !createdElsewhere
 }
 
@@ -82,7 +84,7 @@ func valueCreators(units []*target.Unit) map[kinds.Link][]*target.Unit {
 			continue // A chart that no release installs is not applied, so it creates nothing.
 		}
 		for _, o := range u.Objects {
-			if manifest.ContentOf(o.GroupKind()) == manifest.Values {
+			if holdsValues := manifest.ContentOf(o.GroupKind()) == manifest.Values; holdsValues {
 				creators[o.Link()] = append(creators[o.Link()], u)
 			}
 		}
@@ -91,7 +93,8 @@ func valueCreators(units []*target.Unit) map[kinds.Link][]*target.Unit {
 }
 
 // unitsWithMachines finds the units whose output affects machines, and those that may hide pools in a
-// part that was not rendered.
+// part that was not rendered. Each set also has the units that its members depend on, such as the
+// Kustomization that applies the values of a HelmRelease.
 func (f *gapFinder) unitsWithMachines(units []*target.Unit) (certain, possible dependencyClosure) {
 	certain = dependencyClosure{}
 	possible = dependencyClosure{}

@@ -70,10 +70,14 @@ func (c *hookCompleter) findByTargetName(objects []*model.Object) (*model.Object
 // inOneNamespace narrows objects down to one namespace: the one that the flags name, or else "argocd",
 // or else the only one. It fails if several namespaces remain.
 func (c *hookCompleter) inOneNamespace(objects []*model.Object) ([]*model.Object, error) {
-	wanted := cmp.Or(c.hook.Target.Namespace, c.hook.ArgoCD.Namespace)
-	preferred := lists.Filter(objects, func(o *model.Object) bool { return o.Namespace == cmp.Or(wanted, defaultArgoNamespace) })
-	if len(preferred) > 0 || wanted != "" {
-		return preferred, nil
+	objectsIn := func(namespace string) []*model.Object {
+		return lists.Filter(objects, func(o *model.Object) bool { return o.Namespace == namespace })
+	}
+	if given := cmp.Or(c.hook.Target.Namespace, c.hook.ArgoCD.Namespace); given != "" {
+		return objectsIn(given), nil
+	}
+	if inDefault := objectsIn(defaultArgoNamespace); len(inDefault) > 0 {
+		return inDefault, nil
 	}
 
 	namespaces := lists.SortedUnique(lists.Map(objects, func(o *model.Object) string { return o.Namespace }))
@@ -140,7 +144,7 @@ func (c *hookCompleter) completeSet(set *model.Object, apps []*model.Object) err
 	}
 
 	project := c.projectOfSet(set)
-	if isInvalidName(project) {
+	if isTemplated := isInvalidName(project); isTemplated { // such as {{.project}}
 		return fmt.Errorf("ApplicationSet %s has a variable for its project, and the Job's token belongs to one project: name that project with --project", set.Name)
 	}
 	argo.Project = project

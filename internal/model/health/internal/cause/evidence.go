@@ -56,21 +56,27 @@ func refusedRemediations(t *tree.Tree) []chain.Link {
 	return links
 }
 
+// isLeftToOwnRule reports whether a rule for just this condition decides if it is a problem. One that stops
+// the HyperShift operator's reconcile always is a problem, so it is quoted anyway.
+func isLeftToOwnRule(t *tree.Tree, o *tree.Object, c tree.Condition) bool {
+	return t.HasDedicatedRule(o, c) && !conditions.StopsNodePoolReconcile(c)
+}
+
 // poolLevelEvidence lists the lasting abnormal conditions of the pool, its MachineSets and its
 // provider's object.
 func poolLevelEvidence(analysis Analysis) []chain.Link {
-	stalled := analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool { return unmet.ReportAs == steps.Stalled })
+	reportedSteps := analysis.Steps.OverdueOrBlocking
+	stalled := reportedSteps.AnyOverdueOrBlocking(func(unmet steps.Unmet) bool { return unmet.ReportAs == steps.Stalled })
 
 	var evidence []chain.Link
 	for _, o := range analysis.Tree.PoolLevelObjects {
 		for _, c := range o.AbnormalConditions() {
-			// Running work is worth quoting only when it does not advance.
-			isRunningWork := c.Role() == conditions.RolloutProgress && c.Type != "Deleting"
+			isRolloutOrScaling := c.Role() == conditions.RolloutProgress && c.Type != "Deleting"
 			switch {
-			case isRunningWork && !stalled:
+			case isRolloutOrScaling && !stalled:
+				continue // it is worth quoting only when it does not advance
+			case isLeftToOwnRule(analysis.Tree, o, c):
 				continue
-			case analysis.Tree.HasDedicatedRule(o, c) && !conditions.StopsNodePoolReconcile(c):
-				continue // that rule decides whether it is a problem
 			case analysis.Input.Clock.Timer.Reached(c.Changed.Add(minEvidenceAge)):
 				evidence = append(evidence, conditionLink(o, c))
 			}

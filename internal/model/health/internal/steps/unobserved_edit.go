@@ -18,9 +18,10 @@ const reconcileDelay = 2 * time.Minute
 // UnobservedEdit finds an object whose status.observedGeneration is behind its metadata.generation, or a
 // very recent edit of configuration that the pool refers to. The result describes and dates that edit.
 func (in *Input) UnobservedEdit() (chain.Link, bool) {
-	edited := []*tree.Object{in.Tree.Pool, in.Tree.ClusterAPIPool}
+	edited := []*tree.Object{in.Tree.Pool, in.Tree.ClusterAPIPool} // for a NodePool, the second is its MachineDeployment or MachineSet
 	if in.Tree.IsNodePool() {
-		edited = append(edited, in.Tree.ParentCluster)
+		hostedCluster := in.Tree.ParentCluster
+		edited = append(edited, hostedCluster)
 	}
 
 	for _, o := range tree.DistinctNonNil(edited...) {
@@ -36,7 +37,8 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 	}
 
 	// An edit of a referenced object changes no generation, and a reconcile may leave no
-	// trace. So assume that the controller has seen such an edit after reconcileDelay.
+	// trace. So assume that the controller has seen such an edit after reconcileDelay. Without such an
+	// edit, InputEditedAt is zero, which is long ago.
 	if in.Clock.Timer.Reached(in.InputEditedAt.Add(reconcileDelay)) {
 		return chain.Link{}, false
 	}
@@ -62,6 +64,7 @@ func evaluateUnobservedEdit(in *Input, edit chain.Link, lastActivity time.Time) 
 		unmet.Since = controller.Since
 		unmet.State = Overdue
 	} else if !lastActivity.IsZero() && in.isOverdue(lastActivity, limits.UndatedEdit) {
+		// The pool has long been quiet, so the edit may be a moment or a month old. Its health becomes Unknown.
 		unmet.State = StartUnknown
 	}
 	return unmet
