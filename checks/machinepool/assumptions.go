@@ -58,7 +58,7 @@ func assumedInputs(accepted release) map[string]map[string]cty.Value {
 	out := map[string]map[string]cty.Value{
 		autoscalingOff:         {contract.Autoscaling: autoscalingValue(false, cty.Zero, cty.Zero)},
 		autoscalingOn:          {contract.Autoscaling: autoscalingValue(true, cty.NumberIntVal(sampleMinSize), cty.NumberIntVal(sampleMaxSize))},
-		autoscalingWithMinZero: {contract.Autoscaling: autoscalingValue(true, cty.Zero, cty.NumberIntVal(7))},
+		autoscalingWithMinZero: {contract.Autoscaling: autoscalingValue(true, cty.Zero, cty.NumberIntVal(sampleMaxSize))},
 		autoscalingWithMaxZero: {contract.Autoscaling: autoscalingValue(true, cty.Zero, cty.Zero)},
 		fixedAtSampleSize:      {contract.Autoscaling: autoscalingValue(false, cty.Zero, cty.Zero), contract.Replicas: cty.NumberIntVal(sampleSize)},
 	}
@@ -69,10 +69,14 @@ func assumedInputs(accepted release) map[string]map[string]cty.Value {
 		out[f] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: cty.MapValEmpty(cty.String)}
 		out[f+withLabelsSuffix] = map[string]cty.Value{contract.BootstrapFormat: cty.StringVal(f), contract.NodeLabels: stringMap("team", "a")}
 	}
+
+	// All assumptions so far also fix the names and the Kubernetes version.
 	for _, known := range out {
 		maps.Copy(known, assumedNames)
 		known[contract.Version] = cty.StringVal(accepted.String())
 	}
+
+	// These leave the version open, for the rule that asks whether a new version replaces the instances.
 	for _, assumption := range []string{autoscalingOff, autoscalingOn} {
 		out[anyVersionPrefix+assumption] = inputs{contract.Autoscaling: out[assumption][contract.Autoscaling]}
 	}

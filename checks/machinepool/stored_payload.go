@@ -22,7 +22,8 @@ import (
 // It reports the second form if no script seems to decode it. That is only a warning, because a program
 // in the image may do so.
 func checkStoredPayloadIsDecoded(in *Input, s *scenario, data *userData) *violation {
-	if s.topic != typicalPoolTopic && s.topic != someLabelsTopic && s.topic != ignitionPayloadTopic {
+	isBasicScenario := s.topic == typicalPoolTopic || s.topic == someLabelsTopic || s.topic == ignitionPayloadTopic
+	if !isBasicScenario {
 		return nil
 	}
 	if isManagedNodePool(data.pool) || in.mayRejectUnusualPayload(s) {
@@ -33,7 +34,8 @@ func checkStoredPayloadIsDecoded(in *Input, s *scenario, data *userData) *violat
 	var storedEncoded *violation
 	var possibleDecoders []resourceArgument
 	for _, a := range data.arguments {
-		if !containsPayload(in.scenarios().decode(trial.KnownText(a.Value)).text, payload) {
+		fullyDecoded := in.scenarios().decode(trial.KnownText(a.Value)).text
+		if !containsPayload(fullyDecoded, payload) {
 			possibleDecoders = append(possibleDecoders, a)
 			continue
 		}
@@ -60,7 +62,8 @@ func storedText(a resourceArgument) string {
 	case "content_base64", "secret_binary":
 		return trial.DecodeText(text)
 	case "secret_data", "secret_data_wo":
-		if flag := a.store.Value("is_secret_data_base64"); !flag.IsNull() && !flag.RawEquals(cty.False) {
+		flag := a.store.Value("is_secret_data_base64")
+		if isTrueOrUnknown := !flag.IsNull() && !flag.RawEquals(cty.False); isTrueOrUnknown {
 			return trial.DecodeText(text)
 		}
 	}

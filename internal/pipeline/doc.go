@@ -21,18 +21,18 @@
 //
 // # Repairs
 //
-// A repair is compared with the last commit at which its unit built.
+// A repair is a change that makes a broken unit build again, for example by correcting invalid YAML or
+// restoring a file. The cluster still has the unit's last successful build, so the repair is compared with
+// that commit instead of the base. The unit's children kept syncing, and are compared with the base.
 //
-// This covers invalid YAML, a missing file or folder, and other errors of kustomize or of a unit's
-// chart. The unit's children kept syncing, so they are compared with the base as usual.
+// The search goes back 50 first-parent commits. If it finds no build, a note says so, and the repair
+// passes only if the unit's files hold nothing machine-related. The limits of this are:
 //
-// The search goes back 50 first-parent commits, so give CI the full history. If it finds no build, a
-// note says so, and the repair passes only if the unit's files hold nothing machine-related. If a
-// shallow or partial clone ends the search, the repair of a missing file that a kustomization lists is
-// unknown, since it may have held a pool. A deleted pool still goes unseen if its file went more than
-// 50 commits ago, or, in such a clone, if no readable kustomization lists it, as when the unit's whole
-// folder went. What only your clone lacks, such as a submodule, is not a broken build, and stays
-// unknown.
+//   - A pool whose file was deleted more than 50 commits ago goes unseen.
+//   - A shallow or partial clone ends the search early. If a kustomization lists a missing file, the effect
+//     of the repair is then unknown, since the file may have held a pool. If no readable one lists it, as
+//     when the whole folder was deleted, that pool goes unseen.
+//   - A unit that fails only in this clone, as for a missing submodule, is not broken. It stays unknown.
 //
 // # The setting releases
 //
@@ -50,8 +50,9 @@
 //
 // # Unchanged remote sources
 //
-// A change of a pool needs an unchanged chart only if the chart's text or values name a machine API, a
-// controller, a unit, or a kind that the pool's new machines need:
+// Downloads are slow, so --changed-only avoids those that cannot affect the result. When a pool changes, an
+// unchanged chart is needed only if its text or values name a machine API, a controller, a unit, or a
+// kind that the pool's new machines need:
 //
 //   - If the pool reads a key of a Secret or ConfigMap that no rendered unit has, or its ClusterClass
 //     may patch such a reference in, the kind is Secret, SealedSecret and ExternalSecret, or ConfigMap.

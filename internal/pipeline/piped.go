@@ -22,7 +22,8 @@ func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 	if len(s.trackedPipes) == 0 {
 		return units
 	}
-	if s.Plain != nil {
+	hasOnlyPlainManifests := s.Plain != nil
+	if hasOnlyPlainManifests { // Wrap them in one unit, from which the labeled ones are moved out below.
 		units = []*render.Unit{render.Plain(s.Plain.Every())}
 	}
 
@@ -32,7 +33,7 @@ func (s *Side) UnitsForCluster(cluster *model.Snapshot) []*render.Unit {
 			rebuilt = append(rebuilt, s.extractLabeledUnits(u, cluster)...)
 		}
 	}
-	if s.Plain != nil && len(rebuilt) == 0 {
+	if hasOnlyPlainManifests && len(rebuilt) == 0 {
 		return nil
 	}
 	return append(rebuilt, units...)
@@ -54,16 +55,18 @@ func (s Streamed) trackedPipes(pipes []*Source) []string {
 	return lists.FilterMap(pipes, func(pipe *Source) (string, bool) { return pipe.Name, inventory.MayNameUnit(s.objectsOf(pipe)) })
 }
 
-// mayMissDeletions reports whether the cluster may have pools that the input no longer delivers, while
-// no unit shows which pools belong to the input.
+// mayMissDeletions reports whether a removed pool could go unnoticed. If plain manifests are compared with
+// a cluster, a pool that only the cluster has may have been removed from them, or may come from elsewhere.
 func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 	switch {
 	case !c.BaseIsPlain():
 		return false // the base is no cluster or dump
 	case c.Prune:
 		return false // whatever the input lacks counts as deleted
-	case len(c.head.Extra) > 0, slices.ContainsFunc(units, inventory.IsOwner):
-		return false // the caller or the cluster says what the units have applied
+	case len(c.head.Extra) > 0:
+		return false // the caller has supplied units, and says what they have applied
+	case slices.ContainsFunc(units, inventory.IsOwner):
+		return false // the cluster tracks what a Flux, Argo CD or Helm unit has applied
 	case c.Live:
 		return true // a pool may be in a namespace that was not read
 	}
@@ -74,7 +77,8 @@ func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 func (c *Change) dumpHasPoolsThatHeadLacks() bool {
 	var desired *model.Snapshot // built on first use
 	for _, o := range c.base.Plain.All() {
-		if !kinds.HasVerdict(o.GroupKind()) || !ownership.IsFromCluster(o) || inventory.Generated(o) {
+		isPoolOrCluster := kinds.HasVerdict(o.GroupKind())
+		if !isPoolOrCluster || !ownership.IsFromCluster(o) || inventory.Generated(o) {
 			continue
 		}
 		if desired == nil {

@@ -26,6 +26,7 @@ func (g *Graph) discoverUnits() {
 		return c.File, c.Kind == discover.Values && !g.Tree.IsFile(path.Join(path.Dir(c.File), discover.ChartFile))
 	})
 
+	// Plan the charts and kustomizations first, to learn which files they include.
 	mayIncludeFiles := func(c discover.Candidate) bool { return c.Kind != discover.Manifests && c.Kind != discover.Values }
 	folders := lists.FlatMap(lists.Filter(candidates, mayIncludeFiles), g.planDiscovered)
 	included := g.filesIncludedBy(folders)
@@ -39,7 +40,7 @@ func (g *Graph) discoverUnits() {
 		}
 	}
 
-	if len(g.Releases) > 0 && g.Kustomization == "" {
+	if len(g.Releases) > 0 && !g.userNamedKustomization() { // The settings declare Helm releases that a script installs.
 		g.discovered = append(g.discovered, g.newSettingsNode())
 	}
 	if len(g.Objects) > 0 {
@@ -47,10 +48,12 @@ func (g *Graph) discoverUnits() {
 	}
 }
 
+func (g *Graph) userNamedKustomization() bool { return g.Kustomization != "" }
+
 // scanFiles lists the files that may become units, and notes what it has read. If the user has named a
 // kustomization, that is the only one.
 func (g *Graph) scanFiles() []discover.Candidate {
-	if g.Kustomization == "" {
+	if !g.userNamedKustomization() {
 		found := discover.Find(g.Tree, g.store, discover.Options{Paths: g.Paths, Skip: g.Ignored})
 		g.parsedFiles, g.Stats = found.Parsed, found.Stats
 		return found.Candidates
@@ -107,7 +110,8 @@ func (g *Graph) NewRecipe(c discover.Candidate) *Recipe {
 	return r
 }
 
-// Distinguish gives a discovered unit its own name and destination, if several make the same objects.
+// Distinguish keeps apart discovered units that make the same objects, such as one chart with different
+// values files. Each is compared only with the unit that has the same destination in the other revision.
 func (r *Recipe) Distinguish(name, destination string) {
 	r.node.id.Name, r.node.destination = name, destination
 }
@@ -115,10 +119,11 @@ func (r *Recipe) Distinguish(name, destination string) {
 // LooseValues lists the files outside of charts that may hold values.
 func (g *Graph) LooseValues() []string { return g.looseValuesFiles }
 
-// newGivenObjectsNode makes a unit of Input.Objects.
+// newGivenObjectsNode makes a unit of the objects that the caller passed in addition to the files. Their
+// file names are marked as External, since they are not paths in the revision.
 func (g *Graph) newGivenObjectsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Manifests})
-	r.Immediate = true
+	r.Immediate = true                                // There is no rendering to put off.
 	r.RecordInCacheKey(fmt.Sprintf("%p", r.UnitInfo)) // a unique key: no other revision may share this output
 	r.AddStep(func(out *Output) {
 		for _, o := range g.Objects {

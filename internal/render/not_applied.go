@@ -9,14 +9,14 @@ import (
 )
 
 // markNotApplied handles a file such as pools/a.yaml, if pools/kustomization.yaml does not list it. Its
-// objects are not compared. If it has machines, it gets a gap: whoever edits the file may believe that it
-// is applied, and beside a kustomization that no controller builds, it may really be.
+// objects are not compared. If it has machines, an edit of it is reported as a gap, because its author
+// may believe that it is applied. If neither Flux nor Argo CD builds the folder, a script may indeed apply it.
 func (g *Graph) markNotApplied(u *Unit) {
 	n := u.node
 	file := n.candidate.File
 
 	var gap Gap
-	if isInFolderOfController := len(g.claims.claimingFolderOf(file)) > 0; isInFolderOfController {
+	if g.isInFolderOfController(file) {
 		gap = NewGap(
 			"this file is not applied, because the Flux or Argo CD object that applies its folder leaves the file out",
 			"if you apply the file in another way, check it by itself with -f",
@@ -34,8 +34,9 @@ func (g *Graph) markNotApplied(u *Unit) {
 	gap.Excluded = u.Excluded
 
 	u.NotApplied, u.Pending = true, false
-	// A plugin that names the file may apply it.
-	if n.Content.Has(manifest.Clusters|manifest.Machines) && !g.fileUsage().named[file] {
+	mentionsPools := n.Content.Has(manifest.Clusters | manifest.Machines)
+	// If a plugin's configuration names the file, the plugin may apply it, so the gap's text would be wrong.
+	if mentionsPools && !g.fileUsage().named[file] {
 		u.Gaps = []Gap{gap}
 	}
 }
@@ -44,13 +45,18 @@ func (g *Graph) markNotApplied(u *Unit) {
 // does not apply it.
 func (g *Graph) isUndelivered(n *node) bool {
 	file := n.candidate.File
-	switch {
-	case n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize:
-		return false
-	case len(g.claims.claimingFolderOf(file)) == 0 && !n.candidate.Unlisted:
-		return false
-	case file == "", slices.Contains(g.Paths, file), g.Kustomization != "": // the user gave it
+	if n.candidate.Kind != discover.Manifests && n.candidate.Kind != discover.Kustomize {
 		return false
 	}
-	return true
+	isBesideKustomization := n.candidate.Unlisted
+	if isInFolderOfUnit := isBesideKustomization || g.isInFolderOfController(file); !isInFolderOfUnit {
+		return false
+	}
+	isGivenByUser := file == "" || slices.Contains(g.Paths, file) || g.userNamedKustomization()
+	return !isGivenByUser
+}
+
+// isInFolderOfController reports whether a Flux or Argo CD object builds a folder above the file.
+func (g *Graph) isInFolderOfController(file string) bool {
+	return len(g.claims.claimingFolderOf(file)) > 0
 }

@@ -38,7 +38,7 @@ func (s *Source) Exact() bool { return s.Label != "" && !strings.HasSuffix(s.Lab
 
 // Show returns the name of a file as positions show it.
 func (s *Source) Show(name string) string {
-	if s.Label == "" || name == "" || strings.HasPrefix(name, External) {
+	if s.IsRenderedRevision() || name == "" || strings.HasPrefix(name, External) {
 		return name
 	}
 	return External + s.Label + name
@@ -78,7 +78,7 @@ func (r *Recipe) Revisions() []Revision { return r.revisions }
 
 // RootOf finds the root folder under which a path exists, in either of the compared revisions.
 func (g *Graph) RootOf(neededPath string) (root string, found bool) {
-	neededPath, _, _ = strings.Cut(neededPath, "*")
+	neededPath, _, _ = strings.Cut(neededPath, "*") // Of a glob, only the fixed start is looked up.
 	for _, root := range g.Roots {
 		name := path.Join(root, path.Join("/", neededPath))
 		if g.Tree.Exists(name) || g.otherRevisionHas(name) {
@@ -90,19 +90,19 @@ func (g *Graph) RootOf(neededPath string) (root string, found bool) {
 
 func (g *Graph) otherRevisionHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
 
-// Folder resolves the folder that a definition names. If it does not exist, ok is false, and the unit
-// gets a gap (a part that is not rendered).
+// Folder resolves the path of a Flux or Argo CD object, and records that the unit is built from there. If
+// the folder does not exist, ok is false, and the unit gets a gap (a part that is not rendered).
 func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	g := r.Graph
 	dir = s.Path(name)
-	r.Names = append(r.Names, dir)
+	r.Names = append(r.Names, dir) // --unrelated can name the unit by its folder.
 	r.BuildsFrom(s, dir)
 	r.node.partialSource = r.node.partialSource || s.Partial
 	if s.Own && g.Ignored(dir) {
 		r.isIgnored = true
 	}
-	if kustomize.File(s.Tree, dir) == "" {
-		s.Tree.NeedAll(dir) // a chart, or a folder that the controller scans
+	if hasKustomization := kustomize.File(s.Tree, dir) != ""; !hasKustomization {
+		s.Tree.NeedAll(dir) // Helm or the controller reads the whole folder, so every submodule in it is needed.
 	}
 	if s.Tree.Exists(dir) {
 		return dir, true

@@ -89,7 +89,7 @@ func (t tool) helmOf(v version.Version) Helm {
 	case version.Older(v, t.firstWithoutHelm3, version.CoreOnly):
 		return Helm3
 	case version.Older(v, t.firstWithOurHelm4, version.CoreOnly):
-		return UnknownHelm
+		return UnknownHelm // This early Helm 4 treats null defaults differently from ours.
 	}
 	return Helm4
 }
@@ -120,7 +120,11 @@ func (t tool) versionsInRevision(u *Unit) []version.Version {
 // fullyRendered returns a graph in which the units that --changed-only skips are rendered too. It
 // builds a second graph with the same cache, since g is in the middle of a comparison.
 func (g *Graph) fullyRendered() (*Graph, error) {
-	skipped := func(u *Unit) bool { return u.Postponed() || u.Pending && u.InFullRun() }
+	skipped := func(u *Unit) bool {
+		awaitsDownload := u.Postponed()
+		awaitsRendering := u.Pending && u.InFullRun()
+		return awaitsDownload || awaitsRendering
+	}
 	if !g.isComparison() || !slices.ContainsFunc(g.Units(), skipped) {
 		return g, nil
 	}
@@ -131,6 +135,7 @@ func (g *Graph) fullyRendered() (*Graph, error) {
 	if err := fullGraph.OpenSources(); err != nil {
 		return nil, err
 	}
+	// Rendering a Kustomization can reveal further units, so repeat until none is left.
 	for {
 		units := lists.Filter(fullGraph.Units(), skipped)
 		if len(units) == 0 {
@@ -142,8 +147,9 @@ func (g *Graph) fullyRendered() (*Graph, error) {
 	}
 }
 
-// installationObjects returns the objects that show a tool's version but that the graph does not keep:
-// workloads, and ConfigMaps of units that are not selected. catalogOf renders again, keeping one kind.
+// installationObjects returns more objects that may show a tool's version. The graph drops Deployments and
+// StatefulSets, and the ConfigMaps of units that the user did not select. So they come from catalogs, which
+// are further renderings of the revision that each keep one kind.
 func (g *Graph) installationObjects(t tool) (objects []*Object) {
 	if c := g.catalogOf(manifest.ConfigMap); c != nil {
 		objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)

@@ -8,11 +8,14 @@ import "slices"
 //	base  The HelmRelease has a chart in git, with a MachineDeployment.
 //	head  It has a remote chart instead, which is not downloaded.
 //
-// The head alone looks like an add-on. The comparison calls these methods to end such an exclusion.
+// The head alone looks like an add-on. The comparison calls these methods to end such an exclusion. A unit that
+// --ignore names makes no claim, and stays excluded.
 
 // RefuteByPeer ends the exclusion of a unit, or of its gaps, if peer (the same unit in the other
 // revision) shows pools. Those would look new or deleted, only because one revision is not downloaded.
 func (u *Unit) RefuteByPeer(peer *Unit) {
+	// A kustomize patch that matches nothing is assumed to be for the missing part. If it matched a local
+	// object in peer, that object was probably deleted instead, and the real build fails.
 	for i := range u.Gaps {
 		if gap := &u.Gaps[i]; gap.Excluded && u.exclusion != byIgnore && gap.lostLocalTarget(peer) {
 			gap.rejectUnrelated(lostTargetNote)
@@ -39,12 +42,14 @@ func (u *Unit) RefuteByPeer(peer *Unit) {
 func (u *Unit) refutePartsByPeer(peer *Unit) {
 	for i := range u.Gaps {
 		gap := &u.Gaps[i]
-		if !gap.Excluded || gap.Name == "" {
+		if isExcludedNamedPart := gap.Excluded && gap.Name != ""; !isExcludedNamedPart {
 			continue
 		}
 		if !peer.ShowsPools() {
 			return
 		}
+		// A remote base or a transformer may shape any pool of the unit. A separate part, such as an entry of
+		// helmCharts, counts only if the pools came from it.
 		if !u.node.isSeparatePart(gap) || peer.includesChartWithPools(gap.Name) {
 			gap.rejectUnrelated(showsPoolsNote)
 		}
@@ -56,7 +61,8 @@ func (u *Unit) includesChartWithPools(name string) bool {
 	return slices.ContainsFunc(u.node.resourceCharts, func(c kustomizeChart) bool { return c.name == name && c.HasPoolsOffline() })
 }
 
-// RefuteByChild ends the exclusion of an unbuilt unit that has pools below it in its other revision.
+// RefuteByChild ends the exclusion of a unit that cannot be built, such as an app of apps, if in the other
+// revision it leads to a unit with pools.
 func (u *Unit) RefuteByChild() {
 	if u.exclusion == byIgnore {
 		return
@@ -71,7 +77,7 @@ func (u *Unit) RefuteByChild() {
 		case gap.Excluded:
 			gap.explainMissingDownload()
 			gap.rejectUnrelated(leadsToPoolsNote)
-		case gap.Advice.MayBeUnrelated, gap.Advice.UnrelatedWording != "":
+		case gap.Advice.MayBeUnrelated, gap.Advice.UnrelatedWording != "": // Stop proposing --unrelated.
 			gap.rejectUnrelated(noNote)
 		}
 	}

@@ -24,33 +24,39 @@ var addressArguments = []string{
 // The script is not interpreted. It is enough that a stored object depends on the input, and that the
 // user data or metadata mentions that object.
 func (v *View) Fetches(group *Node, source string) Delivery {
-	bit := v.run.trackedInputBits[source]
+	input := v.run.trackedInputBits[source]
 	var out delivery
 	startupText := ""
 	for _, n := range v.nodes {
 		isManagedStore := n.Kind() == provider.Store && n.Managed()
-		if !isManagedStore || n.writtenArguments().totalTaint().certainty(bit) == No {
+		if !isManagedStore || !n.hasArgumentFrom(input) {
 			continue
 		}
 		if startupText == "" {
 			startupText = group.startupText()
 		}
 		if n.isMentionedIn(startupText, 0) {
-			out = betterDelivery(out, n.storesCurrentValue(bit))
+			out = betterDelivery(out, n.storesCurrentValue(input))
 		}
 	}
 	return Delivery{Certainty: out.Certainty, Stuck: out.whyStale, At: Step{Text: group.address, Range: out.at}, Path: out.dependencyPath.steps()}
 }
 
-// storesCurrentValue reports whether the object is updated when the source with this bit changes. The
-// effective arguments are the written ones without those whose change an apply ignores.
-func (n *Node) storesCurrentValue(bit inputSet) delivery {
+// hasArgumentFrom reports whether an argument may depend on the input. The taint of a value is the set of
+// module inputs that it depends on.
+func (n *Node) hasArgumentFrom(input inputSet) bool {
+	return n.writtenArguments().totalTaint().certainty(input) != No
+}
+
+// storesCurrentValue reports whether a change of the input updates or replaces the stored object. With
+// ignore_changes = [content], for example, that argument is written but not effective, and goes stale.
+func (n *Node) storesCurrentValue(input inputSet) delivery {
 	written := n.writtenArguments().totalTaint()
 	effective := join(n.effectiveArguments().totalTaint(), n.Replacement())
-	if c := effective.certainty(bit); c != No {
+	if c := effective.certainty(input); c != No {
 		return delivery{Certainty: c, dependencyPath: effective.dependencyPath}
 	}
-	why, at := n.whyArgumentIsStale(bit)
+	why, at := n.whyArgumentIsStale(input)
 	return delivery{whyStale: why, at: at, dependencyPath: written.dependencyPath}
 }
 

@@ -30,13 +30,12 @@ func (p *pool) platformEffects() []effect {
 
 	var out []effect
 	for _, name := range sortedKeyUnion(before, now) {
-		a := before.Get(name)
-		b := now.Get(name)
+		oldBlock, newBlock := before.Get(name), now.Get(name)
 		switch {
 		case name == "type": // immutable, and checked elsewhere
 		case platformUnknown || strings.EqualFold(name, p.platformType()):
-			out = append(out, p.templateEffects(name, a, b)...)
-		case !equalValues(a, b):
+			out = append(out, p.templateEffects(name, oldBlock, newBlock)...)
+		case !equalValues(oldBlock, newBlock):
 			out = append(out, noRollout("spec.platform."+name+" changes, but the pool's platform is "+p.platformType()))
 		}
 	}
@@ -49,6 +48,7 @@ func (p *pool) templateEffects(name string, before, now model.Value) []effect {
 	pl := platforms[name]
 	block := fieldEdit{path: "spec.platform." + name, before: before, now: now}
 	oldCluster, newCluster := p.cluster.beforeAndAfter()
+	// Settings map paths to values, with the operator's defaults filled in, such as rootVolume.type=gp3.
 	oldSettings := pl.hashedSettings(before, oldCluster)
 	newSettings := pl.hashedSettings(now, newCluster)
 	hashChanges := !maps.Equal(oldSettings, newSettings)
@@ -67,7 +67,8 @@ func (p *pool) hashedPoolEdits(block fieldEdit, from, to templateSettings) []eff
 	if len(changed) == 0 {
 		return nil
 	}
-	return []effect{templateEffect(from.differFrom(to), p.after, block, changed)}
+	rolls := from.differFrom(to) // Unknown if only encrypted values or placeholders differ
+	return []effect{templateEffect(rolls, p.after, block, changed)}
 }
 
 func (p *pool) hashedClusterEdits(from, to templateSettings) []effect {
@@ -77,7 +78,8 @@ func (p *pool) hashedClusterEdits(from, to templateSettings) []effect {
 	}
 	oldCluster, newCluster := p.cluster.beforeAndAfter()
 	spec := fieldEdit{path: "spec", before: oldCluster.Get("spec"), now: newCluster.Get("spec")}
-	return []effect{p.cluster.withClusterPrefix(templateEffect(from.differFrom(to), p.cluster.after, spec, changed))}
+	rolls := from.differFrom(to)
+	return []effect{p.cluster.withClusterPrefix(templateEffect(rolls, p.cluster.after, spec, changed))}
 }
 
 // ignoredClusterEdits covers the ignored fields that the HostedCluster has too, such as resourceTags. An

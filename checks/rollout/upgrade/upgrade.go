@@ -59,7 +59,7 @@ func (c Judged) verdictsIn(sorted []rollout.Rollout) []rollout.Rollout {
 // applyPlan updates the existing verdicts of the Cluster's pools in place, and returns new verdicts for
 // the pools that have none.
 func (c Judged) applyPlan(existing []rollout.Rollout) (added []rollout.Rollout) {
-	for _, pool := range c.Owners() {
+	for _, pool := range c.Owners() { // the control plane and each worker pool
 		verdict := findVerdict(existing, pool)
 		if verdict == nil {
 			added = append(added, c.newVerdict(pool))
@@ -85,11 +85,12 @@ func (c Judged) isSubjectOf(r *rollout.Rollout) bool {
 	return sameName && r.Folder == c.Folder
 }
 
-func isVerdictFor(o topology.Owner, r *rollout.Rollout) bool {
-	if o.Pool == "" {
+func isVerdictFor(pool topology.Owner, r *rollout.Rollout) bool {
+	// Only workers have a name in the topology. The plan may not know the exact kind of the control plane.
+	if isControlPlane := pool.Pool == ""; isControlPlane {
 		return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")
 	}
-	return r.Pool == o.Pool && r.Kind == o.Kind
+	return r.Pool == pool.Pool && r.Kind == pool.Kind
 }
 
 // newVerdict returns the verdict for a pool whose templates were not compared.
@@ -107,7 +108,9 @@ func (c Judged) newVerdict(pool topology.Owner) rollout.Rollout {
 // plannedUpgrade returns what the plan says about one pool.
 func (c Judged) plannedUpgrade(pool topology.Owner) compare.PlannedUpgrade {
 	outcome := c.Outcome
-	rollsUntilStuck := outcome.Stuck != "" && pool.Rolls // admission accepts it, and the controller fails later
+	// Admission accepts some upgrades on which the topology controller then gets stuck. A pool that is
+	// upgraded before that point does roll, so it must not count as refused.
+	rollsUntilStuck := outcome.Stuck != "" && pool.Rolls
 	return compare.PlannedUpgrade{
 		Refused:     outcome.Refused && !rollsUntilStuck,
 		Undecided:   outcome.Undecided != "",

@@ -35,12 +35,13 @@ func (f *forecast) simulatePlacement(b *budget) placement {
 		return result
 	}
 
-	orders := min(mostOrders, max(fewestOrders, simulatedDrainsPerBudget/len(f.cluster.Nodes)))
-	for order := range drainOrder(orders) {
-		sim := w.newSimulation(order)
+	affordableOrders := simulatedDrainsPerBudget / len(f.cluster.Nodes)
+	orderCount := min(mostOrders, max(fewestOrders, affordableOrders))
+	for i := range orderCount {
+		sim := w.newSimulation(drainOrder(i))
 		if sim.disruptionsAllowed <= 0 {
-			// Unhealthy pods may recover, so continue as if they had.
 			result.allowsEviction = false
+			// Unhealthy pods may recover, so continue with what the budget allows when all are healthy.
 			sim.disruptionsAllowed = max(sim.disruptionsAllowed, maxDisruptions(b))
 		}
 		maps.Copy(result.stalls, sim.findNewStalls(result.stalls))
@@ -75,6 +76,7 @@ func (sim *simulation) findNewStalls(known map[*Plan]*Obstacle) map[*Plan]*Obsta
 				found[pool.plan] = o
 			}
 		}
+		// A pool with a drain timeout moves on, after which another pool may stall.
 		if !sim.expireDrainTimeouts(stalled) {
 			return found
 		}

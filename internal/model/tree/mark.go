@@ -28,11 +28,13 @@ func (t *Tree) Mark(buffer []byte, ignoredNodes ...int) (mark []byte, ok bool) {
 			ignoredStart, ignoredEnd = int(t.nodes[i].offset), t.textEnd(lastDescendant)
 		}
 
-		// Text that was cut out, such as managedFields, still shifts the positions after it. The offset of
-		// a shift is made relative, so that the lengths of ignored nodes do not change it.
+		// The tree may have dropped text to save memory. If that was 40 lines of managedFields, a shift moves
+		// all later positions down by 40 lines, so it belongs to the fingerprint too.
 		for ; len(shifts) > 0 && int(shifts[0].offset) <= ignoredEnd; shifts = shifts[1:] {
 			shift := shifts[0]
-			relativeOffset := max(0, min(int(shift.offset), ignoredStart)-from)
+			// Count only within this round's text, so that the lengths of ignored nodes have no effect.
+			clampedOffset := max(from, min(int(shift.offset), ignoredStart))
+			relativeOffset := clampedOffset - from
 			buffer = binary.AppendVarint(buffer, int64(relativeOffset))
 			buffer = binary.AppendVarint(buffer, int64(shift.lines))
 			buffer = binary.AppendVarint(buffer, int64(shift.columns))
@@ -64,7 +66,8 @@ func (t *Tree) appendValuesOutsideText(buffer []byte) []byte {
 // follows on its line, as after web in {name: web, labels: {}}.
 func appendExtent(buffer []byte, ignored, following string) []byte {
 	buffer = binary.AppendUvarint(buffer, uint64(strings.Count(ignored, "\n")))
-	if rest := strings.TrimLeft(following, `"' ,]}`); rest != "" && rest[0] != '\n' {
+	rest := strings.TrimLeft(following, `"' ,]}`)
+	if lineContinues := rest != "" && rest[0] != '\n'; lineContinues {
 		buffer = binary.AppendUvarint(buffer, uint64(len(ignored)))
 	}
 	return buffer

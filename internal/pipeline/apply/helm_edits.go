@@ -31,16 +31,20 @@ func editsByHelmVersion(u *target.Unit) (helm3, helm4 map[edit]bool) {
 // pools.
 func mayDependOnHelmVersion(u *target.Unit) bool {
 	switch {
-	case u.OtherSide == nil, u.OtherSide.FromCluster, !u.Changed():
+	case u.OtherSide == nil, u.OtherSide.FromCluster:
+		return false // The base has no chart to render again.
+	case !u.Changed():
 		return false
 	case u.Pending, u.OtherSide.Pending:
-		return false
+		return false // One side was not rendered.
 	case !u.MayDifferInHelm3() && !u.OtherSide.MayDifferInHelm3():
 		return false
 	}
 
-	// Helm 4 may render nothing where Helm 3 renders a pool.
-	mayHoldPools := (u.Content | u.OtherSide.Content).Has(manifest.Clusters|manifest.Machines) && !u.Remote()
+	// Helm 4 may render nothing where Helm 3 renders a pool. So for a chart that needs no download, it is
+	// enough that its text mentions pools.
+	mentionsPools := (u.Content | u.OtherSide.Content).Has(manifest.Clusters | manifest.Machines)
+	mayHoldPools := mentionsPools && !u.Remote()
 	holdsNodeConfig := target.HoldsPools(u.Unit, kinds.IsNodeConfig)
 	return mayHoldPools || holdsNodeConfig || u.LeadsToPools()
 }

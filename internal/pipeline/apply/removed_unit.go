@@ -23,14 +23,17 @@ func (options Options) effectInRemovedUnit(baseUnit *target.Unit, o *model.Objec
 	}
 
 	optsOut := fluxKeeps(o) || helmKeeps(o)
+	dumpLacksDefinition := options.KnownOnlyByName[baseUnit.Definition.Reference()]
+	parentMayPruneDefinition := onDefinition.action == MayDelete && !onDefinition.why.IsZero()
 	switch {
-	case options.KnownOnlyByName[baseUnit.Definition.Reference()] && !optsOut: // a dump lacks the definition
+	case dumpLacksDefinition && !optsOut:
 		return effect{MayDelete, removedWithUnknownSettings.With(unit)}
 	case !isDeletedWithUnit(baseUnit, o):
 		return effect{Keep, wording.Unstored(unit + " is removed without its objects")}
 	case protectionOf(baseUnit, o, "Delete") == maybeProtected:
+		// The Application has the sync option Delete=false, which only newer versions of Argo CD honour there.
 		return effect{MayDelete, removedWithCaveat.With(unit, argoCDVersionAdvice("Delete"))}
-	case onDefinition.action == MayDelete && !onDefinition.why.IsZero(): // its parent may prune it
+	case parentMayPruneDefinition:
 		return effect{MayDelete, mayBeRemovedWithObjects.With(unit, onDefinition.why)}
 	}
 	return effect{onDefinition.action, removedWithObjects.With(unit)}
@@ -43,7 +46,9 @@ func (options Options) effectOnDefinition(baseUnit *target.Unit) effect {
 	switch {
 	case hasController(baseUnit.ParentUnit):
 		return options.effectOfRemoval(baseUnit.ParentUnit, baseUnit.Definition.Object)
-	case unbuiltAncestor(baseUnit) != nil, options.removalIsUncertain(baseUnit):
+	case unbuiltAncestor(baseUnit) != nil: // A unit above it fails to render, and may still define it.
+		return effect{action: MayDelete}
+	case options.removalIsUncertain(baseUnit):
 		return effect{action: MayDelete}
 	}
 	return effect{action: Delete}
@@ -53,7 +58,7 @@ func (options Options) effectOnDefinition(baseUnit *target.Unit) effect {
 func (options Options) removalIsUncertain(baseUnit *target.Unit) bool {
 	switch {
 	case options.ActionWithoutController == Absent:
-		return true // the input may be partial
+		return true // The input may be only a part of what is delivered, so absence proves no removal.
 	case baseUnit.ParentUnit == nil:
 		return false
 	}

@@ -37,7 +37,8 @@ func addBuildVariablesToApproval(r *render.Recipe, helmOptions model.Value) {
 	r.Approval().Add(env.expand(manifest.Canonical(helmOptions)))
 }
 
-// addCandidateIdentityToApproval adds the name and target namespace of a candidate's Application.
+// addCandidateIdentityToApproval adds the name and target namespace of a candidate: an Application that
+// an ApplicationSet may generate.
 func addCandidateIdentityToApproval(r *render.Recipe) {
 	app := r.Definition()
 	r.Approval().Add(app.Name, app.Find("spec", "destination", "namespace").Text())
@@ -46,9 +47,9 @@ func addCandidateIdentityToApproval(r *render.Recipe) {
 // planCandidatesWithApproval handles a set whose Applications are not all known. With the path
 // clusters/{{name}}, each folder in clusters is a candidate for their source.
 //
-// If the generators ran with clusters from plain Secrets, approvals cover every candidate. Otherwise they
-// cover only a source that is the same for all Applications. The two cases differ only because that is what
-// users have stored.
+// If the input has cluster Secrets that are neither sealed nor external, and the only doubt is whether Argo CD
+// has more, approvals cover every candidate. Otherwise they cover only a source that is the same for all
+// Applications. The two cases differ only because that is what users have stored.
 func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, ok bool) {
 	coversCandidates := result == mayLackClusters && set.hasPlainSecrets
 	if !coversCandidates {
@@ -76,6 +77,7 @@ func (set *applicationSet) addFixedSourceToApproval() {
 		return
 	}
 
+	// Plan the source in a throwaway recipe, only to learn which texts it adds to an approval.
 	fixed := &sourceBuild{Recipe: set.Scratch(set.Definition())}
 	fixed.planSource(sources[0])
 	set.Approval().Add(fixed.Approval().Texts()...)
@@ -96,7 +98,7 @@ func contentOfInputs(info *render.UnitInfo) string {
 	g := info.Graph
 	var parts []string
 	for _, name := range lists.SortedUnique(info.InputFiles()) {
-		if !g.IsApproval(g.Tree, name) {
+		if !g.IsApproval(g.Tree, name) { // Otherwise, committing an approval would invalidate it.
 			parts = append(parts, name, g.Tree.ID(name))
 		}
 	}
@@ -108,7 +110,10 @@ func metadataOfClusters(secrets []*render.Object) string {
 	var parts []string
 	for _, secret := range secrets {
 		metadata := secret.Find("metadata")
-		parts = append(parts, secret.Name+secret.Public(metadata.Find("labels"))+secret.Public(metadata.Find("annotations"), model.LastApplied))
+		// Public serializes a map without the values of secret variables, and without the given keys.
+		labels := secret.Public(metadata.Find("labels"))
+		annotations := secret.Public(metadata.Find("annotations"), model.LastApplied)
+		parts = append(parts, secret.Name+labels+annotations)
 	}
 	return manifest.Hash(lists.SortedUnique(parts)...)
 }

@@ -26,7 +26,7 @@ func (r *sourceBuild) readValuesFiles(source model.Value, chartSource *render.So
 	options := source.Find("helm")
 	var read helmFiles
 	for _, entry := range append(options.Find("valueFiles").Items(), options.Find("fileParameters").Items()...) {
-		parameter := entry.Find("name").Text()
+		parameter := entry.Find("name").Text() // empty for an entry of valueFiles, which is only a path
 		written, isURL := withoutSecretsScheme(cmp.Or(entry.Find("path").Text(), entry.Text()))
 		if isURL {
 			read.addUnreadable(written, parameter, written)
@@ -105,6 +105,7 @@ func (r *sourceBuild) readFromGit(into *helmFiles, s *render.Source, pattern, pa
 	if isPattern {
 		names = r.matchFiles(s, pattern)
 	}
+	// These calls only record the files as inputs. The loop below gets their text.
 	if isValuesFile {
 		chart.ReadValues(r.Recipe, s, names)
 	} else {
@@ -130,14 +131,15 @@ func (r *sourceBuild) readFromGit(into *helmFiles, s *render.Source, pattern, pa
 }
 
 // resolvePath returns the source that holds a file, and its path there. The entry may start at the chart,
-// at the root of s, or at another source ($ref). The returned source is nil for a file in a published chart.
-func (r *sourceBuild) resolvePath(s *render.Source, dir, name string) (*render.Source, string, error) {
+// at the root of chartSource, or at another source ($ref). The returned source is nil for a file in a
+// published chart.
+func (r *sourceBuild) resolvePath(chartSource *render.Source, dir, name string) (*render.Source, string, error) {
 	first, rest, _ := strings.Cut(name, "/")
 	for _, other := range sourcesOf(r.Definition().Find("spec")) {
 		if first == "$"+other.Find("ref").Text() {
 			rest = r.env.expand(rest)
 			// Open recognizes this repository by a path that exists. The file may be optional, so its top folder is used.
-			top, _, _ := strings.Cut(path.Join("/", rest)[1:], "/")
+			top, _, _ := strings.Cut(cleanBelowRoot(rest), "/")
 			if appset.IsOpaque(top) {
 				top = "."
 			}
@@ -150,10 +152,14 @@ func (r *sourceBuild) resolvePath(s *render.Source, dir, name string) (*render.S
 	}
 	name = r.env.expand(name)
 	switch {
-	case s == nil:
-		return nil, path.Join("/", name)[1:], nil
+	case chartSource == nil:
+		return nil, cleanBelowRoot(name), nil
 	case path.IsAbs(name):
-		return s, s.Path(name), nil
+		return chartSource, chartSource.Path(name), nil
 	}
-	return s, s.Path(strings.TrimPrefix(dir+"/", s.Root+"/"), name), nil
+	dirInSource := strings.TrimPrefix(dir+"/", chartSource.Root+"/")
+	return chartSource, chartSource.Path(dirInSource, name), nil
 }
+
+// cleanBelowRoot cleans a path, and drops any leading "/" and "../".
+func cleanBelowRoot(name string) string { return path.Join("/", name)[1:] }

@@ -42,13 +42,14 @@ func (r *sourceBuild) recordRevisionMark() render.Opaque {
 		mark.Token += manifest.Hash(source.Find("repoURL").Text(), gitSourceOf(source).Revision())
 	}
 
+	// For a branch, no exact commit is read: the checked files take its place.
 	readsWorkTree := slices.ContainsFunc(r.Revisions(), func(opened render.Revision) bool { return !opened.Exact })
 	if readsWorkTree {
-		baseOrHead := r.Graph.Prefix // the two have different prefixes
+		baseOrHead := r.Graph.Prefix // such as "main:" in the base, and "" in the head
 		mark.Token += baseOrHead
-		mark.Random = true
+		mark.Random = true // Like a random value, the field differs even if no file does.
 		mark.Reason = changesWithEveryCommit.With(mark.Reason)
-		r.RecordPossibleInput(baseOrHead)
+		r.RecordPossibleInput(baseOrHead) // This makes the comparison render even an unedited Application.
 		r.RecordInCacheKey(baseOrHead)
 	}
 	r.RecordInCacheKey(mark.Token)
@@ -58,7 +59,7 @@ func (r *sourceBuild) recordRevisionMark() render.Opaque {
 // markDifferencesFrom adds a step that builds the sources in another way, and marks what differs.
 // mark is a function because the Application's digest is known only after planning.
 func (r *sourceBuild) markDifferencesFrom(variant *sourceBuild, mark func() render.Opaque) {
-	variant.Recipe = r.Scratch(r.Definition())
+	variant.Recipe = r.Scratch(r.Definition()) // a throwaway recipe for the same Application
 	variant.planSources()
 	r.AddStep(func(out *render.Output) {
 		other := variant.RunSteps()

@@ -34,6 +34,10 @@ func (p *Project) overlaysMachines(t *template) bool {
 }
 
 // documentMatchers lists the argument `by` of each overlay of whole documents, "" if it is not understood.
+// The code of a line is what follows its "#@":
+//
+//	#@overlay/match by=overlay.subset({"kind": "Service"})
+//	---
 func (s *source) documentMatchers() []string {
 	// An annotation applies to the next YAML node. That is a document only if the next line of YAML is "---".
 	var matchers, pending []string
@@ -85,9 +89,9 @@ func (t *template) matchedKinds(expression string, depthLeft int) []string {
 		return t.kindsOfAll(t.assignedTo(expression), depthLeft-1)
 	}
 
-	arguments := splitList(match[2])
-	switch function := match[1]; {
-	case len(arguments) == 0:
+	function, arguments := match[1], splitList(match[2])
+	switch {
+	case arguments == nil: // It is not a single call, as in `a(x) or b(y)`.
 		return []string{unknownKind}
 	case function == "overlay.subset", function == "overlay.or_op":
 		return t.kindsOfAll(arguments, depthLeft-1)
@@ -127,7 +131,7 @@ func kindOfDictionary(text string) string {
 	return unknownKind
 }
 
-// assignedTo lists the expressions that a variable is given.
+// assignedTo lists the expressions that a variable is given, in the template and in the files that it loads.
 func (t *template) assignedTo(variable string) []string {
 	var expressions []string
 	for _, part := range t.withLoaded {
@@ -165,6 +169,7 @@ func (t *template) kindOfFragment(function string) string {
 }
 
 // splitList cuts Starlark at its outermost commas. It is nil unless brackets and quotes are balanced.
+// An empty text gives one empty item.
 func splitList(text string) []string {
 	var items []string
 	var quote byte

@@ -28,13 +28,13 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 	// Rendering drops a separator at the start of a template.
 	output := "---" + string(lists.FlatMap(rendered.Manifests, func(m helm.Manifest) []byte { return m.Text }))
 	templates, isMachineTemplate := c.Templates(), surveyOf(g, c).machineTemplates
-	hasUserValues := len(g.Values) > 0
+	lacksRealValues := len(g.Values) == 0 // With --values, the output is that of the real installation.
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
 		if slices.Contains(rendered.Empty, name) && !givesOnlyHarmlessKinds(templates[name]) {
 			gaps = append(gaps, unreachedTemplateGap(name, 1, g.Tree.ID(name)))
 		}
 		mayDescribeMachines := isMachineTemplate[name] || isPartial(name) && len(isMachineTemplate) > 0
-		if mayDescribeMachines && !hasUserValues && isEdited(g, name) {
+		if mayDescribeMachines && lacksRealValues && isEdited(g, name) {
 			gaps = append(gaps, unreachedLineGaps(name, templates[name], output)...)
 		}
 	}
@@ -81,12 +81,14 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	if !c.facts.content.Has(manifest.Clusters | manifest.Machines) {
 		return
 	}
-	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, path.Join(dir, "ci")) })
+	testValuesDir := path.Join(dir, "ci") // the convention of Helm's chart-testing tool
+	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, testValuesDir) })
 	known := c.topLevelKeys()
 	outside := lists.Filter(g.LooseValues(), func(name string) bool { return hasMostlyKnownKeys(g, name, known) })
 	for _, name := range lists.SortedUnique(append(inside, outside...)) {
-		digest := manifest.Hash(path.Base(name), manifest.Canonical(g.Store().File(g.Tree, name).Document()), path.Base(path.Dir(name)))
-		r.RecordPossibleInput(digest)
+		values := manifest.Canonical(g.Store().File(g.Tree, name).Document())
+		digest := manifest.Hash(path.Base(name), values, path.Base(path.Dir(name)))
+		r.RecordPossibleInput(digest) // An edit of the file alone must get the chart rendered, or the gap would not show.
 		r.RecordInCacheKey(name)
 		r.AddGap(unusedValuesGap(name, digest))
 	}

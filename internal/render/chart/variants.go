@@ -29,7 +29,8 @@ func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.R
 	if g.Other == nil {
 		return nil
 	}
-	if !c.facts.content.Has(manifest.Clusters|manifest.Machines) && c.controllerKeys() == nil {
+	mayAffectPools := c.mentionsPoolKinds() || c.seemsToInstallController()
+	if !mayAffectPools {
 		return nil
 	}
 	candidates := sc.candidateFiles(g, c)
@@ -56,6 +57,12 @@ func (sc standalone) planVariants(defaults *render.Recipe, c *Chart) []*render.R
 	}
 	return recipes
 }
+
+func (c *Chart) mentionsPoolKinds() bool {
+	return c.facts.content.Has(manifest.Clusters | manifest.Machines)
+}
+
+func (c *Chart) seemsToInstallController() bool { return c.controllerKeys() != nil }
 
 func valuesDiffer(g *render.Graph, name string) bool {
 	return valuesID(g, g.Tree, name) != valuesID(g, g.Other, name)
@@ -99,8 +106,11 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	s := g.WorkTree()
 	c := Local(r, s, sc.dir)
 
-	// The variant is compared with the one for the same file in the other revision, and has that file as an input.
-	r.Distinguish(name, c.name+" with "+g.Display(name))
+	// The variant is compared with the one for the same file in the other revision.
+	pairingKey := c.name + " with " + g.Display(name)
+	r.Distinguish(name, pairingKey)
+
+	// Record the values file as an input.
 	addVariantValuesToApproval(r, name)
 	r.RecordInCacheKey(name, g.Tree.ID(name))
 	r.ListFiles(s, []string{name}, nil)
@@ -116,11 +126,12 @@ func (sc standalone) planVariant(r *render.Recipe, name string, siblings []strin
 	Plan(r, rel)
 
 	switch {
-	case !c.facts.content.Has(manifest.Clusters | manifest.Machines):
+	case !c.mentionsPoolKinds():
 		// The chart only seems to install a controller, and the file may be one of several layers. So
 		// only what renders counts, and the chart with its defaults reports what does not.
 		r.AddStep(makeGapsHarmless)
 	case len(siblings) > 0 && valuesDiffer(g, name):
+		// The edit may have an effect only together with a sibling, such as one that enables the pool.
 		planLayerCheck(r, s, c, name, siblings)
 	}
 }

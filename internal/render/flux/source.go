@@ -25,23 +25,24 @@ func openSource(r *render.Recipe, ref model.Reference, neededPath string) (*rend
 		return filteredSource(r, copies, root, neededPath)
 	}
 
-	// Even an unsupported source is opened, because stored approvals cover what that records.
+	// Opening a source adds it to the digest that users' approvals hold. An unsupported artifact is opened
+	// too, so that those approvals keep matching.
 	files, err := source.openRepository(r, neededPath)
-	if len(copies) > 0 {
+	if isUnsupportedArtifact := len(copies) > 0; isUnsupportedArtifact {
 		recordCopies(r, copies)
 		return nil, errRearranged
 	}
 	includes := source.spec.Find("include")
 	if err != nil {
 		if !includes.Blank() {
-			r.UnmodeledField(source.object, includes)
+			r.UnmodeledField(source.object, includes) // An edit of spec.include must still be reported.
 		}
 		return nil, err
 	}
 
 	for _, include := range includes.Items() {
 		source.recordInclude(r, include)
-		files.Partial = true
+		files.Partial = true // The real artifact also has the included files.
 	}
 	files.Tree = artifactFiles(r.Graph, files, source.spec)
 	return files, nil
@@ -117,6 +118,7 @@ func (s sourceObject) openRepository(r *render.Recipe, neededPath string) (*rend
 	}
 	r.NoteUnmodeled(s.object, s.spec, supportedFields) // a change of any other field is reported
 
+	// In this repository, the files that are read already show the effect of spec.ignore.
 	if isOtherRepository := err != nil || !files.Own; isOtherRepository {
 		addIgnoreRulesToApproval(r, s.spec)
 	}
@@ -126,7 +128,8 @@ func (s sourceObject) openRepository(r *render.Recipe, neededPath string) (*rend
 // recordInclude handles an entry of spec.include. The included repository is not read, so a change of the
 // entry or of its GitRepository needs a review.
 func (s sourceObject) recordInclude(r *render.Recipe, include model.Value) {
-	fingerprint := r.LookUp(sourceRef(s.object, include.Find("repository"))).Token + manifest.Canonical(include)
+	repositoryFingerprint := r.LookUp(sourceRef(s.object, include.Find("repository"))).Token
+	fingerprint := repositoryFingerprint + manifest.Canonical(include)
 	r.RecordInput(fingerprint)
 	gap := render.ReviewGap("its source includes another repository")
 	gap.Digests.Inputs = manifest.Hash(fingerprint)

@@ -42,7 +42,10 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (unreada
 	for _, from := range all {
 		v.lookUp(from)
 	}
-	rel.Incomplete = rel.Incomplete || v.unreadableFingerprint != ""
+	if v.unreadableFingerprint != "" {
+		rel.Incomplete = true // If the chart fails here, it may still work with the real values.
+	}
+	// Content says which classes of objects, such as machines, the release may output.
 	r.Content |= chart.ContentNamedInValues(spec.Find("values"))
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs) }
 	if v.maySetAnyValue {
@@ -76,18 +79,19 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		lookUp = v.r.LookUp
 	}
 	found := lookUp(model.Reference{GroupKind: model.GroupKind{Kind: from.Kind}, Namespace: v.r.Definition().Namespace, Name: from.Name}, key)
-	if found.Absent && from.Optional {
+	if isKnownNotToExist := found.Absent; isKnownNotToExist && from.Optional {
 		return
 	}
-	if found.Object == nil {
+	if found.Object == nil { // It may exist in the cluster, or come from a SealedSecret.
 		v.addUnreadable(from, found.Token)
 		return
 	}
 	data := manifest.DecodedData(found.Object.Object)
 	text := data[key]
 	encrypted := render.IsHidden(text)
+	isOneEncryptedValue := encrypted && from.TargetPath != ""
 	switch {
-	case encrypted && from.TargetPath != "", !chart.ReadableValues(text):
+	case isOneEncryptedValue, !chart.ReadableValues(text):
 		v.addUnreadable(from, text)
 		return
 	case encrypted: // only single values are encrypted, and the keys can be read
@@ -101,7 +105,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		}
 	}
 	v.r.Content |= manifest.ContentMentionedIn(text)
-	v.rel.Substituted = append(v.rel.Substituted, found.Object.Secrets...)
+	v.rel.Substituted = append(v.rel.Substituted, found.Object.Secrets...) // the secret values of its ${variables}
 	if from.Kind == manifest.Secret.Kind {
 		v.addSensitive(text)
 	}
@@ -135,7 +139,9 @@ func (v *valuesFrom) addUnreadable(from meta.ValuesReference, fingerprint string
 // addSensitive notes the values in an entry of a Secret, so that reports mask them.
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
-	manifest.VisitScalars(v.r.Graph.Parse("values.yaml", []byte(text), 0).Document(), func(leaf model.Value) {
+	const withoutPositions = 0
+	values := v.r.Graph.Parse("values.yaml", []byte(text), withoutPositions).Document()
+	manifest.VisitScalars(values, func(leaf model.Value) {
 		if !render.IsHidden(leaf.Text()) && !chart.IsSOPSField(leaf.Path()) {
 			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())
 		}
@@ -180,8 +186,9 @@ func invalidValuesFile(r *render.Recipe, text string) *manifest.Error {
 
 // hasUnknownEntry reports whether a chart wrote an entry of a ConfigMap or Secret from unknown inputs.
 func hasUnknownEntry(o *render.Object, key string) bool {
+	isFromChart := o.Origin.Template != ""
 	return slices.ContainsFunc(o.Opaque, func(field render.Opaque) bool {
-		return o.Origin.Template != "" && slices.Contains(manifest.SplitPath(field.Field), key)
+		return isFromChart && slices.Contains(manifest.SplitPath(field.Field), key)
 	})
 }
 

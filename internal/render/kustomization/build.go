@@ -58,13 +58,14 @@ type omittedPart struct {
 // tells the user what was not rendered.
 func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	plan := kustomize.Load(s.Tree, r.Graph.Store(), dir, options.Root)
-	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: r.Approval().Texts()}
+	recordedSoFar := r.Approval().Texts() // taken before the folder's own files are added
+	b := &folderBuild{recipe: r, source: s, options: options, plan: plan, definitionInputs: recordedSoFar}
 	r.BuildsFrom(s, dir)
 	r.Read(s, plan.Inputs...)
 	r.Content |= plan.Content // the classes of objects that the build may output
 	r.Cyclic = plan.Cyclic
 	if len(plan.Omitted) > 0 && plan.TargetsPools() {
-		r.NoteTargetedPools()
+		r.NoteTargetedPools() // A patch selects pools, so the omitted parts may have some.
 	}
 	for _, o := range plan.Omitted {
 		b.omitted = append(b.omitted, b.planOmittedPart(o))
@@ -72,6 +73,7 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	if options.ByFlux {
 		b.reportPluginsFluxRefuses()
 	}
+	// The build drops the schemas of CRDs for speed, but a ${variable} in one can make Flux's postBuild fail.
 	plan.KeepVariables = options.FindSubstitutionErrors != nil
 	planRemotePatches(r, plan)
 	planGeneratorFiles(r, s, plan)
@@ -89,7 +91,7 @@ func (b *folderBuild) planOmittedPart(o kustomize.Omission) omittedPart {
 	if b.source.IsRenderedRevision() {
 		namedFiles = r.Graph.NamedIn(o.Plugin, path.Dir(o.File))
 	}
-	r.OwnForPart(namedFiles)
+	r.OwnForPart(namedFiles) // An edit of these files counts as a change of this part.
 	return omittedPart{omission: o, supply: supplierOf(r, b.source, o, b.options), namedFiles: namedFiles}
 }
 

@@ -37,7 +37,8 @@ func supplyRemote(g *render.Graph, plan *kustomize.Plan, o kustomize.Omission, d
 // maxRemoteDepth bounds remote bases that name further ones.
 const maxRemoteDepth = 4
 
-// downloadResource gets an entry of resources that is a git folder or a file. Some URLs may be either.
+// downloadResource gets an entry of resources that is a git folder (o.Base) or a file (o.URL). Both are
+// set for a URL without the suffix of a file, which is tried as a git folder first.
 func downloadResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte, error) {
 	if o.Base == nil {
 		return downloadManifests(g, o)
@@ -46,8 +47,8 @@ func downloadResource(g *render.Graph, o kustomize.Omission, depth int) ([]byte,
 	if err == nil {
 		return buildRemoteBase(g, t, o, depth)
 	}
-	if o.URL != "" && o.Base.Ref == "" {
-		if text, notAFile := downloadManifests(g, o); notAFile == nil {
+	if mayBeFile := o.URL != "" && o.Base.Ref == ""; mayBeFile {
+		if text, fileErr := downloadManifests(g, o); fileErr == nil {
 			return text, nil
 		}
 	}
@@ -108,16 +109,20 @@ func planRemoteFolder(g *render.Graph, t *revision.Tree, base kustomize.Omission
 }
 
 func loadBase(g *render.Graph, t *revision.Tree, base *kustomize.RemoteBase) *kustomize.Plan {
-	return kustomize.Load(t, g.Store(), (&render.Source{Root: "."}).Path(base.Dir), model.Value{})
+	repository := render.Source{Root: "."}
+	dir := repository.Path(base.Dir) // never above the root
+	var noReplacementKustomization model.Value
+	return kustomize.Load(t, g.Store(), dir, noReplacementKustomization)
 }
 
-// downloadFile gets YAML for kustomize, which must not see text past the limits of our parser.
+// downloadFile gets YAML for kustomize. Our parser reads it first, to refuse a file that exceeds its limits.
 func downloadFile(g *render.Graph, url string) ([]byte, *manifest.File, error) {
 	text, err := g.DownloadText(url)
 	if err != nil {
 		return nil, nil, err
 	}
-	f := g.Parse("remote.yaml", text, 0)
+	const withoutPositions = 0
+	f := g.Parse("remote.yaml", text, withoutPositions)
 	if f.Err != nil {
 		return nil, nil, errors.New(f.Err.Problem)
 	}

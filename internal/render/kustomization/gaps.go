@@ -48,7 +48,7 @@ func (b *folderBuild) describePart(gap render.Gap, part omittedPart) render.Gap 
 	if o.Wrapped != nil { // a PolicyGenerator, whose objects are known without running it
 		gap.Extent, gap.Listed = render.OnlyListed, o.Wrapped.Objects
 	}
-	if o.Missing && b.source.IsRenderedRevision() {
+	if o.Missing && b.source.IsRenderedRevision() { // as opposed to another repository, or a pinned tag
 		gap.Err = &render.MissingFileError{Name: path.Join(path.Dir(o.File), o.Name)}
 	}
 	if b.isMissingForRealBuild(o) {
@@ -77,8 +77,10 @@ func gapKindOf(o kustomize.Omission) render.GapKind {
 func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
 	comparedRevision := b.recipe.Graph.Other
 	switch {
-	case !o.Missing, b.source.Partial, comparedRevision == nil:
+	case !o.Missing, comparedRevision == nil:
 		return false
+	case b.source.Partial:
+		return false // The real source has more files, as with spec.include of a GitRepository.
 	case b.isBuiltByController():
 		return true
 	}
@@ -87,6 +89,11 @@ func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
 
 // isBuiltByController reports whether a Flux or Argo CD object builds the folder, straight from its source.
 func (b *folderBuild) isBuiltByController() bool { return b.recipe.Definition() != nil }
+
+// hasTemplateSyntax reports whether a file has the delimiters of a Go or Jinja template.
+func (b *folderBuild) hasTemplateSyntax(file string) bool {
+	return b.recipe.Graph.Store().File(b.source.Tree, file).Template
+}
 
 // failureGap describes a build that failed. Its cause is Broken if the real build would fail too, and
 // Unavailable if the failure may occur only here. omitted are the gaps of the parts that it lacked.
@@ -98,7 +105,7 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 	switch {
 	case kustomizeRan && len(b.plan.Omitted) > 0, lacksRemotePatch:
 		gap.Cause = render.Unavailable // it may build together with what was omitted
-	case !b.isBuiltByController() && b.recipe.Graph.Store().File(b.source.Tree, err.File).Template:
+	case !b.isBuiltByController() && b.hasTemplateSyntax(err.File):
 		gap.Cause = render.Unavailable // it may build after a templating step
 	}
 

@@ -24,7 +24,8 @@ func entryOf(l *layer, item model.Value) Entry {
 	return Entry{Position: manifest.At(l.file, item), Name: cmp.Or(item.Find("name").Text(), item.Text())}
 }
 
-// Plugins lists the entries at which a kustomize without external plugins and without Helm stops.
+// Plugins lists the entries at which a kustomize without external plugins and without Helm stops. That is
+// how Flux runs it. Each layer is one kustomization file of the build.
 func (p *Plan) Plugins() []Entry {
 	var found []Entry
 	for _, l := range p.layers {
@@ -49,7 +50,7 @@ func (p *Plan) MissingValidators() []Entry {
 	var found []Entry
 	for _, l := range p.layers {
 		for _, item := range l.field("validators").Items() {
-			isPath := !strings.Contains(item.Text(), ":")
+			isPath := !strings.Contains(item.Text(), ":") // Inline YAML and URLs have a colon.
 			if isPath && !p.tree.Exists(path.Join(path.Dir(l.file), item.Text())) {
 				found = append(found, entryOf(l, item))
 			}
@@ -58,12 +59,14 @@ func (p *Plan) MissingValidators() []Entry {
 	return found
 }
 
-// configurations parses an entry, which is a text, a file or a kustomization.
+// configurations parses an entry of generators, transformers or validators. It may be inline YAML, a file,
+// or a folder whose kustomization lists the files as resources.
 func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 	name := path.Join(path.Dir(l.file), entry)
 	switch {
 	case strings.Contains(entry, "\n"):
-		return []*manifest.File{p.store.Parse(l.file, []byte(entry), 0)}
+		const withoutPositions = 0
+		return []*manifest.File{p.store.Parse(l.file, []byte(entry), withoutPositions)}
 	case p.tree.IsFile(name):
 		return []*manifest.File{p.store.File(p.tree, name)}
 	case p.tree.IsDir(name):
@@ -75,6 +78,8 @@ func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 
 // configuresPlugin reports whether any document of a file configures an external plugin, or Helm.
 func configuresPlugin(f *manifest.File) bool {
+	// The parser may drop an object of an unknown kind, but counts it in Stats. So look for the opposite:
+	// kustomize's own configuration, which it keeps in Other.
 	builtIn := 0
 	for _, v := range f.Other {
 		if v.Get("apiVersion").Text() == konfig.BuiltinPluginApiVersion && !runsHelm(v) {

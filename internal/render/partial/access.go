@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// mapEntry returns the value under a key, or missing{}. If values that cannot be read may add to the
-// map, no key is certainly missing: the result is then an unknown value.
+// mapEntry returns the value under a key, or missing{}. A chart may also get values that cannot be read, as
+// from a Secret outside git, which could set any key. The map then has an unknown value under
+// unknownEntriesKey, and a key that it lacks is looked up there.
 func (e *Evaluator) mapEntry(m map[string]any, key string) any {
 	if v, ok := m[key]; ok {
 		return v
@@ -21,7 +22,7 @@ func (e *Evaluator) mapEntry(m map[string]any, key string) any {
 // entryOf is mapEntry for any template value:
 //
 //	a choice of two maps   a choice of their entries
-//	an unknown value       another one, whose stand-in is the entry of the first one's stand-in
+//	an unknown value       another unknown value
 //	anything but a map     missing{}
 func (e *Evaluator) entryOf(v any, key string) any {
 	v = e.narrowToBranch(v)
@@ -33,8 +34,9 @@ func (e *Evaluator) entryOf(v any, key string) any {
 		then, otherwise := bothSides(e, v, func(side any) any { return e.narrowToBranch(e.entryOf(side, key)) })
 		return e.choose(v.when, then, otherwise)
 	case *unknown:
+		// A `set` on the entry also modifies v, which the aliases keep track of.
 		u := derivePart(v, v.aliases.entry(key), "entry", key)
-		u.standIn = e.entryOf(v.standIn, key)
+		u.standIn = e.entryOf(v.standIn, key) // the concrete value that is rendered in its place
 		u.mayBeMissing = true
 		return u
 	}
@@ -63,7 +65,7 @@ func (e *Evaluator) entryOrDefault(entry, fallback any) any {
 			value.standIn = nil
 		}
 		if fallback == nil {
-			return &value
+			return &value // An unknown value may be nil anyway, so no choice is needed.
 		}
 		return e.choose(e.existenceOf(v), &value, fallback)
 	}
@@ -105,7 +107,7 @@ func (e *Evaluator) unknownAsMap(u *unknown) map[string]any {
 	for key := range standIn {
 		out[key] = e.entryOf(u, key)
 	}
-	out[unknownEntriesKey] = withWritesAtRead(u)
+	out[unknownEntriesKey] = withWritesAtRead(u) // u as the calls of `set` and `merge` so far have left it
 	return out
 }
 

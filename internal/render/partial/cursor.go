@@ -12,9 +12,9 @@ import (
 //
 //	kind: {{ if .on }}A{{ else }}B{{ end }}
 //
-// That rules out a YAML parser. A cursor reads the taken side, which the stand-in for .on selects, and
-// which becomes the document's text. A copy of the cursor reads the untaken side as `kind: B`, and adds
-// that line only to what the field depends on.
+// That rules out a YAML parser. The chart is rendered with a made-up value for .on, its stand-in. If that
+// is true, the first side is taken: a cursor reads `kind: A`, which becomes the document's text. A copy of
+// the cursor reads the untaken side as `kind: B`, and adds that line only to what the field depends on.
 func splitDocuments(t Text) []Document {
 	if text, ok := largeKnownText(t); ok {
 		return []Document{{Text: text}}
@@ -62,7 +62,8 @@ const largeText = 16 << 10
 func largeKnownText(t Text) (text string, ok bool) {
 	size := 0
 	for _, p := range t {
-		if p.kind != literalPiece || p.standInIsFiller || p.encoded != nil {
+		isPlainText := p.kind == literalPiece && !p.standInIsFiller && p.encoded == nil
+		if !isPlainText {
 			return "", false
 		}
 		size += len(p.text)
@@ -73,7 +74,7 @@ func largeKnownText(t Text) (text string, ok bool) {
 	var joined strings.Builder
 	joined.Grow(size)
 	for _, p := range t {
-		joined.WriteString(strings.ReplaceAll(p.text, noValue, ""))
+		joined.WriteString(strings.ReplaceAll(p.text, noValue, "")) // Helm removes "<no value>" too.
 	}
 	return joined.String(), true
 }
@@ -106,15 +107,19 @@ func (c *cursor) read(t Text) Text {
 // readBranch reads the branch that p starts, with its condition as a guard, and returns the pieces after
 // it.
 func (c *cursor) readBranch(p piece, t Text) Text {
-	// What a chart writes when `lookup` finds nothing, such as "N/A", is a stand-in too.
+	// Nothing hints at the result of a `lookup` or at an encrypted value. So the text of a branch that depends
+	// on one, such as "N/A", is only a placeholder for the real text.
 	isRendered := !p.notTaken && !c.notTaken
-	guard := dependency{role: guardRole, id: p.id, layout: p.layout, causes: p.causes, standIn: isRendered && p.causes.lackProbableValue()}
+	writesPlaceholder := isRendered && p.causes.lackProbableValue()
+	guard := dependency{role: guardRole, id: p.id, layout: p.layout, causes: p.causes, standIn: writesPlaceholder}
 	if p.notTaken {
 		return c.readUntakenBranch(guard, t)
 	}
 	return c.readTakenBranch(guard, t)
 }
 
+// readTakenBranch also records the boundaries of the branch: where on a line it starts and ends. In
+// `{{ if .on }}a{{ end }}b`, the b is outside the branch, but the value that it completes depends on .on.
 func (c *cursor) readTakenBranch(guard dependency, t Text) (rest Text) {
 	outerGuards, before, firstLine := c.guards, c.line.renderedText, c.lineCount
 	c.guards = append(slices.Clip(outerGuards), guard)
@@ -161,7 +166,8 @@ func (c *cursor) copyForUntakenBranch(guard dependency) cursor {
 
 	// c records what the line has so far. The copy records the line only if the branch adds to it.
 	copied.line.hasContent, copied.line.leadingUnknowns, copied.line.unknownLeaves = false, nil, nil
-	if !c.notTaken && strings.HasPrefix(strings.TrimLeft(c.line.renderedText, " "), "- ") {
+	lineStartsListItem := strings.HasPrefix(strings.TrimLeft(c.line.renderedText, " "), "- ")
+	if lineStartsListItem && !c.notTaken {
 		copied.line.continuesTakenItem = true
 	}
 	// An `else` continues the line as it was before its `if`.

@@ -8,15 +8,22 @@ package partial
 // While a branch is evaluated, e.facts has the value of its condition, and of the operands of a true `and`.
 func (e *Evaluator) simplify(c condition) condition { return e.simplifyAt(c, 0) }
 
-// maxConjunction limits how deep conjuncts are searched for facts.
+// maxConjunction limits how deep nested `and`s are searched. The two operands of one are its conjuncts.
 const maxConjunction = 4
 
 func (e *Evaluator) simplifyAt(c condition, depth int) condition {
 	if c.isKnown() || len(e.facts) == 0 {
 		return c
 	}
+	// c.id and c.conjuncts describe the expression without its `not`, which is applied last.
+	withNegation := func(value bool) condition {
+		if c.negated {
+			return constant(!value)
+		}
+		return constant(value)
+	}
 	if value, ok := e.facts[c.id]; ok {
-		return constant(value != c.negated)
+		return withNegation(value)
 	}
 	if c.conjuncts == nil || depth == maxConjunction {
 		return c
@@ -24,9 +31,9 @@ func (e *Evaluator) simplifyAt(c condition, depth int) condition {
 	a, b := e.simplifyAt(c.conjuncts[0], depth+1), e.simplifyAt(c.conjuncts[1], depth+1)
 	switch {
 	case a.isConstant(false), b.isConstant(false):
-		return constant(c.negated)
+		return withNegation(false)
 	case a.isConstant(true) && b.isConstant(true):
-		return constant(!c.negated)
+		return withNegation(true)
 	}
 	return c
 }
@@ -40,6 +47,7 @@ func (e *Evaluator) addFactsAt(c condition, depth int) (added []string) {
 	}
 	e.facts[c.id] = !c.negated
 	added = []string{c.id}
+	// `and a b` proves both operands, while `not (and a b)` proves nothing about either.
 	if !c.negated && depth < maxConjunction {
 		for _, part := range c.conjuncts {
 			added = append(added, e.addFactsAt(part, depth+1)...)

@@ -20,7 +20,8 @@ func (e *Evaluator) logicFunction(name string, args []any) (result any, handled 
 			result = e.choose(e.truthOf(arg), arg, result)
 		}
 	case name == "ternary" && n == 3 && isSymbolic(args[2]):
-		result = e.choose(e.branchCondition(args[2]), args[0], args[1])
+		ifTrue, ifFalse, test := args[0], args[1], args[2]
+		result = e.choose(e.branchCondition(test), ifTrue, ifFalse)
 	case name == "ternary" && n == 3:
 		result, err = e.call(name, args)
 	case name == "required" && n == 2:
@@ -49,6 +50,8 @@ func (e *Evaluator) required(message, v any) (any, error) {
 	case *choice:
 		return e.evalEachAlternative(v, func(side any) (any, error) { return e.required(message, side) })
 	case *unknown:
+		// The stand-in is rendered in place of the value. An empty one cannot be right, so it is no longer
+		// taken for the probable value.
 		if v.standIn == nil || same(v.standIn, "") {
 			assumedPresent := *v
 			assumedPresent.standIn, assumedPresent.standInIsFiller = nil, true
@@ -65,21 +68,20 @@ func (e *Evaluator) required(message, v any) (any, error) {
 }
 
 // typeFunction evaluates a function such as kindIs on v. The result is known if only v's content is unknown.
+// leading are the arguments before v, such as "map" in `kindIs "map" v`.
 func (e *Evaluator) typeFunction(name string, leading []any, v any) (any, error) {
-	switch u := e.narrowToBranch(v).(type) {
+	subject := e.narrowToBranch(v)
+	switch value := subject.(type) {
 	case *choice:
-		return e.evalEachAlternative(u, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
+		return e.evalEachAlternative(value, func(side any) (any, error) { return e.typeFunction(name, leading, side) })
 	case Text:
-		v = ""
+		subject = "" // Template output is a string, whatever unknown parts it has.
 	case *unknown:
-		v = u
-		if u.typeKnown {
-			v = u.standIn
+		if value.typeKnown {
+			subject = value.standIn // It has the type of the real value.
 		}
-	default:
-		v = u
 	}
-	args := append(slices.Clone(leading), v)
+	args := append(slices.Clone(leading), subject)
 	if slices.ContainsFunc(args, isSymbolic) {
 		return e.applyOpaque(name, args)
 	}

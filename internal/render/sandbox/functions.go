@@ -38,8 +38,8 @@ func nameSet(names string) map[string]bool {
 // Meter wraps a template function so that it charges the budget (the limits of one render). The
 // signature stays the same. A function with a Sprig name must have Sprig's signature.
 func (b *Budget) Meter(name string, function any) any {
-	checkedByProbe := argumentProbes[name] != "" // Instrument adds that check to the template
-	if cheapFunctions[name] || checkedByProbe {
+	checkedInTemplate := argumentProbes[name] != "" // Instrument rewrites the template to check these calls.
+	if cheapFunctions[name] || checkedInTemplate {
 		return function
 	}
 	f := reflect.ValueOf(function)
@@ -98,7 +98,7 @@ func (b *Budget) checkMerge(target, source reflect.Value, depth int) {
 		b.Exceed("a value contains itself or exceeds the limit of %d levels", maxValueDepth)
 	}
 	b.Step()
-	b.Allocate(source.Len() * 2 * elementBytes)
+	b.Allocate(source.Len() * 2 * elementBytes) // a key and a value for each entry
 	for key, value := range source.Seq2() {
 		b.checkMerge(target.MapIndex(key), value, depth+1)
 	}
@@ -179,7 +179,7 @@ func matchesSize(args []reflect.Value) float64 {
 	groups := 0
 	if args[2].Kind() == reflect.String {
 		perMatch += args[2].Len()
-		groups = strings.Count(args[2].String(), "$")
+		groups = strings.Count(args[2].String(), "$") // Over all matches, each $1 can copy the whole text once.
 	}
 	// Assume a match at every position, and count the real ones only if that would exceed the limit.
 	matches := len(text) + 1
@@ -196,7 +196,9 @@ var (
 	digits          = regexp.MustCompile(`\d+`)
 )
 
-// formatSize bounds what widths and repeated arguments add to the result of printf.
+// formatSize bounds what widths and repeated arguments add to the result of printf. A short format
+// can give a huge text: %999999v pads every element of a list, and %[1]s%[1]s repeats an argument. So each
+// verb with a modifier is assumed to print the largest operand, padded by the sum of the verb's numbers.
 func (b *Budget) formatSize(format string, operands reflect.Value) float64 {
 	const widestPadding = 1e6 // of package fmt
 	verbs := formatModifiers.FindAllString(format, maxNodes+1)
@@ -211,7 +213,7 @@ func (b *Budget) formatSize(format string, operands reflect.Value) float64 {
 	}
 	size := 0.0
 	for _, verb := range verbs {
-		width := widestPadding * float64(strings.Count(verb, "*"))
+		width := widestPadding * float64(strings.Count(verb, "*")) // %*d takes its width from an argument
 		for _, number := range digits.FindAllString(verb, 4) {
 			n, _ := strconv.ParseFloat(number, 64)
 			width += n

@@ -21,12 +21,15 @@ var kappSchedulingFields = []string{"syncPeriod", "paused", "canceled", "service
 func planKappApp(r *render.Recipe) {
 	g, def := r.Graph, r.Definition()
 	spec := def.Find("spec")
-	r.Immediate = true
+	r.Immediate = true // There is no rendering to put off.
+
+	// An edit of any field except the scheduling fields counts as a change of the App.
 	r.RecordField(spec, kappSchedulingFields...)
 	if runsInCluster := g.Live != nil; !runsInCluster {
 		lookUpAppInputs(r, spec)
 	}
 
+	// The pools may be in the fetched files, or inline in a ConfigMap or Secret.
 	content := carvel.Fetches(g, def.Object)
 	if content != carvel.Pools && readsEmbeddedPools(r) {
 		content = carvel.Pools
@@ -89,6 +92,7 @@ func valuesFilesOfApp(g *render.Graph, app *model.Object) []string {
 		}
 	}
 
+	// A name is relative to a fetched folder. FoldersOf resolves it, unless that is in another repository.
 	var files []string
 	for _, source := range app.Find("spec", "fetch").Items() {
 		git := source.Find("git")

@@ -28,14 +28,18 @@ func (r reader) checkLint(ctx context.Context, all *contents) (groupResult, erro
 	modules := slices.Concat(inFolders, inConfigMaps)
 	out := groupResult{Result: modulelint.Report(modules).Result}
 	out.lintedDirs = lists.Map(inFolders, func(m *modulelint.Module) string { return workdir.RelativePath(m.Name()) })
-	// A change must not suppress its own findings, so collect the suppression comments from both before
-	// and after it. Symptoms are findings that lint withholds because others explain them.
-	out.headSuppressions.Comments = modulelint.Comments(modules)
+	// Lint withholds a finding that is only the symptom of another. It is shown if that other one is suppressed.
 	out.headSuppressions.Symptoms = modulelint.Symptoms(modules)
+
+	// A change must not suppress its own findings, so collect the suppression comments from both before
+	// and after it.
+	out.headSuppressions.Comments = modulelint.Comments(modules)
 	for _, m := range modules {
-		out.baseSuppressions.Comments = append(out.baseSuppressions.Comments, m.CommentsIn(func(file string) string { return all.baseText(m, file) })...)
+		textBeforeChange := func(file string) string { return all.baseText(m, file) }
+		out.baseSuppressions.Comments = append(out.baseSuppressions.Comments, m.CommentsIn(textBeforeChange)...)
 	}
 
+	// A part of the input that could not be read may hide a whole module, so the report must name it.
 	var missed []model.NotEvaluated
 	for _, part := range all.unreadParts {
 		missed = append(missed, model.NotEvaluated{ID: "lint-check", Because: "Terraform modules are not linted in " + part.what, How: part.how})

@@ -99,10 +99,10 @@ func (e *export) child(key cty.Value) cty.Value {
 		return cty.DynamicVal
 	}
 
-	demanded, isDemanded := e.cluster.requiredValues[name]
+	required, isRequired := e.cluster.requiredValues[name]
 	switch {
-	case isDemanded && e.role == allExports:
-		return demanded
+	case isRequired && e.role == allExports:
+		return required
 	case slices.Contains(e.cluster.zones, name):
 		return e.entry(name)
 	case name == "region" && e.cluster.region != "":
@@ -122,7 +122,7 @@ func (e *export) holdsZoneNameIn(attribute string) bool {
 
 // entry returns the element of a collection for a zone. In a list of zones, that is the zone itself.
 func (e *export) entry(zone string) cty.Value {
-	entry := export{cluster: e.cluster, zone: cmp.Or(e.zone, zone)}
+	entry := export{cluster: e.cluster, zone: cmp.Or(e.zone, zone)} // A collection inside one zone's entry stays in that zone.
 	if zoneListName.MatchString(e.name) {
 		entry.role = zoneEntry
 	}
@@ -139,7 +139,8 @@ func (e *export) asList() cty.Value {
 	return cty.TupleVal(lists.Map(e.cluster.zones, e.entry))
 }
 
-// asMap is unknown unless the keys are zones, because a module may look any key up.
+// asMap has one entry for each zone, if the name suggests that, as subnets_by_zone does. Any other map is
+// unknown: with invented keys, the module's lookup of a real key would fail.
 func (e *export) asMap() cty.Value {
 	if !e.hasEntryPerZone() {
 		return cty.DynamicVal

@@ -106,10 +106,11 @@ func (s *scope) withOperands(expr hclsyntax.Expression) hclsyntax.Expression {
 		return &out
 	case *hclsyntax.ForExpr:
 		out := *x
-		out.CollExpr = s.operand(x.CollExpr, forIterationByKey)
+		prepareCollection := forIterationByKey // for k, v in ...
 		if x.KeyVar == "" {
-			out.CollExpr = s.operand(x.CollExpr, forIterationByValue)
+			prepareCollection = forIterationByValue // for v in ...
 		}
+		out.CollExpr = s.operand(x.CollExpr, prepareCollection)
 		out.KeyExpr = s.operand(x.KeyExpr, objectKey)
 		out.ValExpr = s.operand(x.ValExpr, unchanged)
 		out.CondExpr = s.operand(x.CondExpr, PartialToUnknown)
@@ -146,7 +147,8 @@ func (s *scope) operands(list []hclsyntax.Expression, prepare func(cty.Value) ct
 func unchanged(v cty.Value) cty.Value { return v }
 
 // markIfUnknown replaces an unknown value by UnknownMark, a placeholder that keeps the text around it
-// known. An export (a part of the simulated captf_cluster_outputs) becomes text too.
+// known. An export is a part of var.captf_cluster_outputs, whose content only the real cluster knows. It
+// has no type of its own, and takes the one that its use asks for: here, a string.
 func markIfUnknown(v cty.Value) cty.Value {
 	if !v.IsKnown() {
 		return cty.StringVal(UnknownMark)
@@ -168,10 +170,11 @@ func templatePart(v cty.Value) cty.Value {
 	return markIfUnknown(v)
 }
 
-// endsInMemberNumber matches a text that ends in a simulated member's number. Such a text is unique even if parts
-// of it are unknown, so it can be a key.
+// endsInMemberNumber matches the ID of a simulated cloud instance, which ends in its index, such as 0002.
 var endsInMemberNumber = regexp.MustCompile(`\d{4}$`)
 
+// objectKey prepares the key of a for expression. A partly known key might equal another, so it becomes
+// unknown. The ID of an instance is kept, because its index makes it unique.
 func objectKey(v cty.Value) cty.Value {
 	if text, _ := AsString(v); isPartlyKnown(text) && endsInMemberNumber.MatchString(text) {
 		return v
@@ -192,7 +195,7 @@ func constant(v cty.Value, at hcl.Range) hclsyntax.Expression {
 	return &hclsyntax.LiteralValueExpr{Val: v, SrcRange: at}
 }
 
-// splatSource makes the stand-in for a value of captf_cluster_outputs a list.
+// splatSource makes an export a list, as in var.captf_cluster_outputs.subnets[*].id.
 func splatSource(v cty.Value) cty.Value {
 	if e := exportOf(v); e != nil {
 		return e.asList()

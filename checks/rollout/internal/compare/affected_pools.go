@@ -1,8 +1,6 @@
 package compare
 
 import (
-	"cmp"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -27,7 +25,7 @@ func (m *assessment) addPoolsWithoutVerdict() {
 				continue
 			}
 			if m.isGenerated(o) || !m.Selects(o) {
-				continue
+				continue // It belongs to a topology, or the user's filters leave it out.
 			}
 
 			partInInput := m.isInInput(m.newStore.bootstrapConfigOf(o)) || m.isInInput(m.newStore.infrastructureOf(o))
@@ -61,7 +59,8 @@ func (m *assessment) addPoolsWithoutVerdict() {
 // supports some Kubernetes versions.
 func (m *assessment) dropsKubernetesVersions() bool {
 	for _, row := range provider.Incompatibilities() {
-		if row.Controller == "" || row.FailingStage != provider.EveryMachine {
+		controllerBlocksAllMachines := row.Controller != "" && row.FailingStage == provider.EveryMachine
+		if !controllerBlocksAllMachines {
 			continue
 		}
 		before, after := m.controllerRelease(row.Controller)
@@ -89,13 +88,14 @@ func (m *assessment) isInInput(o *model.Object) bool {
 // input has an object that they depend on.
 func (m *assessment) addAffectedMachinePools() {
 	for _, o := range m.Base.List(MachinePoolKind, "") {
-		if _, poolInInput := m.New.Get(MachinePoolKind, o.Namespace, o.Name); poolInInput || m.isGenerated(o) {
+		if m.isInInput(o) || m.isGenerated(o) {
 			continue
 		}
 
 		ref := o.Get(InfrastructurePath...)
 		infra, infraInInput := m.New.Get(model.RefKind(ref), o.Namespace, ref.Get("name").Text())
-		if !m.Selects(o) && !m.Selects(cmp.Or(infra, o)) {
+		poolOrInfraIsSelected := m.Selects(o) || (infra != nil && m.Selects(infra))
+		if !poolOrInfraIsSelected {
 			continue
 		}
 		if infraInInput || m.editsPoolDependency(o) {
@@ -116,5 +116,9 @@ func (m *assessment) editsPoolDependency(o *model.Object) bool {
 
 // followsBootstrapConfig reports whether editing a pool's bootstrap configuration replaces its machines.
 func (m *assessment) followsBootstrapConfig(pool *model.Object) bool {
-	return pool.Kind == MachinePoolKind.Kind && providerOf(pool).FollowsBootstrapConfig(m.newStore.data(m.newStore.resolve(pool, InfrastructurePath...)))
+	if pool.Kind != MachinePoolKind.Kind {
+		return false
+	}
+	infra := m.newStore.resolve(pool, InfrastructurePath...)
+	return providerOf(pool).FollowsBootstrapConfig(m.newStore.data(infra))
 }

@@ -22,7 +22,7 @@ import (
 // findDuplicatePools maps each unedited worker entry of spec.topology to its representative: an earlier
 // equal entry.
 func (t *topology) findDuplicatePools() {
-	usage := t.builtinUsage()
+	usage := t.builtinUsage() // how the patches use variables such as builtin.machineDeployment.name
 	if !t.hadTopology() || usage.forbidsSharing || !shortcut.Allowed() {
 		return
 	}
@@ -30,7 +30,7 @@ func (t *topology) findDuplicatePools() {
 	representatives := map[poolKey]poolKey{}
 	bySignature := map[string]poolKey{}
 	oldEntries := workerEntries(t.old)
-	edited := t.isClusterInInput() && !t.isClusterUnchanged()
+	clusterIsEdited := t.isClusterInInput() && !t.isClusterUnchanged()
 	literals := t.patchLiterals(usage)
 	for _, workerKind := range workerKinds {
 		for _, e := range t.new.Get("spec", "topology", "workers", workerKind.listField).Items() {
@@ -39,7 +39,8 @@ func (t *topology) findDuplicatePools() {
 			if signature == "" || literals.contain(key.pool) {
 				continue
 			}
-			if edited && t.poolSignature(key, oldEntries[key], usage) != signature {
+			entryIsEdited := clusterIsEdited && t.poolSignature(key, oldEntries[key], usage) != signature
+			if entryIsEdited {
 				continue
 			}
 			if representative, seen := bySignature[signature]; seen {
@@ -114,5 +115,11 @@ func (p *pool) copyVerdict(from *pool) {
 // canShareVerdict reports whether a pool's verdict depends only on its generated objects, so that
 // duplicates can copy it. Notes cannot be copied, because they name the pool.
 func (t *topology) canShareVerdict(p *pool) bool {
-	return p != nil && len(p.notes) == 0 && t.deferrals[p.key] != resumedMaybeBehind && t.before.isFullyGenerated() && t.after.isFullyGenerated()
+	if p == nil || len(p.notes) > 0 {
+		return false
+	}
+	if t.deferrals[p.key] == resumedMaybeBehind {
+		return false // Its upgrade is no longer deferred, and the base does not show which version it runs.
+	}
+	return t.before.isFullyGenerated() && t.after.isFullyGenerated()
 }

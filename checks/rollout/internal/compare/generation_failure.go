@@ -18,10 +18,12 @@ func BrokenPatch(t Topology) error { return t.topology.brokenPatch }
 // findBrokenPatch returns the error of a patch that fails only after the change, and certainly so, or nil.
 func (t *topology) findBrokenPatch() error {
 	switch {
-	case t.after.err == nil, !engine.IsPatchValueError(t.after.err, t.unknownVariables()...):
+	case t.after.err == nil:
 		return nil
+	case !engine.IsPatchValueError(t.after.err, t.unknownVariables()...):
+		return nil // no patch failed, or it reads a placeholder such as ${OS_VERSION}, and may work with the real value
 	case engine.IsPatchValueError(t.before.err):
-		return nil // the stored Cluster may have a variable that its manifest has always lacked
+		return nil // one failed before too, so the stored Cluster may have a variable that its manifest lacks
 	case t.worksWithStoredDefaults():
 		return nil
 	}
@@ -34,11 +36,13 @@ func (t *topology) worksWithStoredDefaults() bool {
 	if !t.before.blueprint.isReadable() {
 		return false
 	}
-	stored, _, _ := t.before.blueprint.Default(t.after.store.data(t.new))
-	if stored == nil {
+	oldClass, newClass := t.before.blueprint, t.after.blueprint
+	newCluster := t.after.store.data(t.new)
+	withOldDefaults, _, _ := oldClass.Default(newCluster)
+	if withOldDefaults == nil { // The old class refuses its variables.
 		return false
 	}
-	_, _, err := t.after.blueprint.GenerateFromManifests(stored, t.after.versionOverrides)
+	_, _, err := newClass.GenerateFromManifests(withOldDefaults, t.after.versionOverrides)
 	return err == nil
 }
 

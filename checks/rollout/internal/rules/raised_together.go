@@ -55,16 +55,23 @@ func overtakingFinding(change *compare.Change, p compare.Pool, controlPlane *mod
 	if oldControlPlane == nil || p.Rolls == compare.Refused {
 		return model.Finding{}, false
 	}
-	if p.Empty() || compare.ExceedsSkewPolicy(poolVersion, controlPlaneVersion) {
+	if p.Empty() {
 		return model.Finding{}, false
+	}
+	if compare.ExceedsSkewPolicy(poolVersion, controlPlaneVersion) {
+		return model.Finding{}, false // The skew outlasts the upgrade, which another rule reports.
 	}
 
-	running := compare.AtLeast(compare.ParseVersion(compare.VersionOf(oldControlPlane)), change.AutoUpgradedVersion(controlPlane))
+	// An upgrade channel of AKS may have taken the control plane beyond the version in its spec.
+	specified := compare.ParseVersion(compare.VersionOf(oldControlPlane))
+	running := compare.AtLeast(specified, change.AutoUpgradedVersion(controlPlane))
 	bothKnown := !running.IsZero() && !poolVersion.IsZero()
-	if !bothKnown || version.Skew(running, poolVersion) >= 0 { // the pool is not ahead of the running minor
+	poolIsMinorAhead := bothKnown && version.Skew(running, poolVersion) < 0
+	if !poolIsMinorAhead {
 		return model.Finding{}, false
 	}
-	if kind := infrastructureKind(p); strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA") {
+	kind := infrastructureKind(p)
+	if isManagedService := strings.Contains(kind, "Managed") || strings.HasPrefix(kind, "ROSA"); isManagedService {
 		f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s would ask for %s before its control plane runs that version, so expect errors from the managed Kubernetes service until the control plane is upgraded", p.Title(), poolVersion))
 		f.Severity = model.Info
 		return f, true

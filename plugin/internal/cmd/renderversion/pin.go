@@ -58,16 +58,18 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 		}
 		fmt.Fprintln(o.ErrOut, "note: the output changed without a new version, so Helm releases or machines that already have this version may keep the old output")
 	}
-	pinned := c.Head.Pinned()
-	pinned.Unbumped = o.unbumpedReason(c)
+
+	newState := c.Head.Pinned() // the version and digests of the current output
+	newState.Unbumped = o.unbumpedReason(c)
 	text, err := workdir.ReadText(o.pinFile)
 	if err != nil {
 		return err
 	}
+	// Store flags such as --ignore-path, so that a later run without them hashes the output in the same way.
 	if text, err = o.paths.reader(workTree).StoreFlags(text, pin); err != nil {
 		return fmt.Errorf("%s: %w", o.pinFile, err)
 	}
-	doc, err := o.savePin(text, c, pinned)
+	doc, err := o.savePin(text, c, newState)
 	if err != nil {
 		return err
 	}
@@ -81,11 +83,12 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 //   - Otherwise it is that of --allow-unbumped, even if the pin file shows no missing bump. A new file or
 //     a new values file has no digests yet, but `check --base-ref` can still find its output changed.
 func (o *renderPinOptions) unbumpedReason(c *render.Comparison) string {
+	stored := c.Pinned
 	switch c.Verdict() {
-	case render.OK: // The output is as pinned.
-		return cmp.Or(c.Pinned.Unbumped, o.allowUnbumped)
+	case render.OK: // The output is as stored.
+		return cmp.Or(stored.Unbumped, o.allowUnbumped)
 	case render.StalePin, render.NeedlessBump: // The pin file is out of date, but no bump is missing.
-		if c.Head.Version.Text() != c.Pinned.Side().Version.Text() {
+		if c.Head.Version.Text() != stored.Side().Version.Text() {
 			return "" // The version was raised.
 		}
 	}

@@ -24,17 +24,19 @@ func (f field) writtenByApplier(live, earlier *model.Object) bool {
 		return false
 	}
 
-	// A script that delivers with kubectl apply may also use kubectl patch.
+	// The owner may be kubectl patch. If only kubectl applies the object, a script delivers it, and the patch
+	// counts as a part of that script. Beside Flux or Argo CD, it is somebody else's write.
 	if _, patched := f.writtenBy(ownership.Other, live); patched {
 		return !hasApplierBesidesKubectl(live)
 	}
 
-	// Nobody owns a removed field, so the tool must at least have written the object.
-	written := lastApplyTime(live)
-	return written.IsZero() || written.After(lastApplyTime(earlier))
+	// Nobody owns a removed field. The removal counts as a sync if an applier has written the object since
+	// the previous poll, or if no time is recorded that could disprove it.
+	appliedAt := lastApplyTime(live)
+	return appliedAt.IsZero() || appliedAt.After(lastApplyTime(earlier))
 }
 
-// setByHand reports whether a person wrote the field, and the delivery tool has not since.
+// setByHand reports whether a person wrote the field, and no applier has since.
 func (f field) setByHand(live *model.Object) bool {
 	_, manual := f.writtenBy(ownership.Manual, live)
 	_, applied := f.writtenBy(ownership.Applier, live)
@@ -76,7 +78,7 @@ func (f field) appliedOwnership(live *model.Object) ownership.Fields {
 	return owned
 }
 
-// lastApplyTime is when the delivery tool last changed an object, zero if that is not recorded.
+// lastApplyTime is when an applier last changed an object, zero if that is not recorded.
 func lastApplyTime(live *model.Object) time.Time {
 	var last time.Time
 	for _, manager := range ownership.Managers(live) {
@@ -87,7 +89,8 @@ func lastApplyTime(live *model.Object) time.Time {
 	return last
 }
 
-// hasApplierBesidesKubectl reports whether a program other than kubectl applies an object.
+// hasApplierBesidesKubectl reports whether a program other than kubectl applies an object. One that
+// owns only metadata or status does not count.
 func hasApplierBesidesKubectl(live *model.Object) bool {
 	for _, manager := range ownership.Managers(live) {
 		if manager.Role != ownership.Applier || strings.HasPrefix(manager.Name, "kubectl") {

@@ -16,7 +16,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// addConcernedPools goes through the predictions of `check`, one for each pool, and adds the pools to wait for.
+// addConcernedPools goes through the verdicts of `check`, each of which predicts whether one pool rolls, and
+// adds the pools to wait for.
 //
 // A repository may serve several management clusters, each of which is a pipeline.Scope. Its Outcome for an object
 // has the manifests before (Old) and after (Desired) the change. A pool's definition is its own object, or the
@@ -82,7 +83,8 @@ func (p *planner) attributeEdits(dependencies []model.Reference, mgmt *pipeline.
 
 // newPool describes the pool of a verdict, without its edits. outcome is that of its definition, or nil.
 func (p *planner) newPool(predicted *rollout.Rollout, mgmt *pipeline.Scope, outcome *apply.Outcome) *Pool {
-	pool := &Pool{Definition: verdict.DefinitionOf(predicted), Kind: predicted.Kind, Entry: predicted.Pool, rolls: predicted.Rolls == rollout.Yes && !predicted.UnderWay}
+	startsRollout := predicted.Rolls == rollout.Yes && !predicted.UnderWay
+	pool := &Pool{Definition: verdict.DefinitionOf(predicted), Kind: predicted.Kind, Entry: predicted.Pool, rolls: startsRollout}
 	name := predicted.Cluster
 	if outcome != nil && len(outcome.Old) > 0 {
 		name = cmp.Or(name, outcome.Old[0].Find("spec", "clusterName").Text())
@@ -133,7 +135,7 @@ func (p *planner) addPool(predicted *rollout.Rollout, pool *Pool, mgmt *pipeline
 			return err
 		}
 		if slices.ContainsFunc(p.Pools, pool.hasSameName) {
-			return nil
+			return nil // It was already added for another management cluster.
 		}
 	}
 	if at, variable, unresolved := unresolvedName(mgmt.Desired, pool.Definition); unresolved {
@@ -158,7 +160,7 @@ func (p *planner) managementClustersOf(predicted *rollout.Rollout) []*pipeline.S
 		}
 	}
 	switch len(out) {
-	case 0:
+	case 0: // No manifest defines the pool, so it is assigned to the first management cluster.
 		return p.change.Scopes[:1]
 	case 1:
 		return out
@@ -167,10 +169,11 @@ func (p *planner) managementClustersOf(predicted *rollout.Rollout) []*pipeline.S
 }
 
 // definesPool reports whether an object has the pool before or after the change. A manifest that several
-// management clusters share counts only for the one that Reports it.
+// management clusters share counts only for the one under which `check` reports it.
 func definesPool(mgmt *pipeline.Scope, o *apply.Outcome, predicted *rollout.Rollout) bool {
+	isTopologyWorker := predicted.Pool != ""
 	for _, object := range slices.Concat(o.Desired, o.Old) {
-		if mgmt.Reports(object) && (predicted.Pool == "" || predicted.TopologyEntry(object).Exists()) {
+		if mgmt.Reports(object) && (!isTopologyWorker || predicted.TopologyEntry(object).Exists()) {
 			return true
 		}
 	}

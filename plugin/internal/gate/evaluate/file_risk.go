@@ -12,11 +12,14 @@ import (
 
 // riskOf says how a changed file may affect machines although no rendered output shows it, or returns nil.
 // That happens if a script applies the file, passes it to helm, or runs it through ytt.
+//
+// A file inherits the result of the chart or kustomization that reads it: Evaluated if its verdicts were
+// computed, and Unaccounted if its effect is unknown.
 func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
 	if use.inherits(Unaccounted) || use.inherits(Excluded) {
 		return nil // It already fails the gate, or is excluded, with its chart or kustomization.
 	}
-	if use.onlyByUnappliedUnits() {
+	if use.onlyByUnappliedUnits() { // The kustomization in its folder does not list it.
 		return d.riskThroughYtt(name)
 	}
 
@@ -65,9 +68,9 @@ func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, ma
 		return "text that names Cluster API or HyperShift"
 	}
 	for _, old := range before.Objects {
-		changed := findInFile(after, old)
-		edited := changed != nil && len(changedFields(old, changed)) > 0
-		editedOrRemoved := edited || changed == nil
+		current := findInFile(after, old)
+		edited := current != nil && len(changedFields(old, current)) > 0
+		editedOrRemoved := edited || current == nil
 		if kinds.ShapesMachines(old, machineKinds) && editedOrRemoved {
 			return old.Kind + " " + old.Name
 		}

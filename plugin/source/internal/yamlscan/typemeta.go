@@ -11,7 +11,8 @@ import (
 // these keys (quoted, tagged, merged, aliased, explicit) can be present.
 type typeMeta struct {
 	apiVersion, kind []byte
-	uncertain        bool
+	// uncertain is true once a line was seen that only the parser can interpret.
+	uncertain bool
 }
 
 // scanTypeMeta finds the apiVersion and kind of a block-style document, and reports whether it can be
@@ -57,14 +58,11 @@ func (meta *typeMeta) set(field *[]byte, text []byte) {
 	switch {
 	case startsWithKeyByte(text):
 		return // The key only begins alike, as "kinds" does.
-	case *field != nil || len(text) < 2 || text[0] != ':' || text[1] != ' ':
+	case *field != nil, !bytes.HasPrefix(text, []byte(": ")): // The key is repeated, or not written as "kind: X".
 		meta.uncertain = true
 		return
 	}
-	value := text[1:]
-	if i := bytes.Index(value, []byte(" #")); i >= 0 {
-		value = value[:i]
-	}
+	value, _, _ := bytes.Cut(text[len(":"):], []byte(" #"))
 	value = bytes.TrimSpace(value)
 	if n := len(value); n > 1 && (value[0] == '"' || value[0] == '\'') && value[n-1] == value[0] {
 		value = value[1 : n-1]
@@ -75,6 +73,7 @@ func (meta *typeMeta) set(field *[]byte, text []byte) {
 	*field = value
 }
 
+// isCertain reports whether both keys were found, and no line so far casts doubt on them.
 func (meta *typeMeta) isCertain() bool {
 	return !meta.uncertain && len(meta.kind) > 0 && len(meta.apiVersion) > 0
 }
@@ -91,7 +90,10 @@ func (meta *typeMeta) scanLines(data []byte) {
 
 // scanLine examines a line if it has a top-level key.
 func (meta *typeMeta) scanLine(line []byte) {
-	if line[0] != ' ' && indentation(line) >= 0 {
+	if line[0] == ' ' {
+		return
+	}
+	if isBlankOrComment := indentation(line) < 0; !isBlankOrComment {
 		meta.scanKey(line)
 	}
 }

@@ -27,7 +27,9 @@ func findExternalCause(analysis Analysis, unmet steps.Unmet, ownCause chain.Link
 	if conflict := pool.Condition("ClusterNetworkCIDRConflict"); unmet.Step == steps.JoinNode && conflict.True() {
 		return externalCause{links: []chain.Link{conditionLink(pool, conflict)}}
 	}
-	if deleted := deletedInfrastructure(analysis, unmet); deleted != nil && ownCause.Significance < chain.ReportsError {
+	// If the AWSCluster is deleted before its Machines, the provider stops without reporting an error on them.
+	hasOwnError := ownCause.Significance >= chain.ReportsError
+	if deleted := deletedInfrastructure(analysis, unmet); deleted != nil && !hasOwnError {
 		return externalCause{links: deleted}
 	}
 	if !mayHaveExternalCause(analysis, unmet, ownCause) {
@@ -43,6 +45,7 @@ func findExternalCause(analysis Analysis, unmet steps.Unmet, ownCause chain.Link
 		}
 	}
 
+	// Lastly, the controller that should reconcile the object may be down.
 	result := externalCause{controllers: analysis.Tree.ControllersNeededBy(ownCause.Object)}
 	if controller, down := analysis.Input.UnavailableController(ownCause.Object); down {
 		result.links = []chain.Link{controller}
@@ -58,7 +61,8 @@ func mayHaveExternalCause(analysis Analysis, unmet steps.Unmet, ownCause chain.L
 	if unmet.IsTerminalFailure || unmet.Step == steps.Unpause {
 		return false
 	}
-	return ownCause.Significance < chain.ReportsDetails
+	isSilentOrOnlyWaits := ownCause.Significance < chain.ReportsDetails
+	return isSilentOrOnlyWaits
 }
 
 func awaitsHostedCluster(analysis Analysis, unmet steps.Unmet) bool {
@@ -84,8 +88,8 @@ func awaitsNode(unmet steps.Unmet) bool {
 // canExplain reports whether a failure of the cluster can explain a step: it began early enough, no
 // machine has joined since, and it is not the step's own cause.
 func canExplain(analysis Analysis, failure []chain.Link, unmet steps.Unmet, ownCause chain.Link) bool {
-	rootCause := failure[0]
-	failingSince := failure[len(failure)-1].Since
+	rootCause, outermost := failure[0], failure[len(failure)-1] // such as an AWSCluster, and its Cluster
+	failingSince := outermost.Since
 	if analysis.Tree.MachineJoinedSince(failingSince) || rootCause.Object == ownCause.Object {
 		return false
 	}

@@ -31,7 +31,8 @@ func clusterPrerequisite(in *Input) Unmet {
 	}
 
 	initialized := in.Tree.Cluster.Condition("ControlPlaneInitialized")
-	if !conditions.IsAbnormal(initialized) || in.Tree.IsControlPlane() {
+	workersAwaitControlPlane := conditions.IsAbnormal(initialized) && !in.Tree.IsControlPlane()
+	if !workersAwaitControlPlane {
 		return Unmet{Step: NoStep}
 	}
 
@@ -55,12 +56,14 @@ func clusterInfrastructureStep(in *Input) (Unmet, bool) {
 	times.observeSubtree(infrastructure)
 
 	// If the infrastructure only waits for the control plane, the control plane is the step to report.
+	// With a managed service, one object can be both. Its fault then counts as that of the control plane.
 	hasOwnFault := times.hasFault && infrastructure != in.Tree.ControlPlane
 	if infrastructureAwaitsControlPlane(in) && !hasOwnFault {
 		return Unmet{}, false
 	}
 
-	since, state := times.evaluate(in.Clock, limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)
+	limitIfWaiting, limitIfFailing := limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault
+	since, state := times.evaluate(in.Clock, limitIfWaiting, limitIfFailing)
 	causes := in.ChainReader().CauseChainOrNoReason(infrastructure, c, times.lastSuccessAt)
 	return Unmet{
 		Step:   ClusterInfrastructure,
@@ -80,8 +83,9 @@ func infrastructureAwaitsControlPlane(in *Input) bool {
 	}
 
 	external := poolspec.IsTrue(controlPlane.Find("status", "externalManagedControlPlane"))
-	if !external && provider.ControlPlane(controlPlane.Group(), controlPlane.Kind).HasMachines() {
-		return false
+	runsOnMachines := !external && provider.ControlPlane(controlPlane.Group(), controlPlane.Kind).HasMachines()
+	if runsOnMachines {
+		return false // Its Machines need the infrastructure first.
 	}
 
 	noSeparateObject := in.Tree.ClusterInfrastructure == nil || in.Tree.ClusterInfrastructure == controlPlane

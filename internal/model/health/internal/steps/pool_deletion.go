@@ -17,10 +17,12 @@ func poolDeletion(in *Input, machineSteps UnmetList) UnmetList {
 	if pauses := pausedDeletion(in); len(pauses) > 0 {
 		return pauses
 	}
-	if machineSteps.AnyOverdueOrBlocking(Unmet.IsOverdue) || machineHasOwnLimit(in) {
+	machineIsOverdue := machineSteps.AnyOverdueOrBlocking(Unmet.IsOverdue)
+	if machineIsOverdue || machineHasOwnLimit(in) {
 		return nil
 	}
 
+	// The time limit restarts with each sign of progress, such as another Machine that begins to delete.
 	since := tree.Latest(in.Tree.Pool.WatchSawProgressAt, in.Tree.Pool.DeletedAt)
 	limit := limits.Finalizers
 	if !in.Tree.Pool.Deleting { // only its Cluster or HostedCluster is
@@ -55,9 +57,10 @@ func machineHasOwnLimit(in *Input) bool {
 			continue
 		}
 
-		_, c := currentDeletionStage(m.Conditions())
-		silent := c.Type == "" && m.WatchSawProgressAt.IsZero()
-		if !silent || in.Tree.IsBareMetal() {
+		_, stageCondition := currentDeletionStage(m.Conditions())
+		reportsStage := stageCondition.Type != ""
+		wasSeenToProgress := !m.WatchSawProgressAt.IsZero()
+		if reportsStage || wasSeenToProgress || in.Tree.IsBareMetal() {
 			return true
 		}
 	}
@@ -89,7 +92,7 @@ func finalizerCauses(in *Input, o *tree.Object, since time.Time) []chain.Link {
 		return []chain.Link{event}
 	}
 
-	// Faults are the problems that the caller has found.
+	// A NodePool keeps its finalizer while the HyperShift operator does not reconcile it.
 	for _, f := range in.Faults {
 		if f.Step == OperatorReconcile && o == in.Tree.Pool {
 			return []chain.Link{chain.ConditionLink(o.Object, f.Condition)}

@@ -17,15 +17,16 @@ import (
 func observeReadiness(in *Input, unmet Unmet, earlier UnmetList) (observed observation, matters bool) {
 	c := unmet.Condition
 	unmet.Since = readinessStart(in, unmet)
+	alreadyExplained := earlier.explainsPoolStatus() // by a step that was found before, such as that of a Machine
 
 	switch {
-	case isProviderError(in, unmet.Object, c) && !earlier.explainsPoolStatus():
+	case isProviderError(in, unmet.Object, c) && !alreadyExplained:
 		return observeProviderError(in, unmet), true
 	case in.Tree.WantsNoMachines && in.Tree.IsControlPlane() && merelyNotReady(c):
 		return observation{}, false // a hosted control plane without replicas is never ready
 	case c.Role() == conditions.ProviderDefined:
 		return observeProviderCondition(in, unmet, earlier)
-	case earlier.explainsPoolStatus(), isExpectedWait(in, c):
+	case alreadyExplained, isExpectedWait(in, c):
 		return observation{}, false
 	}
 	return observeSummary(in, unmet, earlier), true
@@ -37,7 +38,8 @@ func isExpectedWait(in *Input, summary tree.Condition) bool {
 	if conditions.IsFailure(summary) {
 		return false
 	}
-	if in.Tree.WantsNoMachines && !summary.NamesMachines() {
+	isAboutRemainingMachines := summary.NamesMachines()
+	if in.Tree.WantsNoMachines && !isAboutRemainingMachines {
 		return true
 	}
 	_, updating := providerUpdate(in)
@@ -52,6 +54,7 @@ func merelyNotReady(c tree.Condition) bool {
 // readinessStart returns when the wait began, without the time in which the pool could not have been ready.
 func readinessStart(in *Input, unmet Unmet) time.Time {
 	start := unmet.Since
+	// A pool that is still starting had to wait for its cluster.
 	if !conditions.IsFailure(unmet.Condition) && in.Tree.Availability != tree.Available {
 		start = tree.Latest(start, in.Tree.ClusterReadyAt())
 	}
@@ -73,7 +76,7 @@ func isProviderError(in *Input, o *tree.Object, c tree.Condition) bool {
 		return true
 	case !c.False() || !conditions.IsReadinessType(c):
 		return false
-	case in.Tree.Infrastructure == nil:
+	case in.Tree.Infrastructure == nil: // The input lacks the provider's object.
 		return provider.IsPoolFailure(c.Reason) // a MachinePool copies a reason such as ScaleSetProvisionFailed
 	}
 
@@ -116,6 +119,6 @@ func observeProviderCondition(in *Input, unmet Unmet, earlier UnmetList) (observ
 		unmet.PoolEffect = BlocksNothing
 	}
 
-	limit, hasLimit := providerConditionLimit(c)
-	return observation{unmet: unmet, limit: limit, searchPoolForCause: true}, hasLimit
+	limit, suggestsProblem := providerConditionLimit(c)
+	return observation{unmet: unmet, limit: limit, searchPoolForCause: true}, suggestsProblem
 }

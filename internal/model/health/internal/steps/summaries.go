@@ -14,7 +14,8 @@ import (
 //	status: "False"
 //	reason: InstanceStopped
 //
-// This gives the step CreateInstance, which is overdue 10 minutes after the condition changed.
+// This gives the step CreateInstance, which is overdue 10 minutes after the condition changed. earlier
+// has the unmet steps that were already found for the pool, which the condition may merely repeat.
 func evaluatePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) UnmetList {
 	observed, matters := observePoolCondition(in, o, c, earlier)
 	if !matters {
@@ -33,7 +34,8 @@ func evaluatePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier 
 
 // observePoolCondition chooses the step and the time limit for a condition.
 func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) (observed observation, matters bool) {
-	if !c.HasTime() && !conditions.IsFailure(c) && !isPreflight(c) {
+	isMereWait := !conditions.IsFailure(c) && !isPreflight(c)
+	if isMereWait && !c.HasTime() {
 		return observation{}, false // a wait without a lastTransitionTime cannot be overdue
 	}
 	if conditions.TracksRolloutOrScaling(c) {
@@ -44,7 +46,7 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 	switch c.Role() {
 	case conditions.Validation, conditions.ClusterValidation:
 		return observeInvalidSetting(unmet), true
-	case conditions.ControlPlanePreflight:
+	case conditions.ControlPlanePreflight: // It must be True before the control plane adds or removes a member.
 		if earlier.explainsPoolStatus() {
 			return observation{}, false
 		}
@@ -57,7 +59,7 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 // stepOfCondition returns the step that a pool's condition is about. In v1beta2, its message quotes the
 // Machines' conditions in lines such as "* NodeHealthy: ...".
 func stepOfCondition(in *Input, o *tree.Object, c tree.Condition) Step {
-	ofMachines := c.Role() == conditions.MachineSummary
+	ofMachines := c.Role() == conditions.MachineSummary // It aggregates conditions of the pool's Machines.
 
 	switch {
 	case c.Type == "ValidGeneratedPayload":
@@ -76,7 +78,7 @@ func stepOfCondition(in *Input, o *tree.Object, c tree.Condition) Step {
 		return CreateInstance
 	case ofMachines:
 		return MachineConditions
-	case c.Role() == conditions.Summary:
+	case c.Role() == conditions.Summary: // It aggregates other conditions of the same object.
 		return ReachDesiredReplicas
 	}
 	return PoolConditions

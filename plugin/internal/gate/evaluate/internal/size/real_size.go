@@ -77,7 +77,7 @@ func OfMachineOrSet(o *model.Object, outcome *apply.Outcome) (machines *int, max
 // from observed machines.
 func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
 	if r.Kind == manifest.Cluster.Kind || isHosted(r) {
-		return false
+		return false // A whole Cluster has no replicas field, and that of a hosted control plane counts pods.
 	}
 	for _, written := range []*int{before.replicas().Count(), after.replicas().Count()} {
 		if written != nil && *written == *r.Machines {
@@ -92,8 +92,10 @@ func countComesFromManifest(r *rollout.Rollout, before, after size) bool {
 // sizeMayDrift reports whether something other than the manifest may set the pool's size.
 func (s *Reader) sizeMayDrift(r *rollout.Rollout, state size) bool {
 	if o := s.mgmt.OutcomeOfPool(r); o != nil && o.IgnoresSize() {
-		isTopologyControlPlane := !hasOwnObject(r) && r.Kind != manifest.NodePool.Kind && r.Pool == ""
-		return !isTopologyControlPlane // In a Cluster, ignored replicas are taken to be those of workers.
+		// If Flux or Argo CD ignores replicas in a Cluster, they are taken to be those of its workers.
+		isInTopology := !hasOwnObject(r) && r.Kind != manifest.NodePool.Kind
+		isWorkerEntry := r.Pool != ""
+		return !isInTopology || isWorkerEntry
 	}
 	return state.scaling.Autoscaled()
 }
