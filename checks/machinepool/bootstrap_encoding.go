@@ -57,7 +57,7 @@ var wrongForms = map[provider.Encoding]flow.Form{
 func (in *Input) checkEncodings(n *flow.Node, out *model.Sink) {
 	for _, p := range typeFacts(n).Payloads {
 		views := []*flow.View{in.flowOf(contract.BootstrapData)}
-		if _, known := n.Encodes(p); !known {
+		if _, expectedEncodingIsKnown := n.Encodes(p); !expectedEncodingIsKnown {
 			views = in.viewsPerAcceptedFormat(n)
 		}
 		for _, view := range views {
@@ -83,17 +83,19 @@ func (in *Input) viewsPerAcceptedFormat(n *flow.Node) []*flow.View {
 // checkEncoding compares the encoding that the argument p expects with the forms in which it gets the
 // payload.
 func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload, out *model.Sink) (reported bool) {
-	want, known := n.Encodes(p)
-	taint := n.Written(p.Argument)
+	taint := n.Written(p.Argument) // which inputs reach the argument, by which path, and in which forms
 	carriesPayload := view.Of(taint, contract.BootstrapData)
-	if !known && carriesPayload != flow.No {
-		out.Skip(model.NotEvaluated{
-			ID: "unknown-value", Because: "the value of " + p.SwitchedBy + " of " + n.Address() + " is unknown, so lint cannot tell which encoding " + p.Argument + " expects",
-			How: "set " + p.SwitchedBy + " to a literal value, or to a variable that has a default",
-		})
+	want, known := n.Encodes(p)
+	if !known {
+		if carriesPayload != flow.No {
+			out.Skip(unknownEncodingNote(n, p))
+		}
+		return false
 	}
+
 	wrong := taint.Forms() & wrongForms[want]
-	if !known || wrong == 0 || carriesPayload != flow.Yes {
+	isCertainlyWrong := wrong != 0 && carriesPayload == flow.Yes
+	if !isCertainlyWrong {
 		return false
 	}
 	path := append(taint.Steps(), flow.Step{Text: "unreadable user data", Range: n.Resource().Block.DefRange(), Kind: flow.Effect})
@@ -105,6 +107,13 @@ func (in *Input) checkEncoding(view *flow.View, n *flow.Node, p provider.Payload
 	}
 	out.Report(withFix(f, encodingAdvice(want, wrong), edits))
 	return true
+}
+
+func unknownEncodingNote(n *flow.Node, p provider.Payload) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID: "unknown-value", Because: "the value of " + p.SwitchedBy + " of " + n.Address() + " is unknown, so lint cannot tell which encoding " + p.Argument + " expects",
+		How: "set " + p.SwitchedBy + " to a literal value, or to a variable that has a default",
+	}
 }
 
 func encodingText(e provider.Encoding) string {

@@ -15,7 +15,8 @@ func (p *Pool) Explain() { p.ExplainWith(func(*Pool, *health.Input) {}) }
 // hazards uses it to add the edits that caused a rollout.
 func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 	p.Evidence = readEvidence(p)
-	if !p.Hashes.Rollout.Known { // no object records it, so only --assume can have given it
+	// No object records the hash of what the user requests. Unless --assume gives it, try to compute it.
+	if !p.Hashes.Rollout.Known {
 		if hash, ok := computeRolloutHash(p); ok {
 			p.Hashes.Rollout = hash
 		}
@@ -26,7 +27,7 @@ func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 		p.setFixedState(Unsupported)
 	case p.Deleting():
 		explainDeleting(p)
-	case hasDuplicateKeys(p.Object):
+	case hasDuplicateKeys(p.Object): // in the NodePool's YAML
 		explainUnreadable(p)
 	default:
 		p.explainState()
@@ -59,8 +60,10 @@ func (p *Pool) explainState() {
 	p.Candidates = candidateStates(p, narrowed.possible)
 	p.State = onlyState(p.Candidates)
 	p.EffectiveHash = commonEffectiveHash(narrowed.possible)
+
+	// Tell the user which missing input would settle the state. That is pointless for a new pool: before its
+	// first Secrets exist, all states mean the same.
 	unknowns := sync.OnceValue(func() []unknownInput { return unknownInputs(p) })
-	// Before the first Secrets exist, all states mean the same, and no input could tell them apart.
 	if p.State == Undetermined && !p.hasNoSecretsYet {
 		p.Decider = findDecider(p, unknowns, narrowed.possible)
 	}
@@ -70,6 +73,7 @@ func (p *Pool) explainState() {
 		p.Outdated = p.Outdated.merge(AnswerOf(w.Decision.Outdated))
 	}
 
+	// Predict what the next reconcile does to the MachineDeployment or MachineSet, and to each Secret.
 	p.Gates = predictWorkloadWrites(p, narrowed.possible)
 	p.Verdicts = secretVerdicts(p, narrowed.possible)
 	p.inferRolloutFromConditions()
@@ -93,7 +97,9 @@ func (p *Pool) dependsOnLastReconcile(n narrowing) bool {
 	if _, current := p.upToDateCondition(UpdatingVersion); !current {
 		return false
 	}
-	return conditionsShowAnyUpdate(p) || slices.ContainsFunc(n.used, func(c constraint) bool { return c.kind != operatorInvariant })
+	isObserved := func(c constraint) bool { return c.kind != operatorInvariant }
+	excludedSomeWorld := n.used
+	return conditionsShowAnyUpdate(p) || slices.ContainsFunc(excludedSomeWorld, isObserved)
 }
 
 // commonEffectiveHash returns the hash of the payload whose Secrets the operator maintains, if it is

@@ -52,11 +52,12 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	d := Decide(sim.world)
 	out = ForecastPass{State: d.State, Does: sim.createSecrets(d)}
 	retirements := sim.retireOldSecrets(d) // listed last, but depends on the hashes before the write
-	writesPayloadOrVersion := sim.updatesWorkload(d)
+	writesPayloadOrVersion := sim.writesPayloadOrVersion(d)
+	nodesAreRolling := sim.world.Moving
 	switch {
 	case writesPayloadOrVersion || sim.templatePending:
 		out.Does = append(out.Does, sim.updateWorkload(d, writesPayloadOrVersion))
-	case sim.world.Moving || sim.awaitsCompletion(): // Moving means that machines are being replaced
+	case nodesAreRolling || sim.awaitsCompletion():
 		out.Does = append(out.Does, sim.recordCompletion())
 	default:
 		out.Does = append(out.Does, idleText(d.State))
@@ -64,21 +65,24 @@ func (sim *simulator) reconcile() (out ForecastPass, done bool) {
 	}
 
 	out.Does = append(out.Does, retirements...)
-	// An operator that finds no recorded configuration hash takes the present one as already rolled out.
+	// The baseline annotation records which of the user's configurations is rolled out. If the NodePool lacks
+	// it, the operator takes the present configuration as rolled out.
 	if sim.world.awaitsFirstBaseline() {
 		sim.world.Baseline = sim.world.requestedConfigHash()
 	}
 	return out, done
 }
 
-// updatesWorkload reports whether the reconcile writes another payload or version to the workload.
-func (sim *simulator) updatesWorkload(d Decision) bool {
-	reference := ""
+// writesPayloadOrVersion reports whether the reconcile gives the workload another payload or version. The
+// operator does so for a new release, for a new configuration, or to revert an unfinished rollout.
+func (sim *simulator) writesPayloadOrVersion(d Decision) bool {
+	dataSecretName := ""
 	if sim.world.deployedHash() != "" {
-		reference = SecretName(UserDataSecret, sim.pool.Name, sim.world.deployedHash())
+		dataSecretName = SecretName(UserDataSecret, sim.pool.Name, sim.world.deployedHash())
 	}
-	writes := (&possibleWorld{World: sim.world, Decision: d}).workloadWrites(reference, sim.pool.Name)
-	return slices.Contains([]Answer{writes.Version, writes.Config, writes.Revert}, Yes)
+	decided := &possibleWorld{World: sim.world, Decision: d}
+	reasons := decided.workloadWrites(dataSecretName, sim.pool.Name)
+	return slices.Contains([]Answer{reasons.Version, reasons.Config, reasons.Revert}, Yes)
 }
 
 // awaitsCompletion reports whether the pool has yet to record the deployed payload as completed.
@@ -95,7 +99,9 @@ func (sim *simulator) awaitsCompletion() bool {
 
 // createSecrets describes the creation of a new payload's Secrets, at most once.
 func (sim *simulator) createSecrets(d Decision) []string {
-	isNewPayload := !isKnownValue(d.Effective) && d.Effective == sim.world.currentHash() // the edit's hash is only a placeholder
+	// The forecast does not compute the hash of the edited payload, so a placeholder marks that payload.
+	hasPlaceholderHash := !isKnownValue(d.Effective)
+	isNewPayload := hasPlaceholderHash && d.Effective == sim.world.currentHash()
 	if !isNewPayload || sim.describedNewSecrets {
 		return nil
 	}

@@ -20,7 +20,7 @@ func TestPassOfANewRelease(t *testing.T) {
 		retires bool
 	}{"with a baseline": {w, true}, "migrated": {migrated, false}, "migrated while nodes roll": {moving, true}} {
 		pl, d := &simulator{pool: &Pool{}, world: v.World}, Decide(v.World)
-		assert.True(t, pl.updatesWorkload(d), name)
+		assert.True(t, pl.writesPayloadOrVersion(d), name)
 		assert.Equal(t, v.retires, pl.retireOldSecrets(d) != nil, name)
 	}
 }

@@ -1,16 +1,17 @@
 package nodepool
 
 // This file names the comparisons by which the HyperShift operator decides what to roll out. A World holds
-// the compared values, and "" means absent. Each value moves from left to right during a rollout:
+// the compared values. Its one-letter fields are released API, so they get readable accessors here.
 //
-//	                           wanted now           rollout started  rollout finished
-//	whole ignition payload     currentHash          deployedHash     completedHash
-//	release                    requestedVersion     deployedVersion  completedVersion
-//	release and user's config  rolloutHash          recordedRequest
-//	user's config alone        requestedConfigHash                   Baseline
+// A value is first wanted, then deployed when its rollout starts, and completed when all nodes have it.
+// "" means that nothing is recorded. For an upgrade from 4.18.5 to 4.18.6:
 //
-// The oldest design of the operator, generation A, has only the first two rows. B and C use the others
-// to tell a user's edit from a change of their own, such as a new HAProxy image.
+//	                  requestedVersion  deployedVersion  completedVersion
+//	after the edit    4.18.6            4.18.5           4.18.5
+//	while nodes roll  4.18.6            4.18.6           4.18.5
+//	at the end        4.18.6            4.18.6           4.18.6
+//
+// The hash of the nodes' ignition payload moves through currentHash, deployedHash and completedHash likewise.
 
 // currentHash is the operator's Hash(): the hash of the ignition payload that it would generate now.
 func (w *World) currentHash() string { return w.H }
@@ -29,10 +30,12 @@ func (w *World) completedVersion() string { return w.S }
 // rolloutHash is the operator's RolloutHash(): the hash of the release and configuration that users request.
 func (w *World) rolloutHash() string { return w.R }
 
-// requestedConfigHash is the operator's RolloutHashWithoutVersion().
+// requestedConfigHash is the operator's RolloutHashWithoutVersion(): the hash of that configuration alone.
 func (w *World) requestedConfigHash() string { return w.Rw }
 
 // operatorHasRolloutHash reports whether the operator keeps a second hash that covers only what users request.
+// It tells their edits from the operator's own changes, such as a new HAProxy image. Only the oldest design of the
+// operator, generation A, lacks it.
 func (w *World) operatorHasRolloutHash() bool { return w.Generation != GenerationA }
 
 // deployedDiffersFromCurrent reports whether a payload other than the current one is deployed.
@@ -74,7 +77,8 @@ func (w *World) rolloutInProgress() bool {
 	return w.deployedDiffersFromCompleted() || w.versionNotCompleted()
 }
 
-// awaitsFirstBaseline reports whether the pool has no baseline yet.
+// awaitsFirstBaseline reports whether the operator has yet to write the NodePool's baseline annotation, which
+// holds the requestedConfigHash of the last completed rollout.
 func (w *World) awaitsFirstBaseline() bool { return w.operatorHasRolloutHash() && w.Baseline == "" }
 
 // configChangedSinceCompletion reports whether the requested configuration differs from the baseline.
@@ -86,12 +90,14 @@ func (w *World) configChangedSinceCompletion() bool {
 func (w *World) isUpdating() bool { return w.versionNotCompleted() || w.configChangedSinceCompletion() }
 
 // recordedRequest is the operator's inProgress: the rollout hash for which the last rollout was started.
-// Generation C trusts the workload first, so that a lost patch of the pool does not matter.
+// The newest design, generation C, annotates both the workload and the NodePool with it. It prefers the
+// workload's, because the update of the NodePool can fail after the rollout has started.
 func (w *World) recordedRequest() string {
-	if w.Generation == GenerationC && w.Target != "" {
-		return w.Target
+	onWorkload, onNodePool := w.Target, w.InProgress
+	if w.Generation == GenerationC && onWorkload != "" {
+		return onWorkload
 	}
-	return w.InProgress
+	return onNodePool
 }
 
 func (w *World) requestRecorded() bool { return w.recordedRequest() != "" }
@@ -102,10 +108,13 @@ func (w *World) specChangedSinceRolloutStart() bool {
 }
 
 // retiresCompletedSecrets reports whether the operator's cleanupOutdated retires the Secrets of the
-// completed payload. Until the pool has a baseline, it spares them while the workload references them.
-func (w *World) retiresCompletedSecrets(outdated bool) bool {
-	if !outdated || w.completedHash() == "" {
+// completed payload. It does so while a change that rolls the nodes has yet to complete.
+func (w *World) retiresCompletedSecrets(changeIsPending bool) bool {
+	if !changeIsPending || w.completedHash() == "" {
 		return false
 	}
-	return !w.awaitsFirstBaseline() || w.deployedDiffersFromCompleted()
+	if w.awaitsFirstBaseline() {
+		return w.deployedDiffersFromCompleted() // They are spared while the workload references them.
+	}
+	return true
 }

@@ -27,6 +27,8 @@ func conditionShowsUpdate(p *Pool, typ string) Answer {
 	return Unknown
 }
 
+// isRecordedAsCompleted reports whether a version or hash is the one that status.version or an annotation of
+// the NodePool records for the last completed rollout.
 func (p *Pool) isRecordedAsCompleted(target string) bool {
 	return target != "" && slices.ContainsFunc([]Fact{
 		p.Versions.Completed, p.Hashes.RolloutBaseline, p.Hashes.CompletedConfig,
@@ -42,15 +44,17 @@ func conditionsRuleOutUpdate(p *Pool) bool {
 }
 
 // conditionsShowVersionUpdate reports whether UpdatingVersion shows an update. If the input lacks that
-// condition, a requested release that differs from the completed one counts, once the operator has seen
-// the spec. Equal releases do not rule out an upgrade: the other conditions may be from the reconcile
-// that completed it.
+// condition, it compares the releases in the spec and the status, as the operator does. A result of false does
+// not rule out an upgrade: the other conditions may be from the reconcile that completed it.
 func conditionsShowVersionUpdate(p *Pool) bool {
 	if _, present := p.Conditions.Get(UpdatingVersion); present {
 		return conditionShowsUpdate(p, UpdatingVersion) == Yes
 	}
-	if _, seen := p.upToDateCondition(UpdatingConfig); !seen || p.assumption(KeyVersion).Known {
+	if _, operatorHasSeenSpec := p.upToDateCondition(UpdatingConfig); !operatorHasSeenSpec {
 		return false
+	}
+	if p.assumption(KeyVersion).Known {
+		return false // The release comes from the flag --assume, so the operator may not have seen it.
 	}
 
 	requested := requestedVersion(p)

@@ -28,6 +28,7 @@ func (l locatedObject) isIn(folder string) bool {
 	if l.folder != "" {
 		return l.folder == folder
 	}
+	// The entry may come from a run that saw several clusters, whereas this one checks only a part of one.
 	return l.cluster.Name() == folder || l.cluster.LiesIn(folder)
 }
 
@@ -66,10 +67,11 @@ func (s Suppressor) locateAmongClusters(f *model.Finding) locatedObject {
 		found.cluster = candidates[0].Cluster
 		found.folder = found.cluster.Name()
 	}
+	// A finding about a deleted pool refers to it without an API version.
 	if isAboutDeletedPool := f.Object.APIVersion == ""; isAboutDeletedPool {
 		return found // the pool's old annotations do not allow its deletion
 	}
-	manifests := lists.Map(candidates, s.Identities.Version)
+	manifests := lists.Map(candidates, s.Identities.Version) // of each, the version whose annotations count
 	found.object = firstIfSameMetadata(manifests)
 	return found
 }
@@ -79,9 +81,8 @@ func firstIfSameMetadata(objects []*model.Object) *model.Object {
 	if slices.Contains(objects, nil) {
 		return nil
 	}
-	metadata := lists.Map(objects, func(o *model.Object) string {
-		return o.Find("metadata").Canonical(func(string, model.Value) bool { return false })
-	})
+	skipNoField := func(string, model.Value) bool { return false }
+	metadata := lists.Map(objects, func(o *model.Object) string { return o.Find("metadata").Canonical(skipNoField) })
 	if len(lists.Distinct(metadata)) > 1 {
 		return nil
 	}

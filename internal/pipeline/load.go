@@ -41,6 +41,7 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 
 	mustRender := in.needsRendering(streamed, sources)
 	if !mustRender {
+		// An archive's invalid manifest is an error only now that it cannot be the template of a chart.
 		if err := firstFault(sources.archives); err != nil {
 			return nil, err
 		}
@@ -72,7 +73,8 @@ func loadKustomization(ctx context.Context, o Options, in Input) (*Side, error) 
 // needsRendering reports whether the named input itself has a chart, a kustomization, a file of the
 // setting releases, or a Flux or Argo CD object.
 func (in Input) needsRendering(streamed Streamed, sources sourcesByForm) bool {
-	if streamed.Unrendered || includesReleaseFile(sources.paths, in.Releases) {
+	hasChartOrKustomization := streamed.Unrendered
+	if hasChartOrKustomization || includesReleaseFile(sources.paths, in.Releases) {
 		return true
 	}
 	return in.rendersDefinitions() && definesUnits(streamed.Objects)
@@ -106,16 +108,22 @@ func newPlainSide(ctx context.Context, o Options, in Input, streamed Streamed, s
 // the selected units.
 func (s *Side) renderWithPipes(ctx context.Context, o Options, streamed Streamed, pipes []*Source) error {
 	if len(pipes) > 0 {
-		in := render.Input{Tree: revision.FromFiles(nil), Objects: streamed.objectsOf(pipes...), Roots: []string{}}
-		if err := s.addGraph(ctx, o.Renderer(), in); err != nil {
+		if err := s.addGraph(ctx, o.Renderer(), inputWithoutFiles(streamed.objectsOf(pipes...))); err != nil {
 			return err
 		}
-		if len(s.Graphs) == 1 {
+		if hasOnlyPipes := len(s.Graphs) == 1; hasOnlyPipes {
+			// This graph reads no file, so it takes the counts of what was read from the stream.
 			s.Graphs[0].Stats = streamed.Objects.Stats()
 		}
-		s.trackedPipes = streamed.trackedPipes(pipes)
+		s.trackedPipes = streamed.trackedPipes(pipes) // those with labels of Flux or Argo CD, as from `flux build`
 	}
 	return s.Render(isSelected)
+}
+
+// inputWithoutFiles is for objects that come with no repository, so that no Flux or Argo CD path resolves.
+func inputWithoutFiles(objects []*model.Object) render.Input {
+	noRoots := []string{} // nil would default to "."
+	return render.Input{Tree: revision.FromFiles(nil), Objects: objects, Roots: noRoots}
 }
 
 func isSelected(u *render.Unit) bool { return u.Selected }
@@ -127,7 +135,7 @@ func FromSnapshot(ctx context.Context, o Options, s *model.Snapshot) (*Side, err
 	if !definesUnits(s) {
 		return &Side{Plain: s}, nil
 	}
-	g, err := o.Renderer().Graph(ctx, render.Input{Tree: revision.FromFiles(nil), Objects: s.Every(), Roots: []string{}})
+	g, err := o.Renderer().Graph(ctx, inputWithoutFiles(s.Every()))
 	if err != nil {
 		return nil, err
 	}

@@ -82,10 +82,10 @@ func (r referenceSearch) visit(name, workDir string) {
 			next = append(next, r.readByTemplate(text, folders)...)
 		}
 	case slices.Contains([]string{".sh", ".bash", ".jsonnet", ".libsonnet"}, extension):
-		next = r.filesNamedIn(r.readText(name), folders)
+		next = r.namedByScript(r.readText(name), folders)
 	case valuesfile.HasName(name):
 		for _, reference := range fileReference.FindAllStringSubmatch(r.readText(name), -1) {
-			next = append(next, r.filesNamedIn(reference[1], folders)...)
+			next = append(next, r.namedByScript(reference[1], folders)...)
 		}
 	}
 
@@ -100,7 +100,7 @@ func (r referenceSearch) visit(name, workDir string) {
 	}
 }
 
-// fileReference matches a value that helmfile takes from another file.
+// fileReference matches a value that helmfile takes from another file, such as ref+file://sizes.yaml.
 var fileReference = regexp.MustCompile(`ref\+\w+://([^\s#?"']+)`)
 
 func (r referenceSearch) readText(name string) string {
@@ -124,7 +124,7 @@ func (r referenceSearch) namedByHelmfile(name string, folders []string) []string
 	for _, text := range texts {
 		files = append(files, r.readByTemplate(text, folders)...)
 		for _, dir := range folders {
-			files = append(files, r.NamedIn(text, dir)...)
+			files = append(files, r.NamedIn(text, dir)...) // tries each word as a file or folder
 		}
 	}
 
@@ -141,9 +141,9 @@ var (
 	templateAction = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 	stringLiteral  = regexp.MustCompile(`"([^"\n]+)"|\x60([^\x60{]+)\x60`)
 	formatVerb     = regexp.MustCompile(`%\w`)
-	// computedRead matches a call that reads a file whose name is no literal.
+	// computedRead matches a call that reads a file whose name is no literal, such as `readFile $name`.
 	computedRead = regexp.MustCompile(`\b(readFile|readDir|readDirEntries)\s+[($.]|[^"\s]\s*\|\s*readFile\b`)
-	// computedEntry matches a path that consists of a template action, or ends in one.
+	// computedEntry matches a path that consists of a template action, or ends in one: `chart: ../{{ .Name }}`.
 	computedEntry = regexp.MustCompile(`(?m)^\s*(-|(-\s+)?(path|chart|file):)\s+["']?(\.\.?/\S*)?\{\{[^\n]*\}\}["']?\s*$`)
 )
 
@@ -153,7 +153,7 @@ func (r referenceSearch) readByTemplate(text string, folders []string) []string 
 	for _, action := range templateAction.FindAllString(text, -1) {
 		for _, literal := range stringLiteral.FindAllStringSubmatch(action, -1) {
 			inQuotes, inBackticks := literal[1], literal[2]
-			name := formatVerb.ReplaceAllString(cmp.Or(inQuotes, inBackticks), "*")
+			name := formatVerb.ReplaceAllString(cmp.Or(inQuotes, inBackticks), "*") // for printf "%s.yaml"
 			if strings.Trim(name, "./*") == "" {
 				continue // a separator
 			}
@@ -191,11 +191,12 @@ func (r referenceSearch) filesBelow(folders []string) []string {
 	return lists.Filter(lists.FlatMap(folders, r.Tree.Files), MayAffectOutput)
 }
 
-// filesNamedIn lists the files that a script names. Folders are left out: `cd` does not read one.
-func (r referenceSearch) filesNamedIn(text string, folders []string) []string {
+// namedByScript lists the files that a script names. Folders are left out: `cd` does not read one.
+func (r referenceSearch) namedByScript(text string, folders []string) []string {
 	var files []string
 	for _, word := range pathWords(lineComment.ReplaceAllString(text, "")) {
-		word = strings.TrimPrefix(strings.TrimSuffix(word, ";"), "*/") // a variable for the script's folder
+		// pathWords turns $DIR/values.yaml into */values.yaml. Such a variable is taken for the script's folder.
+		word = strings.TrimPrefix(strings.TrimSuffix(word, ";"), "*/")
 		if path.Ext(word) == "" || strings.HasSuffix(word, "*") {
 			continue
 		}

@@ -73,28 +73,31 @@ func (r Release) WithPaths(rename func(string) string) Release {
 func (r *Recipe) Release() (entry Release, ok bool) {
 	for _, entry := range r.Graph.Releases {
 		if entry.Name == r.node.id.Name && entry.Namespace == r.node.id.Namespace {
-			return entry, r.node.discoveredRoot.candidate.Kind == discover.Settings && r.node.isTopUnit()
+			// A HelmRelease can have the same name, even one that the entry's own chart renders.
+			descendsFromSettings := r.node.discoveredRoot.candidate.Kind == discover.Settings
+			return entry, descendsFromSettings && r.node.isTopUnit()
 		}
 	}
 	return Release{}, false
 }
 
-// newSettingsNode makes a unit for the settings file, which defines one child unit per release.
+// newSettingsNode makes a unit for the settings file. Its output is one object for each release, and each of
+// those becomes a unit in turn, like the HelmReleases that a Kustomization renders.
 func (g *Graph) newSettingsNode() *node {
 	r := g.NewRecipe(discover.Candidate{Kind: discover.Settings, File: g.Releases[0].File})
-	r.Immediate = true
+	r.Immediate = true // It is so cheap that it is always rendered.
 	r.Content = manifest.Definitions
 	r.RecordInCacheKey(fmt.Sprint(g.Releases))
 	for _, entry := range g.Releases {
 		definition := entry.definition()
-		r.RecordInput(manifest.Canonical(definition.Value))
+		r.RecordInput(manifest.Canonical(definition.Value)) // The unit counts as changed if this text does.
 		r.AddStep(func(out *Output) { out.Add([]*model.Object{definition}) })
 	}
 	r.Seal()
 	return r.node
 }
 
-// definition makes up an object for the entry, so that it becomes a unit in the same way as a HelmRelease.
+// definition makes up the object that stands for the entry.
 func (r Release) definition() *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
 	spec := &yaml.Node{Kind: yaml.MappingNode, Line: r.Line, Column: r.Column}
@@ -112,7 +115,8 @@ func (u *Unit) IsDeclared() bool {
 	return u.node != nil && u.node.discoveredRoot.candidate.Kind == discover.Settings
 }
 
-// IsSettings reports whether a file holds settings of this program. With releases, they look like a helmfile.
+// IsSettings reports whether a file holds settings of this program. Their key "releases" could otherwise
+// make the file pass for a helmfile.
 func (g *Graph) IsSettings(name string) bool {
 	if len(g.Releases) > 0 && g.Releases[0].File == name {
 		return true

@@ -21,7 +21,7 @@ const iterationLimit = 20
 
 // blockInstances returns one instance for a static block (dynamic is nil), and one for each element of
 // a dynamic block. If their number is unknown or too large, one instance stands for all. Each iterator
-// is bound to its taints and, if possible, to its actual value.
+// is bound to its taints, the module inputs that it depends on, and if possible to its actual value.
 //
 // This block has one instance, in which made.value depends on var.s and made.key does not:
 //
@@ -66,20 +66,24 @@ func iteratorName(b *hclsyntax.Block) string {
 
 // iteratorValue returns the taints of a dynamic block's iterator, which has a key and a value.
 func iteratorValue(list, item *Value) *Value {
-	return &Value{fields: map[string]*Value{"key": valueWithTaint(list.ownTaint), "value": item.withTaint(list.ownTaint)}}
+	keysAndLength := list.ownTaint // an input that changes those also changes which item is visited
+	return &Value{fields: map[string]*Value{"key": valueWithTaint(keysAndLength), "value": item.withTaint(keysAndLength)}}
 }
 
-// nth returns the taints of the k-th element in Terraform's iteration order.
+// nth returns the taints of the k-th element in Terraform's iteration order: a list by index, and a map by
+// sorted key. If it is unknown which element that is, it returns the taints of all elements combined.
 func (v *Value) nth(k int) *Value {
 	if f := v.fields[strconv.Itoa(k)]; f != nil && v.isList {
 		return f
 	}
-	if keys := sortedKeys(v.fields); !v.isList && v.anyElement == nil && k < len(keys) {
+	isMapWithKnownKeys := !v.isList && v.anyElement == nil
+	if keys := sortedKeys(v.fields); isMapWithKnownKeys && k < len(keys) {
 		return v.fields[keys[k]]
 	}
 	return v.element()
 }
 
+// nthIterator returns the actual key and value of the k-th element, or an unknown value.
 func nthIterator(v cty.Value, k int) cty.Value {
 	if !v.IsKnown() || v.IsNull() || !v.CanIterateElements() {
 		return cty.DynamicVal
@@ -93,8 +97,8 @@ func nthIterator(v cty.Value, k int) cty.Value {
 }
 
 // countElements returns the length of a for_each, or 0 if it is unknown, and how certain it is that
-// there are elements. The defaults of user variables can prove that there are elements, but not that
-// there are none.
+// there are elements. If the length depends on a variable that users can set, its default is tried. An empty
+// default proves nothing, since a user may fill it.
 func (i *moduleInstance) countElements(e *env, forEach hclsyntax.Expression) (count int, nonEmpty Certainty) {
 	if n, known := lengthOf(e.evaluate(i.fixedInputsScope, forEach)); known {
 		return n, ifElse(n == 0, No, Yes)

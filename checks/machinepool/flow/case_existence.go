@@ -10,11 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 )
 
-// exists reports whether a resource, and every module call around it, has instances. Where that depends
-// on an unknown condition, as in `count = var.on ? 1 : 0`, the answer follows q's case: an assumed outcome
-// for each such condition, which is looked up by the condition's text.
+// exists reports whether a resource, and every module call around it, has instances.
+//
+// With `count = var.on ? 1 : 0`, that depends on the user. So the module is analyzed once for each case: with
+// var.on assumed to be true, and to be false. q holds the assumptions of one case, by the text of the condition.
 func (q *caseEvaluator) exists(n *Node) bool {
-	r := n.resource.Repetition
+	r := n.resource.Repetition // its count, for_each and enabled
 	for i := n.instance; ; i = i.parent {
 		if !q.hasInstances(i, r) {
 			return false
@@ -36,7 +37,7 @@ func (q *caseEvaluator) hasInstances(i *moduleInstance, r module.Repetition) boo
 	return r.Enabled == nil || q.isTrue(i, r.Enabled)
 }
 
-// nonEmptyPrefix turns the text of a value into that of the condition that it is not empty.
+// nonEmptyPrefix goes before the text of a value, to make the key of the assumption "this is not empty".
 const nonEmptyPrefix = "some"
 
 // isNonEmpty reports whether a number is positive, or a collection has elements, in q's case.
@@ -49,6 +50,7 @@ func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bo
 		return v.GreaterThan(cty.Zero).True()
 	}
 
+	// The value is unknown, so look at the expression that defines it. That may be in another module.
 	i, x = i.resolve(x)
 	switch x := x.(type) {
 	case *hclsyntax.ConditionalExpr:
@@ -70,6 +72,7 @@ func (q *caseEvaluator) isNonEmpty(i *moduleInstance, x hclsyntax.Expression) bo
 		}
 	}
 
+	// The expression shows no more, so its emptiness is an assumption of its own.
 	text, _ := i.canonicalText(x)
 	return q.assumedOutcome(nonEmptyPrefix + text)
 }

@@ -17,12 +17,13 @@ import (
 // Certainties are ordered No < Maybe < Yes, so min means "and" and max means "or".
 func (e *evaluation) updateRollsInstances(r *Resource, typeFacts *provider.Row, providerFacts *provider.File) (certainty flow.Certainty, mechanism string) {
 	for _, effect := range typeFacts.Rolls {
-		extraArguments := scalarStrings(valuesAt(valueAfter(r.change.Change), effect.Listed)) // such as instance_refresh.triggers
+		// An argument such as instance_refresh.triggers can list further arguments that start the rollout.
+		extraArguments := scalarStrings(plannedValuesAt(r, effect.Listed))
 		triggered := e.changesAnyArgument(r, slices.Concat(effect.Arguments, extraArguments))
 		enabled := e.meetsAllConditions(r, effect.Needs, providerFacts)
-		disruptive := ternary.Not(e.updatesLive(r, effect, providerFacts))
+		disruptive := ternary.Not(e.updatesWithoutRestart(r, effect, providerFacts))
 		rolls := min(triggered, enabled, disruptive)
-		if effect.Unverified || typeFacts.Unverified {
+		if effect.Unverified || typeFacts.Unverified { // The provider's source does not confirm the fact.
 			rolls = min(rolls, flow.Maybe)
 		}
 		if rolls > certainty {
@@ -32,15 +33,16 @@ func (e *evaluation) updateRollsInstances(r *Resource, typeFacts *provider.Row, 
 	return certainty, mechanism
 }
 
-// updatesLive returns how certain it is that instances adopt a new launch template without a restart.
+// updatesWithoutRestart returns how certain it is that instances adopt a new launch template without a restart.
 // Google Cloud does that if the update policy has minimal_action = "REFRESH", and the templates differ
 // only in arguments such as metadata.
-func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, providerFacts *provider.File) flow.Certainty {
-	if effect.Spares == nil || len(effect.Spares.Live) == 0 {
+func (e *evaluation) updatesWithoutRestart(r *Resource, effect provider.Effect, providerFacts *provider.File) flow.Certainty {
+	exception := effect.Spares // the changes for which the cloud keeps its instances
+	if exception == nil || len(exception.Live) == 0 {
 		return flow.No
 	}
-	requiredPolicy, adoptableArguments := effect.Spares.Live, effect.Spares.Arguments
-	live := flow.Maybe // until the plan shows how the templates differ
+	requiredPolicy, adoptableArguments := exception.Live, exception.Arguments
+	adoptable := flow.Maybe // until the plan shows how the templates differ
 	for _, launch := range e.resources {
 		typeFacts, launchProvider := e.Table.Resource(launch.Type)
 		isTemplateOfSameProvider := typeFacts != nil && launchProvider == providerFacts && typeFacts.Kind == provider.Launch
@@ -50,9 +52,9 @@ func (e *evaluation) updatesLive(r *Resource, effect provider.Effect, providerFa
 		if slices.ContainsFunc(launch.ReplacePaths, func(path string) bool { return !overlapsAny(path, adoptableArguments) }) {
 			return flow.No
 		}
-		live = flow.Yes
+		adoptable = flow.Yes
 	}
-	return min(live, e.meetsAllConditions(r, requiredPolicy, providerFacts))
+	return min(adoptable, e.meetsAllConditions(r, requiredPolicy, providerFacts))
 }
 
 // changesAnyArgument returns how certain it is that the plan changes one of the arguments.
@@ -76,7 +78,8 @@ func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, prov
 	out := flow.Yes
 	for _, need := range needs {
 		c := e.meetsCondition(r, need, providerFacts)
-		if c == flow.No && need.Unknown { // The effect is not known to be absent without it.
+		mayRollWithoutIt := need.Unknown
+		if c == flow.No && mayRollWithoutIt {
 			c = flow.Maybe
 		}
 		out = min(out, c)
@@ -90,26 +93,38 @@ func (e *evaluation) meetsAllConditions(r *Resource, needs []provider.Need, prov
 func (e *evaluation) meetsCondition(r *Resource, need provider.Need, providerFacts *provider.File) flow.Certainty {
 	switch {
 	case need.Since != 0, need.Until != 0:
-		_, constraint := e.providerSettings(r, "")
-		all, some := providerFacts.Release(constraint).Within(need.Since, need.Until)
-		return certaintyOf(all, some)
+		return e.providerVersionIsInRange(r, need, providerFacts)
 	case need.Block != "":
-		return certaintyOf(len(valuesAt(valueAfter(r.change.Change), need.Block)) > 0, false)
+		return yesIf(len(plannedValuesAt(r, need.Block)) > 0)
 	case need.Without != "":
-		return certaintyOf(len(valuesAt(valueAfter(r.change.Change), need.Without)) == 0, false)
+		return yesIf(len(plannedValuesAt(r, need.Without)) == 0)
 	case need.Feature != "":
 		found, _ := e.providerSettings(r, "features."+need.Feature)
 		return matchesAny(found, []string{"true"}, need.Default)
 	}
-	return matchesAny(valuesAt(valueAfter(r.change.Change), need.Argument), need.In, need.Default)
+	return matchesAny(plannedValuesAt(r, need.Argument), need.In, need.Default)
 }
 
-func certaintyOf(certain, possible bool) flow.Certainty {
-	switch {
-	case certain:
+// providerVersionIsInRange judges by the module's version constraint, which may allow several major versions.
+func (e *evaluation) providerVersionIsInRange(r *Resource, need provider.Need, providerFacts *provider.File) flow.Certainty {
+	const noSetting = ""
+	_, constraint := e.providerSettings(r, noSetting)
+	switch all, some := providerFacts.Release(constraint).Within(need.Since, need.Until); {
+	case all:
 		return flow.Yes
-	case possible:
+	case some:
 		return flow.Maybe
+	}
+	return flow.No
+}
+
+func plannedValuesAt(r *Resource, path string) []any {
+	return valuesAt(valueAfter(r.change.Change), path)
+}
+
+func yesIf(condition bool) flow.Certainty {
+	if condition {
+		return flow.Yes
 	}
 	return flow.No
 }
@@ -121,7 +136,7 @@ func matchesAny(found []any, want []string, defaultValue string) flow.Certainty 
 	case len(found) == 0 && defaultValue == "", slices.Contains(found, any(unknownValue{})):
 		return flow.Maybe
 	case len(found) == 0:
-		return certaintyOf(slices.Contains(want, defaultValue), false)
+		return yesIf(slices.Contains(want, defaultValue))
 	}
-	return certaintyOf(slices.ContainsFunc(scalarStrings(found), func(s string) bool { return slices.Contains(want, s) }), false)
+	return yesIf(slices.ContainsFunc(scalarStrings(found), func(s string) bool { return slices.Contains(want, s) }))
 }

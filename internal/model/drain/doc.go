@@ -14,30 +14,34 @@
 //
 // # Placement
 //
-// The pods of each budget move together, with those that their constraints name, while all pools
-// proceed at their maxSurge and maxUnavailable. Only hard constraints count: selectors, required
-// affinity and anti-affinity, taints, volume affinity and DoNotSchedule spread. A stall in one of 3 to
-// 16 orders of Nodes is a warning. It is an error only if the final Nodes cannot hold the pods that the
-// budget needs, so that no order can finish.
+// Suppose that three replicas run in one pool, and their budget needs two of them. The change
+// removes a label that they select. The first eviction succeeds, but that pod fits on no new Node, and so
+// the budget refuses the second.
 //
-// A new Node is modelled by its origin:
+// To find such a stall, the rollout is simulated for one budget at a time, with its pods and those that their
+// constraints name. All pools proceed at their maxSurge and maxUnavailable. The hard constraints are selectors,
+// required affinity and anti-affinity, taints, volume affinity and DoNotSchedule spread.
 //
-//   - a replacement, or one more in a pool: an old Node with a new name, and the zone, labels and
-//     taints of the change.
-//   - in a new pool: what its manifests show. It lacks a label that only the manifests of other pools
-//     set; any other label is unknown, and causes no finding.
-//   - from Karpenter, the autoscaler of an existing pool, or a pool outside the input: possible, which turns an
-//     error into a warning.
-//   - a host of Metal3, Agent, Tinkerbell, BYOH, MAAS or Sidero: likewise possible again with its name
-//     and disks, unless the Node is named after its Machine.
+// The order in which Nodes are drained is unknown, so 3 to 16 orders are tried. A stall in one of them is a
+// warning. It is an error only if no order can finish, because the final Nodes cannot hold enough pods.
 //
-// Labels and taints come from the pool, an EKS, AKS or ROSA pool, or the bootstrap configuration of
-// kubeadm, EKS, RKE2 or k3s. Well-known startup taints do not count, nor do those that today's Nodes
-// have lost.
+// A simulation takes time in proportion to the number of Nodes. It is skipped if alwaysFindsNode can prove
+// that the pods fit.
 //
-// A budget whose pods provably find a Node is not simulated: see alwaysFindsNode. Each other budget costs
-// time in proportion to the Nodes. That holds for pod affinity, zone anti-affinity, local volumes, and a
-// spread with zonal volumes or few Nodes in a domain.
+// # New Nodes
+//
+// A new Node of an existing pool is a copy of an old one, with the zone, labels and taints of the change. A
+// Node of a new pool has the labels that its manifests set, and lacks those that only other pools' manifests set.
+// Any other label is unknown, and causes no finding.
+//
+// Labels and taints are read from the pool, from an EKS, AKS or ROSA pool, or from the bootstrap configuration
+// of kubeadm, EKS, RKE2 or k3s. Well-known startup taints do not count, nor do those that existing Nodes have lost.
+//
+// Some Nodes may or may not appear. If one of them would help, an error becomes a warning:
+//
+//   - Karpenter, the autoscaler of an existing pool, or a pool outside the input may add a Node.
+//   - A bare-metal host, as with Metal3, may come back with the same name and disks. That is ruled out if
+//     its Node is named after its Machine.
 //
 // # Obstacles
 //
@@ -46,8 +50,8 @@
 //   - a budget needs all of its pods. Percentages round up.
 //   - two budgets select a running pod, even if both allow disruptions.
 //   - a budget has maxUnavailable or a percentage, and its pods have no controller.
-//   - more pods cannot come back than a budget spares, for lack of a controller or a Node.
-//   - wait-completed applies to a pod that never completes.
+//   - too many of a budget's pods cannot start again, because they have no controller or fit on no Node.
+//   - Cluster API is told to wait for a pod to complete, and the pod never does.
 //
 // It is at risk if:
 //
@@ -58,5 +62,5 @@
 //     heartbeat.
 //   - a Node is Ready=False, and may finish no deletions.
 //   - a pod tolerates the cordon, and can return to the emptied Node.
-//   - an operator of operators.yaml keeps a budget at zero, and may still release it.
+//   - a budget allows no disruption, but belongs to an operator that may relax it. operators.yaml lists those.
 package drain

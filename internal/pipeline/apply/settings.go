@@ -31,7 +31,7 @@ func fluxKeeps(o *model.Object) bool {
 
 const helmResourcePolicy = "helm.sh/resource-policy"
 
-// helmKeeps reports whether an object opts out of deletion by an upgrade, and by Argo CD.
+// helmKeeps reports whether an object opts out of deletion by a Helm upgrade. Argo CD honors that too.
 func helmKeeps(o *model.Object) bool {
 	policy, _ := o.Annotation(helmResourcePolicy)
 	return policy == "keep"
@@ -58,7 +58,8 @@ func deliveredBy(rendered target.DeliveredObject, gk model.GroupKind) bool {
 	return definedBy(rendered.Unit, gk)
 }
 
-// byHelmController is also true for a ClusterDeployment, whose HelmRelease has the default settings.
+// byHelmController reports whether Flux's helm-controller installs the unit. A ClusterDeployment of k0rdent
+// counts, because it generates a HelmRelease with the default settings.
 func byHelmController(u *target.Unit) bool {
 	return definedBy(u, manifest.HelmRelease) || definedBy(u, manifest.ClusterDeployment)
 }
@@ -98,14 +99,22 @@ func settingThatSkipsUpdates(rendered target.DeliveredObject) string {
 // SettingThatSkipsEdit returns the setting that keeps a controller from applying an edit of an object's
 // manifest, such as "reconcile: disabled". It returns "" if the manifest is not edited, or is applied.
 func SettingThatSkipsEdit(o *Outcome) string {
-	if o.Changes() || len(o.RenderedInHead) == 0 || len(o.RenderedInBase) == 0 {
+	syncMayChangeObject := o.Changes()
+	hasOldAndNewManifest := len(o.RenderedInBase) > 0 && len(o.RenderedInHead) > 0
+	if syncMayChangeObject || !hasOldAndNewManifest {
 		return ""
 	}
 
 	head := o.RenderedInHead[0]
 	base := o.RenderedInBase[0]
 	setting := settingThatSkipsUpdates(head)
-	if setting == "" || base.Unit.FromCluster || manifest.Equal(head.Object.Object, base.Object.Object) {
+	if setting == "" {
+		return ""
+	}
+	if base.Unit.FromCluster {
+		return "" // A difference from a live object does not show that the manifest was edited.
+	}
+	if manifest.Equal(head.Object.Object, base.Object.Object) {
 		return ""
 	}
 	return setting
@@ -147,7 +156,8 @@ func syncsWith(rendered target.DeliveredObject, option string) bool {
 	return syncOption(rendered.Unit, rendered.Object.Object, option) == "true"
 }
 
-// whyRecreated says why a sync deletes and recreates an object even if its update is accepted.
+// whyRecreated says why a sync deletes and recreates an object even if its update is accepted. updated says
+// whether the object itself changes. A sync for any other change of its release or Application may recreate it too.
 func whyRecreated(rendered target.DeliveredObject, updated bool) wording.Reason {
 	syncs := updated || rendered.Unit.Changed()
 	switch {

@@ -47,7 +47,7 @@ func TransitionGaps(u *target.Unit) []render.Gap {
 		reason := "pruning is switched on by this change, so Argo CD also deletes objects that earlier commits removed. Git does not show which of those objects are still in the cluster"
 		gaps = append(gaps, transitionGap(u, pruningStartsKey, reason, useLiveBase))
 	}
-	if readsOtherRevision(u, u.OtherSide) || readsOtherRevision(u.OtherSide, u) {
+	if hidesSourceChange(u, u.OtherSide) || hidesSourceChange(u.OtherSide, u) {
 		reason := "the URL or revision of its source changes, and the old or the new source cannot be read"
 		gaps = append(gaps, transitionGap(u, unreadableSourceKey, reason, sourceAdvice(u)))
 	}
@@ -65,7 +65,8 @@ func sourceAdvice(u *target.Unit) string {
 	return "fetch that tag or commit into this clone, or run with --fetch or --source"
 }
 
-// transitionGap returns a gap that shows reason. Approvals identify the gap by digest.
+// transitionGap returns a gap that shows reason. Approvals identify the gap by digest. Its cause says that the
+// unit's rendered output is still usable, unlike after a failed build.
 func transitionGap(u *target.Unit, digest, reason, how string) render.Gap {
 	return render.Gap{
 		Position: u.Position(),
@@ -99,35 +100,39 @@ func unmodeledChanges(u *target.Unit) []render.Gap {
 }
 
 func mayDeliverMachinesOrUnits(u *target.Unit) bool {
-	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || len(u.Gaps) > 0
+	isPartlyUnknown := len(u.Gaps) > 0
+	return u.Content.Has(manifest.Clusters|manifest.Machines|manifest.Definitions) || isPartlyUnknown
 }
 
 func resumes(u *target.Unit) bool { return IsSuspended(u.OtherSide) && !IsSuspended(u) }
 
-// readsOtherRevision reports whether a change of u's source is invisible. If a GitRepository names a tag
+// hidesSourceChange reports whether a change of u's source is invisible. If a GitRepository names a tag
 // that this clone lacks, the work tree is rendered in its place, and the revision is not Exact. That is
 // tolerable only while the other side of the change uses the same source.
-func readsOtherRevision(u, other *target.Unit) bool {
+func hidesSourceChange(u, other *target.Unit) bool {
 	if len(other.Revisions) == 0 {
 		return false
 	}
 	for _, r := range u.Revisions {
-		if !r.Exact && !slices.ContainsFunc(other.Revisions, func(o render.Revision) bool { return sameSource(r, o) }) {
+		if !r.Exact && !slices.ContainsFunc(other.Revisions, func(o render.Revision) bool { return isSameSource(r, o) }) {
 			return true
 		}
 	}
 	return false
 }
 
-// sameSource reports whether the work tree can stand in for an unreadable revision, given the revision
+// isSameSource reports whether the work tree can stand in for an unreadable revision, given the revision
 // of the other side. That needs the same ref or the default branch, in the same repository.
-func sameSource(unreadable, other render.Revision) bool {
-	if unreadable.Ref != other.Ref && unreadable.Ref != "HEAD" {
+func isSameSource(unreadable, other render.Revision) bool {
+	isDefaultBranch := unreadable.Ref == "HEAD"
+	if unreadable.Ref != other.Ref && !isDefaultBranch {
 		return false
 	}
-	if unreadable.Given { // the copy that --source gives substitutes only for its own URL
+	// --source URL=PATH gives a copy of one repository. Another URL is read from elsewhere, so the diff shows it.
+	if isLocalCopy := unreadable.Given; isLocalCopy {
 		return true
 	}
+	// The URL is unknown if the GitRepository's manifest is not in this repository.
 	if unreadable.URL == "" || other.URL == "" {
 		return unreadable.Name == other.Name
 	}

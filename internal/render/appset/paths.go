@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	// pathParameter is a leading expression that yields a git generator's folder.
+	// pathParameter is a leading expression that yields a git generator's folder, such as {{.path.path}}.
 	pathParameter = regexp.MustCompile(`^(\./)?\{\{-?\s*(path|(\.\w+)?\.path\.path)\s*-?\}\}`)
 	// sourceRef is the "/" or "$values/" of a file whose path starts at the root of a repository.
 	sourceRef = regexp.MustCompile(`^(\$[\w-]+)?/`)
@@ -57,11 +57,18 @@ func globsOfTemplatePath(templated string, folders []string) []string {
 	return globs
 }
 
+const (
+	// maxGeneratorDepth is that of a generator in a matrix in a matrix. Argo CD allows no deeper nesting.
+	maxGeneratorDepth = 2
+	// anyExpression is a template expression, which toGlob takes for any text.
+	anyExpression = "{{}}"
+)
+
 // generatorPaths returns what git generators read, and the folders that they may yield.
 func generatorPaths(entry object, depth int) (globs, folders []string) {
 	for _, kind := range generatorKinds(entry) {
 		var g generator
-		if depth > 2 || decode(entry[kind], &g) != nil {
+		if depth > maxGeneratorDepth || decode(entry[kind], &g) != nil {
 			return []string{"**"}, nil
 		}
 		for _, p := range g.Directories {
@@ -71,8 +78,8 @@ func generatorPaths(entry object, depth int) (globs, folders []string) {
 		}
 		for _, p := range g.Files {
 			if !p.Exclude {
-				// A pathspec's wildcard crosses slashes, like the value of an expression.
-				pattern := strings.ReplaceAll(p.Path, "*", "{{}}")
+				// In a files generator, "*" also matches slashes, like the value of an expression.
+				pattern := strings.ReplaceAll(p.Path, "*", anyExpression)
 				globs, folders = append(globs, toGlob(pattern)), append(folders, path.Dir(pattern))
 			}
 		}
@@ -140,10 +147,12 @@ func (s *applicationSource) paths() (paths []string) {
 
 // toGlob matches a templated path and everything below it. All text from the first
 // expression to the last is a wildcard, since it may be conditional.
+//
+//	sites/eu-{{.name}}/deploy   sites/eu-*{,/**/*}/deploy/**
 func toGlob(p string) string {
 	first, last := strings.Index(p, "{{"), strings.LastIndex(p, "}}")
 	if first < 0 || last < first {
-		return escapeBraces.Replace(path.Join("/", p, "**")[1:])
+		return escapeBraces.Replace(joinBelowRoot(p, "**"))
 	}
 	dir, start := path.Split(p[:first])
 	if up := strings.Count(p[first:], "../"); up > 0 { // the path may leave dir
@@ -151,7 +160,12 @@ func toGlob(p string) string {
 	}
 
 	const anyTextWithSlashes = "{,/**/*}" // continues the "*" at the end of before
-	before := path.Join("/", dir, start+"*")[1:]
+	before := joinBelowRoot(dir, start+"*")
 	after := path.Clean("x" + p[last+len("}}"):])[1:] // the "x" stands for the expression while cleaning
 	return escapeBraces.Replace(before) + anyTextWithSlashes + escapeBraces.Replace(after) + "/**"
+}
+
+// joinBelowRoot returns a clean relative path, in which ".." cannot leave the repository.
+func joinBelowRoot(dir, name string) string {
+	return strings.TrimPrefix(path.Join("/", dir, name), "/")
 }

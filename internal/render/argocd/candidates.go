@@ -46,7 +46,8 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 	}
 
 	for _, a := range applications {
-		objects := set.Graph.Parse("application.json", a.JSON, 0).Objects
+		const noLineNumbers = 0 // the generated text is in no file
+		objects := set.Graph.Parse("application.json", a.JSON, noLineNumbers).Objects
 		if len(objects) != 1 {
 			return nil, false
 		}
@@ -67,11 +68,14 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 }
 
 // generateWithPlaceholders expands the set, in both of Argo CD's glob modes if the mode is not known.
+//
+// Like the functions below, it reads files through a scratch recipe: a trial that is not itself reported.
+// RecordInputsOf then makes the set count as changed when one of those files does.
 func (set *applicationSet) generateWithPlaceholders() ([]appset.Application, error) {
 	scratch := set.Scratch(set.Definition())
 	applications, err := appset.GenerateOpaque(set.json, set.env(scratch, defaultGlobbing))
 	if set.globbingUnknown {
-		newer, _ := appset.GenerateOpaque(set.json, set.env(scratch, newerGlobbing)) // a set that fails changes nothing
+		newer, _ := appset.GenerateOpaque(set.json, set.env(scratch, newerGlobbing)) // if that mode fails, Argo CD updates no Application
 		applications = append(applications, newer...)
 	}
 	set.RecordInputsOf(scratch)
@@ -86,10 +90,12 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 	build.planSource(source)
 	set.RecordInputsOf(build.Recipe)
 
+	job := build.Seal() // This ends the planning, so it must follow RecordInputsOf.
+
 	text := manifest.Canonical(source)
 	return candidate{
 		build:            build,
-		job:              build.Seal(),
+		job:              job,
 		application:      application,
 		hasUnknownOption: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_"),
 	}
@@ -114,17 +120,19 @@ func (set *applicationSet) possibleSources(app *render.Object, source model.Valu
 	s, err := scratch.Open(gitSourceOf(source), fixedFolder)
 	set.RecordInputsOf(scratch)
 	if err != nil {
-		// A fixed folder that does not exist here shows that the source is another repository. Without
-		// one, the source may still be any folder of this repository.
-		return []model.Value{source}, fixedFolder != "."
+		if fixedFolder == "." {
+			return []model.Value{source}, false // It may be any folder of this repository.
+		}
+		return []model.Value{source}, true // The folder does not exist here, so the source is another repository.
 	}
 
 	for _, dir := range set.possibleFolders(s, sourcePath) {
 		if slices.ContainsFunc(s.Tree.Files(dir), isOverrideForOneApplication) {
 			return nil, false
 		}
+		pathInRepository := strings.TrimPrefix(dir+"/", s.Root+"/")
 		copied := source.Node()
-		manifest.SetAt(copied, []string{"path"}, manifest.StringNode(strings.TrimPrefix(dir+"/", s.Root+"/")))
+		manifest.SetAt(copied, []string{"path"}, manifest.StringNode(pathInRepository))
 		sources = append(sources, model.NewValue(copied))
 	}
 	return sources, true

@@ -13,8 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// A chart that is not rendered, and has a Namespace, may give it any name, including that of a pool's
-// namespace. This file finds the possible names from the text, in the simple case:
+// A chart that cannot be rendered may have a template of a Namespace. Unless its name is known, it must be
+// taken for the namespace of any pool. This file finds the possible names from the text, in the simple case:
 //
 //	kind: Namespace
 //	metadata:
@@ -24,17 +24,17 @@ import (
 // In both cases, no template may modify values.
 
 var (
-	// namedNamespace matches the literal name, or the last key of the value.
+	// namedNamespace matches those three lines. It captures a literal name, or else the last key after .Values.
 	namedNamespace = regexp.MustCompile(`(?m)^kind: *Namespace *\nmetadata: *\n +name: *["']?` +
 		`(?:([a-z0-9-]+)|\{\{ *\$?\.Values(?:\.\w+)*\.(\w+) *(?:\| *quote *)?\}\})["']? *$`)
-	// modifiesValues matches what can modify values, or put others in their place.
+	// modifiesValues matches calls such as `set .Values`, `mergeOverwrite $v` and `dict "Values"`.
 	modifiesValues = regexp.MustCompile(`\b(?:set|\w*[mM]erge\w*)\s+[$.(]|\bValues["'\x60:]`)
 	namespaceName  = regexp.MustCompile(`^[a-z0-9-]+$`)
 )
 
-// NarrowNamespaces replaces "any Namespace" in the bounds of a gap by the actual
-// names, if they are known. files are the texts of all values files. options is the text of values
-// from elsewhere, which is searched but not parsed.
+// NarrowNamespaces replaces "any Namespace" by the actual names in bounds.Listed, the objects that the
+// unrendered chart may produce. files are the texts of all values files. options is the text of values from
+// elsewhere. It is not parsed, so the names stay unknown if it mentions their key.
 func NarrowNamespaces(bounds render.Bounds, c *helm.Chart, options string, files []string) render.Bounds {
 	anyName := kinds.Link{Kind: manifest.Namespace.Kind}
 	if !slices.Contains(bounds.Listed, anyName) {
@@ -53,7 +53,7 @@ func NarrowNamespaces(bounds render.Bounds, c *helm.Chart, options string, files
 
 func namespacesOf(c *helm.Chart, options string, files []string) (names []string, known bool) {
 	values := slices.Clone(files)
-	for _, data := range c.Data() {
+	for _, data := range c.Data() { // values.yaml and the other files of the chart and its subcharts
 		values = append(values, string(data))
 	}
 	texts := append(slices.Clone(values), options)

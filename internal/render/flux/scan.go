@@ -18,9 +18,11 @@ type folderScan struct {
 	dir    string
 }
 
+// scanFolder returns the resources of the kustomization.yaml that Flux would generate for dir. r is the plan
+// for rendering the Flux Kustomization.
 func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 	scan := folderScan{r: r, source: s, dir: dir}
-	if s.Own {
+	if isThisRepository := s.Own; isThisRepository {
 		r.SetFileScan(scan.wouldPickUp)
 	}
 	return scan.resources(".")
@@ -28,8 +30,8 @@ func scanFolder(r *render.Recipe, s *render.Source, dir string) []string {
 
 func isYAML(name string) bool { return path.Ext(name) == ".yaml" || path.Ext(name) == ".yml" }
 
-// resources lists the manifests and kustomization folders below a subfolder. Another YAML file makes Flux
-// fail, which is recorded as a render.Stop.
+// resources lists the manifests and kustomization folders below a subfolder. A YAML file that is no
+// manifest, such as Helm values, makes Flux fail and apply nothing. PlanStop records that for the report.
 func (s folderScan) resources(below string) []string {
 	t := s.source.Tree
 	entries, _ := t.ReadDir(path.Join(s.dir, below)) // discovery reports a folder that cannot be read
@@ -81,14 +83,16 @@ func (s folderScan) notAnObjectStop(name string) render.Stop {
 
 // knowsIgnoreRules reports whether the GitRepository was found, which says which files are omitted.
 func (s folderScan) knowsIgnoreRules() bool {
-	for ref, found := range s.r.Lookups() {
-		if ref.Kind == "GitRepository" && len(found) == 1 {
+	for ref, found := range s.r.Lookups() { // the objects that the Kustomization refers to
+		isUnambiguous := len(found) == 1
+		if ref.Kind == "GitRepository" && isUnambiguous {
 			return true
 		}
 	}
 	return false
 }
 
+// wouldPickUp reports whether Flux would apply a new file of this name. The source's ignore rules may hide it.
 func (s folderScan) wouldPickUp(name string) bool {
 	return isYAML(name) && revision.Within(name, s.dir) && !revision.WouldHide(s.source.Tree, name)
 }

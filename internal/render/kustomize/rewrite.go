@@ -17,25 +17,28 @@ func (l *layer) text() ([]byte, error) {
 	if !l.value.IsMap() {
 		return nil, nil
 	}
-	root := l.filter(l.value)
-	if len(l.suppliedResources) > 0 {
+	root := l.localCopy(l.value)
+	if len(l.suppliedResources) > 0 { // the files with what was downloaded or rendered
 		resources := append(manifest.StringItems(model.NewValue(root).Find("resources")), l.suppliedResources...)
 		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(resources, manifest.StringNode)})
 	}
-	mayBeEmpty := len(l.field("resources").Items()) <= len(l.removedEntries)
-	if mayBeEmpty && !l.field("buildMetadata").Exists() {
-		// Kustomize refuses a kustomization in which nothing is left.
+
+	// Kustomize refuses a kustomization in which nothing is left. Any field prevents that, so one without an
+	// effect is added. With buildMetadata, there already is a field.
+	mayLoseAllResources := len(l.field("resources").Items()) <= len(l.removedEntries)
+	if mayLoseAllResources && !l.field("buildMetadata").Exists() {
 		manifest.SetAt(root, []string{"metadata", "name"}, manifest.StringNode("empty"))
 	}
 	return manifest.ToJSON(model.NewValue(root))
 }
 
-// filter copies a part of the kustomization without its removed entries, and with local names for URLs.
-func (l *layer) filter(v model.Value) *yaml.Node {
-	if name, ok := l.substitutes[v]; ok {
-		return manifest.StringNode(name)
+// localCopy copies a part of the kustomization without its removed entries, and with local names for URLs.
+func (l *layer) localCopy(v model.Value) *yaml.Node {
+	if localFile, isURL := l.substitutes[v]; isURL {
+		return manifest.StringNode(localFile)
 	}
-	if v.IsScalar() || len(l.removedEntries)+len(l.substitutes) == 0 {
+	nothingToRewrite := len(l.removedEntries) == 0 && len(l.substitutes) == 0
+	if v.IsScalar() || nothingToRewrite {
 		return v.Node()
 	}
 	out := &yaml.Node{Kind: yaml.SequenceNode}
@@ -44,15 +47,15 @@ func (l *layer) filter(v model.Value) *yaml.Node {
 	}
 	for _, item := range v.Items() {
 		if !slices.Contains(l.removedEntries, item) {
-			out.Content = append(out.Content, l.filter(item))
+			out.Content = append(out.Content, l.localCopy(item))
 		}
 	}
 	for key, field := range v.Fields() {
 		if !slices.Contains(l.removedEntries, field) {
-			out.Content = append(out.Content, manifest.StringNode(key), l.filter(field))
+			out.Content = append(out.Content, manifest.StringNode(key), l.localCopy(field))
 		}
 	}
-	// A generator gets a literal in place of each file that is missing or remote.
+	// A ConfigMap or Secret generator gets a literal in place of each file that is missing or remote.
 	if extra := l.placeholderLiterals[v]; extra != nil {
 		literals := lists.Map(append(manifest.StringItems(v.Get("literals")), extra...), manifest.StringNode)
 		manifest.SetAt(out, []string{"literals"}, &yaml.Node{Kind: yaml.SequenceNode, Content: literals})

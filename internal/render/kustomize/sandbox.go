@@ -23,7 +23,9 @@ type sandbox struct {
 	layers map[string]*layer
 	// mounts are the sandboxes of remote components, by their folders.
 	mounts map[string]*sandbox
-	mode   inputMode
+	// mode is trimmedInput to speed up the build: CRDs then lose their schemas, and a base that only
+	// lists files is replaced by those files.
+	mode inputMode
 }
 
 func newSandbox(p *Plan, mode inputMode) *sandbox {
@@ -37,7 +39,7 @@ func newSandbox(p *Plan, mode inputMode) *sandbox {
 	return s
 }
 
-// mountOf finds the remote component that holds a path. It is nil for a path of the revision.
+// mountOf finds the remote component that holds a path. It is nil for a path of the repository.
 func (s *sandbox) mountOf(name string) (mount *sandbox, folder, inside string) {
 	if len(s.mounts) == 0 {
 		return nil, "", ""
@@ -51,6 +53,8 @@ func (s *sandbox) mountOf(name string) (mount *sandbox, folder, inside string) {
 	return nil, "", ""
 }
 
+// resolve returns the path of an existing file from the repository's root, with links followed. Supplied
+// files, which were downloaded or rendered for the build, exist only in the plan.
 func (s *sandbox) resolve(name string) (string, error) {
 	name = cmp.Or(path.Join("/", filepath.ToSlash(name))[1:], ".")
 	if _, supplied := s.plan.suppliedFiles[name]; supplied || s.layers[name] != nil {
@@ -137,12 +141,17 @@ func (s *sandbox) trimCRDs(text []byte) []byte {
 	documents := strings.Split(string(text), "\n---")
 	for i, document := range documents {
 		if s.plan.KeepVariables && strings.Contains(document, "${") {
-			continue
+			continue // The caller substitutes variables, and must see all of them.
 		}
 		head, _, _ := strings.Cut(document, "\nspec:\n")
-		if strings.Contains(head, "\nkind: CustomResourceDefinition\nmetadata:\n") && !strings.Contains(head, wellknown.ClusterAPIGroup) && !strings.Contains(head, wellknown.HyperShiftGroup) {
+		isCRD := strings.Contains(head, "\nkind: CustomResourceDefinition\nmetadata:\n")
+		if isCRD && !mentionsMachineAPI(head) {
 			documents[i] = head
 		}
 	}
 	return []byte(strings.Join(documents, "\n---"))
+}
+
+func mentionsMachineAPI(text string) bool {
+	return strings.Contains(text, wellknown.ClusterAPIGroup) || strings.Contains(text, wellknown.HyperShiftGroup)
 }

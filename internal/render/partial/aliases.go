@@ -15,11 +15,12 @@ import (
 // The node of $pool gets an edge to each, which reachableFrom follows when the write is evaluated.
 func (e *Evaluator) aliasNodeFor(values ...any) *aliasNode {
 	node := newAliasNode(e.nextTimestamp())
-	e.addAliases(node, values, 0)
+	e.addAliases(node, values, startDepth)
 	return node
 }
 
-// toUnknown replaces any value by a single unknown value that may refer to its maps.
+// toUnknown turns a value, such as a map with some encrypted entries, into one that is unknown as a whole. A
+// later write to the result still reaches the maps in v.
 func (e *Evaluator) toUnknown(v any) *unknown {
 	if u, ok := e.narrowToBranch(v).(*unknown); ok {
 		return withWritesSoFar(u)
@@ -38,33 +39,46 @@ type aliasEdge struct {
 
 // addAliases records that a node may be, or contain, the maps of a value.
 func (e *Evaluator) addAliases(node *aliasNode, v any, depth int) {
-	e.chargeVisit(depth)
+	e.chargeVisit(depth) // aborts the render if a value contains itself
 	if m, _ := asMap(v); m != nil {
-		if !e.addAliasEdge(aliasEdge{from: node, mapAddress: address(m)}, e.allocations[address(m)].createdAt) {
-			return
-		}
-		e.referrersByMap[address(m)] = append(e.referrersByMap[address(m)], referrer{node, len(node.maps)})
-		node.maps = append(node.maps, m)
-		for _, key := range slices.Sorted(maps.Keys(m)) {
-			e.addAliases(node, m[key], depth+1)
-		}
+		e.addMapAliases(node, m, depth)
+		return
 	}
 	switch v := v.(type) {
 	case []any:
 		for _, item := range v {
 			e.addAliases(node, item, depth+1)
 		}
-	case *choice:
+	case *choice: // either of two values, depending on an unknown condition
 		e.addAliases(node, v.then, depth+1)
 		e.addAliases(node, v.otherwise, depth+1)
 	case *unknown:
-		if v.aliases == nil || v.aliases == node || v.shape == scalarShape {
-			return
+		mayHoldMaps := v.aliases != nil && v.shape != scalarShape
+		if mayHoldMaps && v.aliases != node {
+			e.addNodeAlias(node, v.aliases)
 		}
-		if e.addAliasEdge(aliasEdge{from: node, other: v.aliases}, v.aliases.createdAt) {
-			v.aliases.referrers = append(v.aliases.referrers, referrer{node, len(node.otherNodes)})
-			node.otherNodes = append(node.otherNodes, v.aliases)
-		}
+	}
+}
+
+// addMapAliases links node to a known map and to the maps in it. Each link is also stored backwards, as a
+// referrer, because a write to the map may change the value of node too.
+func (e *Evaluator) addMapAliases(node *aliasNode, m map[string]any, depth int) {
+	at := address(m)
+	if isNew := e.addAliasEdge(aliasEdge{from: node, mapAddress: at}, e.allocations[at].createdAt); !isNew {
+		return
+	}
+	e.referrersByMap[at] = append(e.referrersByMap[at], referrer{node: node, position: len(node.maps)})
+	node.maps = append(node.maps, m)
+	for _, key := range slices.Sorted(maps.Keys(m)) {
+		e.addAliases(node, m[key], depth+1)
+	}
+}
+
+// addNodeAlias links node to that of another unknown value, and back.
+func (e *Evaluator) addNodeAlias(node, other *aliasNode) {
+	if isNew := e.addAliasEdge(aliasEdge{from: node, other: other}, other.createdAt); isNew {
+		other.referrers = append(other.referrers, referrer{node: node, position: len(node.otherNodes)})
+		node.otherNodes = append(node.otherNodes, other)
 	}
 }
 
@@ -83,9 +97,11 @@ func (e *Evaluator) addAliasEdge(edge aliasEdge, createdAt int) bool {
 // aliasEdgeBytes is the approximate memory of one edge.
 const aliasEdgeBytes = 128
 
-// reachableFrom lists the known maps and the other nodes that a write to node may reach. An entry may be
-// any map that its container may hold, so the edges of ancestors count. A deep write, such as a merge of
-// nested maps, also reaches the descendants.
+// reachableFrom lists the known maps and the other nodes that a write to node may reach.
+//
+// The nodes of one value form a tree, in which $pool is an ancestor of $pool.disk. $pool.disk may be any map
+// that $pool may hold, so the edges of ancestors count too. A deep write, such as a merge of nested maps,
+// also follows those of descendants.
 func (e *Evaluator) reachableFrom(node *aliasNode, deep bool) (knownMaps []map[string]any, others []*aliasNode) {
 	queue := node.withAncestors()
 	if deep {
@@ -94,7 +110,7 @@ func (e *Evaluator) reachableFrom(node *aliasNode, deep bool) (knownMaps []map[s
 	visited, seenOthers, seenMaps := map[*aliasNode]bool{}, map[*aliasNode]bool{}, map[uintptr]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
 		at := queue[0]
-		e.chargeVisit(0)
+		e.chargeVisit(startDepth)
 		if visited[at] {
 			continue
 		}

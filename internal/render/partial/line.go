@@ -2,11 +2,14 @@ package partial
 
 import "slices"
 
-// line is a line of template output, with the unknown values and conditions that shape it.
+// line is a line of YAML from a Helm chart that is rendered although some values are unknown, as when they are
+// encrypted. Made-up values stand in for those, so the text alone cannot show whether the line changes between
+// two revisions. Its dependencies are compared too.
 type line struct {
-	// path is the line's field. fullPath also continues into list items of branches that are not taken.
+	// path leads from the root of the document to the line's field. It ends at a list item that is not
+	// rendered, whereas fullPath continues into it.
 	path, fullPath []string
-	// knownText has unknownMark for each unknown value, and renderedText has its stand-in.
+	// knownText has unknownMark for each unknown value, and renderedText has the made-up value there.
 	knownText, renderedText string
 	dependencies            []dependency
 	// notTaken is true in a branch that is not rendered, but may be with the real values.
@@ -14,7 +17,7 @@ type line struct {
 	inMultilineScalar bool
 	// blank is true for an empty line within a multi-line scalar.
 	blank bool
-	// opensPath is true if the line has the last key or item of its path.
+	// opensPath is true if the field's key or "-" is on this line, and false if the line continues its value.
 	opensPath bool
 }
 
@@ -33,11 +36,13 @@ func (l line) isComputed() bool {
 	return slices.ContainsFunc(l.dependencies, func(dep dependency) bool { return dep.role == valueRole })
 }
 
-// digest returns a dependency through which another field depends on this line.
+// digest condenses the line's text and dependencies into one dependency, for a field that must change with
+// the line. For example, a YAML alias depends on the lines of its anchor.
 func (l line) digest() dependency {
 	digest := dependency{role: placementRole, layout: hash(l.knownText)}
 	for _, dep := range l.dependencies {
-		digest.layout, digest.causes = hash(digest.layout, dep.id, dep.layout), digest.causes.With(dep.causes)
+		digest.layout = hash(digest.layout, dep.id, dep.layout)
+		digest.causes = digest.causes.With(dep.causes)
 	}
 	return digest
 }
@@ -50,13 +55,15 @@ func (l line) digest() dependency {
 //	{{- end }}
 type dependency struct {
 	role dependencyRole
-	// id is a digest of the value or condition, and layout describes how it is placed in the text. They are
-	// hashed into Field.Token and Field.Layout, by which revisions are compared. Either may be empty.
-	id, layout string
-	causes     Causes
-	// standIn is true if it makes the line's rendered text a mere placeholder.
+	// id is a digest of the value or condition, such as that of a ciphertext. It may be empty.
+	id string
+	// layout describes how the value is placed in the text. It may be empty.
+	layout string
+	// causes say why it is unknown.
+	causes Causes
+	// standIn is true if the line's rendered text is made up because of it.
 	standIn bool
-	// closes is the condition of the branch that ends here, if any.
+	// closes is the id of the condition whose branch ends here, if any.
 	closes string
 }
 
@@ -67,7 +74,7 @@ const (
 	valueRole dependencyRole = iota
 	// guardRole is for the condition of a branch around the line.
 	guardRole
-	// placementRole is for what decides where the line belongs.
+	// placementRole is for what decides which field the line belongs to, such as a branch that indents it.
 	placementRole
 )
 

@@ -32,10 +32,15 @@ func (e *Evaluator) listFunction(name string, args []any) (result any, handled b
 	return result, true, err
 }
 
-// sortAlpha models Sprig's function, which sorts a []string in place and copies any other list. Both
-// sides of a branch on an unknown value are evaluated, and a sort in place cannot be undone between them.
+// sortAlpha models Sprig's function, which sorts a []string in place and copies any other list.
+//
+//	{{ if .secret }}{{ $_ := sortAlpha $names }}{{ end }}
+//
+// Whether $names is sorted afterwards depends on an unknown value. Both sides of such a branch are evaluated,
+// and a sort in place cannot be undone between them, so the evaluation gives up.
 func (e *Evaluator) sortAlpha(list any) (any, error) {
 	const name = "sortAlpha"
+	// A choice is one of two lists, depending on an unknown condition.
 	if c, ok := list.(*choice); ok && mayBeStringSlice(c) {
 		return e.evalEachAlternative(c, func(side any) (any, error) { return e.sortAlpha(e.narrowToBranch(side)) })
 	}
@@ -45,12 +50,17 @@ func (e *Evaluator) sortAlpha(list any) (any, error) {
 		}
 		return e.call(name, []any{texts})
 	}
-	sorted, err := e.apply(name, building, []any{list}, func(args []any) (any, error) {
+
+	// Any other list gives a new one, which is unknown if an element is.
+	const returnsNewList = building
+	sorted, err := e.apply(name, returnsNewList, []any{list}, func(args []any) (any, error) {
 		return e.call(name, []any{e.deepCopy(args[0])})
 	})
 	// An unknown list that a template computed may be a []string, which the real call would modify.
-	if u, ok := list.(*unknown); ok && !u.isRawChartValue && u.aliases != nil {
-		e.noteWrite(u.aliases, e.describeWrite(name, u.id), map[*aliasNode]bool{})
+	// Record that as a write, which all variables that refer to the list then see.
+	if u, ok := list.(*unknown); ok && mayBeStringSlice(u) && u.aliases != nil {
+		visited := map[*aliasNode]bool{}
+		e.noteWrite(u.aliases, e.describeWrite(name, u.id), visited)
 	}
 	return sorted, err
 }
@@ -60,7 +70,7 @@ func mayBeStringSlice(v any) bool {
 	case *choice:
 		return mayBeStringSlice(v.then) || mayBeStringSlice(v.otherwise)
 	case *unknown:
-		return !v.isRawChartValue
+		return !v.isRawChartValue // A list that comes straight from a values file is a []any.
 	}
 	_, ok := v.([]string)
 	return ok
@@ -71,5 +81,7 @@ func (e *Evaluator) isLocalToBranch(texts []string) bool {
 	if len(e.branches) == 0 {
 		return true
 	}
-	return e.allocations[reflect.ValueOf(texts).Pointer()].createdAt > e.branches[len(e.branches)-1].startedAt
+	list := e.allocations[reflect.ValueOf(texts).Pointer()]
+	innermostBranch := e.branches[len(e.branches)-1]
+	return list.createdAt > innermostBranch.startedAt
 }

@@ -47,24 +47,33 @@ func IsComputed(name string) bool {
 
 func namespacesOf(o *model.Object) wrappedNamespaces {
 	var found wrappedNamespaces
-	switch {
-	case o == nil:
+	if o == nil {
 		return found
-	case o.Group() != wellknown.OCMPolicyGroup:
-		for _, v := range valuesAt(o.Value, strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")) {
-			if IsNamespace(model.RefKind(v)) {
-				found.addDelivered(v.Find("metadata", "name").Text(), mayPrune(o))
-			}
+	}
+	if o.Group() == wellknown.OCMPolicyGroup {
+		return namespacesOfPolicy(o)
+	}
+
+	pathOfManifests := strings.Split(wrappers[o.GroupKind()].manifestsPath, ".")
+	for _, embedded := range valuesAt(o.Value, pathOfManifests) {
+		if IsNamespace(model.RefKind(embedded)) {
+			found.addDelivered(embedded.Find("metadata", "name").Text(), mayPrune(o))
 		}
-	case IsTrue(o.Find("spec", "disabled")):
+	}
+	return found
+}
+
+// namespacesOfPolicy reads a Policy or ConfigurationPolicy of Open Cluster Management.
+func namespacesOfPolicy(policy *model.Object) wrappedNamespaces {
+	var found wrappedNamespaces
+	if IsTrue(policy.Find("spec", "disabled")) {
 		return found
-	default:
-		for _, spec := range configurationPolicySpecs(o) {
-			// The action of a Policy overrides those of its templates.
-			action := cmp.Or(o.Find("spec", "remediationAction").Text(), spec.Find("remediationAction").Text())
-			mayEnforce := strings.EqualFold(action, "enforce") || (action != "" && IsComputed(action))
-			found.addConfigurationPolicy(spec, mayEnforce)
-		}
+	}
+	for _, spec := range configurationPolicySpecs(policy) {
+		// The action of a Policy overrides those of its templates.
+		action := cmp.Or(policy.Find("spec", "remediationAction").Text(), spec.Find("remediationAction").Text())
+		mayEnforce := strings.EqualFold(action, "enforce") || (action != "" && IsComputed(action))
+		found.addConfigurationPolicy(spec, mayEnforce)
 	}
 	return found
 }
@@ -113,9 +122,10 @@ func (n *wrappedNamespaces) addConfigurationPolicy(spec model.Value, enforced bo
 	if !namespaceKind.MatchString(raw) {
 		return
 	}
-	n.addDelivered("{"+raw, pruned)
+	madeUpName := "{" + raw
+	n.addDelivered(madeUpName, pruned)
 	if enforced && strings.Contains(strings.ToLower(raw), "mustnothave") {
-		n.forbidden = append(n.forbidden, "{"+raw)
+		n.forbidden = append(n.forbidden, madeUpName)
 	}
 }
 

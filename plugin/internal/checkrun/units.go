@@ -18,7 +18,7 @@ import (
 func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
 	gapsByUnit := map[*targets.Unit][]evaluate.Gap{}
 	for _, g := range gaps {
-		if !g.Unit.NotApplied || g.Blocks() {
+		if isApplied(g.Unit) || g.Blocks() {
 			gapsByUnit[g.Unit] = append(gapsByUnit[g.Unit], g)
 		}
 	}
@@ -41,11 +41,16 @@ func reportedUnits(change *pipeline.Change, gaps []evaluate.Gap) []report.Unit {
 
 // isListed is true for the units that the user selected. One that nothing applies is listed only with a gap.
 func isListed(u *targets.Unit, gaps []evaluate.Gap) bool {
-	if !u.SelectedOnEitherSide() || u.Name == "" || u.Kind == string(discover.Settings) {
+	// Loose objects get a unit without a name, and the settings file gets one for the releases that it declares.
+	isSynthetic := u.Name == "" || u.Kind == string(discover.Settings)
+	if !u.SelectedOnEitherSide() || isSynthetic {
 		return false
 	}
-	return !u.NotApplied || len(gaps) > 0
+	return isApplied(u) || len(gaps) > 0
 }
+
+// isApplied is false for a manifest that is left out, as when the kustomization.yaml beside it does not list it.
+func isApplied(u *targets.Unit) bool { return !u.NotApplied }
 
 // joinEqualEntries lists the plain manifests of one folder as one unit, which is changed if any of them is.
 func joinEqualEntries(entries []report.Unit) []report.Unit {
@@ -79,10 +84,10 @@ func unitEntry(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) re
 }
 
 // renderState returns the flags of a unit's entry. Skipped means that what was not rendered was left out
-// on purpose, or cannot affect machines.
+// on purpose, or cannot affect machines. Without a base to compare with, only rendered output counts as changed.
 func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) report.Unit {
 	if len(gaps) == 0 {
-		if u.Pending { // nothing needed its output
+		if outputWasNotNeeded := u.Pending; outputWasNotNeeded {
 			return report.Unit{Changed: u.Changed() && change.HasBase(), Skipped: true}
 		}
 		return report.Unit{Changed: u.Changed(), Rendered: true}
@@ -90,7 +95,9 @@ func renderState(u *targets.Unit, gaps []evaluate.Gap, change *pipeline.Change) 
 
 	gap := mainGap(gaps)
 	excludedByUser := gap.Excluded
-	onlyRenderedPartChanges := u.Changed() && !gap.Changed && !gap.Blocks() && len(u.Objects) > 0
+	gapIsHarmless := !gap.Changed && !gap.Blocks()
+	isPartlyRendered := len(u.Objects) > 0
+	onlyRenderedPartChanges := u.Changed() && gapIsHarmless && isPartlyRendered
 	switch {
 	case onlyRenderedPartChanges:
 		return report.Unit{Changed: true, Rendered: true, Skipped: excludedByUser}

@@ -12,14 +12,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// maySkipPools reports whether the input may have pools that --changed-only left out. It is asked if the report
-// is empty: that is fine if all pools are unchanged, but not if the user has named a folder without any. If the
-// first comparison shows no sign of pools, the unchanged Kustomizations and HelmReleases are rendered too.
+// With --changed-only, a report can be empty for two reasons. All pools may be unchanged, which is fine. Or
+// the user has named a folder without pools, and the gate protects nothing. To tell these apart, this file
+// looks for pools in the comparison that was already made (first), and then in one of all units.
+
+// maySkipPools reports whether the input shows any sign of pools that --changed-only left out.
 func (in *wholeInput) maySkipPools() bool {
 	if in.first.change.MaySkipPools() {
 		return true
 	}
-	if in.compareAllOffline == nil {
+	if !in.canCompareAllUnits() {
 		return false
 	}
 
@@ -30,13 +32,15 @@ func (in *wholeInput) maySkipPools() bool {
 	return slices.ContainsFunc(all.Units.Head, hasUnfetchedSource) || slices.ContainsFunc(reportedObjects(all), kinds.MachineRelated)
 }
 
-// isKnownToHavePools needs more evidence than maySkipPools, for when the wrong folder is already suspected. A
-// remote source that was not fetched counts only if downloads are allowed, since a full run would then render it.
+func (in *wholeInput) canCompareAllUnits() bool { return in.compareAllOffline != nil }
+
+// isKnownToHavePools is asked if the change edits files outside of the named folder, which suggests that it is
+// the wrong one. A remote source that was not fetched then counts only if a full run could download it.
 func (in *wholeInput) isKnownToHavePools(mayDownload bool) bool {
 	if changeHasPools(in.first.change) {
 		return true
 	}
-	if in.compareAllOffline == nil {
+	if !in.canCompareAllUnits() {
 		return false
 	}
 
@@ -44,7 +48,10 @@ func (in *wholeInput) isKnownToHavePools(mayDownload bool) bool {
 	if err != nil {
 		return true // an unchanged unit fails to render, and may have pools
 	}
-	return changeHasPools(all) || mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
+	if changeHasPools(all) {
+		return true
+	}
+	return mayDownload && slices.ContainsFunc(all.Units.Head, hasUnfetchedSource)
 }
 
 // changeHasPools reports whether the paths that the user selected have Clusters or pools, judging by their

@@ -19,11 +19,15 @@ func poolRefusal(s *model.Snapshot) (model.Problem, bool) {
 
 // checkPoolsAreReadable fails if no pool was found only because the user may not list them.
 func checkPoolsAreReadable(sc scope) error {
-	p, ok := poolRefusal(sc.snapshot)
-	if !ok || sc.totalPools > 0 || sc.snapshot.Complete(nodepool.NodePoolKind, sc.query.namespace) {
+	refusal, wasRefused := poolRefusal(sc.snapshot)
+	if !wasRefused || sc.totalPools > 0 {
 		return nil
 	}
-	return fmt.Errorf("no pool can be read: %s: %s", p.Message, p.How)
+	// A user of HyperShift needs no access to Cluster API's kinds, so an empty list of NodePools is an answer.
+	if listedAllNodePools := sc.snapshot.Complete(nodepool.NodePoolKind, sc.query.namespace); listedAllNodePools {
+		return nil
+	}
+	return fmt.Errorf("no pool can be read: %s: %s", refusal.Message, refusal.How)
 }
 
 // checkPartsAreReadable fails if a named Machine or Secret is missing, and the user may not list its kind.

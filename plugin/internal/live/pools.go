@@ -57,10 +57,13 @@ func planMachineSearch(ctx context.Context, c *source.Cluster, firstRound *sourc
 	isSharded := inShard != nil
 	controlPlaneNamespaces := nodePoolControlPlanes(firstRound, inShard)
 
-	// If NodePools may not be listed, the Clusters that HyperShift created lead to their machines. If
-	// Clusters may not be listed, any requested namespace may have machines.
+	// If NodePools may not be listed, the Clusters that HyperShift created lead to their machines.
 	listed := firstRound.Snapshot()
-	namespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(firstRound, wasRefused(listed, nodepool.NodePoolKind)))
+	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
+	namespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(firstRound, includeHosted))
+
+	// Any requested namespace may have machines if Clusters may not be listed. The same holds for a shard,
+	// which requests only the namespaces of its clusters.
 	if isSharded || wasRefused(listed, pools.ClusterKind) {
 		namespaces = append(namespaces, requested...)
 	}
@@ -125,10 +128,12 @@ func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.R
 		}
 		served, err := c.Serves(ctx, r)
 		if err != nil || served {
+			// The user may have access to only one of the two APIs, so a forbidden list is no error.
 			return slices.Concat(lists.Map(hyperShift, allowRefusal), clusterAPI), err
 		}
 	}
-	served, err := c.Serves(ctx, clusterAPI[0])
+	clusters := clusterAPI[0]
+	served, err := c.Serves(ctx, clusters)
 	if err != nil {
 		return nil, err
 	}

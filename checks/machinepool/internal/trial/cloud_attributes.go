@@ -21,6 +21,7 @@ func (s *scope) cloudAttributes(resource *Resource, n int) map[string]cty.Value 
 		if answer := s.run.dataSourceAttributes(resource); answer != nil {
 			return answer
 		}
+		// The type of data source is unknown, but the module's use of it may show that it lists the machines.
 		return s.unknownMemberListing(resource.Declared)
 	case resource.TypeFacts.Kind == provider.Machine:
 		return s.machineAttributes(resource, n)
@@ -38,8 +39,9 @@ func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 		return nil
 	}
 
-	r.recordDependency(readsDesiredCount)
+	r.recordDependency(readsDesiredCount) // A run with another count cannot reuse the result.
 	desired := cty.NumberIntVal(int64(r.Cloud.Desired))
+	// The platform has a text template for each attribute, which placeholders fills in.
 	fields := placeholders{resource: resource}.attributes(p.GroupAttributes)
 	size := resource.TypeFacts.Size.Argument
 	if block, name, nested := strings.Cut(size, "."); nested {
@@ -52,7 +54,8 @@ func (r *Run) groupAttributes(resource *Resource) map[string]cty.Value {
 }
 
 // machineAttributes simulates the nth instance of a resource such as aws_instance, in a pool that has
-// no scaling group. It also sets resource.Node.
+// no scaling group. It fills in the platform's templates, such as instance_state: "{state}". It also sets
+// resource.Node to the Kubernetes Node that the machine would register.
 func (s *scope) machineAttributes(resource *Resource, n int) map[string]cty.Value {
 	platform := table.PlatformOf(resource.Declared.Type)
 	if platform == nil {

@@ -23,26 +23,32 @@ func (s *scope) evalConditional(x *hclsyntax.ConditionalExpr, names *hcl.EvalCon
 		taken, other = other, taken
 	}
 	v, diags := s.evaluate(taken, names)
-	// The other branch matters only for the type. Its literals must not be recorded as sources of v.
-	if !v.IsWhollyKnown() || s.run.recordsLiterals {
+	if !v.IsWhollyKnown() {
 		return v, diags
+	}
+
+	// Terraform also evaluates the other branch, for the type of the result: `true ? 1 : "a"` is "1".
+	if s.run.recordsLiterals {
+		return v, diags // This run traces texts back to their source, and must not find them in the other branch.
 	}
 	if v.Type() == cty.String {
 		return v, nil // The other branch cannot change this type.
 	}
 
 	unused, _ := s.evaluate(other, names)
-	return unifyWithOtherBranch(x, v, exportsToUnknown(unused)), nil
+	unused = exportsToUnknown(unused) // The simulated parts of var.captf_cluster_outputs have no real type.
+	return unifyWithOtherBranch(x, v, unused), nil
 }
 
 // evalCondition lets HCL evaluate `condition ? true : false`, for its usual conversions and errors. It
 // records whether the condition is undecided, so that later runs try both branches.
 func (s *scope) evalCondition(x *hclsyntax.ConditionalExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	choice := *x
-	choice.Condition = s.operand(x.Condition, PartialToUnknown)
+	choice.Condition = s.operand(x.Condition, PartialToUnknown) // HCL calls back into s for it.
 	choice.TrueResult = constant(cty.True, x.SrcRange)
 	choice.FalseResult = constant(cty.False, x.SrcRange)
 
+	// A condition is undecided if it is unknown, or if it read a variable whose default users can override.
 	outer := s.run.beginTrackingDependencies()
 	condition, diags := choice.Value(names)
 	read := s.run.endTrackingDependencies(outer)

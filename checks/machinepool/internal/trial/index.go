@@ -8,27 +8,29 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// evalIndex evaluates collection[key]. If a block's for_each is unknown, the collection may have one
-// wildcard element, which matches every key. Otherwise an unknown key selects the element that the run
-// assumes, if any.
+// evalIndex evaluates collection[key]. It finds an element in three cases in which HCL would not:
+//
+//   - The key is a text with an unknown part, and the collection has a key with the same text.
+//   - The collection is a resource with an unknown for_each. One wildcard instance then stands for all keys.
+//   - The key is unknown, but this run is one of several that each assume another element.
 func (s *scope) evalIndex(x *hclsyntax.IndexExpr, names *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
-	source, failed := s.evaluate(x.Collection, names)
-	key, keyFailed := s.evaluate(x.Key, names)
-	failed = slices.Concat(failed, keyFailed)
+	collection, collectionDiags := s.evaluate(x.Collection, names)
+	key, keyDiags := s.evaluate(x.Key, names)
+	diags := slices.Concat(collectionDiags, keyDiags)
 
-	if text, isText := AsString(key); isText && hasKey(source, text) {
-		return source.GetAttr(text), failed // This also finds a key that is only partly known.
+	if text, isText := AsString(key); isText && hasKey(collection, text) {
+		return collection.GetAttr(text), diags
 	}
 	key = PartialToUnknown(key)
 	if !key.IsKnown() {
-		if element, found := wildcardElement(source); found {
-			return element, failed
+		if element, found := wildcardElement(collection); found {
+			return element, diags
 		}
-		return s.assumedElement(source, x.Key), failed
+		return s.assumedElement(collection, x.Key), diags
 	}
 
-	v, diags := traverse(source, hcl.Traversal{hcl.TraverseIndex{Key: key, SrcRange: x.SrcRange}})
-	return v, slices.Concat(failed, diags)
+	v, indexDiags := traverse(collection, hcl.Traversal{hcl.TraverseIndex{Key: key, SrcRange: x.SrcRange}})
+	return v, slices.Concat(diags, indexDiags)
 }
 
 func hasKey(v cty.Value, key string) bool {
@@ -39,8 +41,9 @@ func hasKey(v cty.Value, key string) bool {
 // unknown, and not an error.
 func traverse(v cty.Value, steps hcl.Traversal) (cty.Value, hcl.Diagnostics) {
 	for _, step := range steps {
-		if e := exportOf(v); e != nil { // The stand-in for captf_cluster_outputs has every attribute.
-			v = e.child(keyOf(step))
+		// The schema of var.captf_cluster_outputs is unknown, so its simulated value has every attribute.
+		if clusterOutputs := exportOf(v); clusterOutputs != nil {
+			v = clusterOutputs.child(keyOf(step))
 			continue
 		}
 

@@ -11,9 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
 
-// WithStandIns evaluates the module again, optimistically. If the count of a scaling group is unknown,
-// so are the provider IDs that the module outputs, and their format cannot be checked. The new run gets
-// that far by the following assumptions, so its failures and number of machines are not reliable.
+// WithStandIns evaluates the module again, to get provider IDs whose format can be checked. An ordinary run
+// has none if, for example, the scaling group has `count = var.enabled ? 1 : 0` and the variable is unknown.
+//
+// The new run makes these assumptions, so its failures and its number of machines are not reliable:
 //
 //   - A block whose count or for_each is unknown has one stand-in instance.
 //   - Each of several groups of the same platform holds the whole pool.
@@ -22,12 +23,12 @@ func (r *Run) WithStandIns(listedBy []*module.Resource) *Run {
 	e := r.evaluator.withEmptyCache()
 	e.assumeUnknownBlocksExist = true
 	e.assumedMemberListings = listedBy
-	e.exhausted = r.evaluator.exhausted
+	e.exhausted = r.evaluator.exhausted // whether the module has already exceeded the limits on evaluation
 	return e.Start(r.Inputs, r.Cloud)
 }
 
-// wildcardKey is the key of a stand-in instance, which matches any lookup. It consists of unknown
-// marks, so it is unknown to a module that reads the keys.
+// wildcardKey is the key of a stand-in instance, which matches any lookup. UnknownMark is the character
+// that stands for an unknown part of a text, so a module that reads the key learns nothing from it.
 const wildcardKey = UnknownMark + UnknownMark
 
 func wildcardElement(v cty.Value) (element cty.Value, found bool) {
@@ -77,6 +78,7 @@ func (s *scope) countsMachines(expr hclsyntax.Expression) bool {
 	return false
 }
 
+// haveSamePlatform reports whether two resource types are simulated as the same kind of scaling group.
 func haveSamePlatform(groupType, otherType string) bool {
 	p := table.PlatformOf(groupType)
 	return groupType == otherType || p != nil && p == table.PlatformOf(otherType)

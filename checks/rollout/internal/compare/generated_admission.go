@@ -13,21 +13,23 @@ import (
 
 // admitGenerated returns why admission would refuse the topology controller's write of a pool. The
 // Cluster itself may be accepted: it can ask for four control plane replicas, for example, which only the
-// webhook of the generated KubeadmControlPlane refuses.
+// webhook of the generated KubeadmControlPlane refuses. before and after are what the topology generates for the
+// pool without and with the change.
 func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
 	var old, desired engine.Object
 	switch {
 	case p.isControlPlaneEntry() && !p.topology.hasControlPlaneTemplate():
 		// The template is unknown, so only the new replicas can be checked, on the existing control plane.
-		if p.observed == nil {
+		existing, base := p.observed, p.topology.assessment.oldStore
+		if existing == nil {
 			return nil
 		}
-		old = p.topology.assessment.oldStore.data(p.observed)
+		old = base.data(existing)
 		desired = withReplicasOf(old, after.Object)
 	case before.Object == nil: // the pool is created
 		desired = after.Object
 	default:
-		// Generated names are random, and must not look like edits.
+		// Generated names are random. Both versions get the same ones, so that they do not look like edits.
 		old, desired, _ = engine.AlignedView(before, after)
 		// The controller upgrades in valid steps, so the webhook must not refuse a jump over several minors.
 		old = withVersionOf(old, desired)
@@ -38,8 +40,8 @@ func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
 		return nil // the comparison reports this error
 	}
 
-	// The webhook treats a kubeadmConfigSpec with only empty maps as removed, and refuses that. API
-	// servers reject such empty maps, so the real object must have more, and the refusal is dropped.
+	// If the generated kubeadmConfigSpec has only empty maps, the webhook takes it for removed, and refuses that.
+	// This cannot happen in a real cluster, whose API server does not accept such empty maps.
 	_, hasConfig, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "kubeadmConfigSpec")
 	refusals = slices.DeleteFunc(refusals, func(r engine.Refusal) bool { return hasConfig && r.Field == "spec.kubeadmConfigSpec" })
 	return append(refusals, p.providerRefusals(before, after)...)
@@ -74,7 +76,7 @@ func (t *topology) hasControlPlaneTemplate() bool {
 		if state.cluster == nil {
 			continue
 		}
-		if b := state.blueprint; !b.isReadable() || slices.Contains(b.Missing, b.ControlPlane()) {
+		if class := state.blueprint; !class.isReadable() || slices.Contains(class.Missing, class.ControlPlane()) {
 			return false
 		}
 	}

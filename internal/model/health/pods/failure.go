@@ -33,16 +33,17 @@ func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, 
 	f.reason = event.Reason
 	f.message = event.Message
 
+	statusShowsError := p.Failure != nil // such as Unschedulable or CrashLoopBackOff
 	switch {
 	case p.Terminating():
 		f.predicate = "does not stop"
 		return f, event.Reason == "FailedKillPod"
-	case p.Ready && p.Failure == nil, p.Phase == corev1.PodSucceeded:
+	case p.Ready && !statusShowsError, p.Phase == corev1.PodSucceeded:
 		return f, false
-	case p.Failure == nil && p.Phase == corev1.PodRunning:
+	case !statusShowsError && p.Phase == corev1.PodRunning:
 		return failure{Ref: f.Ref, predicate: "runs, but is not ready", reason: "NotReady"}, true
-	case p.Failure == nil:
-		// Without a network, every pod waits for its sandbox.
+	case !statusShowsError:
+		// Only the Event can show a cause. A missing network plugin stops every pod, so it is not this one's fault.
 		return f, hasWarning && !conditions.LacksNetwork(event.Message)
 	}
 
@@ -50,7 +51,8 @@ func failureOfPod(c *workloadcluster.Cluster, p *workloadcluster.Pod) (failure, 
 	f.container = p.Failure.Container
 
 	// Between two pulls, only the Event may have the registry's answer.
-	if p.Reason != "ImagePullBackOff" || event.Reason != "Failed" {
+	eventHasPullError := p.Reason == "ImagePullBackOff" && event.Reason == "Failed"
+	if !eventHasPullError {
 		f.message = strings.TrimSuffix(p.Failure.Message, " no new claims to deallocate,") // noise from a scheduler plugin
 	}
 	return f, true
@@ -76,6 +78,7 @@ func (f failure) knownError() text.KnownError {
 	return text.KnownErrorIn(f.reasonAndMessage(), steps.NoStep)
 }
 
+// link returns the failure as one entry in the chain of causes that a health report shows.
 func (f failure) link() *health.Link {
 	object := &model.Object{Kind: f.Kind, Namespace: f.Namespace, Name: f.Name}
 	return &health.Link{Object: object, Reason: f.reason, Message: f.reasonAndMessage()}

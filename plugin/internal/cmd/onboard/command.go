@@ -169,22 +169,29 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return err
 	}
 
-	result := &Report{APIVersion: report.APIVersion, Kind: "Init", Commits: commits, Files: []File{}, Notes: []string{}}
-	if result.Survey, err = r.survey(ctx); err != nil {
+	survey, err := r.survey(ctx)
+	if err != nil {
 		return err
 	}
-	result.Proposals = Propose(result.Survey, commits)
+	result := &Report{
+		APIVersion:     report.APIVersion,
+		Kind:           "Init",
+		Survey:         survey,
+		Commits:        commits,
+		Proposals:      Propose(survey, commits), // for the setting "unrelated"
+		Releases:       survey.releases,          // for the setting "releases"
+		Files:          []File{},
+		Notes:          []string{},
+		hasReleaseNote: survey.hasOnlyValuesFiles(),
+	}
+	o.setup.adaptTo(survey, r.mask)
 
-	result.Releases = result.releases
-	o.setup.adaptTo(result.Survey, r.mask)
-	result.hasReleaseNote = result.hasOnlyValuesFiles()
-
-	result.Notes = append(result.Notes, o.repositoryNotes(result.Survey)...)
+	result.Notes = append(result.Notes, o.repositoryNotes(survey)...)
 	result.Notes = append(result.Notes, r.replayNotes(historyNote)...)
 	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
 		return err
 	}
-	result.Notes = append(result.Notes, o.jobNotes(result.Survey, r.request.Input, r.mask)...)
+	result.Notes = append(result.Notes, o.jobNotes(survey, r.request.Input, r.mask)...)
 
 	if err := o.writeIfAsked(ctx, result); err != nil {
 		return err
@@ -203,7 +210,7 @@ func (s *Setup) adaptTo(survey Survey, hideSecrets func(string) string) {
 	s.ReleaseWithoutPins = hideSecrets(survey.releaseWithoutPins())
 	s.NoPoolsFound = survey.isEmpty()
 	s.Releases = lists.Map(survey.releases, Release.yamlEntry)
-	if survey.hasOnlyValuesFiles() {
+	if survey.hasOnlyValuesFiles() { // A script probably passes them to Helm, so the user must declare that release.
 		s.UnusedValuesFile = likelyValuesFile(survey.unreadValues)
 	}
 }

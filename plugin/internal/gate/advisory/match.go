@@ -26,7 +26,7 @@ type match struct {
 func (u *upgrade) addPool(p *pool) {
 	u.pools = append(u.pools, p)
 	if p.unmanaged {
-		return
+		return // The operator does not manage the pool's machines, so it cannot replace them.
 	}
 	var found []match
 	for _, a := range u.advisories {
@@ -44,9 +44,10 @@ func (u *upgrade) addPool(p *pool) {
 
 // matchAdvisory decides whether an advisory makes the pool roll. It returns false if the advisory is not about the pool.
 func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
+	// An advisory has a CEL condition over these facts. It fails if it needs an object that the input lacks.
 	facts := p.subject
 	facts.Settings = u.effectiveSettings()
-	facts.Unreviewed = !u.toReviewedRelease()
+	facts.Unreviewed = !u.toReviewedRelease() // The new release was not searched for advisories.
 	facts.LeftoverBaseline = u.mayFindStaleHash(p)
 	applies, err := a.AppliesTo(facts)
 	lacksObjects := err != nil
@@ -64,7 +65,7 @@ func (u *upgrade) matchAdvisory(a *provider.Advisory, p *pool) (match, bool) {
 		m.missing = missingPoolObjects
 	case u.relevance(a) == dependsOnRunningVersion:
 		m.missing = missingRunningVersion
-	case a.Effect == provider.Unknown: // the advisory itself does not know
+	case a.Effect == provider.Unknown: // the advisory itself is uncertain, so no further input would help
 	case deferral == dependsOnOperator:
 		m.missing = missingOperatorGeneration
 	default:
@@ -110,11 +111,13 @@ func (u *upgrade) mayFindStaleHash(p *pool) bool {
 	return u.mayUseRolloutHash() && p.rolloutHash == rolloutHashMayBeStale
 }
 
-// effectiveSettings names the controller's settings, except those that an empty value leaves unset.
+// effectiveSettings names the flags and environment variables that are set on the controller. One that an
+// advisory is about, such as IMAGE_SHARED_INGRESS_HAPROXY, counts only if it has a value.
 func (u *upgrade) effectiveSettings() []string {
 	var names []string
 	for name, setting := range u.settings {
-		if setting.Value != "" || !u.Controller.HasAdvisoryFor(name) {
+		isUnset := setting.Value == "" && u.Controller.HasAdvisoryFor(name)
+		if !isUnset {
 			names = append(names, name)
 		}
 	}

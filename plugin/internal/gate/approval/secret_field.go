@@ -19,7 +19,7 @@ import (
 //	${TOKEN} of a Secret   no value    the value       the text with the variable's name
 type field struct {
 	value string
-	// redacted is the text in the table's last column. It is empty for an ordinary field.
+	// redacted is hashed instead of a value that may be secret. It is empty for an ordinary field.
 	redacted string
 	// beforeSubstitution is the text with all its ${VARIABLES}. It is empty if there were none.
 	beforeSubstitution string
@@ -60,7 +60,8 @@ type scalarText struct {
 func (t scalarText) beforeSubstitution() string {
 	switch {
 	case len(t.variables) > 0:
-		return t.variables[len(t.variables)-1].Text // the text of the whole field
+		wholeFieldAsWritten := t.variables[len(t.variables)-1].Text
+		return wholeFieldAsWritten
 	case t.masked != t.rendered && !poolspec.Encrypted(t.rendered):
 		return t.masked
 	}
@@ -73,13 +74,15 @@ func (t scalarText) redact(mask func(string) string) string {
 		return t.beforeSubstitution()
 	}
 
-	// In stored approvals, the last variable that needs redacting decides.
+	// If a field has several such variables, the last one decides. Another order would give other digests,
+	// and the approvals that users have committed would no longer match.
 	for _, variable := range slices.Backward(t.variables) {
 		hasNoValue := variable.Use == model.Unsubstituted || variable.Use == model.ReplacedByName
 		switch {
 		case variable.Use == model.LeftToMachine: // a shell variable of a boot script
-			return mask(variable.Default) // here, the text by which approvals identify the field
-		case variable.Secret, hasNoValue:
+			textInApprovals := variable.Default // for this Use, it holds a text of the whole field
+			return mask(textInApprovals)
+		case variable.Secret, hasNoValue: // a value that CI lacks may come from a Secret in the cluster
 			return t.masked
 		}
 	}

@@ -17,6 +17,8 @@ import (
 //	awaited -> supersededBeforeSeen  The object already has the values of a later commit.
 //	applied -> appliedThenChanged    A later commit, a person or an autoscaler has replaced a new value.
 //	applied -> rolledBack            Earlier values are back, although no commit restores them.
+//
+// If the commit edits a field from A to B, the live field has the old value A, the new value B, or a third one.
 func (p *poll) compareEdits(ctx context.Context) error {
 	edits := lists.Filter(p.follower.plan.edits(), p.needsComparing)
 	var err error
@@ -52,10 +54,13 @@ func (p *poll) compareEdit(ctx context.Context, e *edit) error {
 	if live == nil {
 		return p.handleAbsentObject(ctx, e)
 	}
-	if e.created && p.follower.progressOf(e).status == applied && !p.follower.plan.lacksBaseRevision {
+	creationWasSeen := e.created && p.follower.progressOf(e).status == applied
+	reportsDrift := p.follower.plan.lacksBaseRevision // see hasDriftToReport
+	if creationWasSeen && !reportsDrift {
 		return nil // controllers may rewrite a new object, so it only has to go on existing
 	}
 
+	// Neither another API version nor the default of a removed field may look like a difference.
 	if converted := normalized(live, p.follower.schemas); converted != nil {
 		live = converted
 	}
@@ -105,9 +110,11 @@ func (p *poll) fetchEditedObjects(ctx context.Context, edits []*edit) (*model.Sn
 			versions[e.ref.GroupKind] = e.version
 		}
 	}
+	// An entry of the plan may stand for all NodePools that use a ConfigMap. It has no pool to look for, so the
+	// first poll looks for the ConfigMap, to see that this is the right cluster.
 	for _, pool := range p.follower.plan.Pools {
 		if pool.standsForConfigMapUsers() && p.isFirst() {
-			refs = append(refs, pool.Definition) // the ConfigMap's presence shows that this is the right cluster
+			refs = append(refs, pool.Definition)
 		}
 	}
 

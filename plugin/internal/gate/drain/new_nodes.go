@@ -23,8 +23,10 @@ func withNewNodes(c *workloadcluster.Cluster, planned []*pool, plans []forecast.
 		return forecast.Change{}
 	}
 
-	// Another management cluster can have a cluster of the same name.
-	pools := lists.Filter(planned[0].clusterPools, func(p *pool) bool { return p.Folder == planned[0].Folder })
+	// Pods may move to any pool of the cluster. A cluster of the same name in another folder of the
+	// repository belongs to another management cluster, so its pools are left out.
+	first := planned[0]
+	pools := lists.Filter(first.clusterPools, func(p *pool) bool { return p.Folder == first.Folder })
 	np := newNodePredictor(c, pools)
 	replaced := sets.New[*pool]()
 	for i, p := range planned {
@@ -61,16 +63,16 @@ func (p *pool) beforeChange() *pool {
 func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []forecast.Addition {
 	var additions []forecast.Addition
 	for _, p := range pools {
-		switch {
-		case p.Hosted, p.How == rollout.Deleted, p.Rolls == rollout.Refused: // it gets no new Nodes
-			continue
-		case p.isControlPlane() && len(np.nodes[p]) == 0:
+		existing := np.nodes[p]
+		isControlPlaneWithoutNodes := p.Hosted || p.isControlPlane() && len(existing) == 0
+		isDeletedOrRefused := p.How == rollout.Deleted || p.Rolls == rollout.Refused
+		if isControlPlaneWithoutNodes || isDeletedOrRefused {
 			continue
 		}
 
-		addition := forecast.Addition{Like: np.nodes[p], Autoscaled: p.autoscalingLimit() > len(np.nodes[p])}
+		addition := forecast.Addition{Like: existing, Autoscaled: p.autoscalingLimit() > len(existing)}
 		if !replaced.Has(p) {
-			addition.Count = p.addedMachines(len(addition.Like))
+			addition.Count = p.addedMachines(len(existing))
 		}
 		if addition.Count > 0 || addition.Autoscaled {
 			addition.Edit = np.nodeEdit(p)
@@ -80,6 +82,7 @@ func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []fo
 	return additions
 }
 
+// nodesOfOtherPools returns the worker Nodes that belong to none of the pools in the input.
 func (np *nodePredictor) nodesOfOtherPools(c *workloadcluster.Cluster) []*node {
 	described := sets.New[*node]()
 	for _, nodes := range np.nodes {
@@ -99,12 +102,13 @@ func (p *pool) size() poolspec.Size {
 func (p *pool) autoscalingLimit() int {
 	const unlimited = math.MaxInt32
 	size := p.size()
-	knownMaximum := max(p.Most, size.AutoscalerMaximum()) // from the verdict, or from the manifest
+	maximumInVerdict, maximumInManifest := p.Most, size.AutoscalerMaximum() // 0 if unknown
+	knownMaximum := max(maximumInVerdict, maximumInManifest)
 	replicasUnreadable := size.Replicas.Exists() && poolspec.Number(size.Replicas) == nil
 	switch {
-	case knownMaximum > 0, size.HasLimits():
+	case knownMaximum > 0, size.HasLimits(): // it has a min-size or max-size annotation
 		return knownMaximum
-	case replicasUnreadable, size.Autoscaled():
+	case replicasUnreadable, size.Autoscaled(): // something else sets the replicas, with no known limit
 		return unlimited
 	}
 	return 0

@@ -7,8 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// A pool can shrink while only one of a chart and its values has arrived (see chart_order.go). If a
-// commit renames the value "replicas" to "size", the new chart with the old values may render replicas: 0.
+// A chart and its values can reach the cluster at different times, which is a partial sync. If a commit
+// renames the value "replicas" to "size", the new chart with the old values may render replicas: 0. The pool
+// then shrinks, although it keeps its size in the head, the state after the whole commit.
 
 // isSmallerThanHead reports whether the partial sync has a risky scale-down that the head does not intend.
 func (partial partialSyncVerdict) isSmallerThanHead(mgmt management.Cluster, sizes *size.Reader, inHead map[verdict.Key]verdict.Pool) bool {
@@ -18,11 +19,14 @@ func (partial partialSyncVerdict) isSmallerThanHead(mgmt management.Cluster, siz
 
 	head, hasVerdict := inHead[verdict.KeyOf(partial.pool.Rollout)]
 	if !hasVerdict {
-		return len(mgmt.OutcomeOfPool(partial.pool.Rollout).Desired) > 0 // The head keeps the pool as it is.
+		headKeepsPool := len(mgmt.OutcomeOfPool(partial.pool.Rollout).Desired) > 0
+		return headKeepsPool
 	}
 	if _, intended := sizes.ScaleDown(head.Rollout); intended != nil {
-		return *partial.scaleDown.ScaleDown.To < *intended.ScaleDown.To
+		partialSize, headSize := *partial.scaleDown.ScaleDown.To, *intended.ScaleDown.To
+		return partialSize < headSize
 	}
+	// The size does not matter if the head deletes the pool anyway, or is refused.
 	return size.IsScalable(head.Rollout)
 }
 
@@ -44,9 +48,10 @@ func withPartialSyncScaleDowns(smaller []partialSyncVerdict, pools []verdict.Poo
 			pools = append(pools, head)
 		}
 		if !size.IsScalable(head.Rollout) {
-			continue // another partial sync may delete the pool
+			continue // another partial sync may have marked the pool as deleted since
 		}
 
+		// head holds a pointer to the verdict, so these writes reach pools.
 		head.ScaledDown = max(head.ScaledDown, partial.pool.ScaledDown)
 		if partial.pool.GatedScaleDown != nil {
 			gateScaleDown(head, *partial.pool.GatedScaleDown)
@@ -54,7 +59,7 @@ func withPartialSyncScaleDowns(smaller []partialSyncVerdict, pools []verdict.Poo
 
 		warning := partial.scaleDown.Warning
 		warning.Message = partial.reason().String() + "; in that state, " + warning.Message
-		warning.Statement = ""
+		warning.Statement = "" // Reports may show this short form instead, which lacks the partial sync.
 		warning.Fix = &model.Fix{Description: partial.advice}
 		warnings.Findings = append(warnings.Findings, warning)
 	}

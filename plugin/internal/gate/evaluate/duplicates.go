@@ -24,6 +24,7 @@ import (
 //
 // This file drops the verdicts and findings that both give, so that a report prints and counts them once.
 
+// mgmtVerdicts are the verdicts of one scope. plan says what the sync does to each of its objects.
 type mgmtVerdicts struct {
 	Verdicts
 	plan *pipeline.Scope
@@ -98,24 +99,31 @@ func withoutDuplicates[T any](own, others []T, statementOf func(T) statement, is
 func isSameObject(s, other *pipeline.Scope, ref model.Reference) bool {
 	own := s.Outcome(ref)
 	theirs := other.Outcome(ref)
-	switch {
-	case own == nil, theirs == nil, syncplan.LastManifest(own) == nil, syncplan.LastManifest(theirs) == nil:
+	if own == nil || theirs == nil {
 		return false
-	case syncplan.LastManifest(own).Origin.File != syncplan.LastManifest(theirs).Origin.File:
-		return false
-	case managesItself(s, own.Target): // the other scope must be the local cluster of the same folder
-		return theirs.Target == target.Key{Folder: own.Target.Folder}
-	case own.Target.Folder != "", own.Target.Destination != theirs.Target.Destination:
-		return false // It is known to be in another cluster.
 	}
-	// The object belongs to no cluster folder, so it is the other's if both change in the same way.
-	if own.Action != theirs.Action {
+	ownManifest, theirManifest := syncplan.LastManifest(own), syncplan.LastManifest(theirs)
+	isFromSameFile := ownManifest != nil && theirManifest != nil && ownManifest.Origin.File == theirManifest.Origin.File
+	if !isFromSameFile {
+		return false
+	}
+
+	// The first situation: the cluster manages itself.
+	if managesItself(s, own.Target) {
+		localClusterOfFolder := target.Key{Folder: own.Target.Folder}
+		return theirs.Target == localClusterOfFolder
+	}
+
+	// The second: the object belongs to no cluster folder, so it is the other's if both change in the same way.
+	isKnownToBeElsewhere := own.Target.Folder != "" || own.Target.Destination != theirs.Target.Destination
+	if isKnownToBeElsewhere || own.Action != theirs.Action {
 		return false
 	}
 	return slices.EqualFunc(own.Desired, theirs.Desired, manifest.Equal) && slices.EqualFunc(own.Old, theirs.Old, manifest.Equal)
 }
 
-// kubeConfigPrefix starts the destination of a Flux unit that applies to a remote cluster.
+// kubeConfigPrefix starts the destination of a Flux unit that applies to a remote cluster, as in
+// "kubeConfig default/shop-kubeconfig". The Folder of that cluster's scope contains the destination.
 const kubeConfigPrefix = "kubeConfig "
 
 // managesItself reports whether a target is a Cluster that gets its own manifests, as after

@@ -11,17 +11,20 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/snapshot"
 )
 
-// prepare brings the base and the desired state into the form in which the controllers see them.
+// prepare brings the base and the desired state into the form in which the controllers see them. It also
+// collects what the input fails to show. plan has the objects of one management cluster.
 func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
 	// The input may be a file that the snapshot command saved, which holds only a part of each object.
+	// Open makes assumptions about the rest. It lists them in NotEvaluated, and the unsafe ones in Unproven.
 	opened, err := snapshot.Open(plan.Desired, plan.Base)
 	if err != nil {
 		return mgmtInput{}, err
 	}
+	baseIsComplete := change.BaseIsComplete() && len(blockingReadFailures(plan.Desired, plan.Base, options.MachineKinds)) == 0
 	mgmt := management.Cluster{
 		Desired:         opened.Objects,
 		Base:            opened.Base,
-		BaseIsComplete:  change.BaseIsComplete() && len(blockingReadFailures(plan.Desired, plan.Base, options.MachineKinds)) == 0,
+		BaseIsComplete:  baseIsComplete,
 		SyncPlan:        plan,
 		Change:          change,
 		Selects:         options.Selects,
@@ -32,24 +35,27 @@ func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options 
 
 	// Unlike a git revision, loose files may lack pools of the base, or have variables where it has real names.
 	if !change.ComparesRevisions() && mgmt.Base != nil {
-		named, unnamed := withoutUnresolvedNames(mgmt.Desired, mgmt.Base)
-		mgmt.Desired = named
-		missing.blocking = append(missing.blocking, unnamed.blocking...)
-		missing.notes = unnamed.notes
+		resolved, unresolved := withoutUnresolvedNames(mgmt.Desired, mgmt.Base) // such as ${CLUSTER_NAME}
+		mgmt.Desired = resolved
+		missing.blocking = append(missing.blocking, unresolved.blocking...)
+		missing.notes = unresolved.notes
 		missing.onlyInBase = onlyInBase(mgmt)
 	}
-	if options.Limits.Active() {
+	if gateIsOn := options.Limits.Active(); gateIsOn {
 		missing.report.Merge(model.Result{Findings: lists.Map(missing.onlyInBase, delivery.OnlyInBase)})
 	}
 
 	// A default that only one state spells out is no change, so both get the API server's defaults.
+	// Store returns the objects as that server would store them.
 	stored, err := options.Store(apiServerChange(mgmt, kapp))
 	if err != nil {
 		return mgmtInput{}, err
 	}
-	mgmt.Written = mgmt.Desired
+	mgmt.Written = mgmt.Desired // as the user wrote it
 	mgmt.Desired = stored.Desired
 	mgmt.Base = stored.Base
+
+	// The assumptions about a saved snapshot are noted only for the objects that the report covers.
 	assumed := mgmt.OnlyReported(model.Result{NotEvaluated: opened.NotEvaluated}, mgmt.Desired)
 	missing.notes = append(missing.notes, assumed.NotEvaluated...)
 
@@ -72,12 +78,14 @@ type missingInput struct {
 	blocking []model.Problem
 	// notes describe those, and the assumptions that a gate accepts.
 	notes []model.NotEvaluated
-	// onlyInBase are the pools that are assumed to stay.
+	// onlyInBase are the pools that the given files lack. They are assumed to stay, and not to be deleted.
 	onlyInBase []*model.Object
 	// report has the findings about those pools, and about variables without a value.
 	report model.Result
 }
 
+// apiServerChange describes the writes that the API server gets. Carvel's kapp may create an edited template
+// under a new name, which is then no update of the old one.
 func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 	return apiserver.Change{
 		Desired:        mgmt.Desired,

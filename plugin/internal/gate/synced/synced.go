@@ -19,19 +19,20 @@ func (f *Follower) Check(in Input) (Answer, error) {
 	g := newGraph(in.Snapshot)
 	f.recordLaterRevisions(g.appliers)
 	chain := g.deliveryChain(in.Objects...)
-	if len(chain) == 0 && in.Scope != WantedPoolMissing || len(g.appliers) == 0 {
-		return Answer{}, ErrNotDelivered
-	}
 
 	// If a wanted pool does not exist yet, it is unknown which applier will bring it.
 	searched := chain
 	if in.Scope == WantedPoolMissing {
 		searched = g.appliers
 	}
+	if len(g.appliers) == 0 || len(searched) == 0 {
+		return Answer{}, ErrNotDelivered
+	}
+
 	c := newCheck(f, in, g, searched)
 	if len(c.appliersWithCommit) == 0 {
 		if len(chain) == 0 {
-			chain = g.appliers
+			return c.answerWithoutCommit(g.appliers), nil
 		}
 		return c.answerWithoutCommit(chain), nil
 	}
@@ -41,8 +42,13 @@ func (f *Follower) Check(in Input) (Answer, error) {
 	for _, a := range chain {
 		worst = worseOf(worst, c.checkInChain(a))
 	}
+	if in.Scope == AllPoolsExist {
+		return worst, nil
+	}
+
+	// Another applier may still bring a new pool.
 	for _, a := range g.appliers {
-		if in.Scope != AllPoolsExist && !slices.Contains(chain, a) {
+		if !slices.Contains(chain, a) {
 			worst = worseOf(worst, c.checkOutsideChain(a))
 		}
 	}
@@ -174,8 +180,10 @@ func (f *Follower) recordLaterRevisions(appliers []*applier) {
 				}
 			}
 			// Once a branch has had the commit, every other revision of it is a later one.
+			isFluxSourceOnBranch := s.object.Name != "" && !s.pinned
 			switch {
-			case s.object.Name == "" || s.pinned: // no Flux source, or no branch
+			case !isFluxSourceOnBranch:
+				continue
 			case f.Commit.matches(s.latestRevision):
 				f.sourcesAtCommit[s.object] = true
 			case f.sourcesAtCommit[s.object]:
@@ -183,7 +191,7 @@ func (f *Follower) recordLaterRevisions(appliers []*applier) {
 			}
 		}
 	}
-	delete(f.laterIDs, "")
+	delete(f.laterIDs, "") // from revisions without a commit ID
 }
 
 func (f *Follower) relate(revision string) Relation {
@@ -197,7 +205,8 @@ func (f *Follower) relate(revision string) Relation {
 	}
 }
 
-// hasApplied reports whether the commit, or one after it, was applied from a source.
+// hasApplied reports whether the commit, or one after it, was applied from a source. The local clone is asked
+// only about the latest revision. The older ones count by their IDs alone.
 func (f *Follower) hasApplied(s source) bool {
 	if len(s.applied) > 0 && f.relate(s.applied[0]) == Contains {
 		return true

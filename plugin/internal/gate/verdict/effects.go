@@ -37,6 +37,7 @@ func decidingEdits(effects []wording.Effect) []rollout.Cause {
 	return nil
 }
 
+// toCause converts between two types for one edited field: that of a NodePool's effect, and that of Because.
 func toCause(e wording.Edit) rollout.Cause {
 	return rollout.Cause{Path: e.Path, From: e.From, To: e.To, Position: e.Position}
 }
@@ -48,23 +49,28 @@ func toEdit(c rollout.Cause) wording.Edit {
 // recordReason adds an effect for a later correction of the verdict. A reason that overrides the earlier ones
 // comes first, and decides. An Additional one, such as an upgrade of the operator, comes last, and decides
 // only if the pool would not roll otherwise.
-func (p Pool) recordReason(revision Revision) {
+func (p Pool) recordReason(correction Revision) {
 	nodePool := p.nodePool
-	added := wording.Effect{Text: revision.Reason.String(), Edits: lists.Map(revision.Edits, toEdit), IsCause: !revision.Additional || p.Rolls == rollout.No}
+	overrides := !correction.Additional
+	added := wording.Effect{
+		Text:    correction.Reason.String(),
+		Edits:   lists.Map(correction.Edits, toEdit),
+		IsCause: overrides || p.Rolls == rollout.No,
+	}
 	effects := slices.Clone(nodePool.Effects)
 	if added.IsCause {
-		nodePool.Cause, nodePool.CauseKey = revision.Reason.String(), revision.Reason.Key()
+		nodePool.Cause, nodePool.CauseKey = correction.Reason.String(), correction.Reason.Key()
 		for i := range effects {
 			effects[i].IsCause = false
 		}
 	}
 
-	if revision.Additional {
-		effects = append(effects, added)
-		nodePool.Forecast = nil // it was computed without this reason
-	} else {
+	if overrides {
 		effects = slices.Insert(effects, 0, added)
 		nodePool.Field = "" // it was the field of the overridden cause
+	} else {
+		effects = append(effects, added)
+		nodePool.Forecast = nil // it was computed without this reason
 	}
 	nodePool.Effects = effects
 	nodePool.Reasons = lists.Map(effects, wording.Effect.String)
@@ -88,8 +94,8 @@ func (p Pool) Locate(locate func(*rollout.Rollout) []rollout.Cause) {
 	p.Because = decidingEdits(effects)
 }
 
-// RewriteReasons writes those sentences of a NodePool again that show values. A report calls it once it
-// has hidden the secrets among the values.
+// RewriteReasons updates Reasons and Cause after a report has hidden the secret values in Effects. Only the
+// sentences that quote edited values need that.
 func RewriteReasons(nodePool *predict.Change) {
 	for i, e := range effectsOf(*nodePool) {
 		if !e.ListsEdits {

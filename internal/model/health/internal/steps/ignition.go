@@ -17,13 +17,14 @@ import (
 // step also needs an instance that waits for its Node.
 func ignitionStep(in *Input, earlier UnmetList) UnmetList {
 	c := in.Tree.Pool.Condition("ReachedIgnitionEndpoint")
+	reportsNotReached := c.False() && c.Reason == "ignitionNotReached" && c.HasTime()
 	switch {
-	case !c.False(), c.Reason != "ignitionNotReached", !c.HasTime():
+	case !reportsNotReached:
 		return nil
 	case c.ObservedGeneration < in.Tree.Pool.Generation(), in.Tree.Paused, in.Tree.WantsNoMachines:
 		return nil // the condition is outdated, or no machine should boot
 	case earlier.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == OperatorReconcile || unmet.Step == ServePayload }):
-		return nil // there is nothing to fetch
+		return nil // the operator or the ignition server is stuck, so there is nothing to fetch
 	}
 
 	booted, awaitsNode := oldestBootWithoutNode(in)
@@ -40,7 +41,11 @@ func ignitionStep(in *Input, earlier UnmetList) UnmetList {
 // started. The time is zero if it is not recorded.
 func oldestBootWithoutNode(in *Input) (started time.Time, awaitsNode bool) {
 	if len(in.Tree.Machines) == 0 {
-		return time.Time{}, !summaryLacksInstance(in) && !summaryHasNodes(in)
+		// The input has no Machines, so only the NodePool's own conditions can tell.
+		if poolReportsMissingInstance(in) {
+			return time.Time{}, false
+		}
+		return time.Time{}, !poolReportsNodes(in)
 	}
 
 	for _, m := range in.Tree.Machines {
@@ -67,9 +72,9 @@ func bootTime(m *tree.Object) time.Time {
 	return tree.Latest(m.CreatedAt, reported.Add(-reportingDelay))
 }
 
-// summaryLacksInstance reports whether the message or reason of AllMachinesReady shows a machine
+// poolReportsMissingInstance reports whether the message or reason of AllMachinesReady shows a machine
 // without an instance.
-func summaryLacksInstance(in *Input) bool {
+func poolReportsMissingInstance(in *Input) bool {
 	machines := in.Tree.Pool.Condition("AllMachinesReady")
 	if conditions.MessageQuotes(machines, "InfrastructureReady") {
 		return true
@@ -79,7 +84,7 @@ func summaryLacksInstance(in *Input) bool {
 	return machines.False() && !onlyLacksNode
 }
 
-func summaryHasNodes(in *Input) bool {
+func poolReportsNodes(in *Input) bool {
 	if in.Tree.HasAvailableMachines() {
 		return true
 	}
@@ -102,12 +107,12 @@ func blameIgnition(found UnmetList) UnmetList {
 	if i < 0 {
 		return found
 	}
-	booted := found[i].Since.Add(clockSkew)
+	nodeAwaitedSince := found[i].Since.Add(clockSkew)
 
 	blamed := slices.Clone(found)
 	for j, unmet := range blamed {
-		precedesNode := unmet.Step == ServePayload || unmet.Step == FetchIgnition
-		if precedesNode && unmet.Since.Before(booted) {
+		isIgnitionStep := unmet.Step == ServePayload || unmet.Step == FetchIgnition
+		if isIgnitionStep && unmet.Since.Before(nodeAwaitedSince) {
 			blamed[j].State = Overdue
 		}
 	}
@@ -115,8 +120,6 @@ func blameIgnition(found UnmetList) UnmetList {
 }
 
 func isNodeOverdueWithoutReason(unmet Unmet) bool {
-	if unmet.SpecialCase != NodeNeverJoined || unmet.PoolEffect == BlocksNothing {
-		return false
-	}
-	return unmet.IsOverdue() && len(unmet.Causes) == 0
+	poolAwaitsNode := unmet.SpecialCase == NodeNeverJoined && unmet.PoolEffect != BlocksNothing
+	return poolAwaitsNode && unmet.IsOverdue() && len(unmet.Causes) == 0
 }

@@ -12,7 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// This file recognizes causes that need more specific text and advice than the default for their step.
+// A pool that is not healthy has an unmet step, such as creating an instance or draining a Node. A chain of
+// conditions leads from there to the root cause, and each chain.Link is one condition of one object. This file
+// recognizes causes that need more specific text and advice than the default for their step.
 
 // refineStepByCause narrows a general step, such as "too few machines are ready", if its root cause shows
 // more. In v1beta1, a pool copies the reason of a Machine, as in "InstanceProvisionFailed @ Machine/m".
@@ -48,7 +50,8 @@ func repairNetwork(t *tree.Tree) string {
 	return "install the network plugin (CNI), or find out why its pod does not run on the Node; in the workload cluster: kubectl get pods -A -o wide" + nodePlaceholder
 }
 
-// lacksAgent reports whether the Agent provider finds no host. A summary has the reason in its message.
+// lacksAgent reports whether the Agent provider finds no host. It searches the message too, because a pool's
+// condition quotes the reasons of its Machines there.
 func lacksAgent(unmet steps.Unmet) bool {
 	return strings.Contains(unmet.RootCause().Text(), "NoSuitableAgents")
 }
@@ -68,10 +71,11 @@ func neverRetried(t *tree.Tree, unmet steps.Unmet) bool {
 	return provider.IsTerminalReason(t.InstanceReference(unmet.Object).Kind, reason)
 }
 
-// repeatsInstanceFailure reports whether the cause is a pool's summary with a provider's failure
-// reason. In v1beta1 only that reason shows the step.
+// repeatsInstanceFailure reports whether the cause is a condition of the pool that only copies the failure of a
+// Machine's instance.
 func repeatsInstanceFailure(t *tree.Tree, unmet steps.Unmet, link chain.Link) bool {
-	if !t.IsPoolLevel(unmet.Object) || link.Object != unmet.Object.Object {
+	causeIsOnPoolItself := t.IsPoolLevel(unmet.Object) && link.Object == unmet.Object.Object
+	if !causeIsOnPoolItself {
 		return false
 	}
 
@@ -110,14 +114,14 @@ func apiServerNeverAnswered(t *tree.Tree, unmet steps.Unmet) bool {
 	if lacksNodesByPoolStatus(t, unmet) {
 		return slices.ContainsFunc(t.Pool.AbnormalConditions(), conditions.AwaitsInitialization)
 	}
-	hasMachines := tree.KnownGreater(t.Counts.Total, new(0))
+	statusCountsMachines := t.Counts.Total != nil && *t.Counts.Total > 0
 	blamedCondition := t.Pool.Condition(unmet.RootCause().Type)
-	return hasMachines && conditions.AwaitsInitialization(blamedCondition)
+	return statusCountsMachines && conditions.AwaitsInitialization(blamedCondition)
 }
 
-// lacksNodesByPoolStatus reports whether only the pool's own status shows that machines which exist are not ready.
+// lacksNodesByPoolStatus reports whether the pool's status shows unready machines, and nothing shows why.
 func lacksNodesByPoolStatus(t *tree.Tree, unmet steps.Unmet) bool {
-	if len(t.Machines) > 0 || len(unmet.Causes) > 0 {
+	if hasBetterEvidence := len(t.Machines) > 0 || len(unmet.Causes) > 0; hasBetterEvidence {
 		return false
 	}
 	if unmet.Step == steps.ReachDesiredReplicas {
