@@ -28,11 +28,12 @@ func (in *Input) nodeMachines() []*flow.Node {
 	return in.cachedNodeMachines
 }
 
-// findNodeMachines selects the machines that get the bootstrap payload. That leaves out a gateway
+// findNodeMachines selects the machines that get var.bootstrap_data. That leaves out a gateway
 // beside the Nodes, and includes a first Node that is declared apart from the others.
 func (in *Input) findNodeMachines() []*flow.Node {
-	countedByReplicas := lists.Filter(in.poolResources(), func(n *flow.Node) bool { return !isScalingGroup(n) })
-	if len(in.poolResources()) == 0 && in.mayScaleOtherResources() {
+	groupsAndCounted := in.poolResources() // scaling groups, and machines whose count depends on var.replicas
+	countedByReplicas := lists.Filter(groupsAndCounted, func(n *flow.Node) bool { return !isScalingGroup(n) })
+	if len(groupsAndCounted) == 0 && in.mayScaleOtherResources() {
 		return nil
 	}
 
@@ -41,13 +42,15 @@ func (in *Input) findNodeMachines() []*flow.Node {
 		if n.Kind() != provider.Machine {
 			continue
 		}
-		payload := in.delivery(in.allInputsFlow(), n, contract.BootstrapData)
-		mayGetPayload := payload.Certainty != flow.No || deliversOldValue(payload)
-		if payload.Certainty == flow.Yes || (mayGetPayload && slices.Contains(countedByReplicas, n)) {
+		// A machine that may get the data, or gets an outdated copy, needs its count as a second sign.
+		delivery := in.delivery(in.allInputsFlow(), n, contract.BootstrapData)
+		getsData := delivery.Certainty == flow.Yes
+		mayGetData := delivery.Certainty != flow.No || deliversOldValue(delivery)
+		if getsData || (mayGetData && slices.Contains(countedByReplicas, n)) {
 			joining = append(joining, n)
 		}
 	}
-	if len(joining) == 0 && !slices.ContainsFunc(in.poolResources(), isScalingGroup) {
+	if len(joining) == 0 && !slices.ContainsFunc(groupsAndCounted, isScalingGroup) {
 		return countedByReplicas // No machine gets the bootstrap data, so their count is the only sign.
 	}
 	return joining
@@ -68,7 +71,8 @@ func (in *Input) mayScaleOtherResources() bool {
 	})
 }
 
-// activeGroupsAndMachines returns the scaling groups and the single machines that provide Nodes in a scenario.
+// activeGroupsAndMachines returns the scaling groups and the single machines that provide Nodes in a
+// scenario, which is one evaluation of the module with sample inputs.
 func (in *Input) activeGroupsAndMachines(s *scenario) (groups, machines []*flow.Node) {
 	hasInstances := func(n *flow.Node) bool { return len(s.instancesOf(n)) > 0 }
 	groups = lists.Filter(in.poolResources(), isScalingGroup)
@@ -101,7 +105,7 @@ func (in *Input) machineCount(s *scenario) (count int, known bool) {
 	}
 
 	count = len(s.instancesOf(machines...))
-	// Machines that even the typical pool lacks are an option that users must switch on.
+	// If the scenario with typical inputs has no machines either, they are an option that is off by default.
 	isSwitchedOff := count == 0 && len(in.scenarios().typicalPool.instancesOf(machines...)) == 0
 	return count, !isSwitchedOff
 }

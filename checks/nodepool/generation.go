@@ -5,8 +5,13 @@ import "slices"
 // Generation identifies a design of the HyperShift operator's rollout logic.
 type Generation string
 
-// Generation A rolls nodes on any change of the payload's hash. B adds a second hash, the rollout hash,
-// and rolls only when that changes. C also records the rollout's target on the workload.
+// The generations differ in which changes of the payload, the nodes' ignition configuration, roll the nodes.
+// Each leaves its own traces:
+//
+//	   rolls on              traces
+//	A  any change            none of those below
+//	B  changes by the user   a hash of the user's part in the NodePool's annotations; ConfigUpdatePending
+//	C  changes by the user   those of B, and the rollout's target hash on the MachineDeployment or MachineSet
 const (
 	GenerationA           Generation = "A"
 	GenerationB           Generation = "B"
@@ -50,7 +55,7 @@ func (o Operator) possibleGenerations() []Generation {
 	return []Generation{GenerationA, GenerationB, GenerationC}
 }
 
-// DualHash reports whether only generations with two hashes are possible.
+// DualHash reports whether the operator is certainly B or C, which hash the user's part of the payload separately.
 func (o Operator) DualHash() bool {
 	p := o.possibleGenerations()
 	return len(p) > 0 && !slices.Contains(p, GenerationA)
@@ -64,21 +69,22 @@ func (p *Pool) JudgeOperator() Operator {
 	if g := p.Params.Generation; g != "" {
 		return Operator{g, "given with --operator-generation"}
 	}
-	if p.Object.Rendered() {
+	if isPlainManifest := p.Object.Rendered(); isPlainManifest {
 		return Operator{GenerationUnknown, "a manifest without status does not identify the operator"}
 	}
 	if pendingConditionIsStale(p) {
 		return Operator{GenerationA, "ConfigUpdatePending has an older observedGeneration than UpdatingConfig, so the operator no longer writes it"}
 	}
-	if p.Workload != nil && p.Workload.Target != "" {
+	if deployment := p.Workload; deployment != nil && deployment.Target != "" {
 		return Operator{GenerationC, p.WorkloadName() + " records its rollout target"}
 	}
 	return detectOperatorFromPool(p)
 }
 
 func detectOperatorFromPool(p *Pool) Operator {
-	keys := p.rolloutKeys()
-	for _, key := range []string{keys.Baseline, keys.InProgress} {
+	// These annotations hold the hashes of the last completed rollout and of the running one.
+	annotations := p.rolloutKeys()
+	for _, key := range []string{annotations.Baseline, annotations.InProgress} {
 		if v, _ := p.Object.Annotation(key); v != "" {
 			return Operator{GenerationBC, "annotation " + key + " is set, and no rollout target was found on " + p.WorkloadName()}
 		}
@@ -88,9 +94,10 @@ func detectOperatorFromPool(p *Pool) Operator {
 		return Operator{GenerationBC, "condition ConfigUpdatePending is set, and no rollout target was found on " + p.WorkloadName()}
 	}
 
-	_, updating := p.Conditions.Get(UpdatingConfig)
-	reconciled := updating && p.wasReconciled()
-	if reconciled && p.stepOfLastFailure().ReportsUpdates() {
+	// The lack of traces proves generation A only if the reconcile gets far enough to write them.
+	_, hasUpdatingConfig := p.Conditions.Get(UpdatingConfig)
+	wouldHaveLeftTraces := hasUpdatingConfig && p.wasReconciled() && p.stepOfLastFailure().ReportsUpdates()
+	if wouldHaveLeftTraces {
 		return Operator{GenerationA, "the pool is reconciled, but has neither the annotation nodePoolCurrentRolloutConfig nor the condition ConfigUpdatePending"}
 	}
 	return Operator{GenerationUnknown, "no annotation or condition identifies the operator"}

@@ -8,14 +8,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
-// hashNotes returns remarks for the report on what the pool's hashes show without any Secret:
+// hashNotes tells the user whether a rollout changes only the release, or the machine configuration too.
+// It needs no Secret, only the hashes of two ignition payloads: the completed one, which the old nodes
+// have, and the deployed one, which new machines get. The operator computes them as:
 //
-//	payload hash = FNV(machine configuration + suffix)
+//	hash = FNV(machine configuration + suffix)
 //
-// The suffix has the release and values from the HostedCluster, so it is known. FNV can be run backwards,
-// so Suffix.Config strips it, and leaves the hash of the machine configuration. If that is the same for
-// the old nodes' payload (completed) and the MachineDeployment's (deployed), only the release changes.
-// Operator builds differ in the suffix: each payload.Variant is one known formula for it, the latest first.
+// The suffix is known, since it consists of the release and values from the HostedCluster. FNV can be run
+// backwards to strip it, which leaves the hash of the machine configuration alone.
+//
+// Operator builds differ in how they form the suffix, so each known formula is tried.
 func hashNotes(p *Pool) []string {
 	if p.HostedCluster == nil || p.isDeletingOrUnsupported() {
 		return nil
@@ -26,22 +28,23 @@ func hashNotes(p *Pool) []string {
 		return nil
 	}
 
-	variants := p.Formulas(p.Versions.Completed.Value)
-	if len(variants) == 0 {
+	formulas := p.Formulas(p.Versions.Completed.Value)
+	if len(formulas) == 0 {
 		return nil
 	}
+	latestFormula := formulas[0]
 
 	var out []string
-	formulaConfirmed := p.completedHashesAgree(completed, variants)
+	formulaConfirmed := p.completedHashesAgree(completed, formulas)
 	if formulaConfirmed {
 		out = append(out, "the two hashes that the NodePool records for its last completed rollout fit the current pull secret, trust bundle and cluster configuration")
 	}
-	out = append(out, p.deployedNote(completed, variants, formulaConfirmed)...)
-	return append(out, p.otherReleaseNotes(completed, variants[0].Suffix)...)
+	out = append(out, p.deployedNote(completed, formulas, formulaConfirmed)...)
+	return append(out, p.otherReleaseNotes(completed, latestFormula.Suffix)...)
 }
 
 // Formulas returns the possible hash suffixes for a release and the HostedCluster's current
-// configuration. It returns nil if the pool's hash scheme is not known.
+// configuration, that of the latest operator first. It returns nil if the pool's hash scheme is not known.
 func (p *Pool) Formulas(version string) []payload.Variant {
 	if p.hashesTrustBundleContents() {
 		return nil
@@ -64,27 +67,28 @@ func (p *Pool) Formulas(version string) []payload.Variant {
 	return variants
 }
 
-// completedHashesAgree reports whether the completed hashes with and without version come from the same
-// machine configuration. If so, the formula is the operator's and its inputs have not changed since.
-func (p *Pool) completedHashesAgree(full payload.Hash, variants []payload.Variant) bool {
-	withoutVersion, ok := payload.ParseHash(p.Hashes.CompletedConfig.Value)
-	return ok && slices.ContainsFunc(variants, func(v payload.Variant) bool {
-		return v.Suffix.Config(full) == v.Suffix.ConfigOfWithoutVersion(withoutVersion)
+// completedHashesAgree tests the formulas. A NodePool records two hashes of its completed payload, with and
+// without the release. If stripping their suffixes leaves the same hash, a formula is the operator's, and
+// the HostedCluster's values have not changed since.
+func (p *Pool) completedHashesAgree(withRelease payload.Hash, formulas []payload.Variant) bool {
+	withoutRelease, ok := payload.ParseHash(p.Hashes.CompletedConfig.Value)
+	return ok && slices.ContainsFunc(formulas, func(f payload.Variant) bool {
+		return f.Suffix.Config(withRelease) == f.Suffix.ConfigOfWithoutVersion(withoutRelease)
 	})
 }
 
 // deployedNote says whether the deployed and the completed payload have the same machine configuration.
 // A match is good evidence by itself. A mismatch counts only if the formula is confirmed.
-func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, formulaConfirmed bool) []string {
+func (p *Pool) deployedNote(completed payload.Hash, formulas []payload.Variant, formulaConfirmed bool) []string {
 	deployed, ok := payload.ParseHash(p.Hashes.Deployed.Value)
 	differs := ok && deployed != completed
 	if !differs || !p.Versions.Deployed.Set() {
 		return nil
 	}
 
-	deployedVariants := p.Formulas(p.Versions.Deployed.Value)
-	for i := range min(len(variants), len(deployedVariants)) {
-		if payload.SameConfig(completed, variants[i].Suffix, deployed, deployedVariants[i].Suffix) {
+	deployedFormulas := p.Formulas(p.Versions.Deployed.Value) // the same formulas, for the other release
+	for i := range min(len(formulas), len(deployedFormulas)) {
+		if payload.SameConfig(completed, formulas[i].Suffix, deployed, deployedFormulas[i].Suffix) {
 			return []string{fmt.Sprintf("the deployed and completed hashes are consistent with the same machine configuration; only the release differs (%s and %s)",
 				p.Versions.Deployed.Value, p.Versions.Completed.Value)}
 		}
@@ -96,16 +100,18 @@ func (p *Pool) deployedNote(completed payload.Hash, variants []payload.Variant, 
 	return []string{"the hashes of deployed and completed payload are not consistent with the same machine and cluster configuration"}
 }
 
-// otherReleaseNotes names the token Secrets whose hash is that of the completed machine configuration
-// in the requested or deployed release.
+// otherReleaseNotes explains further token Secrets, which are named after their payload's hash. It predicts
+// the hash of the completed machine configuration in the requested and the deployed release, and names
+// the Secrets that match.
 func (p *Pool) otherReleaseNotes(completed payload.Hash, completedSuffix payload.Suffix) []string {
 	releaseByHash := map[string]string{}
 	for _, version := range []string{p.Versions.Requested.Value, p.Versions.Deployed.Value} {
 		if version == "" || version == completedSuffix.Version {
 			continue
 		}
-		if variants := p.Formulas(version); len(variants) > 0 {
-			releaseByHash[payload.Predict(completed, completedSuffix, variants[0].Suffix).String()] = version
+		if formulas := p.Formulas(version); len(formulas) > 0 {
+			predicted := payload.Predict(completed, completedSuffix, formulas[0].Suffix)
+			releaseByHash[predicted.String()] = version
 		}
 	}
 

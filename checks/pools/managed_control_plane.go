@@ -17,7 +17,9 @@ func (p *Pool) isManagedControlPlane() bool {
 	if !kind.HasMachines() {
 		return true
 	}
-	return !kind.Described() && p.Rollout.Desired == nil // a provider that this tool has no rules for, without replicas
+	// For a provider that this tool does not know, the only sign is that the spec has no replicas.
+	isUnknownProvider := !kind.Described()
+	return isUnknownProvider && p.Rollout.Desired == nil
 }
 
 // compareManagedControlPlane compares the running and the desired version of a control plane that has
@@ -30,18 +32,23 @@ func (p *Pool) compareManagedControlPlane() {
 		return
 	}
 
+	// The version is all there is to compare: no Machine can be missing from the input, and none has to be
+	// replaced before an update counts as started.
 	p.comparison.countedAllOutdated = true
-	p.comparison.rolloutStarted = true
 	p.comparison.sawAllMachineObjects = true
+	p.comparison.rolloutStarted = true
+
 	running := version.ParseOrZero(p.comparison.managedPlaneVersion)
 	wanted := version.ParseOrZero(p.Versions.Wanted)
 	unreadable := running.IsZero() || wanted.IsZero()
 	if unreadable || p.runsWantedVersion() {
 		return
 	}
-	// A cloud may upgrade beyond the spec by itself. A control plane that runs as pods (it has
-	// replicas) is newer only if the spec was lowered.
-	if version.Older(running, wanted, version.CoreOnly) || poolspec.SizeOf(p.Object).Replicas.Exists() {
+
+	// A cloud may upgrade beyond the spec by itself, so a newer version there is no pending update. Pods
+	// run a newer version only if the spec was lowered.
+	runsAsPods := poolspec.SizeOf(p.Object).Replicas.Exists()
+	if runsAsPods || version.Older(running, wanted, version.CoreOnly) {
 		p.comparison.providerIsUpdating = true
 		p.addCauses(engine.Differences("spec.version", p.comparison.managedPlaneVersion, p.Versions.Wanted))
 	}
@@ -49,7 +56,8 @@ func (p *Pool) compareManagedControlPlane() {
 
 // runsWantedVersion also accepts any patch release of a spec that names only the minor version.
 func (p *Pool) runsWantedVersion() bool {
-	return sameCoreVersion(p.comparison.managedPlaneVersion, p.Versions.Wanted) || strings.HasPrefix(withVPrefix(p.comparison.managedPlaneVersion), withVPrefix(p.Versions.Wanted)+".")
+	running, wanted := p.comparison.managedPlaneVersion, p.Versions.Wanted
+	return sameCoreVersion(running, wanted) || strings.HasPrefix(withVPrefix(running), withVPrefix(wanted)+".")
 }
 
 func (p *Pool) providerVersionText() string {

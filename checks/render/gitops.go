@@ -81,28 +81,31 @@ func Objects(base, head Output, key VersionKey) []*Comparison {
 		if p.base == nil || p.head == nil {
 			continue
 		}
-		// A match by similar names is a guess, so it must not make an unversioned object need a
-		// version.
-		if p.base.identity == p.head.identity || key.path.In(p.base.root).Exists() {
+		// A match by similar names is a guess, so it counts only for an object that had a version.
+		hasSameName := p.base.identity == p.head.identity
+		if hasSameName || key.isSetIn(*p.base) {
 			out = append(out, compareObject(*p.base, *p.head, key))
 		}
 	}
 	return out
 }
 
+func (k VersionKey) isSetIn(doc Content) bool { return k.path.In(doc.root).Exists() }
+
 func compareObject(base, head Content, key VersionKey) *Comparison {
 	c := &Comparison{Base: key.sideOf(base), Head: key.sideOf(head), Object: head.Object, Where: head.Position}
 
-	beginsVersioning := c.Head.VersionErr == nil && !key.path.In(base.root).Exists()
+	beginsVersioning := c.Head.VersionErr == nil && !key.isSetIn(base)
 	if beginsVersioning {
 		c.Base = nil // the object gets its first version, so there is no earlier one to compare with
 		return c
 	}
 
-	// An unchanged object needs no version, so a change that only removes the version passes.
+	// An unchanged object needs no version. Giving both sides the same empty one lets it pass, even if
+	// the change removes its version.
 	unreadableOnBothSides := c.Base.VersionErr != nil && c.Head.VersionErr != nil
-	unversioned := unreadableOnBothSides || !key.path.In(head.root).Present()
-	if unversioned && c.Head.sameFingerprint(c.Base) {
+	headOmitsKey := !key.path.In(head.root).Present() // A key with a null value is not omitted.
+	if (unreadableOnBothSides || headOmitsKey) && c.Head.sameFingerprint(c.Base) {
 		for _, side := range c.sides() {
 			side.Version = Version{}
 			side.VersionErr = nil
@@ -122,7 +125,7 @@ var toolFields = Globs{
 
 // sideOf returns an object's version, and the part of the object whose change requires a new version.
 func (k VersionKey) sideOf(doc Content) *Side {
-	// For Kubernetes, empty labels and annotations are the same as none.
+	// Entries are the leaves of the document, so these two are empty maps. For Kubernetes, that is the same as none.
 	doc.Entries = slices.DeleteFunc(dropIgnored(doc.Entries, toolFields), func(e Entry) bool {
 		return e.Path == "/metadata/labels" || e.Path == "/metadata/annotations"
 	})

@@ -120,7 +120,7 @@ func (c *Comparison) againstPin() Verdict {
 			return MissingBump
 		}
 		if output == onlyCasesAdded {
-			return StalePin
+			return StalePin // A new set of inputs needs no new version, but the pin must record its output.
 		}
 	case bumped:
 		if output == outputDiffers || output == onlyCasesAdded {
@@ -133,18 +133,21 @@ func (c *Comparison) againstPin() Verdict {
 	return OK
 }
 
-// pinAcceptsWithoutBump reports whether the user has recorded exactly this output in the RenderPin, with a reason
-// under "unbumped" for keeping the version. The fingerprint of an older pin omits first lines such as
-// #cloud-config, so it is no consent to a change of those alone.
+// pinAcceptsWithoutBump reports whether the user has waived the new version: the RenderPin records exactly
+// this output, and gives a reason under "unbumped".
 func (c *Comparison) pinAcceptsWithoutBump() bool {
 	if c.Pinned == nil || c.Pinned.Unbumped == "" {
 		return false
 	}
 
 	pin := c.Pinned.Side()
-	if !c.HeadAgainst(pin).sameFingerprint(pin) {
+	pinnedPartOfHead := c.HeadAgainst(pin)
+	if !pinnedPartOfHead.sameFingerprint(pin) {
 		return false
 	}
+
+	// Older pins do not record first lines such as #cloud-config. If nothing else changes, such a pin still
+	// matches, although the user has never accepted this change.
 	return c.Pinned.coversFirstLines || !c.onlyFirstLinesDiffer()
 }
 
@@ -163,7 +166,7 @@ func (c *Comparison) Skipped() int64 {
 		return 0
 	}
 	if earlier.Version.Semantic != "" || c.Head.Version.Semantic != "" {
-		return 0
+		return 0 // Only plain numbers are expected to count up by one.
 	}
 	return max(0, c.Head.Version.Number-earlier.Version.Number-1)
 }
@@ -182,8 +185,8 @@ func (c *Comparison) versionErr() error {
 	return nil
 }
 
-// Unequal names the documents that are missing from some renders of the same inputs. Such renders, or bundles,
-// may differ only in their secrets.
+// Unequal is for bundles: several renders of the same inputs, which may differ only in their secrets. It
+// names the documents that some of them lack.
 func (c *Comparison) Unequal() []string {
 	var out []string
 	for _, side := range c.sides() {

@@ -28,7 +28,8 @@ var draftBypassable = []string{notStableID, pinDowngradeID, belowRunningID, unpi
 func unlessBypassed(r Rule) Rule {
 	check := r.Check
 	r.Check = func(c *Change, out *model.Sink) {
-		if c.Profile != DraftImpl || !c.bypassesVersionChecks() {
+		isBypassed := c.Profile == DraftImpl && c.bypassesVersionChecks()
+		if !isBypassed {
 			check(c, out)
 		}
 	}
@@ -45,16 +46,18 @@ func (c *Change) draftRequiresUnpin() bool {
 // pool, pinned or not, blocks setting or raising a pin. Removing a pin waits only for its own pool.
 func (c *Change) whyNotStableInDraft(p *Pool) string {
 	if p.isPinRemoved() {
-		if state := c.stability.poolReasons[p]; state != "" && !c.draftRequiresUnpin() {
-			return p.String() + " " + state
+		unfinishedWork := c.stability.poolReasons[p] // as in "is at v1.31.4 and has not reached v1.32.1 yet"
+		if unfinishedWork == "" || c.draftRequiresUnpin() {
+			return ""
 		}
-		return ""
+		return p.String() + " " + unfinishedWork
 	}
 
-	if reasons := c.whyNotStable(p); reasons != "" {
-		return reasons
+	if underProposal := c.whyNotStable(p); underProposal != "" {
+		return underProposal
 	}
-	return abbreviateReasons(c.stability.pinnedReasons)
+	rollingPinnedPools := c.stability.pinnedReasons // The proposal does not wait for these.
+	return abbreviateReasons(rollingPinnedPools)
 }
 
 // skipsControlPlaneSkew reports whether the preflight check ControlPlaneVersionSkew skips a pool
@@ -70,7 +73,7 @@ func (c *Change) pinComparisonMode() version.Mode {
 }
 
 // celForDraftProfile returns a rule's CEL expression for an admission policy that follows the draft, or
-// "" if the draft has no such rule. The expression lists the rule's messages.
+// "" if the draft has no such rule. The expression yields a list of violations, so [] means that it passes.
 func celForDraftProfile(m model.Meta) string {
 	expression := m.CEL
 	switch m.ID {

@@ -22,9 +22,10 @@ import (
 //	a ClusterClass                       Those with Clusters too.
 //	something that cannot be rendered    All that may concern machines.
 //
-// Before a unit is rendered, its Content tells which categories of objects its text mentions.
+// Until a unit is rendered, it is pending, and its Content tells which categories of objects its text mentions.
 func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	if c.hasUnclearEffect(units) {
+		// Only add-ons that an earlier run has shown to be irrelevant can be skipped.
 		return c.withoutUnusedAddOns(pendingUnits(units, mayConcernMachines))
 	}
 
@@ -70,8 +71,9 @@ func changesUnrenderedPart(u *target.Unit) bool {
 		if isUnchanged := u.OtherSide != nil && slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal); isUnchanged {
 			continue
 		}
-		// A part that the user excluded still counts if it is known to contain or patch objects.
-		if !gap.Excluded || len(u.ObjectsAtStake(gap)) > 0 {
+		// --ignore and --unrelated excuse a part, unless it is known to contain or patch objects.
+		isExcused := gap.Excluded && len(u.ObjectsAtStake(gap)) == 0
+		if !isExcused {
 			return true
 		}
 	}
@@ -86,18 +88,22 @@ func mayAffectUnchangedUnits(o *apply.Outcome, readByUnits map[model.Reference]b
 	case slices.Contains(commonUnitKinds, gk):
 		return false // an edited HelmRelease, for example, is a changed unit itself
 	case gk.Group == wellknown.FluxSourceGroup:
-		return !readByUnits[o.Reference] // the known users of an edited source are changed units too
+		return !readByUnits[o.Reference] // If its users are known, they are changed units already.
 	case manifest.ContentOf(gk).Has(relevantContent), manifest.IsNamespace(gk), gk == manifest.CRD:
-		return true
+		return true // Any unit may use a template, a ConfigMap, a Namespace or a CRD.
+	case !render.BuiltInGroup(o.Group):
+		return true // Nothing shows who uses a custom resource.
 	}
-	return !render.BuiltInGroup(o.Group) || slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
+	// A Deployment or the like matters only if it installs a controller, whose upgrade may roll any pool.
+	return slices.ContainsFunc(slices.Concat(o.Desired, o.Old), install.InstallsController)
 }
 
 func updatesOnlyClustersAndValues(changes []*apply.Outcome, readByUnits map[model.Reference]bool) bool {
 	for _, o := range changes {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
 		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
-		if embedsManifests(o) || !updatesCluster && !isValues {
+		isClusterOrValues := updatesCluster || isValues
+		if !isClusterOrValues || embedsManifests(o) {
 			return false
 		}
 	}
@@ -110,7 +116,8 @@ func (c *Change) needsOtherClusters(units []*target.Unit) bool {
 		return true // a NodePool may refer to the ConfigMaps and Secrets beside them
 	}
 
-	// Only a repeated Cluster name shows that two folders are separate management clusters.
+	// Two folders count as separate management clusters if they define a Cluster of the same name. To see
+	// that, the Clusters of both must be rendered.
 	foldersAndDestinations := lists.Distinct(lists.FilterMap(units, func(u *target.Unit) (string, bool) {
 		return u.ManagementClusterPath + u.Destination, u.Content.Has(manifest.Clusters)
 	}))
@@ -118,6 +125,7 @@ func (c *Change) needsOtherClusters(units []*target.Unit) bool {
 		return true
 	}
 
+	// Other Clusters may compete for the same bare-metal hosts or IP addresses.
 	hasUnrenderedClusters := len(pendingUnits(units, hasOnlyClusters)) > 0
 	return hasUnrenderedClusters && c.prerequisites().sharesHostsOrAddresses
 }

@@ -38,9 +38,9 @@ func (l *location) renderInput(in Input, t *revision.Tree) render.Input {
 	}
 	out.Display = func(name string) string { return l.displayName(typed, name) }
 	if in.Kustomize != "" {
-		out.Kustomization = l.named[0].fromRoot
+		out.Kustomization = l.named[0].fromRoot // -k names a single folder.
 	} else if l.isGit && in.readsWholeRepository() {
-		out.Paths = append(out.Paths, ".")
+		out.Paths = append(out.Paths, ".") // Flux or Argo CD objects anywhere may apply the selected files.
 	}
 	return out
 }
@@ -72,6 +72,8 @@ func (typed typedPaths) selects(t *revision.Tree, name string, recursive bool) b
 	return !strings.Contains(rest, "/") && !t.IsDir(name)
 }
 
+// displayName spells a file as the user would. One outside all typed paths is absolute if the first of
+// those is, and otherwise relative to the working directory.
 func (l *location) displayName(typed typedPaths, name string) string {
 	prefix, rest, found := typed.split(name)
 	switch {
@@ -85,13 +87,18 @@ func (l *location) displayName(typed typedPaths, name string) string {
 	return relative(filepath.Join(l.root, l.cwd), filepath.Join(l.root, name))
 }
 
-// revisionInput is renderInput for one of two compared revisions. It adds each submodule that is not
-// checked out, which becomes selected as soon as another unit reads from it.
+// revisionInput is renderInput for one of two compared revisions. A git submodule that is not checked
+// out cannot be read. That matters even outside the typed paths, if a kustomization or chart needs its files.
 func (l *location) revisionInput(in Input, t *revision.Tree) render.Input {
 	out := l.renderInput(in, t)
-	out.Paths = append(out.Paths, slices.DeleteFunc(t.Submodules(), out.Ignored)...)
-	named := out.Selected
-	out.Selected = func(name string) bool { return t.Needed(name) || named(name) }
+	missingSubmodules := slices.DeleteFunc(t.Submodules(), out.Ignored)
+	out.Paths = append(out.Paths, missingSubmodules...)
+
+	selectedByUser := out.Selected
+	out.Selected = func(name string) bool {
+		isNeededSubmodule := t.Needed(name)
+		return isNeededSubmodule || selectedByUser(name)
+	}
 	return out
 }
 

@@ -32,21 +32,27 @@ func (g *Graph) Units() []*Unit {
 		if u == nil || outdated {
 			u = g.newUnit(n, byNode[n.parent])
 		}
-		u.Providers = nil
 		byNode[n] = u
 		return u
 	})
 
-	if g.isComparison() { // it asks again after each render, so the units are cached
+	if g.isComparison() { // A comparison calls Units after each round of rendering, so they are cached.
 		g.exported = byNode
 	}
 
 	for _, u := range units {
-		for _, l := range u.node.lookups {
-			for _, found := range g.findNearest(u.node, l.ref) {
-				if provider := byNode[found.provider]; provider != nil {
-					u.Providers = append(u.Providers, provider)
-				}
+		u.Providers = g.unitsReadBy(u.node, byNode)
+	}
+	return units
+}
+
+// unitsReadBy returns the units that output the ConfigMaps, Secrets and Flux sources that n refers to.
+func (g *Graph) unitsReadBy(n *node, byNode map[*node]*Unit) []*Unit {
+	var units []*Unit
+	for _, l := range n.lookups {
+		for _, found := range g.findNearest(n, l.ref) {
+			if u := byNode[found.provider]; u != nil {
+				units = append(units, u)
 			}
 		}
 	}
@@ -54,7 +60,8 @@ func (g *Graph) Units() []*Unit {
 }
 
 // newUnit converts an internal node of the graph to the Unit that other packages see, whose paths are
-// as the user would name them.
+// as the user would name them. A node is either defined by a Flux or Argo CD object in its parent's output,
+// or discovered among the files, in which case n.candidate is that file.
 func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	digests := n.Digests()
 	u := &Unit{
@@ -84,24 +91,32 @@ func (g *Graph) newUnit(n *node, parent *Unit) *Unit {
 	}
 
 	if n.candidate.Kind == discover.Chart {
-		u.InputFiles = append(u.InputFiles, lists.Map(g.Values, func(f File) string { return f.Name })...)
+		filesOfValuesFlag := lists.Map(g.Values, func(f File) string { return f.Name })
+		u.InputFiles = append(u.InputFiles, filesOfValuesFlag...)
 	}
 	u.Bundles = lists.Map(n.Bundles, func(b Bundle) Bundle { return Bundle{Folder: g.Display(b.Folder), Name: b.Name} })
 
 	g.setExclusion(u)
-	isExcludedFromDownloads := u.exclusion == byIgnore || u.exclusion == byUnrelated && !n.downloadsUnrelated()
+	g.setObjectsAndGaps(u)
+	return u
+}
+
+// setObjectsAndGaps gives a unit its output, unless that is pending. A gap is a part that could not be rendered.
+func (g *Graph) setObjectsAndGaps(u *Unit) {
+	n := u.node
+	// --unrelated spares a download, unless Graph.WithDownloads has asked for it after all.
+	skippedAsUnrelated := u.exclusion == byUnrelated && !n.downloadsUnrelated()
 	switch {
-	case n.isDiscovered() && g.isUndelivered(n):
+	case n.isDiscovered() && g.isUndelivered(n): // such as a file that the kustomization beside it does not list
 		g.markNotApplied(u)
-	case n.lastGoodBuild != nil:
+	case n.lastGoodBuild != nil: // The build fails, so the output of an earlier commit takes its place.
 		u.exportRestored()
 	case n.isRendered():
 		g.exportOutput(n.output, u)
-	case n.Remote && isExcludedFromDownloads:
+	case n.Remote && (u.exclusion == byIgnore || skippedAsUnrelated):
 		u.Pending = false
 		u.Gaps = []Gap{u.notDownloadedGap()}
 	}
-	return u
 }
 
 // notDownloadedGap takes the place of the objects of a remote chart that the user has excluded.
@@ -119,24 +134,12 @@ func (u *Unit) notDownloadedGap() Gap {
 func (g *Graph) exportOutput(out *Output, u *Unit) {
 	u.Complete, u.Chart, u.ChartVersion = out.Complete, out.Chart, out.ChartVersion
 	for _, o := range out.Objects {
-		template := o.Origin.Template
-		if template != "" && template == o.Origin.File {
-			template = g.Display(template)
-		}
-		o = o.Relabel(g.positionFile)
-		o.Origin.Template = template
-		// Record which unit delivers the object. A chart that is rendered with an extra values file (a
-		// variant) shares the approvals of the chart itself.
-		if u.Definition != nil {
-			o.Origin.By, o.Origin.Unit = u.ManagementClusterPath, u.Key()
-		} else if v := u.node.variant; v != nil {
-			o.Origin.Unit = g.approvalUnitKey(v)
-		}
-		u.Objects = append(u.Objects, o)
+		u.Objects = append(u.Objects, g.withOriginIn(u, o))
 	}
 	g.exportStops(out, u)
 	for _, gap := range out.Gaps {
 		g.setGapExclusion(u, &gap)
+		// A gap has no output to compare, so it must count as changed if anything that it may read does.
 		g.addLostInputs(u, &gap)
 		g.setOwnedDigests(u, &gap)
 		gap.File = g.positionFile(gap.File)
@@ -145,6 +148,24 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		}
 		u.Gaps = append(u.Gaps, gap)
 	}
+}
+
+// withOriginIn returns o with the file names that the user sees, and with the unit that applies it.
+func (g *Graph) withOriginIn(u *Unit, o *Object) *Object {
+	template := o.Origin.Template
+	if isLocalHelmTemplate := template != "" && template == o.Origin.File; isLocalHelmTemplate {
+		template = g.Display(template)
+	}
+	o = o.Relabel(g.positionFile)
+	o.Origin.Template = template
+
+	if u.Definition != nil {
+		o.Origin.By = u.ManagementClusterPath
+		o.Origin.Unit = u.Key()
+	} else if withExtraValuesFile := u.node.variant; withExtraValuesFile != nil {
+		o.Origin.Unit = g.approvalUnitKey(withExtraValuesFile) // It shares the approvals of the chart itself.
+	}
+	return o
 }
 
 // managementClusterPath returns the path that identifies the unit's management cluster: the folder that Flux was
@@ -156,7 +177,7 @@ func (g *Graph) managementClusterPath(n *node) string {
 		return path.Dir(file)
 	case g.claims.isBootstrap(n.topUnit) && len(n.topUnit.claimedFolders) > 0:
 		return n.topUnit.claimedFolders[0]
-	case n.discoveredRoot.candidate.Kind != discover.Manifests:
+	case n.discoveredRoot.candidate.Kind != discover.Manifests: // a chart or kustomization
 		return path.Dir(file)
 	case n.topUnit.definition.Group() == manifest.Application.Group, n.topUnit.destination != "":
 		return file // one folder often holds the root Applications of several clusters

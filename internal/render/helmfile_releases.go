@@ -44,19 +44,18 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 	}
 
 	text = templateAction.ReplaceAllString(controlLine.ReplaceAllString(text, ""), computed)
-	f := g.Parse("helmfile.yaml", []byte(text), 0)
+	const withoutPositions = 0
+	f := g.Parse("helmfile.yaml", []byte(text), withoutPositions)
 	if f.Err != nil {
 		return []helmfileRelease{unknownRelease}
 	}
 
 	var releases []helmfileRelease
-	for _, document := range f.Other {
-		listed := document.Find("releases")
-		isReadable := document.IsMap() && (listed.IsList() || !listed.Exists())
-		if document.Exists() && !isReadable || document.Repeated() {
+	for _, document := range f.Other { // the documents that are not Kubernetes objects
+		if mayHideReleases(document) {
 			releases = append(releases, unknownRelease)
 		}
-		for _, entry := range listed.Items() {
+		for _, entry := range document.Find("releases").Items() {
 			release := helmfileRelease{name: literalName(entry.Find("name"))}
 			if !document.Find("namespace").Exists() { // a top-level namespace overrides those of the releases
 				release.namespace = literalName(entry.Find("namespace"))
@@ -65,6 +64,18 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 		}
 	}
 	return releases
+}
+
+// mayHideReleases reports whether the template of a document may produce releases that its YAML does not list.
+func mayHideReleases(document model.Value) bool {
+	if hasDuplicateKeys := document.Repeated(); hasDuplicateKeys {
+		return true // Both branches of an `if` may have set the same key.
+	}
+
+	releases := document.Find("releases")
+	documentIsComputed := document.Exists() && !document.IsMap()
+	listIsComputed := releases.Exists() && !releases.IsList()
+	return documentIsComputed || listIsComputed
 }
 
 func literalName(v model.Value) string { return plainName.FindString(v.Text()) }
@@ -80,8 +91,9 @@ func expandForReleases(text string, releases []helmfileRelease) []string {
 	text = escapedTemplate.ReplaceAllString(text, "$1")
 	return lists.Map(releases, func(release helmfileRelease) string {
 		folded := foldConstants(replaceMatches(releaseField, text, release.substituteField))
+		// Folding may give {{ "values/east" | upper }}, where the caller would take the literal for the path.
 		if countPipedPaths(folded) > countPipedPaths(text) {
-			return text // as in {{ "values/east" | upper }}, the literal is not the final path
+			return text
 		}
 		return folded
 	})

@@ -22,7 +22,7 @@ import (
 // bootstrapName is the name of the source and the Kustomization that `flux bootstrap` creates.
 const bootstrapName = "flux-system"
 
-// namedPath is a path that a definition reads from a git source.
+// namedPath is a path that a definition, such as a Kustomization or Application, reads from a source.
 type namedPath struct {
 	// url is normalized.
 	url, path string
@@ -54,7 +54,7 @@ func (g *Graph) findOwnURLs() {
 // findCertainOwnURLs lists the URLs that certainly mean this repository: those of its git remotes or
 // their forks, and the URL from which a Flux or Argo CD object delivers its own file.
 func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
-	var remotes, forks, bootstrap, selfDelivered []string
+	var remotes, forks []string
 	for _, p := range named {
 		switch {
 		case slices.Contains(g.RemoteURLs, p.url):
@@ -62,10 +62,18 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 		case g.isFork(p.url):
 			forks = append(forks, p.url)
 		}
-		root, found := g.RootOf(p.path)
+	}
+
+	// An object such as the Kustomization of `flux bootstrap` applies the folder that holds its own manifest.
+	var bootstrap, selfDelivered []string
+	for _, p := range named {
+		root, pathExistsHere := g.RootOf(p.path)
 		dir := path.Join(root, path.Join("/", p.path))
+		appliesOwnFile := pathExistsHere && revision.Within(p.definition.Origin.File, dir)
+		if !appliesOwnFile {
+			continue
+		}
 		switch {
-		case !found || !revision.Within(p.definition.Origin.File, dir): // it does not deliver its own file
 		case p.definition.Name == bootstrapName && p.definition.GroupKind() == manifest.Kustomization:
 			bootstrap = append(bootstrap, p.url)
 		case dir != root: // the root contains every file, so it proves nothing
@@ -129,10 +137,10 @@ func (g *Graph) mayBeOwnRepository(src GitSource) bool {
 	case IsOCI(src.URL):
 		return false
 	}
-	return len(g.probableOwnURLs) == 0
+	return len(g.probableOwnURLs) == 0 // With no URL to compare, any git source may be this repository.
 }
 
-// IsOwnURL reports whether a URL evidently means this repository.
+// IsOwnURL reports whether a URL probably means this repository.
 func (g *Graph) IsOwnURL(url string) bool {
 	return slices.Contains(g.probableOwnURLs, fetch.NormalizeURL(url))
 }

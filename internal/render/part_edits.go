@@ -25,11 +25,12 @@ func (gap Gap) WithEdits(edits kustomize.PartEdits, built []*model.Object) Gap {
 	}
 	gap.Digests.edits = edits.Digest()
 
-	// The pools in the part may refer to the objects beside it, or share a cluster with them.
+	// The pools in the part may refer to the objects beside it, or share a cluster with them. So a change
+	// of those objects changes the gap too.
 	if slices.ContainsFunc(edits.Edits, func(e kustomize.Edit) bool { return e.LeftOut && editShowsPools(e) }) {
 		parts := []string{gap.Digests.edits}
 		for _, o := range built {
-			if manifest.ContentOf(o.GroupKind()) != 0 {
+			if mayMatterToPools := manifest.ContentOf(o.GroupKind()) != 0; mayMatterToPools {
 				parts = append(parts, manifest.Canonical(o.Value))
 			}
 		}
@@ -50,27 +51,33 @@ func (gap Gap) editsShowPools() bool {
 	return slices.ContainsFunc(gap.kustomize.edits.Edits, editShowsPools)
 }
 
+// editShowsPools reports whether an edit suggests that the missing part has pools, or a HelmRelease,
+// Kustomization or the like that delivers some.
 func editShowsPools(edit kustomize.Edit) bool {
+	needsMissingPart := edit.LeftOut // The build failed with this edit.
 	// An edit that selects only by kind or labels may be meant for the local objects.
-	hasCertainTarget := edit.LeftOut || edit.Target.Name != ""
+	aimsAtMissingPart := needsMissingPart || edit.Target.Name != ""
 	setsMachineValues := HasMachineValues(edit.Text) || machineValuesPath.MatchString(edit.Text)
 
 	switch kind := edit.Target.Kind; {
 	case edit.SelectsPools():
-		return hasCertainTarget
+		return aimsAtMissingPart
 	case kind == manifest.HelmRelease.Kind:
-		// Only a replacement is left out despite a selector. It may be for a release that was built.
-		return setsMachineValues || edit.LeftOut && edit.HasSelector()
-	case kind == "":
-		return setsMachineValues || edit.LeftOut
-	case manifest.MayBeUnitKind(kind): // it may deliver any folder
-		return setsMachineValues || hasCertainTarget
+		// A patch whose selector matches nothing does not fail, but a replacement whose source is missing
+		// does. A local release may then have been rendered without that value.
+		isFailedReplacement := needsMissingPart && edit.HasSelector()
+		return setsMachineValues || isFailedReplacement
+	case kind == "": // The target may be of any kind.
+		return setsMachineValues || needsMissingPart
+	case manifest.MayBeUnitKind(kind): // A Kustomization or Application may deliver any folder.
+		return setsMachineValues || aimsAtMissingPart
 	}
 	return false
 }
 
-// lostLocalTarget reports whether an edit is left out although it patched a local object in peer, the same
-// unit in the other revision. Its target is then probably deleted and not remote, and the real build fails.
+// lostLocalTarget detects that a change deletes a local object and forgets its patch. That looks like a patch
+// for the remote base, but the real build probably fails. The sign is that the patch had a local target in
+// peer, the same unit in the other revision.
 func (gap Gap) lostLocalTarget(peer *Unit) bool {
 	return slices.ContainsFunc(gap.kustomize.edits.Edits, func(edit kustomize.Edit) bool {
 		return edit.LeftOut && peer.patchesOnlyLocally(edit)

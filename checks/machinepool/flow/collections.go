@@ -59,18 +59,20 @@ func (i *moduleInstance) evalTuple(e *env, exprs []hclsyntax.Expression) *Value 
 // evalIndex returns the taints of collection[key]. An unknown key may select any element, and adds its
 // own.
 func (i *moduleInstance) evalIndex(e *env, x *hclsyntax.IndexExpr) *Value {
-	v := i.taintsOf(e, x.Collection)
-	if key := keyOf(e.evaluate(i.fixedInputsScope, x.Key)); key != "" {
-		return v.child(key)
+	collection := i.taintsOf(e, x.Collection)
+	if knownKey := keyOf(e.evaluate(i.fixedInputsScope, x.Key)); knownKey != "" {
+		return collection.child(knownKey)
 	}
-	if holdsBlockInstances(x.Collection, v) && isInstanceKey(x.Key) {
-		return v.anyElement // without the taint of their number
+	if holdsBlockInstances(x.Collection, collection) && isInstanceKey(x.Key) {
+		return collection.anyElement // Unlike element(), this omits the inputs of count or for_each.
 	}
-	out := v.element()
-	if v.isWholeResource() {
-		out = valueWithTaint(v.totalTaint())
+
+	selected := collection.element()
+	if collection.isWholeResource() { // The key may name any attribute of the resource.
+		selected = valueWithTaint(collection.totalTaint())
 	}
-	return out.withTaint(i.taintPassedByConditionOrIndex(i.taintsOf(e, x.Key).totalTaint()))
+	keyTaint := i.taintsOf(e, x.Key).totalTaint()
+	return selected.withTaint(i.taintPassedByConditionOrIndex(keyTaint))
 }
 
 // holdsBlockInstances reports whether x, whose taints are v, is a resource or module call with count or
@@ -100,12 +102,18 @@ func isInstanceKey(key hclsyntax.Expression) bool {
 }
 
 // evalSplat returns the taints of list[*].attribute, element by element if the elements are known.
+// The result has one element for each of the list's. So it keeps the list's ownTaint, which is that of
+// its length, and its listings, the data sources and filters that chose the elements.
 func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 	v := i.taintsOf(e, x.Source)
+	attributeOf := func(item *Value) *Value {
+		return i.taintsOf(&env{splatItem: x.Item, value: item, outer: e}, x.Each)
+	}
+
 	if v.isTuple() {
 		items := make([]*Value, len(v.fields))
 		for n := range items {
-			items[n] = i.taintsOf(&env{splatItem: x.Item, value: v.child(strconv.Itoa(n)), outer: e}, x.Each)
+			items[n] = attributeOf(v.child(strconv.Itoa(n)))
 		}
 		out := listOf(items)
 		out.ownTaint, out.listings = v.ownTaint, v.listings
@@ -115,6 +123,5 @@ func (i *moduleInstance) evalSplat(e *env, x *hclsyntax.SplatExpr) *Value {
 	if v.isCollection() {
 		item = v.element()
 	}
-	each := i.taintsOf(&env{splatItem: x.Item, value: item, outer: e}, x.Each)
-	return &Value{ownTaint: v.ownTaint, anyElement: each, isList: true, listings: v.listings}
+	return &Value{ownTaint: v.ownTaint, anyElement: attributeOf(item), isList: true, listings: v.listings}
 }

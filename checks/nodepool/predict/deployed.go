@@ -40,6 +40,7 @@ func (p *pool) withCaveatIfNotCompared(effects []effect) []effect {
 	if !p.knowsDeployedTemplate() {
 		notCompared = append(notCompared, "machine template")
 	}
+	// An edit that was refused for its release, for example, may have changed spec.config at the same time.
 	if _, readable := p.deployedConfig(); !readable && p.stoppedByNonConfigField() {
 		notCompared = append(notCompared, "machine configuration")
 	}
@@ -62,21 +63,28 @@ func (p *pool) deployedVersion() (version nodepool.Fact, otherIsPending bool) {
 	if !p.baseHasStatus() {
 		return p.oldVersion, false
 	}
-	if p.failingStepInBase() == reconcile.None && !p.basePool.Paused() {
+	operatorIsApplyingEdits := p.failingStepInBase() == reconcile.None && !p.basePool.Paused()
+	if operatorIsApplyingEdits {
 		return p.oldVersion, false
 	}
 
-	deployed := ""
-	if w := p.basePool.Workload; w != nil {
-		deployed = w.Version
-	} else if c, _ := p.basePool.Conditions.Get(nodepool.UpdatingVersion); c.False() {
-		deployed = p.before.Find("status", "version").Text()
-	}
-
+	deployed := p.releaseOfNewMachines()
 	if deployed == "" || p.oldVersion.Is(deployed) {
 		return p.oldVersion, false
 	}
 	return nodepool.Fact{Value: deployed, Known: true}, true
+}
+
+// releaseOfNewMachines returns the release in the pool's MachineDeployment or MachineSet, or "" if unknown.
+func (p *pool) releaseOfNewMachines() string {
+	if deployment := p.basePool.Workload; deployment != nil {
+		return deployment.Version
+	}
+	// status.version is the last completed release, which is the same unless an upgrade is running.
+	if updating, _ := p.basePool.Conditions.Get(nodepool.UpdatingVersion); updating.False() {
+		return p.before.Find("status", "version").Text()
+	}
+	return ""
 }
 
 // downgradeToUnknown changes the selected effects from Yes to Unknown, because they may only revert an

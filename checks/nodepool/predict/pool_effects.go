@@ -24,7 +24,9 @@ func (p *pool) effects() []effect {
 	case p.apiRejection != "":
 		return p.rejectedEffects(p.apiRejection)
 	case releaseRefusal != "" && p.clusterUpgradeAllowsRelease():
-		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(wording.New(p.releases().RefusalKey(), releaseRefusal))}}
+		// The same change upgrades the HostedCluster. Once that is done, the operator accepts the release.
+		refusal := wording.New(p.releases().RefusalKey(), releaseRefusal)
+		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(refusal)}}
 	case releaseRefusal != "":
 		return []effect{noRollout(releaseRefusal + ", so the HyperShift operator stops reconciling the pool")}
 	case len(p.newReconcileErrors) > 0:
@@ -33,7 +35,7 @@ func (p *pool) effects() []effect {
 		return []effect{noRollout("the HyperShift operator manages no machines on this platform")}
 	case p.before == nil && p.existenceKnown:
 		return []effect{noRollout("the pool is new: nodes are created, none are replaced")}
-	case p.before == nil:
+	case p.before == nil: // The existing objects that were given lack the pool, but may be incomplete.
 		return []effect{{rolls: nodepool.Unknown, reason: poolMayExist}}
 	}
 
@@ -63,7 +65,7 @@ func (p *pool) rejectedEffects(why string) []effect {
 	stored.after = p.before
 	stored.newVersion = p.oldVersion
 	stored.apiRejection = ""
-	stored.cluster = p.storedCluster
+	stored.cluster = p.storedCluster // the HostedCluster that the old manifest names
 	stored.newReconcileErrors = stored.findNewReconcileErrors()
 	return append(out, lists.Filter(stored.effects(), func(e effect) bool { return e.rolls != nodepool.No })...)
 }
@@ -73,7 +75,7 @@ var fieldsThatNeverRoll = []string{"replicas", "nodeCount", "autoScaling", "node
 // fieldsAppliedOnJoin reach a Node only when it joins.
 var fieldsAppliedOnJoin = []string{"nodeLabels", "taints"}
 
-// payloadFields reach the nodes through their payload.
+// payloadFields reach the nodes through the ignition configuration that they boot with.
 var payloadFields = []string{"release", "config", "tuningConfig", "osImageStream"}
 
 var fieldsEvaluatedElsewhere = slices.Concat(payloadFields, []string{"platform", "clusterName", "arch"})
@@ -114,13 +116,12 @@ func unknownFieldEffect(o *model.Object, name string) effect {
 func (p *pool) clusterEffects() []effect {
 	out := slices.Concat(p.cluster.effects, p.clusterPauseEffects())
 	// The API server's TLS profile is part of the payload only from this release on.
-	first := nodepool.Version("4.23.0")
+	firstWithTLSProfile := nodepool.Version("4.23.0")
 	for _, e := range p.cluster.effectsSince423 {
-		v := nodepool.Version(p.newVersion.Value)
-		switch {
-		case v.IsZero():
+		switch release := nodepool.Version(p.newVersion.Value); {
+		case release.IsZero():
 			e = e.withAnswer(nodepool.Unknown, appliesSince423)
-		case version.Older(v, first, version.CoreOnly):
+		case version.Older(release, firstWithTLSProfile, version.CoreOnly):
 			e = e.withAnswer(nodepool.No, wording.Unstored(", which affects only nodes of release 4.23 or later"))
 		}
 		out = append(out, e)

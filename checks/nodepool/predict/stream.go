@@ -15,8 +15,8 @@ const (
 	newerStream = "rhel-10"
 )
 
-// streamEffects returns what an edit of spec.osImageStream does to the nodes. The operator hashes the
-// stream only where it differs from the default.
+// streamEffects returns what an edit of spec.osImageStream does to the nodes. An unset field means the
+// default stream. So naming the default leaves the operator's configuration hash alone, and usually rolls nothing.
 func (p *pool) streamEffects() []effect {
 	before := p.before.Get("spec", "osImageStream", "name")
 	now := p.after.Get("spec", "osImageStream", "name")
@@ -27,18 +27,18 @@ func (p *pool) streamEffects() []effect {
 	const field = "spec.osImageStream.name"
 	out := effect{field: field, edits: editsWithValues(p.after, fieldEdit{field, before, now})}
 	running := p.before.Find("status", "osImageStream", "name").Text()
-	usesDefault := before.Text() == "" || now.Text() == ""
-	// A pool that names no stream may run another one than the default. Naming the default then leaves
-	// the hash alone, but changes the boot image in the machine template.
-	switchesFromDefault := before.Text() == "" && running != "" && running != now.Text()
+	addsField, removesField := before.Text() == "", now.Text() == ""
+	runsOtherStream := running != "" && running != now.Text()
 
 	switch defaultStream := p.defaultStream(); {
-	case defaultStream == "" && usesDefault:
+	case defaultStream == "" && (addsField || removesField):
 		out.rolls = nodepool.Unknown
 		out.reason = defaultStreamUnknown
 	case cmp.Or(before.Text(), defaultStream) != cmp.Or(now.Text(), defaultStream):
 		out.rolls = nodepool.Yes
-	case switchesFromDefault && p.bootsReleaseImage():
+	case addsField && runsOtherStream && p.bootsReleaseImage():
+		// The edit names the default, but the nodes run another stream. The hash stays, and yet the machine
+		// template gets a new boot image.
 		out.rolls = nodepool.Yes
 		out.kind = templateEdit
 		out.reason = changesBootImage.With(running)
@@ -70,10 +70,12 @@ func usesRunc(docs []document) bool {
 	})
 }
 
-// bootsReleaseImage reports whether the machine template names the boot image of the release.
+// bootsReleaseImage reports whether the machine template names the boot image of the release. It does if
+// the platform has a field for choosing an image, such as an AMI, and the pool leaves it unset.
 func (p *pool) bootsReleaseImage() bool {
 	name := strings.ToLower(p.platformType())
 	block := p.after.Find("spec", "platform", name)
-	overrides := platforms[name].bootImageFields
-	return len(overrides) > 0 && !slices.ContainsFunc(overrides, func(path string) bool { return block.Follow(path).Exists() })
+	imageFields := platforms[name].bootImageFields
+	choosesOwnImage := slices.ContainsFunc(imageFields, func(path string) bool { return block.Follow(path).Exists() })
+	return len(imageFields) > 0 && !choosesOwnImage
 }

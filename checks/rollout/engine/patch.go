@@ -47,15 +47,24 @@ func (b *Blueprint) canPatchSpecsDirectly() bool {
 		for _, d := range patch.Definitions {
 			selectsControlPlane := d.Selector.Kind == b.class.Spec.ControlPlane.TemplateRef.Kind
 			for _, op := range d.JSONPatches {
-				field, inSpec := strings.CutPrefix(op.Path, templateSpecPath+"/")
-				field, _, _ = strings.Cut(field, "/")
-				if !inSpec || (selectsControlPlane && !slices.Contains(patchableControlPlaneFields, field)) {
+				if mayReachControllerField(op.Path, selectsControlPlane) {
 					return false
 				}
 			}
 		}
 	}
 	return len(b.class.Spec.Patches) > 0
+}
+
+// mayReachControllerField reports whether a JSON patch may write what the topology controller owns, such as
+// /spec/template/spec/version of a control plane.
+func mayReachControllerField(path string, isControlPlane bool) bool {
+	pathInSpec, isInSpec := strings.CutPrefix(path, templateSpecPath+"/")
+	if !isInSpec {
+		return true
+	}
+	field, _, _ := strings.Cut(pathInSpec, "/")
+	return isControlPlane && !slices.Contains(patchableControlPlaneFields, field)
 }
 
 // patchTarget is a generated object, with the request item that patch selectors and templates see.
@@ -111,15 +120,7 @@ func (b *Blueprint) operations(global []hooksv1.Variable, target *patchTarget) (
 
 // newPatchRequest lists every generated object with its variables, as Cluster API's patch engine does.
 func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *patchRequest, variablesErr error) {
-	inlineVariables := map[string]bool{}
-	for _, v := range b.ClusterClass.Status.Variables {
-		if slices.ContainsFunc(v.Definitions, func(d clusterv1.ClusterClassStatusVariableDefinition) bool {
-			return d.From == clusterv1.VariableDefinitionFromInline
-		}) {
-			inlineVariables[v.Name] = true
-		}
-	}
-
+	inlineVariables := inlineVariableNames(b.ClusterClass)
 	collectErr := func(list []hooksv1.Variable, err error) []hooksv1.Variable {
 		variablesErr = errors.Join(variablesErr, err)
 		return list
@@ -149,6 +150,19 @@ func newPatchRequest(b *scope.ClusterBlueprint, state *scope.ClusterState) (_ *p
 		r.addObject(targetKey{holder: "MachinePool", field: infrastructureRef, class: entry.Class}, vars, class.InfrastructureMachinePoolTemplate, mp.InfrastructureMachinePoolObject)
 	}
 	return r, variablesErr
+}
+
+// inlineVariableNames returns the variables that the class defines itself. Its inline patches see only those.
+func inlineVariableNames(class *clusterv1.ClusterClass) map[string]bool {
+	names := map[string]bool{}
+	for _, v := range class.Status.Variables {
+		for _, d := range v.Definitions {
+			if d.From == clusterv1.VariableDefinitionFromInline {
+				names[v.Name] = true
+			}
+		}
+	}
+	return names
 }
 
 // addObject adds an object that is made from a template, as an AWSCluster is from an AWSClusterTemplate.

@@ -33,8 +33,19 @@ type Applied struct {
 //
 // next may be absent.
 func AppliedTo(stored *model.Object, annotation string, next model.Value) Applied {
-	var owners fieldOwners
-	serverSide := false
+	owners, serverSide := splitManagedFields(stored, annotation)
+	if last := lastApplied(stored); last != nil && !serverSide {
+		return Applied{Manifest: plain(last.Value)}
+	}
+
+	r := &recovery{serverSide: serverSide, storedVerbatim: stored.Kind == "ConfigMap"}
+	manifest := r.recoverMap(stored.Value, next, owners)
+	return Applied{Manifest: manifest, Doubtful: r.doubtful}
+}
+
+// splitManagedFields separates the applier's field sets from those of other managers. Ownership is unknown
+// if no manager owns the annotation.
+func splitManagedFields(stored *model.Object, annotation string) (owners fieldOwners, serverSide bool) {
 	for _, m := range stored.Find("metadata", "managedFields").Items() {
 		fields := m.Find("fieldsV1")
 		switch {
@@ -47,15 +58,8 @@ func AppliedTo(stored *model.Object, annotation string, next model.Value) Applie
 			owners.others = append(owners.others, fields)
 		}
 	}
-
-	if last := lastApplied(stored); last != nil && !serverSide {
-		return Applied{Manifest: plain(last.Value)}
-	}
-
-	r := &recovery{serverSide: serverSide, storedVerbatim: stored.Kind == "ConfigMap"}
 	owners.unknown = len(owners.applier) == 0
-	manifest := r.recoverMap(stored.Value, next, owners)
-	return Applied{Manifest: manifest, Doubtful: r.doubtful}
+	return owners, serverSide
 }
 
 // recovery rebuilds the applied manifest by walking the stored object and the next manifest together.
@@ -94,6 +98,7 @@ func (r *recovery) recoverMap(stored, next model.Value, owners fieldOwners) map[
 		}
 	}
 
+	// A stored field that next lacks is being removed only if the last manifest had it.
 	for key, storedField := range stored.Fields() {
 		if next.Get(key).Present() {
 			continue
@@ -130,15 +135,19 @@ func (r *recovery) recoverList(stored, next model.Value, owners fieldOwners) []a
 // mayHaveBeenOmitted reports whether a field that the stored object lacks may have been applied all the
 // same, because the API server omits empty values.
 func (r *recovery) mayHaveBeenOmitted(desired model.Value, owners fieldOwners) bool {
-	if len(owners.applier) > 0 {
+	if ownedByApplier := len(owners.applier) > 0; ownedByApplier {
 		return true
 	}
 	switch asJSON(desired) {
 	case "null", "{}", "[]":
 		return true
 	case `""`, "0", "false":
+		if r.storedVerbatim {
+			return false
+		}
+		// Server-side apply would have recorded the applier as the owner, even of an omitted value.
 		certainlyNew := r.serverSide && owners.notOwnedByApplier()
-		return !r.storedVerbatim && !certainlyNew
+		return !certainlyNew
 	}
 	return false
 }
@@ -162,7 +171,7 @@ func (r *recovery) originOf(storedField model.Value, owners fieldOwners) fieldOr
 		return setByOthers // any controller may add labels and annotations
 	case isMetadata, r.storedVerbatim:
 		return setByManifest // these have no defaults
-	case r.serverSide && !owners.unknown:
+	case r.serverSide && !owners.unknown: // Inside an atomic list or map, single fields have no known owner.
 		return setByManifest
 	}
 	return setByManifestOrDefault

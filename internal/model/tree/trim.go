@@ -15,20 +15,25 @@ type Replacement struct {
 // scalars replaced. A tree is a flat list of nodes in depth-first order, which point into its source
 // text, so this deletes ranges of nodes, and cuts the replaced values out of the text.
 //
-// drop has the node indexes of the entries' values. Both lists must be sorted, and no node may be within
-// another. shared, which may be nil, lets trees with equal nodes use the same memory.
+//	text    {a: 1, status: {b: 2}}
+//	nodes   0:map  1:a  2:1  3:status  4:map  5:b  6:2
+//
+// drop has the node indexes of the entries' values, so 4 removes the nodes 3 to 6. Both lists must be
+// sorted, and no node may be within another. shared, which may be nil, lets trees with equal nodes use
+// the same memory.
 func (t *Tree) Trim(drop []int, replace []Replacement, shared *Shapes) *Tree {
 	out := &Tree{text: t.text, nodes: slices.Clone(t.nodes), positionShifts: t.positionShifts, line: t.line, extra: t.extra.clone()}
 	if cuts := out.dropAndReplace(drop, replace); len(cuts) > 0 {
 		out.copyTextWithout(cuts, make([]byte, 0, out.lengthWithout(cuts)))
 	} else {
-		// This slice may point into the struct of t, and would keep it alive.
+		// positionShifts correct line numbers for text that was cut earlier. They are usually stored in the
+		// array t.inlineShifts, so sharing them would keep t from being garbage collected.
 		out.positionShifts = append(out.inlineShifts[:0], t.positionShifts...)
 	}
 	if shared != nil {
 		out.nodes = shared.intern(out.nodes)
 	}
-	out.resetCheckpoints()
+	out.resetCheckpoints() // They cache positions in the old text.
 	return out
 }
 
@@ -41,7 +46,8 @@ func (t *Tree) dropAndReplace(drop []int, replace []Replacement) (cuts []cut) {
 		n := &t.nodes[r.Place]
 		// The first byte stays, so that the node still has a position in the text.
 		if from, to := int(n.offset)+1, t.textEnd(*n); from < to {
-			cuts = append(cuts, cut{from: from, to: to, ignoresColumns: t.endsLine(to)})
+			isLastOnLine := t.endsLine(to) // The cut then moves no other node to another column.
+			cuts = append(cuts, cut{from: from, to: to, ignoresColumns: isLastOnLine})
 		}
 		t.replaceScalar(n, r.Text)
 	}
@@ -56,7 +62,7 @@ func (t *Tree) dropAndReplace(drop []int, replace []Replacement) (cuts []cut) {
 // endsLine reports whether at most a quote follows the offset on its line.
 func (t *Tree) endsLine(at int) bool {
 	rest := t.text[at:]
-	return rest == "" || rest[0] == '\n' || len(rest) > 1 && rest[1] == '\n' && strings.IndexByte(`"'`, rest[0]) >= 0
+	return rest == "" || rest[0] == '\n' || strings.HasPrefix(rest, "\"\n") || strings.HasPrefix(rest, "'\n")
 }
 
 // replaceScalar makes a scalar a double-quoted string with another value. The source text cannot grow,
@@ -80,9 +86,11 @@ func (t *Tree) replaceScalar(n *node, text string) {
 
 // dropEntry removes a key and its value, and shrinks their ancestors.
 func (t *Tree) dropEntry(key int) {
-	size := int(t.nodes[key+1].subtreeSize) + 1
+	value := key + 1
+	size := 1 + int(t.nodes[value].subtreeSize)
 	for i := range key {
-		if isAncestor := t.Next(i) > key; isAncestor {
+		endOfSubtree := t.Next(i)
+		if isAncestor := endOfSubtree > key; isAncestor {
 			t.nodes[i].subtreeSize -= uint32(size)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Change is the desired state of one management cluster, and its base.
+// Change is the desired state of one management cluster, and its base: the state before the change. The
+// two snapshots may share the pointer of an unchanged object, which is then not validated.
 type Change struct {
 	Desired *model.Snapshot
 	// Base is nil when nothing exists yet.
@@ -67,8 +68,8 @@ func (c Change) manifestsToValidate() []*model.Object {
 func Apply(c Change, schemas *crd.Catalog) Outcome {
 	var out Outcome
 	if c.Base != nil {
-		// In v1beta2, a reference has apiGroup instead of apiVersion. No server accepts the old style there, so
-		// the cluster has the new one even if the base in git does not.
+		// A v1beta2 manifest in git may still have references with apiVersion instead of apiGroup. The object
+		// in the cluster cannot have those, so they are converted.
 		out.Base = transform(c.Base, func(o *model.Object) *model.Object { return schemas.For(o).Default(crd.WithCurrentReferences(o)) })
 	}
 	out.Desired = transform(c.Desired, func(o *model.Object) *model.Object {
@@ -107,7 +108,7 @@ func asStored(manifest, old *model.Object, schemas *crd.Catalog) *model.Object {
 
 func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *crd.Schema) {
 	o, old := findSameObject(out.Desired, manifest), findSameObject(out.Base, manifest)
-	if o == old {
+	if isUnchanged := o == old; isUnchanged {
 		return
 	}
 	if c.isRenamed(manifest) {
@@ -117,7 +118,8 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {
 		// Neither managedFields nor a last-applied annotation shows whether the fields that the manifest omits
 		// stay or go. Refuse only what fails either way.
-		violationsIfKept := schema.Validate(schema.Default(merge(manifest, old, ownership.None())), old)
+		withAllStoredFields := merge(manifest, old, ownership.None())
+		violationsIfKept := schema.Validate(schema.Default(withAllStoredFields), old)
 		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 	}
 	out.reject(o, violations)
@@ -128,7 +130,8 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 
 // editsProviderObject reports whether a manifest adds an object that only a CRD describes, or changes its spec.
 func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
-	if out.Base == nil || hasGoType(manifest) || manifest.Group() == wellknown.HyperShiftGroup {
+	hasBuiltInSchema := hasGoType(manifest) || manifest.Group() == wellknown.HyperShiftGroup
+	if out.Base == nil || hasBuiltInSchema {
 		return false
 	}
 
@@ -140,13 +143,14 @@ func (out *Outcome) editsProviderObject(manifest *model.Object) bool {
 	return o != old && !crd.Equal(old.Find("spec"), o.Find("spec"))
 }
 
+// hasGoType reports whether the kind is one of Cluster API's own, whose Go types this program imports.
 func hasGoType(o *model.Object) bool {
 	return o.Group() == wellknown.ClusterAPIGroup || strings.HasPrefix(o.Kind, "Kubeadm")
 }
 
 // reportUnknownFields reports the fields that the change adds and the cluster's CRD lacks.
 func (out *Outcome) reportUnknownFields(o, old *model.Object, schema *crd.Schema, serverSide bool) {
-	// Another rule compares Cluster API's own kinds with their Go types.
+	// Another rule warns of unknown fields in these kinds. With server-side apply they are a refusal as well.
 	if hasGoType(o) && !serverSide {
 		return
 	}
@@ -208,4 +212,5 @@ func transform(s *model.Snapshot, f func(*model.Object) *model.Object) *model.Sn
 	return s.Choose(changed...)
 }
 
+// repeatsYAMLKeys finds the objects that are left alone, because tools disagree on which value counts.
 func repeatsYAMLKeys(o *model.Object) bool { return len(o.Duplicates) > 0 }

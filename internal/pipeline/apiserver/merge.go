@@ -15,7 +15,8 @@ import (
 // earlier apply set, are removed, and those inside a list that is replaced as a whole.
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	retained := map[string]bool{}
-	for _, f := range owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec")) {
+	omittedAndUnowned := owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec"))
+	for _, f := range omittedAndUnowned {
 		if !f.InAtomicList && !isFilledInByClusterAPI(manifest, f.Path()) {
 			retained[f.Path()] = true
 		}
@@ -45,9 +46,15 @@ func isFilledInByClusterAPI(o *model.Object, path string) bool {
 	if o.Group() != wellknown.ClusterAPIGroup {
 		return false
 	}
-	return path == "spec.replicas" || o.Kind == "Cluster" && (!strings.HasPrefix(path, "spec.topology.") || strings.Contains(path, ".variables"))
+	if o.Kind != "Cluster" {
+		return path == "spec.replicas"
+	}
+	isOutsideTopology := !strings.HasPrefix(path, "spec.topology.") // such as spec.controlPlaneRef
+	isVariable := strings.Contains(path, ".variables")              // The ClusterClass supplies defaults.
+	return isOutsideTopology || isVariable
 }
 
+// copyRetainedFields walks the decoded manifest and the stored object together, pairing list items by index.
 func copyRetainedFields(into any, stored model.Value, retained map[string]bool) {
 	switch into := into.(type) {
 	case map[string]any:

@@ -27,24 +27,28 @@ const (
 
 // protectionOf says whether the sync option "Prune" or "Delete" protects an object of an Application.
 func protectionOf(u *target.Unit, o *model.Object, option string) protection {
-	switch {
-	case u.Definition.GroupKind() != manifest.Application, syncOption(u, o, option) != "false":
+	if u.Definition.GroupKind() != manifest.Application || syncOption(u, o, option) != "false" {
 		return unprotected
-	case optionIn(annotatedOptions(o), option) != "", readsApplicationOptions(u):
+	}
+
+	// The option is on the object, where every release reads it, or else on the Application.
+	isOnObject := optionIn(annotatedOptions(o), option) != ""
+	if isOnObject || readsApplicationOptions(u) {
 		return protected
 	}
 	return maybeProtected
 }
 
-// readsApplicationOptions reports whether Argo CD is known to be new enough on both sides. If the
-// change upgrades Argo CD, either version may sync it.
+// readsApplicationOptions reports whether the repository installs a new enough Argo CD both before and
+// after the change. If the change upgrades Argo CD, either version may sync it.
 func readsApplicationOptions(u *target.Unit) bool {
+	// An added or removed Application is in one revision only. An ancestor leads to the other one.
 	for u.OtherSide == nil && u.ParentUnit != nil {
 		u = u.ParentUnit
 	}
 	var versions []version.Version
 	for _, side := range []*target.Unit{u, u.OtherSide} {
-		if side != nil && !side.FromCluster {
+		if isFromRepository := side != nil && !side.FromCluster; isFromRepository {
 			versions = append(versions, side.ArgoCDVersion())
 		}
 	}

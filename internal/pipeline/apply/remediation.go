@@ -26,12 +26,13 @@ func uninstallsOnFailure(u *target.Unit) bool {
 	return hasRetries || manifest.IsTrue(remediation.Find("remediateLastFailure"))
 }
 
-// markUninstallRemediation marks the objects that are deleted if a HelmRelease's upgrade fails. If the
-// release has an edit that is likely to be refused, their action becomes MayDelete.
+// markUninstallRemediation handles HelmReleases with the remediation strategy uninstall. If a webhook
+// refuses one edit, such as that of an immutable machine template, the upgrade fails, and helm-controller
+// deletes all objects of the release, including its pools.
 func markUninstallRemediation(outcomes []*Outcome) {
 	releases := map[*target.Unit][]*Outcome{}
 	for _, o := range outcomes {
-		if len(o.RenderedInHead) == 0 {
+		if isRemoved := len(o.RenderedInHead) == 0; isRemoved {
 			continue
 		}
 		if u := o.RenderedInHead[0].Unit; uninstallsOnFailure(u) {
@@ -44,21 +45,24 @@ func markUninstallRemediation(outcomes []*Outcome) {
 	}
 }
 
+// markReleaseObjects records on the objects of one release why a refusal would delete them, in case later
+// validation finds one. If a refusal is likely already, it also raises their action to MayDelete.
 func markReleaseObjects(u *target.Unit, objects []*Outcome) {
 	uninstall := uninstalledAsRemediation.With(u.String())
 
-	var risk effect
+	var risk effect // The zero value raises nothing.
 	if i := slices.IndexFunc(objects, (*Outcome).mayBeRefused); i >= 0 {
 		risk = effect{MayDelete, ifEditIsRefused.With(objects[i].Kind, objects[i].Name, uninstall)}
 	}
 
 	for _, o := range objects {
-		if len(o.Old) == 0 || helmKeepsOnUninstall(o.Old[0]) {
+		if isNew := len(o.Old) == 0; isNew || helmKeepsOnUninstall(o.Old[0]) {
 			continue
 		}
-		o.WhyUninstalledIfRefused = helmUpgradeRefused.With(uninstall)
+		why := helmUpgradeRefused.With(uninstall)
+		o.WhyUninstalledIfRefused = why // if any object of the release is refused
 		if o.Action == Update {
-			o.WhyDeletedIfRefused = o.WhyUninstalledIfRefused
+			o.WhyDeletedIfRefused = why // if its own update is refused
 		}
 		o.escalate(risk)
 	}
@@ -66,14 +70,19 @@ func markReleaseObjects(u *target.Unit, objects []*Outcome) {
 
 // mayBeRefused reports whether an update edits a field that its provider may treat as immutable.
 func (o *Outcome) mayBeRefused() bool {
-	if o.Action != Update || manifest.Canonical(o.Old[0].Find("spec")) == manifest.Canonical(o.Desired[0].Find("spec")) {
+	if o.Action != Update {
 		return false
 	}
-	kind, described := provider.Lookup(o.Group, o.Kind)
-	if !described {
+	before, after := o.Old[0], o.Desired[0]
+	if manifest.Canonical(before.Find("spec")) == manifest.Canonical(after.Find("spec")) {
+		return false
+	}
+
+	kind, isKnownKind := provider.Lookup(o.Group, o.Kind)
+	if !isKnownKind {
 		// The Cluster API contract asks for immutable infrastructure templates.
 		return kinds.DescribesMachines(o.GroupKind) && strings.HasSuffix(o.Kind, "MachineTemplate")
 	}
-	admission := kind.Admit(manifest.ToMap(o.Old[0]), manifest.ToMap(o.Desired[0]))
+	admission := kind.Admit(manifest.ToMap(before), manifest.ToMap(after))
 	return admission.Uncertain || len(admission.Refusals) > 0
 }

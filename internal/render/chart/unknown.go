@@ -26,17 +26,18 @@ import (
 // gap: a note that something is unchecked, which needs an approval when its digests change.
 
 // unpredictable are the causes for which the rendered output is not even probable: a `lookup`, or a
-// branch on an encrypted value. A `lookup` also makes a field unknown whenever anything in the release
-// changes: the cluster may have changed since the last upgrade, and the next one applies that.
+// branch on an encrypted value.
 const unpredictable = partial.Lookup | partial.EncryptedBranch
 
 // unknownMarker marks what depends on unknown inputs in the output of one release.
 type unknownMarker struct {
-	recipe   *render.Recipe
-	rel      *Release
+	recipe *render.Recipe
+	rel    *Release
+	// rendered is Helm's text, with the causes of each field of each document.
 	rendered *helm.Output
 	// bounds says which kinds the text of the chart can produce at most.
-	bounds       func() outputBounds
+	bounds func() outputBounds
+	// alternatives pairs rendered pools with their other forms, in branches that were not taken.
 	alternatives alternativeForms
 
 	// out has the parsed objects, and gets the marks and gaps.
@@ -75,7 +76,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	if u.risks.hasEncryptedValue {
 		out.Gaps = append(out.Gaps, u.encryptedValuesGap(options.Values))
 	}
-	if rendered.Undetermined != "" {
+	if tracingFailed := rendered.Undetermined != ""; tracingFailed {
 		u.addObjectGap(u.failedEvaluationGap(options))
 	}
 }
@@ -88,8 +89,8 @@ func (u *unknownMarker) addObjectGap(gap render.Gap) {
 	}
 }
 
-// unpredictableFieldsGap needs an approval after any edit of a release that depends on a `lookup`.
-// For a branch on an encrypted value, it needs one only if the affected fields change too.
+// unpredictableFieldsGap returns the gap for fields that depend on a `lookup` or an encrypted condition. By
+// default, a gap needs an approval after any edit of the release. With Digests.Effect, that digest must change too.
 func (u *unknownMarker) unpredictableFieldsGap() render.Gap {
 	causes := u.risks.unpredictableCauses
 	gap := render.Gap{
@@ -99,11 +100,11 @@ func (u *unknownMarker) unpredictableFieldsGap() render.Gap {
 		Advice: u.advice(causes),
 	}
 	if causes.Has(partial.Lookup) {
-		return gap
+		return gap // Any upgrade repeats the `lookup`, and the cluster may have changed since the last one.
 	}
 
-	if causes.Has(partial.Encrypted | partial.Assumed) {
-		gap.Detail = u.recipe.Unreadable()
+	if dependsOnUnreadableValues := causes.Has(partial.Encrypted | partial.Assumed); dependsOnUnreadableValues {
+		gap.Detail = u.recipe.Unreadable() // the names of those files or Secrets
 	}
 	gap.Digests.Effect = u.risks.digest("branches")
 	return gap
@@ -113,7 +114,8 @@ func (u *unknownMarker) unpredictableFieldsGap() render.Gap {
 // approval of a pool cannot serve for that, because it covers only the stand-ins.
 func (u *unknownMarker) encryptedValuesGap(values Values) render.Gap {
 	gap := render.ReviewGap("a field that can replace machines depends on encrypted values")
-	gap.Digests.Inputs = manifest.Hash(lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(values), -1))...)
+	ciphertexts := lists.SortedUnique(ciphertext.FindAllString(fmt.Sprint(values), -1))
+	gap.Digests.Inputs = manifest.Hash(ciphertexts...)
 	gap.Digests.Effect = u.risks.digest("values")
 	gap.Extent = render.OnlyFields
 	return gap
@@ -131,6 +133,8 @@ func (u *unknownMarker) failedEvaluationGap(options helm.Release) render.Gap {
 
 var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
+// addField records a field by two digests: Token covers its text and unknown inputs, and Layout how they are
+// assembled. If both are equal in two revisions, so is the real value.
 func (risks *rolloutRisks) addField(o *render.Object, field partial.Field) {
 	risks.digests = append(risks.digests, manifest.Hash(o.Kind, o.Namespace, o.Name, fieldName(field.Path), field.Token, field.Layout))
 	if field.Causes.Has(partial.Encrypted) {
@@ -186,7 +190,7 @@ func (u *unknownMarker) objectsOf(template string, d partial.Document) []*render
 // markObject marks each field of o that has an unknown cause, and masks the stand-ins. d is its document.
 func (u *unknownMarker) markObject(o *render.Object, d partial.Document) {
 	if !u.out.Unbounded && kinds.MachineRelated(o.Object) {
-		u.out.Unbounded = true // so a change of the unreadable values may affect machines
+		u.out.Unbounded = true // It means that the unreadable values may produce anything machine-related.
 	}
 	object := objectFacts{
 		kind:               o.GroupKind(),

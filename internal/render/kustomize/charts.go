@@ -21,8 +21,8 @@ type Chart struct {
 	AdditionalValues []string
 }
 
-// addChart omits an entry of helmCharts from the build, since kustomize must not run Helm here. l is the
-// kustomization that lists it. If the entry is supported, Omission.Chart lets the caller render it.
+// addChart handles an item of helmCharts in the kustomization l. Kustomize must not run Helm here, so
+// the item is omitted from the build. If it is supported, Omission.Chart lets the caller render it instead.
 func (p *Plan) addChart(l *layer, item model.Value) {
 	name := item.Get("name").Text() + item.Get("chartName").Text() // helmChartInflationGenerator has the latter
 	home := cmp.Or(l.field("helmGlobals").Get("chartHome").Text(), "charts")
@@ -32,8 +32,11 @@ func (p *Plan) addChart(l *layer, item model.Value) {
 	chartDir := path.Join(home, name)
 	chart := p.locateChart(l, item, chartDir)
 
-	valuesFiles := pathValues("", item)
-	fileHashes := p.addOmittedInputs(l, append(valuesFiles, model.NewValue(manifest.StringNode(chartDir))))
+	// Until it is rendered, the chart counts as changed if the item, a values file or a file of the chart does.
+	const noParentKey = ""
+	valuesFiles := pathValues(noParentKey, item)
+	chartFolder := model.NewValue(manifest.StringNode(chartDir))
+	fileHashes := p.addOmittedInputs(l, append(valuesFiles, chartFolder))
 	o := Omission{Reason: unsupportedChart(name), Name: name, Digest: manifest.Canonical(item) + fileHashes}
 
 	hasSupportedFields := item.Get("name").Exists() && !item.Get("nameTemplate").Exists()

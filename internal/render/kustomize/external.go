@@ -16,9 +16,13 @@ const suppliedPrefix = ".rollout-pin-supplied-"
 //
 //	resources: [https://example.com/all.yaml]   becomes   resources: [.rollout-pin-supplied-HASH.yaml]
 func (p *Plan) Supply(o Omission, text []byte) {
-	o.layer.suppliedResources = append(o.layer.suppliedResources, p.addFile(o.layer, text))
-	o.layer.suppliedItems = append(o.layer.suppliedItems, o.item)
+	kustomization := o.layer
+	kustomization.suppliedResources = append(kustomization.suppliedResources, p.addFile(kustomization, text))
+	o.markSupplied()
 }
+
+// markSupplied records that the build no longer lacks the objects of the omitted entry.
+func (o Omission) markSupplied() { o.layer.suppliedItems = append(o.layer.suppliedItems, o.item) }
 
 // Mount gives the build a downloaded remote component. A component patches the resources of the
 // kustomization that includes it, so it cannot be built first and supplied as manifests. Its repository
@@ -28,13 +32,16 @@ func (p *Plan) Mount(o Omission, component *Plan) {
 	if p.mounts == nil {
 		p.mounts = map[string]*Plan{}
 	}
-	p.mounts[path.Join(path.Dir(o.layer.file), folder)] = component
-	p.ksopsSecrets = append(p.ksopsSecrets, component.ksopsSecrets...)
-	o.layer.replace(o.item, path.Join(folder, path.Dir(component.root.file)))
-	o.layer.suppliedItems = append(o.layer.suppliedItems, o.item)
+	kustomization, entry := o.layer, o.item
+	p.mounts[path.Join(path.Dir(kustomization.file), folder)] = component
+	p.ksopsSecrets = append(p.ksopsSecrets, component.ksopsSecrets...) // Its encrypted Secrets join the build.
+
+	componentDir := path.Dir(component.root.file)
+	kustomization.replace(entry, path.Join(folder, componentDir))
+	o.markSupplied()
 }
 
-// replace makes kustomize read a local name instead of a URL.
+// replace makes kustomize read a local name instead of the URL in ref, even if Load has removed that entry.
 func (l *layer) replace(ref model.Value, name string) {
 	if l.substitutes == nil {
 		l.substitutes = map[model.Value]string{}
@@ -70,7 +77,7 @@ func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
 		return
 	}
 	p.Err = nil
-	p.entries = nil // they were read without these patches
+	p.entries = nil // This cache of the build's patches lacks the remote ones.
 	for _, patch := range p.RemotePatches {
 		text, err := get(patch.URL)
 		if err != nil {
@@ -79,5 +86,6 @@ func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
 		}
 		patch.layer.replace(patch.ref, p.addFile(patch.layer, text))
 	}
-	p.Remote, p.awaitsPatches = p.Err != nil, false
+	p.awaitsPatches = false
+	p.Remote = p.Err != nil // It tells callers that Err is about a download.
 }

@@ -13,7 +13,8 @@ const maxChoices = 4
 //
 //	a ? (b ? "new" : "old") : "old"   becomes   (a and b) ? "new" : "old"
 func (e *Evaluator) choose(c condition, then, otherwise any) any {
-	switch c = e.simplify(c); {
+	c = e.simplify(c) // An enclosing `if` may already decide it.
+	switch {
 	case c.isConstant(true):
 		return then
 	case c.isConstant(false):
@@ -59,8 +60,9 @@ func buildChoice(cases []alternative) any {
 
 const maxMapChoices = 16
 
-// collapseAlternatives merges alternatives into one unknown value. Up to maxMapChoices maps stay
-// separate, so that their entries stay known.
+// collapseAlternatives merges alternatives into one unknown value. Two sorts stay separate: up to
+// maxMapChoices maps, so that their entries stay known, and the marker for a key that a map lacks, so that
+// it stays known when the key exists.
 func (e *Evaluator) collapseAlternatives(cases []alternative) (collapsed []alternative) {
 	var dicts, others []alternative
 	for _, one := range cases {
@@ -120,12 +122,12 @@ func (e *Evaluator) appendAlternatives(cases []alternative, when condition, v an
 
 // narrowAssuming drops the alternatives of v that cannot occur if c holds.
 func (e *Evaluator) narrowAssuming(c condition, v any) any {
-	if _, ok := v.(*choice); ok {
-		facts := e.addFacts(c)
-		defer e.removeFacts(facts)
-		return e.narrowToBranch(v)
+	if _, isChoice := v.(*choice); !isChoice {
+		return v
 	}
-	return v
+	assumed := e.addFacts(c)
+	defer e.removeFacts(assumed)
+	return e.narrowToBranch(v)
 }
 
 func countAlternatives(v any) int {
@@ -135,14 +137,15 @@ func countAlternatives(v any) int {
 	return 1
 }
 
-// bothSides reads each side of a choice as if it were the real one. What was assigned to a map
-// through the choice holds only under that condition.
+// bothSides calls read for each side of a choice, while assuming the condition that leads to that side.
+// A template may have set a key of `c ? a : b`. The map a then has that key only if c holds.
 func bothSides[T any](e *Evaluator, v *choice, read func(any) T) (then, otherwise T) {
-	facts := e.addFacts(v.when)
+	assumed := e.addFacts(v.when)
 	then = read(v.then)
-	e.removeFacts(facts)
-	facts = e.addFacts(v.when.not())
+	e.removeFacts(assumed)
+
+	assumed = e.addFacts(v.when.not())
 	otherwise = read(v.otherwise)
-	e.removeFacts(facts)
+	e.removeFacts(assumed)
 	return then, otherwise
 }

@@ -14,24 +14,29 @@ import (
 // planUnsupported plans an object that may deploy machines but cannot be rendered here, such as a HelmOp of
 // Rancher Fleet. Its output is a gap, which needs an approval if the object or anything that it names changes.
 func planUnsupported(r *render.Recipe) {
-	r.Immediate = true // run even if unchanged: the objects that it reads (Gap.MayRead) may change
+	// Report the gap even if the object is unchanged, because those that it refers to may change.
+	r.Immediate = true
 	r.AddGap(recordUnsupported(r))
 }
 
-// recordUnsupported makes a unit depend on every ConfigMap and Secret that it may name, and returns its gap.
+// recordUnsupported records the inputs whose edit counts as a change of the object: its spec, and every
+// ConfigMap and Secret that it may name. It returns the gap that stands for its unknown output.
 func recordUnsupported(r *render.Recipe) render.Gap {
 	def := r.Definition()
-	r.RecordField(def.Find("spec"), render.FluxSchedulingFields...)
+	ignoredFields := render.FluxSchedulingFields // such as interval
+	r.RecordField(def.Find("spec"), ignoredFields...)
+
 	lookUp := r.LookUp
 	if slices.Contains(chartInstallingKinds, def.Kind) {
-		lookUp = r.LookUpValues // an edited comment in them is then no change
+		lookUp = r.LookUpValues // Helm values are compared as YAML, so an edited comment is no change.
 	}
+	// In a cluster, each guessed name would be a request that the preflight Job may not be allowed to make.
 	if runsInCluster := r.Graph.Live != nil; !runsInCluster {
 		lookUpNames(def.Namespace, def.Find("spec"), lookUp)
 	}
 
 	gap := render.UnsupportedGap("the plugin cannot render objects of the API group " + def.Group())
-	gap.Name = cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text()) // for --unrelated
+	gap.Name = cmp.Or(def.Find("spec", "name").Text(), def.Find("spec", "chart").Text()) // --unrelated matches this name.
 	gap.MayRead.Objects = otherInputs(def)
 	if isKnownToMakeMachines := kinds.RoleOf(def.GroupKind()) == kinds.Product; isKnownToMakeMachines {
 		gap.Advice.Remedy = kinds.Manager(def.GroupKind()) + " creates machines from this object, so " + render.ReviewIt

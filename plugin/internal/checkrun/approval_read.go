@@ -17,17 +17,24 @@ import (
 
 // ReadApprovals reads the approval files in the approvals folder, which is rollout-approvals/ unless the
 // setting approvalsDir names another. It reads none unless rollouts are limited or need approval.
+//
+// Approvals may normally lie among the manifests too. With approvalsDir, only those of that folder count,
+// which the result records as OnlyLedger. The setting of the base revision wins, so that a pull request
+// cannot choose where its approvals are.
 func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 	p := req.Policy
-	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: p.OnlyApprovalsDir() != ""}
-	if !p.IsGated() || req.VerdictsOnly {
+	hasExclusiveFolder := p.OnlyApprovalsDir() != ""
+	a := Approvals{Ledger: approval.NewLedger(), OnlyLedger: hasExclusiveFolder}
+	needsApprovals := p.IsGated() && !req.VerdictsOnly
+	if !needsApprovals {
 		return a, nil
 	}
 
 	files := req.Input.Files
 	err := p.fillLedger(ctx, a.Ledger, append(slices.Clone(files.Filenames), files.Kustomize))
 	if err != nil && p.changesApprovalsDir() && !p.isApproveCommand {
-		// The change may repair a setting that names the wrong folder. No approval counts meanwhile.
+		// The base's setting may name the wrong folder, and this change may repair it. An error would block
+		// the repair, so the check runs without any approvals.
 		p.revisions.WarnOfSkipped("the approvals folder", err)
 		return Approvals{Ledger: approval.NewLedger(), OnlyLedger: true}, nil
 	}
@@ -35,9 +42,8 @@ func ReadApprovals(ctx context.Context, req *Request) (Approvals, error) {
 		return a, err
 	}
 
-	// The setting approvalsDir excludes other folders, and approve counts only the folder of the input's
-	// own repository.
-	if a.OnlyLedger || p.isApproveCommand {
+	// `approve` counts only the folder of the input's own repository.
+	if hasExclusiveFolder || p.isApproveCommand {
 		return a, nil
 	}
 
@@ -69,7 +75,7 @@ func (p Policy) fillLedger(ctx context.Context, ledger *approval.Ledger, inputs 
 	dir := p.ApprovalsDir()
 	ledger.History = p.ApprovalHistory(ctx, ledger, dir)
 	if p.baseRef != "" {
-		inputs = nil // checkApprovalFiles validates them, from git's file list
+		inputs = nil // With --base-ref, checkApprovalFiles validates them instead, from git's file list.
 	}
 	if err := checkApprovalsOnDisk(p.ApprovalFiles(inputs...)); err != nil {
 		return err
@@ -88,7 +94,8 @@ func (p Policy) addFolder(ctx context.Context, ledger *approval.Ledger, dir stri
 		return err
 	}
 	if _, inRepository := workdir.RepositoryOf(dir); p.baseRef != "" && inRepository {
-		opts.Revision, opts.Tolerant = p.baseRef, true
+		opts.Revision = p.baseRef
+		opts.Tolerant = true // Unreadable files in the base are skipped, since the change may repair them.
 		before, err := source.Load(ctx, opts)
 		if err != nil {
 			return err

@@ -20,20 +20,25 @@ import (
 //
 // selectorNotes are about flags such as --namespace that match nothing.
 func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
+	compared := input.first
+	hasVerdicts := !doc.Empty() // Even the verdict "unknown" counts, since it names what it lacks.
 	switch {
 	case len(selectorNotes) > 0:
 		return coverage.Missed(selectorNotes...)
-	case req.PoolsOptional && doc.Empty():
+	case req.PoolsOptional && !hasVerdicts: // A KRM function may be there only for its other checks.
 		return coverage.Result{NotNeeded: true}
-	case input.first.baseUnknown:
+	case compared.baseUnknown:
 		return coverage.Missed(noBaseNote)
-	case !doc.Empty(): // even the answer "unknown" counts, since it names what it lacks
-		return coverage.Result{Examined: 1}
+	case hasVerdicts:
+		return coverage.Result{Examined: wholeChange}
 	case req.mayHaveUnseenPools(input, evaluation.Gaps):
 		return coverage.Result{NotNeeded: true}
 	}
-	return req.coverageByKinds(input.first.change)
+	return req.coverageByKinds(compared.change)
 }
+
+// wholeChange is the number of subjects of the rollout check, which does not count single pools.
+const wholeChange = 1
 
 // mayHaveUnseenPools reports whether an empty report is plausible, because the pools may be in a part of the
 // input that was not rendered, such as a remote chart, or that --changed-only skipped.
@@ -41,8 +46,11 @@ func (req *Request) mayHaveUnseenPools(input *wholeInput, unrendered []evaluate.
 	if input.first.poolsElsewhere {
 		return true // another Kustomization or Application applies the pools
 	}
-	if changesOtherFolders(input.first.change) && !input.isKnownToHavePools(req.Policy.options.Fetch) {
-		return false // the wrong folder is more likely than pools in an unrendered add-on
+	// Files change elsewhere, and the named folder shows no pool. That it is the wrong folder is more likely
+	// than that a remote chart in it has pools.
+	mayDownload := req.Policy.options.Fetch
+	if changesOtherFolders(input.first.change) && !input.isKnownToHavePools(mayDownload) {
+		return false
 	}
 	return slices.ContainsFunc(unrendered, mayHidePools) || input.maySkipPools()
 }
@@ -63,8 +71,8 @@ func changesOtherFolders(change *pipeline.Change) bool {
 // mayHidePools reports whether an unrendered part is changed, or belongs to a Flux or Argo CD object.
 func mayHidePools(g evaluate.Gap) bool { return g.Changed || g.Unit.Definition != nil }
 
-// coverageByKinds decides by the kinds in the input, for a report without verdicts. The result is empty
-// if there is no pool, class or template.
+// coverageByKinds explains a report without verdicts by the kinds in the input. The zero result means that
+// there was nothing to examine: no pool, class or template.
 func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 	objects := reportedObjects(change)
 	selected := lists.Map(lists.Filter(objects, req.Selects), (*model.Object).GroupKind)
@@ -72,7 +80,7 @@ func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 	case len(objects) > 0 && len(selected) == 0:
 		return coverage.Missed(nothingSelectedNote)
 	case slices.ContainsFunc(selected, IsMachinePoolKind):
-		return coverage.Result{Examined: 1}
+		return coverage.Result{Examined: wholeChange} // The MachinePool rules check these without giving a verdict.
 	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
 		return coverage.Missed(unusedTemplatesNote)
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -26,7 +25,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 		return coverage.Result{}, nil
 	}
 
-	change := input.first.change
+	change := input.first.change // the comparison that the report is about
 	in := drain.Input{
 		Scopes:    change.Scopes,
 		Rollouts:  evaluation.Rollouts,
@@ -36,7 +35,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 			return req.Workloads.Read(ctx, id)
 		},
 	}
-	if change.Live {
+	if change.Live { // With --base live, the management cluster supplies its MachineDrainRules.
 		open := sync.OnceValues(req.Cluster.Open)
 		in.ReadRules = func(namespace string) ([]*model.Object, error) {
 			management, err := open()
@@ -54,13 +53,14 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	if err := req.checkWorkloadNames(input.withCluster(ctx, req.Cluster), result.Clusters); err != nil {
 		return coverage.Result{}, err
 	}
+	// A broken dump should fail now, and not only on the day that a change drains its cluster.
 	if err := req.Workloads.ProbeUnread(ctx); err != nil {
 		return coverage.Result{}, err
 	}
 
 	doc.Merge(model.Result{Findings: result.Findings})
 	doc.AddNotes(result.Drainable)
-	doc.AddNotes(result.Undrained)
+	doc.AddNotes(result.Undrained) // pools whose machines are deleted without a drain
 	return coverage.Result{
 		Examined:  len(result.Findings) + len(result.Drainable),
 		NotNeeded: len(result.Clusters) == 0,
@@ -68,16 +68,16 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 	}, nil
 }
 
-// checkWorkloadNames catches typos in --workload. If a cluster with drains has no --workload, each
-// given name must be that of a cluster in the input.
+// checkWorkloadNames catches a typo such as `--workload prdo=dump.yaml`, which would leave the drains of
+// prod unchecked. If every cluster with drains has a --workload, a typo does no harm.
 func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadcluster.ID) error {
-	unnamed := slices.IndexFunc(drained, func(id workloadcluster.ID) bool { return !req.Workloads.Selects(id) })
-	if unnamed < 0 {
+	unchecked := lists.Filter(drained, func(id workloadcluster.ID) bool { return !req.Workloads.Selects(id) })
+	if len(unchecked) == 0 {
 		return nil
 	}
 
 	for _, name := range req.Workloads.Names() {
-		found, others, err := input.search(func(o *model.Object) bool {
+		found, allObjects, err := input.search(func(o *model.Object) bool {
 			id := clusterOf(o)
 			return name == id.Name || name == id.String()
 		})
@@ -88,8 +88,8 @@ func (req *Request) checkWorkloadNames(input *wholeInput, drained []workloadclus
 			continue
 		}
 
-		existing := lists.FilterMap(lists.Map(others, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
-		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(drained[unnamed].String()), unknownNameAdvice(name, existing))
+		existing := lists.FilterMap(lists.Map(allObjects, clusterOf), func(id workloadcluster.ID) (string, bool) { return id.String(), id.Name != "" })
+		return fmt.Errorf("--workload %s names no cluster, and the drains of %s are not forecast: %s", name, report.Clean(unchecked[0].String()), unknownNameAdvice(name, existing))
 	}
 	return nil
 }

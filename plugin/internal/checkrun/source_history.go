@@ -36,16 +36,17 @@ func OpenHistory(ctx context.Context, req Request) (*History, error) {
 	return h, h.openForKinds(nil)
 }
 
-// openForKinds prepares the rendering of commits. The parser drops the kinds that no rule needs. If a pool turns
-// out to refer to one, it is passed in referencedKinds, and the history is opened anew with a parser that keeps it.
+// openForKinds prepares the rendering of commits. By default, the parser drops the kinds that no rule needs.
+// If a pool turns out to refer to such a kind, the commit is compared again with it in referencedKinds.
+// Cached output lacks that kind, so the history is opened anew.
 func (h *History) openForKinds(referencedKinds []kinds.Link) error {
 	if h.commits != nil && slices.Equal(referencedKinds, h.reader.referencedKinds) {
 		return nil
 	}
 	h.reader.referencedKinds = referencedKinds
 	files := h.reader.sourceOptions()
-	options, _ := files.Pipeline()
-	h.renderer.options.Parse = options.Parse
+	withKinds, _ := files.Pipeline()
+	h.renderer.options.Parse = withKinds.Parse // The other options stay.
 
 	var err error
 	h.commits, err = pipeline.OpenHistory(h.ctx, h.renderer.options, files.Filenames[0])
@@ -57,7 +58,8 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 	if err := h.openForKinds(nil); err != nil {
 		return nil, err
 	}
-	in, err := h.input(ctx, workTreeRef, new(sync.Map))
+	var ignoredHosts sync.Map
+	in, err := h.input(ctx, workTreeRef, &ignoredHosts)
 	if err != nil {
 		return nil, err
 	}
@@ -68,14 +70,16 @@ func (h *History) WorkTree(ctx context.Context) (*pipeline.Side, error) {
 // RefusedHosts returns the hosts from which a download was not allowed.
 func (h *History) RefusedHosts() []string { return h.renderer.downloads.Refused() }
 
-// input returns the pipeline input for a revision. It trusts the revision's
-// download hosts, since the revision was merged, and adds them to hosts.
+// input returns what to render for a revision, with the variables and Helm `lookup` data of that revision.
+// A pull request may not download from a new host, but a merged revision may. Its hosts are added to hosts
+// during rendering.
 func (h *History) input(ctx context.Context, ref string, hosts *sync.Map) (in pipeline.Input, err error) {
 	r := h.reader
 	currentSettings := r.Policy.revisions.Current
 
 	files := r.sourceOptions()
-	if ref != workTreeRef && len(currentSettings.SetFrom) > 0 { // files supply the values of ${NAME} placeholders
+	hasVariableFiles := len(currentSettings.SetFrom) > 0
+	if hasVariableFiles && ref != workTreeRef { // files.Variables has the values of the work tree.
 		if files.Variables, err = r.variablesAt(ctx, ref); err != nil {
 			return in, err
 		}
@@ -142,4 +146,5 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 	return &comparison{change: change, approvals: approvals, downloads: h.renderer.downloads}, nil
 }
 
+// finish implements Source. A commit has nothing to add to the report.
 func (*Commit) finish(*Request, *report.Check, *comparison, *evaluate.Result) {}

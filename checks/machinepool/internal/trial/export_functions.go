@@ -8,9 +8,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 )
 
-// exportFunction evaluates a call whose first argument is an export: a stand-in for captf_cluster_outputs
-// or a value inside it, which is not null but has no type yet. It handles the functions that need no type.
-// For the others, exportsAsArgument chooses one.
+// A pool's Terraform module reads the outputs of its cluster's module from var.captf_cluster_outputs. Their
+// structure is unknown here, so that variable and each value in it is an export: a stand-in that is not null,
+// and gets its type from the function that uses it.
+//
+//	lower(var.captf_cluster_outputs.name)        a text
+//	sort(var.captf_cluster_outputs.subnet_ids)   a list with an entry per zone, judging by the name
+
+// exportFunction evaluates a call whose first argument is an export, if the function needs no type.
 func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, handled bool) {
 	if text, _ := AsString(args[0]); name == "jsondecode" && text == exportsJSON {
 		return s.run.readInput(contract.ClusterOutputs), true
@@ -29,8 +34,9 @@ func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, hand
 		}
 	}
 
-	// Modules use these functions to test whether the cluster exports anything.
-	if e.role == allExports {
+	// Modules use these functions to test whether the cluster exports anything. It is assumed to have
+	// one output, of unknown name.
+	if isWholeVariable := e.role == allExports; isWholeVariable {
 		switch name {
 		case "jsonencode":
 			return cty.StringVal(exportsJSON), true
@@ -46,10 +52,11 @@ func (s *scope) exportFunction(name string, args []cty.Value) (v cty.Value, hand
 // exportsJSON is what jsonencode makes of captf_cluster_outputs, and what jsondecode turns back into it.
 const exportsJSON = `{"cluster":"` + exportKey + `"}`
 
-// exportsAsArgument converts an export to the type that a function expects as its nth argument.
+// exportsAsArgument prepares the nth argument of any other call. An export gets the type that the function
+// expects. Exports inside a list or map become unknown values if the function would read them.
 func exportsAsArgument(function string, n int, v cty.Value) cty.Value {
 	if e := exportOf(v); e != nil {
-		v = e.argumentOf(function, n)
+		v = e.withTypeExpectedBy(function, n)
 	}
 	switch function {
 	case "concat", "coalescelist", "element", "slice", "one", "length", "keys", "values", "merge", "lookup":
@@ -58,9 +65,9 @@ func exportsAsArgument(function string, n int, v cty.Value) cty.Value {
 	return exportsToUnknown(v)
 }
 
-// argumentOf converts the export to a text, map or list, whichever the function takes as its nth
-// argument.
-func (e *export) argumentOf(function string, n int) cty.Value {
+// withTypeExpectedBy converts the export to a text, map or list, whichever the function takes as its nth
+// argument. A list can be simulated only if it has an entry per zone, since its length is then known.
+func (e *export) withTypeExpectedBy(function string, n int) cty.Value {
 	switch function {
 	case "tostring", "lower", "upper", "trimspace", "format":
 		return e.asText()
@@ -71,7 +78,7 @@ func (e *export) argumentOf(function string, n int) cty.Value {
 			return e.asList()
 		}
 	case "sort", "distinct", "toset", "compact", "length", "element", "slice", "contains":
-		if e.hasEntryPerZone() && n == 0 {
+		if e.hasEntryPerZone() && n == 0 { // Only their first argument is a list.
 			return e.asList()
 		}
 	case "merge":

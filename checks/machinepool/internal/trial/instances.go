@@ -23,8 +23,8 @@ type instance struct {
 // singleInstance is the count of a block without count or for_each.
 var singleInstance = &result{value: cty.NumberIntVal(1)}
 
-// repetition evaluates count or enabled to a number of instances, or for_each to its collection. A
-// failure is recorded, with the inputs that the declaration has read, and makes the result unknown.
+// repetition evaluates the argument that repeats a block: for_each to its collection, and count or
+// OpenTofu's enabled to a number. A value that an apply would reject is recorded as a failure, and is unknown.
 func (s *scope) repetition(address string, r module.Repetition) *result {
 	expr := cmp.Or(r.Count, r.ForEach, r.Enabled)
 	if expr == nil {
@@ -33,18 +33,23 @@ func (s *scope) repetition(address string, r module.Repetition) *result {
 
 	return s.evaluateCached(expr, address, instancesResult, func() cty.Value {
 		v := s.value(expr, emptyContext())
-		if !v.IsKnown() && r.ForEach == nil && s.run.evaluator.assumeUnknownBlocksExist {
-			v = s.standInCount(expr)
+		isForEach := r.ForEach != nil
+		isUnknownCount := !isForEach && !v.IsKnown()
+		if isUnknownCount && s.run.evaluator.assumeUnknownBlocksExist {
+			v = s.standInCount(expr) // An unknown condition is assumed to enable the block.
 		}
-		if e := exportOf(v); e != nil { // a part of the simulated captf_cluster_outputs
-			v = e.asMap()
+		// A value from var.captf_cluster_outputs is simulated, and gets a type only when it is used.
+		if clusterOutput := exportOf(v); clusterOutput != nil {
+			v = clusterOutput.asMap()
 		}
-		if r.ForEach != nil && !v.IsNull() {
+		if isForEach && !v.IsNull() {
 			return v
 		}
-		count, problem := asCount(v)
+
+		count, problem := asCount(v) // This rejects a null for_each too.
 		if problem != "" {
-			s.recordFailure(EvaluationError, expr.Range(), problem, s.run.currentDeclaration.dependencies)
+			inputsRead := s.run.currentDeclaration.dependencies
+			s.recordFailure(EvaluationError, expr.Range(), problem, inputsRead)
 		}
 		return count
 	})
@@ -73,7 +78,7 @@ func asCount(v cty.Value) (count cty.Value, problem string) {
 // unknown for_each one stand-in instance.
 func (s *scope) instances(address string, r module.Repetition) (out []instance, known bool) {
 	v := s.repetition(address, r).value
-	if s.run.evaluator.exhausted {
+	if s.run.evaluator.exhausted { // The evaluation has hit its limit of steps or depth.
 		return nil, false
 	}
 	if r.ForEach != nil {
@@ -128,7 +133,7 @@ func combineInstances(r module.Repetition, instances []instance, values []cty.Va
 			byKey[i.key] = values[n]
 		}
 		return cty.ObjectVal(byKey)
-	case len(values) == 0:
+	case len(values) == 0: // enabled = false
 		return cty.NullVal(cty.DynamicPseudoType)
 	}
 	return values[0]

@@ -11,17 +11,20 @@ import (
 
 // dependsOnMissingParts reports whether a missing class, a missing template or an external patch could
 // overturn a comparison. A new Kubernetes version rolls a MachineDeployment whatever its class says, but
-// only the class shows what a new value of a variable does.
+// only the class shows what a new value of a variable does. before and after are the pool's generated
+// object and templates.
 func (t *topology) dependsOnMissingParts(p *pool, comparison generatedComparison, before, after engine.Made) bool {
-	description := p.providerDescription(after)
+	providerRules := p.providerDescription(after)
+	isMachinePoolOfKnownProvider := p.isDescribedMachinePool(providerRules)
 	switch {
-	case p.isDescribedMachinePool(description):
-		needsImage := versionsDiffer(before.Object, after.Object) && description.ImageField != ""
-		lacksImage := needsImage && len(specOf(infrastructureOf(after))) == 0
+	case isMachinePoolOfKnownProvider:
+		// With some providers, the image decides whether a new version rolls. An empty template shows none.
+		imageDecides := versionsDiffer(before.Object, after.Object) && providerRules.ImageField != ""
+		lacksImage := imageDecides && len(specOf(infrastructureOf(after))) == 0
 		return !t.canRuleOutRollout(p) || lacksImage
 	case comparison.replaces: // the pool may only seem to roll, because one state lacks a template
 		return !t.rollsRegardlessOfTemplates(p, before, after)
-	case comparison.mayReplace && p.isWorkerEntry():
+	case comparison.mayReplace && p.isWorkerEntry(): // A field of workers changes whose effect is unknown.
 		return true
 	}
 	return !t.canRuleOutRollout(p)
@@ -34,12 +37,14 @@ func (t *topology) rollsRegardlessOfTemplates(p *pool, before, after engine.Made
 	if err != nil || !withOldTemplates.replaces {
 		return false
 	}
-	return !t.classAppearsOrDisappears() || versionsDiffer(before.Object, after.Object)
+	if t.classAppearsOrDisappears() {
+		// Only one state has the real class, which may account for any difference except the version.
+		return versionsDiffer(before.Object, after.Object)
+	}
+	return true
 }
 
-// canRuleOutRollout is called for a pool whose generated objects show no rollout, although the class or
-// a template is missing. It reports whether that result can be trusted: if both classes lack the same
-// templates and the patches ran, or if nothing that the pool is generated from changes.
+// canRuleOutRollout reports whether a result of "no rollout" can be trusted although parts are missing.
 func (t *topology) canRuleOutRollout(p *pool) bool {
 	oldClass := t.before.blueprint
 	newClass := t.after.blueprint
@@ -50,7 +55,8 @@ func (t *topology) canRuleOutRollout(p *pool) bool {
 	bothExist := oldClass != nil && newClass != nil
 	patchesRan := bothExist && !t.after.unpatched
 	if patchesRan && slices.Equal(oldClass.Missing, newClass.Missing) {
-		return true
+		return true // Both states got the same empty templates, so any effect of a patch would show.
 	}
+	// Otherwise the edit must leave the pool's inputs alone, or be routine, such as a new size.
 	return t.samePoolInputs(p) || t.keepsMachinesWithoutClass(p)
 }

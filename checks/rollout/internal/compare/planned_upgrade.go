@@ -25,25 +25,30 @@ func (u PlannedUpgrade) ApplyTo(r *Rollout) {
 	templateCauses := slices.DeleteFunc(slices.Clone(r.Because), isTopologyVersionEdit)
 	rollsByTemplate := r.Rolls == Yes && len(templateCauses) > 0
 
+	isAboutClassOnly := r.Beside
+	versionIsIrrelevant := r.ByImage || r.Hosted // The image decides instead, or there are no machines.
+	scheduledRollout := r.Due                    // as set by spec.rollout.after, or zero
+
 	var merged outcome
 	switch {
-	case r.Beside:
-		return // the verdict is for the edit of the ClusterClass alone, and ignores that of the Cluster
+	case isAboutClassOnly:
+		return // The Cluster's own edit is refused, but that of its ClusterClass still applies.
 	case u.Refused:
-		merged = refused(nil).because(r.Because)
-		r.Stuck = false
-	case r.ByImage, r.Hosted:
-		return // the image decides instead of the version, or there are no machines
+		merged = refused(nil).because(r.Because) // nil: no field of the pool itself is at fault.
+		r.Stuck = false                          // A rollout that never begins cannot hang.
+	case versionIsIrrelevant:
+		return
 	case u.Upgrades && r.Empty():
-		merged = unchanged().scheduled(r.Due, "") // there is no machine to replace
+		merged = unchanged().scheduled(scheduledRollout, "") // there is no machine to replace
 	case u.Upgrades:
 		how := cmp.Or(r.How, Replace)
 		if u.Manual {
 			how = OnDelete
 		}
-		merged = replaces(how, append([]Cause{u.VersionEdit}, templateCauses...)).scheduled(r.Due, how)
+		causes := append([]Cause{u.VersionEdit}, templateCauses...)
+		merged = replaces(how, causes).scheduled(scheduledRollout, how)
 	case u.Undecided && !rollsByTemplate:
-		merged = outcome{rolls: Unknown, due: r.Due, causes: r.Because}
+		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: r.Because}
 	default:
 		return
 	}

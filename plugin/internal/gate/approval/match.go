@@ -54,8 +54,8 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 	}
 	subject := m.PoolSubject(r)
 	poolApproval, matched := m.match(subject)
-	// The approval of a unit does not cover a controller upgrade.
-	if matched || r.Upgrade != "" {
+	rollsByControllerUpgrade := r.Upgrade != "" // The approval of a unit does not cover that.
+	if matched || rollsByControllerUpgrade {
 		return poolApproval
 	}
 	if unitApproval, matched := m.matchDeliveringUnit(r, subject); matched {
@@ -78,30 +78,36 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 //	All are used up, or for another state.      false    has a Problem that says so of the last
 //	There is no entry.                          false    is empty
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
-	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" { // its state cannot be identified
-		return answer, false
+	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" {
+		return gate.Approval{}, false // Without a digest, no entry can be for this state.
 	}
 	if m.Live {
-		s.Target = ""
+		s.Target = "" // This matches the entries of any management cluster.
 	}
+
+	var mismatchProblem string
 	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
-		mismatch := "the recorded approval was for an earlier change"
-		if !m.Ledger.IsUsedUp(e) {
-			mismatch = s.Mismatch(e, m.Live)
-		}
-		if mismatch != "" {
-			if !matched {
-				answer = gate.Approval{Problem: mismatch}
-			}
+		if why := m.whyNotForState(e, s); why != "" {
+			mismatchProblem = why
 			continue
 		}
-
 		answer, matched = m.checkWindow(e), true
 		if isValidNow := answer.Reason != ""; isValidNow {
 			break
 		}
 	}
-	return answer, matched
+	if !matched {
+		return gate.Approval{Problem: mismatchProblem}, false
+	}
+	return answer, true
+}
+
+// whyNotForState says why an entry does not approve the subject as it is now, or returns "".
+func (m *Matcher) whyNotForState(e Entry, s Subject) string {
+	if m.Ledger.IsUsedUp(e) {
+		return "the recorded approval was for an earlier change"
+	}
+	return s.Mismatch(e, m.Live)
 }
 
 // ValidEntry finds an entry that approves a subject now or later.
@@ -110,7 +116,7 @@ func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
 		s.Target = ""
 	}
 	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
-		if !e.Expired(m.Now) && !m.Ledger.IsUsedUp(e) && s.Mismatch(e, m.Live) == "" {
+		if !e.Expired(m.Now) && m.whyNotForState(e, s) == "" {
 			return e, true
 		}
 	}

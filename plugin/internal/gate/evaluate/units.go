@@ -10,25 +10,30 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// accountForUnits returns an entry for each changed HelmRelease, Kustomization, chart or other unit. One that
-// was rendered completely is Evaluated, since its objects are compared. Any other passes or fails with the
-// strictest of its gaps, the parts that could not be rendered.
+// accountForUnits lists each changed HelmRelease, Kustomization, chart or other unit for the report, so that
+// none passes unexamined. Each entry, a Change, has a disposition that says whether it passes the gate:
+//
+//   - A unit that was rendered completely is Evaluated, since its objects are compared.
+//   - Any other gets the strictest disposition of its gaps, the parts that could not be rendered.
 func accountForUnits(change *pipeline.Change, gaps []Gap) []Change {
 	entries, listed := entriesOfUnitsWithGaps(gaps)
 	baseHasUnits := change.HasBase() && !change.BaseIsPlain() // A dump or a live cluster has none.
 	if baseHasUnits {
 		entries = append(entries, entriesOfRenderedUnits(change, listed)...)
 	}
+	// If several units fail only because a ClusterClass is edited, one approval covers them all.
 	return joinClassEdits(entries, gaps, change.Units)
 }
 
+// entriesOfUnitsWithGaps also returns the units that got an entry. A HelmRelease is one Unit before the change
+// and another after it. Once either is listed, the other is added only if it fails the gate.
 func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed unitSet) {
 	listed = unitSet{}
 	relevant := lists.Filter(gaps, func(g Gap) bool { return g.Changed || g.Blocks() })
 	for _, unitGaps := range lists.GroupBy(relevant, func(g Gap) *target.Unit { return g.Unit }) {
 		g := strictest(unitGaps)
 		listedForOtherRevision := listed[g.Unit.OtherSide]
-		if !listedForOtherRevision || g.Blocks() { // An entry that fails the gate is never dropped.
+		if !listedForOtherRevision || g.Blocks() {
 			entries = append(entries, unitChange(g))
 			listed[g.Unit] = true
 		}
@@ -39,7 +44,8 @@ func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed unitSet) {
 func entriesOfRenderedUnits(change *pipeline.Change, listed unitSet) []Change {
 	var entries []Change
 	for _, u := range target.DeliveredUnits(change.Units.Head) {
-		if !isControllerManaged(u) || listed[u] || listed[baseVersionOf(u)] {
+		hasEntry := listed[u] || listed[baseVersionOf(u)]
+		if hasEntry || !isControllerManaged(u) {
 			continue
 		}
 		if u.SelectedOnEitherSide() && u.Changed() {
@@ -73,12 +79,12 @@ func unitChange(g Gap) Change {
 		Kind: c.Kind, Namespace: c.Namespace, Name: c.Name, Target: c.Target,
 		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
 	}}
-	c.needed.formerDigests = digestsBeforeVariants(g)
+	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
 	if isControllerManaged(u) {
 		c.needed.request.Object = u.Definition.Object
 		c.needed.request.Folder = pipeline.ClusterOfDefinition(u).Name()
 	} else {
-		c.Note = c.needed.note()
+		c.Note = c.needed.note() // A plain chart or folder has no object by which the report could find this note.
 	}
 	if !g.Changed { // Only the edit of a ClusterClass makes an unchanged gap fail.
 		c.Reason = "it may contain Clusters that use a ClusterClass which this change edits, and was not rendered: " + g.Reason

@@ -28,24 +28,25 @@ type unwrapped struct {
 var templateMarkers = []string{"{{", "{%", "${", "$(", "#@", "ENC["}
 
 // unwrap splits a wrapper. It fails unless all manifests are plain YAML, each for a different object.
-// The add methods below likewise return false for anything else.
 func unwrap(wrapper *model.Object) (u unwrapped, ok bool) {
-	if len(wrapper.Placeholders) > 0 || slices.ContainsFunc(templateMarkers, wrapper.Mentions) {
+	hasVariables := len(wrapper.Placeholders) > 0
+	if hasVariables || slices.ContainsFunc(templateMarkers, wrapper.Mentions) {
 		return u, false
 	}
 	for key, field := range wrapper.Fields() {
-		plain := true
+		isPlain := true
 		switch {
-		case key == "metadata", key == "status":
+		case key == "metadata", key == "status": // The caller compares the metadata.
 		case key == "data" && wrapper.GroupKind() == manifest.Secret:
-			plain = u.addSecretData(wrapper, field)
+			isPlain = u.addSecretData(wrapper, field)
 		default:
-			plain = u.add(field, wrapper.Origin)
+			isPlain = u.add(field, wrapper.Origin)
 		}
-		if !plain {
+		if !isPlain {
 			return u, false
 		}
 	}
+
 	seen := map[model.Reference]bool{}
 	for _, o := range u.manifests {
 		if seen[o.Reference()] {
@@ -56,7 +57,9 @@ func unwrap(wrapper *model.Object) (u unwrapped, ok bool) {
 	return u, true
 }
 
-func (u *unwrapped) add(v model.Value, origin model.Origin) bool {
+// add collects the manifests in a field, and hashes the rest. A manifest may be a nested object, or YAML
+// text in a string.
+func (u *unwrapped) add(v model.Value, origin model.Origin) (isPlain bool) {
 	u.restDigest = manifest.Hash(u.restDigest, v.Path())
 	switch {
 	case isManifest(v):
@@ -78,7 +81,7 @@ func (u *unwrapped) add(v model.Value, origin model.Origin) bool {
 	return true
 }
 
-func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) bool {
+func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) (isPlain bool) {
 	for _, value := range data.Fields() {
 		text, ok := kinds.DecodeData(secret, value)
 		if !ok || !value.IsScalar() {
@@ -92,7 +95,7 @@ func (u *unwrapped) addSecretData(secret *model.Object, data model.Value) bool {
 	return true
 }
 
-func (u *unwrapped) addScalar(tag, text string, origin model.Origin) bool {
+func (u *unwrapped) addScalar(tag, text string, origin model.Origin) (isPlain bool) {
 	if len(kinds.ManifestsInText(text)) == 0 {
 		u.restDigest = manifest.Hash(u.restDigest, tag, text)
 		return true
@@ -102,7 +105,7 @@ func (u *unwrapped) addScalar(tag, text string, origin model.Origin) bool {
 			return false
 		}
 	}
-	return u.addText(text, origin)
+	return u.addYAMLStream(text, origin)
 }
 
 func isManifest(v model.Value) bool {
@@ -110,7 +113,7 @@ func isManifest(v model.Value) bool {
 	return hasType && v.Find("metadata", "name").Text() != ""
 }
 
-func (u *unwrapped) addManifest(v model.Value, origin model.Origin) bool {
+func (u *unwrapped) addManifest(v model.Value, origin model.Origin) (isPlain bool) {
 	if len(model.RepeatedKeys(v, origin)) > 0 {
 		return false // the tool that applies it may take either value
 	}
@@ -120,8 +123,9 @@ func (u *unwrapped) addManifest(v model.Value, origin model.Origin) bool {
 	return true
 }
 
-func (u *unwrapped) addText(text string, origin model.Origin) bool {
-	if docsize.Check([]byte(text)) != nil {
+// addYAMLStream requires each document of the text to be a manifest, or empty.
+func (u *unwrapped) addYAMLStream(text string, origin model.Origin) (isPlain bool) {
+	if isTooLarge := docsize.Check([]byte(text)) != nil; isTooLarge {
 		return false
 	}
 	decoder := yaml.NewDecoder(strings.NewReader(text))
@@ -130,7 +134,8 @@ func (u *unwrapped) addText(text string, origin model.Origin) bool {
 		if err := decoder.Decode(&document); err != nil {
 			return errors.Is(err, io.EOF)
 		}
-		parsed, err := (&tree.Preparer{Bounds: *tree.DefaultBounds}).Tree(document.Content[0])
+		converter := tree.Preparer{Bounds: *tree.DefaultBounds}
+		parsed, err := converter.Tree(document.Content[0])
 		if err != nil {
 			return false
 		}

@@ -53,9 +53,11 @@ func Namespaces(objects []*model.Object) []string {
 	return out
 }
 
-// AttemptedID returns the commit that an object's Kustomization is applying, or the digest of an
-// artifact that names none. It is "" if the Kustomization is not among fluxObjects, or shows neither.
-// Flux records an attempt before it writes anything.
+// AttemptedID returns the commit that an object's Kustomization is applying, or "" if fluxObjects do not
+// show it. Flux records an attempt before it writes anything.
+//
+// The revision of an OCI artifact is a digest. The result is then its origin, the commit from which it was
+// built, or else that digest.
 func AttemptedID(fluxObjects *model.Snapshot, o *model.Object) string {
 	for _, ref := range fluxOwners(o) {
 		owner, found := fluxObjects.Get(ref.GroupKind, ref.Namespace, ref.Name)
@@ -66,6 +68,7 @@ func AttemptedID(fluxObjects *model.Snapshot, o *model.Object) string {
 		status := owner.Get("status")
 		applied := status.Get("lastAppliedRevision").Text()
 		attempted := cmp.Or(status.Get("lastAttemptedRevision").Text(), applied)
+		// The Kustomization records the origin only after a success. Until then, only its source has it.
 		if origin := idOf(status.Get("lastAppliedOriginRevision").Text()); origin != "" && attempted == applied {
 			return origin
 		}
@@ -120,8 +123,10 @@ func readFluxStatus(o *model.Object) *applier {
 		a.whyPending = "has not applied its latest spec" + a.problemSuffix()
 	}
 	observed, _ := o.Get("status", "observedGeneration").Int()
-	a.failed = ready.False() && ready.Reason != "DependencyNotReady"
-	a.awaitsFirstAttempt = observed < 1 && !a.failed
+	neverReconciled := observed < 1
+	waitsForDependency := ready.Reason == "DependencyNotReady"
+	a.failed = ready.False() && !waitsForDependency
+	a.awaitsFirstAttempt = neverReconciled && !a.failed
 	return a
 }
 
@@ -129,24 +134,21 @@ func readFluxStatus(o *model.Object) *applier {
 func readKustomization(s *model.Snapshot, o *model.Object) *applier {
 	a := readFluxStatus(o)
 	status := o.Get("status")
-	var revisions []string
+	var applied []string
 	// Health checks run after the apply and before lastAppliedRevision is set. They may be waiting for
 	// the same pools as we are, so a revision that has reached them counts as applied.
 	if c, checking := ReachedHealthChecks(o); checking {
-		revisions = append(revisions, status.Get("lastAttemptedRevision").Text())
-		if generation, _ := o.Get("metadata", "generation").Int(); c.ObservedGeneration == generation {
+		applied = append(applied, status.Get("lastAttemptedRevision").Text())
+		generation, _ := o.Get("metadata", "generation").Int()
+		if appliedLatestSpec := c.ObservedGeneration == generation; appliedLatestSpec {
 			a.whyPending = ""
 			a.awaitsFirstAttempt = false
 		}
 	}
-	revisions = append(revisions, status.Get("lastAppliedRevision").Text())
-	for _, entry := range status.Get("history").Items() {
-		if entry.Get("lastReconciledStatus").Text() == "ReconciliationSucceeded" {
-			revisions = append(revisions, entry.Get("metadata", "revision").Text(), entry.Get("metadata", "originRevision").Text())
-		}
-	}
-	source := readSource(s, o.Namespace, o.Get("spec", "sourceRef"), revisions...)
-	// The revision of an OCI artifact is a digest. Its origin is the commit from which it was built.
+	applied = append(applied, succeededRevisions(status)...)
+
+	source := readSource(s, o.Namespace, o.Get("spec", "sourceRef"), applied...)
+	// The digest of an OCI artifact names no commit, but its origin does.
 	if origin := status.Get("lastAppliedOriginRevision").Text(); origin != "" {
 		source.applied = slices.Insert(source.applied, 0, origin)
 		source.lacksCommitID = false
@@ -158,6 +160,17 @@ func readKustomization(s *model.Snapshot, o *model.Object) *applier {
 		a.whyUnverifiable = "takes variables from substituteFrom, and Flux does not record which values were applied"
 	}
 	return a
+}
+
+// succeededRevisions lists the last applied revision of a Kustomization, and then those in its history.
+func succeededRevisions(status model.Value) []string {
+	revisions := []string{status.Get("lastAppliedRevision").Text()}
+	for _, entry := range status.Get("history").Items() {
+		if entry.Get("lastReconciledStatus").Text() == "ReconciliationSucceeded" {
+			revisions = append(revisions, entry.Get("metadata", "revision").Text(), entry.Get("metadata", "originRevision").Text())
+		}
+	}
+	return revisions
 }
 
 // ReachedHealthChecks reports whether the last attempt of a Flux Kustomization got as far as its health

@@ -26,7 +26,8 @@ func otherFailures(analysis Analysis, blamed steps.Unmet, causeChain, evidence [
 		}
 	}
 	candidates = append(candidates, workOfUnexplainedStall(analysis, blamed)...)
-	slices.SortStableFunc(candidates, func(a, b chain.Link) int { return b.Since.Compare(a.Since) })
+	newestFirst := func(a, b chain.Link) int { return b.Since.Compare(a.Since) }
+	slices.SortStableFunc(candidates, newestFirst)
 
 	// Failures that may explain the blamed step go before unrelated ones.
 	candidates = slices.Concat(deadInstanceOrNode(blamed), possiblyDeletedInfrastructure(analysis, blamed), candidates)
@@ -85,9 +86,9 @@ func isSeparateFailure(unmet, blamed steps.Unmet) bool {
 
 	switch unmet.ReportAs {
 	case steps.Invalid, steps.DedicatedFinding, steps.Blocking:
-		return true
+		return true // These name their own cause: a wrong setting, a failed topology, a reported blocker.
 	default:
-		// A stall or a pool-level summary only repeats the blamed failure.
+		// The rest are symptoms, such as a stall. Only on another Machine are they a further failure.
 		return unmet.Object.IsMachine() && unmet.Object != blamed.Object
 	}
 }
@@ -95,13 +96,15 @@ func isSeparateFailure(unmet, blamed steps.Unmet) bool {
 // addsInformation reports whether evidence from the pool's own conditions says more than its Machines
 // and causeChain do.
 func addsInformation(analysis Analysis, link chain.Link, causeChain []chain.Link) bool {
-	i := slices.IndexFunc(analysis.Tree.PoolLevelObjects, func(o *tree.Object) bool { return o.Object == link.Object })
+	poolObjects := analysis.Tree.PoolLevelObjects // the pool, its MachineSets and its infrastructure
+	i := slices.IndexFunc(poolObjects, func(o *tree.Object) bool { return o.Object == link.Object })
 	if i < 0 {
-		return true // it is not the pool's own
+		return true // The condition is that of another object, such as the Cluster.
 	}
 
-	machineIsBlamed := causeChain[len(causeChain)-1].Object.Kind == "Machine"
-	c := analysis.Tree.PoolLevelObjects[i].Condition(link.Type)
+	rootCause := causeChain[len(causeChain)-1]
+	machineIsBlamed := rootCause.Object.Kind == "Machine"
+	c := poolObjects[i].Condition(link.Type)
 	switch {
 	case conditions.IsActivityType(c), conditions.HasGenericReason(c):
 		return false // it names no failure

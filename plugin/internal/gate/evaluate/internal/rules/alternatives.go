@@ -29,16 +29,16 @@ func RunWithAlternatives(in Input) Output {
 	for i, p := range result.Pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		count := len(headCopies[ref])
-		if p.Rolls != rollout.Unknown || count != len(baseCopies[ref]) {
-			continue
-		}
-		if count < 2 || count > maxAlternatives {
+		canPairDefinitions := count == len(baseCopies[ref]) && count >= 2 && count <= maxAlternatives
+		if p.Rolls != rollout.Unknown || !canPairDefinitions {
 			continue
 		}
 
 		if rollingByDefinitionCount[count] == nil {
 			runs := runEachDefinition(in, count)
 			rollingByDefinitionCount[count] = rollingInAll(runs)
+			// An object is Ambiguous if its errors may be about the wrong definition. Its pool must not pass
+			// as unchanged, whichever run found it.
 			for _, other := range runs {
 				result.Ambiguous = append(result.Ambiguous, other.Ambiguous...)
 			}
@@ -58,9 +58,9 @@ func runEachDefinition(in Input, count int) []Output {
 		narrowed := in
 		narrowed.Mgmt.Desired = withDefinition(in.Mgmt.Desired, i, count)
 		narrowed.Mgmt.Base = withDefinition(in.Mgmt.Base, i, count)
-		narrowed.Resize = size.NewReader(narrowed.Mgmt).Resize
+		narrowed.Resize = size.NewReader(narrowed.Mgmt).Resize // Machines are counted from this definition too.
 		narrowed.Admission = Admission{CRDs: in.Admission.CRDs}
-		if i == 0 { // a refusal is about the first definition
+		if i == 0 { // Only the first definition was validated.
 			narrowed.Admission.Rejected = in.Admission.Rejected
 		}
 		runs[i] = Run(narrowed)
@@ -73,7 +73,8 @@ func rollingInAll(results []Output) map[verdict.Key]verdict.Pool {
 	rolling := rollingIn(results[0])
 	for _, run := range results[1:] {
 		other := rollingIn(run)
-		for key, kept := range rolling {
+		for key, pool := range rolling {
+			kept := pool.Rollout // a pointer, so its size is updated in the map
 			switch p, found := other[key]; {
 			case !found:
 				delete(rolling, key)

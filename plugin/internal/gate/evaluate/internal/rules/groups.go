@@ -44,7 +44,7 @@ func runGroups(in Input) groupResults {
 		out.Merge(checkNodePoolManifests(mgmt, in.Now))
 	}
 
-	out.Findings = rollout.Join(out.Findings)
+	out.Findings = rollout.Join(out.Findings) // Two rules may report the same refused field.
 	return out
 }
 
@@ -52,6 +52,7 @@ func runGroups(in Input) groupResults {
 // is admitted.
 func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Object) ([]upgrade.Judged, model.Result) {
 	in := topology.Input{Settings: config.Settings, New: mgmt.Desired, Base: mgmt.Base, Live: mgmt.Change.Live, BaseUnknown: config.BaseUnknown}
+	// The CRDs are installed already, so they belong to the base if there is one.
 	if in.Base != nil {
 		in.Base = withCRDs(in.Base, crds)
 	} else {
@@ -63,7 +64,8 @@ func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Ob
 		if !mgmt.ShouldReport(c.New.Object) {
 			continue
 		}
-		if mgmt.IncludeAffected || c.Reported() {
+		// A Cluster outside the input is affected if its ClusterClass changes. Those are checked on request.
+		if isInInput := c.Reported(); isInInput || mgmt.IncludeAffected {
 			changes = append(changes, c)
 		}
 	}
@@ -115,10 +117,10 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 }
 
 // pinsAreHonored reports whether a worker pool in a topology can have its own Kubernetes version (a pin).
-// Released versions of Cluster API, the profile Released, ignore it.
+// That depends on the build of Cluster API, called the profile. Released builds ignore pins.
 //
-// The profile that was detected for a Cluster overrides the user's setting. One Cluster that honors pins is
-// enough, because the upgrade plans of the others still roll their pinned pools.
+// A profile that was detected for a Cluster overrides the user's setting. If Clusters differ, the answer is
+// true. That hides no rollout, because the upgrade plan of a Cluster that ignores pins still lists its pools.
 func pinsAreHonored(clusters []upgrade.Judged, settings topology.Settings) bool {
 	if len(clusters) == 0 {
 		return settings.Profile != topology.Released

@@ -39,6 +39,7 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 		return change.machines, nil
 	}
 
+	// change.field is the lowered size, and change.holder the object that has that field.
 	warning := delivery.ScaleDown(after.object, change.field, r, change.warning)
 	warning.Position = change.holder.At(change.field)
 	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position}
@@ -49,20 +50,27 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 // IsScalable reports whether a new size matters for a pool. It does not if the change is refused, or if
 // the verdict already counts the pool's machines as deleted.
 func IsScalable(r *rollout.Rollout) bool {
-	countsAsDeleted := r.How == rollout.Deleted && !r.Empty()
+	mayHaveMachines := !r.Empty()
+	countsAsDeleted := r.How == rollout.Deleted && mayHaveMachines
 	return !countsAsDeleted && r.Rolls != rollout.Refused
 }
 
-// Before returns the real size of a pool before the change, or else its autoscaling maximum, or else neither.
+// Before returns the number of machines before the change. The replicas in a manifest do not show it if
+// an autoscaler may have changed them. machines is then nil, and maximum is an upper bound, or 0 if unknown.
 func (s *Reader) Before(r *rollout.Rollout) (machines *int, maximum int) {
 	before := s.sizeIn(r, s.objectBefore)
-	switch {
-	case r.Hosted, before.object == nil:
+	isNewPool := before.object == nil
+	if isNewPool || r.Hosted { // A hosted control plane has no machines.
 		return new(0), 0
-	case before.current() != nil && (before.isFromCluster() || !s.sizeMayDrift(r, before)):
-		return before.current(), 0
-	case before.maximum() != nil:
-		return nil, max(*before.maximum(), ptr.Deref(before.current(), 0))
+	}
+
+	replicas := before.current()
+	replicasAreReal := replicas != nil && (before.isFromCluster() || !s.sizeMayDrift(r, before))
+	if replicasAreReal {
+		return replicas, 0
+	}
+	if autoscalerLimit := before.maximum(); autoscalerLimit != nil {
+		return nil, max(*autoscalerLimit, ptr.Deref(replicas, 0))
 	}
 	return nil, 0
 }
