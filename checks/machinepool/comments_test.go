@@ -47,6 +47,8 @@ func TestComments(t *testing.T) {
 	}, got)
 	f := model.Finding{Rule: "input/default", Position: at(5, 3)}
 	assert.True(t, got[0].Accepts(&f), "inside the block below the comment")
+	f.Line = 1
+	assert.True(t, got[0].Accepts(&f), "a finding about the whole module")
 	f.Line = 8
 	assert.False(t, got[0].Accepts(&f), "another block")
 	f = model.Finding{Rule: "input/user-variable-default", Position: at(8, 1)}

@@ -24,7 +24,9 @@ func (c Comment) Accepts(f *model.Finding) bool {
 }
 
 func (c Comment) matches(f *model.Finding) bool {
-	return matchesRule(c.Rule, f.Rule) && f.File == c.File && f.Line >= c.From && f.Line <= c.To
+	// A finding about a whole module stays on line 1 when the user inserts a comment above that line.
+	isCovered := f.Line == c.Line || f.Line >= c.From && f.Line <= c.To
+	return matchesRule(c.Rule, f.Rule) && f.File == c.File && isCovered
 }
 
 func (run *suppressionRun) suppressByComment(f *model.Finding) {
