@@ -17,16 +17,22 @@ func (e *evaluation) providerSettings(r *Resource, path string) (found []any, co
 	if e.plan.config == nil {
 		return []any{unknownValue{}}, ""
 	}
+
+	// Each module can constrain the provider, and Terraform selects a version that meets all constraints.
+	var constraints []string
 	for _, config := range e.plan.config.ProviderConfigs {
 		if config == nil || config.FullName != r.change.ProviderName {
 			continue
 		}
-		constraint = config.VersionConstraint
+		if config.VersionConstraint != "" {
+			constraints = append(constraints, config.VersionConstraint)
+		}
 		if path != "" {
 			found = append(found, constantsAt(config.Expressions, strings.Split(path, "."))...)
 		}
 	}
-	return found, constraint
+	slices.Sort(constraints)
+	return found, strings.Join(constraints, ", ")
 }
 
 func constantsAt(blocks map[string]*tfjson.Expression, path []string) []any {
