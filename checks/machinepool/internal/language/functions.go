@@ -9,6 +9,7 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -64,7 +65,7 @@ func newFunctionTable() map[string]function.Function {
 	for name, result := range otherUnknownFunctions {
 		table[name] = UnknownFunc(result)
 	}
-	for name, f := range table {
+	for name, f := range maps.Clone(table) {
 		table["core::"+name] = f
 	}
 	return table
