@@ -20,8 +20,8 @@ type Mode struct {
 	ChangedOnly bool
 	// OnlySelected leaves out the users of a selected class or template.
 	OnlySelected bool
-	// Strict makes an error of any part of a kustomization that cannot be built.
-	Strict bool
+	// KustomizeFlagGiven makes an error of any part of a kustomization that cannot be built.
+	KustomizeFlagGiven bool
 	// IsNamedFile, if set, reports whether the user named the file explicitly. Such a file must contain
 	// complete objects.
 	IsNamedFile func(file string) bool

@@ -101,7 +101,7 @@ func mayAffectUnchangedUnits(o *apply.Outcome, readByUnits map[model.Reference]b
 func updatesOnlyClustersAndValues(changes []*apply.Outcome, readByUnits map[model.Reference]bool) bool {
 	for _, o := range changes {
 		updatesCluster := o.GroupKind == manifest.Cluster && o.Action == apply.Update
-		isValues := manifest.ContentOf(o.GroupKind) == manifest.Values && readByUnits[o.Reference]
+		isValues := manifest.ContentOf(o.GroupKind) == manifest.ConfigMapsAndSecrets && readByUnits[o.Reference]
 		isClusterOrValues := updatesCluster || isValues
 		if !isClusterOrValues || embedsManifests(o) {
 			return false
@@ -137,5 +137,5 @@ func (c *Change) hasHyperShiftObjects() bool {
 // hasOnlyClusters reports whether a unit has Clusters and, apart from them, at most ConfigMaps and
 // Secrets.
 func hasOnlyClusters(u *target.Unit) bool {
-	return u.Content&^manifest.Values == manifest.Clusters
+	return u.Content&^manifest.ConfigMapsAndSecrets == manifest.Clusters
 }

@@ -89,7 +89,7 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 		u.FromCluster = observed.Has(u.Unit)
 	}
 	for _, u := range c.Units.Head {
-		parentIsUnbuiltInBase := target.HiddenBy(u) != nil
+		parentIsUnbuiltInBase := target.UnbuiltParentInOtherRevision(u) != nil
 		u.InputsChanged = parentIsUnbuiltInBase
 	}
 

@@ -116,7 +116,7 @@ func (c *Change) markUnpairedUnitsWithEditedFiles() {
 		u.InputsChanged = isRemoved && slices.ContainsFunc(u.InputFiles, c.fileChanged)
 	}
 	for _, u := range c.Units.Head {
-		parentIsUnbuiltInBase := target.HiddenBy(u) != nil
+		parentIsUnbuiltInBase := target.UnbuiltParentInOtherRevision(u) != nil
 		u.InputsChanged = parentIsUnbuiltInBase && c.editsFilesOfChild(u)
 	}
 }

@@ -45,8 +45,8 @@ func (p *partition) mayManage(o *apply.Outcome, scope target.Key) bool {
 // separatedByDuplicateNames reports whether two targets are in different environments because they
 // define objects of the same name.
 func (p *partition) separatedByDuplicateNames(a, b target.Key) bool {
-	a = p.keysByDuplicateNames.scopeOf(a)
-	b = p.keysByDuplicateNames.scopeOf(b)
+	a = p.environments.scopeOf(a)
+	b = p.environments.scopeOf(b)
 	if a == outermostScope || b == outermostScope {
 		return false
 	}

@@ -16,7 +16,7 @@ import (
 
 func TestWhichGapsEndARunWithoutABase(t *testing.T) {
 	pools := &render.Unit{ID: render.ID{Kind: string(discover.Chart)}, Content: manifest.Machines}
-	addOn := &render.Unit{ID: render.ID{Kind: string(discover.Chart)}, Content: manifest.Values}
+	addOn := &render.Unit{ID: render.ID{Kind: string(discover.Chart)}, Content: manifest.ConfigMapsAndSecrets}
 	file := &render.Unit{ID: render.ID{Kind: string(discover.Manifests)}}
 	for name, tc := range map[string]struct {
 		unit  *render.Unit

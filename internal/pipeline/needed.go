@@ -22,7 +22,7 @@ const (
 	// machineContent is Clusters, ClusterClasses, pools and templates.
 	machineContent = manifest.Clusters | manifest.Machines
 	// relevantContent adds ConfigMaps, Secrets, and the objects of Flux and Argo CD.
-	relevantContent = machineContent | manifest.Values | manifest.Definitions
+	relevantContent = machineContent | manifest.ConfigMapsAndSecrets | manifest.Definitions
 )
 
 // initiallyNeeded selects the units whose inputs differ between base and head. If one of them has only

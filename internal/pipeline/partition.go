@@ -28,7 +28,7 @@ func (c *Change) scopes() []*Scope {
 	p := newPartition(c.outcomes, c.Units)
 	keys := p.keys.sorted()
 	nameOf := p.scopeNamer(c.Units)
-	hasSeveralEnvironments := len(p.keysByDuplicateNames.sorted()) > 1
+	hasSeveralEnvironments := len(p.environments.sorted()) > 1
 
 	var scopes []*Scope
 	for _, key := range keys {
@@ -52,9 +52,9 @@ func (c *Change) scopes() []*Scope {
 // comes first: if prod is split further because it installs a controller twice, both parts are still "prod".
 func (p *partition) scopeNamer(units *target.Comparison) func(target.Key) string {
 	allScopes := lists.Map(p.keys.sorted(), units.ReportedKey)
-	allEnvironments := lists.Map(p.keysByDuplicateNames.sorted(), units.ReportedKey)
+	allEnvironments := lists.Map(p.environments.sorted(), units.ReportedKey)
 	return func(key target.Key) string {
-		environmentName := scopeName(units.ReportedKey(p.keysByDuplicateNames.scopeOf(key)), allEnvironments)
+		environmentName := scopeName(units.ReportedKey(p.environments.scopeOf(key)), allEnvironments)
 		ownName := scopeName(units.ReportedKey(key), allScopes)
 		return cmp.Or(environmentName, ownName)
 	}
@@ -73,8 +73,8 @@ type partition struct {
 	objects []objectCopies
 	// keys are the targets that have a scope of their own.
 	keys *scopeKeys
-	// keysByDuplicateNames are the environments: those keys that repeat an object's name, like prod and test above.
-	keysByDuplicateNames *scopeKeys
+	// environments are the keys that repeat an object's name, like prod and test above.
+	environments *scopeKeys
 	// isDuplicated has those repeated names.
 	isDuplicated map[model.Reference]bool
 	// needsFolder has the repeated names to which reports must add the folder.
@@ -121,7 +121,7 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 			needOwnScope = append(needOwnScope, o.Target)
 		}
 	}
-	p.keysByDuplicateNames = newScopeKeys(needOwnScope)
+	p.environments = newScopeKeys(needOwnScope)
 	p.keys = newScopeKeys(append(needOwnScope, p.targets.separateClusters()...))
 
 	for _, s := range p.targets.withMachines {

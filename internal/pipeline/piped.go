@@ -65,7 +65,7 @@ func (c *Change) mayMissDeletions(units []*render.Unit) bool {
 		return false // whatever the input lacks counts as deleted
 	case len(c.head.Extra) > 0:
 		return false // the caller has supplied units, and says what they have applied
-	case slices.ContainsFunc(units, inventory.IsOwner):
+	case slices.ContainsFunc(units, inventory.TracksItsObjects):
 		return false // the cluster tracks what a Flux, Argo CD or Helm unit has applied
 	case c.Live:
 		return true // a pool may be in a namespace that was not read

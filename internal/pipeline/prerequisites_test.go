@@ -27,7 +27,7 @@ const (
 
 var (
 	readsMirror = pipelinetest.Object(model.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfigTemplate"}, "name: join", "template: {spec: {files: ["+mirrorFile+"]}}")
-	bareHost    = pipelinetest.Object(capacity.HostKind, "name: rack-1", "online: true")
+	bareHost    = pipelinetest.Object(capacity.BareMetalHostKind, "name: rack-1", "online: true")
 )
 
 func poolBootedBy(bootstrap string) string {
@@ -171,7 +171,7 @@ func TestValuesMaySupplyAPool(t *testing.T) {
 }
 
 func TestWhenOtherClustersCompeteWithAPool(t *testing.T) {
-	addresses := pipelinetest.Object(capacity.PoolKind, "name: nodes", "")
+	addresses := pipelinetest.Object(capacity.InClusterIPPoolKind, "name: nodes", "")
 	delivered := func(name, objects string) string {
 		return file(name+".yaml", fluxKustomization(name, "path: ./"+name)) + file(name+"/objects.yaml", objects)
 	}

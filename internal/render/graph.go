@@ -176,7 +176,7 @@ func (g *Graph) renderValueSuppliers() {
 	})
 	// A cached summary of a unit's object names may show that it provides none of them.
 	g.renderNodes(g.activeNodes(), func(n *node) bool {
-		if n.Remote || !n.Content.Has(manifest.Values) {
+		if n.Remote || !n.Content.Has(manifest.ConfigMapsAndSecrets) {
 			return false
 		}
 		s := n.loadSummary()

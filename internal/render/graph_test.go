@@ -119,9 +119,9 @@ func TestWhichUnitsAreRenderedAtOnce(t *testing.T) {
 		"one that may define units":            {content: manifest.Definitions, want: true},
 		"not if that takes a download":         {content: manifest.Definitions, remote: true},
 		"not one with only pools":              {content: manifest.Machines, valuesNeeded: true},
-		"one with values, if a unit needs any": {content: manifest.Values, valuesNeeded: true, want: true},
-		"not one with values that none needs":  {content: manifest.Values},
-		"not one with values in a download":    {content: manifest.Values, valuesNeeded: true, remote: true},
+		"one with values, if a unit needs any": {content: manifest.ConfigMapsAndSecrets, valuesNeeded: true, want: true},
+		"not one with values that none needs":  {content: manifest.ConfigMapsAndSecrets},
+		"not one with values in a download":    {content: manifest.ConfigMapsAndSecrets, valuesNeeded: true, remote: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := repository{files: file("u.yaml", probe), plan: func(r *render.Recipe) {

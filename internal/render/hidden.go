@@ -80,7 +80,7 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		switch gk := o.GroupKind(); {
 		case o.Origin.Template == "":
 			continue // It comes from no Helm template, so values cannot change it.
-		case manifest.ContentOf(gk) == manifest.Values: // a ConfigMap or Secret
+		case manifest.ContentOf(gk) == manifest.ConfigMapsAndSecrets:
 			links = append(links, o.Link())
 			if o.hasHiddenName() {
 				links = append(links, kinds.Link{Kind: o.Link().Kind, Name: ComputedName})

@@ -55,7 +55,7 @@ func (index objectIndex) add(key model.Reference, p providedObject) {
 // addUnderAllKeys skips an object of a kind that no unit looks up.
 func (index objectIndex) addUnderAllKeys(p providedObject) {
 	o, kind := p.Object, p.GroupKind()
-	if kind.Group == wellknown.FluxSourceGroup || manifest.ContentOf(kind) == manifest.Values {
+	if kind.Group == wellknown.FluxSourceGroup || manifest.ContentOf(kind) == manifest.ConfigMapsAndSecrets {
 		ref := o.Reference()
 		if manifest.MakesSecret(kind) { // a SealedSecret or ExternalSecret is found by the Secret that it makes
 			ref.GroupKind, ref.Name = manifest.Secret, o.Link().Name

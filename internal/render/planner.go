@@ -71,7 +71,7 @@ func (r *Recipe) recordUnknownFields() {
 }
 
 // AnyContent is the content of a unit of which nothing is known.
-const AnyContent = manifest.Definitions | manifest.Values | manifest.Clusters | manifest.Machines
+const AnyContent = manifest.Definitions | manifest.ConfigMapsAndSecrets | manifest.Clusters | manifest.Machines
 
 // untracedTokens returns a fingerprint of the unreadable (opaque) fields of the unit's Flux or Argo CD
 // object. It omits ciphertext in a HelmRelease's values, since rendering traces which fields that reaches.

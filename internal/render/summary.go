@@ -208,5 +208,5 @@ func mattersOnlyByName(o *model.Object) bool {
 		_, group, _ := strings.Cut(o.Name, ".")
 		return !kinds.IsMachineAPIGroup(group)
 	}
-	return manifest.ContentOf(gk) == manifest.Values || BuiltInGroup(gk.Group)
+	return manifest.ContentOf(gk) == manifest.ConfigMapsAndSecrets || BuiltInGroup(gk.Group)
 }

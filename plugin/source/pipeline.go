@@ -59,7 +59,7 @@ func withRenderKinds(wanted func(model.GroupKind) bool) func(model.GroupKind) bo
 		return nil
 	}
 	return func(gk model.GroupKind) bool {
-		return wanted(gk) || manifest.ContentOf(gk).Has(manifest.Definitions|manifest.Values)
+		return wanted(gk) || manifest.ContentOf(gk).Has(manifest.Definitions|manifest.ConfigMapsAndSecrets)
 	}
 }
 

@@ -8,22 +8,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
-// Evidence is the ID of the "not evaluated" note that is reported if these objects cannot be read.
-const Evidence = "capacity"
+// NoteID is the ID of the "not evaluated" note that is reported if these objects cannot be read.
+const NoteID = "capacity"
 
 // The kinds that are counted.
 var (
-	HostKind       = model.GroupKind{Group: wellknown.Metal3Group, Kind: "BareMetalHost"}
-	HardwareKind   = model.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
-	Metal3PoolKind = model.GroupKind{Group: wellknown.Metal3IPAMGroup, Kind: "IPPool"}
-	PoolKind       = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
-	GlobalPoolKind = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
+	BareMetalHostKind   = model.GroupKind{Group: wellknown.Metal3Group, Kind: "BareMetalHost"}
+	HardwareKind        = model.GroupKind{Group: "tinkerbell.org", Kind: "Hardware"}
+	Metal3PoolKind      = model.GroupKind{Group: wellknown.Metal3IPAMGroup, Kind: "IPPool"}
+	InClusterIPPoolKind = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "InClusterIPPool"}
+	GlobalPoolKind      = model.GroupKind{Group: "ipam.cluster.x-k8s.io", Kind: "GlobalInClusterIPPool"}
 )
 
 // The same kinds, by what a machine takes from them.
 var (
-	HostKinds    = []model.GroupKind{HostKind, HardwareKind}
-	AddressKinds = []model.GroupKind{Metal3PoolKind, PoolKind, GlobalPoolKind}
+	HostKinds    = []model.GroupKind{BareMetalHostKind, HardwareKind}
+	AddressKinds = []model.GroupKind{Metal3PoolKind, InClusterIPPoolKind, GlobalPoolKind}
 )
 
 // IsCountedKind reports whether objects of a kind are hosts or IP pools.

@@ -35,7 +35,7 @@ func unbuiltBaseUnit(headUnit *target.Unit) *target.Unit {
 		return baseUnit
 	}
 
-	ancestor := target.HiddenBy(headUnit) // It was not rendered in the base, and may define headUnit there.
+	ancestor := target.UnbuiltParentInOtherRevision(headUnit) // It was not rendered in the base, and may define headUnit there.
 	switch {
 	case ancestor == nil:
 		return nil
@@ -55,7 +55,7 @@ func unbuiltAncestor(baseUnit *target.Unit) *target.Unit {
 	if baseUnit.FromCluster {
 		return nil // it was read from a cluster, so there are no two renderings to compare
 	}
-	return target.HiddenBy(baseUnit)
+	return target.UnbuiltParentInOtherRevision(baseUnit)
 }
 
 // stopsRendering reports whether a unit of the base has a new gap in the head.

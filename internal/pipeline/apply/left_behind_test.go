@@ -45,7 +45,7 @@ func TestPruningStartsWhereMachinesMayBeLeftBehind(t *testing.T) {
 		"a pool that only the head has":     {edit(off, on+old), starts},
 		"a part that is not rendered":       {over(addOn, inHead("u", missingPart)), starts},
 		"a pending unit that may hold some": {over(addOn, pending(manifest.Machines)), starts},
-		"a pending add-on":                  {over(addOn, pending(manifest.Values)), ""},
+		"a pending add-on":                  {over(addOn, pending(manifest.ConfigMapsAndSecrets)), ""},
 		"a unit whose output shows none":    {over(addOn, inHead("u", func(u *target.Unit) { u.Content = manifest.Machines })), ""},
 		"pruning was on already":            {edit(on+old, on+old), ""},
 		"pruning stays off":                 {edit(off+old, off+old), ""},

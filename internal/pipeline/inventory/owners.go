@@ -47,7 +47,7 @@ func findOwners(input []*render.Unit, cluster *model.Snapshot) (*ownerIndex, err
 		byInstance: map[string][]*owner{}, listedBy: map[model.Reference][]*owner{},
 	}
 	for _, u := range input {
-		if IsOwner(u) {
+		if TracksItsObjects(u) {
 			o := index.addDefinition(u.Definition.Object)
 			o.inputUnits = append(o.inputUnits, u)
 		}

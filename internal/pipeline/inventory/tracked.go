@@ -91,7 +91,7 @@ func findApplication(cluster *model.Snapshot, instance string) *model.Object {
 	return nil
 }
 
-// IsOwner reports whether a unit is of a kind whose objects a cluster tracks.
-func IsOwner(u *render.Unit) bool {
+// TracksItsObjects reports whether a unit is of a kind whose objects a cluster tracks.
+func TracksItsObjects(u *render.Unit) bool {
 	return u.Definition != nil && (slices.Contains(Kinds, u.Definition.GroupKind()) || u.Definition.GroupKind() == manifest.Release)
 }

@@ -13,8 +13,9 @@ import (
 //
 // So a unit without an OtherSide is new or removed only if its parent builds in the other revision.
 
-// HiddenBy returns the unit of the other revision that does not build, and may define u there, or nil.
-func HiddenBy(u *Unit) *Unit { return u.hiddenBy }
+// UnbuiltParentInOtherRevision returns the unit of the other revision that does not build, and may
+// define u there, or nil.
+func UnbuiltParentInOtherRevision(u *Unit) *Unit { return u.hiddenBy }
 
 // Counterpart is the same unit in the other revision. Unlike OtherSide, it also covers a Kustomization such
 // as flux-system, which applies the folder with its own manifest. In a revision where that folder does not

@@ -100,8 +100,7 @@ func (r *sourceBuild) isUnrelated() bool {
 // localFilesMayDefineMachines reports whether the sources mention pools, Flux objects or the like.
 // r.Content is a bit set of the categories of objects that they mention.
 func (r *sourceBuild) localFilesMayDefineMachines() bool {
-	const configMapsAndSecrets = manifest.Values
-	return !r.Remote && r.Content&^configMapsAndSecrets != 0
+	return !r.Remote && r.Content&^manifest.ConfigMapsAndSecrets != 0
 }
 
 func (r *sourceBuild) hasOnlyChartSources(spec model.Value) bool {

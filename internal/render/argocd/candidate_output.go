@@ -69,8 +69,7 @@ func (c candidate) helmChart() *chart.Chart { return c.build.lastChart }
 // another name, and perhaps other values. It does if all Helm options are known, and the chart mentions no kind
 // of machines, Flux or Argo CD that other values could switch on.
 func (c candidate) oneRenderCanRuleOutMachines() bool {
-	const configMapsAndSecrets = manifest.Values
-	otherRelevantKinds := c.job.Content &^ configMapsAndSecrets
+	otherRelevantKinds := c.job.Content &^ manifest.ConfigMapsAndSecrets
 	return otherRelevantKinds == 0 && !c.hasUnknownOption
 }
 
@@ -102,7 +101,7 @@ func objectMayMakeMachines(o *render.Object) bool {
 // mayBeUsedByPool is true for ConfigMaps, Secrets, hosts and Namespaces.
 func mayBeUsedByPool(o *render.Object) bool {
 	gk := o.GroupKind()
-	return manifest.ContentOf(gk) == manifest.Values || kinds.IsHost(gk) || manifest.IsNamespace(gk)
+	return manifest.ContentOf(gk) == manifest.ConfigMapsAndSecrets || kinds.IsHost(gk) || manifest.IsNamespace(gk)
 }
 
 // linkTo names an object as a pool would refer to it. A name with a placeholder matches any name.

@@ -25,7 +25,7 @@ func (r *sourceBuild) planHelm(source model.Value, rel *chart.Release, dir strin
 	hasUnreadableFiles := read.unreadableFingerprint != ""
 	applicationHasUnknownFields := len(def.Opaque) > 0
 	if read.hasCiphertext || hasUnreadableFiles || applicationHasUnknownFields {
-		rel.Incomplete = true // some values are unknown, so a failure to render proves nothing
+		rel.HasUnknownValues = true // a failure to render proves nothing
 	}
 
 	r.noteChartAndValues(rel, options, read.files)
@@ -62,7 +62,7 @@ func (r *sourceBuild) noteChartAndValues(rel *chart.Release, options model.Value
 		contentOfAllFiles := rel.Chart.Examples
 		r.Content |= contentOfAllFiles // a value may make the chart print any of its files
 	}
-	r.hasHiddenValues = r.hasHiddenValues || rel.Incomplete || hasUnknownGeneratorParameter(options)
+	r.hasHiddenValues = r.hasHiddenValues || rel.HasUnknownValues || hasUnknownGeneratorParameter(options)
 }
 
 // hasUnknownGeneratorParameter reports whether an ApplicationSet fills in an option with unknown data.

@@ -30,7 +30,7 @@ func (bounds outputBounds) gapBounds(hidden hiddenInputs) render.Bounds {
 	mayInjectObjects := hidden != hidesNothing && (bounds.emitsValuesAsDocuments || bounds.computesType)
 	isAddOnWithSecretValuesFile := bounds.hasWorkloads && hidden == hidesWholeSource
 	switch {
-	case bounds.unbounded:
+	case bounds.mayMakeMachines:
 		return render.Bounds{Extent: render.AnyObjects}
 	case !mayInjectObjects:
 		return render.Bounds{Extent: render.OnlyListed, Listed: bounds.possibleObjects()}
@@ -85,7 +85,7 @@ func hiddenInputsOf(r *render.Recipe, rel *Release, options helm.Release) hidden
 		return hidesSingleValues
 	case rel.hasUnreadableSource():
 		return hidesWholeSource
-	case r.Definition() != nil && rel.Incomplete: // the HelmRelease or Application itself is not fully known
+	case r.Definition() != nil && rel.HasUnknownValues: // the HelmRelease or Application itself is not fully known
 		return hidesSingleValues
 	}
 	return hidesNothing

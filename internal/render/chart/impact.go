@@ -110,7 +110,7 @@ func impactOfKind(gk model.GroupKind) impact {
 		return noImpact
 	case kinds.IsMachineAPIGroup(gk.Group), role == kinds.Product: // a pool, or a vendor's kind that makes pools
 		return impactOnMachines
-	case content == manifest.Values, gk == manifest.Namespace, render.IsUnknownCustomKind(gk): // Values are ConfigMaps and Secrets
+	case content == manifest.ConfigMapsAndSecrets, gk == manifest.Namespace, render.IsUnknownCustomKind(gk):
 		return impactIfReferenced
 	}
 	return noImpact

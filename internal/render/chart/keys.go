@@ -105,11 +105,11 @@ func machineTemplates(templates map[string]string) []string {
 		return nil
 	}
 
-	const gitOpsObjects, configMapsAndSecrets = manifest.Definitions, manifest.Values
+	const gitOpsObjects = manifest.Definitions
 	related := gitOpsObjects // a Flux or Argo CD object may pass values on to a chart with pools
 	mentionsHyperShift := func(text string) bool { return strings.Contains(text, wellknown.HyperShiftGroup) }
 	if slices.ContainsFunc(all, mentionsHyperShift) {
-		related |= configMapsAndSecrets // NodePools refer to them
+		related |= manifest.ConfigMapsAndSecrets // NodePools refer to them
 	}
 
 	direct := lists.Filter(all, func(text string) bool {

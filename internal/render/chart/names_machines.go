@@ -24,7 +24,7 @@ func NamesMachines(text string) bool {
 	}
 	var bounds outputBounds
 	bounds.scanTypes(text)
-	return bounds.unbounded || bounds.mentionsMachineType || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
+	return bounds.mayMakeMachines || bounds.mentionsMachineType || install.MayInstallController(text) || strings.Contains(text, manifest.ApprovalLabel)
 }
 
 // encodedManifest matches "apiVersion" in base64, at each of its three offsets. `b64dec` may give any

@@ -22,8 +22,8 @@ import (
 // then it gives an Ingress whatever the values are, and the gate can let its changes pass.
 // The zero value produces nothing, and addText widens it.
 type outputBounds struct {
-	// unbounded is true if the output may be machine-related, or a Flux or Argo CD object.
-	unbounded bool
+	// mayMakeMachines is true if the output may be machine-related, or a Flux or Argo CD object.
+	mayMakeMachines bool
 	// objects are the kinds, and names if known, that the output may contain.
 	objects []kinds.Link
 	// hasSSHKey is true if the text names the Secret key from which HyperShift reads an SSH key.
@@ -84,18 +84,18 @@ func (bounds *outputBounds) addText(text string) {
 	}
 }
 
-// scanTypes finds out whether a text can make the output unbounded.
+// scanTypes finds out whether a text may produce machine-related, Flux or Argo CD objects.
 func (bounds *outputBounds) scanTypes(text string) {
 	// This looks for the apiVersions of Cluster API, Flux, Argo CD and the like.
 	if manifest.ContentMentionedIn(text).Has(manifest.Clusters | manifest.Definitions) {
-		bounds.unbounded = true
+		bounds.mayMakeMachines = true
 	}
 	bounds.mentionsMachineType = bounds.mentionsMachineType || machineTypePart.MatchString(text)
 	for _, document := range helm.SplitDocuments(text) {
 		bounds.addComputedAPIs(document)
 	}
 	if bounds.computesType && bounds.mentionsMachineType {
-		bounds.unbounded = true
+		bounds.mayMakeMachines = true
 	}
 }
 
@@ -114,7 +114,7 @@ func (bounds *outputBounds) addComputedAPIs(document string) {
 			case isConfigKind(kind): // both bootstrap providers and add-ons have kinds that end in Config
 				bounds.computesType = true
 			case mayBeRelatedKind(kind): // machines, Flux or Argo CD may have a kind of that name
-				bounds.unbounded = true
+				bounds.mayMakeMachines = true
 			}
 		}
 	}

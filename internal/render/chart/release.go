@@ -36,8 +36,8 @@ type Release struct {
 	// TemplateOnly is true under Argo CD, which takes the output of helm template and runs
 	// hooks in its own way. SkipTests is the option of that command.
 	TemplateOnly, SkipTests bool
-	// Incomplete is true if some values are not known, so that a failure proves nothing.
-	Incomplete bool
+	// HasUnknownValues is true if some values are not known, so that a failure proves nothing.
+	HasUnknownValues bool
 	// Substituted are the secrets that Flux put in place of a ${variable}. Reports hide them already.
 	Substituted []string
 	// PostRender, if set, edits the objects. PostRenderers are the texts that say how.

@@ -23,9 +23,8 @@ func failedOutput(r *render.Recipe, rel *Release, renderErr error) *render.Outpu
 	if err != nil {
 		// A values file is missing or broken. The chart alone can still set the bounds, unless the release's
 		// files mention a relevant kind other than ConfigMap and Secret.
-		const configMapsAndSecrets = manifest.Values
-		if otherRelevantKinds := r.Content &^ configMapsAndSecrets; otherRelevantKinds == 0 {
-			gap.Bounds = GapBounds(r.Graph, c, rel.hasUnknownValues())
+		if otherRelevantKinds := r.Content &^ manifest.ConfigMapsAndSecrets; otherRelevantKinds == 0 {
+			gap.Bounds = GapBounds(r.Graph, c, rel.HasUnknownValues)
 		}
 		return &render.Output{Gaps: []render.Gap{gap}}
 	}
@@ -37,8 +36,6 @@ func failedOutput(r *render.Recipe, rel *Release, renderErr error) *render.Outpu
 	return &render.Output{Gaps: []render.Gap{gap}, Unbounded: mayMakeMachines}
 }
 
-func (rel *Release) hasUnknownValues() bool { return rel.Incomplete }
-
 // gapForError tells apart a failed download, a fault in the chart, and an invalid file of the user.
 func gapForError(rel *Release, err error) render.Gap {
 	if _, isRemote := errors.AsType[*render.RemoteError](err); isRemote {
@@ -49,7 +46,7 @@ func gapForError(rel *Release, err error) render.Gap {
 	}
 	if invalid, ok := errors.AsType[*manifest.Error](err); ok {
 		gap := render.BrokenGap(invalid)
-		if rel.hasUnknownValues() { // It may render with the real values, so it does not count as broken.
+		if rel.HasUnknownValues { // It may render with the real values, so it does not count as broken.
 			gap.Cause = render.RejectsValues
 		}
 		return gap
@@ -63,7 +60,7 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	switch {
 	case !errors.Is(fault, helm.ErrMissingValues): // for example a syntax error
 		gap.Cause = render.Broken
-	case rel.hasUnknownValues(): // `required` fails here, but the value may be among those that cannot be read
+	case rel.HasUnknownValues: // `required` fails here, but the value may be among those that cannot be read
 		gap.Cause = render.LacksValues
 	default: // `required` fails in the cluster too
 		gap.Cause = render.RejectsValues

@@ -82,7 +82,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 		f := parseOutput(r.Graph, m.Template, text(m))
 		if f.Err != nil {
 			fault := helm.NewFault(m.Template, "its output is "+f.Err.Problem)
-			if lacksValues := rel.Incomplete; lacksValues && hasPlainSyntaxError(f) { // the real values may give valid YAML
+			if rel.HasUnknownValues && hasPlainSyntaxError(f) { // the real values may give valid YAML
 				fault.Err = helm.ErrMissingValues
 			}
 			return nil, fault

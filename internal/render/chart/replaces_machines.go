@@ -16,7 +16,7 @@ func mayReplaceMachines(o *render.Object, release []*render.Object) bool {
 	switch gk := o.GroupKind(); {
 	case manifest.DefinesUnit(gk): // a HelmRelease, an Application or the like, which may deliver pools
 		return deliversLocally(o)
-	case manifest.ContentOf(gk) == manifest.Values: // a ConfigMap or Secret
+	case manifest.ContentOf(gk) == manifest.ConfigMapsAndSecrets:
 		return isReadByMachines(o.Name, release)
 	}
 	return kinds.MachineRelated(o.Object) && kinds.RoleOf(o.GroupKind()) != kinds.Auxiliary

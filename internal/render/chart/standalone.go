@@ -84,7 +84,7 @@ func (sc standalone) plan(r *render.Recipe, ciFile string) *Chart {
 		return MergeFiles(asHelmReadsThem)
 	})
 	if hasUserValues := len(g.Values) > 0; hasUserValues {
-		rel.Incomplete = false // --values are taken to be all the real values.
+		rel.HasUnknownValues = false // --values are taken to be all the real values.
 	}
 	rel.afterRender = func(loaded *helm.Chart, rendered *helm.Output, out *render.Output) {
 		sc.reportUnchecked(g, c, loaded, rendered, out)
@@ -119,12 +119,12 @@ func recordStandaloneChart(r *render.Recipe, source *render.Source, c *Chart) {
 // standaloneRelease installs a chart as `helm install` would, with values that may not be all that it gets.
 func standaloneRelease(g *render.Graph, source *render.Source, c *Chart, readValues func() (Values, error)) *Release {
 	return &Release{
-		Release:    helm.Release{Namespace: g.Namespace, IncludeCRDs: true},
-		Chart:      c,
-		Source:     source,
-		ReadValues: func(*helm.Chart) (Values, error) { return readValues() },
-		CanLookUp:  true,
-		Incomplete: true,
+		Release:          helm.Release{Namespace: g.Namespace, IncludeCRDs: true},
+		Chart:            c,
+		Source:           source,
+		ReadValues:       func(*helm.Chart) (Values, error) { return readValues() },
+		CanLookUp:        true,
+		HasUnknownValues: true,
 	}
 }
 

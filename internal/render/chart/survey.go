@@ -75,7 +75,7 @@ func (s *templateSurvey) noteBuiltInObjects(text string) {
 func givesOnlyHarmlessKinds(text string) bool {
 	var output outputBounds // the most that the text can produce
 	output.addText(text)
-	mayAffectMachines := output.unbounded
+	mayAffectMachines := output.mayMakeMachines
 	hasLiteralTypes := len(output.objects) > 0 && !output.computesAPI
 	if mayAffectMachines || !hasLiteralTypes {
 		return false

@@ -96,7 +96,7 @@ func comparedDigests(field partial.Field, object objectFacts, mayRoll bool) (tok
 		return field.Token, field.Layout
 	}
 
-	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.Values
+	isConfigMapOrSecret := manifest.ContentOf(object.kind) == manifest.ConfigMapsAndSecrets
 	if field.Causes.Has(partial.Lookup) || isConfigMapOrSecret {
 		return object.changeDigest, field.Layout
 	}

@@ -59,7 +59,7 @@ func planHelmRelease(r *render.Recipe) {
 // newRelease returns the options with which helm-controller upgrades a release, without chart and values.
 func newRelease(r *render.Recipe, spec model.Value) *chart.Release {
 	def := r.Definition()
-	rel := &chart.Release{CanLookUp: true, FollowsLock: true, Incomplete: hasUnknownFields(def)}
+	rel := &chart.Release{CanLookUp: true, FollowsLock: true, HasUnknownValues: hasUnknownFields(def)}
 	rel.Name, rel.Namespace = ReleaseName(def.Object)
 	rel.Upgrade = true
 	rel.IncludeCRDs = true
@@ -101,7 +101,7 @@ func planRendering(r *render.Recipe, rel *chart.Release, spec model.Value) {
 func isUnrelatedRelease(g *render.Graph, rel *chart.Release, spec model.Value) bool {
 	values := manifest.Canonical(spec.Find("values"))
 	isChartInGit := rel.Source != nil
-	hasUnknownValues := rel.Incomplete || len(g.Variables) > 0 || render.IsHidden(values)
+	hasUnknownValues := rel.HasUnknownValues || len(g.Variables) > 0 || render.IsHidden(values)
 	hasOtherValues := spec.Find("valuesFrom").Exists() || manifest.IsTrue(spec.Find("upgrade", "preserveValues"))
 	if isChartInGit || hasUnknownValues || hasOtherValues || chart.ReadsFiles(values) {
 		return false

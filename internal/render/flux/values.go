@@ -43,7 +43,7 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (unreada
 		v.lookUp(from)
 	}
 	if v.unreadableFingerprint != "" {
-		rel.Incomplete = true // If the chart fails here, it may still work with the real values.
+		rel.HasUnknownValues = true // If the chart fails here, it may still work with the real values.
 	}
 	// Content says which classes of objects, such as machines, the release may output.
 	r.Content |= chart.ContentNamedInValues(spec.Find("values"))
@@ -96,7 +96,7 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		return
 	case encrypted: // only single values are encrypted, and the keys can be read
 		v.add(from, data)
-		v.rel.Incomplete = true
+		v.rel.HasUnknownValues = true
 	default:
 		v.add(from, data)
 		v.unreadableFingerprint += found.Object.Tokens() // empty unless it has unknown fields, such as a secret ${variable}

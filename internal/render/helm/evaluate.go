@@ -32,7 +32,7 @@ func (c *Chart) evaluate(ctx context.Context, release Release, options runOption
 	if err := first.run(ctx); err != nil {
 		return nil, err
 	}
-	if mayEnableMoreSubcharts := r.skippedSubcharts; !mayEnableMoreSubcharts {
+	if mayEnableMoreSubcharts := r.mayEnableMoreSubcharts; !mayEnableMoreSubcharts {
 		return r, nil
 	}
 
@@ -93,7 +93,7 @@ func (ev evaluation) runWithin(ctx context.Context, budget *sandbox.Budget) erro
 	}
 
 	result.unanswered = evaluator.Unanswered
-	result.skippedSubcharts = conditions.mayEnableMoreThan(result.chart)
+	result.mayEnableMoreSubcharts = conditions.mayEnableMoreThan(result.chart)
 	result.joinDocuments(budget)
 	return nil
 }

@@ -140,8 +140,8 @@ type rendering struct {
 	documents map[string][]partial.Document
 	// unanswered are the calls of `lookup` whose result is unknown.
 	unanswered []partial.Call
-	// skippedSubcharts is true if unreadable values may enable further charts.
-	skippedSubcharts bool
+	// mayEnableMoreSubcharts is true if unreadable values may enable further charts.
+	mayEnableMoreSubcharts bool
 }
 
 func (c *Chart) newRendering() *rendering {

@@ -168,8 +168,7 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 		}
 		// A random password in a Secret is harmless. Machine-related objects must be reproducible.
-		const configMapsAndSecrets = manifest.Values
-		hasOtherRelevantKinds := f.Content&^configMapsAndSecrets != 0
+		hasOtherRelevantKinds := f.Content&^manifest.ConfigMapsAndSecrets != 0
 		if isRandom := m.RandomVariant != nil; isRandom && hasOtherRelevantKinds {
 			return nil, helm.NewFault(m.Template, "its output depends on a random value or the clock")
 		}

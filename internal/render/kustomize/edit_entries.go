@@ -25,34 +25,34 @@ import (
 //	- path: labels.yaml          one entry with one fragment, and no error: a selector may match nothing
 //	  target: {kind: Cluster}
 func (p *Plan) editEntries() []*editEntry {
-	if p.entries != nil {
-		return p.entries
+	if p.cachedEditEntries != nil {
+		return p.cachedEditEntries
 	}
 
 	for _, l := range p.layers {
 		for _, item := range slices.Concat(l.field("patches").Items(), l.field("patchesJson6902").Items()) {
-			p.entries = append(p.entries, p.patchEntry(l, item))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.patchEntry(l, item))
 		}
 		for _, item := range l.field("patchesStrategicMerge").Items() {
-			p.entries = append(p.entries, p.mergePatchEntry(l, item, item))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.mergePatchEntry(l, item, item))
 		}
 		for _, item := range l.field("replacements").Items() {
-			p.entries = append(p.entries, p.replacementEntry(l, item))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.replacementEntry(l, item))
 		}
 		for _, item := range l.field("transformers").Items() {
-			p.entries = append(p.entries, p.transformerEntry(l, item))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.transformerEntry(l, item))
 		}
 		for _, item := range l.field("replicas").Items() {
-			p.entries = append(p.entries, p.replicasEntry(l, item))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.replicasEntry(l, item))
 		}
 		for _, item := range l.field("configMapGenerator").Items() {
-			p.entries = append(p.entries, p.generatorEntry(l, item, manifest.ConfigMap.Kind))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.generatorEntry(l, item, manifest.ConfigMap.Kind))
 		}
 		for _, item := range l.field("secretGenerator").Items() {
-			p.entries = append(p.entries, p.generatorEntry(l, item, manifest.Secret.Kind))
+			p.cachedEditEntries = append(p.cachedEditEntries, p.generatorEntry(l, item, manifest.Secret.Kind))
 		}
 	}
-	return p.entries
+	return p.cachedEditEntries
 }
 
 // editEntry is an item of a list in a kustomization, such as one of patches.

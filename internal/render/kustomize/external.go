@@ -77,7 +77,7 @@ func (p *Plan) SupplyPatches(get func(url string) ([]byte, error)) {
 		return
 	}
 	p.Err = nil
-	p.entries = nil // This cache of the build's patches lacks the remote ones.
+	p.cachedEditEntries = nil // This cache of the build's patches lacks the remote ones.
 	for _, patch := range p.RemotePatches {
 		text, err := get(patch.URL)
 		if err != nil {

@@ -12,7 +12,7 @@ import (
 //
 //	files: [kept-out-of-git]   becomes   literals: [kept-out-of-git=rollout-pin.dev/unavailable:HASH]
 func (p *Plan) addGenerator(l *layer, generator model.Value) {
-	p.Content |= manifest.Values // the build outputs a ConfigMap or Secret
+	p.Content |= manifest.ConfigMapsAndSecrets
 	for field, v := range generator.Fields() {
 		for _, ref := range pathValues(field, v) {
 			_, file := splitKey(ref.Text())

@@ -80,8 +80,8 @@ type Plan struct {
 	mounts map[string]*Plan
 	// ksopsSecrets are the Secrets that the KSOPS plugin would decrypt.
 	ksopsSecrets []*model.Object
-	// entries caches editEntries.
-	entries []*editEntry
+	// cachedEditEntries caches editEntries.
+	cachedEditEntries []*editEntry
 	// awaitsPatches is true if Err is only about RemotePatches.
 	awaitsPatches bool
 	// needsKustomize is false if the build only concatenates its resources.

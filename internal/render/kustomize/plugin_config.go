@@ -18,7 +18,7 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 	switch {
 	case config.allDocumentsHave("apiVersion", "builtin") && !slices.ContainsFunc(config.documents(), runsHelm):
 		// It may generate a ConfigMap or Secret, or change resources as a patch does.
-		p.Content |= configMapsOrSecrets
+		p.Content |= manifest.ConfigMapsAndSecrets
 		l.patches = append(l.patches, config.name)
 		configFile := cmp.Or(config.name, l.file) // An inline configuration is in the kustomization itself.
 		p.addFiles(l, configFile, config.fileRefs)
@@ -29,8 +29,6 @@ func (p *Plan) addPlugin(l *layer, item model.Value) {
 		p.omitPlugin(l, item, config)
 	}
 }
-
-const configMapsOrSecrets = manifest.Values
 
 // pluginConfig is the configuration that an entry of generators or transformers names, or has inline.
 type pluginConfig struct {
@@ -78,7 +76,7 @@ func (p *Plan) holdOnlySecrets(l *layer, fileRefs []model.Value) bool {
 		if name == "" {
 			return false
 		}
-		if f := p.parse(name); len(f.Objects) == 0 || f.Content != configMapsOrSecrets || f.Encrypted {
+		if f := p.parse(name); len(f.Objects) == 0 || f.Content != manifest.ConfigMapsAndSecrets || f.Encrypted {
 			return false
 		}
 	}

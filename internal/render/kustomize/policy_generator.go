@@ -98,7 +98,7 @@ func (p *Plan) addWrapped(into *Wrapped, name string, patched bool) (ok bool) {
 
 func mayHoldMachines(text []byte) bool {
 	content := manifest.ContentMentionedIn(string(text))
-	beyondConfigMapsAndSecrets := content &^ manifest.Values
+	beyondConfigMapsAndSecrets := content &^ manifest.ConfigMapsAndSecrets
 	hasEncryptedKind := bytes.Contains(text, []byte("kind: "+manifest.CiphertextPrefix))
 	return beyondConfigMapsAndSecrets != 0 || hasEncryptedKind
 }

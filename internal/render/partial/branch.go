@@ -123,9 +123,9 @@ func (e *Evaluator) evalEachAlternative(v *choice, operation func(any) (any, err
 	return e.evalIfElse(v.when, func() (any, error) { return operation(v.then) }, func() (any, error) { return operation(v.otherwise) })
 }
 
-// inUnlikelyBranch reports whether an enclosing branch is one that the stand-ins do not take. Only
+// inUntakenBranch reports whether an enclosing branch is one that the stand-ins do not take. Only
 // conditions that depend on nothing but the given sorts of unknown input count.
-func (e *Evaluator) inUnlikelyBranch(sources Source) bool {
+func (e *Evaluator) inUntakenBranch(sources Source) bool {
 	otherSources := ^sources
 	return slices.ContainsFunc(e.branches, func(b *branch) bool {
 		return !b.when.holdsForStandIns() && !b.when.causes.Has(otherSources)

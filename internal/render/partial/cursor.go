@@ -111,7 +111,7 @@ func (c *cursor) readBranch(p piece, t Text) Text {
 	// on one, such as "N/A", is only a placeholder for the real text.
 	isRendered := !p.notTaken && !c.notTaken
 	writesPlaceholder := isRendered && p.causes.lackProbableValue()
-	guard := dependency{role: guardRole, id: p.id, layout: p.layout, causes: p.causes, standIn: writesPlaceholder}
+	guard := dependency{role: guardRole, id: p.id, layout: p.layout, causes: p.causes, isPlaceholder: writesPlaceholder}
 	if p.notTaken {
 		return c.readUntakenBranch(guard, t)
 	}

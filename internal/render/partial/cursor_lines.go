@@ -120,11 +120,11 @@ func (c *cursor) recordLine(l pendingLine, parent []string) {
 	for _, leaf := range l.unknownLeaves {
 		isPlaceholder := leaf.standInIsFiller || leaf.causes.lackProbableValue()
 		c.recordDependencies(slices.Concat(parent, leaf.path), guards, dependency{
-			role:    valueRole,
-			id:      hash(append([]string{leaf.id}, leaf.path...)...),
-			layout:  l.leafLayout,
-			causes:  leaf.causes,
-			standIn: !l.notTaken && isPlaceholder,
+			role:          valueRole,
+			id:            hash(append([]string{leaf.id}, leaf.path...)...),
+			layout:        l.leafLayout,
+			causes:        leaf.causes,
+			isPlaceholder: !l.notTaken && isPlaceholder,
 		})
 	}
 }

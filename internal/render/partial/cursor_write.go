@@ -47,7 +47,7 @@ func (p piece) textToRender(atLineStart bool) string {
 func (c *cursor) writeLines(p piece, text string, atLineStart bool) {
 	isMadeUp := p.standInIsFiller || p.causes.lackProbableValue()
 	isRendered := !c.notTaken
-	value := dependency{role: valueRole, id: p.id, layout: p.layout, causes: p.causes, standIn: isRendered && isMadeUp}
+	value := dependency{role: valueRole, id: p.id, layout: p.layout, causes: p.causes, isPlaceholder: isRendered && isMadeUp}
 
 	segments := strings.Split(text, "\n")
 	for i, segment := range segments {

@@ -101,7 +101,7 @@ func (f *Field) add(dep dependency) {
 		f.Layout = hash(f.Layout, f.Token, dep.layout)
 	}
 	f.Causes = f.Causes.With(Causes{Sources: dep.causes.Sources, Calls: dep.causes.Calls})
-	f.StandIn = f.StandIn || dep.standIn
+	f.StandIn = f.StandIn || dep.isPlaceholder
 }
 
 func (f *Field) encodeAsHex() {

@@ -64,7 +64,7 @@ func (e *Evaluator) include(name string, dot any) (any, error) {
 	if !ok {
 		return nil, e.errorf("no template %q is defined", name)
 	}
-	if e.callDepth[name] >= maxRecursion && e.inUnlikelyBranch(anySource) {
+	if e.callDepth[name] >= maxRecursion && e.inUntakenBranch(anySource) {
 		return e.skipTemplate(name, dot, e.mayModifyMaps(name, map[string]bool{})), nil
 	}
 	e.callDepth[name]++

@@ -61,8 +61,8 @@ type dependency struct {
 	layout string
 	// causes say why it is unknown.
 	causes Causes
-	// standIn is true if the line's rendered text is made up because of it.
-	standIn bool
+	// isPlaceholder is true if the line's rendered text is made up because of it.
+	isPlaceholder bool
 	// closes is the id of the condition whose branch ends here, if any.
 	closes string
 }

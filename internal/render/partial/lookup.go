@@ -168,7 +168,7 @@ func (e *Evaluator) unansweredValue(call Call, args *unknown, standIn any) *unkn
 	u.standIn, u.standInIsFiller = standIn, false
 	u.causes = u.causes.withoutActions() // the result has none of the arguments' text, which `tpl` could run
 	// A call in a branch that the probable values do not take is not reported as unanswered.
-	if e.inUnlikelyBranch(Assumed) {
+	if e.inUntakenBranch(Assumed) {
 		u.causes.Sources |= Assumed
 		return u
 	}

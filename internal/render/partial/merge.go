@@ -123,7 +123,7 @@ func (e *Evaluator) writeEntries(function string, target *unknown, from map[stri
 // mergeStandIns has Sprig merge the concrete values that are rendered for an unknown target and source. In
 // a branch that is not rendered, the target must not change, so it works on a copy.
 func (e *Evaluator) mergeStandIns(function string, target, source any) (any, error) {
-	inUnrenderedBranch := e.inUnlikelyBranch(anySource)
+	inUnrenderedBranch := e.inUntakenBranch(anySource)
 	if m, _ := asMap(target); m == nil || inUnrenderedBranch {
 		target = e.deepCopy(target)
 	}

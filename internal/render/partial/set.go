@@ -51,7 +51,7 @@ func (e *Evaluator) setUnknown(u *unknown, key, value any) any {
 
 // standInsTakeThisBranch reports whether a write shows in the output. Both branches of an `if` with an
 // unknown condition are evaluated, but the output follows only the one that the stand-ins select.
-func (e *Evaluator) standInsTakeThisBranch() bool { return !e.inUnlikelyBranch(anySource) }
+func (e *Evaluator) standInsTakeThisBranch() bool { return !e.inUntakenBranch(anySource) }
 
 // setAnyKey assigns under an unknown key, which may be any existing key or a new one. After
 // `set (dict "size" 1) .secret 2`, size is the choice `.secret == "size" ? 2 : 1`, and the map may have

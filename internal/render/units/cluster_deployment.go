@@ -135,7 +135,7 @@ func setReleaseValues(r *render.Recipe, rel *chart.Release) {
 	rel.CanLookUp = true
 
 	// The controller adds values that git does not show. HiddenKeys limits which those can be.
-	rel.Incomplete = true
+	rel.HasUnknownValues = true
 	for _, key := range []string{"registry", "k0sURL", "registryCertSecret", "k0sURLCertSecret", "registryCredentialSecret"} {
 		rel.HiddenKeys = append(rel.HiddenKeys, []string{"global", key})
 	}

@@ -34,7 +34,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 			continue
 		}
 		r.Content |= manifest.ContentMentionedIn(string(text))
-		rel.Incomplete = rel.Incomplete || render.IsHidden(string(text)) // single values are encrypted
+		rel.HasUnknownValues = rel.HasUnknownValues || render.IsHidden(string(text)) // single values are encrypted
 		files = append(files, render.File{Name: name, Text: text})
 	}
 	rel.ReadValues = func(*helm.Chart) (chart.Values, error) {
@@ -45,7 +45,7 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 		return ""
 	}
 
-	rel.Incomplete = true
+	rel.HasUnknownValues = true
 	// An unreadable file may set any value, so only the files that are merged after it are certain.
 	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files[firstAfterUnreadable:]) }
 	limitHiddenKeys(r, rel, entry, unreadable)

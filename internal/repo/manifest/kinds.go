@@ -105,8 +105,8 @@ type Content uint8
 const (
 	// Definitions are units and their sources, such as a GitRepository.
 	Definitions Content = 1 << iota
-	// Values are ConfigMaps, Secrets, and objects from which a controller creates Secrets.
-	Values
+	// ConfigMapsAndSecrets also covers the objects from which a controller creates Secrets.
+	ConfigMapsAndSecrets
 	// Clusters are objects of the kind Cluster.
 	Clusters
 	// Machines are the other kinds of Cluster API and HyperShift.
@@ -125,7 +125,7 @@ func ContentOf(gk model.GroupKind) Content {
 		// It is both the source of a ClusterDeployment and a description of machines.
 		return Definitions | Machines
 	case gk == ConfigMap, gk == Secret, MakesSecret(gk):
-		return Values
+		return ConfigMapsAndSecrets
 	case gk == Cluster:
 		return Clusters
 	case kinds.DescribesMachines(gk), kinds.RoleOf(gk) == kinds.Product:
@@ -149,7 +149,7 @@ func ContentMentionedIn(text string) Content {
 		c |= Definitions
 	}
 	if strings.Contains(text, ConfigMap.Kind) || strings.Contains(text, Secret.Kind) {
-		c |= Values
+		c |= ConfigMapsAndSecrets
 	}
 	if kinds.MentionsMachineAPI(text) {
 		c |= Clusters

@@ -72,7 +72,7 @@ func Unwrap(o *model.Object) (carried []model.Value, ok bool) {
 		return nil, false
 	}
 	for _, v := range valuesAt(o.Value, strings.Split(w.manifestsPath, ".")) {
-		if isUnitOrSource(v) || contentOfValue(v) == Values {
+		if isUnitOrSource(v) || contentOfValue(v) == ConfigMapsAndSecrets {
 			carried = append(carried, v)
 		}
 	}

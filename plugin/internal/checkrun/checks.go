@@ -38,7 +38,7 @@ func (r reader) runExtraChecks(ctx context.Context, input *wholeInput, evaluatio
 		return extraChecks{}, nil
 	}
 	r.readsEveryKind = true
-	all, err := from.contents(ctx, r, input.first)
+	all, err := from.contents(ctx, r, input.reported)
 	if err != nil {
 		return extraChecks{}, err
 	}

@@ -20,7 +20,7 @@ import (
 //
 // selectorNotes are about flags such as --namespace that match nothing.
 func (req *Request) rolloutCoverage(doc *report.Check, input *wholeInput, evaluation *evaluate.Result, selectorNotes []model.NotEvaluated) coverage.Result {
-	compared := input.first
+	compared := input.reported
 	hasVerdicts := !doc.Empty() // Even the verdict "unknown" counts, since it names what it lacks.
 	switch {
 	case len(selectorNotes) > 0:
@@ -43,13 +43,13 @@ const wholeChange = 1
 // mayHaveUnseenPools reports whether an empty report is plausible, because the pools may be in a part of the
 // input that was not rendered, such as a remote chart, or that --changed-only skipped.
 func (req *Request) mayHaveUnseenPools(input *wholeInput, unrendered []evaluate.Gap) bool {
-	if input.first.poolsElsewhere {
+	if input.reported.poolsElsewhere {
 		return true // another Kustomization or Application applies the pools
 	}
 	// Files change elsewhere, and the named folder shows no pool. That it is the wrong folder is more likely
 	// than that a remote chart in it has pools.
 	mayDownload := req.Policy.options.Fetch
-	if changesOtherFolders(input.first.change) && !input.isKnownToHavePools(mayDownload) {
+	if changesOtherFolders(input.reported.change) && !input.isKnownToHavePools(mayDownload) {
 		return false
 	}
 	return slices.ContainsFunc(unrendered, mayHidePools) || input.maySkipPools()

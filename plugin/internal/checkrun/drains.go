@@ -25,7 +25,7 @@ func (req *Request) forecastDrains(ctx context.Context, doc *report.Check, input
 		return coverage.Result{}, nil
 	}
 
-	change := input.first.change // the comparison that the report is about
+	change := input.reported.change
 	in := drain.Input{
 		Scopes:    change.Scopes,
 		Rollouts:  evaluation.Rollouts,

@@ -108,11 +108,11 @@ func (r reader) sourceOptions() source.Options {
 
 func (r reader) compareOptions() pipeline.Mode {
 	return pipeline.Mode{
-		Prune:        r.Input.Prune,
-		ChangedOnly:  r.changedOnly(),
-		OnlySelected: !r.Affected,
-		Strict:       r.Input.Files.Kustomize != "",
-		IsNamedFile:  r.isNamedFile,
+		Prune:              r.Input.Prune,
+		ChangedOnly:        r.changedOnly(),
+		OnlySelected:       !r.Affected,
+		KustomizeFlagGiven: r.Input.Files.Kustomize != "",
+		IsNamedFile:        r.isNamedFile,
 	}
 }
 

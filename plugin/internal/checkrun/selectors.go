@@ -42,7 +42,7 @@ func (req *Request) checkSelectors(input *wholeInput, evaluation *evaluate.Resul
 	}
 
 	var notes []model.NotEvaluated
-	isGenerated := generatedByHyperShift(objectsOf(input.first.change))
+	isGenerated := generatedByHyperShift(objectsOf(input.reported.change))
 	for _, s := range req.Selectors {
 		// The search includes the unchanged objects that the check itself skipped.
 		found, allObjects, err := input.search(func(o *model.Object) bool { return s.Matches(o) && !isGenerated(o) })

@@ -20,8 +20,8 @@ import (
 //
 // Reading everything is slow, so it is done only if such a question comes up.
 type wholeInput struct {
-	// first is the comparison from which the report is made.
-	first *comparison
+	// reported is the comparison from which the report is made.
+	reported *comparison
 	// compareAllOffline repeats the comparison without --changed-only and without downloads. It is nil
 	// if that is impossible or not needed.
 	compareAllOffline func() (*pipeline.Change, error)
@@ -30,7 +30,7 @@ type wholeInput struct {
 }
 
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
-	in := &wholeInput{first: first}
+	in := &wholeInput{reported: first}
 	in.add(func() ([]*model.Object, error) { return objectsOf(first.change), nil })
 	if first.rereading == readOnce || !r.canReadAgain() {
 		return in
@@ -80,8 +80,8 @@ func (in *wholeInput) search(wanted func(*model.Object) bool) (found bool, other
 
 // withCluster also searches all clusters and pools of the live cluster, if that is the base.
 func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection) *wholeInput {
-	wider := &wholeInput{first: in.first, readsByCost: slices.Clone(in.readsByCost)}
-	if in.first.change.Live {
+	wider := &wholeInput{reported: in.reported, readsByCost: slices.Clone(in.readsByCost)}
+	if in.reported.change.Live {
 		wider.add(func() ([]*model.Object, error) { return cluster.Names(ctx) })
 	}
 	return wider

@@ -18,7 +18,7 @@ import (
 
 // maySkipPools reports whether the input shows any sign of pools that --changed-only left out.
 func (in *wholeInput) maySkipPools() bool {
-	if in.first.change.MaySkipPools() {
+	if in.reported.change.MaySkipPools() {
 		return true
 	}
 	if !in.canCompareAllUnits() {
@@ -37,7 +37,7 @@ func (in *wholeInput) canCompareAllUnits() bool { return in.compareAllOffline !=
 // isKnownToHavePools is asked if the change edits files outside of the named folder, which suggests that it is
 // the wrong one. A remote source that was not fetched then counts only if a full run could download it.
 func (in *wholeInput) isKnownToHavePools(mayDownload bool) bool {
-	if changeHasPools(in.first.change) {
+	if changeHasPools(in.reported.change) {
 		return true
 	}
 	if !in.canCompareAllUnits() {

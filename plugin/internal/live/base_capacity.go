@@ -15,7 +15,7 @@ import (
 )
 
 // capacityNoteID is the id of the note that a report gets if hosts or IP pools cannot be read.
-const capacityNoteID = capacity.Evidence
+const capacityNoteID = capacity.NoteID
 
 // addCapacity adds to r the bare-metal hosts and IP pools from which the desired machines are supplied.
 // A rollout that creates a machine before it deletes one stalls if no host or address is free. They are
@@ -106,9 +106,9 @@ func capacityKinds(o *model.Object) []string {
 	}
 
 	var (
-		bareMetalHost         = capacity.HostKind.Kind
+		bareMetalHost         = capacity.BareMetalHostKind.Kind
 		metal3IPPool          = capacity.Metal3PoolKind.Kind
-		inClusterIPPool       = capacity.PoolKind.Kind
+		inClusterIPPool       = capacity.InClusterIPPoolKind.Kind
 		globalInClusterIPPool = capacity.GlobalPoolKind.Kind
 	)
 

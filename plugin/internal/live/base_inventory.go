@@ -108,7 +108,7 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 	var gitOpsGroups []string
 	namespaces := lists.Map(desired.All(), func(o *model.Object) string { return o.Namespace })
 	for _, u := range units {
-		if tracksItsObjects := inventory.IsOwner(u); !tracksItsObjects {
+		if tracksItsObjects := inventory.TracksItsObjects(u); !tracksItsObjects {
 			continue
 		}
 		gitOpsGroups = append(gitOpsGroups, u.Definition.Group())

@@ -43,8 +43,8 @@ var noRoom = Rule{Meta: model.Meta{
 	}
 
 	for _, problem := range change.Base.Problems() {
-		if problem.Evidence == capacity.Evidence { // the cluster's hosts or IP pools could not be read
-			out.Skip(model.NotEvaluated{ID: capacity.Evidence, Because: problem.Message + ", so it is unknown whether new machines get a host or address", How: problem.How})
+		if problem.Evidence == capacity.NoteID { // the cluster's hosts or IP pools could not be read
+			out.Skip(model.NotEvaluated{ID: capacity.NoteID, Because: problem.Message + ", so it is unknown whether new machines get a host or address", How: problem.How})
 		}
 	}
 

@@ -99,8 +99,8 @@ func (s *addressStock) ipPoolByName(kind, namespace, name string) *ipPool {
 	case "":
 		ref.GroupKind = capacity.Metal3PoolKind
 		sizeOf = capacity.Metal3Size
-	case capacity.PoolKind.Kind:
-		ref.GroupKind = capacity.PoolKind
+	case capacity.InClusterIPPoolKind.Kind:
+		ref.GroupKind = capacity.InClusterIPPoolKind
 	case capacity.GlobalPoolKind.Kind:
 		ref.GroupKind = capacity.GlobalPoolKind
 		ref.Namespace = ""
@@ -151,7 +151,7 @@ func (s *addressStock) ipPoolFromClusterSpec(p compare.Pool, addresses provider.
 		owner = cluster.Manifest.Name
 	}
 
-	ref := model.Reference{GroupKind: capacity.PoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
+	ref := model.Reference{GroupKind: capacity.InClusterIPPoolKind, Namespace: p.Namespace, Name: owner + addresses.Suffix}
 	if ips := s.ipPools[ref]; ips != nil {
 		return ips
 	}

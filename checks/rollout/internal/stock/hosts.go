@@ -16,7 +16,7 @@ type hostKind struct {
 }
 
 var hostKinds = []hostKind{
-	{GroupKind: capacity.HostKind, plural: "BareMetalHosts"},
+	{GroupKind: capacity.BareMetalHostKind, plural: "BareMetalHosts"},
 	{GroupKind: capacity.HardwareKind, plural: "Hardware objects", anyNamespace: true},
 }
 

@@ -85,7 +85,7 @@ pool or set a maintenance window with --not-before or --until.`,
 	}
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
-	o.flags.Expose(o.flags.ComparisonFlags()...)
+	o.flags.Expose(o.flags.ComparisonFlagsExcept()...)
 	o.flags.Expose("gate-scale-down")
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced; this text is stored in the approval (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the approval's maintenance window\n"+

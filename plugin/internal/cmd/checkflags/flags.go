@@ -68,9 +68,9 @@ func (f *Flags) Expose(names ...string) {
 // Set sets a flag as if it were on the command line.
 func (f *Flags) Set(name, value string) error { return f.allFlags.Set(name, value) }
 
-// ComparisonFlags returns the names of the flags that decide what is compared, without those in except.
+// ComparisonFlagsExcept returns the names of the flags that decide what is compared, without those in except.
 // These are all flags other than the output and evaluation flags.
-func (f *Flags) ComparisonFlags(except ...string) []string {
+func (f *Flags) ComparisonFlagsExcept(except ...string) []string {
 	output := pflag.NewFlagSet("output", pflag.ContinueOnError)
 	new(cli.OutputOptions).AddFlags(output)
 	omitted := slices.Concat(evaluationFlags, except)

@@ -30,7 +30,7 @@ var selectionFlags = []string{"all-namespaces", "selector", "field-selector"}
 
 func (o *changeOptions) addFlags(sh *cli.Shared, fs *pflag.FlagSet) {
 	o.Flags = checkflags.New(sh, fs)
-	o.exposedFlags = lists.SortedUnique(o.ComparisonFlags(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
+	o.exposedFlags = lists.SortedUnique(o.ComparisonFlagsExcept(slices.Concat(selectionFlags, []string{"base", "now", "affected"})...))
 	o.Expose(o.exposedFlags...)
 	fs.Lookup("filename").Usage = "wait for the pools in this file, directory or glob\nWith --base-ref, only the pools that the change affects count."
 	fs.Lookup("base-ref").Usage = "git revision from before the change, such as the commit that the branch had before the push"

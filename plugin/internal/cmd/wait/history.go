@@ -118,7 +118,7 @@ func readHistory(ctx context.Context, clone git.Repository, base string, paths [
 	h.Shallow = len(commits) == 0 || clone.Shallow(ctx)
 	h.Truncated = len(commits) > limit
 	for i, commit := range commits[:min(len(commits), limit)] {
-		commit.AfterBase = i < sinceBase
+		commit.IsPartOfChange = i < sinceBase
 		// HEAD itself is earlier only than an uncommitted change.
 		if commit.ID != head.ID || changeIsUncommitted {
 			h.Earlier = append(h.Earlier, commit)

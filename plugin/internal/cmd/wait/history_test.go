@@ -42,8 +42,8 @@ func TestHistoryCountsRelevantCommits(t *testing.T) {
 	h := history("HEAD~2", "fleet.yaml")
 	require.Len(t, h.Earlier, 3)
 	assert.False(t, h.Truncated || h.Shallow)
-	assert.True(t, h.Earlier[0].AfterBase)
-	assert.False(t, h.Earlier[1].AfterBase)
+	assert.True(t, h.Earlier[0].IsPartOfChange)
+	assert.False(t, h.Earlier[1].IsPartOfChange)
 
 	assert.Len(t, history("HEAD^", "fleet.yaml", filepath.Join(dir, "base.yaml")).Earlier, 4, "an input outside of the named path")
 

@@ -25,12 +25,12 @@ type backlog struct {
 // the live values of one edited object when the wait began.
 //
 // The awaited change may have several commits: all those after --base-ref. h.Earlier begins with these,
-// marked AfterBase, and goes on with the base and its ancestors.
+// marked IsPartOfChange, and goes on with the base and its ancestors.
 func (f *Follower) backlogOf(ctx context.Context, h History, firstPoll observation) (backlog, error) {
 	var b backlog
 	wasAtBase := firstPoll.allFields(hasOldValue)
 	for _, commit := range h.Earlier {
-		precedesChange := !commit.AfterBase
+		precedesChange := !commit.IsPartOfChange
 		if wasAtBase && precedesChange { // the cluster has already applied this commit
 			return b, nil
 		}
@@ -67,5 +67,5 @@ const longestLag = time.Hour
 // isOlderThanLag reports whether an earlier commit is so old that no tool still applies those before
 // it. The commits of the change are pushed together, whatever their dates.
 func (h History) isOlderThanLag(c Commit) bool {
-	return !c.AfterBase && c.Time.Add(longestLag).Before(h.Head.Time)
+	return !c.IsPartOfChange && c.Time.Add(longestLag).Before(h.Head.Time)
 }

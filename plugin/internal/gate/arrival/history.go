@@ -20,7 +20,8 @@ var ErrOutOfTime = errors.New("the time ran out during the search of the git his
 //	A --- B --- C --- D --- E
 //	      base        Head
 //
-// The change is everything after the base, up to Head. Earlier is C, B, A, and C is AfterBase. Later is E.
+// The change is everything after the base, up to Head. Earlier is C, B, A, and C has IsPartOfChange set.
+// Later is E.
 type History struct {
 	// Head is the commit that is checked out.
 	Head Commit
@@ -50,8 +51,8 @@ type History struct {
 type Commit struct {
 	ID   string
 	Time time.Time
-	// AfterBase is true for an earlier commit that is a part of the change.
-	AfterBase bool
+	// IsPartOfChange is true for an earlier commit that is a part of the change.
+	IsPartOfChange bool
 }
 
 // historyOf returns the history that applies to an edit, which is what the change does to one object. If the
@@ -138,7 +139,7 @@ func (f *Follower) resolveDefaults(ctx context.Context, current observation) (ob
 	candidates := slices.Concat(f.history.Earlier, f.history.SameFiles)
 	if progress := f.progressOf(current.edit); progress.seen && progress.firstSeen.allFields(hasOldValue) {
 		// The cluster was seen at the base revision, so older commits cannot explain the value.
-		candidates = lists.Filter(candidates, func(c Commit) bool { return c.AfterBase })
+		candidates = lists.Filter(candidates, func(c Commit) bool { return c.IsPartOfChange })
 	}
 	_, inEarlier, err := f.firstCommitMatching(ctx, candidates, current)
 	if inEarlier {

@@ -98,7 +98,7 @@ func TestBehindOrAhead(t *testing.T) {
 		}
 		earlier := []Commit{base, {ID: "earlier", Time: base.Time}}
 		if c.afterBase {
-			earlier = []Commit{{ID: "earlier", Time: base.Time, AfterBase: true}, base}
+			earlier = []Commit{{ID: "earlier", Time: base.Time, IsPartOfChange: true}, base}
 		}
 
 		f := NewFollower(&Plan{Pools: []*Pool{{edits: []*edit{e}}}}, History{

@@ -32,7 +32,7 @@ func (f *Follower) ClusterCommit(ctx context.Context) (at Commit, found bool) {
 
 		stillWithoutCommit := lists.Filter(editsWithoutCommit, func(e *edit) bool { return !f.firstPollMatches(e, objects[e.ref]) })
 		explainsAnObject := len(stillWithoutCommit) < len(editsWithoutCommit)
-		if explainsAnObject && !commit.AfterBase {
+		if explainsAnObject && !commit.IsPartOfChange {
 			at = commit
 			found = true
 		}

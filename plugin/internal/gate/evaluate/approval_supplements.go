@@ -86,7 +86,7 @@ func (d *unitDigests) possibleReplacements(key string) []approval.Supplement {
 // isUnevaluatedFile reports whether a gap is a skipped file, such as pool.yaml.j2, in a chart or folder that
 // otherwise renders, and that no Flux or Argo CD object applies.
 func isUnevaluatedFile(u *target.Unit, gap render.Gap) bool {
-	return !isControllerManaged(u) && rendersDespite(gap)
+	return !isControllerManaged(u) && leavesOutputUsable(gap)
 }
 
 // losesFile reports whether the change removes an unevaluated file of a unit.

@@ -16,12 +16,11 @@ import (
 func (f *gapFinder) isFatal(g Gap) bool {
 	u := g.Unit
 	isStream := u.File == "" && u.Name == "" // plain manifests, which have no build to break
-	hasKustomizeFlag := f.change.Strict
 	failsInClusterToo := g.Cause.FailsForReal()
 	switch {
-	case g.Excluded, rendersDespite(g.Gap):
+	case g.Excluded, leavesOutputUsable(g.Gap):
 		return false
-	case hasKustomizeFlag && u.Kind == string(discover.Kustomize):
+	case f.change.KustomizeFlagGiven && u.Kind == string(discover.Kustomize):
 		return true // With -k, the user has asked for exactly this build.
 	case g.Cause == render.NamelessObject && f.userNamed(g.File):
 		// An object without a name may be a patch, but not in a file that the user passed as a manifest.

@@ -53,7 +53,7 @@ func refusedReads(base *model.Snapshot, others []model.Problem) []model.Problem 
 // Evidence names the purpose of the read, such as counting hosts and IP addresses (capacity).
 func verdictNeeds(p model.Problem, desired, live *model.Snapshot) bool {
 	switch {
-	case slices.Contains(statusKinds, p.Kind.Kind), p.Evidence == capacity.Evidence, p.Evidence == install.ReleaseEvidence:
+	case slices.Contains(statusKinds, p.Kind.Kind), p.Evidence == capacity.NoteID, p.Evidence == install.ReleaseEvidence:
 		return false
 	case len(desired.List(p.Kind, "")) > 0:
 		return true

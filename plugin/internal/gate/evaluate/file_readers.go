@@ -68,7 +68,7 @@ func (use fileUse) with(u *target.Unit, changedGap *Gap) fileUse {
 
 	switch {
 	case changedGap != nil:
-		return use.inheriting(changedGap.Disposition, "it belongs to "+unitChange(*changedGap).Title())
+		return use.inheriting(changedGap.Disposition, "it belongs to "+unitEntryForGap(*changedGap).Title())
 	case u.NotApplied:
 		return use // Its objects are not compared, so it has no result to pass on.
 	case u.Kind == string(discover.Template): // Jinja or the like; an edit would be a changed gap.

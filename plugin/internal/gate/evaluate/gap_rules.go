@@ -89,7 +89,7 @@ func (c gapChange) passesOnlyByOutput() bool {
 // factsOf collects the facts that decide the disposition of a gap.
 func (f *gapFinder) factsOf(g Gap) gapChange {
 	u := g.Unit
-	restIsRendered := rendersDespite(g.Gap)
+	restIsRendered := leavesOutputUsable(g.Gap)
 	return gapChange{
 		reason:            g.Reason,
 		excluded:          g.Excluded,

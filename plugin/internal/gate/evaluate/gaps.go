@@ -90,7 +90,7 @@ func (f *gapFinder) collectFromBase() {
 		}
 	}
 	for _, u := range target.DeliveredUnits(f.change.Units.Base) {
-		inHead, unbuiltParent := target.Counterpart(u), target.HiddenBy(u)
+		inHead, unbuiltParent := target.Counterpart(u), target.UnbuiltParentInOtherRevision(u)
 		alreadyBlocked := blocked[inHead] || blocked[unbuiltParent]
 		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)

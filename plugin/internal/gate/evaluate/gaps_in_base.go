@@ -14,12 +14,12 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		if hasEqualGap(headVersionOf(u), gap) {
 			continue
 		}
-		if rendersDespite(gap) && !f.baseHidesMachineChange(u, gap) {
+		if leavesOutputUsable(gap) && !f.baseHidesMachineChange(u, gap) {
 			continue
 		}
 		describe := func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + " (in the base)" }
 		switch {
-		case isRemovedUnit(u) && isControllerManaged(u) && target.HiddenBy(u) == nil:
+		case isRemovedUnit(u) && isControllerManaged(u) && target.UnbuiltParentInOtherRevision(u) == nil:
 			describe = func(gap render.Gap) string {
 				return u.String() + " is removed, and the objects that it applied are unknown, because it was not rendered: " + gap.Reason
 			}

@@ -15,7 +15,7 @@ import (
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if hasUsableOutput := rendersDespite(gap); hasUsableOutput {
+	if hasUsableOutput := leavesOutputUsable(gap); hasUsableOutput {
 		if matters := g.Changed && f.hidesMachineChange(u, gap); !matters {
 			return // The output shows all that the change does to machines.
 		}

@@ -66,7 +66,7 @@ func TestWhichFaultsEndTheRun(t *testing.T) {
 		"an edit behind an old fault only blocks":  {change: replacing(broken, "image-1", "image-2"), blocked: notKnown},
 		"the repair of one with pools only blocks": {change: sides{broken, built}, blocked: "(in the base)"},
 	})
-	testScenarios(t, folders(pipeline.Mode{Strict: true}), map[string]scenario{
+	testScenarios(t, folders(pipeline.Mode{KustomizeFlagGiven: true}), map[string]scenario{
 		"with -k, an old fault ends it":       {change: sides{broken, broken}, fault: "kustomization.yaml"},
 		"with -k, a remote chart is no fault": {change: adding(built+file("release.yaml", remoteRelease("vendor", "")), readme)},
 	})

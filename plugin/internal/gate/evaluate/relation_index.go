@@ -60,7 +60,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 			if gap.Excluded {
 				continue
 			}
-			outputIsUnknown := !rendersDespite(gap) && gap.Extent != render.OnlyListed
+			outputIsUnknown := !leavesOutputUsable(gap) && gap.Extent != render.OnlyListed
 			if outputIsUnknown {
 				r.mayHidePools = true
 			}

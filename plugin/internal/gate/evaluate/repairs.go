@@ -45,7 +45,7 @@ func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) 
 		}
 
 		child := o.RenderedInHead[0].Unit
-		brokenParentInBase := target.HiddenBy(child)
+		brokenParentInBase := target.UnbuiltParentInOtherRevision(child)
 		if brokenParentInBase == nil {
 			continue
 		}

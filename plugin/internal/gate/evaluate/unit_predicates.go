@@ -25,8 +25,8 @@ func isRemovedUnit(base *target.Unit) bool { return !inBothRevisions(base) }
 // isVersionOf reports whether other is u, in the same revision or in the other.
 func isVersionOf(other, u *target.Unit) bool { return other == u || other == u.OtherSide }
 
-// rendersDespite reports whether the gap leaves its unit with usable output, as a skipped template does.
-func rendersDespite(gap render.Gap) bool { return gap.Cause == render.MattersIfChanged }
+// leavesOutputUsable reports whether the gap leaves its unit with usable output, as a skipped template does.
+func leavesOutputUsable(gap render.Gap) bool { return gap.Cause == render.MattersIfChanged }
 
 func headAndBaseUnits(change *pipeline.Change) []*target.Unit {
 	return slices.Concat(change.Units.Head, change.Units.Base)

@@ -34,7 +34,7 @@ func entriesOfUnitsWithGaps(gaps []Gap) (entries []Change, listed unitSet) {
 		g := strictest(unitGaps)
 		listedForOtherRevision := listed[g.Unit.OtherSide]
 		if !listedForOtherRevision || g.Blocks() {
-			entries = append(entries, unitChange(g))
+			entries = append(entries, unitEntryForGap(g))
 			listed[g.Unit] = true
 		}
 	}
@@ -67,9 +67,9 @@ func strictest(gaps []Gap) Gap {
 	return slices.MinFunc(gaps, func(a, b Gap) int { return cmp.Compare(a.Disposition, b.Disposition) })
 }
 
-// unitChange returns the entry of a unit for one of its gaps. If that fails the gate, the entry says
+// unitEntryForGap returns the entry of a unit for one of its gaps. If that fails the gate, the entry says
 // which approval it needs.
-func unitChange(g Gap) Change {
+func unitEntryForGap(g Gap) Change {
 	u := g.Unit
 	c := unitEntry(u, g.Position, g.Disposition, g.Why)
 	if !g.Blocks() {

@@ -26,7 +26,7 @@ func revisionsWithUnknownOutput(gaps []Gap) references.Unrendered {
 func findUnitsWithoutOutput(gaps []Gap) delivered.UnitsWithoutOutput {
 	out := delivered.UnitsWithoutOutput{}
 	for _, g := range gaps {
-		hasNoOutput := !rendersDespite(g.Gap) && len(g.Unit.Objects) == 0
+		hasNoOutput := !leavesOutputUsable(g.Gap) && len(g.Unit.Objects) == 0
 		if g.Blocks() && hasNoOutput {
 			out[g.Unit] = true
 		}

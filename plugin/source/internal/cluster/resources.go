@@ -270,11 +270,11 @@ var inputResources = []Resource{
 
 // capacityResources show whether a rollout has a spare host and address.
 var capacityResources = []Resource{
-	{Group: wellknown.Metal3Group, Name: "baremetalhosts", Kind: "BareMetalHost", List: true, Evidence: capacity.Evidence},
-	{Group: wellknown.InfrastructureGroup, Name: "metal3datatemplates", Kind: "Metal3DataTemplate", List: true, Evidence: capacity.Evidence},
-	{Group: wellknown.Metal3IPAMGroup, Name: "ippools", Kind: "IPPool", List: true, Evidence: capacity.Evidence},
-	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, List: true, Evidence: capacity.Evidence},
-	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, List: true, ClusterScoped: true, Evidence: capacity.Evidence},
+	{Group: wellknown.Metal3Group, Name: "baremetalhosts", Kind: "BareMetalHost", List: true, Evidence: capacity.NoteID},
+	{Group: wellknown.InfrastructureGroup, Name: "metal3datatemplates", Kind: "Metal3DataTemplate", List: true, Evidence: capacity.NoteID},
+	{Group: wellknown.Metal3IPAMGroup, Name: "ippools", Kind: "IPPool", List: true, Evidence: capacity.NoteID},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "inclusterippools", Kind: "InClusterIPPool", Get: true, List: true, Evidence: capacity.NoteID},
+	{Group: "ipam." + wellknown.ClusterAPIGroup, Name: "globalinclusterippools", Kind: "GlobalInClusterIPPool", Get: true, List: true, ClusterScoped: true, Evidence: capacity.NoteID},
 }
 
 // controllerResources install controllers. Those of the input are read, to see a version change.

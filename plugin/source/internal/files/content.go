@@ -56,13 +56,13 @@ func (r *Reader) readContent(ctx context.Context, e entry, in stream) error {
 func (r *Reader) sendCommandOutput(ctx context.Context, e entry, in io.Reader) error {
 	f := r.newFile(e)
 	f.Messages = yamlscan.RefuseErrors
-	if f.InFolder {
+	if f.MayBeOtherYAML {
 		f.Messages = yamlscan.SkipWarnings
 	}
 
 	text, err := inputfile.Decode(in)
 	switch {
-	case f.InFolder && errors.Is(err, inputfile.ErrErrorMessage):
+	case f.MayBeOtherYAML && errors.Is(err, inputfile.ErrErrorMessage):
 		// A repository may contain any text, so only record it. The command decides whether it matters.
 		r.Inputs = append(r.Inputs, &coverage.Input{Name: f.Name, Content: coverage.ErrorMessage})
 	case err != nil:

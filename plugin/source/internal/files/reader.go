@@ -182,10 +182,10 @@ func (r *Reader) newFile(e entry) *yamlscan.File {
 	}
 
 	f.Tolerated = r.Tolerant
-	// InFolder excuses a parse error, unless the file mentions a wanted kind. That suits a repository, which
+	// MayBeOtherYAML excuses a parse error, unless the file mentions a wanted kind. That suits a repository, which
 	// has templates and other YAML that need not parse. All of a cluster dump should parse.
 	mayBeClusterDump := r.Tolerant && r.Revision == ""
-	f.InFolder = !mayBeClusterDump
+	f.MayBeOtherYAML = !mayBeClusterDump
 	if r.Objects {
 		f.Archive = e.source // Its errors are deferred, because the archive may turn out to be a chart.
 	}

@@ -25,9 +25,9 @@ type File struct {
 	Name string
 	// Tolerated makes an error in the file a recorded problem instead of ending the run.
 	Tolerated bool
-	// InFolder marks a manifest that was found in a folder, rather than named. A parse error in it
+	// MayBeOtherYAML marks a manifest that was found in a folder, rather than named. A parse error in it
 	// matters only if the text mentions a wanted kind. It is false for the files of a cluster dump.
-	InFolder bool
+	MayBeOtherYAML bool
 	// Rendered text has no lines in any file.
 	Rendered bool
 	// Archive is set for a member of a named archive that may be rendered.
@@ -229,7 +229,7 @@ func (s *Stream) parse(p parser, t *task) {
 		t.itemTexts = nil
 	case len(t.chunk.data) > 0:
 		t.docs, t.documents, t.err = p.parse(t.chunk, t.file.Name)
-		t.isErrIgnorable = t.err != nil && t.file.InFolder && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)
+		t.isErrIgnorable = t.err != nil && t.file.MayBeOtherYAML && !errors.Is(t.err, tree.ErrLimit) && !input.Mentions(t.chunk.data, p.drop)
 		s.putBuffer(t.chunk.data)
 		t.chunk.data = nil
 	}

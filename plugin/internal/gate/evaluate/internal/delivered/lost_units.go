@@ -23,7 +23,7 @@ func (withoutOutput UnitsWithoutOutput) ExplainsAbsence(o *apply.Outcome) bool {
 	}
 
 	u := o.RenderedInBase[0].Unit
-	if withoutOutput[target.HiddenBy(u)] {
+	if withoutOutput[target.UnbuiltParentInOtherRevision(u)] {
 		return true
 	}
 	for u.OtherSide == nil && u.ParentUnit != nil {

@@ -135,7 +135,7 @@ func NotEvaluated(missing []model.Problem) []model.NotEvaluated {
 	var out []model.NotEvaluated
 	for _, p := range missing {
 		// Hosts and IP pools matter only to a pool that rolls, so their rule adds that note itself.
-		if p.Evidence != "" && p.Evidence != capacity.Evidence {
+		if p.Evidence != "" && p.Evidence != capacity.NoteID {
 			out = append(out, model.NotEvaluated{ID: p.Evidence, Because: p.Message, How: p.How})
 		}
 	}
