@@ -39,31 +39,5 @@
 //
 // This package is kept for compatibility. New programs should use package plugin.
 //
-// # Builds that are not released
-//
-// Generation C adds the API endpoint to the rollout hash. It is recognized by the HostedCluster's
-// status.controlPlaneEndpoint; the address of a shared ingress is not read.
-//
-// C's formula is known only in part, from a contributor's analysis, so explain trusts a formula only if
-// it reproduces a hash on the pool.
-//
-// One build of the operator, not known to be merged, ends the names of the three rollout annotations in
-// V2. If a pool has any of those, they are read instead of the originals.
-//
-// # What the input shows
-//
-// What Secrets show depends on how they were saved:
-//
-//   - "kubectl get secrets NAME... -n NAMESPACE -o yaml": what happens to those Secrets, and the states
-//     that they rule out.
-//   - "kubectl get secrets -n NAMESPACE -o yaml": also that no newer change is waiting.
-//   - the command that "explain -o wide" prints: also which Secrets are missing. Prefer it: it saves no
-//     credentials.
-//
-// A List with the Secrets of the deployed payload and others unrelated to NodePools is taken to have
-// all of the pool's tokens, so do not remove any from it.
-//
-// An edit of the HostedCluster or a ConfigMap that the operator has left no trace of counts as seen
-// after 30 minutes. Without Secrets, a configuration rollout of generation A is often "Rolling or
-// WillRoll". "--rolls yes" still lists it.
+// README.md describes unreleased builds of the operator, and what saved Secrets show.
 package nodepool

@@ -17,33 +17,7 @@
 // The API server accepts some specs that then fail the operator's reconcile, such as one that names a missing
 // ConfigMap. While a pool has such an error or is paused, its nodes may run an older spec: see deployed.go.
 //
-// The operator validates in these steps, and stops at the first error. Only some errors can be predicted:
-//
-//	Step          Predicted                                       Not predicted
-//
-//	Management    replace lacks a strategy or its rollingUpdate
-//
-//	Release       the version is refused                          the image cannot be pulled
-//	              no pull secret, or no .dockerconfigjson in it
-//
-//	Cluster       the release lacks the pool's architecture       no ignition endpoint, certificate, kubeconfig,
-//	              httpsProxy has no scheme                        infraID or core configuration yet
-//
-//	Config        a ConfigMap is missing                          a deeply nested field has the wrong type
-//	              a kind, apiVersion or field type is wrong
-//	              the release or runtime rules out the OS stream
-//
-//	Trust bundle  no ConfigMap, or no ca-bundle.crt in it         it is empty (a controller may fill it)
-//
-//	Platform      an AWS or GCP pool in another kind of cluster   no platform block, or no boot image for the region
-//	              a KubeVirt pool lacks a network or volume       errors of KubeVirt's infrastructure cluster
-//
-//	Tuning        the errors of Config, and unknown fields        other errors in a PerformanceProfile
-//	              a second KubeletConfig or PerformanceProfile
-//	              a profile's CPUs or selector are invalid
-//
-//	Workload      nodeLabels that no Machine can have             no security group yet
-//	              an in-place maxUnavailable such as "2"          a template or JSON patch is refused
+// README.md describes the reconcile errors that can be predicted.
 //
 // This package is kept for compatibility. New programs should use package plugin.
 package predict

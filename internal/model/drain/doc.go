@@ -28,39 +28,5 @@
 // A simulation takes time in proportion to the number of Nodes. It is skipped if alwaysFindsNode can prove
 // that the pods fit.
 //
-// # New Nodes
-//
-// A new Node of an existing pool is a copy of an old one, with the zone, labels and taints of the change. A
-// Node of a new pool has the labels that its manifests set, and lacks those that only other pools' manifests set.
-// Any other label is unknown, and causes no finding.
-//
-// Labels and taints are read from the pool, from an EKS, AKS or ROSA pool, or from the bootstrap configuration
-// of kubeadm, EKS, RKE2 or k3s. Well-known startup taints do not count, nor do those that existing Nodes have lost.
-//
-// Some Nodes may or may not appear. If one of them would help, an error becomes a warning:
-//
-//   - Karpenter, the autoscaler of an existing pool, or a pool outside the input may add a Node.
-//   - A bare-metal host, as with Metal3, may come back with the same name and disks. That is ruled out if
-//     its Node is named after its Machine.
-//
-// # Obstacles
-//
-// A drain is blocked if:
-//
-//   - a budget needs all of its pods. Percentages round up.
-//   - two budgets select a running pod, even if both allow disruptions.
-//   - a budget has maxUnavailable or a percentage, and its pods have no controller.
-//   - too many of a budget's pods cannot start again, because they have no controller or fit on no Node.
-//   - Cluster API is told to wait for a pod to complete, and the pod never does.
-//
-// It is at risk if:
-//
-//   - unready or Pending pods, on any pool, use up a budget.
-//   - a budget has an outdated status, or the reason SyncFailed, as for a Job's pod under maxUnavailable.
-//   - in some order of Nodes, a budget waits for an evicted pod that fits nowhere.
-//   - a terminating pod keeps a finalizer, or was 10 minutes past its grace period at the Nodes' last
-//     heartbeat.
-//   - a Node is Ready=False, and may finish no deletions.
-//   - a pod tolerates the cordon, and can return to the emptied Node.
-//   - a budget allows no disruption, but belongs to an operator that may relax it. operators.yaml lists those.
+// README.md describes the obstacles, and what is assumed about new Nodes.
 package drain

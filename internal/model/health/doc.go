@@ -26,40 +26,5 @@
 // infrastructure and control plane, a controller's Deployment, or a pool that is upgraded first. Such a
 // failure is not the cause if a machine has joined since it began.
 //
-// # Precedence
-//
-// A pool has the first health that applies, in this order: Unknown, Stuck, Deleting, Suspended,
-// Progressing, Degraded, Healthy. The less obvious cases are:
-//
-//	Suspended    the strategy OnDelete, a deferred upgrade, or a wait for another pool
-//	Progressing  an edit that the controller has not seen
-//	Degraded     a missing bootstrap Secret, while the pool has no pending work
-//
-// A condition that is outdated, or says Ready without a provider ID, is not quoted as the cause: the
-// object is reported as giving no reason.
-//
-// # Drains
-//
-// If a drain is blocked, the advice depends on the message that Cluster API reports:
-//
-//   - "needs 3 healthy pods and has 3": more replicas, or a looser budget.
-//   - "needs 3 healthy pods and has 2": repairing the unready pods.
-//   - "needs 0 healthy pods and has 2": another selector or a numeric minAvailable, because the budget
-//     cannot count its pods.
-//   - "more than one PodDisruptionBudget": removing the overlap.
-//   - any other "failed to evict Pod": checking admission webhooks.
-//   - "deletionTimestamp set", "waiting for completion": looking at that pod.
-//
-// While a Machine's drain timeout has yet to expire, the pool stays Progressing. After 15 minutes, the
-// report names the blocking pod and the time at which the wait ends.
-//
-// # Workload clusters
-//
-// If the workload cluster can be read too, the report says more about what the pool waits for:
-//
-//   - A drain: the pod that uses up a budget and why it does not run, two budgets that overlap, a
-//     finalizer, or a pod that returns to the Node.
-//   - A Node: its conditions, a missing or different provider ID, or the system pod that fails. Add
-//     events to a dump for pods that cannot be created. A container's output is never shown.
-//   - An in-place update: the Node that is not updated, and what holds its drain.
+// README.md describes the precedence of health values, advice on drains, and workload clusters.
 package health
