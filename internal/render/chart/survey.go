@@ -75,9 +75,8 @@ func (s *templateSurvey) noteBuiltInObjects(text string) {
 func givesOnlyHarmlessKinds(text string) bool {
 	var output outputBounds // the most that the text can produce
 	output.addText(text)
-	mayAffectMachines := output.mayMakeMachines
 	hasLiteralTypes := len(output.objects) > 0 && !output.computesAPI
-	if mayAffectMachines || !hasLiteralTypes {
+	if output.mayMakeMachines || !hasLiteralTypes {
 		return false
 	}
 

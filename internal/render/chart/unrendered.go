@@ -89,7 +89,7 @@ func (u *unknownMarker) impactOfUnknownType(d partial.Document) (_ impact, assum
 		return impactOnMachines, "" // it can be anything
 	}
 	possibleOutput := u.bounds() // from a search of the chart and its readable values
-	if namesMachineKinds := possibleOutput.mayMakeMachines; namesMachineKinds {
+	if possibleOutput.mayMakeMachines {
 		return impactOnMachines, ""
 	}
 

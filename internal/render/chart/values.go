@@ -42,8 +42,8 @@ func withValues(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rele
 		delete(options.Values, sopsKey)
 	}
 	options.Decrypted = true // the real chart gets the plain text of encrypted values
-	hasUnknownValues := rel.HasUnknownValues
-	if def := r.Definition(); def != nil && hasUnknownValues { // def is the HelmRelease or Application
+
+	if def := r.Definition(); def != nil && rel.HasUnknownValues { // def is the HelmRelease or Application
 		options.Assumed = pathsWithVariables(options.Values, nil)
 		assumeOpaqueValues(def, &options)
 	}

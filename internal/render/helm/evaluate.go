@@ -32,7 +32,7 @@ func (c *Chart) evaluate(ctx context.Context, release Release, options runOption
 	if err := first.run(ctx); err != nil {
 		return nil, err
 	}
-	if mayEnableMoreSubcharts := r.mayEnableMoreSubcharts; !mayEnableMoreSubcharts {
+	if !r.mayEnableMoreSubcharts {
 		return r, nil
 	}
 

@@ -17,9 +17,8 @@ var repeatedGlobalFlags = []string{"namespace", "kubeconfig", "context", "cluste
 
 // approveArgs returns the shell-quoted flags that make `approve` see the same change as this run.
 func (f *Flags) approveArgs() []string {
-	comparisonFlagsExceptNow := f.ComparisonFlagsExcept("now")
 	var args []string
-	for _, name := range slices.Concat(comparisonFlagsExceptNow, []string{"gate-scale-down"}, repeatedGlobalFlags) {
+	for _, name := range slices.Concat(f.ComparisonFlagsExcept("now"), []string{"gate-scale-down"}, repeatedGlobalFlags) {
 		if !f.commandFlags.Changed(name) {
 			continue
 		}
