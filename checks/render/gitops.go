@@ -125,7 +125,8 @@ var toolFields = Globs{
 
 // sideOf returns an object's version, and the part of the object whose change requires a new version.
 func (k VersionKey) sideOf(doc Content) *Side {
-	// Entries are the leaves of the document, so these two are empty maps. For Kubernetes, that is the same as none.
+	// The keys of these two maps have entries of their own. Without the entries of the maps themselves, an
+	// empty map equals none, as it does for Kubernetes.
 	doc.Entries = slices.DeleteFunc(dropIgnored(doc.Entries, toolFields), func(e Entry) bool {
 		return e.Path == "/metadata/labels" || e.Path == "/metadata/annotations"
 	})

@@ -166,7 +166,11 @@ func isIdentityPath(path string) bool {
 }
 
 func pathKeys(path string) []string {
-	return lists.Map(strings.Split(path, "/")[1:], jsonpointer.Unescape)
+	keys := strings.Split(path, "/")[1:]
+	if !strings.Contains(path, "~") { // Unescape allocates even if it has nothing to do.
+		return keys
+	}
+	return lists.Map(keys, jsonpointer.Unescape)
 }
 
 // Secret reports whether a value under a key must not be shown: the key looks like

@@ -50,7 +50,7 @@ func (i *moduleInstance) joinLists(x *hclsyntax.FunctionCallExpr, args []*Value)
 		out.ownTaint = join(out.ownTaint, a.ownTaint)
 		if a.isCollection() {
 			out.anyElement = union(out.anyElement, a.element())
-		} else if a.isWholeResource() { // A resource with count is a list, and stands for each of its instances.
+		} else if a.isWholeResource() { // A single resource or instance becomes the element.
 			out.anyElement = a
 		}
 	}

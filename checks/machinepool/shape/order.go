@@ -24,7 +24,7 @@ const (
 type Ordering struct {
 	Order Order
 	// Distinct is true when distinct() is applied to the list as a whole. It does not sort, but module
-	// authors may think so, and get a finding of its own.
+	// authors may think so. That mistake has a finding of its own.
 	Distinct bool
 	// Named is true if the order comes from a referenced value, such as a local, and not from the
 	// expression itself. Upstream's linter does not follow references, and warns about such a list.

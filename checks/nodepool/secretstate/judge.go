@@ -139,14 +139,13 @@ func decideDeletable(p *nodepool.Pool, j Judgement, search references.Search) (d
 
 	const notShownAsRetired = "the input does not prove that the HyperShift operator no longer needs this Secret"
 	isRetired := slices.Contains(retiredFates, j.Fate)
-	howToLearnState := Settle(p) // empty unless the input fits several states of the pool
 	switch {
 	case j.Fate == nodepool.Kept, j.Fate == nodepool.Created, j.Fate == nodepool.Missing:
 		return nodepool.No, "the HyperShift operator still keeps the Secrets of this payload", ""
 	case !observed:
 		return nodepool.Unknown, notInInput, "add the metadata of the Secrets: " + p.ListSecrets()
-	case !isRetired && howToLearnState != "":
-		return nodepool.Unknown, notShownAsRetired, howToLearnState
+	case !isRetired && Settle(p) != "": // The input fits several states of the pool.
+		return nodepool.Unknown, notShownAsRetired, Settle(p)
 	case !j.Complete:
 		return nodepool.Unknown, "the input does not prove that nothing references this Secret", listCommands(p, search.IncompleteKinds)
 	case search.HasDuplicateKeys:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -42,7 +43,8 @@ func Definitions() []Definition { return definitions }
 
 func define(name, help string, labels []string) *prometheus.Desc {
 	definitions = append(definitions, Definition{Name: name, Help: help, Labels: labels})
-	return prometheus.NewDesc(name, help, labels, nil)
+	plainHelp := strings.ReplaceAll(help, "`", "") // The backticks are for the manual.
+	return prometheus.NewDesc(name, plainHelp, labels, nil)
 }
 
 // poolGauge defines a gauge with the labels that identify a pool. It avoids the names namespace and

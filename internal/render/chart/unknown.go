@@ -134,7 +134,7 @@ func (u *unknownMarker) failedEvaluationGap(options helm.Release) render.Gap {
 var ciphertext = regexp.MustCompile(`ENC\[[^\]]*\]`)
 
 // addField records a field by two digests: Token covers its text and unknown inputs, and Layout how they are
-// assembled. If both are equal in two revisions, so is the real value.
+// assembled. If both are equal in two revisions, so is the real value, unless it depends on a lookup.
 func (risks *rolloutRisks) addField(o *render.Object, field partial.Field) {
 	risks.digests = append(risks.digests, manifest.Hash(o.Kind, o.Namespace, o.Name, fieldName(field.Path), field.Token, field.Layout))
 	if field.Causes.Has(partial.Encrypted) {

@@ -34,8 +34,8 @@ func (l *layer) text() ([]byte, error) {
 
 // localCopy copies a part of the kustomization without its removed entries, and with local names for URLs.
 func (l *layer) localCopy(v model.Value) *yaml.Node {
-	if localFile, isURL := l.substitutes[v]; isURL {
-		return manifest.StringNode(localFile)
+	if substitute, found := l.substitutes[v]; found {
+		return manifest.StringNode(substitute)
 	}
 	nothingToRewrite := len(l.removedEntries) == 0 && len(l.substitutes) == 0
 	if v.IsScalar() || nothingToRewrite {

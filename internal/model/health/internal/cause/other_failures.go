@@ -102,8 +102,8 @@ func addsInformation(analysis Analysis, link chain.Link, causeChain []chain.Link
 		return true // The condition is that of another object, such as the Cluster.
 	}
 
-	rootCause := causeChain[len(causeChain)-1]
-	machineIsBlamed := rootCause.Object.Kind == "Machine"
+	outermost := causeChain[len(causeChain)-1]
+	machineIsBlamed := outermost.Object.Kind == "Machine"
 	c := poolObjects[i].Condition(link.Type)
 	switch {
 	case conditions.IsActivityType(c), conditions.HasGenericReason(c):
