@@ -41,7 +41,7 @@ func (c *Change) scopes() []*Scope {
 		if reportsNothing && key != outermostScope {
 			continue
 		}
-		s.buildSnapshots(hasSeveralEnvironments)
+		s.buildSnapshots(s.withoutUnrelatedClusters(hasSeveralEnvironments))
 		scopes = append(scopes, s)
 	}
 	p.markReportedTwice(scopes)
@@ -77,8 +77,8 @@ type partition struct {
 	environments *scopeKeys
 	// isDuplicated has those repeated names.
 	isDuplicated map[model.Reference]bool
-	// needsFolder has the repeated names to which reports must add the folder.
-	needsFolder map[model.Reference]bool
+	// isAmbiguous has the repeated names to which reports must add the folder.
+	isAmbiguous map[model.Reference]bool
 
 	targets *targetIndex
 	// targetsWithMachines has the targets with Clusters, pools or templates, by the key of their scope.
@@ -87,7 +87,7 @@ type partition struct {
 	index *nameIndex
 }
 
-// markReportedTwice extends needsFolder, which all scopes share, by the names that several of them report.
+// markReportedTwice extends isAmbiguous, which all scopes share, by the names that several of them report.
 // The user may have selected none of those objects, but a ClusterClass that they use.
 func (p *partition) markReportedTwice(scopes []*Scope) {
 	isReported := map[model.Reference]bool{}
@@ -97,7 +97,7 @@ func (p *partition) markReportedTwice(scopes []*Scope) {
 				continue
 			}
 			if isReported[name] {
-				p.needsFolder[name] = true
+				p.isAmbiguous[name] = true
 			}
 			isReported[name] = true
 		}
@@ -110,13 +110,13 @@ func newPartition(outcomes []*apply.Outcome, units *target.Comparison) *partitio
 		targets:             indexTargets(outcomes, units),
 		targetsWithMachines: map[target.Key][]*targetFacts{},
 		isDuplicated:        map[model.Reference]bool{},
-		needsFolder:         map[model.Reference]bool{},
+		isAmbiguous:         map[model.Reference]bool{},
 	}
 
 	var needOwnScope []target.Key
 	for _, copies := range duplicatedNames(p.objects, usedByHyperShift(outcomes)) {
 		p.isDuplicated[copies.name()] = true
-		p.needsFolder[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
+		p.isAmbiguous[copies.name()] = len(lists.Filter(copies, isInSelectedUnit)) > 1
 		for _, o := range copies {
 			needOwnScope = append(needOwnScope, o.Target)
 		}
@@ -161,7 +161,7 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 	s := &Scope{
 		change:       c,
 		isDuplicated: p.isDuplicated,
-		needsFolder:  p.needsFolder,
+		isAmbiguous:  p.isAmbiguous,
 		outcomes:     map[model.Reference]*apply.Outcome{},
 		unreported:   map[model.Reference]bool{},
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -13,13 +14,16 @@ import (
 // evaluate one scope at a time. If the folders prod and test both define the pool workers, each of them
 // is a scope, and both also see the templates that they share.
 type Scope struct {
-	// Folder names the target in reports.
+	// Folder is the name of the scope in reports, such as "prod".
 	Folder string
-	// Desired and Base are the two sides. Base is nil if nothing exists yet.
+	// Desired and Base are the objects after and before the change. Base is nil if nothing exists yet.
 	Desired, Base *model.Snapshot
-	// RemovedPools are the Clusters and pools of Cluster API that may be deleted; Base omits them.
-	// RemovedTemplates are the classes and templates that may be deleted; Base has them.
-	RemovedPools, RemovedTemplates []*model.Object
+	// RemovedPools are the Clusters and pools of Cluster API that may be deleted. Base omits them, because
+	// they have no new state to be compared with.
+	RemovedPools []*model.Object
+	// RemovedTemplates are the classes and templates that may be deleted. Base keeps them, because they
+	// describe the old machines of the pools that remain.
+	RemovedTemplates []*model.Object
 
 	change          *Change
 	orderedOutcomes []*apply.Outcome
@@ -29,17 +33,17 @@ type Scope struct {
 	affected map[model.Reference]bool
 	// unreported are the objects that the rules may read, but that get no verdict or finding here.
 	unreported map[model.Reference]bool
-	// isDuplicated has the names that several folders or destinations define.
+	// isDuplicated has the names that several scopes define, like workers above.
 	isDuplicated map[model.Reference]bool
-	// needsFolder has those of them that are selected or reported more than once.
-	needsFolder map[model.Reference]bool
+	// isAmbiguous backs Ambiguous. It lacks workers if the user checks only prod.
+	isAmbiguous map[model.Reference]bool
 }
 
 // Reports reports whether this scope is the one that reports verdicts and findings for an object.
 func (s *Scope) Reports(o *model.Object) bool { return !s.unreported[o.Reference()] }
 
-// Ambiguous reports whether several targets define the name, so that reports must add the folder.
-func (s *Scope) Ambiguous(ref model.Reference) bool { return s.needsFolder[ref] }
+// Ambiguous reports whether the user checks several objects of this name, so that reports must add Folder.
+func (s *Scope) Ambiguous(ref model.Reference) bool { return s.isAmbiguous[ref] }
 
 // Outcomes lists what a sync does to each object. It is empty for plain input, which needed no
 // rendering.
@@ -78,14 +82,20 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 		return nil, nil
 	}
 	rendered := o.RenderedInHead[0]
-	inputDigests := map[string]string{}
-	for _, field := range rendered.Opaque {
-		// The Token of some fields is only the start of the digest of all inputs of the chart. That is left
-		// out, because it also changes when a pool is merely scaled.
-		coversWholeUnit := strings.HasPrefix(rendered.Unit.ChangeDigest, field.Token)
-		if !coversWholeUnit {
-			inputDigests[field.Field] += field.Token
+	return rendered.Object.Object, unreadableFieldDigests(rendered)
+}
+
+// unreadableFieldDigests returns, by field, a digest of the inputs of each value that cannot be read.
+func unreadableFieldDigests(rendered target.DeliveredObject) map[string]string {
+	releaseDigest := rendered.Unit.ChangeDigest // covers all inputs of the Helm release or Kustomization
+	digests := map[string]string{}
+	for _, unreadable := range rendered.Opaque {
+		fieldDigest := unreadable.Token
+		// A field without a digest of its own has an abbreviation of releaseDigest. That is of no use
+		// here, because it also changes when a pool is merely scaled.
+		if hasOwnDigest := !strings.HasPrefix(releaseDigest, fieldDigest); hasOwnDigest {
+			digests[unreadable.Field] += fieldDigest
 		}
 	}
-	return rendered.Object.Object, inputDigests
+	return digests
 }

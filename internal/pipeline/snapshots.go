@@ -1,36 +1,31 @@
 package pipeline
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// buildSnapshots builds the two states of a management cluster that the rules compare:
+// buildSnapshots builds the two states of a management cluster that the rules compare. Each outcome has the
+// old and the desired manifests of one object, which go to Base and Desired. Deleted objects are special:
 //
-//	                       Desired        Base           also in
-//	an updated object      new manifest   old manifest
-//	a deleted pool                                       RemovedPools
-//	a deleted template                    old manifest   RemovedTemplates
-//
-// hasSeveralEnvironments is true if the repository repeats names for several clusters, as in prod and test.
-func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
+//   - A pool or Cluster goes to RemovedPools instead of Base, because there is nothing to compare it with.
+//   - A template or ClusterClass goes to RemovedTemplates, and also stays in Base. If a pool moves from the
+//     template v1 to v2 and v1 is deleted, the rules need v1 to tell what changes.
+func (s *Scope) buildSnapshots(outcomes []*apply.Outcome) {
 	desired := model.NewBuilder()
 	base := model.NewBuilder()
-	for _, o := range s.withoutUnrelatedClusters(hasSeveralEnvironments) {
+	for _, o := range outcomes {
 		for _, object := range withoutIgnoredDuplicates(o.GroupKind, o.Desired) {
 			desired.Add(object)
 		}
 		if isRemoved(o) {
 			s.recordRemoval(o)
 		}
-		if isOmittedFromBase(o) {
+		if !belongsInBase(o) {
 			continue
 		}
 		for _, object := range withoutIgnoredDuplicates(o.GroupKind, o.Old) {
@@ -45,7 +40,10 @@ func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
 
 	switch {
 	case s.change.BaseIsPlain(): // a live cluster, a dump or plain manifests, which are a snapshot already
-		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool { return isOmittedFromBase(s.outcomes[o.Reference()]) })
+		s.Base = s.change.base.Plain.Without(func(o *model.Object) bool {
+			outcome := s.outcomes[o.Reference()]
+			return outcome != nil && !belongsInBase(outcome)
+		})
 	case s.change.HasBase():
 		s.Base = base.Snapshot()
 	}
@@ -54,21 +52,24 @@ func (s *Scope) buildSnapshots(hasSeveralEnvironments bool) {
 // isRemoved reports whether an object is no longer delivered, and is or may be deleted.
 func isRemoved(o *apply.Outcome) bool { return len(o.Desired) == 0 && mayBeDeleted(o) }
 
-// isOmittedFromBase reports whether o, which may be nil, is a deleted pool or Cluster. The rules have
-// nothing to compare it with, so package evaluate derives its verdict from the outcome.
-func isOmittedFromBase(o *apply.Outcome) bool {
-	if o == nil || !isRemoved(o) {
-		return false
+// belongsInBase reports whether the rules need the old manifest of an object.
+func belongsInBase(o *apply.Outcome) bool {
+	switch {
+	case o.GroupKind == manifest.HostedCluster:
+		return true // even if it is deleted, the old configuration of its NodePools depends on it
+	case isPoolOrCluster(o):
+		return !isRemoved(o)
 	}
-	isPoolOrCluster := kinds.HasVerdict(o.GroupKind)
-	return isPoolOrCluster && o.GroupKind != manifest.HostedCluster
+	return true
 }
+
+func isPoolOrCluster(o *apply.Outcome) bool { return kinds.HasVerdict(o.GroupKind) }
 
 // isInReport is false for an object that the rules may read, but that gets no verdict in this scope.
 func (s *Scope) isInReport(o *apply.Outcome) bool { return !s.unreported[o.Reference] }
 
 func (s *Scope) recordRemoval(o *apply.Outcome) {
-	if isPoolOrCluster := kinds.HasVerdict(o.GroupKind); isPoolOrCluster {
+	if isPoolOrCluster(o) {
 		// RemovedPools goes to the rules for Cluster API. Package delivered reports HyperShift's deletions.
 		if o.Group != wellknown.HyperShiftGroup && s.isInReport(o) {
 			s.RemovedPools = append(s.RemovedPools, o.Old[0])
@@ -102,53 +103,4 @@ func markComplete(b *model.Builder, units []*target.Unit) {
 			b.MarkComplete(list.GroupKind, list.Namespace)
 		}
 	}
-}
-
-// withoutUnrelatedClusters lists the outcomes, except Clusters that the report neither shows nor depends
-// on. If one Cluster of a fleet is edited, the rules then need not compute the topology of all the others.
-func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.Outcome {
-	// Any Cluster may read a Secret or key that is removed.
-	if !hasSeveralEnvironments && slices.ContainsFunc(s.orderedOutcomes, losesData) {
-		return s.orderedOutcomes
-	}
-
-	hasReportedPool := map[model.Reference]bool{}
-	for _, o := range s.orderedOutcomes {
-		if s.isInReport(o) && len(o.Desired) > 0 {
-			hasReportedPool[clusterOf(o.Desired[0])] = true
-		}
-	}
-	return lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
-		if o.GroupKind != manifest.Cluster {
-			return true
-		}
-		return s.isInReport(o) || hasReportedPool[o.Reference] || s.mayNeedCluster(o, hasSeveralEnvironments)
-	})
-}
-
-// losesData reports whether a Secret or ConfigMap may be deleted, or loses a key.
-func losesData(o *apply.Outcome) bool {
-	if !o.Changes() || len(o.Old) == 0 || !slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
-		return false
-	}
-	if len(o.Desired) == 0 {
-		return true
-	}
-
-	before, _ := kinds.DataKeys(o.Old[0])
-	after, _ := kinds.DataKeys(o.Desired[0])
-	return slices.ContainsFunc(before, func(key string) bool { return !slices.Contains(after, key) })
-}
-
-// mayNeedCluster reports whether the rules may need a Cluster that is not in the report.
-func (s *Scope) mayNeedCluster(cluster *apply.Outcome, hasSeveralEnvironments bool) bool {
-	if len(cluster.Desired) == 0 || model.ClassOf(cluster.Desired[0]).Name == "" {
-		return true // it has no topology to compute, so keeping it costs little
-	}
-	class := model.ClassOf(cluster.Desired[0])
-	if hasSeveralEnvironments && s.isDuplicated[class] {
-		return false // it may use another environment's class of that name
-	}
-	classOrItsTemplatesChange := s.affected[class]
-	return classOrItsTemplatesChange
 }

@@ -10,10 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Users commit approvals that hold a digest of the inputs of an Application or ApplicationSet. This file has
-// the texts that Argo CD's objects add to that digest. If a text or the order of the calls changed, those
-// approvals would stop matching after an upgrade of this program. So a new input becomes a supplement:
-// a named digest that an approval stores beside the main one. See render.Digests.
+// A user accepts a change that cannot be evaluated by committing an approval, which holds a digest of the
+// inputs of an Application or ApplicationSet. Those inputs are collected in a render.Recipe: Definition is
+// the Argo CD object, and Approval().Add appends texts to be hashed.
+//
+// If a text or its position changed, committed approvals would stop matching after an upgrade of this program.
+// So a new input becomes a supplement: a named digest that an approval stores beside the main one.
 
 // addSyncSettingsToApproval adds the fields of an Application that affect objects whose manifests do
 // not change: their default namespace, and whether a sync deletes and recreates them.
@@ -44,24 +46,19 @@ func addCandidateIdentityToApproval(r *render.Recipe) {
 	r.Approval().Add(app.Name, app.Find("spec", "destination", "namespace").Text())
 }
 
-// planCandidatesWithApproval handles a set whose Applications are not all known. With the path
-// clusters/{{name}}, each folder in clusters is a candidate for their source.
-//
-// If the input has cluster Secrets that are neither sealed nor external, and the only doubt is whether Argo CD
-// has more, approvals cover every candidate. Otherwise they cover only a source that is the same for all
-// Applications. The two cases differ only because that is what users have stored.
-func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, ok bool) {
-	coversCandidates := result == mayLackClusters && set.hasPlainSecrets
-	if !coversCandidates {
-		set.addFixedSourceToApproval()
-		return set.planCandidates()
-	}
+// approvalCoversCandidates chooses between the two digests that users have stored for an ApplicationSet whose
+// Applications are not all known: that of addCandidatesToApproval, or else that of addFixedSourceToApproval.
+func (set *applicationSet) approvalCoversCandidates(result generationResult) bool {
+	// The input registers clusters in ordinary Secrets, and the only doubt is whether Argo CD has more.
+	return result == mayLackClusters && set.hasPlainSecrets
+}
 
-	candidates, ok = set.planCandidates()
+// addCandidatesToApproval adds the digest of each Application that the set may generate. With the path
+// clusters/{{name}}, an edit in any folder of clusters then needs a new approval.
+func (set *applicationSet) addCandidatesToApproval(candidates []candidate) {
 	for _, c := range candidates {
 		set.Approval().Add(c.job.Digests().Approval)
 	}
-	return candidates, ok
 }
 
 // addFixedSourceToApproval adds the source of the template, if all Applications read the same folder.
@@ -77,8 +74,9 @@ func (set *applicationSet) addFixedSourceToApproval() {
 		return
 	}
 
-	// Plan the source in a throwaway recipe, only to learn which texts it adds to an approval.
-	fixed := &sourceBuild{Recipe: set.Scratch(set.Definition())}
+	// planSource records all inputs of a source in a recipe. The set needs only the texts for the approval.
+	throwaway := set.Scratch(set.Definition())
+	fixed := &sourceBuild{Recipe: throwaway}
 	fixed.planSource(sources[0])
 	set.Approval().Add(fixed.Approval().Texts()...)
 }

@@ -179,3 +179,15 @@ func (set *applicationSet) readGlobs(isOtherRepository bool) {
 		})...)
 	}
 }
+
+// planCandidatesWithApproval is planCandidates, and also extends the digest that approvals of the set hold.
+func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, canBeListed bool) {
+	if !set.approvalCoversCandidates(result) {
+		set.addFixedSourceToApproval()
+		return set.planCandidates()
+	}
+
+	candidates, canBeListed = set.planCandidates()
+	set.addCandidatesToApproval(candidates)
+	return candidates, canBeListed
+}

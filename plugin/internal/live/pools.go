@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -52,46 +51,18 @@ type machineSearch struct {
 	hasNodePools bool
 }
 
-// planMachineSearch derives the second round from the pools and clusters of the first.
-func planMachineSearch(ctx context.Context, c *source.Cluster, firstRound *source.Reading, requested []string, inShard func(*model.Object) bool) (machineSearch, error) {
-	isSharded := inShard != nil
-	controlPlaneNamespaces := nodePoolControlPlanes(firstRound, inShard)
-
-	// If NodePools may not be listed, the Clusters that HyperShift created lead to their machines.
-	listed := firstRound.Snapshot()
-	includeHosted := wasRefused(listed, nodepool.NodePoolKind)
-	namespaces := slices.Concat(controlPlaneNamespaces, clusterNamespaces(firstRound, includeHosted))
-
-	// Any requested namespace may have machines if Clusters may not be listed. The same holds for a shard,
-	// which requests only the namespaces of its clusters.
-	if isSharded || wasRefused(listed, pools.ClusterKind) {
-		namespaces = append(namespaces, requested...)
-	}
-	withoutCluster, err := otherPoolNamespaces(ctx, c, firstRound, requested, namespaces)
-	if err != nil {
-		return machineSearch{}, err
-	}
-
-	// A cluster-wide list keeps the number of requests constant, but a shard must read only its own namespaces.
-	mayBeMany := len(requested) == 0 || len(controlPlaneNamespaces) > 1
-	return machineSearch{
-		namespaces:   lists.SortedUnique(append(namespaces, withoutCluster...)),
-		requested:    requested,
-		clusterWide:  mayBeMany && !isSharded,
-		hasNodePools: len(controlPlaneNamespaces) > 0,
-	}, nil
-}
-
 func (s machineSearch) read(ctx context.Context, c *source.Cluster) (*source.Reading, error) {
 	if !s.hasNodePools {
-		return c.List(ctx, s.listingsOf(source.WorkerResources(), s.namespaces))
+		machinesAndOwners := source.WorkerResources()
+		return c.List(ctx, s.listingsOf(machinesAndOwners, s.namespaces))
 	}
 
 	found, err := c.List(ctx, s.hyperShiftListings())
 	if err != nil {
 		return nil, err
 	}
-	if s.clusterWide || len(found.Objects(nodepool.MachineDeploymentKind))+len(found.Objects(nodepool.MachineSetKind)) > 0 {
+	foundAny := len(found.Objects(nodepool.MachineDeploymentKind))+len(found.Objects(nodepool.MachineSetKind)) > 0
+	if s.clusterWide || foundAny {
 		return found, nil
 	}
 
@@ -102,14 +73,16 @@ func (s machineSearch) read(ctx context.Context, c *source.Cluster) (*source.Rea
 
 // hyperShiftListings requests the machines, and the Secrets both beside them and beside the NodePools.
 func (s machineSearch) hyperShiftListings() []source.Listing {
-	machines := s.listingsOf(source.ControlPlaneResources(), s.namespaces)
+	kindsInControlPlaneNamespace := source.ControlPlaneResources()
+	machines := s.listingsOf(kindsInControlPlaneNamespace, s.namespaces)
 	secrets := s.listingsOf([]source.Resource{source.SecretResource()}, slices.Concat(s.namespaces, s.requested))
 	return append(machines, secrets...)
 }
 
 func (s machineSearch) listingsOf(resources []source.Resource, namespaces []string) []source.Listing {
 	if s.clusterWide {
-		return listings(resources, nil, namespaces)
+		var allNamespaces []string
+		return listings(resources, allNamespaces, namespaces)
 	}
 	return listings(resources, namespaces, namespaces)
 }
@@ -121,7 +94,8 @@ const ManagementClusterHint = "is this the management cluster?"
 // poolAndClusterResources returns the kinds of pools and clusters to list: those of Cluster API, and those of
 // HyperShift if it is installed.
 func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.Resource, error) {
-	hyperShift, clusterAPI := source.PoolResources(), source.ClusterPoolResources()
+	hyperShift := source.PoolResources()        // NodePools and HostedClusters
+	clusterAPI := source.ClusterPoolResources() // Clusters first, then MachinePools and control planes
 	for _, r := range hyperShift {
 		if !r.Primary { // Only an essential kind, such as NodePool, shows whether HyperShift is installed.
 			continue
@@ -143,58 +117,10 @@ func poolAndClusterResources(ctx context.Context, c *source.Cluster) ([]source.R
 	return clusterAPI, nil
 }
 
-// clusterNamespaces returns the namespaces of Clusters, optionally with those that HyperShift created.
-func clusterNamespaces(r *source.Reading, includeHosted bool) []string {
-	return namespacesOf(lists.Filter(r.Objects(pools.ClusterKind), func(o *model.Object) bool { return includeHosted || !pools.Hosted(o) }))
-}
-
-// otherPoolNamespaces returns the requested namespaces, besides the known ones, that have Cluster API
-// pools although they have no Cluster. A forbidden list is no problem here, because a user of HyperShift
-// needs no access to MachineDeployments in the namespace of the NodePools.
-func otherPoolNamespaces(ctx context.Context, c *source.Cluster, firstRound *source.Reading, requested, known []string) ([]string, error) {
-	others := lists.Filter(requested, func(namespace string) bool { return !slices.Contains(known, namespace) })
-	if len(others) == 0 && len(known) > 0 {
-		return nil, nil
-	}
-
-	// If no namespace was requested and none is known, others is empty, and the list is cluster-wide.
-	deployments, err := c.List(ctx, listingsIn(others, machineDeploymentResources()...))
-	if err != nil {
-		return nil, err
-	}
-	found := slices.Concat(deployments.Objects(pools.MachineDeploymentKind), firstRound.Objects(pools.MachinePoolKind), firstRound.Objects(pools.KubeadmPlaneKind))
-	return namespacesOf(slices.DeleteFunc(found, func(o *model.Object) bool {
-		_, ofNodePool := nodepool.Owner(o)
-		return ofNodePool
-	})), nil
-}
-
-func machineDeploymentResources() []source.Resource {
-	return lists.Filter(source.WorkerResources(), func(r source.Resource) bool { return r.GroupKind() == pools.MachineDeploymentKind })
-}
-
-func namespacesOf(list []*model.Object) []string {
-	return lists.Map(list, func(o *model.Object) string { return o.Namespace })
-}
-
 // listings returns a request for each resource in the namespaces. Without namespaces the request is
 // cluster-wide, and if that is forbidden, it is repeated in each namespace of fallback.
 func listings(resources []source.Resource, namespaces, fallback []string) []source.Listing {
 	return lists.Map(resources, func(r source.Resource) source.Listing {
 		return source.Listing{Resource: r, Namespaces: namespaces, Otherwise: fallback}
 	})
-}
-
-// nodePoolControlPlanes returns the control-plane namespaces of the NodePools, sorted.
-func nodePoolControlPlanes(r *source.Reading, inShard func(*model.Object) bool) []string {
-	nodePools := r.Objects(nodepool.NodePoolKind)
-	if inShard != nil {
-		nodePools = lists.Filter(nodePools, inShard)
-	}
-	return lists.SortedUnique(lists.Map(nodePools, ControlPlaneNamespace))
-}
-
-// ControlPlaneNamespace returns the namespace of a NodePool's hosted control plane.
-func ControlPlaneNamespace(nodePool *model.Object) string {
-	return nodepool.ControlPlaneNamespace(nodePool.Namespace, nodePool.Get("spec", "clusterName").Text())
 }

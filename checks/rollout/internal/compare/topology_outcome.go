@@ -13,7 +13,7 @@ import (
 // for the pool before and after the change.
 func (t *topology) poolOutcome(p *pool) outcome {
 	if t.isRefused() {
-		return refused(nil)
+		return refusedThroughOtherObject()
 	}
 
 	before, existed := t.before.generatedPool(p.key)
@@ -34,7 +34,7 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	isNewTopology := !t.hadTopology()
 	switch {
 	case t.usesRefusedTemplate(after):
-		return refused(nil)
+		return refusedThroughOtherObject()
 	case isNewTopology && failed && p.key.isControlPlane():
 		return unchanged().withNote(failure) // one note covers the whole Cluster
 	case isNewTopology:
@@ -55,8 +55,11 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	return t.doubtIfDeferred(result, p)
 }
 
-// comparePool compares the old and new generated objects of an existing pool. It also records in p the
-// details that rules and reports add to the outcome.
+// refusedThroughOtherObject is the outcome of a pool whose Cluster, class or template admission rejects.
+func refusedThroughOtherObject() outcome { return refused(nil) }
+
+// comparePool decides whether an existing pool rolls. before and after each hold what the topology controller
+// generates for it: a control plane, MachineDeployment or MachinePool, with its templates.
 func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 	comparison, err := p.compareGenerated(before, after)
 	if err != nil {
@@ -78,34 +81,50 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 	// A MachinePool that names a fixed image keeps its instances when its version changes.
 	fixedImageField := description.FixedImage(infrastructureOf(before), infrastructureOf(after))
 	if p.isDescribedMachinePool(description) {
+		// Without the class, the image is unknown, so it may be fixed too.
+		imageMayBeFixed := needsWholeClass || fixedImageField != ""
+		p.ByImage = imageMayBeFixed // keeps later steps from counting a new version alone as a rollout
+
+		// Rules warn of these edits, which never reach the instances.
 		p.ignoredEdits = comparison.ignored
-		p.ByImage = needsWholeClass || fixedImageField != "" // a new version alone must not count as a rollout
 		if versionsDiffer(before.Object, after.Object) {
 			p.fixedImageField = fixedImageField
 		}
 	}
 
-	withCausesAndSchedule := func(result outcome) outcome {
-		return result.because(t.findCauses(p, result.rolls)).scheduled(comparison.due, comparison.strategy)
+	// An incomplete class makes the comparison unreliable, whatever it found.
+	if needsWholeClass {
+		return t.withCausesAndSchedule(unknown(classNote), p, comparison)
 	}
+	if needsManualRollout := comparison.manualReason != ""; needsManualRollout {
+		return t.withCausesAndSchedule(unknown(manualRolloutNote(p.title(), comparison.manualReason)), p, comparison)
+	}
+	if comparison.replaces {
+		return t.replacementOutcome(p, comparison, before, after)
+	}
+	return t.outcomeWithoutReplacingEdit(p, comparison, fixedImageField)
+}
+
+// replacementOutcome is the outcome of a pool that rolls. For the report, it records in p how the templates
+// change, and how to avoid the rollout if its only cause is the order of kubeadm's arguments.
+func (t *topology) replacementOutcome(p *pool, comparison generatedComparison, before, after engine.Made) outcome {
+	p.TemplateChanges = t.templateChanges(before, after)
+	p.orderRemedy = p.generatedOrderRemedy(before, after)
+	return replaces(comparison.strategy, t.findCauses(p, Yes)).scheduled(comparison.due, comparison.strategy)
+}
+
+// outcomeWithoutReplacingEdit decides between "unchanged" and "unknown" if no edit is known to replace machines.
+func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComparison, fixedImageField string) outcome {
 	mayCatchUpOnUpgrade := t.deferrals[p.key] == resumedMaybeBehind && fixedImageField == ""
 	switch {
-	case needsWholeClass:
-		return withCausesAndSchedule(unknown(classNote))
-	case comparison.manualReason != "": // the provider does not start the rollout by itself
-		return withCausesAndSchedule(unknown(manualRolloutNote(p.title(), comparison.manualReason)))
-	case comparison.replaces:
-		p.TemplateChanges = t.templateChanges(before, after)
-		p.orderRemedy = p.generatedOrderRemedy(before, after)
-		return replaces(comparison.strategy, t.findCauses(p, Yes)).scheduled(comparison.due, comparison.strategy)
 	case comparison.mayReplace:
-		return withCausesAndSchedule(unknown(unknownEffectNote(p.title(), "these settings")))
+		return t.withCausesAndSchedule(unknown(unknownEffectNote(p.title(), "these settings")), p, comparison)
 	case mayCatchUpOnUpgrade:
-		return withCausesAndSchedule(unknown(model.NotEvaluated{
+		return t.withCausesAndSchedule(unknown(model.NotEvaluated{
 			ID:      "machines",
 			Because: "upgrades of " + p.title() + " were deferred before this change, and the base does not show whether an upgrade is waiting",
 			How:     "add the " + p.Kind + " to --base, or use --base live",
-		}))
+		}), p, comparison)
 	}
 
 	// No edit replaces machines now. But ending a pause or OnDelete lets earlier edits take effect.
@@ -114,12 +133,17 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 		result = unknown(pendingChangesNote(reason))
 	}
 	if isScheduledForLater := !comparison.due.IsZero(); isScheduledForLater {
-		return withCausesAndSchedule(result)
+		return t.withCausesAndSchedule(result, p, comparison)
 	}
 	return result
 }
 
+func (t *topology) withCausesAndSchedule(result outcome, p *pool, comparison generatedComparison) outcome {
+	return result.because(t.findCauses(p, result.rolls)).scheduled(comparison.due, comparison.strategy)
+}
+
 // isDescribedMachinePool reports whether p is a MachinePool whose provider's rollout behaviour is known.
 func (p *pool) isDescribedMachinePool(description *provider.Kind) bool {
+	// Among the entries of spec.topology.workers, only MachinePools have provider descriptions.
 	return p.isWorkerEntry() && description.Described()
 }

@@ -36,7 +36,7 @@ func (p *planner) addNodeConfigs(managementCluster *pipeline.Scope, selects func
 		} else {
 			pool.arrivalUnobservable = true // no field can be compared with the cluster
 		}
-		delete(p.unattributedChanges, displayName(o.Reference)) // the change now has a pool to wait for
+		delete(p.changesWithoutPool, displayName(o.Reference)) // the change now has a pool to wait for
 		p.Pools = append(p.Pools, pool)
 	}
 }

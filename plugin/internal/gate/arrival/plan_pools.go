@@ -76,7 +76,7 @@ func (p *planner) attributeEdits(dependencies []model.Reference, mgmt *pipeline.
 			edits = append(edits, e)
 		}
 		p.usedByPool[mgmt.Outcome(ref)] = true
-		delete(p.unattributedChanges, displayName(ref))
+		delete(p.changesWithoutPool, displayName(ref))
 	}
 	return edits
 }

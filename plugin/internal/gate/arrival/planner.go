@@ -7,11 +7,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -24,7 +22,7 @@ import (
 func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*model.Object) bool) (*Plan, error) {
 	p := &planner{
 		change: change, schemas: crd.NewCatalog(nil), edits: map[*apply.Outcome]*edit{},
-		unattributedChanges: map[string]evaluate.Change{}, hasUnknownEffect: map[string]bool{},
+		changesWithoutPool: map[string]evaluate.Change{}, hasUnknownEffect: map[string]bool{},
 		usedByPool: map[*apply.Outcome]bool{}, unrendered: map[*target.Unit]bool{},
 		refused: map[model.Reference]bool{},
 	}
@@ -36,17 +34,18 @@ func NewPlan(change *pipeline.Change, result *evaluate.Result, selects func(*mod
 	if err := p.addConcernedPools(result); err != nil {
 		return nil, err
 	}
-	// The next two steps are for the edits that those pools do not account for.
+	// A pool that the push does not roll may be stuck in an earlier rollout, and now get the Secret or host it lacks.
 	if err := p.addUnblockedPools(); err != nil {
 		return nil, err
 	}
+	// The push may also edit node configuration that only pools outside the manifests use.
 	for _, mgmt := range change.Scopes {
 		p.addNodeConfigs(mgmt, selects)
 	}
 
 	// No pool in the manifests uses these objects, but one in the cluster may.
-	for _, name := range slices.Sorted(maps.Keys(p.unattributedChanges)) {
-		c := p.unattributedChanges[name]
+	for _, name := range slices.Sorted(maps.Keys(p.changesWithoutPool)) {
+		c := p.changesWithoutPool[name]
 		p.notEvaluated(c.Position, name+": "+c.Reason, "name the pools to wait for instead of using --filename")
 	}
 	p.noteRefusals()
@@ -71,14 +70,17 @@ type planner struct {
 	edits map[*apply.Outcome]*edit
 
 	// hasUnknownEffect has, as "Kind namespace/name", the changed objects that may or may not roll a pool.
+	// Every pool that uses one is waited for.
 	hasUnknownEffect map[string]bool
-	// unattributedChanges are such changes for which no pool has been found yet that uses the object.
-	unattributedChanges map[string]evaluate.Change
+	// changesWithoutPool is a work list of such changes. Finding a pool that uses the object removes its
+	// entry, and what remains is reported as not evaluated.
+	changesWithoutPool map[string]evaluate.Change
 	// unrendered are the charts and Kustomizations whose missing output may contain pools.
 	unrendered map[*target.Unit]bool
 	// refused are the objects whose edit the API server is expected to refuse.
 	refused map[model.Reference]bool
 
+	// usedByPool are the objects that a pool in the manifests uses, which addNodeConfigs therefore skips.
 	usedByPool map[*apply.Outcome]bool
 	// nonRolling are the pools that join the plan only if the change may unblock an earlier rollout.
 	nonRolling []nonRollingPool
@@ -92,7 +94,7 @@ func (p *planner) recordUnknownEffects(changes []evaluate.Change) {
 			p.Notes = append(p.Notes, c.Title()+" is not waited for: "+c.Reason)
 		case c.Type == evaluate.Unit, c.OfUnit: // a whole HelmRelease or the like: see recordRenderFailures
 		case c.Disposition == evaluate.Unaccounted: // no rule knows whether it replaces machines
-			p.unattributedChanges[c.Title()] = c
+			p.changesWithoutPool[c.Title()] = c
 			p.hasUnknownEffect[c.Title()] = true
 		}
 	}
@@ -105,8 +107,8 @@ func (p *planner) recordFindings(findings []model.Finding) {
 		}
 		// A refused template rolls no pool, but it can keep the whole sync from happening.
 		if evaluate.IsRefusal(&f) {
-			p.refusals = append(p.refusals, f.Object.Reference())
-			p.refused[f.Object.Reference()] = true
+			p.refusals = append(p.refusals, f.Object.Reference()) // for the warnings of noteRefusals
+			p.refused[f.Object.Reference()] = true                // for marking the object's entry in edits
 		}
 	}
 }
@@ -117,37 +119,3 @@ func (p *planner) notEvaluated(at model.Position, what, how string) {
 	}
 	p.Unevaluated = append(p.Unevaluated, what+"; "+how)
 }
-
-// recordRenderFailures handles the charts and Kustomizations that could not be fully rendered. If only some
-// values are missing, their pools are known, and are all waited for. Otherwise the plan is incomplete.
-func (p *planner) recordRenderFailures(failures []evaluate.Gap) {
-	for _, failure := range failures {
-		ignoredByUser := failure.Excluded
-		hasUsableOutput := failure.Cause == render.MattersIfChanged
-		mayLackPools := failure.Extent == render.AnyObjects && !hasUsableOutput && !ignoredByUser
-		lacksOnlyValues := failure.Extent == render.OnlyFields
-		switch {
-		case p.lacksBaseRevision && mayLackPools:
-			p.Notes = append(p.Notes, failure.Message+"; wait does not follow any pools in the missing output")
-		case !failure.Blocks(): // it cannot affect machines
-		case lacksOnlyValues && slices.ContainsFunc(failure.Unit.Objects, isPool):
-			for _, o := range failure.Unit.Objects {
-				p.hasUnknownEffect[displayName(o.Reference())] = true
-			}
-		default:
-			p.unrendered[failure.Unit] = true
-			p.notEvaluated(model.Position{}, failure.Message, "supply what is missing with --fetch or --source, name it with --unrelated if it creates no machines, or name the pools to wait for instead of using --filename")
-		}
-	}
-}
-
-// isMissingForRenderFailure reports whether an object looks deleted only because the chart or Kustomization that
-// produced it could not be rendered in one of the two revisions.
-func (p *planner) isMissingForRenderFailure(o *apply.Outcome) bool {
-	if o == nil || len(o.RenderedInHead) > 0 {
-		return false
-	}
-	return slices.ContainsFunc(o.RenderedInBase, func(m target.DeliveredObject) bool { return p.unrendered[m.Unit] || p.unrendered[m.Unit.OtherSide] })
-}
-
-func isPool(o *render.Object) bool { return kinds.HasVerdict(o.GroupKind()) }

@@ -18,38 +18,56 @@ import (
 // If a chart's templates do not show its keys, they are guessed from the release's known values files.
 // Such guesses come last in the result.
 func findMachineCharts(change *pipeline.Change, machineKinds []kinds.Link) []machineChart {
-	var fromCharts, fromValuesOnly []machineChart
-	for _, u := range headAndBaseUnits(change) {
-		if u.Pending { // Rendering was not attempted.
+	var known, guessed []machineChart
+	for _, u := range headAndBaseUnits(change) { // each Helm release or Kustomization, after and before the change
+		if renderWasSkipped := u.Pending; renderWasSkipped {
 			continue
 		}
-		hasMachines := target.HoldsPools(u.Unit, target.ShapesMachines(machineKinds))
-		mayHaveMachines := hasMachines || target.MayHidePools(u.Unit) // in a part that could not be rendered
+		isPoolOrTemplate := target.ShapesMachines(machineKinds)
+		outputHasMachines := target.HoldsPools(u.Unit, isPoolOrTemplate)
+		mayHaveMachines := outputHasMachines || target.MayHidePools(u.Unit) // in a part that could not be rendered
 		if !mayHaveMachines {
 			continue
 		}
 
-		charts := u.Charts()
-		mustGuessKeys := len(charts) == 0 && mayInstallChart(u)
-		for _, c := range charts {
-			keysOfMachineTemplates, isAvailable := chart.KeysOf(c)
-			switch {
-			case keysOfMachineTemplates != nil:
-				fromCharts = append(fromCharts, withValuesOf(u, keysOfMachineTemplates.Clone()))
-			case !isAvailable:
-				mustGuessKeys = true
-			case hasMachines: // No template names them, so they may come whole from the values.
-				mustGuessKeys = true
-			}
-		}
-
-		if mustGuessKeys {
-			// Most unavailable charts are add-ons, but one that the user lists in the setting `releases` is not.
-			isClusterChart := u.IsDeclared()
-			fromValuesOnly = append(fromValuesOnly, withValuesOf(u, &valuesfile.Chart{AnyKeyReachesPools: isClusterChart}))
+		found, isComplete := keysFromTemplates(u, outputHasMachines)
+		known = append(known, found...)
+		if !isComplete {
+			guessed = append(guessed, guessKeysFromValues(u))
 		}
 	}
-	return append(fromCharts, fromValuesOnly...)
+	return append(known, guessed...)
+}
+
+// keysFromTemplates returns an entry for each chart of u that has templates for machines. isComplete is
+// false if other keys may affect machines too.
+func keysFromTemplates(u *target.Unit, outputHasMachines bool) (found []machineChart, isComplete bool) {
+	charts := u.Charts()
+	if len(charts) == 0 {
+		return nil, !mayInstallChart(u)
+	}
+
+	isComplete = true
+	for _, c := range charts {
+		keys, isChartAvailable := chart.KeysOf(c)
+		if hasMachineTemplates := keys != nil; hasMachineTemplates {
+			found = append(found, withValuesOf(u, keys.Clone()))
+			continue
+		}
+		// If machines are rendered although no template names them, whole manifests may come from the values.
+		if !isChartAvailable || outputHasMachines {
+			isComplete = false
+		}
+	}
+	return found, isComplete
+}
+
+// guessKeysFromValues assumes that a chart reads the keys that the release's values files set.
+func guessKeysFromValues(u *target.Unit) machineChart {
+	// Most unavailable charts are add-ons. But one that the user lists in the setting `releases` is taken
+	// for a cluster chart, in which any value may roll pools.
+	isListedInSettings := u.IsDeclared()
+	return withValuesOf(u, &valuesfile.Chart{AnyKeyReachesPools: isListedInSettings})
 }
 
 // machineChart has the values keys of a unit whose chart has, or may have, machine-related objects.
@@ -62,7 +80,8 @@ type machineChart struct {
 // not: it only reads the values of other units.
 func mayInstallChart(u *target.Unit) bool {
 	isKustomization := u.Kind == manifest.Kustomization.Kind || u.Kind == string(discover.Kustomize)
-	return !u.Rendered() && !isKustomization
+	failedToRender := !u.Rendered()
+	return failedToRender && !isKustomization
 }
 
 // withValuesOf adds the keys of the unit's own values files to keys.

@@ -42,8 +42,8 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange.String(), How: how}
 }
 
-// unstableObjects reports the objects that differ on every render, as with randAlphaNum in a chart.
-func unstableObjects(mgmt management.Cluster) []model.Finding {
+// nondeterministicRenderFindings reports the objects that differ on every render, as with randAlphaNum in a chart.
+func nondeterministicRenderFindings(mgmt management.Cluster) []model.Finding {
 	var out []model.Finding
 	for _, o := range mgmt.SyncPlan.Outcomes() {
 		if o.UnstableField != nil && isReported(mgmt, o) {

@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// withoutClustersLackingTopology drops the verdict of a Cluster without a topology if its pools are listed, since
+// withoutRedundantClusterVerdicts drops the verdict of a Cluster without a topology if its pools are listed, since
 // it has no other machines.
-func withoutClustersLackingTopology(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+func withoutRedundantClusterVerdicts(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	hasPools := map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.Kind != manifest.Cluster.Kind {

@@ -75,8 +75,8 @@ func newVerdict(outcome *apply.Outcome) verdict.Pool {
 	return verdict.Of(r)
 }
 
-// nameHostedClusters fills in the cluster of removed NodePools, which neither snapshot has.
-func nameHostedClusters(plan *pipeline.Scope, pools []verdict.Pool) {
+// setClusterOfRemovedNodePools fills in the cluster of removed NodePools, which neither snapshot has.
+func setClusterOfRemovedNodePools(plan *pipeline.Scope, pools []verdict.Pool) {
 	for _, p := range pools {
 		if !p.IsNodePool() || p.Cluster != "" {
 			continue

@@ -1,0 +1,53 @@
+package delivered
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// reviseVerdicts corrects, in place, the verdicts that the rules derived from manifests alone. A pool whose
+// manifest looks unchanged still loses its machines if a sync deletes its Cluster, and may roll if an encrypted
+// value changes. Deletion takes precedence. Each new doubt is returned as a NotEvaluated.
+func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
+	deletions := newDeletions(mgmt.SyncPlan, pools, refused)
+	hiddenChanges := hiddenChangesByDependent(mgmt.SyncPlan)
+
+	remarks := Remarks{
+		MayBeDeleted:     map[verdict.Key]bool{},
+		Remedies:         map[model.Reference]string{},
+		DeletionRemedies: map[model.Reference]string{},
+	}
+	var notEvaluated []model.NotEvaluated
+	for _, p := range pools {
+		ref := verdict.DefinitionOf(p.Rollout)
+		outcome := mgmt.SyncPlan.Outcome(ref)
+		deletion := deletions.deletionOfMachines(p.Rollout)
+		hiddenChange := hiddenChanges[ref]
+		conditional := conditionalCause(mgmt, p.Rollout, ref)
+
+		switch {
+		case deletion.isCertain():
+			markDeleted(p, deletion)
+		case deletion.isOnlyPossible():
+			markMayBeDeleted(p, deletion)
+			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
+			remarks.DeletionRemedies[ref] = deletion.object.DeletionRemedy
+			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion))
+		case hiddenChange != nil && claimsMachinesStay(p, outcome): // An encrypted value changes, for example.
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
+			remarks.Remedies[ref] = hiddenChange.Remedy
+			notEvaluated = append(notEvaluated, hiddenValueNote(hiddenChange))
+		case conditional != nil: // The rollout depends on an unknown fact, such as the version of Helm.
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
+			remarks.Remedies[ref] = conditional.Condition.Remedy
+			notEvaluated = append(notEvaluated, conditionNote(conditional))
+		case p.Rolls == rollout.Unknown && cannotRoll(mgmt, p.Rollout, outcome):
+			// Baselines and approvals do not store why a pool does not roll, so this reason needs no stable key.
+			p.Revise(verdict.Revision{Rolls: rollout.No, Reason: wording.Unstored("it is new, or none of its inputs changed")})
+		}
+	}
+	return remarks, notEvaluated
+}
