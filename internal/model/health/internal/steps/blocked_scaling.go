@@ -9,60 +9,56 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// blockedScaling returns the unmet step of a pool or MachineSet whose controller says that it cannot add
+// blockedScaling observes a pool or MachineSet whose controller says that it cannot add
 // or remove a machine, as in:
 //
 //	type: ScalingUp
 //	status: "True"
 //	message: ... is blocked because: ... ("KubeadmVersionSkew" preflight check failed)
 //
-// An unmet step is unfinished work, which makes the pool unhealthy once its State is Overdue. The caller has
-// put the condition and its object into unmet. The result is empty if an earlier step covers it.
-func blockedScaling(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
-	c := unmet.Condition
+// The pool is listed as blocked at once, and becomes unhealthy when the time limit has passed. The result
+// is empty if a problem that was found earlier covers the condition.
+func blockedScaling(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) []observation {
 	if c.AwaitsMembers() {
-		return waitForMembers(in, unmet, earlier)
+		return waitForMembers(in, o, c, earlier)
 	}
-	isSameObjectsCreationStep := func(other Unmet) bool { return other.Object == unmet.Object && IsAtOrBefore(other.Step, CreateMachine) }
+	isSameObjectsCreationStep := func(other Unmet) bool { return other.Object == o && IsAtOrBefore(other.Step, CreateMachine) }
 	if earlier.AnyOverdueOrBlocking(isSameObjectsCreationStep) {
 		return nil // already reported by the condition of the other API version
 	}
-
-	unmet.Step = CreateMachine
 	if c.AwaitsControlPlane() {
-		return UnmetList{waitForStableControlPlane(in, unmet)}
+		return []observation{waitForStableControlPlane(in, o, c)}
 	}
 
-	unmet.State = BlockingWithinLimit
-	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
-
-	// blockedBy is the reason that the output shows, and SpecialCase selects the advice.
+	unmet := blockerAt(CreateMachine, o, c)
 	switch {
-	case conditions.ReportsVersionSkew(c):
-		unmet.blockedBy = ByPreflight
+	case conditions.ReportsVersionSkew(c): // a preflight check with advice of its own
 		unmet.SpecialCase = VersionSkew
 	case c.PreflightFailed():
-		unmet.blockedBy = ByPreflight
 		unmet.SpecialCase = PreflightCheck
-	case c.LacksBootstrapTemplate():
+	case c.LacksBootstrapTemplate(): // The usual advice fits, but the output must not blame the infrastructure.
 		unmet.blockedBy = ByBootstrap
 	}
-	return UnmetList{unmet}
+	return []observation{{unmet: unmet, limit: after(limits.Blocked.Duration()), listedAtOnce: true}}
 }
 
-// waitForMembers evaluates a control plane that waits for its members before it scales. That condition
+// waitForMembers observes a control plane that waits for its members before it scales. That condition
 // is normal during a rollout, so it is reported only if no earlier step and no failed preflight check
 // explains the wait.
-func waitForMembers(in *Input, unmet Unmet, earlier UnmetList) UnmetList {
-	if earlier.explainsPoolStatus() || slices.ContainsFunc(unmet.Object.AbnormalConditions(), isPreflight) {
+func waitForMembers(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) []observation {
+	if earlier.anyExplainsPoolStatus() || slices.ContainsFunc(o.AbnormalConditions(), isPreflight) {
 		return nil
 	}
 
-	unmet.Step = PoolConditions // The wait concerns the pool as a whole, and no single Machine.
-	unmet.SpecialCase = UnhealthyControlPlane
-	unmet.explainsPoolStatus = false // The pool's other abnormal conditions are still to be reported.
-	unmet.Since = tree.Latest(unmet.Since, tree.LastActivity(in.Tree.Machines...))
-	return UnmetList{unmet.overdueAfter(in.Clock, membersLimit(in, earlier))}
+	unmet := Unmet{
+		Step:        PoolConditions, // The wait concerns the pool as a whole, and no single Machine.
+		Object:      o,
+		Condition:   c,
+		Since:       tree.Latest(c.Changed, tree.LastActivity(in.Tree.Machines...)),
+		ReportAs:    Blocking,
+		SpecialCase: UnhealthyControlPlane,
+	}
+	return []observation{{unmet: unmet, limit: after(membersLimit(in, earlier))}}
 }
 
 func isPreflight(c tree.Condition) bool { return c.Role() == conditions.ControlPlanePreflight }
@@ -78,26 +74,28 @@ func membersLimit(in *Input, earlier UnmetList) time.Duration {
 
 // waitForStableControlPlane evaluates the preflight check with which workers let their control plane go
 // first. That is a wait by design while the control plane makes progress.
-func waitForStableControlPlane(in *Input, unmet Unmet) Unmet {
-	// The step stays that of the workers, but the state of the control plane decides its time, cause and advice.
-	wait := controlPlaneStep(in, unmet.Since)
-	unmet.Since = wait.Since
-	unmet.Causes = wait.Causes
-	unmet.Remedy = wait.Remedy
-	unmet.SpecialCase = PreflightCheck
-	unmet.blockedBy = ByPreflight
+func waitForStableControlPlane(in *Input, o *tree.Object, c tree.Condition) observation {
+	// The step is that of the workers, but the control plane decides its time, cause and advice.
+	controlPlane := applyLimit(in, controlPlaneStep(in, c.Changed))
+	workers := blockerAt(CreateMachine, o, c)
+	workers.Since, workers.Causes, workers.Remedy = controlPlane.Since, controlPlane.Causes, controlPlane.Remedy
 
-	if !wait.IsOverdue() {
-		unmet.State = BlockingWithinLimit
-		unmet.PoolEffect = LetsOthersGoFirst // The pool is shown as Suspended.
-		return unmet
+	if controlPlane.IsOverdue() {
+		workers.SpecialCase = overduePreflightCase(in)
+		return observation{unmet: workers, limit: alreadyOverdue}
 	}
+	workers.SpecialCase = PreflightCheck
+	workers.PoolEffect = LetsOthersGoFirst // The pool is shown as Suspended.
+	return observation{unmet: workers, limit: noLimit, listedAtOnce: true}
+}
 
-	unmet.State = Overdue
-	if in.Tree.ControlPlane == nil {
-		unmet.SpecialCase = ControlPlaneNotInInput
-	} else if in.AssessOther(in.Tree.ControlPlane.Object).State == OtherHealthy {
-		unmet.SpecialCase = ControlPlaneLooksStable
+// overduePreflightCase selects the advice for workers that have waited too long for their control plane.
+func overduePreflightCase(in *Input) SpecialCase {
+	switch {
+	case in.Tree.ControlPlane == nil:
+		return ControlPlaneNotInInput
+	case in.AssessOther(in.Tree.ControlPlane.Object).State == OtherHealthy:
+		return ControlPlaneLooksStable
 	}
-	return unmet
+	return PreflightCheck
 }

@@ -18,36 +18,36 @@ import (
 //
 // The result's Step is NoStep if machines can start. It has no Object yet: withPrerequisite and
 // poolAwaitsCluster attribute it to the Machine or pool that waits.
-func clusterPrerequisite(in *Input) Unmet {
+func clusterPrerequisite(in *Input) observation {
 	if in.Tree.Cluster == nil || in.Tree.EverInitialized() {
-		return Unmet{Step: NoStep} // not known to be a new cluster
+		return observation{} // not known to be a new cluster
 	}
 	if in.Tree.Availability == tree.Available || in.Tree.WantsNoMachines {
-		return Unmet{Step: NoStep} // the pool lacks no machine
+		return observation{} // the pool lacks no machine
 	}
 
-	if unmet, isUnmet := clusterInfrastructureStep(in); isUnmet {
-		return unmet
+	if observed, isUnmet := clusterInfrastructureStep(in); isUnmet {
+		return observed
 	}
 
 	initialized := in.Tree.Cluster.Condition("ControlPlaneInitialized")
 	workersAwaitControlPlane := conditions.IsAbnormal(initialized) && !in.Tree.IsControlPlane()
 	if !workersAwaitControlPlane {
-		return Unmet{Step: NoStep}
+		return observation{}
 	}
 
-	unmet := controlPlaneStep(in, tree.Latest(initialized.Changed, in.Tree.ClusterReadyAt()))
-	if len(unmet.Causes) == 0 {
-		unmet.Causes = []chain.Link{chain.ConditionLink(in.Tree.Cluster.Object, initialized)}
+	observed := controlPlaneStep(in, tree.Latest(initialized.Changed, in.Tree.ClusterReadyAt()))
+	if len(observed.unmet.Causes) == 0 {
+		observed.unmet.Causes = []chain.Link{chain.ConditionLink(in.Tree.Cluster.Object, initialized)}
 	}
-	return unmet
+	return observed
 }
 
 // clusterInfrastructureStep evaluates a wait for the cluster's infrastructure, if that is not ready.
-func clusterInfrastructureStep(in *Input) (Unmet, bool) {
+func clusterInfrastructureStep(in *Input) (observation, bool) {
 	c := in.Tree.Cluster.Condition("InfrastructureReady")
 	if !conditions.IsAbnormal(c) || in.Tree.ClusterInfrastructureProvisioned() {
-		return Unmet{}, false
+		return observation{}, false
 	}
 
 	infrastructure := in.Tree.ClusterInfrastructure
@@ -59,18 +59,12 @@ func clusterInfrastructureStep(in *Input) (Unmet, bool) {
 	// With a managed service, one object can be both. Its fault then counts as that of the control plane.
 	hasOwnFault := times.hasFault && infrastructure != in.Tree.ControlPlane
 	if infrastructureAwaitsControlPlane(in) && !hasOwnFault {
-		return Unmet{}, false
+		return observation{}, false
 	}
 
-	limitIfWaiting, limitIfFailing := limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault
-	since, state := times.evaluate(in.Clock, limitIfWaiting, limitIfFailing)
 	causes := in.ChainReader().CauseChainOrNoReason(infrastructure, c, times.lastSuccessAt)
-	return Unmet{
-		Step:   ClusterInfrastructure,
-		Causes: append(causes, chain.ConditionLink(in.Tree.Cluster.Object, c)),
-		Since:  since,
-		State:  state,
-	}.hiddenUntilOverdue(), true
+	unmet := Unmet{Step: ClusterInfrastructure, Causes: append(causes, chain.ConditionLink(in.Tree.Cluster.Object, c))}
+	return observation{unmet: unmet, limit: times.limit(limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)}, true
 }
 
 // infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the
@@ -98,11 +92,11 @@ func infrastructureAwaitsControlPlane(in *Input) bool {
 }
 
 // controlPlaneStep evaluates a wait for the control plane. If that is failing, the pool inherits its cause.
-func controlPlaneStep(in *Input, began time.Time) Unmet {
+func controlPlaneStep(in *Input, began time.Time) observation {
 	unmet := Unmet{Step: InitializeControlPlane, Since: began}
 	controlPlane := in.Tree.ControlPlane
 	if controlPlane == nil {
-		return unmet.overdueAfter(in.Clock, limits.ControlPlane.Duration())
+		return observation{unmet: unmet, limit: after(limits.ControlPlane.Duration())}
 	}
 
 	// The control plane is assessed as a pool of its own.
@@ -110,10 +104,9 @@ func controlPlaneStep(in *Input, began time.Time) Unmet {
 	if other.State == OtherFailing {
 		unmet.Causes = other.Chain
 		unmet.Remedy = strings.Join(other.Advice, "; ")
-		unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
-		// The limit ran from the start of the wait, but the report dates the problem from the failure.
+		// The limit runs from the start of the wait, but the report dates the problem from the failure.
 		unmet.Since = tree.Latest(other.Since, began)
-		return unmet
+		return observation{unmet: unmet, limit: afterStart(began, limits.Blocked.Duration())}
 	}
 
 	limit := limits.ControlPlane
@@ -121,15 +114,17 @@ func controlPlaneStep(in *Input, began time.Time) Unmet {
 		limit = limits.AdvancingControlPlane
 	}
 	unmet.Since = tree.Latest(began, tree.LastActivity(controlPlane))
-	unmet = unmet.overdueAfter(in.Clock, limit.Duration())
-	if !unmet.IsOverdue() {
-		return unmet
-	}
+	explain := func(in *Input, overdue Unmet) Unmet { return withControlPlaneCauses(in, overdue, began) }
+	return observation{unmet: unmet, limit: after(limit.Duration()), explain: explain}
+}
 
-	if controlPlane.HasStatus() {
-		unmet.Causes = in.ChainReader().CauseChainOf(controlPlane, began)
-	} else {
+// withControlPlaneCauses replaces the step's causes if the control plane reports any, or has no status at all.
+func withControlPlaneCauses(in *Input, unmet Unmet, began time.Time) Unmet {
+	controlPlane := in.Tree.ControlPlane
+	if !controlPlane.HasStatus() {
 		unmet.Causes = []chain.Link{in.ChainReader().NoReasonLink(controlPlane)}
+	} else if causes := in.ChainReader().CauseChainOf(controlPlane, began); len(causes) > 0 {
+		unmet.Causes = causes
 	}
 	return unmet
 }
@@ -147,24 +142,29 @@ func awaitsCluster(unmet, prerequisite Unmet) bool {
 }
 
 // withPrerequisite returns the cluster's unmet step, attributed to the machine that waits for it.
-func withPrerequisite(unmet, prerequisite Unmet) Unmet {
-	prerequisite.Object = unmet.Object
-	prerequisite.Condition = unmet.Condition
-	prerequisite.ReportAs = unmet.ReportAs
-	prerequisite.blockedBy = unmet.BlockedBy()
+func withPrerequisite(unmet Unmet, prerequisite observation) observation {
+	prerequisite.unmet.Object = unmet.Object
+	prerequisite.unmet.Condition = unmet.Condition
+	prerequisite.unmet.ReportAs = unmet.ReportAs
+	prerequisite.unmet.blockedBy = unmet.BlockedBy()
 	return prerequisite
 }
 
 // poolAwaitsCluster attributes the cluster's unmet step to a pool that has no Machine to show it.
-func poolAwaitsCluster(in *Input, prerequisite Unmet) Unmet {
+func poolAwaitsCluster(in *Input, prerequisite observation, earlier UnmetList) []observation {
+	step := prerequisite.unmet.Step
+	if step == NoStep || earlier.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == step }) {
+		return nil
+	}
+
 	message := "no machine can start"
 	if in.Tree.Manager == tree.NoMachines {
 		message = "it cannot start"
 	}
 
-	prerequisite.Object = in.Tree.Pool
-	prerequisite.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: in.Tree.Pool.Get("status")}
-	prerequisite.ReportAs = Stalled
-	prerequisite.explainsPoolStatus = true
-	return prerequisite
+	prerequisite.unmet.Object = in.Tree.Pool
+	prerequisite.unmet.Condition = tree.Condition{Reason: NoProgress, Message: message, Value: in.Tree.Pool.Get("status")}
+	prerequisite.unmet.ReportAs = Stalled
+	prerequisite.unmet.explainsPoolStatus = true
+	return []observation{prerequisite}
 }

@@ -55,8 +55,8 @@ var TimeoutFieldByStep = map[Step]string{Drain: "nodeDrainTimeout", DetachVolume
 // machineDeletions returns what each Machine with a deletionTimestamp still waits for. Cluster API goes
 // through deletionStages, and each stage has its own time limit. A drain, for example, shows as
 // Deleting=True with the reason DrainingNode in v1beta2, and as DrainingSucceeded=False in v1beta1.
-func machineDeletions(in *Input) UnmetList {
-	var found UnmetList
+func machineDeletions(in *Input) []observation {
+	var found []observation
 	for _, m := range in.Tree.Machines {
 		if !m.Deleting {
 			continue
@@ -72,9 +72,9 @@ func machineDeletions(in *Input) UnmetList {
 	return found
 }
 
-// machineDeletion finds the stage that a deleting Machine is in, and applies the time limit of that
+// machineDeletion finds the stage that a deleting Machine is in, and chooses the time limit of that
 // stage.
-func machineDeletion(in *Input, m *tree.Object) Unmet {
+func machineDeletion(in *Input, m *tree.Object) observation {
 	stage, c := currentDeletionStage(m.Conditions())
 
 	// Without conditions, the annotation alone shows a hook.
@@ -92,13 +92,13 @@ func machineDeletion(in *Input, m *tree.Object) Unmet {
 
 	switch stage.step {
 	case DeletionHooks:
-		return evaluateHooks(in, unmet, times, hooksOf(m, stage))
+		return observeHooks(in, unmet, times, hooksOf(m, stage))
 	case DeleteInstance, RemoveFinalizers:
-		return evaluateInstanceDeletion(in, unmet, times)
+		return observeInstanceDeletion(in, unmet, times)
 	case Drain:
-		return evaluateDrain(in, unmet, times)
+		return observeDrain(unmet, times)
 	default: // DetachVolumes and DeleteNode
-		return evaluateWithTimeout(in, unmet, times, m.Find("spec"))
+		return observation{unmet: unmet, limit: limitWithTimeout(times, m.Find("spec"))}
 	}
 }
 
@@ -143,7 +143,7 @@ func Draining(m *model.Object) (tree.Condition, bool) {
 
 // failedCreation reports the failure of a new machine that is deleted before it had a Node. It is never
 // overdue, because the replacement may succeed.
-func failedCreation(in *Input, m *tree.Object) UnmetList {
+func failedCreation(in *Input, m *tree.Object) []observation {
 	if in.Tree.Deleting() || m.HasJoined() || !m.UpToDate {
 		return nil
 	}
@@ -152,7 +152,8 @@ func failedCreation(in *Input, m *tree.Object) UnmetList {
 		for _, e := range chain.EvidenceOf(part) {
 			if e.Significance == chain.ReportsError && e.Since.Before(m.DeletedAt) {
 				c := tree.Condition{Reason: "CreationFailed", Message: "it was deleted before it had a Node", Value: m.Get("metadata", "deletionTimestamp")}
-				return UnmetList{{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.CreatedAt, ReportAs: Unhealthy}}
+				unmet := Unmet{Step: CreateInstance, Object: m, Condition: c, Causes: []chain.Link{e.Link}, Since: m.CreatedAt, ReportAs: Unhealthy}
+				return []observation{{unmet: unmet, limit: noLimit}}
 			}
 		}
 	}

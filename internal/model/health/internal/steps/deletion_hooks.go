@@ -9,12 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
 
-// evaluateHooks decides whether a Machine's deletion has waited too long for its hook annotations. unmet is
-// that unfinished step. It is returned with its state, and with a SpecialCase if there is more specific advice.
+// observeHooks chooses how long a Machine's deletion may wait for its hook annotations. unmet is
+// that unfinished step. It gets a SpecialCase if there is more specific advice.
 //
 // A provider's own hook, such as kcp-cleanup, does known work that takes a while. Nothing shows whether the
 // owner of a third-party hook is still working, so that counts as a fault, which has a shorter time limit.
-func evaluateHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) Unmet {
+func observeHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) observation {
 	m := unmet.Object
 	limit, faultLimit := limits.ProviderHook, limits.Hook
 
@@ -35,8 +35,7 @@ func evaluateHooks(in *Input, unmet Unmet, times stepTimes, hooks []string) Unme
 	if unmet.Condition.Message == "" && len(hooks) > 0 {
 		unmet.Condition.Message = "its deletion is blocked by annotation " + strings.Join(hooks, " and ")
 	}
-	unmet.Since, unmet.State = times.evaluate(in.Clock, limit.Duration(), faultLimit)
-	return unmet
+	return observation{unmet: unmet, limit: times.limit(limit.Duration(), faultLimit), listedAtOnce: times.hasFault}
 }
 
 func hooksOf(m *tree.Object, s deletionStage) []string {

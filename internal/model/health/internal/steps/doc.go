@@ -6,10 +6,13 @@
 //
 // # How steps are found
 //
-// findUnmet calls one detector after the other, from the Machines up to the pool. Each returns Unmet
-// values, whose type explains their fields. One failed instance shows on its Machine, its MachineSet
-// and its pool, so a detector gets the steps found before it as earlier, and leaves out what those
-// already explain. The Causes of a step are a cause chain, which package chain describes.
+// findUnmet calls one detector after the other, from the Machines up to the pool. Each returns
+// observations: an Unmet, whose type explains its fields, with a time limit. As each is added,
+// applyLimit compares it with the clock and sets its State.
+//
+// One failed instance shows on its Machine, its MachineSet and its pool, so a detector gets the steps
+// found before it as earlier, and leaves out what those already explain. The Causes of a step are a
+// cause chain, which package chain describes.
 //
 // # When a step is done
 //

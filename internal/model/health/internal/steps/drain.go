@@ -9,9 +9,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// evaluateDrain decides whether the drain of a Machine's Node is overdue. Cluster API's message says what
+// observeDrain describes the drain of a Machine's Node. Cluster API's message says what
 // the drain waits for. Pods on a dead Node may never terminate, so that case gets special advice.
-func evaluateDrain(in *Input, unmet Unmet, times stepTimes) Unmet {
+func observeDrain(unmet Unmet, times stepTimes) observation {
 	m := unmet.Object
 	obstacle := conditions.ParseDrainMessage(unmet.Condition.Message).Obstacle
 
@@ -25,47 +25,47 @@ func evaluateDrain(in *Input, unmet Unmet, times stepTimes) Unmet {
 
 	// A budget's refusal is normal in a rollout, so it is not a failure. It is still listed as a blocker.
 	times.hasFault = conditions.IsFailure(unmet.Condition) && !refusedByBudget
-	unmet = evaluateWithTimeout(in, unmet, times, m.Find("spec"))
-	if unmet.State == WithinLimit && refusedByBudget {
-		unmet.State = BlockingWithinLimit
-	}
-	return unmet
+	return observation{unmet: unmet, limit: limitWithTimeout(times, m.Find("spec")), listedAtOnce: times.hasFault || refusedByBudget}
 }
 
 // drainInSummary evaluates a drain that is known only from the message of a pool's condition, because
 // the input has no Machines. It returns false for a drain of normal length, as the condition may be
 // about other machines too.
-func drainInSummary(in *Input, unmet Unmet) (Unmet, bool) {
+func drainInSummary(in *Input, unmet Unmet) (observation, bool) {
 	if len(in.Tree.Machines) > 0 || conditions.NamesInstanceFailure(unmet.Condition) {
-		return unmet, false
+		return observation{}, false
 	}
 	started := conditions.ParseDrainMessage(unmet.Condition.Message).Started
 	if started.IsZero() {
-		return unmet, false
+		return observation{}, false
 	}
 
-	unmet.Step = Drain
 	unmet.ReportAs = Unhealthy
 	unmet.PoolEffect = ProvesPendingWork
-	unmet = evaluateWithTimeout(in, unmet, newStepTimes(tree.Latest(started, unmet.Object.WatchSawProgressAt)), in.Tree.MachineSpec())
-	return unmet, unmet.IsOverdue() || unmet.AwaitsTimeout()
+	times := newStepTimes(tree.Latest(started, unmet.Object.WatchSawProgressAt))
+	observed := observation{unmet: unmet, limit: limitWithTimeout(times, in.Tree.MachineSpec())}
+	drain := applyLimit(in, observed)
+	return observed, drain.IsOverdue() || drain.AwaitsTimeout()
 }
 
-// evaluateWithTimeout applies the time limit to a deletion step for which a Machine can set a timeout.
+// limitWithTimeout returns the time limit of a deletion step for which a Machine can set a timeout.
 // With nodeDrainTimeoutSeconds: 1800, a drain is judged like this:
 //
 //	after 15 minutes  It is slower than usual. TimeoutAt tells the user when Cluster API gives up.
 //	after 32 minutes  It is overdue, because Cluster API should have moved on.
-func evaluateWithTimeout(in *Input, unmet Unmet, times stepTimes, machineSpec model.Value) Unmet {
-	unmet.Since, unmet.State = times.evaluate(in.Clock, deletionLimit(machineSpec, unmet.Step), limits.MachineFault)
-	if unmet.IsOverdue() || !in.isOverdue(unmet.Since, usualDeletionLimit(unmet.Step)) {
-		return unmet
-	}
+func limitWithTimeout(times stepTimes, machineSpec model.Value) timeLimit {
+	return func(in *Input, unmet Unmet) timing {
+		extendedLimit := times.limit(deletionLimit(machineSpec, unmet.Step), limits.MachineFault)
+		measured := extendedLimit(in, unmet)
+		if measured.state == Overdue || !in.isOverdue(measured.since, usualDeletionLimit(unmet.Step)) {
+			return measured
+		}
 
-	// Progress restarts this plugin's limit, but not Cluster API's timeout.
-	started := tree.Earliest(unmet.Since, conditions.ParseDrainMessage(unmet.Condition.Message).Started)
-	unmet.TimeoutAt = started.Add(timeoutOf(machineSpec, unmet.Step))
-	return unmet
+		// Progress restarts this plugin's limit, but not Cluster API's timeout.
+		started := tree.Earliest(measured.since, conditions.ParseDrainMessage(unmet.Condition.Message).Started)
+		measured.timeoutAt = started.Add(timeoutOf(machineSpec, unmet.Step))
+		return measured
+	}
 }
 
 // deletionLimit returns the usual limit, extended if the Machine sets a longer timeout.

@@ -30,8 +30,8 @@ func isListedAsBlocker(f Fault) bool { return f.BlockerReason != "" }
 
 // knownFaults turns the faults into unmet steps: work that the pool's controllers have not finished. Like
 // any such step, a fault then becomes overdue after a time limit, and can be named as why the pool is stuck.
-func knownFaults(in *Input) UnmetList {
-	var found UnmetList
+func knownFaults(in *Input) []observation {
+	var found []observation
 	for _, f := range in.Faults {
 		if f.Advisory {
 			continue
@@ -46,22 +46,20 @@ func knownFaults(in *Input) UnmetList {
 			Remedy:    f.Remedy,
 		}
 		if conditions.StopsNodePoolReconcile(f.Condition) {
-			found = append(found, stoppedReconcile(in, unmet))
+			found = append(found, stoppedReconcile(unmet))
 		} else {
-			found = append(found, evaluateFault(in, f, unmet))
+			found = append(found, observeFault(in, f, unmet))
 		}
 	}
 	return found
 }
 
-// evaluateFault sets whether the fault's step is overdue, and how it affects the pool's work.
-func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
+// observeFault chooses the fault's time limit, and how it affects the pool's work.
+func observeFault(in *Input, f Fault, unmet Unmet) observation {
 	if isListedAsBlocker(f) {
 		unmet.ReportAs = Blocking
-		unmet.State = BlockingWithinLimit // until overdueAfter finds otherwise
 		unmet.blockedBy = f.BlockerReason
 	}
-	unmet = unmet.overdueAfter(in.Clock, max(f.Limit, limits.Blocked.Duration()))
 
 	switch f.Step {
 	case Unpause:
@@ -76,5 +74,5 @@ func evaluateFault(in *Input, f Fault, unmet Unmet) Unmet {
 		}
 	default:
 	}
-	return unmet
+	return observation{unmet: unmet, limit: after(max(f.Limit, limits.Blocked.Duration())), listedAtOnce: isListedAsBlocker(f)}
 }

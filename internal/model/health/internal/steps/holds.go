@@ -41,16 +41,15 @@ func waitsByDesign(in *Input, found UnmetList) bool {
 	return len(in.Holds) > 0 || slices.ContainsFunc(found, func(unmet Unmet) bool { return unmet.Hold() != NoHold })
 }
 
-// unpauseStep returns the step that a pause leaves unmet. Reports list it as a blocker at once, although it
-// is not overdue. effect says what the pause does to the pool's work.
-func unpauseStep(effect Effect) Unmet {
-	return Unmet{Step: Unpause, State: BlockingWithinLimit, ReportAs: Blocking, PoolEffect: effect}
+// observePause lists a pause as a blocker at once, whether or not it can become overdue.
+func observePause(unmet Unmet, limit timeLimit) []observation {
+	return []observation{{unmet: unmet, limit: limit, listedAtOnce: true}}
 }
 
 // pauseOfObject returns the step Unpause if a Machine, MachineSet or MachineDeployment has the annotation
 // cluster.x-k8s.io/paused, although its pool is not paused. How much that matters depends on what the
 // object has left to do. skipOtherSteps is true if the pause explains whatever else it waits for.
-func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps bool) {
+func pauseOfObject(in *Input, o *tree.Object) (found []observation, skipOtherSteps bool) {
 	annotation := o.PauseAnnotation()
 	if !annotation.Present() || in.Tree.Paused {
 		return nil, false
@@ -59,7 +58,7 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 		return nil, false // these stand for the whole pool, and not for a part of it
 	}
 
-	unmet := unpauseStep(PausesIdleObject)
+	unmet := Unmet{Step: Unpause, ReportAs: Blocking, PoolEffect: PausesIdleObject}
 	unmet.Object = o
 	unmet.Condition = tree.Condition{
 		Reason:  "Paused",
@@ -73,23 +72,23 @@ func pauseOfObject(in *Input, o *tree.Object) (found UnmetList, skipOtherSteps b
 	case o.Deleting: // the pause blocks its deletion
 		unmet.PoolEffect = BlocksWork
 		unmet.Since = o.DeletedAt
-		unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+		return observePause(unmet, after(limits.Blocked.Duration())), true
 	case o.UpToDate && o.HasNode():
 		unmet.PoolEffect = BlocksNothing // nothing has to happen to it yet
-		return UnmetList{unmet}, false
+		return observePause(unmet, noLimit), false
 	case poolHasWork, awaitsNode: // the pool is then Suspended
 		unmet.PoolEffect = PausesWork
 	}
-	return UnmetList{unmet}, true
+	return observePause(unmet, noLimit), true
 }
 
 // pausedCluster returns the Unpause step of a paused Cluster whose NodePool is not paused itself.
 // Pausing a HostedCluster pauses its Cluster, which blocks nothing while the pool is idle.
-func pausedCluster(in *Input, earlier UnmetList) UnmetList {
+func pausedCluster(in *Input, earlier UnmetList) []observation {
 	if in.Tree.Paused || !isChangingOrUnavailable(in, earlier) {
 		return nil
 	}
-	unmet := unpauseStep(PausesWork)
+	unmet := Unmet{Step: Unpause, ReportAs: Blocking, PoolEffect: PausesWork}
 	unmet.SpecialCase = HostedClusterPaused
 
 	if in.Tree.ClusterPaused() {
@@ -98,7 +97,7 @@ func pausedCluster(in *Input, earlier UnmetList) UnmetList {
 			Message: "spec.paused stops the reconciliation of all its machines",
 			Value:   in.Tree.Cluster.Get("spec", "paused"),
 		}
-		return UnmetList{unmet}
+		return observePause(unmet, noLimit)
 	}
 
 	// Without the Cluster in the input, use the Paused condition of the MachineDeployment.
@@ -112,5 +111,5 @@ func pausedCluster(in *Input, earlier UnmetList) UnmetList {
 	}
 	unmet.Object = machineDeployment
 	unmet.Condition = paused
-	return UnmetList{unmet}
+	return observePause(unmet, noLimit)
 }

@@ -15,7 +15,7 @@ import (
 // fetched their configuration from the ignition server, as when a firewall is in the way. The operator
 // reports that as ReachedIgnitionEndpoint=False. It does the same while there is no instance yet, so the
 // step also needs an instance that waits for its Node.
-func ignitionStep(in *Input, earlier UnmetList) UnmetList {
+func ignitionStep(in *Input, earlier UnmetList) []observation {
 	c := in.Tree.Pool.Condition("ReachedIgnitionEndpoint")
 	reportsNotReached := c.False() && c.Reason == "ignitionNotReached" && c.HasTime()
 	switch {
@@ -34,7 +34,7 @@ func ignitionStep(in *Input, earlier UnmetList) UnmetList {
 
 	c.Message = cmp.Or(c.Message, "no new machine has reached the ignition server")
 	unmet := Unmet{Step: FetchIgnition, Object: in.Tree.Pool, Condition: c, Since: tree.Latest(c.Changed, booted), ReportAs: DedicatedFinding}
-	return UnmetList{unmet.overdueAfter(in.Clock, limits.Ignition.Duration())}
+	return []observation{{unmet: unmet, limit: after(limits.Ignition.Duration())}}
 }
 
 // oldestBootWithoutNode reports whether an instance waits for its Node, and when the oldest of those
@@ -102,7 +102,7 @@ func ignitionFetched(in *Input, m *tree.Object) time.Time {
 // blameIgnition marks the Ignition steps as overdue once a Node is. A Node gets 15 minutes to join, and
 // Ignition up to 30. In between, the report would otherwise blame the Node, although the instance
 // has never fetched its configuration.
-func blameIgnition(found UnmetList) UnmetList {
+func blameIgnition(in *Input, found UnmetList) UnmetList {
 	i := slices.IndexFunc(found, isNodeOverdueWithoutReason)
 	if i < 0 {
 		return found
@@ -113,7 +113,7 @@ func blameIgnition(found UnmetList) UnmetList {
 	for j, unmet := range blamed {
 		isIgnitionStep := unmet.Step == ServePayload || unmet.Step == FetchIgnition
 		if isIgnitionStep && unmet.Since.Before(nodeAwaitedSince) {
-			blamed[j].State = Overdue
+			blamed[j] = applyLimit(in, observation{unmet: unmet, limit: alreadyOverdue})
 		}
 	}
 	return blamed

@@ -14,7 +14,7 @@ import (
 // incompleteReconcile finds an error of HyperShift's operator that sets no condition to False. The
 // operator writes a NodePool's conditions in a fixed order, so one that is missing or out of date shows
 // where it returned early. A ReconcileError Event may say why.
-func incompleteReconcile(in *Input) UnmetList {
+func incompleteReconcile(in *Input) []observation {
 	if !in.Tree.IsNodePool() || in.Tree.Paused {
 		return nil
 	}
@@ -31,25 +31,25 @@ func incompleteReconcile(in *Input) UnmetList {
 
 	reader := in.ChainReader()
 	if event, found := reader.LatestWarning(in.Tree.Pool, tree.Latest(end.since, reader.EventRetentionStart())); found {
-		return UnmetList{withReconcileError(in, unmet, event)}
+		return []observation{withReconcileError(in, unmet, event)}
 	}
 	if end.since.IsZero() || in.AwaitedControllerAction != nil {
-		return UnmetList{unmet} // the general check for stalls, stalledWork, has the limits for these cases
+		return []observation{{unmet: unmet, limit: noLimit}} // the general check for stalls, stalledWork, has the limits for these cases
 	}
 
 	unmet.SpecialCase = OperatorReportsNothing
-	return UnmetList{unmet.overdueAfter(in.Clock, limits.SilentOperator.Duration())}
+	return []observation{{unmet: unmet, limit: after(limits.SilentOperator.Duration())}}
 }
 
 // withReconcileError makes the Event the cause. That shortens the limit, except in a new cluster,
 // where the operator may be waiting for the control plane.
-func withReconcileError(in *Input, unmet Unmet, event chain.Link) Unmet {
+func withReconcileError(in *Input, unmet Unmet, event chain.Link) observation {
 	unmet.Causes = []chain.Link{event}
 	unmet.Since = tree.Latest(unmet.Since, event.Since)
 	if in.Tree.DuringClusterStartup(unmet.Since) {
-		return unmet.overdueAfter(in.Clock, limits.SilentOperator.Duration())
+		return observation{unmet: unmet, limit: after(limits.SilentOperator.Duration())}
 	}
-	return unmet.overdueAfter(in.Clock, limits.ReconcileError.Duration())
+	return observation{unmet: unmet, limit: after(limits.ReconcileError.Duration())}
 }
 
 // earlyEnd describes a reconcile that returns before its work is done.

@@ -6,9 +6,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// evaluateInstanceDeletion evaluates a wait for the provider to delete its objects. It also handles a
+// observeInstanceDeletion handles a wait for the provider to delete its objects. It also covers a
 // Machine that reports no stage, for which only the finalizers show what remains.
-func evaluateInstanceDeletion(in *Input, unmet Unmet, times stepTimes) Unmet {
+func observeInstanceDeletion(in *Input, unmet Unmet, times stepTimes) observation {
 	m := unmet.Object
 	if unmet.HasRealCondition() {
 		times.observe(m, conditions.List{unmet.Condition})
@@ -38,8 +38,7 @@ func evaluateInstanceDeletion(in *Input, unmet Unmet, times stepTimes) Unmet {
 		}
 	}
 
-	unmet.Since, unmet.State = times.evaluate(in.Clock, limit.Duration(), limits.MachineFault)
-	return unmet
+	return observation{unmet: unmet, limit: times.limit(limit.Duration(), limits.MachineFault), listedAtOnce: times.hasFault}
 }
 
 // providerObjectBeingDeleted returns the bootstrap config or infrastructure object that a deletion waits for, or nil.

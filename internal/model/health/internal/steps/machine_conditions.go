@@ -15,50 +15,48 @@ import (
 // conditions, such as HealthCheckSucceeded=False or EtcdPodHealthy=False. Each condition has its own
 // time limit. The step quotes the most informative one, and prefers those that are overdue.
 //
-// In a step, State says whether the limit has passed, ReportAs selects the finding, and PoolEffect says what
-// follows for the pool's health.
-func abnormalConditionStep(in *Input, m *tree.Object) (Unmet, bool) {
-	var all UnmetList
+// In a step, ReportAs selects the finding, and PoolEffect says what follows for the pool's health.
+func abnormalConditionStep(in *Input, m *tree.Object) (observation, bool) {
+	var all []observation
 	for _, c := range m.AbnormalConditions() {
 		if limit, hasLimit := machineConditionLimit(in, m, c); hasLimit {
-			all = append(all, evaluateMachineCondition(in, m, c, limit))
+			all = append(all, observation{unmet: machineConditionStep(m, c), limit: after(limit)})
 		}
 	}
 	if len(all) == 0 {
-		return Unmet{}, false
+		return observation{}, false
 	}
 
 	root := mostInformativeStep(all)
 	chosen := root
-	overdue := lists.Filter(all, Unmet.IsOverdue)
+	overdue := lists.Filter(all, func(o observation) bool { return applyLimit(in, o).IsOverdue() })
 	if len(overdue) > 0 {
 		chosen = mostInformativeStep(overdue)
 	}
 
 	// If etcd keeps restarting, EtcdPodHealthy is always recent, and only APIServerPodHealthy becomes
 	// overdue. Quote etcd all the same, because it is why the API server fails.
-	if chosen.SpecialCase == UnhealthyControlPlaneMember && chain.IsFailedPrerequisite(root.Condition) {
-		chosen.Condition = root.Condition
+	if chosen.unmet.SpecialCase == UnhealthyControlPlaneMember && chain.IsFailedPrerequisite(root.unmet.Condition) {
+		chosen.unmet.Condition = root.unmet.Condition
 	}
 
 	// If any overdue condition blocks the pool, so does the step, whichever condition is quoted.
-	if slices.ContainsFunc(overdue, func(unmet Unmet) bool { return unmet.ReportAs == Blocking }) {
-		chosen.ReportAs = Blocking
-		chosen.PoolEffect = BlocksWork
+	if slices.ContainsFunc(overdue, func(o observation) bool { return o.unmet.ReportAs == Blocking }) {
+		chosen.unmet.ReportAs = Blocking
+		chosen.unmet.PoolEffect = BlocksWork
 	}
 
 	// If any of the conditions explains why the pool is not ready, that needs no report of its own.
-	chosen.explainsPoolStatus = all.explainsPoolStatus()
+	chosen.unmet.explainsPoolStatus = slices.ContainsFunc(all, func(o observation) bool { return o.unmet.explainsPoolStatus })
 	return chosen, true
 }
 
-func mostInformativeStep(found UnmetList) Unmet {
-	return slices.MaxFunc(found, func(a, b Unmet) int { return chain.CompareConditions(a.Condition, b.Condition) })
+func mostInformativeStep(found []observation) observation {
+	return slices.MaxFunc(found, func(a, b observation) int { return chain.CompareConditions(a.unmet.Condition, b.unmet.Condition) })
 }
 
-func evaluateMachineCondition(in *Input, m *tree.Object, c tree.Condition, limit time.Duration) Unmet {
+func machineConditionStep(m *tree.Object, c tree.Condition) Unmet {
 	unmet := Unmet{Step: MachineConditions, Object: m, Condition: c, ReportAs: Unhealthy, Since: tree.Latest(c.Changed, m.CreatedAt)}
-	unmet = unmet.overdueAfter(in.Clock, limit)
 
 	// A control plane's preflight checks cover all members, so an unhealthy one always blocks it.
 	if c.Role() == conditions.ControlPlanePreflight {
@@ -107,7 +105,7 @@ func providerConditionLimit(c tree.Condition) (limit time.Duration, hasLimit boo
 }
 
 // blockedRemediationOrUpdate returns the step of a remediation or an in-place update that does not proceed.
-func blockedRemediationOrUpdate(in *Input, m *tree.Object) UnmetList {
+func blockedRemediationOrUpdate(in *Input, m *tree.Object) []observation {
 	unmet := Unmet{Object: m, ReportAs: Blocking, explainsPoolStatus: true}
 	remediated := m.Condition("OwnerRemediated")
 	updating := m.Condition("Updating")
@@ -125,12 +123,11 @@ func blockedRemediationOrUpdate(in *Input, m *tree.Object) UnmetList {
 	}
 
 	unmet.Since = unmet.Condition.Changed
-	unmet.State = BlockingWithinLimit // listed as a blocker at once, but no fault until it is overdue
-	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+	limit := after(limits.Blocked.Duration())
 	if unmet.Condition.Reason == "RemediationDeferred" && anotherIsReplaced(in, m) {
-		unmet.State = BlockingWithinLimit // not overdue: one machine is remediated after the other
+		limit = excused(limit) // one machine is remediated after the other
 	}
-	return UnmetList{unmet}
+	return []observation{{unmet: unmet, limit: limit, listedAtOnce: true}}
 }
 
 func anotherIsReplaced(in *Input, m *tree.Object) bool {

@@ -11,14 +11,14 @@ import (
 
 // poolBootstrapData returns an unmet step if only status.initialization shows that a MachinePool has no
 // bootstrap data. If a condition or an earlier step shows it too, that is reported instead.
-func poolBootstrapData(in *Input, earlier UnmetList) UnmetList {
+func poolBootstrapData(in *Input, earlier UnmetList) []observation {
 	created := in.Tree.Pool.Find("status", "initialization", "bootstrapDataSecretCreated")
 	if !poolspec.IsFalse(created) || in.Tree.WantsNoMachines {
 		return nil
 	}
 
 	hasCondition := in.Tree.Pool.Condition("BootstrapConfigReady", "BootstrapReady").Type != ""
-	explainedByEarlierStep := earlier.explainsPoolStatus()
+	explainedByEarlierStep := earlier.anyExplainsPoolStatus()
 	if hasCondition || explainedByEarlierStep {
 		return nil
 	}
@@ -37,20 +37,18 @@ func poolBootstrapData(in *Input, earlier UnmetList) UnmetList {
 	times := newStepTimes(tree.Latest(in.Tree.Pool.CreatedAt, in.Tree.ClusterReadyAt()))
 	times.observeSubtree(bootstrapConfig)
 	limitWithoutProgress, limitWhileFailing := limits.PoolMachines.Duration(), limits.InfrastructureFault
-	since, state := times.evaluate(in.Clock, limitWithoutProgress, limitWhileFailing)
 
-	unmet.Since = since
-	if state == Overdue {
-		unmet.State = Overdue
+	explain := func(in *Input, overdue Unmet) Unmet {
 		// Quote what the bootstrap config reports, or else say that it gives no reason.
-		unmet.Causes = in.ChainReader().CauseChainOrNoReason(bootstrapConfig, unmet.Condition, times.lastSuccessAt)
+		overdue.Causes = in.ChainReader().CauseChainOrNoReason(bootstrapConfig, overdue.Condition, times.lastSuccessAt)
+		return overdue
 	}
-	return UnmetList{unmet}
+	return []observation{{unmet: unmet, limit: times.limit(limitWithoutProgress, limitWhileFailing), explain: explain}}
 }
 
 // instancesWithoutNodes returns an unmet step if a MachinePool lists more instances than Nodes, and no
 // Machine or condition shows that. The pool's conditions can all be True while no Node has joined yet.
-func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
+func instancesWithoutNodes(in *Input, earlier UnmetList) []observation {
 	instances := in.Tree.Pool.Find("spec", "providerIDList")
 	lacking := len(instances.Items()) - len(in.Tree.Pool.Find("status", "nodeRefs").Items())
 	hasTooFewAvailableMachines := in.Tree.Availability == tree.Unavailable
@@ -58,11 +56,11 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
 		return nil
 	}
 
-	if len(in.Tree.Machines) > 0 || earlier.explainsPoolStatus() {
+	if len(in.Tree.Machines) > 0 || earlier.anyExplainsPoolStatus() {
 		return nil
 	}
 	if slices.ContainsFunc(in.Tree.Pool.AbnormalConditions(), tree.Condition.False) {
-		return nil // evaluatePoolCondition handles that
+		return nil // poolConditionStep handles that
 	}
 
 	requested := in.Tree.SpecWrittenAt()
@@ -80,5 +78,5 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) UnmetList {
 		PoolEffect:  ProvesPendingWork,     // once overdue, the pool is Stuck rather than Degraded
 		SpecialCase: InstancesWithoutNodes, // selects the advice
 	}
-	return UnmetList{unmet.overdueAfter(in.Clock, limits.PoolMachines.Duration())}
+	return []observation{{unmet: unmet, limit: after(limits.PoolMachines.Duration())}}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// stoppedReconcile applies the time limit to a failed condition at which HyperShift's operator stops
+// stoppedReconcile chooses the time limit for a failed condition at which HyperShift's operator stops
 // reconciling a NodePool, such as ValidMachineConfig. The condition's own time can mislead:
 //
 //	09:00  The first reconcile fails, with a ReconcileError Event.
@@ -18,21 +18,25 @@ import (
 //	10:00  Another retry renews the condition's lastTransitionTime.
 //
 // The step has then been unmet since 09:00, and is overdue.
-func stoppedReconcile(in *Input, unmet Unmet) Unmet {
+func stoppedReconcile(unmet Unmet) observation {
 	unmet.explainsPoolStatus = true // the pool's other conditions and its counters only repeat this failure
 	if unmet.Condition.AwaitsHostedCluster() {
 		unmet.PoolEffect = BlocksWork // once overdue, an idle pool is only Degraded, not Stuck
 		unmet.SpecialCase = AwaitsHostedCluster
-		return unmet.overdueAfter(in.Clock, limits.HostedCluster.Duration())
+		return observation{unmet: unmet, limit: after(limits.HostedCluster.Duration())}
 	}
 
 	unmet.PoolEffect = ProvesPendingWork // the pool does not count as idle, whatever its counters say
-	unmet = unmet.overdueAfter(in.Clock, limits.Blocked.Duration())
+	return observation{unmet: unmet, limit: retriedFailureLimit}
+}
+
+// retriedFailureLimit measures from the condition's time, unless the failure is known to be older.
+func retriedFailureLimit(in *Input, unmet Unmet) timing {
+	byCondition := after(limits.Blocked.Duration())(in, unmet)
 	if since, overdue := startOfRetriedFailure(in, unmet.Condition); overdue && since.Before(unmet.Since) {
-		unmet.Since = since
-		unmet.State = Overdue
+		return timing{state: Overdue, since: since}
 	}
-	return unmet
+	return byCondition
 }
 
 // startOfRetriedFailure returns when the reconciles really began to fail. The operator sets some conditions

@@ -49,6 +49,20 @@ func poolCauses(in *Input, unmet Unmet) []chain.Link {
 	return best
 }
 
+func withPoolCauses(in *Input, unmet Unmet) Unmet {
+	unmet.Causes = poolCauses(in, unmet)
+	return unmet
+}
+
+// withPoolCausesOrStalled adds the causes, and reports the step as Stalled if the responsible object gives no reason.
+func withPoolCausesOrStalled(in *Input, unmet Unmet) Unmet {
+	unmet = withPoolCauses(in, unmet)
+	if len(unmet.Causes) > 0 && unmet.Causes[0].Significance == chain.ReportsNothing {
+		unmet.ReportAs = Stalled
+	}
+	return unmet
+}
+
 // isMereWait reports whether a link is a condition that reports no error, and says nothing about a Node.
 func isMereWait(link chain.Link) bool {
 	isCondition := link.Type != ""

@@ -13,7 +13,7 @@ import (
 // poolDeletion returns, as unmet steps, the pauses or the finalizer that have blocked a pool's deletion
 // for too long. It reports no finalizer while the steps of the deleting Machines (machineSteps) explain
 // the wait.
-func poolDeletion(in *Input, machineSteps UnmetList) UnmetList {
+func poolDeletion(in *Input, machineSteps UnmetList) []observation {
 	if pauses := pausedDeletion(in); len(pauses) > 0 {
 		return pauses
 	}
@@ -37,15 +37,15 @@ func poolDeletion(in *Input, machineSteps UnmetList) UnmetList {
 	}
 
 	o := innermostDeleted(in)
-	return UnmetList{{
+	unmet := Unmet{
 		Step:      RemoveFinalizers,
 		Object:    o,
 		Condition: in.ChainReader().PendingDeletion(o),
 		Causes:    finalizerCauses(in, o, since),
 		Since:     since,
-		State:     Overdue,
 		ReportAs:  Stalled,
-	}}
+	}
+	return []observation{{unmet: unmet, limit: alreadyOverdue}}
 }
 
 // machineHasOwnLimit reports whether a deleting Machine is at a step with its own time limit, such as a
@@ -102,9 +102,9 @@ func finalizerCauses(in *Input, o *tree.Object, since time.Time) []chain.Link {
 }
 
 // pausedDeletion returns the pauses that have blocked a deletion for too long.
-func pausedDeletion(in *Input) UnmetList {
-	var found UnmetList
-	template := Unmet{Step: Unpause, Since: in.Tree.DeletionStart(), State: Overdue, ReportAs: Stalled}
+func pausedDeletion(in *Input) []observation {
+	var found []observation
+	template := Unmet{Step: Unpause, Since: in.Tree.DeletionStart(), ReportAs: Stalled}
 
 	if in.Tree.ClusterPaused() {
 		unmet := template
@@ -115,7 +115,7 @@ func pausedDeletion(in *Input) UnmetList {
 			Message: "it is paused (spec.paused), so none of its machines is deleted",
 			Value:   in.Tree.Cluster.Get("spec", "paused"),
 		}
-		found = append(found, unmet)
+		found = append(found, observation{unmet: unmet, limit: alreadyOverdue})
 	}
 
 	// Find the objects with a pause annotation. Deleting Machines are left out, because
@@ -136,7 +136,7 @@ func pausedDeletion(in *Input) UnmetList {
 				Message: "it is paused (annotation " + wellknown.PausedAnnotation + "), which blocks the deletion",
 				Value:   annotation,
 			}
-			found = append(found, unmet)
+			found = append(found, observation{unmet: unmet, limit: alreadyOverdue})
 		}
 	}
 

@@ -12,23 +12,22 @@ import (
 // slowDeletionThreshold is when Cluster API mentions a Machine's deletion in the pool's conditions.
 const slowDeletionThreshold = 15 * time.Minute
 
-// poolLevelSteps returns the unfinished work (unmet steps) that the pool, its MachineSets and its
+// appendPoolLevelSteps adds the unfinished work (unmet steps) that the pool, its MachineSets and its
 // provider's object report. One failed instance shows on its Machine, its MachineSet and its pool, so
 // whatever the steps that were found earlier already explain is left out.
-func poolLevelSteps(in *Input, earlier UnmetList) UnmetList {
+func appendPoolLevelSteps(in *Input, earlier UnmetList) UnmetList {
 	found, active := pausedOrFailedObjects(in)
 	for _, set := range in.Tree.Sets {
 		if slices.Contains(active, set.Object) {
 			found = append(found, selectorMismatch(set)...)
 		}
 	}
-	known := append(slices.Clip(earlier), found...)
-	return append(found, conditionSteps(in, active, known)...)
+	return appendConditionSteps(in, appendObserved(in, earlier, found), active)
 }
 
 // pausedOrFailedObjects returns the steps of the pool-level objects that are paused or have failed for
 // good. active are the other objects, whose controllers still keep their conditions up to date.
-func pausedOrFailedObjects(in *Input) (found UnmetList, active []*tree.Object) {
+func pausedOrFailedObjects(in *Input) (found []observation, active []*tree.Object) {
 	for _, o := range in.Tree.PoolLevelObjects {
 		pause, skipOtherSteps := pauseOfObject(in, o)
 		found = append(found, pause...)
@@ -36,8 +35,8 @@ func pausedOrFailedObjects(in *Input) (found UnmetList, active []*tree.Object) {
 			continue
 		}
 
-		if unmet, failed := terminalFailure(in, o); failed {
-			found = append(found, unmet)
+		if failure, failed := terminalFailure(in, o); failed {
+			found = append(found, failure)
 		} else {
 			active = append(active, o)
 		}
@@ -45,74 +44,78 @@ func pausedOrFailedObjects(in *Input) (found UnmetList, active []*tree.Object) {
 	return found, active
 }
 
-// conditionSteps evaluates the abnormal conditions of the active objects. Each is compared with all
-// steps before it, but only the new steps are returned.
-func conditionSteps(in *Input, active []*tree.Object, earlier UnmetList) UnmetList {
-	known := slices.Clip(earlier)
+// appendConditionSteps adds the abnormal conditions of the active objects. Each is compared with all
+// steps before it.
+func appendConditionSteps(in *Input, found UnmetList, active []*tree.Object) UnmetList {
+	type objectCondition struct {
+		object    *tree.Object
+		condition tree.Condition
+	}
 
 	// Conditions that name a blocker go first, because the others may only summarize them.
-	var remaining UnmetList
+	var remaining []objectCondition
 	for _, o := range active {
 		for _, c := range o.AbnormalConditions() {
-			unmet := Unmet{Object: o, Condition: c, Since: c.Changed, ReportAs: Blocking}
-			blockers, isBlocker := blockingCondition(in, unmet, known)
-			known = append(known, blockers...)
+			blockers, isBlocker := blockingCondition(in, o, c, found)
+			found = appendObserved(in, found, blockers)
 			if !isBlocker && !in.Tree.HasDedicatedRule(o, c) {
-				remaining = append(remaining, unmet)
+				remaining = append(remaining, objectCondition{object: o, condition: c})
 			}
 		}
 	}
 
-	for _, unmet := range remaining {
-		known = append(known, evaluatePoolCondition(in, unmet.Object, unmet.Condition, known)...)
+	for _, other := range remaining {
+		found = appendObserved(in, found, poolConditionStep(in, other.object, other.condition, found))
 	}
-	return known[len(earlier):]
+	return found
 }
 
 // blockingCondition evaluates a condition that says why the pool cannot continue, such as a slow drain
 // or a failed preflight check. isBlocker is false for other conditions. A blocker that an earlier
 // step already reports gives no new step.
-func blockingCondition(in *Input, unmet Unmet, earlier UnmetList) (found UnmetList, isBlocker bool) {
-	c := unmet.Condition
-	unmet.explainsPoolStatus = true // the pool's other conditions and counters only repeat a blocker
-
+func blockingCondition(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) (found []observation, isBlocker bool) {
 	// Without Machines in the input, a drain shows only in the message of the pool's condition.
-	if drained, isSlow := drainInSummary(in, unmet); isSlow {
-		return UnmetList{drained}, true
+	if drained, isSlow := drainInSummary(in, blockerAt(Drain, o, c)); isSlow {
+		return []observation{drained}, true
 	}
 
 	switch {
 	case c.Type == "RollingOut" && c.Reason == "RolloutBlocked":
-		return UnmetList{blockedUpdate(unmet).overdueAfter(in.Clock, limits.Blocked.Duration())}, true
+		return []observation{blockedUpdate(o, c, limits.Blocked)}, true
 
 	case awaitsRolloutDecision(c) && in.HasLasted(c, limits.PoolCondition):
-		return UnmetList{blockedUpdate(unmet).overdueAfter(in.Clock, limits.PoolCondition.Duration())}, true
+		return []observation{blockedUpdate(o, c, limits.PoolCondition)}, true
 
 	case c.DeletionOverdue() && len(in.Tree.Machines) == 0: // no Machine shows the deletion itself
 		if !slowDeletionIsOverdue(in, c) {
 			return nil, false
 		}
-		return UnmetList{overdueDeletion(unmet)}, true
+		return []observation{overdueDeletion(o, c)}, true
 
 	case c.Type == "MachineSetReady" && len(in.Tree.Sets) > 0:
 		return nil, false // a MachineDeployment's copy of what its MachineSet reports
 
 	case c.ScalingBlocked():
-		return blockedScaling(in, unmet, earlier), true
+		return blockedScaling(in, o, c, earlier), true
 	}
 	return nil, false
 }
 
+// blockerAt returns the step that a condition says is blocked. The pool's other conditions and its
+// counters only repeat such a blocker.
+func blockerAt(step Step, o *tree.Object, c tree.Condition) Unmet {
+	return Unmet{Step: step, Object: o, Condition: c, Since: c.Changed, ReportAs: Blocking, explainsPoolStatus: true}
+}
+
 // overdueDeletion attributes a slow deletion to the drain. If the message names no obstacle, the advice
 // asks for the Machines instead.
-func overdueDeletion(unmet Unmet) Unmet {
-	unmet.Step = Drain
+func overdueDeletion(o *tree.Object, c tree.Condition) observation {
+	unmet := blockerAt(Drain, o, c)
 	unmet.ReportAs = Unhealthy
-	unmet.State = Overdue
 	if conditions.ParseDrainMessage(unmet.Condition.Message).Obstacle == conditions.NoDrainObstacle {
 		unmet.SpecialCase = OverdueDeletion
 	}
-	return unmet
+	return observation{unmet: unmet, limit: alreadyOverdue}
 }
 
 func awaitsRolloutDecision(c tree.Condition) bool {
@@ -121,11 +124,10 @@ func awaitsRolloutDecision(c tree.Condition) bool {
 
 // blockedUpdate classifies a rollout that the controller holds back. The pool then has work left, even if
 // its counters look complete.
-func blockedUpdate(unmet Unmet) Unmet {
-	unmet.Step = UpdateMachines
+func blockedUpdate(o *tree.Object, c tree.Condition, limit limits.Limit) observation {
+	unmet := blockerAt(UpdateMachines, o, c)
 	unmet.PoolEffect = ProvesPendingWork
-	unmet.State = BlockingWithinLimit
-	return unmet
+	return observation{unmet: unmet, limit: after(limit.Duration()), listedAtOnce: true}
 }
 
 // slowDeletionIsOverdue evaluates a condition that says that a Machine has been deleting for over 15

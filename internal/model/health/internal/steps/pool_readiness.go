@@ -17,7 +17,7 @@ import (
 func observeReadiness(in *Input, unmet Unmet, earlier UnmetList) (observed observation, matters bool) {
 	c := unmet.Condition
 	unmet.Since = readinessStart(in, unmet)
-	alreadyExplained := earlier.explainsPoolStatus() // by a step that was found before, such as that of a Machine
+	alreadyExplained := earlier.anyExplainsPoolStatus() // by a step that was found before, such as that of a Machine
 
 	switch {
 	case isProviderError(in, unmet.Object, c) && !alreadyExplained:
@@ -87,16 +87,14 @@ func isProviderError(in *Input, o *tree.Object, c tree.Condition) bool {
 
 func observeProviderError(in *Input, unmet Unmet) observation {
 	unmet.ReportAs = Blocking
-	unmet.State = BlockingWithinLimit
 	unmet.SpecialCase = ProviderFailure
-	unmet.blockedBy = ByInfrastructure
 
 	// The provider cannot apply a change to its scaling group. That is pending work, although no
 	// counter shows it.
 	if unmet.Object == in.Tree.Infrastructure && in.HasLasted(unmet.Condition, limits.InfrastructureFault) {
 		unmet.PoolEffect = ProvesPendingWork
 	}
-	return observation{unmet: unmet, limit: limits.InfrastructureFault.Duration(), searchPoolForCause: true}
+	return observation{unmet: unmet, limit: after(limits.InfrastructureFault.Duration()), listedAtOnce: true, explain: withPoolCauses}
 }
 
 // observeProviderCondition handles a condition type that only a provider defines. Its meaning is unknown,
@@ -114,11 +112,11 @@ func observeProviderCondition(in *Input, unmet Unmet, earlier UnmetList) (observ
 	}
 
 	// The condition blocks nothing if it only names an activity, or the pool works without it.
-	notTheObstacle := available || earlier.explainsPoolStatus()
+	notTheObstacle := available || earlier.anyExplainsPoolStatus()
 	if conditions.IsActivityType(c) || notTheObstacle {
 		unmet.PoolEffect = BlocksNothing
 	}
 
 	limit, suggestsProblem := providerConditionLimit(c)
-	return observation{unmet: unmet, limit: limit, searchPoolForCause: true}, suggestsProblem
+	return observation{unmet: unmet, limit: after(limit), explain: withPoolCausesOrStalled}, suggestsProblem
 }

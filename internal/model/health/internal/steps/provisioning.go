@@ -19,10 +19,8 @@ const NoProgress = "NoProgress"
 //
 // Only the first unmet step counts, as the later ones wait for it. In a new cluster, Machines may wait
 // for its infrastructure or control plane instead. That prerequisite is then reported as their step.
-func machineProvisioning(in *Input) UnmetList {
-	prerequisite := clusterPrerequisite(in)
-
-	var found UnmetList
+func machineProvisioning(in *Input, prerequisite observation) []observation {
+	var found []observation
 	for _, m := range in.Tree.Machines {
 		if m.Deleting {
 			continue
@@ -35,28 +33,21 @@ func machineProvisioning(in *Input) UnmetList {
 		}
 
 		found = append(found, blockedRemediationOrUpdate(in, m)...)
-		if unmet, isUnmet := machineStep(in, m, prerequisite); isUnmet {
-			found = append(found, unmet)
+		if observed, isUnmet := machineStep(in, m, prerequisite); isUnmet {
+			found = append(found, observed)
 		}
-	}
-
-	// If no Machine reports the cluster's prerequisite, the pool does.
-	clusterIsNotReady := prerequisite.Step != NoStep
-	reportedByMachine := found.AnyOverdueOrBlocking(func(unmet Unmet) bool { return unmet.Step == prerequisite.Step })
-	if clusterIsNotReady && !reportedByMachine {
-		found = append(found, poolAwaitsCluster(in, prerequisite))
 	}
 	return found
 }
 
 // machineStep evaluates the first step that a Machine has not completed, if there is one. The step is
 // reported as Blocking if a condition says what it waits for, and as Stalled if nothing gives a reason.
-func machineStep(in *Input, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
-	if unmet, failed := terminalFailure(in, m); failed {
-		return withEffectOnPool(unmet), true
+func machineStep(in *Input, m *tree.Object, prerequisite observation) (observation, bool) {
+	if failure, failed := terminalFailure(in, m); failed {
+		return observeEffectOnPool(failure), true
 	}
 	if neverReconciled(in, m) {
-		return withEffectOnPool(silentMachine(in, m)), true
+		return observeEffectOnPool(silentMachine(in, m)), true
 	}
 
 	step, c := provisioningStep(m)
@@ -74,22 +65,24 @@ func machineStep(in *Input, m *tree.Object, prerequisite Unmet) (Unmet, bool) {
 		}
 	}
 
-	if awaitsCluster(unmet, prerequisite) {
-		return withEffectOnPool(withPrerequisite(unmet, prerequisite)), true
+	if awaitsCluster(unmet, prerequisite.unmet) {
+		return observeEffectOnPool(withPrerequisite(unmet, prerequisite)), true
 	}
-	return withEffectOnPool(evaluateProvisioning(in, unmet)), true
+	return observeEffectOnPool(observeProvisioning(in, unmet)), true
+}
+
+func observeEffectOnPool(observed observation) observation {
+	observed.unmet = withEffectOnPool(observed.unmet)
+	return observed
 }
 
 // withEffectOnPool sets what a Machine's step means for its pool. A rollout waits for an up-to-date
 // Machine, so its problem explains why the pool is not ready. An outdated Machine is replaced anyway, so
-// it is merely Unhealthy. A step that is not Blocking is shown only once it is past its time limit.
+// it is merely Unhealthy.
 func withEffectOnPool(unmet Unmet) Unmet {
 	if !unmet.Object.UpToDate {
 		unmet.ReportAs = Unhealthy
 		unmet.PoolEffect = BlocksNothing
-	}
-	if unmet.ReportAs != Blocking {
-		unmet = unmet.hiddenUntilOverdue()
 	}
 
 	unmet.explainsPoolStatus = unmet.PoolEffect != BlocksNothing
@@ -165,14 +158,15 @@ func neverReconciled(in *Input, m *tree.Object) bool {
 }
 
 // silentMachine returns the unmet step of a Machine that no controller has reconciled.
-func silentMachine(in *Input, m *tree.Object) Unmet {
+func silentMachine(in *Input, m *tree.Object) observation {
 	silence := in.ChainReader().NoReasonLink(m)
-	return Unmet{
+	unmet := Unmet{
 		Step:        CreateMachine,
 		Object:      m,
 		Condition:   tree.Condition{Reason: silence.Reason, Message: silence.Message, Value: m.Get("metadata", "creationTimestamp")},
 		Since:       m.CreatedAt,
 		ReportAs:    Stalled,
 		SpecialCase: ControllerReportsNothing,
-	}.overdueAfter(in.Clock, limits.SilentMachine.Duration())
+	}
+	return observation{unmet: unmet, limit: after(limits.SilentMachine.Duration())}
 }

@@ -11,22 +11,27 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// evaluateProvisioning decides whether a Machine has waited too long for its bootstrap data, instance or
+// observeProvisioning chooses how long a Machine may wait for its bootstrap data, instance or
 // Node. For example, an instance may take 15 minutes after the provider's last progress, but only 2 once
 // the provider reports an error. A step that is overdue or failing also gets its causes.
-func evaluateProvisioning(in *Input, unmet Unmet) Unmet {
+func observeProvisioning(in *Input, unmet Unmet) observation {
 	times := provisioningTimes(in, unmet)
 	undated := times.lastSuccessAt.IsZero() && !times.hasFault
 	givesNoReason := unmet.ReportAs == Stalled
 	if givesNoReason && undated {
-		return unmet // without any timestamp, no limit can be applied
+		return observation{unmet: unmet, limit: noLimit} // without any timestamp, no limit can be applied
 	}
 
-	unmet.Since, unmet.State = times.evaluate(in.Clock, provisioningLimit(in, unmet), limits.MachineFault)
-	if !unmet.IsOverdueOrBlocking() {
-		return unmet
+	limit := times.limit(provisioningLimit(in, unmet), limits.MachineFault)
+	if times.hasFault {
+		return observation{unmet: explainProvisioning(in, unmet, times.lastSuccessAt), limit: limit, listedAtOnce: true}
 	}
-	return explainProvisioning(in, unmet, times.lastSuccessAt)
+
+	explain := func(in *Input, overdue Unmet) Unmet {
+		// Whatever cause is found, an outdated Machine still blocks nothing.
+		return withEffectOnPool(explainProvisioning(in, overdue, times.lastSuccessAt))
+	}
+	return observation{unmet: unmet, limit: limit, explain: explain}
 }
 
 // provisioningTimes collects when a step began, last made progress and failed. It begins at the end of

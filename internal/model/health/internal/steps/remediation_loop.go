@@ -35,7 +35,7 @@ type loopEvidence struct {
 //	10:25  Its only Machine is created, and looks like any booting machine.
 //
 // Other Machines have probably come and gone in between.
-func remediationLoop(in *Input, earlier UnmetList) UnmetList {
+func remediationLoop(in *Input, earlier UnmetList) []observation {
 	booting := oldestBooting(in)
 	if booting == nil || !in.Tree.InputHasAllMachines {
 		return nil
@@ -52,16 +52,16 @@ func remediationLoop(in *Input, earlier UnmetList) UnmetList {
 		return nil
 	}
 
-	return UnmetList{{
+	unmet := Unmet{
 		Step:        JoinNode,
 		Object:      booting,
 		Condition:   tree.Condition{Reason: "RemediationLoop", Message: loop.message, Value: booting.Get("metadata", "creationTimestamp")},
 		Causes:      loopCauses(in, booting, earlier),
 		Since:       loop.since,
-		State:       Overdue,
 		ReportAs:    Looping,
 		SpecialCase: RemediationLoop,
-	}}
+	}
+	return []observation{{unmet: unmet, limit: alreadyOverdue}}
 }
 
 // findLoop returns the first of three signs of a loop that the input has.

@@ -9,7 +9,7 @@ import (
 
 // selectorMismatch finds Machines that a MachineSet owns but does not count, because its selector
 // misses them. It creates others in their place.
-func selectorMismatch(set tree.Set) UnmetList {
+func selectorMismatch(set tree.Set) []observation {
 	if len(set.Machines) <= set.Counted {
 		return nil
 	}
@@ -24,14 +24,13 @@ func selectorMismatch(set tree.Set) UnmetList {
 
 	message := fmt.Sprintf("selector %s does not match %d of the %d Machines that this MachineSet owns, such as %s",
 		selector, len(missed), len(set.Machines), missed[0].Name)
-	return UnmetList{{
+	unmet := Unmet{
 		Step:        CreateMachine,
 		Object:      set.Object,
 		Condition:   tree.Condition{Reason: "SelectorMismatch", Message: message, Value: set.Get("spec", "selector")},
-		State:       Overdue,
 		ReportAs:    Blocking,
 		PoolEffect:  ProvesPendingWork,
 		SpecialCase: SelectorMismatch,
-		blockedBy:   BySelector,
-	}}
+	}
+	return []observation{{unmet: unmet, limit: alreadyOverdue}}
 }

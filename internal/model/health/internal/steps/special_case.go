@@ -34,3 +34,13 @@ const (
 	DrainOfDeadNode
 	OverdueDeletion
 )
+
+// blockedByInSpecialCase has the reasons that replace that of the step in the output field blockedBy.
+var blockedByInSpecialCase = map[SpecialCase]string{
+	PreflightCheck:          ByPreflight,
+	VersionSkew:             ByPreflight,
+	ControlPlaneNotInInput:  ByPreflight,
+	ControlPlaneLooksStable: ByPreflight,
+	SelectorMismatch:        BySelector,
+	ProviderFailure:         ByInfrastructure,
+}

@@ -17,16 +17,16 @@ const NodesMissing = "NodesMissing"
 //	09:00  A MachineDeployment's condition RollingOut becomes True.
 //	       No Machine is created or deleted after that, and no condition fails.
 //	11:00  The step is overdue: "no progress has been visible for ...".
-func stalledWork(in *Input, earlier UnmetList) UnmetList {
+func stalledWork(in *Input, earlier UnmetList) []observation {
 	if !expectsProgress(in, earlier) {
 		return nil
 	}
 
 	since := lastProgress(in)
 	if edit, unseen := in.UnobservedEdit(); unseen {
-		return UnmetList{evaluateUnobservedEdit(in, edit, since)}
+		return []observation{unobservedEditStep(in, edit, since)}
 	}
-	if earlier.explainsPoolStatus() {
+	if earlier.anyExplainsPoolStatus() {
 		return nil // an earlier step has its own limit
 	}
 	if wasOnceAvailable := !in.Tree.NeverAvailable(); wasOnceAvailable {
@@ -36,14 +36,10 @@ func stalledWork(in *Input, earlier UnmetList) UnmetList {
 	unmet := Unmet{Step: ReachDesiredReplicas, Object: in.Tree.Pool, Since: since, ReportAs: Stalled}
 	limit := stallLimitOf(in, earlier)
 	if !limit.startIsKnown || since.IsZero() {
-		return UnmetList{workWithUnknownStart(in, unmet)}
+		return []observation{workWithUnknownStart(in, unmet)}
 	}
 
-	unmet = unmet.overdueAfter(in.Clock, limit.duration)
-	if unmet.IsOverdue() {
-		unmet = explainStall(in, unmet)
-	}
-	return UnmetList{unmet}
+	return []observation{{unmet: unmet, limit: after(limit.duration), explain: explainStall}}
 }
 
 // explainsStandstill reports whether an overdue step already explains why the pool makes no progress.
@@ -59,17 +55,16 @@ func explainsStandstill(unmet Unmet) bool {
 // may be a moment old, so the step is never overdue. After two hours without activity (NoProgress), the state
 // becomes StartUnknown, so that the report says that it cannot tell. After a day (UndatedEdit), the step also
 // counts the instances of a MachinePool that lack a Node.
-func workWithUnknownStart(in *Input, unmet Unmet) Unmet {
+func workWithUnknownStart(in *Input, unmet Unmet) observation {
 	if !in.isOverdue(unmet.Since, limits.NoProgress) {
-		return unmet
+		return observation{unmet: unmet, limit: noLimit}
 	}
-	unmet.State = StartUnknown
 
 	// A MachinePool's conditions can all be True although instances have no Node, so its counts must tell.
 	c := in.Tree.Counts
 	lacksNodes := in.Tree.IsMachinePool() && tree.KnownGreater(c.Total, c.Available)
 	if !lacksNodes || unmet.Since.IsZero() {
-		return unmet
+		return observation{unmet: unmet, limit: unknownStart}
 	}
 
 	if in.isOverdue(unmet.Since, limits.UndatedEdit) {
@@ -77,7 +72,7 @@ func workWithUnknownStart(in *Input, unmet Unmet) Unmet {
 		unmet.Step = JoinNode
 		unmet.Condition = tree.Condition{Reason: NodesMissing, Message: message, Value: in.Tree.Pool.Get("status")}
 	}
-	return unmet
+	return observation{unmet: unmet, limit: unknownStart}
 }
 
 // expectsProgress reports whether the pool should be changing, and neither a wait by design nor an

@@ -75,39 +75,40 @@ func (times *stepTimes) observeSubtree(o *tree.Object) {
 	}
 }
 
-// evaluate returns since when the step has waited, and whether it is overdue: after limit without
-// progress, or after faultLimit with a failure.
-func (times *stepTimes) evaluate(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
-	if times.hasFault {
-		return times.evaluateFailing(clock, limit, faultLimit)
+// limit makes the step overdue after ifWaiting without progress, or after ifFailing with a failure.
+func (times *stepTimes) limit(ifWaiting time.Duration, ifFailing limits.Limit) timeLimit {
+	return func(in *Input, _ Unmet) timing {
+		if times.hasFault {
+			return times.evaluateFailing(in.Clock, ifWaiting, ifFailing)
+		}
+		return times.evaluateWaiting(in.Clock, ifWaiting)
 	}
-	return times.evaluateWaiting(clock, limit)
 }
 
-func (times *stepTimes) evaluateFailing(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) (time.Time, State) {
+func (times *stepTimes) evaluateFailing(clock limits.Clock, limit time.Duration, faultLimit limits.Limit) timing {
 	if since := tree.Latest(times.startedAt, times.faultedAt); clock.IsOverdue(since, faultLimit.Duration()) {
-		return since, Overdue
+		return timing{state: Overdue, since: since}
 	}
 	if since, overdue := times.oldestWait(clock, limit); overdue {
-		return since, Overdue
+		return timing{state: Overdue, since: since}
 	}
 	if clock.IsOverdue(times.lastSuccessAt, max(limit, limits.RenewedFault.Duration())) {
-		return times.lastSuccessAt, Overdue
+		return timing{state: Overdue, since: times.lastSuccessAt}
 	}
-	return times.lastSuccessAt, BlockingWithinLimit
+	return timing{state: WithinLimit, since: times.lastSuccessAt}
 }
 
-func (times *stepTimes) evaluateWaiting(clock limits.Clock, limit time.Duration) (time.Time, State) {
+func (times *stepTimes) evaluateWaiting(clock limits.Clock, limit time.Duration) timing {
 	if clock.IsOverdue(times.lastProgressAt, limit) {
-		return times.lastProgressAt, Overdue
+		return timing{state: Overdue, since: times.lastProgressAt}
 	}
 	if since, overdue := times.oldestWait(clock, limit); overdue {
-		return since, Overdue
+		return timing{state: Overdue, since: since}
 	}
 	if clock.IsOverdue(times.lastSuccessAt, limitDespiteRetries(limit)) {
-		return times.lastSuccessAt, Overdue
+		return timing{state: Overdue, since: times.lastSuccessAt}
 	}
-	return times.lastSuccessAt, WithinLimit
+	return timing{state: WithinLimit, since: times.lastSuccessAt}
 }
 
 // oldestWait evaluates the provider's condition that has waited longest during this step.

@@ -104,29 +104,31 @@ func Find(in *Input) Result {
 // later detectors get the steps found so far, and leave out what those already explain.
 func findUnmet(in *Input) UnmetList {
 	// A machine is deleted in the same steps, whether or not its pool is deleted too.
-	found := machineDeletions(in)
+	found := appendObserved(in, nil, machineDeletions(in))
 	if in.Tree.Deleting() {
-		return append(found, poolDeletion(in, found)...)
+		return appendObserved(in, found, poolDeletion(in, found))
 	}
 
 	// Machines are the most specific source, so they come first. A MachinePool may have none.
-	found = append(found, machineProvisioning(in)...)
-	found = append(found, poolBootstrapData(in, found)...)
-	found = append(found, instancesWithoutNodes(in, found)...)
+	prerequisite := clusterPrerequisite(in)
+	found = appendObserved(in, found, machineProvisioning(in, prerequisite))
+	found = appendObserved(in, found, poolAwaitsCluster(in, prerequisite, found))
+	found = appendObserved(in, found, poolBootstrapData(in, found))
+	found = appendObserved(in, found, instancesWithoutNodes(in, found))
 
 	// The topology controller and HyperShift's operator act before any machine does.
-	found = append(found, knownFaults(in)...)
-	found = append(found, incompleteReconcile(in)...)
-	found = append(found, ignitionStep(in, found)...)
+	found = appendObserved(in, found, knownFaults(in))
+	found = appendObserved(in, found, incompleteReconcile(in))
+	found = appendObserved(in, found, ignitionStep(in, found))
 
 	// The conditions of the pool itself count where nothing above explains them.
-	found = append(found, pausedCluster(in, found)...)
-	found = append(found, poolLevelSteps(in, found)...)
-	found = blameIgnition(found)
+	found = appendObserved(in, found, pausedCluster(in, found))
+	found = appendPoolLevelSteps(in, found)
+	found = blameIgnition(in, found)
 
 	// Last, look for a lack of progress that no overdue step explains.
-	found = append(found, remediationLoop(in, found)...)
-	found = append(found, stalledWork(in, found)...)
+	found = appendObserved(in, found, remediationLoop(in, found))
+	found = appendObserved(in, found, stalledWork(in, found))
 	return blameOutdatedMachines(in, found)
 }
 

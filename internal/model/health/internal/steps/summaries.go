@@ -7,7 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// evaluatePoolCondition returns the unmet step, if any, behind an abnormal condition of a pool or
+// poolConditionStep returns the unmet step, if any, behind an abnormal condition of a pool or
 // MachineSet. Users often dump a pool without its Machines, and such a condition is then all there is:
 //
 //	type: AllMachinesReady
@@ -16,20 +16,18 @@ import (
 //
 // This gives the step CreateInstance, which is overdue 10 minutes after the condition changed. earlier
 // has the unmet steps that were already found for the pool, which the condition may merely repeat.
-func evaluatePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) UnmetList {
+func poolConditionStep(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) []observation {
 	observed, matters := observePoolCondition(in, o, c, earlier)
 	if !matters {
 		return nil
 	}
-	unmet := applyLimit(in, observed)
 
 	// A pool and its MachineSets repeat each other, so only the first of them is listed as a blocker.
 	hasBlocker := earlier.AnyOverdueOrBlocking(func(other Unmet) bool { return other.ReportAs == Blocking && in.Tree.IsPoolLevel(other.Object) })
-	if hasBlocker && unmet.ReportAs == Blocking {
-		unmet.ReportAs = Unhealthy
-		unmet = unmet.hiddenUntilOverdue()
+	if hasBlocker && observed.unmet.ReportAs == Blocking {
+		observed.unmet.ReportAs = Unhealthy
 	}
-	return UnmetList{unmet}
+	return []observation{observed}
 }
 
 // observePoolCondition chooses the step and the time limit for a condition.
@@ -47,7 +45,7 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 	case conditions.Validation, conditions.ClusterValidation:
 		return observeInvalidSetting(unmet), true
 	case conditions.ControlPlanePreflight: // It must be True before the control plane adds or removes a member.
-		if earlier.explainsPoolStatus() {
+		if earlier.anyExplainsPoolStatus() {
 			return observation{}, false
 		}
 		return observeUnhealthyMembers(in, unmet, earlier), true
@@ -57,24 +55,31 @@ func observePoolCondition(in *Input, o *tree.Object, c tree.Condition, earlier U
 }
 
 // stepOfCondition returns the step that a pool's condition is about. In v1beta2, its message quotes the
-// Machines' conditions in lines such as "* NodeHealthy: ...".
+// Machines' conditions in lines such as "* NodeHealthy: ...". Several cases can match, so the most
+// specific evidence comes first.
 func stepOfCondition(in *Input, o *tree.Object, c tree.Condition) Step {
 	ofMachines := c.Role() == conditions.MachineSummary // It aggregates conditions of the pool's Machines.
 
 	switch {
+	// These identify a single step, whatever the message quotes.
 	case c.Type == "ValidGeneratedPayload":
 		return ServePayload
 	case conditions.AllReasonsAreDrains(c):
 		return Drain
 	case ofMachines && c.Reason == "NotFound":
 		return CreateMachine
+
+	// A Machine needs bootstrap data, an instance and a Node, in that order. A message may quote all
+	// three, and the first is what the others wait for.
 	case c.Type == "BootstrapReady", c.Type == "BootstrapConfigReady", conditions.MessageQuotes(c, "BootstrapConfigReady"):
 		return BootstrapData
 	case o == in.Tree.Infrastructure, c.Type == "InfrastructureReady", conditions.MessageQuotes(c, "InfrastructureReady"):
 		return CreateInstance
 	case c.Type == "AllNodesHealthy", c.Type == "ReplicasReady", conditions.MessageQuotes(c, "NodeHealthy"), ofMachines && c.LostNode():
 		return JoinNode
-	case c.Type == "AllMachinesReady":
+
+	// Nothing names a step, so only what the condition covers is left.
+	case c.Type == "AllMachinesReady": // A NodePool reports its Nodes separately, in AllNodesHealthy.
 		return CreateInstance
 	case ofMachines:
 		return MachineConditions
@@ -88,28 +93,28 @@ func stepOfCondition(in *Input, o *tree.Object, c tree.Condition) Step {
 // machines from starting.
 func observeInvalidSetting(unmet Unmet) observation {
 	c := unmet.Condition
-	unmet.ReportAs = Invalid
+	unmet.ReportAs = Invalid // selects the finding
 
 	neededByMachines := c.Type == "ValidGeneratedPayload" || c.Type == "CertificatesAvailable"
 	if !neededByMachines {
-		unmet.PoolEffect = BlocksNothing
+		unmet.PoolEffect = BlocksNothing // It never makes a rollout Stuck.
 	}
 
 	limit := limits.PoolCondition
 	if c.Role() == conditions.ClusterValidation {
 		limit = limits.HostedCluster // a new hosted cluster fails these checks while it starts
 	}
-	return observation{unmet: unmet, limit: limit.Duration()}
+	return observation{unmet: unmet, limit: after(limit.Duration())}
 }
 
 // observeUnhealthyMembers handles a condition such as EtcdClusterHealthy. That fails briefly whenever a
 // member joins or leaves, so each change of a Machine restarts the limit.
 func observeUnhealthyMembers(in *Input, unmet Unmet, earlier UnmetList) observation {
 	unmet.ReportAs = Blocking
-	unmet.SpecialCase = UnhealthyControlPlane
+	unmet.SpecialCase = UnhealthyControlPlane // selects the advice
 	unmet.Causes = failedPrerequisiteOf(unmet)
 	unmet.Since = tree.Latest(unmet.Since, tree.LastActivity(in.Tree.Machines...))
-	return observation{unmet: unmet, limit: membersLimit(in, earlier)}
+	return observation{unmet: unmet, limit: after(membersLimit(in, earlier))}
 }
 
 // failedPrerequisiteOf returns the cause of a control plane's failing components if that is another of

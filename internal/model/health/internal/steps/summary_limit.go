@@ -16,7 +16,7 @@ import (
 func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 	unmet.Since = summaryStart(in, unmet.Since)
 	if conditions.IsFailure(unmet.Condition) {
-		return observation{unmet: unmet, limit: limits.PoolCondition.Duration(), searchPoolForCause: true}
+		return observation{unmet: unmet, limit: after(limits.PoolCondition.Duration()), explain: withPoolCausesOrStalled}
 	}
 
 	hasWork := hasPendingWork(in, earlier) // machines have to be created, replaced or removed
@@ -35,11 +35,11 @@ func observeSummary(in *Input, unmet Unmet, earlier UnmetList) observation {
 	case machinesAreSettled && isClusterAPIPoolNotReady(in, unmet):
 		// The replica counts are right, so no booting machine explains it. It would block the next rollout.
 		unmet.ReportAs = Blocking
-		limit = limits.PoolCondition.Duration()
+		return observation{unmet: unmet, limit: after(limits.PoolCondition.Duration()), explain: withPoolCauses}
 	default:
 		limit = summaryLimit(in, earlier)
 	}
-	return observation{unmet: unmet, limit: limit, searchPoolForCause: true}
+	return observation{unmet: unmet, limit: after(limit), explain: withPoolCausesOrStalled}
 }
 
 // awaitsFirstInstance reports whether a NodePool has no machine yet, and its provider says why the

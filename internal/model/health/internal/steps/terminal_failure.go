@@ -12,13 +12,13 @@ import (
 // terminalFailure returns the step of a Machine or pool that has status.failureMessage. No controller
 // retries after that, so the step is overdue at once. Cluster API never clears the field, so an object
 // that works again gets special advice.
-func terminalFailure(in *Input, o *tree.Object) (Unmet, bool) {
+func terminalFailure(in *Input, o *tree.Object) (observation, bool) {
 	c, failed := conditions.TerminalFailure(o.Object)
 	if !failed {
-		return Unmet{}, false
+		return observation{}, false
 	}
 
-	unmet := Unmet{Step: CreateInstance, Object: o, Condition: c, State: Overdue, ReportAs: Blocking, IsTerminalFailure: true}
+	unmet := Unmet{Step: CreateInstance, Object: o, Condition: c, ReportAs: Blocking, IsTerminalFailure: true}
 	_, configFailed := chain.FailureOf(o.BootstrapConfig)
 	if configFailed || strings.Contains(c.Message, "referenced resource bootstrap.") {
 		unmet.Step = BootstrapData
@@ -33,7 +33,7 @@ func terminalFailure(in *Input, o *tree.Object) (Unmet, bool) {
 	case o == in.Tree.Pool && providerHasRecovered(in):
 		unmet.SpecialCase = HealthyPoolWithOldFailure
 	}
-	return unmet, true
+	return observation{unmet: unmet, limit: alreadyOverdue}, true
 }
 
 // providerHasRecovered reports whether a MachinePool is available, and its provider reports no problem.

@@ -1,49 +1,82 @@
 package steps
 
-import (
-	"time"
+import "time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
-)
-
-// observation is an unfinished step that a detector has seen, with the time that it may take. Whether
-// it is overdue is not decided yet.
+// observation is what a detector returns: unfinished work, and how long it may take. applyLimit
+// compares it with the clock. For a remediation that does not start, that gives:
+//
+//	limit: after(limits.Blocked.Duration())  Overdue once that time has passed
+//	listedAtOnce: true                       BlockingWithinLimit until then, instead of WithinLimit
 type observation struct {
+	// unmet describes the work. It has no State yet.
 	unmet Unmet
-	limit time.Duration
-	// searchPoolForCause is true if the step's condition may only repeat what another object reports.
-	searchPoolForCause bool
+	limit timeLimit
+	// listedAtOnce shows a Blocking step among the pool's blockers even before it is overdue.
+	listedAtOnce bool
+	// explain, if set, adds the causes once the step is overdue. Until then, the search is not worth its cost.
+	explain func(*Input, Unmet) Unmet
 }
 
-// applyLimit compares an observation with the clock. Only an overdue step is worth the search for its cause.
+// applyLimit returns the observed step with its State. No other function sets that field.
 func applyLimit(in *Input, observed observation) Unmet {
-	unmet := observed.unmet.overdueAfter(in.Clock, observed.limit)
-	if !unmet.IsOverdue() || !observed.searchPoolForCause {
-		return unmet
-	}
+	unmet := observed.unmet
+	measured := observed.limit(in, unmet)
+	unmet.State, unmet.Since, unmet.TimeoutAt = measured.state, measured.since, measured.timeoutAt
 
-	unmet.Causes = poolCauses(in, unmet)
-	noReasonGiven := len(unmet.Causes) > 0 && unmet.Causes[0].Significance == chain.ReportsNothing
-	if unmet.ReportAs == Unhealthy && noReasonGiven {
-		unmet.ReportAs = Stalled
+	if unmet.State == WithinLimit && observed.listedAtOnce && unmet.ReportAs == Blocking {
+		unmet.State = BlockingWithinLimit
+	}
+	if unmet.IsOverdue() && observed.explain != nil {
+		return observed.explain(in, unmet)
 	}
 	return unmet
 }
 
-// overdueAfter returns the step as Overdue if the limit has passed since it began or last made progress.
-// Until then, it keeps its state. For a step whose retries reset its times, see stepTimes.
-func (u Unmet) overdueAfter(clock limits.Clock, limit time.Duration) Unmet {
-	if clock.IsOverdue(u.Since, limit) {
-		u.State = Overdue
+// appendObserved applies each limit as it appends the step, so that the next detector sees what is overdue.
+func appendObserved(in *Input, found UnmetList, observations []observation) UnmetList {
+	for _, observed := range observations {
+		found = append(found, applyLimit(in, observed))
 	}
-	return u
+	return found
 }
 
-// hiddenUntilOverdue returns a step that is reported only once it is overdue.
-func (u Unmet) hiddenUntilOverdue() Unmet {
-	if u.State == BlockingWithinLimit {
-		u.State = WithinLimit
+// timeLimit measures a step against in.Clock. Asking the clock also tells --watch when to look again.
+type timeLimit func(in *Input, unmet Unmet) timing
+
+// timing is the result of a timeLimit. Its fields become those of the same name in Unmet.
+type timing struct {
+	state     State
+	since     time.Time
+	timeoutAt time.Time
+}
+
+// after is the usual limit, which runs from the step's Since. If retries reset that time, use stepTimes.
+func after(limit time.Duration) timeLimit {
+	return func(in *Input, unmet Unmet) timing { return afterStart(unmet.Since, limit)(in, unmet) }
+}
+
+// afterStart is a limit that runs from start, whichever time the report shows for the step.
+func afterStart(start time.Time, limit time.Duration) timeLimit {
+	return func(in *Input, unmet Unmet) timing {
+		if in.Clock.IsOverdue(start, limit) {
+			return timing{state: Overdue, since: unmet.Since}
+		}
+		return timing{state: WithinLimit, since: unmet.Since}
 	}
-	return u
+}
+
+// excused is for a step that waits for its turn. It is not overdue, but --watch still looks again at the limit.
+func excused(limit timeLimit) timeLimit {
+	return func(in *Input, unmet Unmet) timing { return timing{state: WithinLimit, since: limit(in, unmet).since} }
+}
+
+// noLimit is for a step that may take any time, such as a pause.
+func noLimit(_ *Input, unmet Unmet) timing { return timing{state: WithinLimit, since: unmet.Since} }
+
+// alreadyOverdue is for a step whose evidence is enough by itself, such as a terminal failure.
+func alreadyOverdue(_ *Input, unmet Unmet) timing { return timing{state: Overdue, since: unmet.Since} }
+
+// unknownStart is for a step that may be a moment or a month old.
+func unknownStart(_ *Input, unmet Unmet) timing {
+	return timing{state: StartUnknown, since: unmet.Since}
 }

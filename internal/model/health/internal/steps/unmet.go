@@ -41,6 +41,7 @@ type Unmet struct {
 	// TimeoutAt is when Cluster API gives up the step. It is set only if that timeout keeps it from being overdue.
 	TimeoutAt time.Time
 
+	// State is set by applyLimit alone.
 	State      State
 	ReportAs   FindingKind
 	PoolEffect Effect
@@ -50,7 +51,7 @@ type Unmet struct {
 	// SpecialCase selects more specific advice than the step's, and Remedy replaces both.
 	SpecialCase SpecialCase
 	Remedy      string
-	// blockedBy overrides the step's default reason in the output field blockedBy.
+	// blockedBy is the reason in the output field blockedBy, if neither Step nor SpecialCase implies it.
 	blockedBy string
 
 	// explainsPoolStatus is true if the pool's own conditions and counters only repeat this step.
@@ -159,7 +160,9 @@ func (u Unmet) Hold() HoldKind {
 func (u Unmet) MakesPoolDegraded() bool { return u.IsOverdue() && !u.WaitsByDesign() }
 
 // BlockedBy is the reason under which the step is listed.
-func (u Unmet) BlockedBy() string { return cmp.Or(u.blockedBy, stepInfo[u.Step].blockedBy) }
+func (u Unmet) BlockedBy() string {
+	return cmp.Or(u.blockedBy, blockedByInSpecialCase[u.SpecialCase], stepInfo[u.Step].blockedBy)
+}
 
 // IsSimilar reports whether objects of one kind are at the same step for the same reason.
 func (u Unmet) IsSimilar(other Unmet) bool {
@@ -206,8 +209,8 @@ func (l UnmetList) AnyOverdueOrBlocking(match func(Unmet) bool) bool {
 	return false
 }
 
-// explainsPoolStatus reports whether any step explains the pool's own abnormal conditions and counters.
-func (l UnmetList) explainsPoolStatus() bool {
+// anyExplainsPoolStatus reports whether any step explains the pool's own abnormal conditions and counters.
+func (l UnmetList) anyExplainsPoolStatus() bool {
 	for i := range l {
 		if l[i].explainsPoolStatus {
 			return true

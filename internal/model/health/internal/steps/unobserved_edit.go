@@ -50,22 +50,23 @@ func (in *Input) UnobservedEdit() (chain.Link, bool) {
 	}, true
 }
 
-// evaluateUnobservedEdit evaluates an edit that a controller has not observed. If the edit's time is
+// unobservedEditStep chooses the limit for an edit that a controller has not observed. If the edit's time is
 // unknown, it is overdue only if the controller is down.
-func evaluateUnobservedEdit(in *Input, edit chain.Link, lastActivity time.Time) Unmet {
+func unobservedEditStep(in *Input, edit chain.Link, lastActivity time.Time) observation {
 	unmet := Unmet{Step: ObserveEdit, Object: in.Tree.ObjectFor(edit.Object), Since: tree.Latest(lastActivity, edit.Since), ReportAs: Stalled}
 	unmet.Condition = tree.Condition{Reason: edit.Reason, Message: edit.Message, Value: edit.Object.Get("status")}
 
 	if !edit.Since.IsZero() {
-		return unmet.overdueAfter(in.Clock, limits.UnseenEdit.Duration())
+		return observation{unmet: unmet, limit: after(limits.UnseenEdit.Duration())}
 	}
 
 	if controller, down := in.UnavailableController(edit.Object); down {
 		unmet.Since = controller.Since
-		unmet.State = Overdue
-	} else if !lastActivity.IsZero() && in.isOverdue(lastActivity, limits.UndatedEdit) {
-		// The pool has long been quiet, so the edit may be a moment or a month old. Its health becomes Unknown.
-		unmet.State = StartUnknown
+		return observation{unmet: unmet, limit: alreadyOverdue}
 	}
-	return unmet
+	if !lastActivity.IsZero() && in.isOverdue(lastActivity, limits.UndatedEdit) {
+		// The pool has long been quiet, so the edit may be a moment or a month old. Its health becomes Unknown.
+		return observation{unmet: unmet, limit: unknownStart}
+	}
+	return observation{unmet: unmet, limit: noLimit}
 }
