@@ -19,7 +19,7 @@ const (
 	noPools poolEvidence = iota
 	// renderedPools are in the output.
 	renderedPools
-	// unrenderedPools are in a file, a chart or a child that failed to render, and missing from the output.
+	// unrenderedPools are in a file, a chart or a child that is not built, and missing from the output.
 	unrenderedPools
 )
 

@@ -134,7 +134,7 @@ func TestRepeatedItemsKeyHidesNoObject(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := Load(t.Context(), Options{Filenames: []string{"-"}, Stdin: strings.NewReader(text), Kinds: inputtest.OnlyNodePools})
-			require.ErrorContains(t, err, "items")
+			require.ErrorContains(t, err, "a key of a list appears twice")
 		})
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // writtenID matches the ways in which the source gives a note a literal id.
-var writtenID = regexp.MustCompile(`(?:NotEvaluated\{+\s*ID:|Evidence:|Evidence =|\bnoteMissing\(|\bmissingInputNote\(p,)\s*"([a-z-]+)"`)
+var writtenID = regexp.MustCompile(`(?:NotEvaluated\{+\s*ID:|Evidence:|Evidence =|\bnoteMissingInput\(|\bmissingInputNote\(p,)\s*"([a-z-]+)"`)
 
 func TestEveryIDInTheSourceIsDescribed(t *testing.T) {
 	root := os.DirFS("../../../..")

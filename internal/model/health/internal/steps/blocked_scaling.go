@@ -16,8 +16,8 @@ import (
 //	status: "True"
 //	message: ... is blocked because: ... ("KubeadmVersionSkew" preflight check failed)
 //
-// The pool is listed as blocked at once, and becomes unhealthy when the time limit has passed. The result
-// is empty if a problem that was found earlier covers the condition.
+// Unless it only waits for its members, the pool is listed as blocked at once. It becomes unhealthy when the
+// time limit has passed. The result is empty if a problem that was found earlier covers the condition.
 func blockedScaling(in *Input, o *tree.Object, c tree.Condition, earlier UnmetList) []observation {
 	if c.AwaitsMembers() {
 		return waitForMembers(in, o, c, earlier)

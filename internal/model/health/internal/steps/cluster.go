@@ -2,6 +2,7 @@ package steps
 
 import (
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -114,19 +115,25 @@ func controlPlaneStep(in *Input, began time.Time) observation {
 		limit = limits.AdvancingControlPlane
 	}
 	unmet.Since = tree.Latest(began, tree.LastActivity(controlPlane))
-	explain := func(in *Input, overdue Unmet) Unmet { return withControlPlaneCauses(in, overdue, began) }
+
+	// Every waiting Machine shares this observation, so the causes are searched only once.
+	findCauses := sync.OnceValue(func() []chain.Link { return causesInControlPlane(in, began) })
+	explain := func(_ *Input, overdue Unmet) Unmet {
+		if causes := findCauses(); len(causes) > 0 {
+			overdue.Causes = causes
+		}
+		return overdue
+	}
 	return observation{unmet: unmet, limit: after(limit.Duration()), explain: explain}
 }
 
-// withControlPlaneCauses replaces the step's causes if the control plane reports any, or has no status at all.
-func withControlPlaneCauses(in *Input, unmet Unmet, began time.Time) Unmet {
+// causesInControlPlane returns what the control plane reports, or that it has no status at all.
+func causesInControlPlane(in *Input, began time.Time) []chain.Link {
 	controlPlane := in.Tree.ControlPlane
 	if !controlPlane.HasStatus() {
-		unmet.Causes = []chain.Link{in.ChainReader().NoReasonLink(controlPlane)}
-	} else if causes := in.ChainReader().CauseChainOf(controlPlane, began); len(causes) > 0 {
-		unmet.Causes = causes
+		return []chain.Link{in.ChainReader().NoReasonLink(controlPlane)}
 	}
-	return unmet
+	return in.ChainReader().CauseChainOf(controlPlane, began)
 }
 
 // awaitsCluster reports whether a machine's unmet step is only a consequence of the cluster's

@@ -8,7 +8,7 @@ import "time"
 //	limit: after(limits.Blocked.Duration())  Overdue once that time has passed
 //	listedAtOnce: true                       BlockingWithinLimit until then, instead of WithinLimit
 type observation struct {
-	// unmet describes the work. It has no State yet.
+	// unmet describes the work. applyLimit sets its State, Since and TimeoutAt.
 	unmet Unmet
 	limit timeLimit
 	// listedAtOnce shows a Blocking step among the pool's blockers even before it is overdue.
