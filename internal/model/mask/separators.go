@@ -11,11 +11,16 @@ import (
 var (
 	// assignmentSeparator follows the name in the syntax of a program.
 	assignmentSeparator = regexp.MustCompile(`^(?:` + strings.Join([]string{
-		`\\*["']\]?\s*=>?\s*`,     // os.environ["VAULT_TOKEN"] = "x"
-		`[ \t]*:?=>?[ \t]*`,       // password=x
-		`: [|>][-+]?(?:\s|\\+n)+`, // password: |, with x on the next line
-		`\\*["']?,?(?:\s|\\+n)*\\*["']?[vV]alue\\*["']?[:=] ?`, // {"name":"DB_PASSWORD","value":"x"}
-		fieldError, // spec.adminPassword: Invalid value: "x"
+		// os.environ["VAULT_TOKEN"] = "x"
+		`\\*["']\]?\s*=>?\s*`,
+		// password=x
+		`[ \t]*:?=>?[ \t]*`,
+		// password: |, with x on the next line
+		`: [|>][-+]?(?:\s|\\+n)+`,
+		// {"name":"DB_PASSWORD","value":"x"}
+		`\\*["']?,?(?:\s|\\+n)*\\*["']?[vV]alue\\*["']?[:=] ?`,
+		// spec.adminPassword: Invalid value: "x"
+		fieldError,
 	}, "|") + `)`)
 	fieldErrorSeparator = regexp.MustCompile(`^` + fieldError)
 	colonSeparator      = regexp.MustCompile(`^(?:\\*["'] ?)?:[ \t]*`)

@@ -110,7 +110,7 @@ func (e *export) child(key cty.Value) cty.Value {
 	case e.holdsZoneNameIn(name):
 		return cty.StringVal(e.zone)
 	}
-	return export{cluster: e.cluster, name: name, zone: e.zone}.value()
+	return export{cluster: e.cluster, name: name, zone: e.zone, role: nestedExport}.value()
 }
 
 func (e *export) holdsZoneNameIn(attribute string) bool {

@@ -89,7 +89,7 @@ type neededApproval struct {
 	deliveredBy []string
 }
 
-func (n neededApproval) isApproved() bool { return n.existing.Reason != "" }
+func (s neededApproval) isApproved() bool { return s.existing.Reason != "" }
 
 // neededApprovals lists what needs an approval in one management cluster. The Matcher has the evaluated change
 // for that cluster, and finds the approvals that are already stored.
