@@ -12,7 +12,7 @@ import (
 func (run *suppressionRun) annotationFindings() []model.Finding {
 	var out []model.Finding
 	seen := map[annotationID]bool{}
-	for _, covered := range run.objectsInReport {
+	for covered := range run.coveredObjects {
 		o := covered.object
 		for key, v := range o.Get("metadata", "annotations").Fields() {
 			name, ok := strings.CutPrefix(key, IgnoreAnnotation)
@@ -64,7 +64,15 @@ func (run *suppressionRun) appliesToThisRun(entry Ignore) bool {
 	if entry.File != "" {
 		return false
 	}
-	return entry.Object.isEmpty() || slices.ContainsFunc(run.objectsInReport, func(l locatedObject) bool { return entry.Object.matches(l.object.Ref(), l.object) })
+	if entry.Object.isEmpty() {
+		return true
+	}
+	for covered := range run.coveredObjects {
+		if entry.Object.matches(covered.object.Ref(), covered.object) {
+			return true
+		}
+	}
+	return false
 }
 
 // checkSuppression returns the problem with one suppression, or nil.

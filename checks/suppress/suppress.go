@@ -133,7 +133,7 @@ func (s Suppressor) NextExpiry() time.Time {
 func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 	run := &suppressionRun{
 		Suppressor: s, usedEntry: map[int]bool{}, usedComment: map[int]bool{}, usedAnnotation: map[annotationID]bool{}, usedBaseline: map[baselineKey]bool{},
-		unevaluatedRules: sync.OnceValue(s.missingRules), objectsInReport: s.coveredObjects(),
+		unevaluatedRules: sync.OnceValue(s.missingRules),
 	}
 
 	var problems []model.Finding
@@ -176,7 +176,6 @@ type suppressionRun struct {
 	usedAnnotation   map[annotationID]bool
 	usedBaseline     map[baselineKey]bool
 	unevaluatedRules func() map[string]bool
-	objectsInReport  []locatedObject
 }
 
 func (run *suppressionRun) suppressByAnnotation(f *model.Finding, o *model.Object) {
