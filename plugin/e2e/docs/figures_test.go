@@ -97,6 +97,7 @@ func TestFiguresOfReadmeMatchPerformance(t *testing.T) {
 		return seconds
 	}
 	assertSaysf(t, readme, "takes %.1f seconds for an edit of one Cluster", elapsedSeconds("`flux/one`"))
+	assertSaysf(t, readme, "builds every overlay and takes %.1f seconds", elapsedSeconds("`flux/addon`"))
 	assertSaysf(t, readme, "affects every Cluster takes %.1f seconds", elapsedSeconds("`flux/class`"))
 
 	size := regexp.MustCompile(`repository of ([\d,]+) Clusters, on (\d+) cores`).FindStringSubmatch(readme)
