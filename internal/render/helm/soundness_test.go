@@ -236,6 +236,8 @@ func (tally *soundnessTally) try(t *testing.T, seed uint64) {
 				tally.unchanged, tally.passed = tally.unchanged+1, tally.passed+1
 			case reflect.DeepEqual(truth[key], newTruth[key]):
 				tally.unchanged++
+			case passes && before.variesInHelm(t, key):
+				return
 			case passes:
 				t.Errorf("seed %d: %s changes from %#v to %#v unseen\n%s\nafter the edit:\n%s", seed, key, truth[key], newTruth[key], before, after.differingFrom(before))
 				return
@@ -244,6 +246,19 @@ func (tally *soundnessTally) try(t *testing.T, seed uint64) {
 			}
 		}
 	}
+}
+
+// variesInHelm reports whether Helm renders a field differently from the same input, so that a difference
+// says nothing about an edit. With seed 4267, merge visits two aliases of one map in random order.
+func (c randomChart) variesInHelm(t *testing.T, key string) bool {
+	t.Helper()
+	first := c.realSpec(t, load(t, c.files))[key]
+	for range 100 {
+		if !reflect.DeepEqual(first, c.realSpec(t, load(t, c.files))[key]) {
+			return true
+		}
+	}
+	return false
 }
 
 func (c randomChart) differingFrom(other randomChart) (text string) {
