@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/yamlscan"
@@ -87,8 +87,7 @@ func (c *collector) skipNonObject(v model.Value) {
 
 func lacksOnlyKind(v model.Value) bool {
 	group, _, _ := strings.Cut(v.Get("apiVersion").Text(), "/")
-	isMachineAPI := strings.HasSuffix("."+group, "."+wellknown.ClusterAPIGroup) || group == wellknown.HyperShiftGroup
-	return isMachineAPI && !v.Get("kind").Present() && v.Get("metadata", "name").Exists() && v.Get("spec").IsMap()
+	return machine.IsMachineAPIGroup(group) && !v.Get("kind").Present() && v.Get("metadata", "name").Exists() && v.Get("spec").IsMap()
 }
 
 func startsWithObject(list []model.Value) bool {
