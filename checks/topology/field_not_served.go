@@ -8,7 +8,7 @@ import (
 )
 
 var fieldNotServed = Rule{Meta: model.Meta{
-	ID: fieldNotServedID, Severity: model.Error,
+	ID: fieldNotServedID, Severity: model.Error, Assumes: model.AssumesTables,
 	Title: "A pool is pinned, but this release of Cluster API has no field for pins",
 	Why: aboutPins +
 		"Cluster API releases before v1.15 have no version field for a pool. With strict field validation or server-side apply, the API server refuses the Cluster. Otherwise, the API server silently drops the field. " +

@@ -109,9 +109,18 @@ type Suppression struct {
 	Reason string `json:"reason"`
 	// Until is the last valid day, as YYYY-MM-DD. If it is empty, the suppression never expires.
 	Until string `json:"until,omitempty"`
-	// By is "annotation", "comment", "config" or "baseline".
+	// By is "annotation", "comment", "config", "baseline" or "approval".
 	By string `json:"by"`
 }
+
+// The values of Suppression.By that other packages act on.
+const (
+	ByApproval = "approval"
+	ByBaseline = "baseline"
+)
+
+// IsSuppressedBy reports whether a finding is suppressed in the given way, such as ByApproval.
+func IsSuppressedBy(f *Finding, by string) bool { return f.Suppressed != nil && f.Suppressed.By == by }
 
 // NotEvaluated is a note that some rules lacked input. Such a rule never counts as passed.
 type NotEvaluated struct {

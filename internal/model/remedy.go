@@ -26,6 +26,8 @@ const (
 	RemedyStep
 	// RemedyCaveat is a remark about the remedies before it.
 	RemedyCaveat
+	// RemedyCommand is a command line in backticks, which ends the advice.
+	RemedyCommand
 )
 
 // NewFix joins remedies into advice, as in "revert the change, or record an approval".
@@ -46,6 +48,8 @@ func (k RemedyKind) conjunction() string {
 		return "; then "
 	case RemedyCaveat:
 		return "; "
+	case RemedyCommand:
+		return ": "
 	default:
 		return ", or "
 	}
@@ -54,6 +58,28 @@ func (k RemedyKind) conjunction() string {
 // PrependRemedy returns advice that offers text as its first alternative.
 func PrependRemedy(fix *Fix, text string) *Fix {
 	return NewFix(slices.Concat([]Remedy{{Text: text}}, fix.remedies())...)
+}
+
+// AppendRemedies returns advice that continues with more remedies. It keeps the edits.
+func AppendRemedies(fix *Fix, more ...Remedy) *Fix {
+	remedies := slices.Clone(fix.remedies())
+	last := &remedies[len(remedies)-1]
+	last.Text = strings.TrimSuffix(last.Text, ".")
+
+	longer := NewFix(append(remedies, more...)...)
+	longer.Edits = fix.Edits
+	return longer
+}
+
+// CutCommand separates advice from the command that ends it, if any. A command cannot be pasted once it
+// has been wrapped like prose.
+func CutCommand(fix *Fix) (prose, command string) {
+	remedies := fix.remedies()
+	last := len(remedies) - 1
+	if remedies[last].Kind != RemedyCommand {
+		return fix.Description, ""
+	}
+	return NewFix(remedies[:last]...).Description + ":", strings.Trim(remedies[last].Text, "`")
 }
 
 // ReplaceRemedy returns advice in which the remedies of a kind have another text.

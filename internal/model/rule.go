@@ -12,6 +12,8 @@ type Meta struct {
 	// ID is "group/name" and never changes once released.
 	ID       string
 	Severity Severity
+	// Assumes says why an error of the rule can be mistaken. Every rule that can fail a gate sets it.
+	Assumes Assumption
 	// NeedsBase is true if the rule compares with the previous state, and reports nothing without it.
 	NeedsBase bool
 	// ChecksSkew is true if the rule compares the version of a pool with that of its control plane.
@@ -29,6 +31,25 @@ type Meta struct {
 	CEL string
 	// RunsIn names the commands that run the rule; the catalog fills it in.
 	RunsIn []string
+}
+
+// Assumption is what must hold for an error to be right. An error that assumes something is a prediction,
+// which users can approve by the name of its rule.
+type Assumption int
+
+const (
+	// AssumesNothing is for errors about the team's own limits, or about the text of its files. They are final.
+	AssumesNothing Assumption = iota + 1
+	// AssumesState is for errors that take the input for the state of the cluster. For example, a lower
+	// version is a downgrade only if the cluster has reached the version of the base.
+	AssumesState
+	// AssumesTables is for errors that rest on schemas, tables or copies of upstream's logic, which grow old.
+	AssumesTables
+)
+
+// IsPrediction reports whether the errors of a rule can be approved by its name.
+func IsPrediction(rule Meta) bool {
+	return rule.Assumes == AssumesState || rule.Assumes == AssumesTables
 }
 
 // Variable is a named CEL expression that several rules share.

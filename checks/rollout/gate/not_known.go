@@ -9,7 +9,7 @@ import (
 )
 
 var notKnown = Rule{Meta: model.Meta{
-	ID: "rollout/not-known", Severity: model.Error,
+	ID: "rollout/not-known", Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "It is unknown whether machines would roll",
 	Why:    "A change that `check` could not evaluate may replace machines, so it must not pass unnoticed. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
 	Fix:    "If the report lists files or objects as missing, give them to `check`. Otherwise, review the change and record an approval with `kubectl rollout-pin approve`.",

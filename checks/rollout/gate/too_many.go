@@ -8,7 +8,7 @@ import (
 )
 
 var tooMany = Rule{Meta: model.Meta{
-	ID: "rollout/too-many", Severity: model.Error,
+	ID: "rollout/too-many", Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
 	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools.",
 	Fix:    "Split the change into smaller changes, or raise --max-machines for this change.",

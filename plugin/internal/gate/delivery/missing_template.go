@@ -22,7 +22,7 @@ func templateRefExample(name string) model.Example {
 }
 
 var missingTemplate = model.Meta{
-	ID: "rollout/missing-template", Severity: model.Warning,
+	ID: "rollout/missing-template", Severity: model.Warning, Assumes: model.AssumesState,
 	Title: "A pool, control plane or ClusterClass names a template that does not exist",
 	Why: "The API server does not check that a referenced template exists, so it accepts the change. Running machines stay, but without the template the pool cannot roll, scale up or replace an unhealthy machine. " +
 		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference. " +
