@@ -227,7 +227,7 @@ func (s *approvalStore) isWorthDropping(f *approvalFile, e approval.Entry) bool 
 		return true
 	}
 	// A deletion that is not tied to the pool's manifests would also allow deleting a recreated pool.
-	isTiedToManifests := len(e.Sources) > 0
+	isTiedToManifests := e.HasInputs()
 	return e.Action == approval.Delete && !isTiedToManifests
 }
 

@@ -53,7 +53,7 @@ func matcher(desired, base []*model.Object, entries ...Entry) *Matcher {
 	}
 	for _, e := range entries {
 		e.Reason = "agreed"
-		m.Ledger.current[e.Subject] = append(m.Ledger.current[e.Subject], e)
+		m.Ledger.current.add(e)
 	}
 	return m
 }
@@ -284,4 +284,28 @@ func TestManifest(t *testing.T) {
 		_, err := Decode(parse(t, strings.Replace(string(data), edit[0], edit[1], 1))[0])
 		assert.ErrorContains(t, err, want)
 	}
+}
+
+func TestMarker(t *testing.T) {
+	entry := approve(manifests(t))
+	assert.True(t, approved(matcher(manifests(t), nil, entry.WithoutMarker())))
+	assert.True(t, approved(matcher(manifests(t), nil, entry.WithoutMarker()).Unmarked()))
+	assert.False(t, approved(matcher(manifests(t), nil, entry).Unmarked()))
+
+	fromDigest := NewLedger().Renew(Entry{Subject: entry.Subject, Digest: entry.Digest}, nil)
+	assert.True(t, fromDigest.HasMarker())
+	assert.False(t, fromDigest.HasInputs())
+}
+
+func TestLedgerAddsEachManifestOnce(t *testing.T) {
+	in := func(target string) Entry {
+		return Entry{Subject: "NodePool/a/b", Target: target, Digest: hash(), Reason: "agreed"}
+	}
+	data, err := Encode(NewManifest("a", "b"), []Entry{in("east"), in("west"), in("")})
+	require.NoError(t, err)
+	objects, l := parse(t, string(data)), NewLedger()
+	require.NoError(t, l.Add(objects))
+	require.NoError(t, l.Add(objects))
+	assert.Len(t, l.Entries("NodePool/a/b", ""), 3)
+	assert.Len(t, l.Entries("NodePool/a/b", "east"), 2)
 }

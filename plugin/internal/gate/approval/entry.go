@@ -102,7 +102,7 @@ func (e Entry) allows(action Action) bool {
 	if e.Action == Delete && action == Replace {
 		// A pool that moves to another Kustomization may be pruned, so it is approved as a deletion. The
 		// preflight of the new Kustomization sees only a rollout.
-		poolKeepsManifests := len(e.Sources) > 0
+		poolKeepsManifests := e.HasInputs()
 		return poolKeepsManifests
 	}
 	return e.Action == "" || e.Action == action

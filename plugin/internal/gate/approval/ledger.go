@@ -13,26 +13,24 @@ import (
 //	Pull request 2  rolls it again, and replaces that approval by one with generation 2.
 //	git revert      brings back the first state with generation 1. The base has 2, so it is used up.
 type Ledger struct {
-	// These are keyed by Entry.Subject, which names the pool. Several management clusters (targets) may
-	// have a pool of that name, so Entry.Overlaps tells whether two approvals can mean the same one.
-	current, base map[string][]Entry
+	current, base *entryIndex
 
 	// History searches git for the approvals that were deleted before the base, which stay used up. It is
 	// called at most once, when a pool has no approval in the base. It may be nil.
 	History func() []*model.Object
 	// removed are the entries of History, nil until they are needed.
-	removed map[string][]Entry
+	removed *entryIndex
 }
 
 // NewLedger returns an empty ledger.
 func NewLedger() *Ledger {
-	return &Ledger{current: map[string][]Entry{}, base: map[string][]Entry{}}
+	return &Ledger{current: newEntryIndex(), base: newEntryIndex()}
 }
 
 // Add records the approvals among the objects.
 func (l *Ledger) Add(objects []*model.Object) error {
 	for _, o := range objects {
-		if err := indexEntries(l.current, o); err != nil {
+		if err := l.current.addManifest(o); err != nil {
 			return err
 		}
 	}
@@ -46,30 +44,22 @@ func (l *Ledger) AddBase(objects []*model.Object) {
 		if isLive := !o.Rendered(); isLive {
 			continue
 		}
-		_ = indexEntries(l.base, o) // A change that repairs a damaged approval must be able to pass.
+		_ = l.base.addManifest(o) // A change that repairs a damaged approval must be able to pass.
 	}
 }
 
-func indexEntries(into map[string][]Entry, o *model.Object) error {
-	if !IsManifest(o) {
-		return nil
-	}
-	entries, err := Decode(o)
-	for _, e := range entries {
-		into[e.Subject] = append(into[e.Subject], e)
-	}
-	return err
-}
+// IsEmpty reports whether the change has no approvals at all.
+func (l *Ledger) IsEmpty() bool { return len(l.current.bySubject) == 0 }
 
 // Entries lists the approvals of a subject in a target; "" is any target.
 func (l *Ledger) Entries(subject, target string) []Entry {
-	return slices.DeleteFunc(slices.Clone(l.current[subject]), func(e Entry) bool { return !e.appliesTo(target) })
+	return l.current.find(subject, target)
 }
 
 // Files lists the files that the approvals were read from.
 func (l *Ledger) Files() []string {
 	var files []string
-	for _, entries := range l.current {
+	for _, entries := range l.current.bySubject {
 		for _, e := range entries {
 			files = append(files, e.Position.File)
 		}
@@ -86,30 +76,30 @@ func (l *Ledger) IsUsedUp(e Entry) bool {
 		return e.Generation <= lastGeneration(l.usedEntries(e), e)
 	}
 	// Earlier releases did not number their entries, so these cannot be put in order.
-	return slices.ContainsFunc(l.base[e.Subject], func(old Entry) bool {
-		return old.Overlaps(e) && old.Digest == e.Digest && old.Generation == 0
+	return slices.ContainsFunc(l.base.find(e.Subject, e.Target), func(old Entry) bool {
+		return old.Digest == e.Digest && old.Generation == 0
 	})
 }
 
 // Renew gives e a generation higher than those of the used entries for its subject, and of the entries
-// that it replaces.
+// that it replaces. That makes it a new entry, so it also gets the marker.
 func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
 	e.Generation = 1 + lastGeneration(slices.Concat(l.usedEntries(e), replaced), e)
-	return e
+	return e.withMarker()
 }
 
 // usedEntries lists the entries of the base for the subject of e, or else those that it once had.
 func (l *Ledger) usedEntries(e Entry) []Entry {
-	if l.History == nil || slices.ContainsFunc(l.base[e.Subject], e.Overlaps) {
-		return l.base[e.Subject]
+	if inBase := l.base.find(e.Subject, e.Target); l.History == nil || len(inBase) > 0 {
+		return inBase
 	}
 	if l.removed == nil {
-		l.removed = map[string][]Entry{}
+		l.removed = newEntryIndex()
 		for _, o := range l.History() {
-			_ = indexEntries(l.removed, o) // a damaged manifest approved nothing
+			_ = l.removed.addManifest(o) // a damaged manifest approved nothing
 		}
 	}
-	return l.removed[e.Subject]
+	return l.removed.find(e.Subject, e.Target)
 }
 
 func lastGeneration(entries []Entry, of Entry) int {
@@ -120,4 +110,48 @@ func lastGeneration(entries []Entry, of Entry) int {
 		}
 	}
 	return last
+}
+
+// entryIndex has the entries of one revision. Hundreds of management clusters (targets) may have pools of
+// the same names, and each of them sees all approval manifests.
+type entryIndex struct {
+	bySubject map[string][]Entry
+	byTarget  map[subjectInTarget][]Entry
+	decoded   map[*model.Object]bool
+}
+
+type subjectInTarget struct{ subject, target string }
+
+func newEntryIndex() *entryIndex {
+	return &entryIndex{bySubject: map[string][]Entry{}, byTarget: map[subjectInTarget][]Entry{}, decoded: map[*model.Object]bool{}}
+}
+
+// addManifest adds the entries of an object, unless it holds no approvals or was added before.
+func (x *entryIndex) addManifest(o *model.Object) error {
+	if x.decoded[o] || !IsManifest(o) {
+		return nil
+	}
+	entries, err := Decode(o)
+	if err != nil {
+		return err
+	}
+	x.decoded[o] = true
+	for _, e := range entries {
+		x.add(e)
+	}
+	return nil
+}
+
+func (x *entryIndex) add(e Entry) {
+	key := subjectInTarget{e.Subject, e.Target}
+	x.bySubject[e.Subject] = append(x.bySubject[e.Subject], e)
+	x.byTarget[key] = append(x.byTarget[key], e)
+}
+
+// find returns a new list of the entries that may be about a pool. An empty target matches all others.
+func (x *entryIndex) find(subject, target string) []Entry {
+	if target == "" {
+		return slices.Clone(x.bySubject[subject])
+	}
+	return slices.Concat(x.byTarget[subjectInTarget{subject, target}], x.byTarget[subjectInTarget{subject, ""}])
 }

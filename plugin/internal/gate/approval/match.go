@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -34,6 +35,9 @@ type Matcher struct {
 	Live bool
 	// EnforceWindows refuses an approval whose window has not opened.
 	EnforceWindows bool
+
+	// skipsMarked is true in the result of Unmarked.
+	skipsMarked bool
 }
 
 // Written is an object before schema defaults and ignore rules are applied. Those depend on the
@@ -49,7 +53,7 @@ type Written struct {
 
 // Pool implements gate.Approver. It looks for an approval of the pool, and then of a unit that delivers it.
 func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
-	if len(m.Ledger.current) == 0 {
+	if m.Ledger.IsEmpty() {
 		return gate.Approval{}
 	}
 	subject := m.PoolSubject(r)
@@ -81,12 +85,9 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" {
 		return gate.Approval{}, false // Without a digest, no entry can be for this state.
 	}
-	if m.Live {
-		s.Target = "" // This matches the entries of any management cluster.
-	}
 
 	var mismatchProblem string
-	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
+	for _, e := range m.entriesFor(s) {
 		if why := m.whyNotForState(e, s); why != "" {
 			mismatchProblem = why
 			continue
@@ -102,6 +103,18 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	return answer, true
 }
 
+// entriesFor lists the stored entries that name a subject.
+func (m *Matcher) entriesFor(s Subject) []Entry {
+	if m.Live {
+		s.Target = "" // This matches the entries of any management cluster.
+	}
+	entries := m.Ledger.Entries(s.ID, s.Target)
+	if m.skipsMarked {
+		return slices.DeleteFunc(entries, Entry.HasMarker)
+	}
+	return entries
+}
+
 // whyNotForState says why an entry does not approve the subject as it is now, or returns "".
 func (m *Matcher) whyNotForState(e Entry, s Subject) string {
 	if m.Ledger.IsUsedUp(e) {
@@ -112,10 +125,7 @@ func (m *Matcher) whyNotForState(e Entry, s Subject) string {
 
 // ValidEntry finds an entry that approves a subject now or later.
 func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
-	if m.Live {
-		s.Target = ""
-	}
-	for _, e := range m.Ledger.Entries(s.ID, s.Target) {
+	for _, e := range m.entriesFor(s) {
 		if !e.Expired(m.Now) && m.whyNotForState(e, s) == "" {
 			return e, true
 		}

@@ -37,7 +37,7 @@ func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate
 	}
 
 	for _, id := range candidates {
-		if approvals := m.Ledger.current[id]; len(approvals) == 0 {
+		if approvals := m.Ledger.current.bySubject[id]; len(approvals) == 0 {
 			continue
 		}
 		// An approval stores a digest of the unit's inputs. A chart with several values files has further ones.

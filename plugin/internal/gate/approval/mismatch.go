@@ -45,7 +45,7 @@ func (s Subject) mismatchOfSources(stored Entry, insideCluster bool) string {
 		return "the approval is for the action " + string(stored.Action) + ", but this change needs the action " + string(s.Action)
 	case !s.coversUpgrade(stored, insideCluster):
 		return "the approval does not include the upgrade of " + s.upgrade
-	case len(stored.Sources) == 0 || len(s.excerpts()) == 0: // there are no manifests to compare one by one
+	case !stored.HasInputs() || len(s.excerpts()) == 0: // there are no manifests to compare one by one
 		return "the input changed after the approval"
 	}
 	return cmp.Or(s.supplementMismatch(stored), s.manifestMismatch(stored, insideCluster))

@@ -133,7 +133,7 @@ func (s Subject) Entry() Entry {
 		e.Sources = append(e.Sources, supplement.source())
 	}
 	e.Digest = hash(parts...)
-	return s.withScaleDown(e)
+	return s.withScaleDown(e).withMarker()
 }
 
 func (s Subject) upgradeSource() Source {

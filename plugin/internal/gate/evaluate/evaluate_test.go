@@ -181,7 +181,7 @@ func outline(result *evaluate.Result) string {
 	}
 	line("approvals needed: %d", result.Gate.Unapproved)
 	for _, subject := range result.Gate.Pending {
-		for _, source := range subject.Entry().Sources {
+		for _, source := range subject.Entry().WithoutMarker().Sources {
 			line("the approval of %s holds %s", subject.ID, source.Object)
 		}
 	}
