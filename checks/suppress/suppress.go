@@ -103,7 +103,7 @@ type Suppressor struct {
 	Comments []Comment
 	// Baseline has the entries of the baseline file.
 	Baseline []BaselineEntry
-	// BaselineOnly ignores all suppressions but the baseline, even on findings that are already marked
+	// BaselineOnly ignores all suppressions but the baseline and approvals, even on findings that are already marked
 	// (--no-suppressions).
 	BaselineOnly bool
 	// Clock is the time that Until is compared with.
@@ -139,7 +139,9 @@ func (s Suppressor) Apply(findings []*model.Finding) []model.Finding {
 	var problems []model.Finding
 	if s.BaselineOnly {
 		for _, f := range findings {
-			f.Suppressed = nil
+			if !model.IsSuppressedBy(f, model.ByApproval) {
+				f.Suppressed = nil
+			}
 		}
 	} else {
 		for _, f := range findings {

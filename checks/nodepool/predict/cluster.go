@@ -41,7 +41,10 @@ func (r *poolPairer) readCluster(key namespacedName) *cluster {
 	c := &cluster{after: cmp.Or(inManifests, inBase), before: inBase}
 	switch {
 	case inManifests != nil && inBase != nil:
-		if why := r.rejected[inManifests.Reference()]; why != "" {
+		if why := r.rejected[inManifests.Reference()]; why != "" && r.input.Admitted[inManifests.Reference()] {
+			// Many fields count as harmless below only because they are immutable.
+			c.effects = []effect{acceptedRefusalEffect(inManifests)}
+		} else if why != "" {
 			c.after = inBase // the stored object stays
 			c.effects = []effect{noRollout("the API server rejects the change to HostedCluster " + inManifests.Name + ": " + why)}
 		}

@@ -47,6 +47,9 @@ type Input struct {
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field
 	// and reason.
 	Rejected []model.Finding
+	// Admitted are the objects whose refusals the user has accepted as mistaken. Their pools are judged as
+	// if the cluster took the edit.
+	Admitted map[model.Reference]bool
 	// Parameters carry the clock and what the user assumed.
 	Parameters nodepool.Parameters
 

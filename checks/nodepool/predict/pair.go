@@ -102,6 +102,7 @@ func (r *poolPairer) readPool(o *model.Object) *pool {
 		newestSupported: r.newestSupported,
 		operator:        func() nodepool.Operator { return cmp.Or(existing, wanted).JudgeOperator() },
 		apiRejection:    r.rejected[o.Reference()],
+		admitted:        r.input.Admitted[o.Reference()],
 	}
 	p.existenceKnown = p.before != nil || r.knowsAllPools(o)
 	if existing != nil {

@@ -40,6 +40,8 @@ type pool struct {
 
 	// apiRejection is why the API server rejects the manifest, or "".
 	apiRejection string
+	// admitted is true if the user has accepted all refusals of the pool as mistaken.
+	admitted bool
 	// newReconcileErrors are what the API server accepts in this change, but the operator does not.
 	newReconcileErrors []reconcile.Stop
 	notEvaluated       []model.NotEvaluated

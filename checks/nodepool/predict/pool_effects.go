@@ -16,20 +16,22 @@ import (
 //  1. The API server accepts the manifest. It rejects a new spec.clusterName, for example.
 //  2. The HyperShift operator accepts the release. It refuses a minor downgrade.
 //  3. The operator's reconcile succeeds. It fails on a ConfigMap with invalid YAML.
+//
+// A pool whose refusals the user has accepted gets past all three.
 func (p *pool) effects() []effect {
 	releaseRefusal := p.releases().Refusal()
 	switch {
-	case len(p.changedImmutableFields()) > 0:
+	case p.isRejected() && len(p.changedImmutableFields()) > 0:
 		return p.rejectedEffects(p.immutableChangeText())
-	case p.apiRejection != "":
+	case p.isRejected():
 		return p.rejectedEffects(p.apiRejection)
 	case releaseRefusal != "" && p.clusterUpgradeAllowsRelease():
 		// The same change upgrades the HostedCluster. Once that is done, the operator accepts the release.
 		refusal := wording.New(p.releases().RefusalKey(), releaseRefusal)
 		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(refusal)}}
-	case releaseRefusal != "":
+	case releaseRefusal != "" && !p.admitted:
 		return []effect{noRollout(releaseRefusal + ", so the HyperShift operator stops reconciling the pool")}
-	case len(p.newReconcileErrors) > 0:
+	case len(p.newReconcileErrors) > 0 && !p.admitted:
 		return []effect{noRollout(p.newReconcileErrors[0].Message + ", so the HyperShift operator stops reconciling the pool")}
 	case p.isUserProvisioned():
 		return []effect{noRollout("the HyperShift operator manages no machines on this platform")}
@@ -39,7 +41,7 @@ func (p *pool) effects() []effect {
 		return []effect{{rolls: nodepool.Unknown, reason: poolMayExist}}
 	}
 
-	return p.adjustForDeployedState(slices.Concat(
+	edits := p.adjustForDeployedState(slices.Concat(
 		p.releaseEffects(),
 		p.configEffects(),
 		p.streamEffects(),
@@ -50,6 +52,24 @@ func (p *pool) effects() []effect {
 		annotationEffects(p.before, p.after),
 		p.clusterEffects(),
 	))
+	return append(edits, p.acceptedRefusalEffects()...)
+}
+
+// isRejected reports whether the API server is taken to reject the pool's manifest.
+func (p *pool) isRejected() bool {
+	return !p.admitted && (p.apiRejection != "" || len(p.changedImmutableFields()) > 0)
+}
+
+// acceptedRefusalEffects covers the edits that no known operator ever applies, so that their effect is unknown.
+func (p *pool) acceptedRefusalEffects() []effect {
+	if len(p.changedImmutableFields())+len(p.newReconcileErrors) == 0 {
+		return nil
+	}
+	return []effect{acceptedRefusalEffect(p.after)}
+}
+
+func acceptedRefusalEffect(o *model.Object) effect {
+	return effect{rolls: nodepool.Unknown, reason: refusalAccepted.With(o.Kind, o.Name)}
 }
 
 // rejectedEffects returns the effects for a pool whose own change the API server rejects. Changes to

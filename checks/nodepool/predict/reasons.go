@@ -155,6 +155,10 @@ var (
 		"whether the pool exists is not known: the base has no NodePool of its HostedCluster",
 		"the pool may be new or may already exist, because the base has no NodePool of the same HostedCluster",
 	)
+	refusalAccepted = wording.Phrase{
+		Key:  "the refusal of %s %s is accepted",
+		Text: "the refusal of %s %s is suppressed, and it is unknown what a cluster that takes the change does",
+	}
 	poolRemoved = wording.New(
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",
 		"it is no longer in the input: if pruning is enabled, its machines are deleted",

@@ -13,10 +13,7 @@ import (
 // scalesToZeroByOmission reports whether the change drops the size of a pool that has machines. With
 // neither replicas nor autoScaling, the operator scales it to zero.
 func (p *pool) scalesToZeroByOmission() bool {
-	if p.before == nil || p.apiRejection != "" {
-		return false
-	}
-	if len(p.changedImmutableFields()) > 0 || p.isUserProvisioned() {
+	if p.before == nil || p.isRejected() || p.isUserProvisioned() {
 		return false
 	}
 

@@ -50,6 +50,8 @@ type Input struct {
 	Target string
 	// Approver looks up recorded approvals. It may be nil.
 	Approver Approver
+	// Suppress marks the findings that the user has suppressed. It may be nil.
+	Suppress func([]*model.Finding)
 
 	approvals map[poolKey]Approval
 }

@@ -4,13 +4,17 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+const tooManyID = "rollout/too-many"
+
 var tooMany = Rule{Meta: model.Meta{
-	ID: "rollout/too-many", Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: tooManyID, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
-	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools.",
+	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
 	Fix:    "Split the change into smaller changes, or raise --max-machines for this change.",
 	Source: ruleSource,
 	Fails:  example("--max-machines 3", "v1.32.4", ""),
@@ -19,16 +23,71 @@ var tooMany = Rule{Meta: model.Meta{
 	if in.MaxMachines == nil {
 		return
 	}
-
-	if certain := in.certainCount(); certain.machines > *in.MaxMachines {
-		in.reportCertainExcess(certain, out)
-	} else {
-		in.reportPossibleExcess(out)
+	excess, exceeds := in.excess()
+	if !exceeds {
+		return
 	}
+	exempt, counted := in.splitBySuppression(excess)
+	if len(exempt) == 0 {
+		out.Report(excess)
+		return
+	}
+
+	// A suppression takes only its own pools out of the count.
+	if ofOthers, stillExceeds := counted.excess(); stillExceeds {
+		ofOthers.Message += " (not counting the pools for which this rule is suppressed)"
+		out.Report(ofOthers)
+		return
+	}
+	suppressed := in.limitFinding(exempt[0], excess.Message)
+	suppressed.Fix = excess.Fix
+	out.Report(suppressed)
 }}
 
-// reportCertainExcess reports that the pools which certainly roll have more machines than the limit.
-func (in *Input) reportCertainExcess(certain machineCount, out *model.Sink) {
+// excess returns the finding for a change that exceeds the limit, or may.
+func (in *Input) excess() (_ model.Finding, exceeds bool) {
+	if certain := in.certainCount(); certain.machines > *in.MaxMachines {
+		return in.certainExcess(certain)
+	}
+	return in.possibleExcess()
+}
+
+// limitFinding returns a finding about the whole change, which is placed at one of its pools.
+func (in *Input) limitFinding(r rollout.Rollout, message string) model.Finding {
+	f := in.newFinding(r, message)
+	f.Rule, f.Subject, f.Folder = tooManyID, "", r.Folder
+	return f
+}
+
+// splitBySuppression returns the pools for which the rule is suppressed, and the input without them. A
+// baseline records only the one finding, excess, so its entry stands for the whole change and for no pool.
+func (in *Input) splitBySuppression(excess model.Finding) (exempt []rollout.Rollout, counted Input) {
+	counted = *in
+	if in.Suppress == nil {
+		return nil, counted
+	}
+	in.Suppress([]*model.Finding{&excess})
+	if model.IsSuppressedBy(&excess, model.ByBaseline) {
+		return nil, counted
+	}
+
+	pools := slices.Collect(in.causedRollouts)
+	atEachPool := lists.Map(pools, func(r rollout.Rollout) *model.Finding { return new(in.limitFinding(r, excess.Message)) })
+	in.Suppress(atEachPool)
+
+	counted.Rollouts = nil
+	for i, f := range atEachPool {
+		if f.Suppressed == nil || model.IsSuppressedBy(f, model.ByBaseline) {
+			counted.Rollouts = append(counted.Rollouts, pools[i])
+		} else {
+			exempt = append(exempt, pools[i])
+		}
+	}
+	return exempt, counted
+}
+
+// certainExcess reports that the pools which certainly roll have more machines than the limit.
+func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 	for r := range in.causedRollouts {
 		if !r.Replaces() {
 			continue
@@ -44,15 +103,14 @@ func (in *Input) reportCertainExcess(certain machineCount, out *model.Sink) {
 			verb = "replaces or deletes"
 		}
 
-		f := in.newFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
-		f.Subject = "" // the finding is about the whole change
+		f := in.limitFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}
 		if in.editsClass() {
 			f.Fix.Description = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md); or raise --max-machines"
 		}
-		out.Report(f)
-		return // one finding is enough, at the first pool that rolls
+		return f, true // one finding is enough, at the first pool that rolls
 	}
+	return model.Finding{}, false
 }
 
 // editsClass reports whether any pool rolls because its ClusterClass or one of its templates was edited.
@@ -82,12 +140,12 @@ func (in *Input) isSpecEdited(ref model.Reference) bool {
 	return old.Get("spec").Canonical(skipNoField) != updated.Get("spec").Canonical(skipNoField)
 }
 
-// reportPossibleExcess reports a change that may exceed the limit through approved or annotated pools
+// possibleExcess reports a change that may exceed the limit through approved or annotated pools
 // whose verdict or size is unknown. The rule rollout/not-known reports such pools without permission.
-func (in *Input) reportPossibleExcess(out *model.Sink) {
+func (in *Input) possibleExcess() (model.Finding, bool) {
 	worstCase := in.worstCaseCount()
 	if !worstCase.mayExceed(*in.MaxMachines) {
-		return
+		return model.Finding{}, false
 	}
 
 	for r := range in.causedRollouts {
@@ -96,15 +154,14 @@ func (in *Input) reportPossibleExcess(out *model.Sink) {
 			continue
 		}
 
-		f := in.newFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", worstCase.machines, *in.MaxMachines))
+		f := in.limitFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", worstCase.machines, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, run with --base live to compare with the cluster, or raise --max-machines"}
 		if worstCase.hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may exceed --max-machines %d, because the input does not show the size of a pool that may roll", *in.MaxMachines)
 			f.Fix.Description = "run with --base live to count the machines in the cluster, or set replicas or the autoscaler's maximum on each pool"
 		}
 
-		f.Subject = "" // the finding is about the whole change
-		out.Report(f)
-		return
+		return f, true
 	}
+	return model.Finding{}, false
 }

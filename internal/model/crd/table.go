@@ -30,6 +30,12 @@ var (
 	supplementTable string
 )
 
+// HyperShiftRevision is the commit of HyperShift whose API the supplement describes.
+const HyperShiftRevision = "3ee9615567"
+
+// IsBuiltIn reports whether the schema comes from the tables, for lack of a CRD.
+func (s *Schema) IsBuiltIn() bool { return s.fullSchema == nil }
+
 // Constraint is what the built-in table knows about a field.
 type Constraint struct {
 	Type    string `json:"type,omitempty"`

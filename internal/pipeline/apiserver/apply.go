@@ -34,6 +34,8 @@ type Outcome struct {
 	Desired, Base *model.Snapshot
 	// Rejected has the object, field and reason of every refusal.
 	Rejected []model.Finding
+	// RejectedBy says who rejected an object. It lacks those that a CRD rejects, or whose metadata is invalid.
+	RejectedBy map[model.Reference]Validator
 	// GivenCRDs are CRDs that the user says the server has, in addition to those of both sides.
 	GivenCRDs []*model.Object
 	// WithoutSchema lists the provider kinds that have a new or edited object but no CRD.
@@ -41,6 +43,16 @@ type Outcome struct {
 	// Result holds warnings and what could not be evaluated.
 	Result model.Result
 }
+
+// Validator is what has rejected an object.
+type Validator int
+
+const (
+	// BuiltInSchema may be older than the cluster's CRD.
+	BuiltInSchema Validator = iota + 1
+	// Server is the real API server, in a dry run.
+	Server
+)
 
 // Definitions lists the CRDs of the change: those being applied, then those of the base.
 func (c Change) Definitions() []*model.Object {
@@ -66,7 +78,7 @@ func (c Change) manifestsToValidate() []*model.Object {
 // objects of both sides, keeps the stored fields that the applying tool does not own, and validates the
 // result. It does no I/O.
 func Apply(c Change, schemas *crd.Catalog) Outcome {
-	var out Outcome
+	out := Outcome{RejectedBy: map[model.Reference]Validator{}}
 	if c.Base != nil {
 		// A v1beta2 manifest in git may still have references with apiVersion instead of apiGroup. The object
 		// in the cluster cannot have those, so they are converted.
@@ -123,6 +135,10 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
 	}
 	out.reject(o, violations)
+	isAboutSpec := func(v crd.Violation) bool { return strings.HasPrefix(v.Field, "spec") }
+	if schema.IsBuiltIn() && slices.ContainsFunc(violations, isAboutSpec) {
+		out.RejectedBy[o.Reference()] = BuiltInSchema
+	}
 
 	serverSide := c.UsesServerSideApply != nil && c.UsesServerSideApply(manifest)
 	out.reportUnknownFields(o, old, schema, serverSide)

@@ -55,6 +55,10 @@ func (c *Client) DryRun(ctx context.Context, change Change, out *Outcome) error 
 		}
 		out.Rejected = slices.DeleteFunc(out.Rejected, func(f model.Finding) bool { return f.Object.Reference() == o.Reference() })
 		out.reject(o, result.violations)
+		delete(out.RejectedBy, o.Reference())
+		if len(result.violations) > 0 {
+			out.RejectedBy[o.Reference()] = Server
+		}
 		if result.accepted != nil && usesServerVersion(o, findSameObject(change.Base, o)) {
 			mutated = append(mutated, result.accepted)
 		}

@@ -88,14 +88,8 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 //	kubectl rollout-pin approve -f . --base-ref HEAD~1 --reason 'WHY'
 //	kubectl rollout-pin approve POOL@DIGEST --reason 'WHY'
 func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
-	command := func(args ...string) string {
-		if a.DeliveredFrom != "" {
-			args = append(args, "--dir", workdir.ShellQuote(a.DeliveredFrom))
-		}
-		return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
-	}
 	if req.runsFromCommandLine() {
-		return []string{command(req.ApproveArgs()...)}
+		return []string{a.approveCommand(req.ApproveArgs()...)}
 	}
 	digests := lists.Map(pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })
 	lastCommit := []string{"-f", ".", "--base-ref", "HEAD~1"}
@@ -105,5 +99,12 @@ func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []s
 	if req.Policy.options.GateScaleDown {
 		lastCommit = append(lastCommit, "--gate-scale-down")
 	}
-	return []string{command(lastCommit...), command(digests...)}
+	return []string{a.approveCommand(lastCommit...), a.approveCommand(digests...)}
+}
+
+func (a Approvals) approveCommand(args ...string) string {
+	if a.DeliveredFrom != "" {
+		args = append(args, "--dir", workdir.ShellQuote(a.DeliveredFrom))
+	}
+	return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
 }

@@ -35,6 +35,7 @@ func (req *Request) evaluate(ctx context.Context, c *comparison) (*evaluate.Resu
 		return nil, err
 	}
 	options.Approvals = approvals
+	options.Acceptance = req.acceptance(ctx, c)
 	options.Limits = req.Policy.options.Limits
 	options.GateScaleDown = req.Policy.options.GateScaleDown
 	options.MissingEvidence = c.missingInput

@@ -48,6 +48,8 @@ type Request struct {
 	// ApproveArgs returns the arguments with which the approve command sees the same change. It is nil
 	// for a hook or KRM function, whose report gives digests instead.
 	ApproveArgs func() []string
+	// Approves is set by the approve command, and reports whether its arguments name a rule.
+	Approves func(rule string) bool
 
 	// Cluster is the management cluster, for the sources that read one.
 	Cluster *live.Connection
@@ -109,7 +111,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 
 	doc := req.newReport(compared, evaluation)
 
-	// Drains come after the gate, so that no approval covers them.
+	// Drains come after the gate, so that the approval of a rollout does not cover them.
 	drains, err := req.forecastDrains(ctx, doc, input, evaluation)
 	if err != nil {
 		return Result{}, err
@@ -128,7 +130,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	req.coverageRecord(rollouts, dryRunCoverage(evaluation), drains, extra.coverage).AddTo(doc, &doc.Result)
 
 	// Suppressions need all findings, and the approve commands need the suppressions.
-	if err := req.applySuppressions(doc, compared.change, evaluation.Gate, extra); err != nil {
+	if err := req.applySuppressions(doc, compared.change, extra); err != nil {
 		return Result{}, err
 	}
 	req.addGateNotes(doc, compared.approvals, evaluation.Gate)

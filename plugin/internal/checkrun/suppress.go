@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -17,20 +16,14 @@ import (
 // A pull request could roll a pool, and also add the annotation that suppresses the finding about it. So the
 // suppressed findings are judged a second time, with only the suppressions of the base, the state before the
 // change. Each that the base would not suppress gets a warning.
-func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, gateResult evaluate.GateResult, extra extraChecks) error {
+func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, extra extraChecks) error {
 	suppressible := req.allSuppressions(change, extra)
 	if err := req.Suppressions.Apply(doc, suppressible); err != nil {
 		return err
 	}
 
 	// Check the suppressed findings again, with only the suppressions that existed before the change.
-	inBase := suppression.RunInputs{Clock: req.Now, Identities: suppressible.Identities}
-	for _, target := range gateResult.Targets {
-		if target.Change.Base != nil {
-			inBase.Snapshots = append(inBase.Snapshots, target.Change.Base)
-		}
-	}
-	warnings, err := req.auditSuppressions(doc, inBase.With(extra.baseSuppressions))
+	warnings, err := req.auditSuppressions(doc, baseSuppressions(change, suppressible).With(extra.baseSuppressions))
 	if err != nil {
 		return err
 	}
@@ -55,6 +48,17 @@ func (req *Request) allSuppressions(change *pipeline.Change, extra extraChecks) 
 		}
 	}
 	return suppressible
+}
+
+// baseSuppressions narrows all suppressions to the objects as they were before the change.
+func baseSuppressions(change *pipeline.Change, all suppression.RunInputs) suppression.RunInputs {
+	inBase := suppression.RunInputs{Clock: all.Clock, Identities: all.Identities}
+	for _, s := range change.Scopes {
+		if s.Base != nil {
+			inBase.Snapshots = append(inBase.Snapshots, s.Base)
+		}
+	}
+	return inBase
 }
 
 // withoutRepetitions reports a finding once if several management clusters get it from one line, as from

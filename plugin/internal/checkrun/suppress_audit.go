@@ -14,8 +14,8 @@ import (
 // Each finding that is left gets a warning. If the base forbids rollouts, or approvals are required, it also
 // loses its suppression, and fails the check.
 func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunInputs) ([]model.Finding, error) {
-	suppressed := lists.Filter(doc.Findings(), req.Policy.needsAudit)
-	if len(suppressed) == 0 || req.Suppressions.WriteBaseline != "" {
+	suppressed := req.findingsToAudit(doc.Findings())
+	if len(suppressed) == 0 {
 		return nil, nil
 	}
 
@@ -23,19 +23,10 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 	if err != nil {
 		return nil, err
 	}
-	judgedByBase := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
-		unsuppressed := *f
-		unsuppressed.Suppressed = nil
-		return &unsuppressed
-	})
-	trusted.Apply(judgedByBase)
 
 	onlyBaseCounts := req.Policy.baseOverridesChange()
 	var warnings []model.Finding
-	for i, f := range suppressed {
-		if judgedByBase[i].Suppressed != nil {
-			continue
-		}
+	for _, f := range suppressedOnlyByChange(suppressed, trusted) {
 		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
 		warning.Object = f.Object
 		warning.Folder = f.Folder
@@ -47,18 +38,42 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 	return warnings, nil
 }
 
+func (req *Request) findingsToAudit(findings []*model.Finding) []*model.Finding {
+	if req.Suppressions.WriteBaseline != "" {
+		return nil
+	}
+	return lists.Filter(findings, req.Policy.needsAudit)
+}
+
+// suppressedOnlyByChange returns the suppressed findings that the trusted suppressions do not cover.
+func suppressedOnlyByChange(suppressed []*model.Finding, trusted suppress.Suppressor) []*model.Finding {
+	judgedByBase := lists.Map(suppressed, func(f *model.Finding) *model.Finding {
+		unsuppressed := *f
+		unsuppressed.Suppressed = nil
+		return &unsuppressed
+	})
+	trusted.Apply(judgedByBase)
+
+	var out []*model.Finding
+	for i, f := range suppressed {
+		if judgedByBase[i].Suppressed == nil {
+			out = append(out, f)
+		}
+	}
+	return out
+}
+
 // needsAudit reports whether a finding is suppressed, and would otherwise fail a gated check.
 func (p Policy) needsAudit(f *model.Finding) bool {
 	switch {
-	case f.Suppressed == nil:
+	case f.Suppressed == nil, model.IsSuppressedBy(f, model.ByApproval): // An approval is meant to come with its change.
 		return false
 	case gate.Enforces(f.Rule): // a limit on rollouts, such as --no-rollout
 		return true
 	case p.baseRef == "", !p.IsGated():
 		return false
 	}
-	// Audit every failing finding: a change that admission refuses has no rollout verdict, so
-	// suppressing that refusal would let its rollout pass the gate.
+	// Audit every failing finding, or a change could excuse its own errors without an approval.
 	return report.Context{FailOn: p.options.FailOn}.Fails(&model.Finding{Severity: f.Severity})
 }
 

@@ -18,8 +18,11 @@ type Refusal struct {
 	engine.Refusal
 }
 
-// refuse records why admission refuses o.
+// refuse records why admission refuses o, unless the user has accepted that as mistaken.
 func (m *assessment) refuse(o *model.Object, reasons ...engine.Refusal) {
+	if m.isAdmitted(o) {
+		return
+	}
 	for _, reason := range reasons {
 		m.refusals = append(m.refusals, Refusal{o, reason})
 	}

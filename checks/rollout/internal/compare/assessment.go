@@ -26,6 +26,7 @@ type assessment struct {
 	refusedDeletions      []Refusal
 	applyOrders           []ApplyOrder
 	maybeRefusedTemplates []*model.Object // only some releases or defaults of the provider accept their edits
+	immutableEdits        []*model.Object // they are Admitted, and edit a field that their webhook keeps from changing
 
 	// The results of the comparison.
 	topologies          []*topology
@@ -88,6 +89,7 @@ func newAssessment(in Input) *assessment {
 
 	for _, p := range m.pools {
 		m.addDependenciesAndSize(p)
+		m.doubtIfImmutableFieldChanges(p)
 		// A pool without machines has nothing to replace.
 		if p.Empty() && p.Replaces() {
 			p.setOutcome(unchanged())

@@ -17,6 +17,9 @@ func (t *topology) fingerprint() []byte {
 	if !shortcut.Allowed() { // tests compare the results with and without sharing
 		return nil
 	}
+	if t.assessment.isAdmitted(t.new) { // The same refusal may still stand for an equal Cluster.
+		return nil
+	}
 	if t.isNewCluster() {
 		return t.newClusterFingerprint()
 	}

@@ -38,6 +38,9 @@ type Input struct {
 	Pins bool
 	// Rejected lists what the API server refuses by schema or in a dry run: object, field and reason.
 	Rejected []model.Finding
+	// Admitted are the objects whose refusals the user has accepted as mistaken. Their pools are judged as
+	// if the cluster took the edit.
+	Admitted map[model.Reference]bool
 	// Renamed reports whether the deploy tool creates a changed object under a new name
 	// instead of updating it. It may be nil.
 	Renamed func(*model.Object) bool

@@ -57,6 +57,8 @@ func (t *topology) generationFailure() (note model.NotEvaluated, failed bool) {
 	case len(t.before.refusals) > 0:
 		out := lists.Map(t.before.refusals, func(r engine.Refusal) string { return r.Field + ": " + r.Message })
 		note.Because = "the Cluster in the base is not valid for its ClusterClass: " + strings.Join(out, "; ")
+	case len(t.after.refusals) > 0:
+		return acceptedRefusalNote(t.new), true
 	case len(doubtful) > 0:
 		note.Because = "a patch of the ClusterClass needs " + doubtful[0] + ", which the template omits, so the patch works only if the provider fills in that field"
 		note.How = "check with `kubectl get -o yaml` that the template in the cluster has the field, and correct the patch if it does not"

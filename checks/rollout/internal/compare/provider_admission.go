@@ -42,6 +42,9 @@ func (m *assessment) admitProviderObject(description *provider.Kind, old, o *mod
 	for _, r := range admission.Refusals {
 		m.refuse(o, engine.Refusal(r))
 	}
+	if m.isAdmitted(o) && stored != nil && len(admission.Refusals) > 0 && description.Role != provider.RoleTemplate {
+		m.immutableEdits = append(m.immutableEdits, o)
+	}
 
 	// An edit of an immutable template may only spell out a default, or be allowed in some releases.
 	if admission.Uncertain && description.IsFullyImmutable() {

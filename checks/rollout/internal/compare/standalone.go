@@ -51,6 +51,15 @@ func (m *assessment) standaloneOutcome(p *pool) outcome {
 	change := standaloneChange{new: p.new, old: p.old, observed: m.observedMachines(p.new), now: m.Now}
 	change.rolloutLogic, _ = rolloutLogicOf(p.Kind)
 	refusals, err := change.admit()
+	if m.isAdmitted(p.new) {
+		if err != nil && p.old != nil {
+			return unknown(acceptedRefusalNote(p.new))
+		}
+		if change.refusesOnlyTheUpdate(refusals) {
+			m.immutableEdits = append(m.immutableEdits, p.new)
+		}
+		refusals, err = nil, nil
+	}
 	switch {
 	case err != nil:
 		return refused([]engine.Refusal{{Message: err.Error()}})

@@ -68,10 +68,15 @@ func (m *assessment) uneditedTopology(cluster *model.Object) *topology {
 
 // isRefused reports whether the change is refused as a whole.
 func (t *topology) isRefused() bool {
-	if len(t.refusals)+len(t.after.refusals) > 0 || t.brokenPatch != nil || t.assessment.isClassRefused(classOf(t.new)) {
+	switch {
+	case t.assessment.isClassRefused(classOf(t.new)):
+		return true
+	case t.assessment.isAdmitted(t.new):
+		return false
+	case len(t.after.refusals) > 0 && !t.hasOnlyAdmittedClassInInput():
 		return true
 	}
-	return t.isRefusedByOtherRules()
+	return len(t.refusals) > 0 || t.brokenPatch != nil || t.isRefusedByOtherRules()
 }
 
 // isRefusedByOtherRules reports whether a rule outside this package, such as one about versions, refuses the Cluster.

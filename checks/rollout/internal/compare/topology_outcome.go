@@ -24,12 +24,22 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	}
 
 	after, isGenerated := t.after.generatedPool(p.key)
+	var refusals []engine.Refusal
 	if isGenerated {
-		if refusals := p.admitGenerated(before, after); len(refusals) > 0 {
-			return refused(refusals)
-		}
+		refusals = p.admitGenerated(before, after)
 	}
+	switch {
+	case t.assessment.isAdmitted(t.new), len(t.after.refusals) > 0: // isRefused has excused the invalid variables.
+		return t.outcomeDespiteRefusal(p, t.generatedOutcome(p, before, after), refusals)
+	case len(refusals) > 0:
+		return refused(refusals)
+	}
+	return t.generatedOutcome(p, before, after)
+}
 
+// generatedOutcome is the outcome of a pool whose Cluster and generated objects the API server takes.
+func (t *topology) generatedOutcome(p *pool, before, after engine.Made) outcome {
+	_, existed := t.before.generatedPool(p.key)
 	failure, failed := t.generationFailure()
 	isNewTopology := !t.hadTopology()
 	switch {

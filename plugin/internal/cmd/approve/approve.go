@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -39,7 +40,7 @@ const maxReasonBytes = 1000
 func NewCommand(sh *cli.Shared) *cobra.Command {
 	o := &approveOptions{Shared: sh}
 	cmd := &cobra.Command{
-		Use:   "approve --base-ref REF --reason TEXT [POOL...]",
+		Use:   "approve --base-ref REF --reason TEXT [POOL...] [RULE...]",
 		Short: "Approve a change that replaces or deletes machines",
 		Long: `Approve a change that replaces or deletes machines, so that the change passes check
 --require-approval. approve writes an approval for each affected pool to a file. Commit the files
@@ -50,6 +51,10 @@ approve writes an approval for that edit too, because the edit might replace mac
 
 To approve only some pools, name them as the report of check does, for example md/shop-web or
 shop/shop-web. POOL can also be a glob, a Cluster, or the name of something that cannot be rendered.
+
+If you know that an error of check is mistaken, name its rule, for example admission/refused. approve
+then accepts this change's errors of that rule, and approves the rollouts that follow if the cluster
+takes the change. Without the name of a rule, approve accepts no error.
 
 When a preflight Job blocks a Flux or Argo CD sync, the Job's log contains an approve command that
 you can copy. That command names each pool as POOL@DIGEST, where DIGEST is a hash that identifies
@@ -67,6 +72,9 @@ pool or set a maintenance window with --not-before or --until.`,
 
   # approve one pool for a maintenance window
   kubectl rollout-pin approve --base-ref origin/main --reason "CHG-1042" --not-before 2030-03-02T22:00:00Z --until 4h shop/md-0
+
+  # revert an upgrade that never reached the cluster
+  kubectl rollout-pin approve --base-ref origin/main --reason "never synced" topology/version-downgrade
 
   # remove the approvals whose maintenance window has ended
   kubectl rollout-pin approve --remove-expired`,
@@ -86,7 +94,7 @@ pool or set a maintenance window with --not-before or --until.`,
 	fs := cmd.Flags()
 	o.flags = checkflags.New(sh, fs)
 	o.flags.Expose(o.flags.ComparisonFlagsExcept()...)
-	o.flags.Expose("gate-scale-down")
+	o.flags.Expose("gate-scale-down", "workload")
 	fs.StringVar(&o.reason, "reason", "", "why the machines may be replaced; this text is stored in the approval (required)")
 	fs.StringVar(&o.notBefore, "not-before", "", "start of the approval's maintenance window\n"+
 		"Give an RFC 3339 time, a date, or a duration from now such as 4h or 7d.")
@@ -180,6 +188,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 		o.warnOfSharedChart(run, store.dir)
 		o.warnIfNotDelivered(store.dir)
 	}
+	o.printFindings(run, plan)
 	return nil
 }
 
@@ -208,6 +217,9 @@ type gateRun struct {
 	managementClusters []*approval.Matcher
 	// applicationDirs has, by Application, the folder of approvals that its preflight delivers.
 	applicationDirs map[string]string
+	// predictions are the errors that can be accepted, and namedRules the arguments that name their rules.
+	predictions []evaluate.Prediction
+	namedRules  map[string]bool
 }
 
 // runGate runs `check`. If the arguments need no change, it only reads the existing approvals.
@@ -232,11 +244,18 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 		return &gateRun{Request: req, ledger: approvals.Ledger}, err
 	}
 
+	// Only the findings tell a rule from a pool, since machinepool/size could be either.
+	namedRules := map[string]bool{}
+	req.Approves = func(rule string) bool {
+		namedRules[rule] = slices.Contains(o.pools, rule)
+		return namedRules[rule]
+	}
 	result, err := checkrun.Run(ctx, req)
 	if err != nil {
 		return nil, err
 	}
 	run := &gateRun{Request: req, ledger: result.Ledger, report: result.Report, managementClusters: result.Evaluation.Gate.Targets}
+	run.predictions, run.namedRules = evaluate.Predictions(result.Evaluation), namedRules
 	run.applicationDirs = applicationDirs(run, result.Change)
 	return run, nil
 }

@@ -11,8 +11,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -39,15 +41,16 @@ func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
 func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	neededByCluster := lists.Map(run.managementClusters, neededApprovals)
 	allNeeded := slices.Concat(neededByCluster...)
-	selectors := selectorsOf(o.pools, allNeeded)
+	poolNames := lists.Filter(o.pools, func(arg string) bool { return !run.namedRules[arg] })
+	selectors := selectorsOf(poolNames, allNeeded)
 
-	var plan approvalPlan
+	plan := o.planPredictions(run)
 	for i, management := range run.managementClusters {
 		desired := management.Change.New
 		namespaces := namespacesInUse(desired)
 		for _, needed := range neededByCluster[i] {
 			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
-			if len(o.pools) > 0 && !isNamed {
+			if len(poolNames) > 0 && !isNamed {
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
@@ -69,11 +72,8 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 		}
 	}
 
-	if err := requireMatches(selectors, allNeeded); err != nil {
+	if err := requireMatches(selectors, allNeeded, run.predictions); err != nil {
 		return plan, err
-	}
-	if slices.ContainsFunc(run.report.Findings(), failsDespiteApproval) {
-		fmt.Fprintln(o.ErrOut, "The change has errors that an approval does not resolve. Run check to see them.")
 	}
 	return plan, nil
 }
@@ -138,9 +138,12 @@ func namespacesInUse(objects *model.Snapshot) map[string]bool {
 }
 
 // requireMatches fails if an argument selects nothing, as after a typo.
-func requireMatches(selectors []selector, needed []neededApproval) error {
+func requireMatches(selectors []selector, needed []neededApproval, predictions []evaluate.Prediction) error {
 	for _, by := range selectors {
 		if !slices.ContainsFunc(needed, by.selects) {
+			if rule, isRule := catalog.Lookup(by.text); isRule {
+				return unusedRuleError(rule, predictions)
+			}
 			ids := lists.Map(needed, func(n neededApproval) string { return n.ID })
 			return fmt.Errorf("%q names nothing that this change rolls; the change needs approval for: %s", by.text, cmp.Or(lists.JoinAtMost(ids, cli.DefaultLimit), "nothing"))
 		}
@@ -164,6 +167,9 @@ func (o *approveOptions) recordsFromDigests() ([]approvalRecord, error) {
 		}
 		parts := strings.Split(subject, "/")
 		namespace, owner := parts[1], parts[2] // The kind comes first.
+		if name, isPrediction := approval.ObjectOfPrediction(subject); isPrediction {
+			e.Action, owner = approval.Accept, name
+		}
 		const unknownManagementCluster = ""
 		records = append(records, approvalRecord{Entry: e, namespace: namespace, configMapName: approval.ManifestName(unknownManagementCluster, namespace, owner)})
 	}

@@ -2,6 +2,7 @@ package approve
 
 import (
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -31,15 +32,19 @@ func (o *approveOptions) print(plan approvalPlan, dropped []approval.Entry, edit
 }
 
 func (o *approveOptions) printList(heading string, lines []string) {
+	o.writeList(o.Out, heading, lines)
+}
+
+func (o *approveOptions) writeList(w io.Writer, heading string, lines []string) {
 	if len(lines) == 0 {
 		return
 	}
 	if more := len(lines) - maxListedLines; more > 1 && !o.dryRun {
 		lines = append(lines[:maxListedLines], fmt.Sprintf("and %d more", more))
 	}
-	fmt.Fprintln(o.Out, heading)
+	fmt.Fprintln(w, heading)
 	for _, line := range lines {
-		fmt.Fprintln(o.Out, "  "+report.Clean(line))
+		fmt.Fprintln(w, "  "+report.Clean(line))
 	}
 }
 

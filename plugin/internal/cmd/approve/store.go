@@ -62,6 +62,9 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approval
 		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, run.Policy.OnlyApprovalsDir())
 	}
 	s.needsApproval = neededSubjects(run.managementClusters)
+	for _, p := range run.predictions {
+		s.needsApproval[subjectInTarget{p.Subject().ID, p.Subject().Target}] = true
+	}
 
 	inDir, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // An invalid pattern matches nothing.
 	for _, name := range slices.Concat(run.ledger.Files(), inDir, extraFiles) {

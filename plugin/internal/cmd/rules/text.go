@@ -84,5 +84,18 @@ func howToAccept(m model.Meta) string {
 	case "input", "output", "pool", "module":
 		return "To suppress a finding, write the comment `# rollout-pin:ignore " + m.ID + " REASON` above the reported line." + orInSettings
 	}
-	return "To suppress a finding, annotate the reported object with `" + suppress.IgnoreAnnotation + strings.Replace(m.ID, "/", ".", 1) + ": REASON`." + orInSettings
+	return howToApprove(m) + "To suppress a finding, annotate the reported object with `" + suppress.IgnoreAnnotation + strings.Replace(m.ID, "/", ".", 1) + ": REASON`." + orInSettings
+}
+
+// howToApprove says what the errors of a rule assume, or returns "" if they are final.
+func howToApprove(m model.Meta) string {
+	advice := " If you know that it is mistaken, run `kubectl rollout-pin approve --base-ref REF --reason TEXT " + m.ID + "`. "
+	switch m.Assumes {
+	case model.AssumesState:
+		return "An error of this rule assumes that the input and the base show the cluster's state." + advice + "A preflight still judges the live objects.\n\n"
+	case model.AssumesTables:
+		return "An error of this rule assumes that the plugin's schemas and tables are current." + advice + "A preflight honours that approval.\n\n"
+	default:
+		return ""
+	}
 }

@@ -22,6 +22,8 @@ const (
 	ScaleDown Action = "scale-down"
 	// Apply allows whatever a unit (such as a HelmRelease) that could not be rendered does.
 	Apply Action = "apply"
+	// Accept says that a predicted error is mistaken. It allows no rollout.
+	Accept Action = "accept"
 )
 
 // Entry is the approval of one pool or unit, as it is stored in the repository.

@@ -27,7 +27,7 @@ var missingTemplate = model.Meta{
 	Why: "The API server does not check that a referenced template exists, so it accepts the change. Running machines stay, but without the template the pool cannot roll, scale up or replace an unhealthy machine. " +
 		"If the checked manifests contain none of the templates that an object refers to, the rule assumes that you apply the templates separately, and does not report a new reference. " +
 		"However, a gate that compares git revisions fails if the repository had the template that the reference named before. " +
-		"To move templates to another repository, first merge a suppression of this rule for the objects that refer to them.",
+		"To move templates to another repository, approve the error by the name of this rule.",
 	Fix:    "Correct the reference, or add the template. Delete a template only when no object refers to it any more.",
 	Source: "the MachineDeployment, control plane and ClusterClass controllers of Cluster API",
 	Fails:  templateRefExample("prod-02"),
@@ -89,9 +89,7 @@ func MissingTemplate(u Unresolved) model.Finding {
 func (u Unresolved) adviceForMove() *model.Fix {
 	switch u.Absence {
 	case NotInRepository:
-		return &model.Fix{Description: "correct the name, or add the " + u.Part.Kind + " to git and to its kustomization.yaml, if there is one. " +
-			"If you now apply it from another repository, first merge a change that only gives " + u.From.Kind + " " + u.From.Name +
-			" the annotation rollout-pin.dev/ignore.rollout.missing-template with your reason, and remove the annotation after the move"}
+		return &model.Fix{Description: "correct the name, or add the " + u.Part.Kind + " to git and to its kustomization.yaml, if there is one, unless you now apply it from another repository"}
 	case Pruned:
 		return &model.Fix{Description: "correct the reference, or restore the " + u.Part.Kind + ". " +
 			"To move it to another repository, first switch off pruning for it, and remove its manifest only after that commit has synced"}

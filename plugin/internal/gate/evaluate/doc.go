@@ -6,7 +6,8 @@
 //	findGaps       lists the gaps, the parts that could not be rendered (gaps.go)
 //	prepare        gives both sides of a management cluster as its API server stores them (input.go)
 //	evaluateManagementCluster
-//	               gives each of its pools a verdict (management_cluster.go)
+//	               gives each of its pools a verdict (management_cluster.go), which relies on no
+//	               refusal that the user has accepted (acceptance.go)
 //	accountFor...  give each changed object, unit and file a disposition (objects.go, units.go, files.go)
 //	gatekeeper     checks verdicts and dispositions against the user's limits and approvals (gate.go)
 //

@@ -14,7 +14,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if !in.Active() { // The user has set no limit.
 		return gatedVerdicts{Verdicts: v}, nil
 	}
-	if err := g.loadApprovals(in); err != nil {
+	if err := g.approvals.load(in); err != nil {
 		return gatedVerdicts{}, err
 	}
 	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
@@ -68,14 +68,14 @@ func onlyMaxMachinesApplies(in *gate.Input, r rollout.Rollout) bool {
 	return r.Rolls != rollout.Unknown && r.Machines != nil
 }
 
-// loadApprovals adds the approval objects among the manifests to the ledger, in which the matcher searches.
-func (g *gatekeeper) loadApprovals(in *gate.Input) error {
-	ledger := g.approvals.Ledger
+// load adds the approval objects among the manifests to the ledger, in which the matcher searches.
+func (a Approvals) load(in *gate.Input) error {
+	ledger := a.Ledger
 	if in.Base != nil {
 		// An approval that the base already has was given for an earlier change, and is used up.
 		ledger.AddBase(in.Base.Every(approval.Kind))
 	}
-	if ignoresApprovalsInInput := g.approvals.OnlyLedger; ignoresApprovalsInInput {
+	if ignoresApprovalsInInput := a.OnlyLedger; ignoresApprovalsInInput {
 		return nil
 	}
 	return ledger.Add(in.New.Every(approval.Kind))

@@ -57,6 +57,13 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	skipped := skippedEdits(mgmtResults, options.MachineKinds) // those that Flux or Argo CD is told not to apply
 	changes := sortChanges(slices.Concat(objects, skipped, units, files))
 
+	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
+	var predictions []Prediction
+	for _, evaluated := range mgmtResults {
+		findings := withPlaceholderRemedies(evaluated.Findings, change)
+		predictions = append(predictions, evaluated.acceptor.settle(pointersTo(findings))...)
+	}
+
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
 	missing := slices.Concat(options.MissingEvidence, blockingReadFailures(first.Desired, first.Base, options.MachineKinds))
@@ -71,11 +78,13 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Changes:            changes,
 		Gaps:               gaps,
 		MissingEvidence:    rules.NotEvaluated(missing),
+		predictions:        predictions,
 		Files:              counts,
 		refusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,
 	}
 	for _, evaluated := range mgmtResults {
+		result.acceptors = append(result.acceptors, evaluated.acceptor)
 		result.Notes = append(result.Notes, evaluated.remarks.Notes...)
 		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
@@ -84,7 +93,11 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Findings = withTemplateRemedies(result.Findings, change)
-	result.Findings = withPlaceholderRemedies(result.Findings, change)
+	for _, p := range predictions {
+		if !p.Approval.Opens.IsZero() {
+			result.Gate.Windows = append(result.Gate.Windows, p.Approval.Opens)
+		}
+	}
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
 	result.Merge(model.Result{NotEvaluated: result.MissingEvidence})

@@ -30,6 +30,7 @@ type gatekeeper struct {
 	approvals Approvals
 	now       time.Time
 	digests   *unitDigests
+	suppress  func([]*model.Finding)
 	// baseUnknown is true if the user gave no base, which only the KRM function allows.
 	baseUnknown bool
 	// unaccounted are the changes with an unknown effect, which need an approval.
@@ -49,6 +50,7 @@ func newGatekeeper(change *pipeline.Change, changes []Change, digests *unitDiges
 		approvals:       options.Approvals,
 		now:             options.Now,
 		digests:         digests,
+		suppress:        options.Acceptance.Suppress,
 		baseUnknown:     options.BaseUnknown,
 		neededByRequest: map[approvalRequest]*neededApproval{},
 		applicationSets: sync.OnceValue(func() map[string]*render.Unit { return findApplicationSets(change) }),
@@ -132,6 +134,7 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 		}
 	}
 	total.Rollouts = withScaleDownsAsDeletions(joined.allPools(total.New, total.Base))
+	total.Suppress = g.suppress
 	return gate.Evaluate(total)
 }
 
@@ -148,6 +151,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 		Removed:    plan.Deleted(),
 		Rollouts:   withScaleDownsAsDeletions(evaluated.allPools(mgmt.Desired, mgmt.Base)),
 		Units:      unaccounted,
+		Suppress:   evaluated.acceptor.markSuppressed,
 		UnitDigest: func(key string) string { return g.digests.digestOf(plan.Folder, key) },
 		Unseen:     slices.Concat(unreadable, evaluated.missing.blocking),
 	}

@@ -60,14 +60,17 @@ func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options 
 	missing.notes = append(missing.notes, assumed.NotEvaluated...)
 
 	admission := rules.Admission{Rejected: stored.Rejected, Warnings: stored.Result, CRDs: stored.GivenCRDs, IsFalseRefusal: opened.IsFalseRefusal}
-	return mgmtInput{mgmt: mgmt, admission: admission, missing: missing}, nil
+	return mgmtInput{mgmt: mgmt, admission: admission, rejectedBy: stored.RejectedBy, missing: missing}, nil
 }
 
 // mgmtInput is one management cluster before and after the change, ready for the rules.
 type mgmtInput struct {
-	mgmt      management.Cluster
-	admission rules.Admission
-	missing   missingInput
+	mgmt       management.Cluster
+	admission  rules.Admission
+	rejectedBy map[model.Reference]apiserver.Validator
+	// accepted is empty until the findings of the rules are known.
+	accepted acceptedRefusals
+	missing  missingInput
 	// partialSyncs are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
 	partialSyncs []partialSyncVerdict
 }

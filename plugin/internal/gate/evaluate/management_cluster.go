@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -23,6 +24,11 @@ type mgmtResult struct {
 	missing     missingInput
 	remarks     delivered.Remarks
 	controllers advisory.Assessment
+	// refusedPools are the definitions of the pools that the rules call refused, before any later stage.
+	refusedPools map[model.Reference]bool
+	// admitted are the objects whose refusals are all accepted.
+	admitted map[model.Reference]bool
+	acceptor *acceptor
 
 	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
@@ -30,7 +36,26 @@ type mgmtResult struct {
 }
 
 // evaluateManagementCluster gives every pool of one management cluster its final verdict: whether it rolls.
+//
+// No verdict may rely on a refusal that the user has accepted, so the pools are then judged again. That can
+// bring the next refusal to light: once a ClusterClass is admitted, what it generates may be refused.
 func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrendered references.Unrendered, kapp *kapp, options Options) mgmtResult {
+	acceptor := newAcceptor(in, options)
+	for {
+		result := judgePools(in, withoutOutput, unrendered, kapp, options)
+		result.Findings = in.accepted.restoreFindings(result.Findings)
+
+		admitted := acceptor.newlyAdmitted(result, in.accepted)
+		if len(admitted) == 0 {
+			result.admitted, result.acceptor = in.accepted.objects, acceptor
+			return result
+		}
+		in.accepted = in.accepted.with(admitted, result)
+	}
+}
+
+// judgePools runs the rules, and then the stages that amend their verdicts.
+func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrendered references.Unrendered, kapp *kapp, options Options) mgmtResult {
 	mgmt := in.mgmt
 	sizes := size.NewReader(mgmt)
 	locator := locate.New(mgmt)
@@ -41,11 +66,13 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 		Mgmt:      mgmt,
 		Config:    options.rulesConfig(),
 		Admission: in.admission,
+		Admitted:  in.accepted.objects,
 		Deleted:   slices.Concat(withoutMovedIntoWrappers(mgmt.SyncPlan.RemovedTemplates, templates), delivered.DeletedRequirements(mgmt.SyncPlan, withoutOutput)),
 		Renamed:   kapp.isRenamed,
 		Resize:    sizes.Resize,
 	})
 	markAmbiguous(ruleResult.Ambiguous)
+	refusedPools := definitionsOfRefusedPools(ruleResult.Pools)
 
 	// Point each changed field in Helm output at the edited value. The causes that later stages add are not templated.
 	for _, p := range ruleResult.Pools {
@@ -61,7 +88,7 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 		Mgmt:          mgmt,
 		Pools:         ruleResult.Pools,
 		RuleResult:    ruleResult.Result,
-		Refused:       refusedObjects(ruleResult.Findings),
+		Refused:       union(refusedObjects(ruleResult.Findings), in.accepted.mayStillFail),
 		WithoutOutput: withoutOutput,
 	})
 	result := amended.RuleResult
@@ -99,13 +126,14 @@ func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithou
 	verdicts := toVerdicts(mgmt, ruleResult.Clusters, pools, result)
 	verdicts.Merge(in.missing.report)
 	return mgmtResult{
-		Verdicts:    verdicts,
-		mgmt:        mgmt,
-		missing:     in.missing,
-		remarks:     amended.Remarks,
-		controllers: upgraded.assessment,
-		templates:   templates,
-		locator:     locator,
+		Verdicts:     verdicts,
+		mgmt:         mgmt,
+		missing:      in.missing,
+		remarks:      amended.Remarks,
+		controllers:  upgraded.assessment,
+		refusedPools: refusedPools,
+		templates:    templates,
+		locator:      locator,
 	}
 }
 

@@ -43,7 +43,7 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 	for i, evaluated := range mgmtResults {
 		refused := refusedObjects(evaluated.Findings)
 		for _, c := range changed[i] {
-			c.refused = refused[c.object().Reference()]
+			c.refused = refused[c.object().Reference()] && !evaluated.admitted[c.object().Reference()]
 			examiner.fillInFacts(c, evaluated)
 
 			entry := reporter.toChange(c, evaluated)

@@ -13,9 +13,10 @@ import (
 
 // Options say how a change is evaluated.
 type Options struct {
-	Settings  topology.Settings
-	Limits    gate.Limits
-	Approvals Approvals
+	Settings   topology.Settings
+	Limits     gate.Limits
+	Approvals  Approvals
+	Acceptance Acceptance
 	// GateScaleDown makes the limits apply to the changes that get the warning rollout/scale-down.
 	GateScaleDown bool
 	// Groups limits the groups of rules that run; empty means all.

@@ -26,6 +26,8 @@ type Result struct {
 
 	schemaNotes  []string
 	refusedReads []model.Problem
+	predictions  []Prediction
+	acceptors    []*acceptor
 }
 
 // AddSchemaNotes adds notes about objects that could not be validated for lack of a schema. It is no

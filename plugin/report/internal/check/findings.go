@@ -22,8 +22,11 @@ func groupByRule(findings []*model.Finding) []RuleGroup {
 		rule       string
 		severity   model.Severity
 		suppressed bool
+		approved   bool
 	}
-	groups := lists.GroupBy(RuleGroup(findings), func(f *model.Finding) key { return key{f.Rule, f.Severity, f.Suppressed != nil} })
+	groups := lists.GroupBy(RuleGroup(findings), func(f *model.Finding) key {
+		return key{f.Rule, f.Severity, f.Suppressed != nil, model.IsSuppressedBy(f, model.ByApproval)}
+	})
 	slices.SortStableFunc(groups, func(a, b RuleGroup) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
 	return groups
 }

@@ -1,6 +1,8 @@
 package check
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -31,7 +33,7 @@ func writeBriefFindings(p *display.Page, d *Check) {
 	suppressed := 0
 	for _, g := range RuleGroups(d) {
 		switch {
-		case g[0].Suppressed != nil:
+		case document.IsHidden(g[0]):
 			suppressed += len(g)
 		case len(g) == 1, len(g) <= shownExamples && !g.repeatsListedRollouts():
 			for _, f := range g {
@@ -65,9 +67,17 @@ func writeRuleGroup(p *display.Page, g RuleGroup) {
 	if more := len(g) - len(shown); more > 0 {
 		p.Line("  - and " + display.Thousands(more) + " more (--limit 0 lists all)")
 	}
+	if approval := g[0].Suppressed; approval != nil {
+		p.Labelled("suppressed", document.SuppressedText(approval))
+		return
+	}
 	fixLimit := min(p.Limit, 1) // --limit 0 stays unlimited
 	for _, fix := range display.FirstFew(distinctAdvice(shown), fixLimit) {
-		p.Labelled("fix", fix)
+		if i := slices.IndexFunc(shown, func(f *model.Finding) bool { return f.Fix != nil && f.Fix.Description == fix }); i >= 0 {
+			document.WriteFix(p, shown[i].Fix)
+		} else {
+			p.Labelled("fix", fix) // This counts the omitted advice.
+		}
 	}
 }
 

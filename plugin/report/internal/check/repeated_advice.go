@@ -93,6 +93,9 @@ func (d *Check) withoutRepeatedSteps(findings []*model.Finding) []*model.Finding
 		}
 		same := *f
 		same.Fix = &model.Fix{Description: "take the steps under \"what to do instead\" above"}
+		if remarks := slices.IndexFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyCaveat }); remarks >= 0 {
+			same.Fix = model.AppendRemedies(same.Fix, f.Fix.Remedies[remarks:]...)
+		}
 		short[i] = &same
 	}
 	return short

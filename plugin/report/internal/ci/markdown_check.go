@@ -92,7 +92,7 @@ func (m *markdown) findingTables(d *check.Check) findingTables {
 	var tables findingTables
 	for _, g := range check.RuleGroups(d) {
 		switch rows := m.findingRows(g); {
-		case g[0].Suppressed != nil:
+		case document.IsHidden(g[0]):
 			tables.suppressed = append(tables.suppressed, rows...)
 		case g[0].Severity == model.Info:
 			tables.infos = append(tables.infos, rows...)
@@ -125,7 +125,8 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 			what += "<br>**Suppressed** " + escapeAndClip(document.SuppressedText(f.Suppressed))
 		} else if f.Fix != nil && f.Fix.Description != lastFix {
 			lastFix = f.Fix.Description
-			what += "<br>**Fix:** " + escapeAndClip(f.Fix.Description)
+			prose, command := model.CutCommand(f.Fix)
+			what += "<br>**Fix:** " + escapeAndClip(prose) + commandInCell(command)
 		}
 		rows[i] = tableRow(markdownSeverity(f.Severity), m.ruleLink(f.Rule), where, what)
 	}

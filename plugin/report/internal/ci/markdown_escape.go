@@ -49,6 +49,14 @@ var autolink = regexp.MustCompile(`[\w./:@#%?=+-]*(?:@\w|#\d|://|(?i:www\.|gh-\d
 // separate word, and have no character that could end a table cell or begin a tag.
 var quotedCode = regexp.MustCompile("(?:^|[ (])(`[\\w ./:=,{}'-]+`)[.,:;)]?(?: |$)")
 
+// commandInCell returns a whole command line for the end of a table cell, or "" for none.
+func commandInCell(command string) string {
+	if command == "" {
+		return ""
+	}
+	return "<br><code>" + markdownEscapes.Replace(display.Clean(command)) + "</code>"
+}
+
 func markdownLines(lines []string) string {
 	return strings.Join(lists.Map(lines, escapeMarkdown), "<br>")
 }

@@ -54,15 +54,25 @@ func joinedEntry(same []*model.Finding) Entry {
 		e.Message += e.Places.othersSuffix()
 	}
 	if first.Fix != nil {
-		e.Fix = &model.Fix{Description: first.Fix.Description}
+		e.Fix = &model.Fix{Description: first.Fix.Description, Remedies: first.Fix.Remedies}
 		if slices.ContainsFunc(same, func(f *model.Finding) bool { return f.Fix.Description != first.Fix.Description }) {
-			e.Fix.Description += likewiseSuffix
+			e.Fix = likewiseForOthers(e.Fix)
 		}
 	}
 	return e
 }
 
 const likewiseSuffix = " (likewise for the others)"
+
+// likewiseForOthers adds likewiseSuffix to advice, but not to the command at its end.
+func likewiseForOthers(fix *model.Fix) *model.Fix {
+	if _, command := model.CutCommand(fix); command == "" {
+		return &model.Fix{Description: fix.Description + likewiseSuffix}
+	}
+	remedies := slices.Clone(fix.Remedies)
+	remedies[0].Text += likewiseSuffix
+	return model.NewFix(remedies...)
+}
 
 // othersSuffix is appended to a text that names only the first place.
 func (p Places) othersSuffix() string {

@@ -19,7 +19,7 @@ func GroupsText(groups [][]*model.Finding, notEvaluated []model.NotEvaluated, st
 	p := &display.Page{Style: style}
 	suppressed := 0
 	for _, same := range groups {
-		if same[0].Suppressed != nil && !style.Wide {
+		if IsHidden(same[0]) && !style.Wide {
 			suppressed += len(same)
 			continue
 		}
@@ -66,14 +66,29 @@ func WriteFinding(p *display.Page, e Entry) {
 		p.Labelled("see", RelatedText(r))
 	}
 
-	if f.Fix != nil {
-		p.Labelled("fix", f.Fix.Description)
+	if f.Fix != nil && !model.IsSuppressedBy(f, model.ByApproval) {
+		WriteFix(p, f.Fix)
 	}
 	if f.Suppressed != nil {
 		p.Labelled("suppressed", SuppressedText(f.Suppressed))
 	}
 	for _, text := range e.Places.Named(p.Limit) {
 		p.Line(p.Wrap(text, "  - ", "    "))
+	}
+}
+
+// IsHidden reports whether only -o wide shows a finding. An approved error comes with the change, so its
+// reviewers must see it.
+func IsHidden(f *model.Finding) bool {
+	return f.Suppressed != nil && !model.IsSuppressedBy(f, model.ByApproval)
+}
+
+// WriteFix writes advice. A command at its end gets a line of its own, which is never wrapped.
+func WriteFix(p *display.Page, fix *model.Fix) {
+	prose, command := model.CutCommand(fix)
+	p.Labelled("fix", prose)
+	if command != "" {
+		p.Line("    " + display.Clean(command))
 	}
 }
 

@@ -30,6 +30,7 @@ func runGroups(in Input) groupResults {
 
 	if in.Groups.Has("topology") {
 		out.clusters, found = evaluateTopologies(mgmt, in.Config, in.Admission.CRDs)
+		liftRefusals(out.clusters, in.Admitted)
 		out.Merge(found)
 		out.rollouts, found = evaluateRollouts(in, out.clusters)
 		out.Merge(found)
@@ -39,7 +40,7 @@ func runGroups(in Input) groupResults {
 		out.Merge(mgmt.OnlyReported(found, mgmt.Desired))
 	}
 	if in.Groups.Has("nodepool") {
-		out.nodePools, found = evaluateNodePools(mgmt, in.Admission.Rejected, in.Now)
+		out.nodePools, found = evaluateNodePools(in)
 		out.Merge(found)
 		out.Merge(checkNodePoolManifests(mgmt, in.Now))
 	}
@@ -78,6 +79,15 @@ func evaluateTopologies(mgmt management.Cluster, config Config, crds []*model.Ob
 	return clusters, found
 }
 
+// liftRefusals lets the upgrade plans of the admitted Clusters count.
+func liftRefusals(clusters []upgrade.Judged, admitted map[model.Reference]bool) {
+	for i := range clusters {
+		if c := &clusters[i]; c.Refused && admitted[c.New.Reference()] {
+			c.Refused, c.Stuck, c.NextEdits = false, "", nil
+		}
+	}
+}
+
 // withCRDs adds the CRDs that a snapshot lacks. The CRD of Clusters shows whether pools can pin their own version.
 func withCRDs(state *model.Snapshot, crds []*model.Object) *model.Snapshot {
 	missing := lists.Filter(crds, func(o *model.Object) bool { return management.Find(o.Reference(), state) == nil })
@@ -103,6 +113,7 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Base:     mgmt.Base,
 		Whole:    mgmt.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
+		Admitted: in.Admitted,
 		Removed:  lists.Filter(mgmt.SyncPlan.RemovedPools, mgmt.ShouldReport),
 		Gone:     in.Deleted,
 		Now:      in.Now,

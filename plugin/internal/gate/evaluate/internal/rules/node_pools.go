@@ -13,11 +13,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// evaluateNodePools decides for each selected NodePool of HyperShift whether it rolls. rejected are the
-// refusals of the API server.
-func evaluateNodePools(mgmt management.Cluster, rejected []model.Finding, now time.Time) ([]predict.Change, model.Result) {
+// evaluateNodePools decides for each selected NodePool of HyperShift whether it rolls.
+func evaluateNodePools(in Input) ([]predict.Change, model.Result) {
+	mgmt := in.Mgmt
 	all, found := predict.Evaluate(&predict.Input{
-		New: mgmt.Desired, Base: mgmt.Base, Whole: mgmt.BaseIsComplete, Rejected: rejected, Parameters: nodepool.Parameters{Now: now},
+		New: mgmt.Desired, Base: mgmt.Base, Whole: mgmt.BaseIsComplete, Parameters: nodepool.Parameters{Now: in.Now},
+		Rejected: in.Admission.Rejected, Admitted: in.Admitted,
 	})
 
 	var reported []predict.Change

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -50,6 +51,9 @@ type Input struct {
 	Mgmt management.Cluster
 	Config
 	Admission Admission
+	// Admitted are the objects whose refusals the user has accepted as mistaken. Their pools are judged as
+	// if the cluster took the edit.
+	Admitted map[model.Reference]bool
 	// Deleted are the classes, templates, Secrets, hosts and IP pools that the change deletes.
 	Deleted []*model.Object
 	// Renamed reports whether the delivery tool creates an object of the base under a new name.
@@ -87,13 +91,21 @@ func Run(in Input) Output {
 	result.Findings = downgradeUncertainSecrets(mgmt, findings)
 
 	// Combine each Cluster's upgrade plan with its template changes, so that a pool has one verdict.
-	rollouts := verdict.Decide(groups.clusters, groups.rollouts, result.Findings)
+	rollouts := verdict.Decide(groups.clusters, groups.rollouts, in.withoutAdmitted(result.Findings))
 	rollout.Extend(rollouts, in.Settings.Gates, mgmt.Desired, mgmt.Base)
 	pools := verdict.Join(rollouts, groups.nodePools, mgmt.Desired, mgmt.Base)
 	if in.BaseUnknown {
 		markUnknown(pools)
 	}
 	return Output{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
+}
+
+// withoutAdmitted returns the findings that can refuse their object.
+func (in Input) withoutAdmitted(findings []model.Finding) []model.Finding {
+	if len(in.Admitted) == 0 {
+		return findings
+	}
+	return lists.Filter(findings, func(f model.Finding) bool { return f.Object == nil || !in.Admitted[f.Object.Reference()] })
 }
 
 // markUnknown makes the verdicts unknown of pools that look new only because there is no base.
