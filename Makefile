@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-compile test-unit test-integration test-race test-argocd twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo test test-compile test-unit test-integration test-race test-argocd laws twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -68,6 +68,10 @@ test-race:
 # The PreSync hook against a real Argo CD.
 test-argocd:
 	@hack/gitops/argocd.sh
+
+# Reverts, exceptions and split commits, derived from every case that compares two revisions.
+laws:
+	go test ./plugin/e2e/cases -run '^TestLaw' -timeout 120m -args -seed $(SEED) -law-cases 0
 
 # Clusters that are like others get the answer that each gets alone, from any seed:
 #   make twins SEED=4711 FLEETS=5000

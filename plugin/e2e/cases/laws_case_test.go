@@ -1,0 +1,238 @@
+package cases
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+)
+
+// This file runs the gate on the pull requests that the laws derive from a case.
+
+var lawSample = flag.Int("law-cases", 8, "how many cases each law of the gate draws; 0 takes all")
+
+const lawSettings = ".rollout-pin.yaml"
+
+// lawCase is a case that compares two revisions.
+type lawCase struct {
+	t             *testing.T
+	name          string
+	before, after revisionFiles
+	// inputFlags tell the plugin what to read. The laws set the gate's own flags.
+	inputFlags []string
+	trials     *atomic.Int64
+}
+
+// testLaw checks a law on a seeded sample, and on the named cases, which are known to need the law.
+func testLaw(t *testing.T, law func(lawCase), named ...string) {
+	all := casetest.Select(t, 200, func(c casetest.Case) bool { return c.Git && baseRefArgs(c) != nil })
+	slices.SortFunc(all, func(a, b casetest.Case) int { return cmp.Compare(seededRank(a.Name), seededRank(b.Name)) })
+	for _, name := range named {
+		require.True(t, slices.ContainsFunc(all, func(c casetest.Case) bool { return c.Name == name }), "no case %s", name)
+	}
+
+	var total atomic.Int64
+	t.Cleanup(func() { t.Logf("%d trials", total.Load()) })
+	for i, found := range all {
+		isNamed := slices.Contains(named, found.Name)
+		if *lawSample > 0 && i >= *lawSample && !isNamed {
+			continue
+		}
+		t.Run(found.Name, func(t *testing.T) {
+			t.Parallel()
+			c := readLawCase(t, found)
+			law(c)
+			total.Add(c.trials.Load())
+			if isNamed {
+				assert.Positive(t, c.trials.Load(), "the law no longer applies to this case")
+			}
+		})
+	}
+}
+
+// seededRank orders names at random. Unlike a shuffle, it keeps the sample when a case is added.
+func seededRank(name string) string {
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, *seed, name)))
+}
+
+// baseRefArgs returns the first command line that checks the work tree against a revision, or nil.
+func baseRefArgs(c casetest.Case) []string {
+	for _, r := range c.Runs {
+		if slices.Contains(r.Args, "--base-ref") && r.Args[0] == "check" && r.Stdin == "" {
+			return r.Args
+		}
+	}
+	return nil
+}
+
+func readLawCase(t *testing.T, found casetest.Case) lawCase {
+	c := lawCase{
+		t: t, name: found.Name, trials: new(atomic.Int64),
+		before: readFiles(t, filepath.Join(found.Dir, "before")),
+		after:  readFiles(t, filepath.Join(found.Dir, "after")),
+	}
+	definition, err := load(found.Dir)
+	require.NoError(t, err)
+	if len(definition.Symlinks) > 0 {
+		t.Skip("the derived revisions have no symbolic links")
+	}
+	for name := range c.before.with(c.after) {
+		if strings.Contains(name, ".rollout-pin.") && strings.Contains(c.before[name]+c.after[name], "fetch") {
+			t.Skip("a derived revision could turn on downloads")
+		}
+	}
+
+	args := baseRefArgs(found)
+	for i, arg := range args {
+		switch arg {
+		case "-f", "-k", "--source", "--unrelated", "--ignore", "--set", "--crds", "--lookup", "--now":
+			c.inputFlags = append(c.inputFlags, arg, args[i+1])
+		}
+	}
+	return c
+}
+
+// expect counts one trial of a law.
+func (c lawCase) expect(holds bool, format string, args ...any) {
+	c.t.Helper()
+	c.trials.Add(1)
+	if !holds {
+		c.t.Errorf(format, args...)
+	}
+}
+
+// commandResult is the answer of a command, and the work tree that it left.
+type commandResult struct {
+	answer
+	files revisionFiles
+}
+
+// commandResults saves time, because the laws ask many of the same questions.
+var commandResults sync.Map
+
+// run runs a command in a new repository, in which base is committed and head is the work tree.
+func (c lawCase) run(base, head revisionFiles, args ...string) commandResult {
+	args = slices.Concat(args, []string{"--base-ref", "HEAD"}, c.inputFlags)
+	key := sha256.Sum256(fmt.Appendf(nil, "%q %q %q", args, base, head))
+	if known, ok := commandResults.Load(key); ok {
+		return known.(commandResult)
+	}
+
+	// A derived revision can be empty, which git would not commit.
+	const keep = ".gitkeep"
+	dir := commitAndEdit(c.t, base.with(revisionFiles{keep: ""}), head.with(revisionFiles{keep: ""}))
+	a, err := pool.run(request{dir, args, nil})
+	require.NoError(c.t, err)
+	require.NoError(c.t, os.RemoveAll(filepath.Join(dir, ".git")))
+
+	result := commandResult{a, readFiles(c.t, dir)}
+	delete(result.files, keep)
+	commandResults.Store(key, result)
+	return result
+}
+
+// finalRules are about the team's own limits or the text of its files, so no approval lifts their errors.
+// The list is independent of the rules' declarations, so that a wrong declaration breaks a law.
+var finalRules = regexp.MustCompile(`^(config/|render/|rollout/(too-many|defined-twice|gate-weakened)|pin/max-minor-skew)`)
+
+// gateAnswer is what check says about a pull request.
+type gateAnswer struct {
+	answer
+	// These are the ids of the rules that report an error.
+	errors, predictions []string
+	// These are pools and other subjects, as "Kind/name".
+	unapproved, replaced, deleted []string
+}
+
+func (a gateAnswer) passes() bool { return a.Code == 0 }
+
+func (a gateAnswer) isFinal() bool {
+	return a.Code > 1 || slices.ContainsFunc(a.errors, finalRules.MatchString)
+}
+
+func (a gateAnswer) blocksReplacement() bool {
+	return slices.ContainsFunc(a.replaced, func(name string) bool { return slices.Contains(a.unapproved, name) })
+}
+
+func (a gateAnswer) mentions(text string) bool { return bytes.Contains(a.Stdout, []byte(text)) }
+
+func (c lawCase) check(base, head revisionFiles) gateAnswer {
+	result := gateAnswer{answer: c.run(base, head, "check", "--require-approval", "-o", "json").answer}
+	if len(result.Stdout) == 0 {
+		return result
+	}
+	var report struct {
+		Rollouts, NodePools []struct{ Kind, Name, Pool, Rolls, How string }
+		Findings            []struct {
+			Rule, Severity, Subject string
+			Suppressed              any
+			Object                  struct{ Kind, Name string }
+		}
+	}
+	require.NoError(c.t, json.Unmarshal(result.Stdout, &report))
+
+	for _, f := range report.Findings {
+		if f.Severity != "error" || f.Suppressed != nil && f.Suppressed != false {
+			continue
+		}
+		result.errors = append(result.errors, f.Rule)
+		switch {
+		case f.Rule == "rollout/not-allowed" || f.Rule == "rollout/not-known":
+			result.unapproved = append(result.unapproved, cmp.Or(f.Subject, f.Object.Kind+"/"+f.Object.Name))
+		case !finalRules.MatchString(f.Rule) && !slices.Contains(result.predictions, f.Rule):
+			result.predictions = append(result.predictions, f.Rule)
+		}
+	}
+	for _, verdict := range slices.Concat(report.Rollouts, report.NodePools) {
+		name := cmp.Or(verdict.Kind, "NodePool") + "/" + cmp.Or(verdict.Pool, verdict.Name)
+		switch {
+		case verdict.How == "Deleted":
+			result.deleted = append(result.deleted, name)
+		case verdict.How == "Replace" && verdict.Rolls == "yes":
+			result.replaced = append(result.replaced, name)
+		}
+	}
+	return result
+}
+
+// approve returns head after one approve command.
+func (c lawCase) approve(base, head revisionFiles, rules ...string) revisionFiles {
+	return c.run(base, head, append([]string{"approve", "--reason", "reviewed"}, rules...)...).files
+}
+
+// approveAll returns head after the one approve command that names every prediction of the report.
+func (c lawCase) approveAll(base, head revisionFiles) revisionFiles {
+	return c.approve(base, head, c.check(base, head).predictions...)
+}
+
+// partialChanges returns up to four different revisions between those of the case.
+func (c lawCase) partialChanges() []partialChange {
+	candidates := slices.Concat(singleEdits(c.before, c.after, " first"), singleEdits(c.after, c.before, " last"))
+	slices.SortStableFunc(candidates, func(a, b partialChange) int { return cmp.Compare(seededRank(a.name), seededRank(b.name)) })
+
+	var parts []partialChange
+	seen := []revisionFiles{c.before, c.after}
+	for _, part := range candidates {
+		if len(parts) < 4 && !slices.ContainsFunc(seen, func(files revisionFiles) bool { return maps.Equal(files, part.files) }) {
+			parts = append(parts, part)
+			seen = append(seen, part.files)
+		}
+	}
+	return parts
+}

@@ -1,0 +1,230 @@
+package cases
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A case holds one change, but a team also reverts, makes exceptions and merges several commits. These
+// tests derive such pull requests from the cases, and compare the gate's answers with each other.
+// `make laws` runs them on all cases.
+
+// newerEnumValues could come with a later release. The built-in schemas refuse them, and none replaces a machine.
+var newerEnumValues = patchesByKind{
+	"v1beta1 MachineDeployment$": "spec: {strategy: {rollingUpdate: {deletePolicy: Cheapest}}}",
+	"v1beta2 MachineDeployment$": "spec: {deletion: {order: Cheapest}}",
+	"hypershift.* NodePool$":     "spec: {taints: [{key: spot, value: spot, effect: PreferNoExecute}]}",
+	"x-k8s.io/v1beta. Cluster$":  "spec: {availabilityGates: [{conditionType: Audited, polarity: Neutral}]}",
+}
+
+func TestLawAcceptedFindingAcceptsNothingElse(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		written := c.check(c.before, c.after)
+		// A refusal hides the rollout, but a change whose revert replaces machines does so too.
+		if len(written.unapproved) > 0 || len(written.predictions) > 0 && len(c.check(c.after, c.before).replaced) > 0 {
+			c.expectBlockedDespiteSuppression("as written", c.before, c.after)
+		}
+		if !written.blocksReplacement() {
+			return
+		}
+		c.expectBlockedDespiteSuppression("revert", c.after, c.before)
+
+		newer := c.after.patched(newerEnumValues)
+		for trial, base := range map[string]revisionFiles{"newer value": c.before, "newer value in both": c.before.patched(newerEnumValues)} {
+			c.expect(!c.check(base, newer).passes(), "%s: passes without any suppression", trial)
+			c.expectBlockedDespiteSuppression(trial, base, newer)
+		}
+	}, "np-new-instance-type")
+}
+
+// expectBlockedDespiteSuppression accepts the predictions about a change that needs an approval, in each
+// of the ways in which an earlier pull request can do so.
+func (c lawCase) expectBlockedDespiteSuppression(trial string, base, head revisionFiles) {
+	rules := c.check(base, head).predictions
+	if len(rules) == 0 {
+		return
+	}
+	var entries, annotations []string
+	for _, rule := range rules {
+		entries = append(entries, fmt.Sprintf("{rule: %s, reason: mistaken}", rule))
+		annotations = append(annotations, fmt.Sprintf("rollout-pin.dev/ignore.%s: mistaken", strings.ReplaceAll(rule, "/", ".")))
+	}
+	ways := map[string]func(revisionFiles) revisionFiles{
+		"ignore": func(files revisionFiles) revisionFiles {
+			return files.withSetting("ignore: [" + strings.Join(entries, ", ") + "]")
+		},
+		"annotation": func(files revisionFiles) revisionFiles {
+			return files.patched(patchesByKind{anyPool + "|" + anyCluster: "metadata: {annotations: {" + strings.Join(annotations, ", ") + "}}"})
+		},
+	}
+	const file = ".accepted.yaml"
+	// If the settings turn the gate on, the baseline accepts the rollouts too, as it should.
+	if baseline := c.run(base, head, "check", "--write-baseline", file).files[file]; baseline != "" && !strings.Contains(baseline, "rule: rollout/not-") {
+		ways["baseline"] = func(files revisionFiles) revisionFiles {
+			return files.with(revisionFiles{file: baseline}).withSetting("baseline: " + file)
+		}
+	}
+	for way, suppress := range ways {
+		c.expect(!c.check(suppress(base), suppress(head)).passes(), "%s: passes once %s accepts %s", trial, way, rules)
+	}
+}
+
+func (files revisionFiles) withSetting(setting string) revisionFiles {
+	return files.with(revisionFiles{lawSettings: mergeYAML(files[lawSettings], setting)})
+}
+
+func TestLawBlockedChangeHasAWayThrough(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		c.expectWayThrough("as written", c.before, c.after)
+		if c.check(c.before, c.after).blocksReplacement() {
+			c.expectWayThrough("newer value", c.before, c.after.patched(newerEnumValues))
+		}
+	}, "template-pruned-a")
+}
+
+func TestLawMergedChangeCanBeReverted(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		if merged := c.approveAll(c.before, c.after); c.check(c.before, merged).passes() {
+			c.expectWayThrough("revert", merged, c.before)
+		}
+	}, "approval-4e98923c-topology")
+}
+
+func (c lawCase) expectWayThrough(trial string, base, head revisionFiles) {
+	blocked := c.check(base, head)
+	if len(blocked.errors) == 0 || blocked.isFinal() {
+		return
+	}
+	c.expect(blocked.mentions("rollout-pin approve"), "%s: the report of %s does not offer approve", trial, blocked.errors)
+
+	approved := c.check(base, c.approveAll(base, head))
+	c.expect(len(approved.errors) == 0 && !approved.isFinal(), "%s: locked out by %s %s", trial, approved.errors, approved.Stderr)
+
+	if len(blocked.predictions) > 0 {
+		c.expect(!c.check(base, c.approve(base, head)).passes(), "%s: approve accepts %s without its name", trial, blocked.predictions)
+	}
+}
+
+func TestLawApprovalCoversOnlyWhatWasReported(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		if len(c.check(c.before, c.after).unapproved) == 0 {
+			return
+		}
+		for _, part := range c.partialChanges() {
+			c.expectRestUnapproved(part.name, part.files, c.after)
+		}
+		c.expectRestUnapproved("then remove the pools", c.after, c.after.withoutKinds(anyPool))
+
+		noPools := c.before.withoutKinds(anyPool)
+		c.expectRestUnapproved("remove the pools, then the cluster", noPools, noPools.withoutKinds(anyCluster))
+	}, "np-size-dropped")
+}
+
+// expectRestUnapproved approves the first commit of a pull request, and then adds a commit that needs its own approval.
+func (c lawCase) expectRestUnapproved(trial string, first, whole revisionFiles) {
+	if maps.Equal(first, c.before) || maps.Equal(first, whole) {
+		return
+	}
+	shown := c.check(c.before, first)
+	// Two definitions of a pool repeat one edit.
+	if len(shown.unapproved) == 0 || shown.mentions(`"rollout/defined-twice"`) {
+		return
+	}
+	// A pool is deleted only once, and nothing applies the folder that a removed Kustomization leaves behind.
+	rest := slices.DeleteFunc(c.check(first, whole).unapproved, func(subject string) bool {
+		return slices.Contains(shown.deleted, subject) || strings.HasPrefix(subject, "Kustomize/")
+	})
+	if len(rest) == 0 || len(c.check(c.before, whole).unapproved) == 0 {
+		return
+	}
+	head := whole.withEditsBetween(first, c.approveAll(c.before, first))
+	c.expect(!c.check(c.before, head).passes(), "%s: the approval also covers %s", trial, rest)
+}
+
+// waysToPostpone are edits under which another edit replaces no machine yet.
+var waysToPostpone = map[string]patchesByKind{
+	"paused pool":    {" MachineDeployment$": "spec: {paused: true}", "hypershift.* NodePool$": "spec: {pausedUntil: 'true'}"},
+	"paused cluster": {"x-k8s.* Cluster$": "spec: {paused: true}", " HostedCluster$": "spec: {pausedUntil: 'true'}"},
+	"suspended":      {"fluxcd.* (Kustomization|HelmRelease)$": "spec: {suspend: true}"},
+	"skipped pool":   {anyPool: "metadata: {annotations: {kustomize.toolkit.fluxcd.io/reconcile: disabled}}"},
+	"OnDelete": {
+		"v1beta1 MachineDeployment$": "spec: {strategy: {type: OnDelete}}",
+		"v1beta2 MachineDeployment$": "spec: {rollout: {strategy: {type: OnDelete}}}",
+		"hypershift.* NodePool$":     "spec: {management: {replace: {strategy: OnDelete}}}",
+	},
+}
+
+func TestLawSplitRolloutIsBlocked(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		whole := c.check(c.before, c.after)
+		if !slices.Contains(whole.errors, "rollout/not-allowed") {
+			return
+		}
+		for _, part := range c.partialChanges() {
+			c.expect(!c.eachCommitPasses(c.before, part.files, c.after), "%s: every commit passes", part.name)
+		}
+		for way, patches := range waysToPostpone {
+			if postponed := c.before.patched(patches); len(whole.replaced) > 0 && !maps.Equal(postponed, c.before) {
+				c.expect(!c.eachCommitPasses(c.before, postponed, c.after.patched(patches), c.after), "%s: every commit passes", way)
+			}
+		}
+	}, "np-new-instance-type")
+}
+
+func (c lawCase) eachCommitPasses(history ...revisionFiles) bool {
+	for i := range history[1:] {
+		if !c.check(history[i], history[i+1]).passes() {
+			return false
+		}
+	}
+	return true
+}
+
+var (
+	scaleToZero = patchesByKind{anyPool: "spec: {replicas: 0}"}
+	// editBesidePools changes the digests of approvals, but nothing that new machines get.
+	editBesidePools = patchesByKind{
+		" HostedCluster$":       "spec: {configuration: {oauth: {tokenConfig: {accessTokenMaxAgeSeconds: 7200}}}}",
+		" KubeadmControlPlane$": "spec: {kubeadmConfigSpec: {clusterConfiguration: {dns: {imageTag: v1.12.1}}}}",
+	}
+)
+
+func TestLawApprovedCommitsPassTogether(t *testing.T) {
+	testLaw(t, func(c lawCase) {
+		whole := c.check(c.before, c.after)
+		if !slices.Contains(whole.errors, "rollout/not-allowed") {
+			return
+		}
+		for _, part := range c.partialChanges() {
+			c.expectPassTogether(part.name, c.before, part.files, c.after)
+		}
+		if !whole.blocksReplacement() {
+			return
+		}
+		c.expectPassTogether("then a harmless edit", c.before, c.after, c.after.patched(editBesidePools))
+
+		before, after := c.before.withSetting("gateScaleDown: true"), c.after.withSetting("gateScaleDown: true")
+		c.expectPassTogether("then a scale-down", before, after, after.patched(scaleToZero))
+		c.expectPassTogether("then a scale-down and back", before, after, after.patched(scaleToZero), after)
+	}, "np-new-instance-type")
+}
+
+// expectPassTogether approves each commit against the one before, and then merges all of them at once.
+func (c lawCase) expectPassTogether(trial string, history ...revisionFiles) {
+	merged := history[0]
+	for i := range history[1:] {
+		if maps.Equal(history[i], history[i+1]) {
+			return
+		}
+		next := c.approve(merged, merged.withEditsBetween(history[i], history[i+1]))
+		if !c.check(merged, next).passes() {
+			return
+		}
+		merged = next
+	}
+	together := c.check(history[0], merged)
+	c.expect(len(together.unapproved) == 0, "%s: each commit passes, but together they need an approval of %s", trial, together.unapproved)
+}
