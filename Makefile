@@ -15,7 +15,7 @@ GOBIN ?= $(shell go env GOPATH)/bin
 MODULE := github.com/rollout-pin/kubectl-rollout-pin
 STAMPS = -X $(MODULE)/internal/util/project.Repository=$$(hack/origin.sh) -X $(MODULE)/internal/util/project.Commit=$$(git rev-parse -q --verify HEAD 2>/dev/null)
 
-.PHONY: demo test test-compile test-unit test-integration test-race test-argocd laws twins hidden oracle controllers drains replay mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
+.PHONY: demo test test-compile test-unit test-integration test-race test-argocd laws twins hidden oracle controllers drains replay upstream mutate fuzz bench lint build install krew-install generate docs golden trust image release-snapshot reproducible clean
 
 demo: build
 	@hack/demo.sh $(BIN)
@@ -115,6 +115,10 @@ drains:
 replay: SETUP = both
 replay: build
 	go run -C hack/replay . -program '$(abspath $(BIN))' -clones '$(abspath $(CLONES))' -setup '$(SETUP)' -repos '$(REPOS)'
+
+# The commits and releases of other projects since the revisions that we cite. See hack/upstream/README.md.
+upstream:
+	@go run -C hack/upstream . -clones '$(abspath $(CLONES))'
 
 # Which changed conditions of the rules does no test notice? Another SEED draws others.
 # A change can make a test eat all memory.

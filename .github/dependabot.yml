@@ -8,6 +8,15 @@ updates:
     # These modules compile only with matching versions of each other.
     kubernetes:
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
+# The tests compare the plugin with these components. Their libraries follow hack/align.sh.
+- package-ecosystem: gomod
+  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/kube]
+  schedule: {interval: monthly}
+  allow:
+  - {dependency-name: github.com/openshift/hypershift/api, dependency-type: all}
+  - {dependency-name: "github.com/argoproj/argo-cd/*", dependency-type: all}
+  - {dependency-name: "github.com/fluxcd/*-controller", dependency-type: all}
+  - {dependency-name: k8s.io/kubernetes, dependency-type: all}
 - package-ecosystem: github-actions
   directory: /
   schedule: {interval: weekly}

@@ -1,0 +1,24 @@
+# Fails if a project whose code we cite has newer commits or releases. See hack/upstream/README.md.
+name: upstream
+on:
+  schedule:
+  - cron: "43 5 1 * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  changes:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache: false}
+    - name: Clone the cited repositories
+      # The next step reports a repository that could not be cloned.
+      run: |
+        for repository in $(go run -C hack/upstream . -repositories); do
+          git clone --quiet --bare --filter=blob:none "https://github.com/$repository" "$RUNNER_TEMP/clones/${repository/\//+}" || true
+        done
+    - run: make upstream CLONES="$RUNNER_TEMP/clones"
