@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 required() { awk '$2 ~ /^v[0-9]/ && $3 != "=>" { print $1, $2 }' "$1" | LC_ALL=C sort; }
-[ $# -gt 0 ] || set -- kube gitops oracle controllers apiserver helm
+[ $# -gt 0 ] || set -- kube gitops oracle controllers apiserver helm upstream
 for module; do
   LC_ALL=C join <(required ../go.mod) <(required "$module/go.mod") |
     awk '$2 != $3 { print "-require=" $1 "@" $2 }' | (cd "$module" && xargs go mod edit -fmt && go mod tidy)

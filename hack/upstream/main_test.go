@@ -21,8 +21,6 @@ git clone -q --depth 1 "file://$PWD" ../example+shallow
 `
 
 func TestReport(t *testing.T) {
-	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
-	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 	setUp := exec.Command("bash", "-ec", history)
 	setUp.Dir = t.TempDir()
 	if out, err := setUp.CombinedOutput(); err != nil {
