@@ -58,8 +58,8 @@ func (s Suppressor) locateByFile(f *model.Finding) locatedObject {
 	return found
 }
 
-// locateAmongClusters is for a name that several management clusters have. The finding's folder or file
-// normally leaves one candidate. If not, an annotation in dev/ must not suppress a finding in prod/.
+// locateAmongClusters is for a name that several management clusters have. The finding normally says
+// which of them it is about. If not, an annotation in dev/ must not suppress a finding in prod/.
 func (s Suppressor) locateAmongClusters(f *model.Finding) locatedObject {
 	candidates := s.Identities.Candidates(f)
 	var found locatedObject

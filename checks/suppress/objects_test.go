@@ -27,7 +27,7 @@ func TestBaselinesOfSeveralClusters(t *testing.T) {
 	all := only(dev)
 	all.Identities = identity.NewIndex([]identity.Object{dev, prod, prod2})
 	findingIn := func(folder string) []*model.Finding {
-		return []*model.Finding{{Rule: "rollout/scale-down", Object: prod.New.Ref(), Field: "spec.replicas", Folder: folder}}
+		return []*model.Finding{{Rule: "rollout/scale-down", Object: prod.New.Ref(), Field: "spec.replicas", Folder: folder, ManagementCluster: folder}}
 	}
 	ofProd := all.NewBaseline(findingIn("prod"))
 	withValueOfDev := only(dev).NewBaseline(findingIn(""))

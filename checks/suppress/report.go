@@ -32,7 +32,7 @@ func (run *suppressionRun) annotationFindings() []model.Finding {
 			}
 
 			f.Object = o.Ref()
-			f.Folder = covered.folder
+			f.Folder, f.ManagementCluster = covered.folder, covered.folder
 			f.Subject = rule
 			f.Field = v.Path()
 			f.Position = o.At(v)

@@ -74,6 +74,9 @@ type Finding struct {
 	RepeatedNote string `json:"-"`
 	// Folder distinguishes objects that have the same name in different folders.
 	Folder string `json:"-"`
+	// ManagementCluster names the cluster that has Object, and so decides whose suppressions apply. Unlike
+	// Folder, it is also set if the report has no need to show it.
+	ManagementCluster string `json:"-"`
 	// Order is the index of the subject in its list; it only sorts findings.
 	Order int `json:"-"`
 }

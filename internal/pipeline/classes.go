@@ -16,6 +16,8 @@ type ClassEdit struct {
 	WhyMayChange string
 	// Digest identifies the new spec without the values of Secrets.
 	Digest string
+	// ManagementCluster has the object: see model.Finding.
+	ManagementCluster string
 }
 
 // ClassEdits lists the edits of ClusterClasses and their templates. They can roll Clusters that are not
@@ -41,6 +43,6 @@ func (c *Change) ClassEdits() []ClassEdit {
 			return m.Name + m.PublicSpec()
 		})...)
 		edited := !o.WhyMayChange.IsZero() || manifest.Canonical(o.Old[0].Find("spec")) != manifest.Canonical(o.Desired[0].Find("spec"))
-		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange.String(), digest}, edited
+		return ClassEdit{o.Target, o.Old[0], o.Desired[0], o.WhyMayChange.String(), digest, ClusterName(c, o)}, edited
 	}))
 }

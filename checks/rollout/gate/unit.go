@@ -21,6 +21,8 @@ type Unit struct {
 	Object *model.Object
 	// Folder distinguishes Object from those of the same name in other management clusters.
 	Folder string
+	// ManagementCluster has Object: see model.Finding.
+	ManagementCluster string
 }
 
 func (u Unit) finding() model.Finding {
@@ -28,7 +30,7 @@ func (u Unit) finding() model.Finding {
 	f.RepeatedNote = cmp.Or(u.Note, u.Message)
 	if u.Object != nil {
 		f.Object = u.Object.Ref()
-		f.Folder = u.Folder
+		f.Folder, f.ManagementCluster = u.Folder, u.ManagementCluster
 	} else {
 		f.Subject = u.Kind + "/" + u.Name
 	}

@@ -89,40 +89,12 @@ func (x Index) Named(ref *model.ObjectRef) []Object {
 	})
 }
 
-// Candidates returns the objects that a finding may be about. It starts with all objects of that name, and
-// narrows them by one clue after another, the strongest first. Several remain only if no clue tells them
-// apart. The finding must have an object.
+// Candidates returns the object that a finding is about, or all of that name if the finding names none of
+// their management clusters. The finding must have an object.
 func (x Index) Candidates(f *model.Finding) []Object {
-	candidates := x.Named(f.Object)
-
-	// The finding may name its management cluster, in full or only by its folder, such as clusters/dev.
-	candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Name() == f.Folder })
-	if f.Folder != "" {
-		candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Folder == f.Folder })
+	sameName := x.Named(f.Object)
+	if i := slices.IndexFunc(sameName, func(o Object) bool { return o.Cluster.Name() == f.ManagementCluster }); i >= 0 {
+		return sameName[i : i+1]
 	}
-
-	// It names none if the report covers only one object of the name, or if that object's cluster has
-	// neither a folder nor an Argo CD or Flux destination.
-	candidates = prefer(candidates, func(o Object) bool { return o.Reported })
-	if f.Folder == "" {
-		candidates = prefer(candidates, func(o Object) bool { return o.Cluster.Folder == "" && o.Cluster.Destination == "" })
-	}
-
-	// The file is the weakest clue, because several clusters can share a base manifest.
-	return prefer(candidates, func(o Object) bool { return isWrittenIn(o.New, f.File) || isWrittenIn(o.Old, f.File) })
-}
-
-// prefer returns the objects that fit, or all of them if none does.
-func prefer(objects []Object, fits func(Object) bool) []Object {
-	if fitting := lists.Filter(objects, fits); len(fitting) > 0 {
-		return fitting
-	}
-	return objects
-}
-
-func isWrittenIn(o *model.Object, file string) bool {
-	if o == nil {
-		return false
-	}
-	return o.Origin.File == file || slices.ContainsFunc(o.Sources, func(s model.Source) bool { return s.File == file })
+	return sameName
 }

@@ -61,6 +61,7 @@ func checkVersions(objects []objectChange) (versionResult, error) {
 			out.headSuppressions.Identities = append(out.headSuppressions.Identities, identity.Object{Cluster: o.cluster, New: o.head.Object, Old: &before})
 			for i := range found.Findings {
 				found.Findings[i].Folder = o.cluster.Name()
+				found.Findings[i].ManagementCluster = o.cluster.Name()
 			}
 		}
 		out.Merge(found)

@@ -17,6 +17,7 @@ import (
 // suppressed findings are judged a second time, with only the suppressions of the base, the state before the
 // change. Each that the base would not suppress gets a warning.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, extra extraChecks) error {
+	pipeline.AssignFindings(doc.Findings(), change.Scopes...) // those that were added after the gate, as for drains
 	suppressible := req.allSuppressions(change, extra)
 	if err := req.Suppressions.Apply(doc, suppressible); err != nil {
 		return err

@@ -29,7 +29,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 	for _, f := range suppressedOnlyByChange(suppressed, trusted) {
 		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
 		warning.Object = f.Object
-		warning.Folder = f.Folder
+		warning.Folder, warning.ManagementCluster = f.Folder, f.ManagementCluster
 		warnings = append(warnings, warning)
 		if onlyBaseCounts {
 			f.Suppressed = nil

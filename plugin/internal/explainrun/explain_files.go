@@ -98,6 +98,35 @@ func identitiesOf(s *model.Snapshot) []identity.Object {
 	})
 }
 
+// assignFindings records which copy of a repeated name each finding is about, as identitiesOf names it. That
+// is the copy nearest to the finding's pool or, for the findings about no pool, the one in the finding's file.
+func assignFindings(explained explanation, aboutNoPool []model.Finding) {
+	copiesOf := map[model.Reference][]*model.Object{}
+	for _, copies := range manifestCopies(explained.scope.snapshot) {
+		copiesOf[copies[0].Reference()] = copies
+	}
+	if len(copiesOf) == 0 {
+		return
+	}
+
+	assign := func(f *model.Finding, source string) {
+		if f.Object == nil {
+			return
+		}
+		if copies := copiesOf[f.Object.Reference()]; len(copies) > 0 {
+			f.ManagementCluster = identity.Cluster{Path: sourceOf(nearestCopy(copies, source))}.Name()
+		}
+	}
+	for _, pool := range explained.records() {
+		for i := range pool.result.Findings {
+			assign(&pool.result.Findings[i], sourceOf(pool.Object))
+		}
+	}
+	for i := range aboutNoPool {
+		assign(&aboutNoPool[i], aboutNoPool[i].File)
+	}
+}
+
 // clusterKindByPoolKind has the kind that a pool's spec.clusterName refers to.
 var clusterKindByPoolKind = map[model.GroupKind]model.GroupKind{
 	nodepool.NodePoolKind:       nodepool.HostedClusterKind,

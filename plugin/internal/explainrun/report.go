@@ -37,6 +37,7 @@ func finalReport(req *Request, explained explanation) (finishedReport, error) {
 
 	doc := buildReport(req, shown)
 	doc.Secrets = secrets
+	assignFindings(shown, doc.Result.Findings)
 
 	// Suppressions need all findings, and --issues needs the suppressions.
 	inputs := suppression.RunInputs{

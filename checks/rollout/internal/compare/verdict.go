@@ -97,6 +97,9 @@ func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
 // IsControlPlane reports whether the verdict is about a control plane.
 func (r Rollout) IsControlPlane() bool { return strings.HasSuffix(r.Kind, "ControlPlane") }
 
+// IsCluster reports whether the verdict is about the deletion of a Cluster or HostedCluster.
+func (r Rollout) IsCluster() bool { return r.Kind == "Cluster" || r.Kind == "HostedCluster" }
+
 // TopologyEntry is the part of a Cluster's topology that the verdict is about.
 func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 	topology := cluster.Get("spec", "topology")
@@ -118,9 +121,9 @@ func (r Rollout) TopologyEntry(cluster *model.Object) model.Value {
 }
 
 // Empty reports whether a pool has no machine that could be replaced. It is false if an autoscaler may
-// have added some.
+// have added some, and for a control plane or cluster, whose deletion destroys more than machines.
 func (r Rollout) Empty() bool {
-	if r.Machines == nil || r.IsControlPlane() {
+	if r.Machines == nil || r.IsControlPlane() || r.IsCluster() {
 		return false
 	}
 	return *r.Machines == 0 && r.Most == 0

@@ -187,6 +187,7 @@ func planMoveToDir(approved []approvalRecord, store *approvalStore) approvalPlan
 			continue
 		}
 		r.Reason, r.NotBefore, r.Until = old.Reason, old.NotBefore, old.Until
+		r.staysUnmarked = !old.HasMarker()
 		plan.toWrite = append(plan.toWrite, r)
 	}
 	return plan

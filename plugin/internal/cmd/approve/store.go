@@ -24,6 +24,8 @@ type approvalRecord struct {
 	namespace, configMapName string
 	// deliveredDir is a folder that only the pool's Application delivers, or "" if none is known.
 	deliveredDir string
+	// staysUnmarked is true if an entry of an earlier release is only moved, and must cover as much as before.
+	staysUnmarked bool
 }
 
 func (r approvalRecord) fileName() string { return r.configMapName + ".yaml" }
@@ -193,7 +195,11 @@ func (s *approvalStore) put(r approvalRecord) error {
 	for _, holder := range append(withoutOtherApplications(s.filesBySubject[r.Subject], f), f) {
 		replaced = append(replaced, s.drop(holder, s.replacedBy(r))...)
 	}
-	f.entries = append(f.entries, s.ledger.Renew(r.Entry, replaced))
+	entry := s.ledger.Renew(r.Entry, replaced)
+	if r.staysUnmarked {
+		entry = entry.WithoutMarker()
+	}
+	f.entries = append(f.entries, entry)
 	f.edited = true
 	return nil
 }

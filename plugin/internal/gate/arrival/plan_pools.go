@@ -149,8 +149,8 @@ func (p *planner) addPool(predicted *rollout.Rollout, pool *Pool, mgmt *pipeline
 	return nil
 }
 
-// managementClustersOf finds the management clusters that a verdict is about. Pools of the same name that do not
-// roll share one verdict, although the change may scale or create any of them.
+// managementClustersOf finds the management clusters that a verdict is about. If several have a pool of that
+// name, the verdict counts only for its own, and only if the change affects the pool there.
 func (p *planner) managementClustersOf(predicted *rollout.Rollout) []*pipeline.Scope {
 	ref := verdict.DefinitionOf(predicted)
 	var out []*pipeline.Scope
@@ -165,7 +165,7 @@ func (p *planner) managementClustersOf(predicted *rollout.Rollout) []*pipeline.S
 	case 1:
 		return out
 	}
-	return lists.Filter(out, func(mgmt *pipeline.Scope) bool { return mgmt.IsAffected(ref) })
+	return lists.Filter(out, func(mgmt *pipeline.Scope) bool { return mgmt.Folder == predicted.Folder && mgmt.IsAffected(ref) })
 }
 
 // definesPool reports whether an object has the pool before or after the change. A manifest that several

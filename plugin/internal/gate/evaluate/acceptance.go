@@ -99,6 +99,7 @@ func (a *acceptor) markSuppressed(findings []*model.Finding) {
 			f.Folder = a.plan.Folder
 		}
 	}
+	pipeline.AssignFindings(findings, a.plan)
 	a.options.Suppress(findings)
 }
 

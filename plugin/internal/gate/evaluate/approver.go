@@ -3,6 +3,7 @@ package evaluate
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -16,6 +17,8 @@ import (
 type approver struct {
 	matcher *approval.Matcher
 	gate    *gatekeeper
+	// removedObject returns the old manifest of an object that the change may delete, or nil.
+	removedObject func(model.Reference) *model.Object
 }
 
 // isApproved reports whether a lookup found a valid approval. Only that has a reason.
@@ -39,6 +42,10 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	rollsForControllerUpgrade := r.Upgrade != "" // no approval of a release covers that
 	if isApproved(direct) || rollsForControllerUpgrade {
 		return direct
+	}
+
+	if covering := a.approvalOfParts(r); isApprovedNowOrLater(covering) && direct.Opens.IsZero() {
+		return covering
 	}
 
 	// The user may have approved the pool's kustomization as a whole: either the change repairs it, or an

@@ -47,7 +47,7 @@ func joinClassEdits(changes []Change, gaps []Gap, units *target.Comparison) []Ch
 	names := lists.Map(affectedUnits, func(c *Change) string { return c.Title() })
 	joined := &neededApproval{request: approvalRequest{
 		Kind: class.Kind, Namespace: class.Namespace, Name: class.Name, Target: managementClusterFolder,
-		Object: class, Position: class.At(class.Get("spec")),
+		Object: class, ManagementCluster: edits[0].ManagementCluster, Position: class.At(class.Get("spec")),
 		Message: fmt.Sprintf("%s %s changes, and Clusters that use it may be defined in %s, which were not rendered", class.Kind, class.Name, lists.JoinAtMost(names, 3)),
 		How:     how,
 	}}

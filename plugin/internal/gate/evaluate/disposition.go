@@ -72,6 +72,8 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
+	// managementCluster has the object: see model.Finding.
+	managementCluster string
 	// needed is nil if the change is accounted for, or if the approval of another change covers it.
 	needed *neededApproval
 	// needsRelease is true if the remedy is to declare the file in the setting `releases`.
@@ -112,7 +114,9 @@ func describeChanges(changes []Change) (out model.Result) {
 	for _, c := range changes {
 		switch {
 		case c.Disposition == NotCovered && c.object != nil:
-			out.Findings = append(out.Findings, delivery.NotCovered(c.object, c.Reason))
+			f := delivery.NotCovered(c.object, c.Reason)
+			f.ManagementCluster = c.managementCluster
+			out.Findings = append(out.Findings, f)
 		case !c.NeedsApproval():
 			continue
 		case c.object == nil:

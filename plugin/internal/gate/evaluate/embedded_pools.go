@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -83,7 +84,7 @@ func editsOnlyPoolValues(old, changed *model.Object) bool {
 
 func (r *Result) keepsEveryMachine() bool {
 	for _, p := range r.Pools() {
-		if !isUnaffected(p) {
+		if p.Rolls != rollout.No || p.Replaces() || p.ScaledDown > 0 || p.GatedScaleDown != nil {
 			return false
 		}
 	}

@@ -20,7 +20,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
-	in.Approver = approver{matcher: matcher, gate: g}
+	in.Approver = approver{matcher: matcher, gate: g, removedObject: indexByReference(in.Removed)}
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))

@@ -118,8 +118,9 @@ func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, e
 	}
 
 	for _, part := range dropDuplicates(parts) {
-		joined.Join(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous) // pools with equal names get their folder
+		joined.add(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous) // pools with equal names get their folder
 	}
+	joined.sort()
 	return joined, nil
 }
 
@@ -128,10 +129,8 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	total := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
 	if total.Active() { // --max-machines is set
-		for _, plan := range g.change.Scopes {
-			ownObjects := lists.Filter(plan.Desired.All(), plan.Reports)
-			total.New = total.New.With(ownObjects...)
-		}
+		ownObjects := func(plan *pipeline.Scope) []*model.Object { return lists.Filter(plan.Desired.All(), plan.Reports) }
+		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
 	}
 	total.Rollouts = withScaleDownsAsDeletions(joined.allPools(total.New, total.Base))
 	total.Suppress = g.suppress
@@ -170,6 +169,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	out.Findings = withRemedies(out.Findings, evaluated.remarks)
 	// One sync needs all its approvals at once, so their time windows must overlap.
 	out.Findings = append(out.Findings, disjointWindows(windowsOf(plan, in, matcher))...)
+	pipeline.AssignFindings(pointersTo(out.Findings), plan)
 	return out, nil
 }
 

@@ -1,22 +1,24 @@
 package evaluate
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // Join adds the verdicts of another management cluster, which is named by its folder. If clusters/east and
-// clusters/west both have a pool web, that name is ambiguous, so its verdicts get their folder. If only one
-// of the two pools is affected, the verdict of the other is dropped.
+// clusters/west both have a pool web, that name is ambiguous, so its verdicts get their folder.
 func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
+	v.add(other, folder, ambiguous)
+	v.sort()
+}
+
+// add is Join without sorting, so that a caller with many management clusters can sort once.
+func (v *Verdicts) add(other *Verdicts, folder string, ambiguous func(model.Reference) bool) {
 	other.setFolderIfAmbiguous(folder, ambiguous)
 	v.Merge(other.Result)
 	if v.Classes == nil {
@@ -24,16 +26,16 @@ func (v *Verdicts) Join(other *Verdicts, folder string, ambiguous func(model.Ref
 	}
 	maps.Copy(v.Classes, other.Classes)
 
-	v.Clusters = mergeSorted(v.Clusters, other.Clusters,
-		func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) },
-		func(c upgrade.Judged) bool { return c.Kind == topology.Unchanged })
-	pools := mergeSorted(v.Pools(), other.Pools(), compareIgnoringFolder, isUnaffected)
-	verdict.Sort(pools)
-	v.setPools(pools)
+	v.Clusters = append(v.Clusters, other.Clusters...)
+	v.Rollouts = append(v.Rollouts, other.Rollouts...)
+	v.NodePools = append(v.NodePools, other.NodePools...)
 }
 
-func isUnaffected(p verdict.Pool) bool {
-	return p.Rolls == rollout.No && p.ScaledDown == 0 && p.GatedScaleDown == nil
+func (v *Verdicts) sort() {
+	slices.SortStableFunc(v.Clusters, func(a, b upgrade.Judged) int { return a.New.Ref().Compare(b.New.Ref()) })
+	pools := v.Pools()
+	verdict.Sort(pools)
+	v.setPools(pools)
 }
 
 // findingNeedsFolder reports whether another management cluster may have an object of the same name.
@@ -61,23 +63,4 @@ func (v *Verdicts) setFolderIfAmbiguous(folder string, ambiguous func(model.Refe
 			f.Folder = folder
 		}
 	}
-}
-
-func compareIgnoringFolder(a, b verdict.Pool) int {
-	inSameFolder := *a.Rollout
-	inSameFolder.Folder = b.Folder
-	return inSameFolder.Compare(b.Rollout)
-}
-
-// mergeSorted merges two lists. An unaffected item is dropped if another item compares as equal.
-func mergeSorted[T any](a, b []T, compare func(a, b T) int, unaffected func(T) bool) []T {
-	affectedFirst := func(t T) int {
-		if unaffected(t) {
-			return 1
-		}
-		return 0
-	}
-	out := slices.Concat(a, b)
-	slices.SortStableFunc(out, func(a, b T) int { return cmp.Or(compare(a, b), affectedFirst(a)-affectedFirst(b)) })
-	return slices.CompactFunc(out, func(a, b T) bool { return compare(a, b) == 0 && (unaffected(a) || unaffected(b)) })
 }

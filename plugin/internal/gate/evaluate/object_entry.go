@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -26,6 +27,7 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Position: c.position(), object: o}
+	out.managementCluster = pipeline.ClusterName(mgmt.Change, mgmt.SyncPlan.Outcome(o.Reference()))
 	out.Disposition, out.Reason = dispositionOf(c, evaluated.controllers)
 	if out.Disposition != Unaccounted {
 		return out
@@ -53,6 +55,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 			Digest:  r.digest(mgmt, c),
 		},
 	}
+	needed.request.ManagementCluster = entry.managementCluster
 	// The finding shows that folder only if another management cluster may have an object of this name.
 	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {
 		needed.request.Folder = mgmt.SyncPlan.Folder

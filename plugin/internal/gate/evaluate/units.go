@@ -83,6 +83,7 @@ func unitEntryForGap(g Gap) Change {
 	if isControllerManaged(u) {
 		c.needed.request.Object = u.Definition.Object
 		c.needed.request.Folder = pipeline.ClusterOfDefinition(u).Name()
+		c.needed.request.ManagementCluster = c.needed.request.Folder
 	} else {
 		c.Note = c.needed.note() // A plain chart or folder has no object by which the report could find this note.
 	}

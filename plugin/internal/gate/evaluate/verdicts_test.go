@@ -30,11 +30,11 @@ func TestJoiningTheVerdictsOfTwoTargets(t *testing.T) {
 		east, west answer
 		want       []answer
 	}{
-		"different pools are sorted":        {stays, another, []answer{another, stays}},
-		"an unaffected pool is listed once": {stays, stays, []answer{stays}},
-		"a rollout hides its namesake":      {stays, rolls, []answer{rolls}},
-		"so does a scale-down":              {stays, shrinks, []answer{shrinks}},
-		"two rollouts both count":           {rolls, rolls, []answer{rolls, rolls}},
+		"different pools are sorted":       {stays, another, []answer{another, stays}},
+		"unaffected pools are both listed": {stays, stays, []answer{stays, stays}},
+		"a rollout keeps its namesake":     {stays, rolls, []answer{stays, rolls}},
+		"so does a scale-down":             {stays, shrinks, []answer{stays, shrinks}},
+		"two rollouts both count":          {rolls, rolls, []answer{rolls, rolls}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var joined Verdicts

@@ -38,10 +38,16 @@ func NodePoolOf(n predict.Change) model.Reference {
 
 // ClusterOf names the Cluster or HostedCluster of a pool.
 func ClusterOf(r *rollout.Rollout) model.Reference {
-	if r.Kind == manifest.NodePool.Kind {
+	if r.Kind == manifest.NodePool.Kind || r.Kind == manifest.HostedCluster.Kind {
 		return model.Reference{GroupKind: manifest.HostedCluster, Namespace: r.Namespace, Name: r.Cluster}
 	}
 	return model.Reference{GroupKind: manifest.Cluster, Namespace: r.Namespace, Name: r.Cluster}
+}
+
+// IsClusterWithoutMachines reports whether a verdict is about a deleted cluster itself, while any machines
+// are counted in the verdicts of its pools.
+func IsClusterWithoutMachines(r rollout.Rollout) bool {
+	return r.IsCluster() && r.Machines != nil && *r.Machines == 0
 }
 
 // Title names a pool in a sentence: by its object, or by its entry in a Cluster's topology.

@@ -21,7 +21,7 @@ func (d *Check) Merge(r model.Result) {
 }
 
 // Join adds the report for another folder. Objects for which inSeveralFolders is true have the same
-// name in another folder; they are added only if something changes for them.
+// name in another folder; the report names them with their folder.
 func (d *Check) Join(other *Check, folder string, inSeveralFolders func(model.Reference) bool) {
 	v := d.toVerdicts()
 	v.Join(other.toVerdicts(), folder, inSeveralFolders)

@@ -78,7 +78,11 @@ func (s ClusterSummary) PoolsWithAnswer(answer rollout.Answer) []rollout.Rollout
 
 // Title names the Cluster, or the namespace for pools without a Cluster.
 func (s ClusterSummary) Title() string {
-	name := "Cluster " + s.namespace + "/" + s.name
+	kind := "Cluster"
+	if len(s.Rollouts) == 1 && s.Rollouts[0].IsCluster() {
+		kind = s.Rollouts[0].Kind // It may be a HostedCluster.
+	}
+	name := kind + " " + s.namespace + "/" + s.name
 	if s.name == "" {
 		name = "Namespace " + s.namespace
 	}

@@ -6,14 +6,23 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // MachinesAndPoolsText returns a text such as "8,315 machines in 528 pools of 100 Clusters".
 func MachinesAndPoolsText(list []rollout.Rollout) string {
+	if clusters := lists.Filter(list, verdict.IsClusterWithoutMachines); len(clusters) > 0 {
+		pools := slices.DeleteFunc(slices.Clone(list), verdict.IsClusterWithoutMachines)
+		if len(pools) == 0 {
+			return wholeClustersText(clusters)
+		}
+		return MachinesAndPoolsText(pools) + ", and " + wholeClustersText(clusters)
+	}
+
 	text := PoolCountText(list)
-	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || isWholeCluster(r) }
+	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || r.IsCluster() }
 	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
 		text += " of " + display.Count(clusters, "Cluster")
 	}
@@ -33,16 +42,37 @@ func PoolCountText(list []rollout.Rollout) string {
 		switch {
 		case isNodePool(r):
 			noun = document.NodePoolKind
-		case isWholeCluster(r):
-			noun = "whole Cluster"
+		case r.IsCluster():
+			continue
 		case r.IsControlPlane():
 			noun = "control plane"
 		}
 		counts[noun]++
 	}
-	parts := lists.FilterMap([]string{"whole Cluster", "control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
+	parts := lists.FilterMap([]string{"control plane", "pool", document.NodePoolKind}, func(noun string) (string, bool) {
 		return display.Count(counts[noun], noun), counts[noun] > 0
 	})
+	clusters := wholeClustersText(lists.Filter(list, rollout.Rollout.IsCluster))
+	return display.JoinNonEmpty(" and ", clusters, strings.Join(parts, " and "))
+}
+
+// maxNamedClusters is how many deleted clusters of one kind a line names. More are only counted.
+const maxNamedClusters = 3
+
+// wholeClustersText returns a text such as "the whole HostedCluster prod/shop" or "12 whole Clusters".
+func wholeClustersText(clusters []rollout.Rollout) string {
+	var parts []string
+	for _, same := range groupPools(clusters, func(r rollout.Rollout) string { return r.Kind }) {
+		noun := "whole " + same[0].Kind
+		if len(same) > maxNamedClusters {
+			parts = append(parts, display.Count(len(same), noun))
+			continue
+		}
+		if len(same) > 1 {
+			noun += "s"
+		}
+		parts = append(parts, "the "+noun+" "+display.Clean(strings.Join(lists.Map(same, OwnerName), ", ")))
+	}
 	return strings.Join(parts, " and ")
 }
 

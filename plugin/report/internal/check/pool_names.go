@@ -17,9 +17,6 @@ import (
 // has a manifest of its own carries an API group.
 func isGeneratedByTopology(r rollout.Rollout) bool { return r.Group == "" }
 
-// isWholeCluster reports whether the entry stands for all machines of a Cluster, instead of for one pool.
-func isWholeCluster(r rollout.Rollout) bool { return r.Kind == "Cluster" }
-
 func isNodePool(r rollout.Rollout) bool { return r.Kind == document.NodePoolKind }
 
 // maxListed is how many pools or batches a line names before it counts the rest.
@@ -39,12 +36,17 @@ func PoolList(verdicts []rollout.Rollout, wide bool) string {
 }
 
 // labelWithSize returns a pool's label with its number of machines, such as "md-0 (3)".
-func labelWithSize(r rollout.Rollout) string { return r.Label() + poolNotesSuffix(r) }
+func labelWithSize(r rollout.Rollout) string {
+	if verdict.IsClusterWithoutMachines(r) {
+		return "the " + r.Kind + " itself"
+	}
+	return r.Label() + poolNotesSuffix(r)
+}
 
 // poolNotesSuffix returns a text such as " (3, stuck)": the size, and anything unusual in the rollout.
 func poolNotesSuffix(r rollout.Rollout) string {
 	var notes []string
-	if r.Machines != nil {
+	if r.Machines != nil && !verdict.IsClusterWithoutMachines(r) {
 		notes = append(notes, display.Thousands(*r.Machines))
 	}
 	if r.Replaces() && !slices.Contains(impliedMethods, r.How) {
@@ -84,7 +86,7 @@ func namesWithSizes(list []rollout.Rollout) string {
 //
 // A pool has a Folder only if several folders of the repository define the same name.
 func nameAmong(r rollout.Rollout, among []rollout.Rollout) string {
-	if isNodePool(r) || isWholeCluster(r) {
+	if isNodePool(r) || r.IsCluster() {
 		return display.JoinNonEmpty(" in ", r.Kind+" "+r.Namespace+"/"+r.Label(), r.Folder)
 	}
 

@@ -127,8 +127,8 @@ func (s Section) approvalReasons() []string {
 func (s Section) poolNamesText(limit int) string {
 	byCluster := lists.Map(groupPools(s.Pools, OwnerName), func(pools []rollout.Rollout) string {
 		switch r := pools[0]; {
-		case len(pools) == 1 && (r.Cluster == "" || isWholeCluster(r)):
-			return r.Kind + " " + display.JoinNonEmpty(" in ", r.Namespace+"/"+labelWithSize(r), r.Folder)
+		case len(pools) == 1 && (r.Cluster == "" || r.IsCluster()):
+			return r.Kind + " " + display.JoinNonEmpty(" in ", r.Namespace+"/"+r.Label()+poolNotesSuffix(r), r.Folder)
 		case len(s.Pools) > maxListed && limit > 0:
 			return OwnerName(r) + " (" + machineCountText(pools) + ")"
 		default:

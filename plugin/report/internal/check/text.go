@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -93,7 +94,11 @@ func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
 		}
 
 		head := p.Yellow(label+machineCountText(pools)) + UpdateExtensionCaveat(pools)
-		p.Line(p.Wrap(head+": "+display.Clean(names), "  ", "      "))
+		text := head + ": " + display.Clean(names)
+		if len(pools) == 1 && verdict.IsClusterWithoutMachines(pools[0]) {
+			text = p.Yellow(label + labelWithSize(pools[0]) + ", with its control plane")
+		}
+		p.Line(p.Wrap(text, "  ", "      "))
 		for _, line := range cause.lines(p.Style) {
 			p.Line(p.Wrap(line, "    ", "      "))
 		}

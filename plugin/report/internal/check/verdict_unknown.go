@@ -75,16 +75,15 @@ const unevaluatedChangeNoteID = "unaccounted"
 func unknownPoolTexts(pools []rollout.Rollout, suffix string) []string {
 	type category struct{ mayBeDeleted, wholeCluster bool }
 	categoryOf := func(r rollout.Rollout) category {
-		return category{mayBeDeleted: mayBeDeleted(r), wholeCluster: isWholeCluster(r)}
+		return category{mayBeDeleted: mayBeDeleted(r), wholeCluster: r.IsCluster()}
 	}
 
 	var parts []string
 	for _, same := range lists.GroupBy(pools, categoryOf) {
-		noun := "pool"
-		if isWholeCluster(same[0]) {
-			noun = "Cluster"
+		subject := display.Count(len(same), "pool") + suffix
+		if same[0].IsCluster() {
+			subject = wholeClustersText(same)
 		}
-		subject := display.Count(len(same), noun) + suffix
 		if mayBeDeleted(same[0]) {
 			parts = slices.Insert(parts, 0, subject+" may be deleted")
 		} else {

@@ -37,7 +37,7 @@ func affectedRows(impact check.Impact) []affectedRow {
 // newAffectedRow sums up the affected pools of one Cluster, or a single NodePool.
 func newAffectedRow(pools []rollout.Rollout) affectedRow {
 	poolCount := tableCount{Text: display.Thousands(len(pools)), Value: len(pools)}
-	if standsForAllPools := pools[0].Kind == "Cluster"; standsForAllPools {
+	if standsForAllPools := pools[0].IsCluster(); standsForAllPools {
 		poolCount = tableCount{Text: "all", Value: math.MaxInt32}
 	}
 
@@ -60,7 +60,7 @@ func newAffectedRow(pools []rollout.Rollout) affectedRow {
 // outcomeText counts the pools by outcome. For a whole Cluster or a NodePool, it returns only the
 // outcome.
 func outcomeText(pools []rollout.Rollout) string {
-	if r := pools[0]; r.Kind == "Cluster" || r.Kind == document.NodePoolKind {
+	if r := pools[0]; r.IsCluster() || r.Kind == document.NodePoolKind {
 		return check.OutcomeHeading(r)
 	}
 	return strings.Join(lists.Map(lists.GroupBy(pools, check.OutcomeHeading), func(same []rollout.Rollout) string {

@@ -32,8 +32,7 @@ func Amend(in Input) Result {
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
 	remarks.Notes = keptPoolNotes(mgmt, pools)
 
-	// A Cluster without a topology has no machines besides those of its pools, so their verdicts suffice.
-	pools = withoutRedundantClusterVerdicts(mgmt.SyncPlan, pools)
+	pools = withClustersCountedOnce(mgmt.SyncPlan, pools, remarks.MayBeDeleted)
 	return Result{Pools: pools, RuleResult: result, Remarks: remarks}
 }
 
@@ -41,6 +40,7 @@ func Amend(in Input) Result {
 // It drops the pools that only look deleted because their release no longer renders.
 func verdictsToRevise(in Input) []verdict.Pool {
 	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(in.Mgmt))
+	pools = append(pools, verdictsForDeletedClusters(in, pools)...)
 	pools = in.WithoutOutput.withoutPools(in.Mgmt.SyncPlan, pools)
 	setClusterOfRemovedNodePools(in.Mgmt.SyncPlan, pools)
 	return pools

@@ -17,7 +17,7 @@ import (
 )
 
 // Comparing two versions of a pool shows whether it rolls. But a sync also deletes machines when it prunes a
-// NodePool, a HostedCluster, a MachineSet or a single Machine, and those have no verdict from the comparison.
+// NodePool, a MachineSet or a single Machine, and those have no verdict from the comparison.
 // This file creates blank verdicts for them, which the caller then marks as deleted.
 
 // verdictsForDeletedObjects gives a verdict to each deleted object with machines for which the rules have none.
@@ -29,7 +29,7 @@ func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 			continue
 		case outcome.GroupKind == manifest.NodePool && len(outcome.Desired) == 0: // One that is recreated has a verdict.
 			out = append(out, verdict.OfNodePool(removedNodePool(outcome), mgmt.Desired, mgmt.Base))
-		case hasMachinesWithoutVerdict(mgmt.SyncPlan, outcome):
+		case kinds.RoleOf(outcome.GroupKind) == kinds.Machine:
 			out = append(out, newVerdict(outcome))
 		}
 	}
@@ -49,20 +49,6 @@ func removedNodePool(outcome *apply.Outcome) predict.Change {
 		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
 	}
 	return removed
-}
-
-// hasMachinesWithoutVerdict is true for a Machine or MachineSet, and for a HostedCluster whose NodePools are
-// not in the input.
-func hasMachinesWithoutVerdict(plan *pipeline.Scope, outcome *apply.Outcome) bool {
-	if outcome.GroupKind != manifest.HostedCluster {
-		return kinds.RoleOf(outcome.GroupKind) == kinds.Machine
-	}
-	for dependent := range plan.Dependencies().Users(outcome.Reference) {
-		if dependent.GroupKind == manifest.NodePool && plan.Outcome(dependent) != nil {
-			return false
-		}
-	}
-	return true
 }
 
 func newVerdict(outcome *apply.Outcome) verdict.Pool {

@@ -1,0 +1,84 @@
+package delivered
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// Deleting a cluster destroys its control plane and etcd, even if every pool is scaled to zero. So a deleted
+// Cluster or HostedCluster has a verdict of its own, unless that of its control plane says as much.
+
+// verdictsForDeletedClusters returns a blank verdict for each cluster that may be deleted and has none yet.
+func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
+	plan := in.Mgmt.SyncPlan
+	hasVerdict := map[model.Reference]bool{}
+	for _, p := range pools {
+		hasVerdict[verdict.DefinitionOf(p.Rollout)] = true // For the pools of a topology, that is the Cluster.
+	}
+
+	deletions := newDeletions(plan, pools, in.Refused)
+	var out []verdict.Pool
+	for _, o := range plan.Outcomes() {
+		isCluster := o.GroupKind == manifest.Cluster || o.GroupKind == manifest.HostedCluster
+		if !isCluster || hasVerdict[o.Reference] || !isReported(in.Mgmt, o) {
+			continue
+		}
+		const refusedByVerdict = false
+		if d := deletions.deletionOf(o, refusedByVerdict); d.isCertain() || d.isOnlyPossible() {
+			out = append(out, newVerdict(o))
+		}
+	}
+	return out
+}
+
+// withClustersCountedOnce keeps the verdict of a deleted cluster from repeating those of its parts:
+//
+//	It has a topology.                   The verdict stands for all its pools, and counts their machines.
+//	Its control plane is deleted.        The verdict is dropped.
+//	Only its workers are in the input.   The verdict has no machines.
+//	None of its pools is in the input.   The number of machines stays unknown.
+func withClustersCountedOnce(plan *pipeline.Scope, pools []verdict.Pool, mayBeDeleted map[verdict.Key]bool) []verdict.Pool {
+	hasPools, losesControlPlane := map[model.Reference]bool{}, map[model.Reference]bool{}
+	for _, p := range pools {
+		if p.IsCluster() {
+			continue
+		}
+		cluster := verdict.ClusterOf(p.Rollout)
+		hasPools[cluster] = true
+		if p.IsControlPlane() && (p.How == rollout.Deleted || mayBeDeleted[verdict.KeyOf(p.Rollout)]) {
+			losesControlPlane[cluster] = true
+		}
+	}
+
+	out := pools[:0]
+	for _, p := range pools {
+		switch cluster := verdict.ClusterOf(p.Rollout); {
+		case !p.IsCluster() || hasTopology(plan, cluster):
+		case losesControlPlane[cluster]:
+			continue
+		case hasPools[cluster] || hasNodePools(plan, cluster):
+			p.Machines = new(0)
+		}
+		out = append(out, p)
+	}
+	return out
+}
+
+func hasTopology(plan *pipeline.Scope, cluster model.Reference) bool {
+	o := plan.Outcome(cluster)
+	return o != nil && model.ClassOf(syncplan.LastManifest(o)).Name != ""
+}
+
+// hasNodePools also finds the NodePools that have no verdict because the user did not select them.
+func hasNodePools(plan *pipeline.Scope, cluster model.Reference) bool {
+	for dependent := range plan.Dependencies().Users(cluster) {
+		if dependent.GroupKind == manifest.NodePool && plan.Outcome(dependent) != nil {
+			return true
+		}
+	}
+	return false
+}
