@@ -82,11 +82,11 @@ func (s *Scope) AsRendered(ref model.Reference) (*model.Object, map[string]strin
 		return nil, nil
 	}
 	rendered := o.RenderedInHead[0]
-	return rendered.Object.Object, unreadableFieldDigests(rendered)
+	return rendered.Object.Object, UnreadableFieldDigests(rendered)
 }
 
-// unreadableFieldDigests returns, by field, a digest of the inputs of each value that cannot be read.
-func unreadableFieldDigests(rendered target.DeliveredObject) map[string]string {
+// UnreadableFieldDigests returns, by field, a digest of the inputs of each value that cannot be read.
+func UnreadableFieldDigests(rendered target.DeliveredObject) map[string]string {
 	releaseDigest := rendered.Unit.ChangeDigest // covers all inputs of the Helm release or Kustomization
 	digests := map[string]string{}
 	for _, unreadable := range rendered.Opaque {

@@ -38,7 +38,7 @@ func MentionsInstaller(text string) bool {
 func installContainers(job *model.Object) []model.Value {
 	var out []model.Value
 	for _, container := range containersOf(job) {
-		if installsOperator(installText(container, nil)) {
+		if installsOperator(installText(container, nil, expandsVariable)) {
 			out = append(out, container)
 		}
 	}
@@ -47,8 +47,8 @@ func installContainers(job *model.Object) []model.Value {
 
 // installText returns the command line of a container. One that has only args runs the entrypoint of its
 // image, which for the operator's image is `hypershift`.
-func installText(container model.Value, configMaps ConfigMaps) string {
-	text := commandText(container, configMaps)
+func installText(container model.Value, configMaps ConfigMaps, uses variableTest) string {
+	text := commandText(container, configMaps, uses)
 	if len(container.Get("command").Items()) > 0 {
 		return text
 	}
@@ -80,12 +80,12 @@ func installsOperator(text string) bool {
 }
 
 // readInstallJob fills in the image and settings. The Job has at least one container that runs the command.
-func (in *Installation) readInstallJob() {
+func (in *Installation) readInstallJob(uses variableTest) {
 	containers := installContainers(in.Object)
 	var texts []string
 	var arguments []model.Value
 	for _, container := range containers {
-		texts = append(texts, installText(container, in.configMaps))
+		texts = append(texts, installText(container, in.configMaps, uses))
 		arguments = append(arguments, argumentsOf(container)...)
 	}
 	text := strings.Join(texts, "\n")
@@ -101,6 +101,17 @@ func (in *Installation) readInstallJob() {
 		image.Value = markUnresolved(image.Value)
 	}
 	in.addImage(image)
+}
+
+// AsFormerlyRead returns an installation as v0.11.0 read it, for the approvals that it wrote. That release
+// took TAG=$TAG_B for an extension of TAG, and so forgot the earlier value.
+func AsFormerlyRead(in *Installation) *Installation {
+	if in.Form != InstallJob {
+		return in
+	}
+	former := &Installation{Controller: in.Controller, Object: in.Object, Form: InstallJob, Settings: map[string]Setting{}, configMaps: in.configMaps}
+	former.readInstallJob(strings.Contains)
+	return former
 }
 
 // hasUnresolvedArgument recognizes `hypershift install $EXTRA_ARGS`, where the variable may hold any flag.

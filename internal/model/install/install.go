@@ -135,7 +135,7 @@ func WithConfigMaps(o *model.Object, configMaps ConfigMaps) *Installation {
 		in.readContainer(managerContainer(o.Get("spec", "template", "spec", "containers")), "image")
 	case JobKind:
 		in.Form = InstallJob
-		in.readInstallJob()
+		in.readInstallJob(expandsVariable)
 	case configMapKind:
 		if o.Name == installFlagsName {
 			in.Form = InstallFlags

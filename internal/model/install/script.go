@@ -40,7 +40,7 @@ const valueWord = `(?:\$\([^)\n]*\)|[^\s,;|&<>()-])(?:\$\([^)\n]*\)|[^\s,;|&<>()
 //	NS=hcp
 //	echo "installing without --tech-preview-no-upgrade"
 //	hypershift install --namespace "$NS"  # not --development
-func commandText(container model.Value, configMaps ConfigMaps) string {
+func commandText(container model.Value, configMaps ConfigMaps, uses variableTest) string {
 	variables := configMaps.variablesOf(container)
 	var parts []string
 	for _, argument := range argumentsOf(container) {
@@ -49,7 +49,7 @@ func commandText(container model.Value, configMaps ConfigMaps) string {
 
 		var expanded strings.Builder
 		for line := range strings.Lines(script) {
-			variables.assignAllIn(line)
+			variables.assignAllIn(line, uses)
 			expanded.WriteString(variables.expand(line))
 		}
 		parts = append(parts, expanded.String())
@@ -67,7 +67,7 @@ func withoutComments(script string) string {
 }
 
 // assignAllIn carries out the assignments in a line of a script.
-func (v shellVariables) assignAllIn(line string) {
+func (v shellVariables) assignAllIn(line string, uses variableTest) {
 	written := strings.Join(leadingAssignments.FindAllString(line, -1), " ")
 	for _, match := range assignment.FindAllStringSubmatch(written, -1) {
 		name := match[1]
@@ -75,7 +75,7 @@ func (v shellVariables) assignAllIn(line string) {
 		if appends := match[2] != ""; appends {
 			v.set(name, v[name]+v.expand(value))
 		} else {
-			v.assign(name, value)
+			v.assign(name, value, uses)
 		}
 	}
 }

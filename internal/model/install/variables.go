@@ -100,18 +100,22 @@ func (v shellVariables) set(name, value string) {
 	v[name] = value
 }
 
+// variableTest reports whether a text uses a variable.
+type variableTest func(text, name string) bool
+
+func expandsVariable(text, name string) bool {
+	return slices.ContainsFunc(expansionStart.FindAllStringSubmatch(text, -1), func(match []string) bool { return match[1] == name })
+}
+
 // assign sets a variable as a script does. The script is not run, so we cannot tell which branch it takes:
 //
 //	if ...; then TAG=a; else TAG=b; fi  TAG is marked as unresolved, and lists both values, so that an
 //	                                    edit of either is noticed
 //	ARGS=a; ARGS="$ARGS b"              ARGS is "a b", because the second builds on the first
-func (v shellVariables) assign(name, written string) {
+func (v shellVariables) assign(name, written string, uses variableTest) {
 	value := v.expand(written)
 	previous := v[name]
-	extendsPrevious := slices.ContainsFunc(expansionStart.FindAllStringSubmatch(written, -1), func(match []string) bool {
-		return match[1] == name
-	})
-	if previous != "" && previous != value && !extendsPrevious {
+	if previous != "" && previous != value && !uses(written, name) {
 		value = markUnresolved("," + previous + "," + value)
 	}
 	v.set(name, value)

@@ -15,8 +15,8 @@ func TestSecondAssignmentKeepsTheFirstValue(t *testing.T) {
 	} {
 		t.Run(written, func(t *testing.T) {
 			variables := shellVariables{"TAG_B": "b"}
-			variables.assign("TAG", "a")
-			variables.assign("TAG", written)
+			variables.assign("TAG", "a", expandsVariable)
+			variables.assign("TAG", written, expandsVariable)
 			assert.Equal(t, want, variables["TAG"])
 		})
 	}

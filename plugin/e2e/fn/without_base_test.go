@@ -142,7 +142,7 @@ var rulesWhoseExampleNeedsBase = []string{
 	// The example edits an object, but the rule is not limited to objects that the base has.
 	"admission/order", "rollout/stuck", "rollout/no-room", "rollout/not-covered",
 	// These run only under a gate, which callWithoutBase removes.
-	"rollout/not-allowed", "rollout/not-known", "rollout/too-many", "rollout/stale-approval", "rollout/disjoint-windows",
+	"rollout/not-allowed", "rollout/not-known", "rollout/too-many", "rollout/stale-approval", "rollout/disjoint-windows", "rollout/approval-voided",
 }
 
 // TestRulesThatFallSilentWithoutBaseAreMarked finds a rule that lacks NeedsBase, which the function would

@@ -16,6 +16,8 @@ type outcome struct {
 	how string
 	// due is the time of a future rollout, or zero. rolls describes the time until then.
 	due time.Time
+	// editsNewMachines becomes Rollout.EditsNewMachines.
+	editsNewMachines bool
 	// causes is empty instead of nil, because JSON reports always have this list.
 	causes []Cause
 	// machines is the number of affected machines. It is nil if that is the size of the pool.
@@ -76,6 +78,7 @@ func (o outcome) replacesNowOrLater() bool { return o.rolls == Yes || !o.due.IsZ
 // writeTo assigns a verdict's Rolls, How, Due and Because together, so that they stay consistent.
 func (o outcome) writeTo(r *Rollout) {
 	r.Rolls, r.How, r.Due, r.Because = o.rolls, o.how, o.due, o.causes
+	r.EditsNewMachines = o.editsNewMachines
 	if o.machines != nil {
 		r.Machines = o.machines
 	}
@@ -96,5 +99,5 @@ func (p *pool) setOutcome(o outcome) {
 // currentOutcome returns the pool's outcome, to be amended or given to an equal pool. The notes and
 // the size stay with the pool.
 func (p *pool) currentOutcome() outcome {
-	return outcome{rolls: p.Rolls, how: p.How, due: p.Due, causes: p.Because, refusals: p.refusals}
+	return outcome{rolls: p.Rolls, how: p.How, due: p.Due, editsNewMachines: p.EditsNewMachines, causes: p.Because, refusals: p.refusals}
 }

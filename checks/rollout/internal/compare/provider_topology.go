@@ -19,6 +19,8 @@ type generatedComparison struct {
 	// manualReason is set if the provider does not start the rollout by itself, and says why.
 	manualReason string
 	ignored      []provider.IgnoredEdit
+	// providerObjectsDiffer is true if anything changes that a provider makes machines from.
+	providerObjectsDiffer bool
 }
 
 // compareGenerated compares the objects that a ClusterClass topology generates for a pool before and
@@ -46,6 +48,7 @@ func (p *pool) compareGenerated(before, after engine.Made) (generatedComparison,
 	verdict := description.Compare(p.providerState(before, oldPool), p.providerState(after, newPool), now)
 	out := generatedComparison{due: verdict.Due, strategy: strategyOf(verdict), manualReason: verdict.ManualReason}
 	out.ignored = verdict.Ignored
+	out.providerObjectsDiffer = editedInPlace || !engine.Equal(oldPool["spec"], newPool["spec"]) || !engine.Equal(before.Cluster["spec"], after.Cluster["spec"])
 	switch {
 	case verdict.Rolls():
 		out.replaces = true

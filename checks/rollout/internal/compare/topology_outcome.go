@@ -139,6 +139,7 @@ func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComp
 
 	// No edit replaces machines now. But ending a pause or OnDelete lets earlier edits take effect.
 	result := unchanged()
+	result.editsNewMachines = comparison.providerObjectsDiffer
 	if reason := t.resumeReason(p); !reason.IsZero() {
 		result = unknown(pendingChangesNote(reason))
 	}

@@ -66,6 +66,9 @@ type Rollout struct {
 	TemplateChanges []TemplateChange `json:"templateChanges,omitempty"`
 	// ByImage is true if the instances' image decides the verdict instead of their version.
 	ByImage bool `json:"-"`
+	// EditsNewMachines is true if a pool of a topology does not roll, but what is generated for it changes,
+	// so that later machines may differ.
+	EditsNewMachines bool `json:"-"`
 	// Hosted is true for a control plane without machines, which never rolls.
 	Hosted bool `json:"-"`
 	// Group is the pool's API group. It is empty if a topology generates the pool.

@@ -66,7 +66,10 @@ machines, you must approve again. Scaling the pool does not invalidate the appro
 approval too, which is valid only for the new size.
 
 If a pool already has a valid approval, approve leaves that approval unchanged, unless you name the
-pool or set a maintenance window with --not-before or --until.`,
+pool or set a maintenance window with --not-before or --until.
+
+If the change would void a merged approval although the pool's machines are not affected, approve
+updates that approval, so that both commits can be applied together.`,
 		Example: `  # approve every rollout and deletion that this branch causes
   kubectl rollout-pin approve --base-ref origin/main --reason "kernel update"
 
@@ -165,6 +168,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if len(plan.toWrite) == 0 && o.dir != "" {
 		plan = planMoveToDir(plan.alreadyApproved, store)
 	}
+	store.updateDigests(run.managementClusters)
 	for _, r := range plan.toWrite {
 		if err := store.put(r); err != nil {
 			return err
@@ -183,7 +187,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	o.print(plan, store.dropped, edits)
+	o.print(plan, store.updated, store.dropped, edits)
 	if len(plan.toWrite) > 0 {
 		o.warnOfSharedChart(run, store.dir)
 		o.warnIfNotDelivered(store.dir)

@@ -14,9 +14,11 @@ import (
 
 const maxListedLines = 15
 
-func (o *approveOptions) print(plan approvalPlan, dropped []approval.Entry, edits []fileEdit) {
+func (o *approveOptions) print(plan approvalPlan, updated, dropped []approval.Entry, edits []fileEdit) {
 	approved, removed, files := "Approved", "Removed these approvals:", "Commit these files with the change:"
+	update := "Updated"
 	if o.dryRun {
+		update = "Would update"
 		approved, removed, files = "Would approve", "Would remove these approvals:", "Would change these files:"
 	}
 	switch {
@@ -27,6 +29,7 @@ func (o *approveOptions) print(plan approvalPlan, dropped []approval.Entry, edit
 	}
 	o.printList(approved+describeWindow(o.windowStart, o.windowEnd)+":", lists.Map(plan.toWrite, func(r approvalRecord) string { return describeSubject(r.Entry) }))
 	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.Entry) }))
+	o.printList(update+" these merged approvals, so that they stay valid:", lists.Distinct(lists.Map(updated, describeEntry)))
 	o.printList(removed, lists.Map(dropped, describeEntry))
 	o.printList(files, lists.Map(edits, fileEdit.String))
 }

@@ -45,11 +45,14 @@ type approvalStore struct {
 	files         map[string]*approvalFile
 	// filesBySubject and fileByName index the files that existed before this run. fileByName leaves
 	// out the folders that belong to one Argo CD Application, since each may have a file of that name.
-	filesBySubject map[string][]*approvalFile
+	filesBySubject map[string]map[string][]*approvalFile // by subject, and then by target
 	fileByName     map[string]*approvalFile
 	// dropped are the entries that were replaced or removed.
-	dropped       []approval.Entry
-	needsApproval map[subjectInTarget]bool
+	dropped []approval.Entry
+	// updated are the merged entries that got new digests.
+	updated       []approval.Entry
+	needsApproval map[subjectInTarget]approval.Subject
+	now           time.Time
 }
 
 type subjectInTarget struct{ subject, target string }
@@ -57,15 +60,15 @@ type subjectInTarget struct{ subject, target string }
 // openApprovalStore reads the ledger's files, the approval files in dir, and extraFiles.
 func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approvalStore, error) {
 	s := &approvalStore{
-		ledger: run.ledger, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
-		files: map[string]*approvalFile{}, filesBySubject: map[string][]*approvalFile{}, fileByName: map[string]*approvalFile{},
+		ledger: run.ledger, now: run.Now, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
+		files: map[string]*approvalFile{}, filesBySubject: map[string]map[string][]*approvalFile{}, fileByName: map[string]*approvalFile{},
 	}
 	if !acceptsApprovalsIn(run, s.dir) {
 		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, run.Policy.OnlyApprovalsDir())
 	}
 	s.needsApproval = neededSubjects(run.managementClusters)
 	for _, p := range run.predictions {
-		s.needsApproval[subjectInTarget{p.Subject().ID, p.Subject().Target}] = true
+		s.needsApproval[subjectInTarget{p.Subject().ID, p.Subject().Target}] = p.Subject()
 	}
 
 	inDir, _ := filepath.Glob(filepath.Join(s.dir, "approval-*.yaml")) // An invalid pattern matches nothing.
@@ -86,8 +89,22 @@ func (s *approvalStore) index(baseName string, f *approvalFile) {
 		s.fileByName[baseName] = f
 	}
 	for _, e := range f.entries {
-		s.filesBySubject[e.Subject] = append(s.filesBySubject[e.Subject], f)
+		if s.filesBySubject[e.Subject] == nil {
+			s.filesBySubject[e.Subject] = map[string][]*approvalFile{}
+		}
+		byTarget := s.filesBySubject[e.Subject]
+		byTarget[e.Target] = append(byTarget[e.Target], f)
 	}
+}
+
+// filesOf lists the files whose entries may be about a subject. An empty target matches all others.
+func (s *approvalStore) filesOf(subject, target string) []*approvalFile {
+	byTarget := s.filesBySubject[subject]
+	targets := []string{target, ""}
+	if target == "" {
+		targets = slices.Sorted(maps.Keys(byTarget))
+	}
+	return lists.Distinct(lists.FlatMap(targets, func(t string) []*approvalFile { return byTarget[t] }))
 }
 
 // acceptsApprovalsIn reports whether the setting approvalsDir, if there is one, includes dir.
@@ -96,26 +113,37 @@ func acceptsApprovalsIn(run *gateRun, dir string) bool {
 	return required == "" || isInside(required, dir)
 }
 
-func neededSubjects(managementClusters []*approval.Matcher) map[subjectInTarget]bool {
-	out := map[subjectInTarget]bool{}
+func neededSubjects(managementClusters []*approval.Matcher) map[subjectInTarget]approval.Subject {
+	out := map[subjectInTarget]approval.Subject{}
 	for _, management := range managementClusters {
 		for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
-			out[subjectInTarget{management.PoolSubject(r).ID, management.Change.Target}] = true
+			pool := management.PoolSubject(r)
+			out[subjectInTarget{pool.ID, pool.Target}] = pool
 		}
 		for _, u := range management.Change.Units { // such as a HelmRelease that could not be rendered
-			out[subjectInTarget{approval.UnitSubject(u).ID, u.Target}] = true
+			unit := approval.UnitSubject(u)
+			out[subjectInTarget{unit.ID, unit.Target}] = unit
 		}
 	}
 	return out
 }
 
 // replacedBy returns a predicate for the entries that r replaces. It spares the entry of a pool of the
-// same name in another target, if this change needs that approval too.
+// same name in another target, if this change needs that approval too. It also spares a merged rollout
+// from a scale-down and the reverse, so that both commits pass together.
 func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 	return func(e approval.Entry) bool {
-		mayBeSamePool := r.Overlaps(e)
-		isNeededInOtherTarget := e.Target != r.Target && s.needsApproval[subjectInTarget{e.Subject, e.Target}]
-		return mayBeSamePool && !isNeededInOtherTarget
+		needed, isNeeded := s.needsApproval[subjectInTarget{e.Subject, e.Target}]
+		switch {
+		case !r.Overlaps(e):
+			return false
+		case !isNeeded:
+			return true
+		case e.Target != r.Target:
+			return false
+		}
+		stays := needed.Complements(e) && !e.Expired(s.now) && s.ledger.IsUsedUp(e)
+		return !stays
 	}
 }
 
@@ -149,7 +177,7 @@ func (s *approvalStore) dropExpired(now time.Time) {
 }
 
 func (s *approvalStore) findReplaced(r approvalRecord) (approval.Entry, bool) {
-	for _, f := range s.filesBySubject[r.Subject] {
+	for _, f := range s.filesOf(r.Subject, r.Target) {
 		if i := slices.IndexFunc(f.entries, s.replacedBy(r)); i >= 0 {
 			return f.entries[i], true
 		}
@@ -192,7 +220,7 @@ func (s *approvalStore) put(r approvalRecord) error {
 
 	// Renew numbers the new entry above those that it replaces, so that it does not count as used up.
 	replaced := s.ledger.Entries(r.Subject, r.Target)
-	for _, holder := range append(withoutOtherApplications(s.filesBySubject[r.Subject], f), f) {
+	for _, holder := range append(withoutOtherApplications(s.filesOf(r.Subject, r.Target), f), f) {
 		replaced = append(replaced, s.drop(holder, s.replacedBy(r))...)
 	}
 	entry := s.ledger.Renew(r.Entry, replaced)
@@ -217,12 +245,27 @@ func (s *approvalStore) mergeFileOfSameName(baseName string, f *approvalFile) {
 	old.edited = true
 }
 
+// updateDigests keeps the merged approvals valid that the change would void without touching their machines.
+func (s *approvalStore) updateDigests(managementClusters []*approval.Matcher) {
+	for _, management := range managementClusters {
+		for _, u := range management.Updates(func(approval.Entry) bool { return true }) {
+			isOld := func(e approval.Entry) bool { return e.Target == u.Old.Target && e.IsVersionOf(u.Old) }
+			for _, f := range s.filesOf(u.Old.Subject, u.Old.Target) {
+				if i := slices.IndexFunc(f.entries, isOld); i >= 0 {
+					f.entries[i], f.edited = u.New, true
+					s.updated = append(s.updated, u.New)
+				}
+			}
+		}
+	}
+}
+
 // dropObsolete removes the entries that approve another state of their pool than the one after the change.
 func (s *approvalStore) dropObsolete(managementClusters []*approval.Matcher) {
 	for _, management := range managementClusters {
 		for _, r := range management.Change.Rollouts {
 			pool := management.PoolSubject(r)
-			for _, f := range s.filesBySubject[pool.ID] {
+			for _, f := range s.filesOf(pool.ID, pool.Target) {
 				s.drop(f, func(e approval.Entry) bool { return s.isWorthDropping(f, e) && isObsoleteFor(pool, e) })
 			}
 		}

@@ -36,6 +36,9 @@ type Change struct {
 	// configMaps are those from which Object takes variables, so that their edit may be the cause.
 	configMaps []model.Reference
 
+	// formerIdentity, if set, is what v0.11.0 stored in place of the result of identity.
+	formerIdentity string
+
 	// isBundled is true for a provider that a distribution such as k0rdent upgrades along with itself.
 	isBundled bool
 	// assumesDefaults is true if the base shows no earlier settings, so that Object was compared with the defaults.

@@ -17,12 +17,33 @@ func Changes(base, desired []*model.Object, deleted ...*model.Object) []Change {
 	var out []Change
 	for _, p := range pairInstallations(base, desired, deleted) {
 		if c := p.compare(); c.changesAnything() {
+			c.formerIdentity = p.formerIdentity(c)
 			out = append(out, c)
 			out = append(out, p.bundledChanges(c)...)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Change) int { return cmp.Compare(a.Controller.Name, b.Controller.Name) })
 	return out
+}
+
+// formerIdentity returns the identity that v0.11.0 gave to the change of an install script. It returns "" if
+// that release overlooked a part of the change, since its approval must not cover that part.
+func (p pair) formerIdentity(c Change) string {
+	if p.desired.Form != install.InstallJob {
+		return ""
+	}
+	p.old, p.desired = install.AsFormerlyRead(p.old), install.AsFormerlyRead(p.desired)
+	p.settings = p.desired.Settings
+	former := p.compare()
+
+	overlooksBuild := c.newBuild != "" && former.newBuild == ""
+	overlooksSetting := slices.ContainsFunc(c.editedSettings, func(name string) bool {
+		return c.Controller.HasAdvisoryFor(name) && !slices.Contains(former.editedSettings, name)
+	})
+	if overlooksBuild || overlooksSetting {
+		return ""
+	}
+	return former.identity()
 }
 
 // Uncompared returns a note for each installer whose values are only known when it runs, so that they

@@ -2,6 +2,7 @@ package advisory
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
@@ -29,6 +30,16 @@ func (a Assessment) Verdicts() []rollout.Rollout {
 		}
 	}
 	return out
+}
+
+// FormerUpgrade translates the Upgrade of a verdict into the text that approvals of v0.11.0 have for it.
+func (a Assessment) FormerUpgrade(identities string) string {
+	for _, u := range a.upgrades {
+		if u.formerIdentity != "" {
+			identities = strings.ReplaceAll(identities, u.identity(), u.formerIdentity)
+		}
+	}
+	return identities
 }
 
 // cause presents the upgrade as if it were an edited field of the pool. Users' files of accepted findings store

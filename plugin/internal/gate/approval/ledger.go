@@ -76,21 +76,35 @@ func (l *Ledger) IsUsedUp(e Entry) bool {
 		return e.Generation <= lastGeneration(l.usedEntries(e), e)
 	}
 	// Earlier releases did not number their entries, so these cannot be put in order.
-	return slices.ContainsFunc(l.base.find(e.Subject, e.Target), func(old Entry) bool {
-		return old.Digest == e.Digest && old.Generation == 0
-	})
+	_, isMerged := l.inBase(e)
+	return isMerged
+}
+
+// inBase returns an entry as the base has it.
+func (l *Ledger) inBase(e Entry) (_ Entry, found bool) {
+	for _, old := range l.base.find(e.Subject, e.Target) {
+		if old.IsVersionOf(e) {
+			return old, true
+		}
+	}
+	return Entry{}, false
 }
 
 // Renew gives e a generation higher than those of the used entries for its subject, and of the entries
 // that it replaces. That makes it a new entry, so it also gets the marker.
 func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
+	e = e.withMarker()
 	e.Generation = 1 + lastGeneration(slices.Concat(l.usedEntries(e), replaced), e)
-	return e.withMarker()
+	return e
 }
 
-// usedEntries lists the entries of the base for the subject of e, or else those that it once had.
+// usedEntries lists the entries of the base for the subject of e, and if needed those that it once had.
 func (l *Ledger) usedEntries(e Entry) []Entry {
-	if inBase := l.base.find(e.Subject, e.Target); l.History == nil || len(inBase) > 0 {
+	inBase := l.base.find(e.Subject, e.Target)
+	// The entries for a rollout and for a scale-down are removed separately, so one says nothing about the
+	// other. Before the marker, a pool had only one entry.
+	showsLastGeneration := func(old Entry) bool { return !e.HasMarker() || (old.Action == ScaleDown) == (e.Action == ScaleDown) }
+	if l.History == nil || slices.ContainsFunc(inBase, showsLastGeneration) {
 		return inBase
 	}
 	if l.removed == nil {
@@ -99,7 +113,7 @@ func (l *Ledger) usedEntries(e Entry) []Entry {
 			_ = l.removed.addManifest(o) // a damaged manifest approved nothing
 		}
 	}
-	return l.removed.find(e.Subject, e.Target)
+	return append(inBase, l.removed.find(e.Subject, e.Target)...)
 }
 
 func lastGeneration(entries []Entry, of Entry) int {

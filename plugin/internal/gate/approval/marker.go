@@ -31,7 +31,7 @@ func (e Entry) WithoutMarker() Entry {
 
 // HasInputs reports whether the entry lists any manifest or other input. The marker is none.
 func (e Entry) HasInputs() bool {
-	return slices.ContainsFunc(e.Sources, func(s Source) bool { return !isMarker(s) })
+	return slices.ContainsFunc(e.Sources, func(s Source) bool { return !isMarker(s) && !isOriginalDigest(s) })
 }
 
 // Unmarked returns a copy of the matcher that sees only the entries without the marker. Ask it about a

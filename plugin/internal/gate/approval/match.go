@@ -18,6 +18,12 @@ type Matcher struct {
 	Mask func(string) string
 	// WrittenManifest returns an object of Change.New as its manifest has it. It may be nil.
 	WrittenManifest func(model.Reference) Written
+	// WrittenInBase does the same for Change.Base.
+	WrittenInBase func(model.Reference) Written
+	// Verdicts are Change.Rollouts before scale-downs were counted as deletions. Only Updates reads them.
+	Verdicts []rollout.Rollout
+	// FormerUpgrade translates Rollout.Upgrade into what v0.11.0 recorded for it. It may be nil.
+	FormerUpgrade func(upgrade string) string
 	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
 	MayDelete func(rollout.Rollout) bool
 	// GeneratingSet returns the ApplicationSet whose approval covers an Application, or "". Both are
@@ -57,7 +63,7 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 		return gate.Approval{}
 	}
 	subject := m.PoolSubject(r)
-	poolApproval, matched := m.match(subject)
+	poolApproval, matched := m.matchPool(subject)
 	rollsByControllerUpgrade := r.Upgrade != "" // The approval of a unit does not cover that.
 	if matched || rollsByControllerUpgrade {
 		return poolApproval
@@ -66,6 +72,42 @@ func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
 		return unitApproval
 	}
 	return poolApproval
+}
+
+// matchPool is like match, but also accepts the other forms in which a pool's approval may be stored.
+func (m *Matcher) matchPool(s Subject) (gate.Approval, bool) {
+	answer, matched := m.match(s)
+	if matched {
+		return answer, true
+	}
+
+	if rolling, shrinking, hasBoth := s.parts(); hasBoth {
+		ofRollout, rolloutMatched := m.matchPool(rolling)
+		if ofSize, sizeMatched := m.match(shrinking); rolloutMatched && sizeMatched {
+			return jointApproval(ofRollout, ofSize), true
+		}
+	}
+	if s.upgrade != "" && m.FormerUpgrade != nil {
+		s.upgrade = m.FormerUpgrade(s.upgrade)
+		if former, matched := m.Unmarked().match(s); matched {
+			return former, true
+		}
+	}
+	return answer, false
+}
+
+// jointApproval combines two matching entries, both of which must be valid.
+func jointApproval(first, last gate.Approval) gate.Approval {
+	if first.Opens.After(last.Opens) {
+		first, last = last, first
+	}
+	if isExpired := first.Reason == "" && first.Opens.IsZero(); isExpired {
+		return first
+	}
+	if last.Reason != "" && last.Reason != first.Reason {
+		last.Reason = first.Reason + "; " + last.Reason
+	}
+	return last
 }
 
 // Unit implements gate.Approver.
@@ -131,6 +173,17 @@ func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
 		}
 	}
 	return Entry{}, false
+}
+
+// ValidEntries is like ValidEntry, but also finds separate entries for a rollout and a scale-down.
+func (m *Matcher) ValidEntries(s Subject) []Entry {
+	if e, found := m.ValidEntry(s); found {
+		return []Entry{e}
+	}
+	if rolling, shrinking, hasBoth := s.parts(); hasBoth {
+		return slices.Concat(m.ValidEntries(rolling), m.ValidEntries(shrinking))
+	}
+	return nil
 }
 
 func (m *Matcher) checkWindow(e Entry) gate.Approval {

@@ -40,6 +40,8 @@ type Subject struct {
 	upgrade string
 	// scaleDown is the lower size that needs an approval, if there is one.
 	scaleDown *poolspec.ScaleDown
+	// sizes returns the replicas and the autoscaling maximum of the pool, as far as they are known.
+	sizes func() []int
 }
 
 // PoolSubject describes the pool of a verdict. Digests are computed when first needed.
@@ -54,6 +56,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		names:     []string{short, r.Name, r.Cluster, r.Cluster + "/" + short, r.Kind + "/" + cmp.Or(r.Pool, r.Name)},
 		upgrade:   r.Upgrade,
 		scaleDown: r.GatedScaleDown,
+		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
 		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
 	}
 	if manifests.isRemoved(r) {

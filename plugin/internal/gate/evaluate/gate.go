@@ -133,7 +133,12 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
 	}
 	total.Rollouts = withScaleDownsAsDeletions(joined.allPools(total.New, total.Base))
-	total.Suppress = g.suppress
+	if g.suppress != nil {
+		total.Suppress = func(findings []*model.Finding) {
+			pipeline.AssignFindings(findings, g.change.Scopes...)
+			g.suppress(findings)
+		}
+	}
 	return gate.Evaluate(total)
 }
 
@@ -142,13 +147,14 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unaccounted []approvalRequest, unreadable []model.Problem) (gatedVerdicts, error) {
 	mgmt := evaluated.mgmt
 	plan := mgmt.SyncPlan
+	pools := evaluated.allPools(mgmt.Desired, mgmt.Base)
 	in := &gate.Input{
 		Limits:     limits,
 		New:        mgmt.Written,
 		Base:       plan.Base,
 		Target:     plan.Folder,
 		Removed:    plan.Deleted(),
-		Rollouts:   withScaleDownsAsDeletions(evaluated.allPools(mgmt.Desired, mgmt.Base)),
+		Rollouts:   withScaleDownsAsDeletions(pools),
 		Units:      unaccounted,
 		Suppress:   evaluated.acceptor.markSuppressed,
 		UnitDigest: func(key string) string { return g.digests.digestOf(plan.Folder, key) },
@@ -158,6 +164,9 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	// The matcher finds the stored approval of each pool. These callbacks give it what only rendering knows.
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
+	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(plan, ref) }
+	matcher.Verdicts = pools
+	matcher.FormerUpgrade = evaluated.controllers.FormerUpgrade
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
 	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }
 	out, err := g.enforce(evaluated.Verdicts, in, matcher)
@@ -169,6 +178,9 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	out.Findings = withRemedies(out.Findings, evaluated.remarks)
 	// One sync needs all its approvals at once, so their time windows must overlap.
 	out.Findings = append(out.Findings, disjointWindows(windowsOf(plan, in, matcher))...)
+	if in.Active() {
+		out.Findings = append(out.Findings, voidedApprovals(matcher)...)
+	}
 	pipeline.AssignFindings(pointersTo(out.Findings), plan)
 	return out, nil
 }
@@ -180,6 +192,19 @@ func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Writ
 		Tokens:       digestsOfUnreadableFields,
 		HiddenInputs: hiddenBranchSupplements(mgmt, ref), // template branches that unreadable values may enable
 	}
+}
+
+func writtenInBase(plan *pipeline.Scope, ref model.Reference) approval.Written {
+	o := plan.Outcome(ref)
+	if o == nil || len(o.RenderedInBase) == 0 {
+		return approval.Written{}
+	}
+	rendered := o.RenderedInBase[0]
+	written := approval.Written{Object: rendered.Object.Object, Tokens: pipeline.UnreadableFieldDigests(rendered)}
+	if len(computedFieldDigests(o.RenderedInBase)) > 0 {
+		written.HiddenInputs = []approval.Supplement{{Name: hiddenBranchesName(ref), Digest: digestOfAllInputs(rendered.Unit)}}
+	}
+	return written
 }
 
 func (g *gatekeeper) newMatcher(in *gate.Input) *approval.Matcher {

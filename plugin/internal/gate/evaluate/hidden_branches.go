@@ -35,11 +35,15 @@ func hiddenBranchSupplements(mgmt management.Cluster, ref model.Reference) []app
 	// An older approval lacks this input. It still counts if the rendered manifests show the whole edit.
 	manifestsShowEdit := outcome.WhyMayChange.IsZero()
 	return []approval.Supplement{{
-		Name:                "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name,
+		Name:                hiddenBranchesName(ref),
 		Digest:              digestOfAllInputs(release),
 		Changed:             mgmt.Change.ComparesRevisions() && !slices.Equal(now, before),
 		VisiblePartInDigest: manifestsShowEdit,
 	}}
+}
+
+func hiddenBranchesName(ref model.Reference) string {
+	return "the hidden branches of " + ref.Kind + "/" + ref.Namespace + "/" + ref.Name
 }
 
 func digestOfAllInputs(unit *target.Unit) string {

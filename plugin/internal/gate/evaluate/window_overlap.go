@@ -54,7 +54,7 @@ func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) 
 		if !gate.NeedsApproval(r) || in.Approval(r) == (gate.Approval{}) {
 			continue
 		}
-		if e, found := matcher.ValidEntry(matcher.PoolSubject(r)); found {
+		for _, e := range matcher.ValidEntries(matcher.PoolSubject(r)) {
 			out = append(out, window{e, syncUnitOf(plan, verdict.DefinitionOf(&r))})
 		}
 	}
@@ -92,4 +92,12 @@ func syncUnitOf(plan *pipeline.Scope, ref model.Reference) *target.Unit {
 		return nil
 	}
 	return u
+}
+
+// voidedApprovals warns of the merged approvals that the change voids while their window lies ahead or is open.
+func voidedApprovals(matcher *approval.Matcher) []model.Finding {
+	mayStillWait := func(e approval.Entry) bool { return e.Until.After(matcher.Now) || e.NotBefore.After(matcher.Now) }
+	return lists.FilterMap(matcher.Updates(mayStillWait), func(u approval.Update) (model.Finding, bool) {
+		return delivery.ApprovalVoided(u.Old), u.Voided
+	})
 }

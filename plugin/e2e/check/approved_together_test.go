@@ -1,0 +1,175 @@
+package check
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	orchardWithKey = orchardCluster + "---\n" + orchardPool + `---
+apiVersion: v1
+kind: Secret
+metadata: {name: ssh, namespace: farm}
+stringData: {id_rsa.pub: ssh-ed25519 first}
+`
+	meadowWithKey = meadowPool + `---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfigTemplate
+metadata: {name: apps, namespace: farm}
+spec: {template: {spec: {users: [{name: ops, sshAuthorizedKeys: [ssh-ed25519 first]}]}}}
+`
+	voidedRule = "rollout/approval-voided"
+)
+
+// textEdit has pairs of an old and a new text for the file of enterManifests.
+type textEdit []string
+
+var (
+	moreCores       = textEdit{"cores: 4", "cores: 8"}
+	newControlPlane = textEdit{"4.19.7", "4.19.8"}
+	newSSHKey       = textEdit{"ed25519 first", "ed25519 second"}
+)
+
+func (e textEdit) write(t *testing.T) {
+	t.Helper()
+	text, err := os.ReadFile("pools/all.yaml")
+	require.NoError(t, err)
+	for i := 0; i < len(e); i += 2 {
+		require.Contains(t, string(text), e[i])
+	}
+	edits{"pools/all.yaml": strings.NewReplacer(e...).Replace(string(text))}.write(t)
+}
+
+// merge approves and commits the edit.
+func (e textEdit) merge(t *testing.T, approveFlags ...string) {
+	t.Helper()
+	e.write(t)
+	approveWorkTree(t, approveFlags...)
+	gateSince(t, "HEAD", 0)
+	commitEdits(t, nil)
+}
+
+func enterManifests(t *testing.T, manifests string) (commit string) {
+	t.Helper()
+	return enterHistory(t, prunedFolder.and(edits{"pools/all.yaml": manifests, ".rollout-pin.yaml": "gateScaleDown: true\n"}))[0]
+}
+
+func TestApprovedCommitsInOneRange(t *testing.T) {
+	file, err := os.ReadFile("../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base/all.yaml")
+	require.NoError(t, err)
+	var (
+		topology      = string(file)
+		upgrade       = textEdit{"v1.31.4", "v1.31.5"}
+		workerImage   = textEdit{"value: base", "value: next"}
+		autoscaled    = strings.Replace(orchardWithKey, "replicas: 3", "autoScaling: {min: 6, max: 9}", 1)
+		lowerLimits   = textEdit{"min: 6, max: 9", "min: 1, max: 3"}
+		shrinkAndRoll = textEdit{"replicas: 5", "replicas: 3", "v1.32.1", "v1.32.2"}
+	)
+	for name, tc := range map[string]struct {
+		manifests string
+		commits   []textEdit
+		code      int
+	}{
+		"an upgrade, then the workers' image":     {topology, []textEdit{upgrade, workerImage}, 0},
+		"an upgrade, then the CoreDNS tag":        {meadowControlPlane, []textEdit{{"v1.32.1", "v1.32.2"}, {"v1.11.1", "v1.11.3"}}, 0},
+		"a rollout, then the HostedCluster twice": {orchardWithKey, []textEdit{moreCores, newControlPlane, {"  sshKey:", "  configuration: {oauth: {tokenConfig: {accessTokenMaxAgeSeconds: 600}}}\n  sshKey:"}}, 0},
+		"a rollout, then a scale-down":            {autoscaled, []textEdit{moreCores, lowerLimits}, 0},
+		"a scale-down, then a rollout":            {autoscaled, []textEdit{lowerLimits, moreCores}, 0},
+		"a rollout, then to zero and back":        {orchardWithKey, []textEdit{moreCores, {"replicas: 3", "replicas: 0"}, {"replicas: 0", "replicas: 3"}}, 0},
+		"both at once, then a rollout":            {meadowControlPlane, []textEdit{shrinkAndRoll, {"v1.32.2", "v1.32.3"}}, 0},
+		"both at once, then a scale-down":         {meadowControlPlane, []textEdit{shrinkAndRoll, {"replicas: 3", "replicas: 1"}}, 0},
+
+		// These second edits roll nothing, but the waiting rollout would carry them to every machine.
+		"a rollout, then an SSH key in its template":    {meadowWithKey, []textEdit{{"v1.32.0", "v1.32.1"}, newSSHKey}, 1},
+		"a rollout, then the image of the emptied pool": {topology, []textEdit{upgrade, {"replicas: 2", "replicas: 0"}, workerImage, {"replicas: 0", "replicas: 2"}}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			start := enterManifests(t, tc.manifests)
+			for _, commit := range tc.commits {
+				commit.merge(t)
+			}
+			gateSince(t, start, tc.code)
+		})
+	}
+}
+
+func TestUpdatedApprovalStaysUsedUp(t *testing.T) {
+	for name, omitted := range map[string]string{"a new entry": "", "an entry without a generation": markerLines + "|" + generationLine} {
+		t.Run(name, func(t *testing.T) {
+			start := enterManifests(t, orchardWithKey)
+			moreCores.write(t)
+			approveWorkTree(t)
+			removeFromApprovals(t, omitted)
+			commitEdits(t, nil)
+
+			newControlPlane.write(t)
+			assert.NotContains(t, gateSince(t, "HEAD", 0), voidedRule, "the approval has no window")
+			assert.Contains(t, approveWorkTree(t), "Updated")
+			gateSince(t, start, 0)
+
+			// The key is in no digest, so the updated entry would match.
+			newSSHKey.write(t)
+			assert.Contains(t, gateSince(t, "HEAD", 1), "for an earlier change")
+			textEdit{"ed25519 second", "ed25519 first"}.write(t)
+			commitEdits(t, nil)
+
+			textEdit{"cores: 8", "cores: 4"}.write(t)
+			gateSince(t, "HEAD", 1)
+		})
+	}
+}
+
+func TestRevertDoesNotReuseAnUpdatedApproval(t *testing.T) {
+	enterManifests(t, orchardWithKey)
+	for _, commit := range []textEdit{moreCores, newControlPlane, {"cores: 8", "cores: 16"}} {
+		commit.merge(t)
+	}
+	runGit(t, "revert", "--no-commit", "HEAD")
+	assert.Contains(t, gateSince(t, "HEAD", 1), "for an earlier change")
+}
+
+func TestWarningAboutAVoidedApproval(t *testing.T) {
+	start := enterManifests(t, orchardWithKey)
+	moreCores.merge(t, "--reason", "CHG-1", "--not-before", "2090-03-02T22:00:00Z", "--until", "4h")
+
+	// Both edits are in one pull request.
+	for _, edit := range []textEdit{newControlPlane, {"4.19.8", "4.19.9"}} {
+		edit.write(t)
+		gateBothWays(t, 0, voidedRule)
+		assert.NotContains(t, gateSince(t, "HEAD", 0, "--now", "2091-01-01T00:00:00Z"), voidedRule)
+		assert.Contains(t, approveWorkTree(t), `"CHG-1" from 2090-03-02T22:00:00Z until 2090-03-03T02:00:00Z`)
+		assert.NotContains(t, gateSince(t, "HEAD", 0), voidedRule)
+		assert.Contains(t, gateSince(t, start, 0), "CHG-1")
+	}
+	assert.NotContains(t, approveWorkTree(t), "Updated")
+}
+
+func TestRolloutAndScaleDownKeepTheirOwnWindows(t *testing.T) {
+	start := enterManifests(t, meadowControlPlane)
+	textEdit{"replicas: 5", "replicas: 3"}.merge(t, "--until", "2090-03-01T00:00:00Z")
+	textEdit{"v1.32.1", "v1.32.2"}.merge(t, "--not-before", "2090-03-02T00:00:00Z")
+	assert.Contains(t, gateSince(t, start, 0), "rollout/disjoint-windows")
+	assert.Contains(t, gateSince(t, start, 1, "--now", "2090-03-03T00:00:00Z"), "expired")
+}
+
+func TestInstallerApprovalCoversOnlyWhatItsReleaseSaw(t *testing.T) {
+	read := func(name string) string {
+		text, err := os.ReadFile("../../../testdata/cases/check-nodepool/installer-approval-a/" + name)
+		require.NoError(t, err)
+		return string(text)
+	}
+	const stored = "rollout-approvals/approval-clusters-quay-1af5ae51.yaml"
+	approved := edits{"install.yaml": read("after/install.yaml"), stored: read("after/" + stored)}
+	enterHistory(t, edits{"install.yaml": read("before/install.yaml"), "pools.yaml": read("before/pools.yaml")})
+	approved.write(t)
+	gateSince(t, "HEAD", 0)
+
+	for from, to := range map[string]string{"v0.1.79": "v0.1.78", "b.example.com": "c.example.com"} {
+		edits{"install.yaml": strings.Replace(approved["install.yaml"], from, to, 1)}.write(t)
+		gateSince(t, "HEAD", 1)
+	}
+}
