@@ -68,7 +68,7 @@ const hookApplication = `{"metadata": {"name": "pools", "namespace": "argocd"},
 	"spec": {"source": {"path": "pools"}, "destination": {"name": "in-cluster", "namespace": "prod"}},
 	"status": {"operationState": {"phase": "Running", "syncResult": {"revision": "abc", "source": {"path": "pools"}}}}}`
 
-// hookScene is a cluster with one pool, and a Flux source and an Argo CD that deliver one manifest.
+// hookScene is a cluster with one pool, and a Flux source and an Argo CD that deliver the same manifests.
 type hookScene struct {
 	kubeconfig string
 	args       map[string][]string
@@ -76,24 +76,28 @@ type hookScene struct {
 	requested, faults sync.Map
 }
 
-func newHookScene(t *testing.T, manifest string) *hookScene {
+func newHookScene(t *testing.T, manifests ...string) *hookScene {
 	cluster := fakekube.New(t)
 	cluster.Kinds = append(cluster.Kinds,
 		fakekube.Kind{Group: "kustomize.toolkit.fluxcd.io", Version: "v1", Resource: "kustomizations", Kind: "Kustomization"},
 		fakekube.Kind{Group: "source.toolkit.fluxcd.io", Version: "v1", Resource: "gitrepositories", Kind: "GitRepository"},
 		fakekube.Kind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta1", Resource: "dockermachinetemplates", Kind: "DockerMachineTemplate"})
-	artifact := hookArtifact(t, manifest)
+	artifact := hookArtifact(t, strings.Join(manifests, "---\n"))
 	cluster.Add(t, strings.Join([]string{hookPool, hookTemplate, fmt.Sprintf(hookUnit, cluster.URL, sha256.Sum256(artifact))}, "---\n"))
 
-	if converted, err := yaml.YAMLToJSON([]byte(manifest)); err == nil {
-		manifest = string(converted)
+	var quoted []string
+	for _, manifest := range manifests {
+		if converted, err := yaml.YAMLToJSON([]byte(manifest)); err == nil {
+			manifest = string(converted)
+		}
+		quoted = append(quoted, fmt.Sprintf("%q", manifest))
 	}
 	routes := http.NewServeMux()
 	routes.Handle("/", cluster)
 	routes.Handle("/artifact", replying(http.StatusOK, string(artifact)))
 	routes.Handle("/api/v1/applications/", replying(http.StatusForbidden, ""))
 	routes.Handle("/api/v1/applications/pools", replying(http.StatusOK, hookApplication))
-	routes.Handle("/api/v1/applications/pools/manifests", replying(http.StatusOK, fmt.Sprintf(`{"manifests": [%q]}`, manifest)))
+	routes.Handle("/api/v1/applications/pools/manifests", replying(http.StatusOK, fmt.Sprintf(`{"manifests": [%s]}`, strings.Join(quoted, ","))))
 
 	s := &hookScene{kubeconfig: cluster.Kubeconfig(t, "default", "management")}
 	cluster.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -4,11 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
@@ -59,4 +61,15 @@ func readAll(t *testing.T, pattern string) map[string]string {
 		texts[file] = string(data)
 	}
 	return texts
+}
+
+// An error without a declaration would lock a team out, since nobody could approve it.
+func TestErrorsOfTheGateDeclareTheirAssumption(t *testing.T) {
+	for _, rule := range catalog.Rules() {
+		isOfGate := rule.RunsIn[0] == "check" || strings.HasPrefix(rule.ID, "config/")
+		mayBeError := rule.Severity == model.Error || strings.HasPrefix(catalog.OtherSeverities[rule.ID], "The finding is an error")
+		if isOfGate && mayBeError {
+			assert.NotZero(t, rule.Assumes, "set Assumes in %s", rule.ID)
+		}
+	}
 }
