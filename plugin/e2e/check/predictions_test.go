@@ -102,7 +102,7 @@ func inExampleRepository(t *testing.T, name string) {
 
 func TestBlockedDrainIsApprovedByName(t *testing.T) {
 	inExampleRepository(t, "drain")
-	const change = " -f new.yaml --base base.yaml --workload workload.yaml"
+	const change = " -f new.yaml --base base.yaml --workload shop=workload.yaml"
 	run := func(line string) program.Result { return program.Run(t, strings.Fields(line)...) }
 
 	require.Zero(t, run("approve --reason planned"+change).Code)

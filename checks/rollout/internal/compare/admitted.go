@@ -20,7 +20,7 @@ func (m *assessment) isAdmitted(o *model.Object) bool {
 
 func acceptedRefusalNote(o *model.Object) model.NotEvaluated {
 	return model.NotEvaluated{
-		ID:      "accepted-refusal",
+		ID:      "unaccounted",
 		Because: "the refusal of " + o.Kind + " " + o.Name + " is suppressed, and it is unknown what a cluster that takes the change does",
 		How:     "review the change and approve it",
 	}
