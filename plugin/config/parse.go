@@ -67,6 +67,10 @@ func FromNode(node *yaml.Node, file string) (*Loaded, error) {
 		if e.Kind != Kind || e.APIVersion != APIVersion {
 			return nil, &Error{positions[""], fmt.Sprintf("settings are of kind %s, apiVersion %s", Kind, APIVersion)}
 		}
+		if field, found := inputfile.MisplacedInMetadata(model.NewValue(node)); found {
+			at := model.Position{File: file, Line: field.Line(), Column: field.Column()}
+			return nil, &Error{at, field.Path() + " is not valid metadata: check the indentation, and put settings below the top-level key spec"}
+		}
 		if e.Spec == nil {
 			return &Loaded{File: file}, nil
 		}

@@ -77,7 +77,9 @@ func (p *fileParser) parseDocuments(f *manifest.File, name string, text []byte, 
 	defer p.scanners.Put(scanner)
 
 	index := 0
+	hasYttCode := f.Ytt && manifest.HasYttCode(text)
 	take := func(d yamlscan.Document) {
+		d.HasYttCode = hasYttCode // The annotation of an overlay stands before its document.
 		p.addDocument(f, name, index, d)
 		index++
 	}
@@ -123,7 +125,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 	}
 
 	// The collector unpacks lists, and keeps the wanted kinds. The file notes the names of the others.
-	c := collector{kinds: p.kinds, origin: model.Origin{File: name, Document: index, Template: d.Template}}
+	c := collector{kinds: p.kinds, hasYttCode: d.HasYttCode, origin: model.Origin{File: name, Document: index, Template: d.Template}}
 	c.skip = func(o *model.Object) { manifest.Skip(f, o) }
 	c.addDocument(d)
 	if c.err != nil {
@@ -133,6 +135,7 @@ func (p *fileParser) addDocument(f *manifest.File, name string, index int, d yam
 		f.Other = append(f.Other, d.Value)
 	}
 
+	f.Content |= c.out.damaged
 	f.Stats.Add(c.out.stats)
 	for _, o := range c.out.objects {
 		f.Objects = append(f.Objects, o)

@@ -17,6 +17,8 @@ type collected struct {
 	objects  []*model.Object
 	complete []scope
 	stats    model.ReadStats
+	// damaged says what the objects with a typo in their apiVersion or kind were meant to be.
+	damaged manifest.Content
 }
 
 // scope is a kind in a namespace.
@@ -43,6 +45,8 @@ type collector struct {
 	kinds     func(model.GroupKind) bool
 	variables *Variables
 	origin    model.Origin
+	// hasYttCode is true if ytt may compute the apiVersion and kind, or use the document as an overlay.
+	hasYttCode bool
 	// shapes lets objects of the same structure share memory. It may be nil.
 	shapes *tree.Shapes
 	// skip, if set, is given each object of an unwanted kind.
@@ -64,7 +68,7 @@ func (c *collector) addDocument(d yamlscan.Document) {
 		c.failMalformed(items, "the file is cut off: the list has items, but lacks the field kind that follows them")
 		return
 	case !hasAPIVersion || kind == "":
-		c.skipNonObject(d.Value)
+		c.skipNonObject(model.ObjectOf(d.Value, c.origin))
 		return
 	case d.HasSplitItems: // a long list, whose items were parsed separately
 		c.addListItems(model.ObjectOf(d.Value, c.origin), d.SplitItems)
@@ -74,20 +78,23 @@ func (c *collector) addDocument(d yamlscan.Document) {
 	c.out.stats.Documents++
 }
 
-// skipNonObject counts a document without an apiVersion or a kind, such as a file of Helm values. If the
-// reader asks for Clusters, a damaged object of Cluster API or HyperShift is an error instead: a pool
-// that is missing from the old revision would count as new, so no change to it would be checked.
-func (c *collector) skipNonObject(v model.Value) {
-	if c.kinds != nil && lacksOnlyKind(v) && c.kinds(model.ClusterKind) {
-		c.failMalformed(v, "the object has an apiVersion but no kind: add the field kind")
-		return
-	}
+// skipNonObject counts a document without an apiVersion or a kind, such as a file of Helm values.
+func (c *collector) skipNonObject(o *model.Object) {
+	c.refuseIfDamaged(o)
 	c.out.stats.SkippedDocuments++
 }
 
-func lacksOnlyKind(v model.Value) bool {
-	group, _, _ := strings.Cut(v.Get("apiVersion").Text(), "/")
-	return machine.IsMachineAPIGroup(group) && !v.Get("kind").Present() && v.Get("metadata", "name").Exists() && v.Get("spec").IsMap()
+// refuseIfDamaged records an error if a document is skipped only because of a typo. That applies to the
+// readers that ask for Clusters.
+func (c *collector) refuseIfDamaged(o *model.Object) {
+	if c.kinds == nil || c.hasYttCode {
+		return
+	}
+	damage, isDamaged := manifest.DamageOf(o)
+	if isDamaged && c.kinds(model.ClusterKind) && (damage.Intended.Kind == "" || c.kinds(damage.Intended)) {
+		c.out.damaged |= manifest.ContentOf(damage.Intended)
+		c.err = cmp.Or(c.err, error(&Error{Position: c.origin.At(o.Line(), o.Column()), Problem: damage.Problem, Err: manifest.ErrDamaged}))
+	}
 }
 
 func startsWithObject(list []model.Value) bool {
@@ -106,7 +113,7 @@ func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 	}
 	switch items := v.Get("items"); {
 	case o.APIVersion == "" || o.Kind == "":
-		c.skipNonObject(v)
+		c.skipNonObject(o)
 	case strings.HasSuffix(o.Kind, "List") && items.Present():
 		c.addInlineList(o, items)
 	default:
@@ -120,6 +127,10 @@ func (c *collector) addObject(o *model.Object) {
 	if isManifestConfigMap(o) {
 		c.addEmbeddedManifests(o)
 		return
+	}
+	// A rule reports an unknown kind in a group of Cluster API or HyperShift.
+	if !machine.IsMachineAPIGroup(o.Group()) && !hasAmbiguousKind(o) {
+		c.refuseIfDamaged(o)
 	}
 	if !c.wants(o) {
 		if c.skip != nil {

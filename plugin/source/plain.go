@@ -79,7 +79,7 @@ func loadPlainManifests(ctx context.Context, o Options) (pipeline.Streamed, erro
 	b, shapes := model.NewBuilder(), new(tree.Shapes)
 	m := &yamlscan.Merger{
 		Document: func(file string, index int, d yamlscan.Document) error {
-			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, origin: model.Origin{File: file, Document: index, Template: d.Template}}
+			c := collector{namespace: o.Namespace, kinds: o.Kinds, variables: o.Variables, shapes: shapes, hasYttCode: d.HasYttCode, origin: model.Origin{File: file, Document: index, Template: d.Template}}
 			c.addDocument(d)
 			c.out.addTo(b)
 			return c.err

@@ -2,6 +2,7 @@ package kustomize
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -155,7 +156,8 @@ func (p *Plan) parse(name string) *manifest.File {
 	p.Content |= f.Content
 	// Kustomize accepts some text that does not parse here, such as a template expression in a key.
 	p.needsKustomize = p.needsKustomize || f.Err != nil
-	if hasFatalSyntaxError(f) {
+	// A patch with a target may have any apiVersion and kind. A damaged resource shows in the output.
+	if isDamaged := f.Err != nil && errors.Is(f.Err, manifest.ErrDamaged); f.Unsafe || f.Relevant && !isDamaged {
 		p.Err = cmp.Or(p.Err, f.Err)
 	}
 	return f

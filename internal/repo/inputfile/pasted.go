@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/falsespace"
 )
 
-// Damage is what copying from a web page or a chat has done to a YAML file.
+// Damage is what a merge, or copying from a web page or a chat, has done to a YAML file.
 type Damage struct {
 	model.Position
 	Problem string
@@ -20,9 +20,24 @@ type Damage struct {
 // like a space.
 var pasteArtifact = regexp.MustCompile("(?m)^ {0,3}(?:```+|~~~+) ?\\w*[ \t]*\r?$|^ *\t[ \t]*|[" + falsespace.Characters + "]")
 
-// FindDamage looks for the paste artifact that made parse fail with failure: the first one whose repair
-// changes that error. Artifacts in comments and values are harmless, and are thus never blamed.
+var conflictMarker = regexp.MustCompile(`(?m)^(?:<{7}|={7}|>{7})(?: .*)?\r?$`)
+
+// FindConflict finds the first marker of a merge conflict in a text that does not parse.
+func FindConflict(file string, text []byte) (Damage, bool) {
+	marker := conflictMarker.FindIndex(text)
+	if marker == nil {
+		return Damage{}, false
+	}
+	at := model.Position{File: file, Line: 1 + bytes.Count(text[:marker[0]], []byte{'\n'}), Column: 1}
+	return Damage{Position: at, Problem: "the file has merge conflict markers; resolve the conflict, and remove the markers"}, true
+}
+
+// FindDamage looks for a merge conflict, or else for the paste artifact that made parse fail with failure: the
+// first one whose repair changes that error. Artifacts in comments and values are thus never blamed.
 func FindDamage(file string, text []byte, failure error, parse func([]byte) error) (Damage, bool) {
+	if conflict, found := FindConflict(file, text); found {
+		return conflict, true
+	}
 	artifacts := pasteArtifact.FindAllIndex(text, -1)
 	first := sort.Search(len(artifacts), func(i int) bool {
 		err := parse(repaired(text, artifacts[:i+1]))

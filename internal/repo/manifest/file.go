@@ -3,8 +3,10 @@
 package manifest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"regexp"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -40,6 +42,13 @@ type File struct {
 
 // YttMarker starts the comments that hold the code of Carvel's ytt.
 const YttMarker = "#@"
+
+var yttCode = regexp.MustCompile(`(?:^|\s)#@(?: |[a-z]+/)`)
+
+// HasYttCode reports whether a text has a statement or annotation of ytt. A shell's ${#@} is neither.
+func HasYttCode(text []byte) bool {
+	return bytes.Contains(text, []byte(YttMarker)) && yttCode.Match(text)
+}
 
 // Parser parses a text that starts at the given line. With line 0, the result has no positions.
 type Parser func(name string, text []byte, line int) *File

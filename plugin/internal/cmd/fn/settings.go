@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
@@ -33,15 +35,33 @@ func functionSettings(v model.Value) (*config.Loaded, error) {
 		}
 		return config.Parse(text, name)
 	case kind == "ConfigMap":
-		data := v.Get("data")
-		if !data.IsMap() {
-			return &config.Loaded{}, nil
-		}
-		return config.FromConfigMap(data.Node(), name)
+		return configMapSettings(v)
 	case render.IsPin(v):
 		loaded := &config.Loaded{Positions: config.Positions{"renderPin": {File: name}}}
 		loaded.RenderPin = v.Node()
 		return loaded, nil
 	}
 	return nil, errors.New(name + " must be a " + config.Kind + ", a " + render.PinKind + " or a ConfigMap with flat keys")
+}
+
+// configMapSettings refuses settings outside the data of a ConfigMap, because they would be ignored.
+func configMapSettings(configMap model.Value) (*config.Loaded, error) {
+	const advice = "check the indentation, and put settings below the top-level key data"
+	if field, found := inputfile.MisplacedInMetadata(configMap); found {
+		return nil, fmt.Errorf("%s: %s is not valid metadata: %s", functionConfigName, field.Path(), advice)
+	}
+	for key, v := range configMap.Fields() {
+		if v.Exists() && !slices.Contains([]string{"apiVersion", "kind", "metadata", "data", "immutable"}, key) {
+			return nil, fmt.Errorf("%s: the key %q of a ConfigMap is not read: %s", functionConfigName, key, advice)
+		}
+	}
+
+	data := configMap.Get("data")
+	switch {
+	case !data.Exists():
+		return &config.Loaded{}, nil
+	case !data.IsMap():
+		return nil, errors.New(functionConfigName + `: data must be a map of settings, such as noRollout: "true"`)
+	}
+	return config.FromConfigMap(data.Node(), functionConfigName)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	machine "github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // DesiredLabel marks ConfigMaps whose data are manifests.
@@ -35,6 +36,9 @@ func Unwanted(kinds func(model.GroupKind) bool) DropFunc {
 			return false
 		}
 		if bytes.Contains(text, []byte(DesiredLabel)) || wrappers && machine.MayEmbed(text) {
+			return false
+		}
+		if len(text) > 0 && manifest.MayBeMistyped(apiVersion, kind) {
 			return false
 		}
 		mayInstall := kind == install.DeploymentKind.Kind || kind == install.JobKind.Kind

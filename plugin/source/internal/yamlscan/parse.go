@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/docsize"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/jsonscan"
@@ -43,6 +44,8 @@ type Document struct {
 	Template string
 	// FirstLine is a line such as #cloud-config above the text.
 	FirstLine string
+	// HasYttCode is true if the text has a comment for Carvel's ytt.
+	HasYttCode bool
 }
 
 // parse returns the documents of a chunk (the text between two "---"). total also counts those that were
@@ -52,7 +55,9 @@ func (p parser) parse(c chunk, file string) (docs []Document, total int, err err
 	if cause := pasteError(c, file, err); cause != nil {
 		docs, err = nil, cause
 	}
+	hasYttCode := manifest.HasYttCode(c.data)
 	for i := range docs {
+		docs[i].HasYttCode = hasYttCode
 		docs[i].Template, docs[i].FirstLine = c.template, c.firstLine
 	}
 	var e *input.Error

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/falsespace"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/input"
 )
@@ -20,8 +21,8 @@ var (
 )
 
 // pasteError returns an error for the damage that copying from a web page or a chat does to a document:
-// Markdown code fences, and false spaces. parseErr is the parser's result. pasteError returns nil if there
-// is no such damage, or if it is not the cause of parseErr.
+// Markdown code fences, and false spaces. It also names merge conflicts. parseErr is the parser's result.
+// pasteError returns nil if there is no such damage, or if it is not the cause of parseErr.
 func pasteError(c chunk, file string, parseErr error) error {
 	damage, found := findPasteDamage(c, parseErr)
 	if !found {
@@ -50,6 +51,9 @@ func findPasteDamage(c chunk, parseErr error) (pasteDamage, bool) {
 	syntaxErr, hasPosition := errors.AsType[*input.Error](parseErr)
 	if !hasPosition || errors.Is(parseErr, tree.ErrLimit) {
 		return pasteDamage{}, false
+	}
+	if conflict, found := inputfile.FindConflict(syntaxErr.File, c.data); found {
+		return pasteDamage{line: conflict.Line, column: conflict.Column, problem: "not valid YAML: " + conflict.Problem}, true
 	}
 	if line, found := findDamagedLine(c, syntaxErr.Line, codeFence, emptyLine); found {
 		const problem = "not valid YAML: this line is a Markdown code fence; remove the opening and closing fences"
