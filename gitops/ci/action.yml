@@ -106,12 +106,15 @@ runs:
     env:
       MANIFESTS: ${{ inputs.path }}
       BASE: ${{ inputs.base }}
+      FROM_FORK: ${{ github.event.pull_request.head.repo.fork }}
       QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
       ARGS: ${{ inputs.args }}
       CHANGED_ONLY: ${{ inputs.changed-only }}
       FETCH: ${{ inputs.fetch }}
     run: |
       base=${BASE:-${QUEUE_BASE:-origin/${GITHUB_BASE_REF:?set the input base outside of pull requests and merge queues}}}
+      # The report repeats the base in its approve command. In a clone of a fork, origin is another repository.
+      if [[ $FROM_FORK == true && $base != *...* ]] && commit=$(git rev-parse -q --verify "$base"); then base=$commit; fi
       [[ $base == *...* ]] || base+=...HEAD
       report=$RUNNER_TEMP/rollout-pin.md
       flags=(-f "$MANIFESTS" --base-ref "$base" -o github --report sarif=rollout-pin.sarif --report "markdown=$report")
@@ -126,6 +129,11 @@ runs:
       status=0
       kubectl-rollout_pin check "${flags[@]}" $ARGS || status=$?
       if [ -f "$report" ]; then cat "$report" >>"$GITHUB_STEP_SUMMARY"; fi
+      # Code scanning ignores SARIF's suppressions, and would open an alert for each accepted finding.
+      if [ -f rollout-pin.sarif ] && command -v jq >/dev/null &&
+        jq 'del(.runs[].results[] | select(.suppressions | length > 0))' rollout-pin.sarif >"$RUNNER_TEMP/open.sarif"; then
+        mv "$RUNNER_TEMP/open.sarif" rollout-pin.sarif
+      fi
       exit "$status"
   - name: Save charts
     if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}

@@ -27,6 +27,9 @@
     key: rollout-pin-charts
     paths: [.rollout-pin-cache]
     when: always
+  # The pipeline's default commands are written for another image. Put registry logins into your job's before_script.
+  before_script: []
+  after_script: []
   script:
   - |
     # Variables of the project or group win over the job's, and may use a short name for

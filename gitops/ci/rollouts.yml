@@ -5,6 +5,8 @@ name: rollouts
 # Not pull_request_target: that would give pull requests from forks a token that can write.
 on:
   pull_request:
+    # A pull request that gets another base branch is "edited". Do not skip other edits: a skipped job passes.
+    types: [opened, synchronize, reopened, edited]
   merge_group:
   # Pull requests can read the caches of the default branch, but not each other's. A push to it fills them.
   push:

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -30,7 +29,9 @@ type pipelineKind int
 const (
 	mergeRequestPipelines pipelineKind = iota
 	branchPipelines
-	// unknownPipelines means that a part of the configuration cannot be read.
+	// workflowPipelines means that workflow rules decide which kinds start, so the job can join both.
+	workflowPipelines
+	// unknownPipelines means that a part of the configuration cannot be read or evaluated.
 	unknownPipelines
 )
 
@@ -122,59 +123,19 @@ func (c *gitlabConfig) stage() string {
 }
 
 func (c *gitlabConfig) pipelineKind() pipelineKind {
+	jobs := lists.Map(c.jobs, runsInMergeRequests)
 	switch {
-	case c.workflow.IsList() && rulesAllowMergeRequests(c.workflow): // Workflow rules override the jobs.
-		return mergeRequestPipelines
 	case c.workflow.IsList():
-		return branchPipelines
-	case slices.ContainsFunc(c.jobs, runsInMergeRequests):
+		return workflowPipelines
+	case slices.Contains(jobs, yes):
 		return mergeRequestPipelines
-	case c.incomplete:
+	case c.incomplete, slices.Contains(jobs, maybe):
 		return unknownPipelines
 	case len(c.jobs) == 0: // This is a new pipeline.
 		return mergeRequestPipelines
 	}
 	return branchPipelines
 }
-
-func runsInMergeRequests(job model.Value) bool {
-	only := slices.Concat(job.Get("only").Items(), job.Get("only", "refs").Items())
-	if slices.Contains(lists.Map(only, model.Value.Text), "merge_requests") {
-		return true
-	}
-	return rulesAllowMergeRequests(job.Get("rules"))
-}
-
-// rulesAllowMergeRequests guesses from their text whether rules let a merge request pipeline run. The first
-// rule with a clear answer decides:
-//
-//	{if: $CI_PIPELINE_SOURCE == "merge_request_event"}               yes
-//	{if: $CI_PIPELINE_SOURCE == "merge_request_event", when: never}  no
-//	{when: always}                                                   yes
-//	{if: $CI_COMMIT_BRANCH}                                          the next rule decides
-func rulesAllowMergeRequests(rules model.Value) bool {
-	for _, rule := range rules.Items() {
-		condition := rule.Get("if").Text()
-		never := rule.Get("when").Text() == "never"
-		mentionsMergeRequests := strings.Contains(condition, "merge_request_event") || strings.Contains(condition, "CI_MERGE_REQUEST_")
-		mayMatchOnlySome := strings.Contains(condition, "&&") || strings.Contains(condition, "CI_MERGE_REQUEST_")
-		switch {
-		case rule.IsList(): // This is a !reference, or a list from an anchor.
-			if rulesAllowMergeRequests(rule) {
-				return true
-			}
-		case !rule.IsMap(), excludesMergeRequests.MatchString(condition):
-			// The rule does not apply to merge requests.
-		case never && mentionsMergeRequests && !mayMatchOnlySome:
-			return false
-		case !never && (mentionsMergeRequests || condition == ""):
-			return true
-		}
-	}
-	return false
-}
-
-var excludesMergeRequests = regexp.MustCompile(`!=\s*["']merge_request_event`)
 
 func (s Setup) gitlabFiles(config *gitlabConfig) ([]File, error) {
 	text, err := ci.Files.ReadFile("gitlab.yml")
@@ -184,7 +145,8 @@ func (s Setup) gitlabFiles(config *gitlabConfig) ([]File, error) {
 	// Copy the hidden job .rollout-pin from the shipped file, for the generated job to extend.
 	_, template, _ := strings.Cut(string(text), "\n.rollout-pin:\n")
 	rules := map[pipelineKind]string{
-		mergeRequestPipelines: inMergeRequests, branchPipelines: inBranches, unknownPipelines: inMergeRequests + inBranches,
+		mergeRequestPipelines: inMergeRequests, branchPipelines: inBranches,
+		workflowPipelines: inMergeRequests + inBranches, unknownPipelines: inMergeRequests + inBranches,
 	}[config.pipelineKind()]
 	job := `# Fails a merge request that replaces or deletes machines without an approval.
 # The limits are in .rollout-pin.yaml.
@@ -210,9 +172,12 @@ func (c *gitlabConfig) placementNote() string {
 	switch c.pipelineKind() {
 	case branchPipelines:
 		return where + "branch pipelines, like your other jobs, and compares with the default branch."
+	case workflowPipelines:
+		return where + "both merge request and branch pipelines, whichever your workflow rules start. " + bothKindsWarning
 	case unknownPipelines:
-		return where + "both merge request and branch pipelines, because a part of your configuration cannot be read. Check the stage, and keep only " +
-			"the rule for the kind of pipeline that your other jobs use. If both kinds run, \"Pipelines must succeed\" ignores the branch pipeline."
+		return where + "both merge request and branch pipelines, because a part of your configuration cannot be read or evaluated. Check the stage. " + bothKindsWarning
 	}
 	return where + "merge request pipelines."
 }
+
+const bothKindsWarning = `If both kinds run, "Pipelines must succeed" ignores the branch pipeline, so run your other required jobs in merge request pipelines too.`

@@ -35,8 +35,9 @@ func SARIF(w io.Writer, doc document.Document, c document.Context) error {
 	}
 
 	results := lists.Map(findings, func(f *model.Finding) jsonObject {
-		r := sarifResult(c, f)
-		r["locations"] = locations(c, f.Object, f.Subject, resultPosition(doc, f))
+		at := resultPosition(doc, f)
+		r := sarifResult(c, f, at)
+		r["locations"] = locations(c, f.Object, f.Subject, at)
 		r["ruleIndex"] = slices.Index(rules, f.Rule)
 		return r
 	})

@@ -30,19 +30,20 @@ func (o jsonObject) with(more jsonObject) jsonObject {
 
 func message(text string) jsonObject { return jsonObject{"text": text} }
 
-// sarifResult returns the SARIF result of a finding, without its locations and rule index.
-func sarifResult(c document.Context, f *model.Finding) jsonObject {
+// sarifResult returns the SARIF result of a finding, without its locations and rule index. Related
+// locations without a file get the result's position, because GitHub code scanning requires one.
+func sarifResult(c document.Context, f *model.Finding, at model.Position) jsonObject {
 	text := display.Clean(f.Message)
 	if f.Fix != nil && f.Fix.Description != "" {
 		text += "\nFix: " + display.Clean(f.Fix.Description)
 	}
 	// The first entries of Related are the positions of the steps in Path, which codeFlows writes.
-	related := lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r) })
+	related := lists.Map(f.Related[min(len(f.Path), len(f.Related)):], func(r model.Related) jsonObject { return relatedLocation(c, r, at) })
 	r := jsonObject{
 		"ruleId": f.Rule, "kind": "fail", "level": sarifLevel(f.Severity), "message": message(text),
 		"partialFingerprints": partialFingerprints(f),
 		"relatedLocations":    lists.Filter(related, func(l jsonObject) bool { return len(l) > 0 }),
-		"codeFlows":           codeFlows(c, f),
+		"codeFlows":           codeFlows(c, f, at),
 		"properties":          jsonObject{"field": display.Clean(f.Field), "assumed": f.Assumed}.withoutEmpty(),
 	}.withoutEmpty()
 	if f.Fix != nil && len(f.Fix.Edits) > 0 {
@@ -94,22 +95,25 @@ func physicalLocation(c document.Context, at model.Position) jsonObject {
 }
 
 // relatedLocation returns an empty object if the entry has neither a position nor a text.
-func relatedLocation(c document.Context, r model.Related) jsonObject {
+func relatedLocation(c document.Context, r model.Related, fallback model.Position) jsonObject {
 	l := jsonObject{"physicalLocation": physicalLocation(c, r.Position)}.withoutEmpty()
 	if text := document.RelatedText(model.Related{Subject: r.Subject, Rule: r.Rule, Message: r.Message}); text != "" {
 		l["message"] = message(text)
+		if r.File == "" {
+			l["physicalLocation"] = physicalLocation(c, fallback)
+		}
 	}
 	return l
 }
 
 // codeFlows returns the finding's Path, the steps that a value takes, as one SARIF thread flow.
-func codeFlows(c document.Context, f *model.Finding) []jsonObject {
+func codeFlows(c document.Context, f *model.Finding, fallback model.Position) []jsonObject {
 	if len(f.Path) == 0 {
 		return nil
 	}
 	var steps []jsonObject
 	for i, step := range f.Path {
-		l := jsonObject{"message": message(display.Clean(step))}
+		l := jsonObject{"message": message(display.Clean(step)), "physicalLocation": physicalLocation(c, fallback)}
 		if i < len(f.Related) && f.Related[i].File != "" {
 			l["physicalLocation"] = physicalLocation(c, f.Related[i].Position)
 		}
