@@ -151,6 +151,8 @@ func (r Repository) whyMissing(ctx context.Context, ref string) string {
 		return fmt.Sprintf(": if the branch exists, run `git fetch %[1]s %[2]s:refs/remotes/%[1]s/%[2]s`", remote, branch) + r.suggestDefault(ctx)
 	case r.Shallow(ctx):
 		return ": a shallow clone has to fetch it first"
+	case len(remotes) > 0 && looksLikeCommitID(name):
+		return ": if it is a recent commit, run `git fetch --all` first"
 	}
 	return r.suggestDefault(ctx)
 }
@@ -193,4 +195,9 @@ func (r Repository) suggestDefault(ctx context.Context) string {
 		return "; the default branch is " + name
 	}
 	return ""
+}
+
+func looksLikeCommitID(name string) bool {
+	const shortest = 7
+	return len(name) >= shortest && strings.Trim(name, "0123456789abcdef") == ""
 }

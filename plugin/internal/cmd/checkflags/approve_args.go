@@ -25,6 +25,9 @@ func (f *Flags) approveArgs() []string {
 		defined := f.commandFlags.Lookup(name)
 		flag := "--" + name
 		values := []string{defined.Value.String()}
+		if name == "base-ref" && f.Base.PrintedRef != "" {
+			values = []string{f.Base.PrintedRef}
+		}
 		if defined.Shorthand != "" {
 			flag = "-" + defined.Shorthand
 		}

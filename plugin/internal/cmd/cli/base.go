@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -41,6 +42,8 @@ type BaseOptions struct {
 	Bases []string
 	Ref   string
 	Flags *pflag.FlagSet
+	// PrintedRef is the value of --base-ref for the commands that a report suggests. ResolveRef sets it.
+	PrintedRef string
 }
 
 // AddFlags adds --base and --base-ref.
@@ -131,13 +134,38 @@ func (o *BaseOptions) ResolveRef(ctx context.Context, in *InputOptions) (err err
 		return nil
 	}
 	firstInput := append(slices.Clone(in.Filenames), in.Kustomize)[0]
+	written := o.Ref
 	if o.Ref, err = source.MergeBase(ctx, firstInput, o.Ref); err != nil {
 		return fmt.Errorf("--base-ref: %w", err)
 	}
 	if source.Ahead(ctx, firstInput, o.Ref) {
 		fmt.Fprintf(in.ErrOut, "%[1]s has commits that are not in HEAD, so your change appears to revert them. To compare with the merge base instead, pass --base-ref %[1]s...HEAD.\n", o.Ref)
+		return nil
+	}
+	if dir, err := source.Repository(ctx, firstInput); err == nil && o.PrintedRef == "" {
+		o.PrintedRef = refForOtherClones(ctx, git.Repository{Dir: dir}, written, o.Ref)
 	}
 	return nil
+}
+
+// refForOtherClones returns a --base-ref that selects the same change in the clone of its author.
+//
+// CI checks a commit that merges the pull request into main, so its base is the tip of main. The author's
+// branch may be behind. Compared with that tip, it would appear to undo what colleagues have merged.
+func refForOtherClones(ctx context.Context, repository git.Repository, written, resolved string) string {
+	target, _, isRange := strings.Cut(written, "...")
+	if !isRange && repository.Commit(ctx, "HEAD^2") == "" {
+		return written // This is no merge commit, so the author has the same history.
+	}
+	// The author may not have fetched the latest commit of a remote branch, but needs only the fork point.
+	// Other names, such as main or HEAD^, can mean something else there.
+	if isRemoteBranch := strings.HasPrefix(target, "origin/") && !strings.ContainsAny(target, "~^@"); isRemoteBranch {
+		return target + "...HEAD"
+	}
+	if commit := repository.Commit(ctx, resolved); commit != "" {
+		return fmt.Sprintf("%.12s...HEAD", commit)
+	}
+	return written
 }
 
 // SuggestOffline adds the ways to compare without a cluster to an error from reading the live base. It

@@ -51,10 +51,10 @@ func markMayBeDeleted(pool verdict.Pool, cause deletion) {
 	}
 }
 
-func possibleDeletionNote(cause deletion) model.NotEvaluated {
+func possibleDeletionNote(cause deletion, remedy string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: removedID, Object: cause.object.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
-		How: cmp.Or(cause.object.DeletionRemedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
+		How: cmp.Or(remedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
 	}
 }
 

@@ -1,6 +1,9 @@
 package delivered
 
 import (
+	"cmp"
+	"sync"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
@@ -14,6 +17,7 @@ import (
 func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
 	deletions := newDeletions(mgmt.SyncPlan, pools, refused)
 	hiddenChanges := hiddenChangesByDependent(mgmt.SyncPlan)
+	pruneAdvice := sync.OnceValue(func() map[model.Reference]string { return pruneAdviceByCluster(mgmt.SyncPlan, pools) })
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
@@ -34,8 +38,8 @@ func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[m
 		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			remarks.DeletionRemedies[ref] = deletion.object.DeletionRemedy
-			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion))
+			remarks.DeletionRemedies[ref] = cmp.Or(deletion.object.DeletionRemedy, pruneAdvice()[verdict.ClusterOf(p.Rollout)])
+			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion, remarks.DeletionRemedies[ref]))
 		case hiddenChange != nil && claimsMachinesStay(p, outcome): // An encrypted value changes, for example.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
 			remarks.Remedies[ref] = hiddenChange.Remedy

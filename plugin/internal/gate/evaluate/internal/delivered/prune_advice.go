@@ -1,0 +1,52 @@
+package delivered
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// pruneAdviceByCluster names, for each cluster, all objects that must be protected from pruning before they
+// move. A verdict has only one cause, so a user who protected just the pool would be blocked again for its
+// Cluster, and then for the infrastructure. A cluster has no entry if only pools need protection.
+func pruneAdviceByCluster(plan *pipeline.Scope, pools []verdict.Pool) map[model.Reference]string {
+	mayBePruned := func(ref model.Reference) bool {
+		o := plan.Outcome(ref)
+		return o != nil && o.Action == apply.MayDelete && !o.DeletedWithContainer()
+	}
+	dependencies := map[model.Reference][]model.Reference{}
+	for _, o := range plan.Outcomes() {
+		if o.Action == apply.MayDelete {
+			for user := range plan.Dependencies().Users(o.Reference) {
+				dependencies[user] = append(dependencies[user], o.Reference)
+			}
+		}
+	}
+
+	advice := map[model.Reference]string{}
+	for _, group := range lists.GroupBy(pools, func(p verdict.Pool) model.Reference { return verdict.ClusterOf(p.Rollout) }) {
+		cluster := verdict.ClusterOf(group[0].Rollout)
+		shared := append([]model.Reference{cluster, {GroupKind: manifest.Namespace, Name: cluster.Namespace}}, dependencies[cluster]...)
+		var definitions, inputs []model.Reference
+		for _, p := range group {
+			definition := verdict.DefinitionOf(p.Rollout)
+			definitions = append(definitions, definition)
+			inputs = append(append(inputs, p.Inputs...), dependencies[definition]...)
+		}
+
+		exposed := lists.Filter(slices.Concat(shared, definitions, inputs), mayBePruned)
+		isNoPool := func(ref model.Reference) bool { return ref == cluster || !slices.Contains(definitions, ref) }
+		if slices.ContainsFunc(exposed, isNoPool) {
+			names := lists.SortedUnique(lists.Map(exposed, func(ref model.Reference) string { return ref.Kind + " " + ref.Name }))
+			advice[cluster] = "restore the manifests, or keep the machines with two commits (the first switches pruning off for " +
+				strings.Join(names, ", ") + "; the second moves or removes the manifests)"
+		}
+	}
+	return advice
+}
