@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
@@ -32,6 +33,9 @@ func DuplicateKeyFindings(objects []*Object) []Finding {
 			f := duplicateKeyRule().Finding(fmt.Sprintf(
 				"the key %s appears twice, in lines %d and %d: YAML parsers disagree on which value applies, so the object is not evaluated",
 				d.Path, d.First.Line, d.Second.Line))
+			if JoinsDocuments(o) {
+				f.Fix = &Fix{Description: `add a line with "---" between the two objects`}
+			}
 			f.Object = o.Ref()
 			f.Subject = d.Path
 			f.Field = d.Path
@@ -44,6 +48,14 @@ func DuplicateKeyFindings(objects []*Object) []Finding {
 		}
 	}
 	return out
+}
+
+// JoinsDocuments reports whether an object is really several that lack the separator between them.
+func JoinsDocuments(o *Object) bool {
+	repeats := func(path string) bool {
+		return slices.ContainsFunc(o.Duplicates, func(d DuplicateKey) bool { return d.Path == path })
+	}
+	return repeats("apiVersion") && repeats("kind")
 }
 
 // RepeatedKeys returns the duplicate keys at or below a value. The parser has recorded whether the

@@ -67,3 +67,8 @@ func (c *Change) KindsOverlaidWith(text string) []string {
 	}
 	return out
 }
+
+// OverlaidFields lists the paths that the overlays of the head may write into objects of a kind.
+func (c *Change) OverlaidFields(kind string) []string {
+	return lists.FlatMap(c.head.Graphs, func(g *render.Graph) []string { return carvel.ProjectOf(g).OverlaidFields(kind) })
+}

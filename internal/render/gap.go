@@ -33,8 +33,10 @@ type Gap struct {
 	Advice Advice
 
 	Bounds
-	MayRead GapInputs
-	Digests GapDigests
+	// IfReached says what a template without output may give with other values.
+	IfReached Bounds
+	MayRead   GapInputs
+	Digests   GapDigests
 	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
 

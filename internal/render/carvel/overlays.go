@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -31,6 +32,40 @@ func (p *Project) overlaysMachines(t *template) bool {
 		}
 	}
 	return false
+}
+
+// OverlaidFields lists the paths, such as spec.version, in the files whose overlays may match a kind.
+func (p *Project) OverlaidFields(kind string) []string {
+	var paths []string
+	for _, t := range p.machineTemplates() {
+		matched := lists.FlatMap(t.documentMatchers(), func(matcher string) []string { return t.matchedKinds(matcher, maxNesting) })
+		if !slices.Contains(matched, kind) && !slices.Contains(matched, unknownKind) {
+			continue
+		}
+		const withoutPositions = 0
+		parsed := p.g.Parse(t.file, []byte(t.text), withoutPositions)
+		for _, document := range parsed.Other {
+			paths = append(paths, leafPaths(document.Get("spec"))...)
+		}
+		for _, o := range parsed.Objects {
+			if o.Name == "" { // An overlay may repeat the apiVersion and kind of its targets.
+				paths = append(paths, leafPaths(o.Get("spec"))...)
+			}
+		}
+	}
+	return paths
+}
+
+// leafPaths lists the scalars and lists at or below a value.
+func leafPaths(v model.Value) []string {
+	if v.Present() && !v.IsMap() {
+		return []string{v.Path()}
+	}
+	var paths []string
+	for _, field := range v.Fields() {
+		paths = append(paths, leafPaths(field)...)
+	}
+	return paths
 }
 
 // documentMatchers lists the argument `by` of each overlay of whole documents, "" if it is not understood.

@@ -31,7 +31,9 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 	lacksRealValues := len(g.Values) == 0 // With --values, the output is that of the real installation.
 	for _, name := range lists.Filter(slices.Sorted(maps.Keys(templates)), g.Tree.IsFile) {
 		if slices.Contains(rendered.Empty, name) && !givesOnlyHarmlessKinds(templates[name]) {
-			gaps = append(gaps, unreachedTemplateGap(name, 1, g.Tree.ID(name)))
+			gap := unreachedTemplateGap(name, 1, g.Tree.ID(name))
+			gap.IfReached = boundsIfReached(c, name)
+			gaps = append(gaps, gap)
 		}
 		mayDescribeMachines := isMachineTemplate[name] || isPartial(name) && len(isMachineTemplate) > 0
 		if mayDescribeMachines && lacksRealValues && isEdited(g, name) {
@@ -39,6 +41,42 @@ func unreachedTemplateGaps(g *render.Graph, c *helm.Chart, rendered *helm.Output
 		}
 	}
 	return gaps
+}
+
+// actsWithoutReference matches a ConfigMap or Secret that matters even if no known object names it: the
+// configuration or SSH key of OpenShift nodes, and the settings or clusters of Argo CD.
+var actsWithoutReference = regexp.MustCompile(`openshift\.io|id_rsa\.pub|argocd`)
+
+// boundsIfReached lists the ConfigMaps and Secrets of a template without output, so that the gate can ask
+// whether a pool uses them. It allows anything if the rest of the chart mentions one of their names, because
+// the object that refers to it may be switched off too.
+func boundsIfReached(c *helm.Chart, template string) render.Bounds {
+	templates := c.Templates()
+	objects, known := possibleDependencies(templates[template])
+	if !known || actsWithoutReference.MatchString(templates[template]) {
+		return render.Bounds{}
+	}
+	for _, object := range objects {
+		holdsData := object.Kind == manifest.ConfigMap.Kind || object.Kind == manifest.Secret.Kind
+		if !holdsData || object.Name == "" || isMentionedOutside(c, template, object.Name) {
+			return render.Bounds{}
+		}
+	}
+	return render.Bounds{Extent: render.OnlyListed, Listed: objects}
+}
+
+func isMentionedOutside(c *helm.Chart, template, word string) bool {
+	for name, text := range c.Templates() {
+		if name != template && strings.Contains(text, word) {
+			return true
+		}
+	}
+	for _, data := range c.Data() {
+		if strings.Contains(string(data), word) {
+			return true
+		}
+	}
+	return false
 }
 
 // isEdited reports whether a file differs in the other revision, if there is one.

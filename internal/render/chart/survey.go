@@ -73,26 +73,28 @@ func (s *templateSurvey) noteBuiltInObjects(text string) {
 // givesOnlyHarmlessKinds reports whether a template gives, with any values, only kinds of Kubernetes
 // itself that no pool refers to, such as a Service. It then does not matter that it was not rendered.
 func givesOnlyHarmlessKinds(text string) bool {
+	objects, known := possibleDependencies(text)
+	return known && len(objects) == 0
+}
+
+// possibleDependencies lists the objects that a template may give with any values, except for those of
+// harmless kinds. known is false if the text does not show them, or if they may be machine-related.
+func possibleDependencies(text string) (objects []kinds.Link, known bool) {
 	var output outputBounds // the most that the text can produce
 	output.addText(text)
 	hasLiteralTypes := len(output.objects) > 0 && !output.computesAPI
 	if output.mayMakeMachines || !hasLiteralTypes {
-		return false
+		return nil, false
 	}
 
 	noDefinitions, visited := namedTemplates{}, map[string]bool{}
 	if noDefinitions.emitsDocuments(text, visited) {
-		return false // values may supply whole objects
+		return nil, false // values may supply whole objects
 	}
 	if strings.Contains(text, wellknown.ClusterAPIGroup) || strings.Contains(text, "hypershift") {
-		return false // it may run one of their controllers
+		return nil, false // it may run one of their controllers
 	}
-	for _, object := range output.objects {
-		if !isHarmlessKind(object.Kind) {
-			return false
-		}
-	}
-	return true
+	return lists.Filter(output.objects, func(object kinds.Link) bool { return !isHarmlessKind(object.Kind) }), true
 }
 
 func isHarmlessKind(kind string) bool {

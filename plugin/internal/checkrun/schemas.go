@@ -36,6 +36,8 @@ type apiServer struct {
 
 	// withoutSchema are the edited provider kinds that had no CRD.
 	withoutSchema []string
+	// withForeignCRD are the edited kinds whose only saved CRDs are those of another management cluster.
+	withForeignCRD []string
 }
 
 // simulateApply returns the change of one management cluster as its API server would default, validate
@@ -44,7 +46,9 @@ func (a *apiServer) simulateApply(ctx context.Context, change apiserver.Change) 
 	if err := a.loadCRDs(ctx); err != nil {
 		return apiserver.Outcome{}, err
 	}
-	definitions := slices.Concat(a.userCRDs, change.Definitions())
+	saved, withoutCRD := change.SelectSavedCRDs(a.userCRDs)
+	a.withForeignCRD = append(a.withForeignCRD, withoutCRD...)
+	definitions := slices.Concat(saved, change.Definitions())
 	if a.cluster != nil {
 		installed, err := a.cluster.Definitions(ctx, slices.DeleteFunc(change.Kinds(), crd.NewCatalog(definitions).Has))
 		if err != nil {
@@ -54,7 +58,7 @@ func (a *apiServer) simulateApply(ctx context.Context, change apiserver.Change) 
 	}
 	schemas := crd.NewCatalog(definitions)
 	out := apiserver.Apply(change, schemas)
-	out.GivenCRDs = a.userCRDs
+	out.GivenCRDs = saved
 	a.withoutSchema = append(a.withoutSchema, out.WithoutSchema...)
 	for _, d := range schemas.Invalid {
 		// The change cannot repair a CRD of the base revision, so such a CRD is only listed as not
@@ -83,6 +87,10 @@ func (a *apiServer) notes(ctx context.Context) []string {
 // schemaNotes says which edited objects had no schema.
 func (a *apiServer) schemaNotes() []string {
 	var notes []string
+	if len(a.withForeignCRD) > 0 {
+		kinds := lists.JoinAtMost(lists.SortedUnique(a.withForeignCRD), maxKindsInMessage)
+		notes = append(notes, "The saved CRDs were not used for "+kinds+", because they lack an API version that the base already uses. Save the current CRDs of each management cluster in a file of its own.")
+	}
 	if len(a.withoutSchema) > 0 && !a.ServerDryRun {
 		kinds := lists.JoinAtMost(lists.SortedUnique(a.withoutSchema), maxKindsInMessage)
 		notes = append(notes, "No schema to validate "+kinds+": pass the CRDs with --crds, or list their files in the setting crds.")

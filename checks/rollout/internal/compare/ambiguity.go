@@ -8,6 +8,9 @@ func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEval
 	for _, o := range objects {
 		if o != nil && len(o.Duplicates) > 0 {
 			note.Because = "key " + o.Duplicates[0].Path + " appears twice, and tools disagree on which value counts"
+			if model.JoinsDocuments(o) {
+				note.How = `add a line with "---" between the two objects`
+			}
 			return note, true
 		}
 		if others, redefined := m.otherDefinitions[o]; redefined {

@@ -69,6 +69,27 @@ func (n FieldNames) appendUnknown(v model.Value, t reflect.Type, out []UnknownFi
 	return out
 }
 
+// existsInSomeVersion reports whether an API version of the object's kind has a field at the path.
+func (n FieldNames) existsInSomeVersion(o *model.Object, path string) bool {
+	return slices.ContainsFunc([]string{"v1beta1", "v1beta2"}, func(version string) bool {
+		return n.hasPath(engine.TypeOf(o.Group()+"/"+version, o.Kind), path)
+	})
+}
+
+func (n FieldNames) hasPath(t reflect.Type, path string) bool {
+	for step := range strings.SplitSeq(path, ".") {
+		for t != nil && (t.Kind() == reflect.Pointer || t.Kind() == reflect.Slice) {
+			t = t.Elem()
+		}
+		if t == nil || t.Kind() != reflect.Struct {
+			return false
+		}
+		name, _, _ := strings.Cut(step, "[")
+		t = n.fieldsOf(t)[name]
+	}
+	return t != nil
+}
+
 // fieldsOf returns the JSON fields of a struct type, or nil if it has its own unmarshaler and may
 // accept any name.
 func (n FieldNames) fieldsOf(t reflect.Type) map[string]reflect.Type {

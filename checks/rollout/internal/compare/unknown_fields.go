@@ -18,7 +18,14 @@ import (
 // This file finds such edits, so that the pool's verdict is "unknown" instead of "no".
 
 // unknownFieldValues holds the values of fields that the compiled-in Cluster API does not have.
-type unknownFieldValues map[unknownFieldKey]any
+type unknownFieldValues map[unknownFieldKey]unknownFieldValue
+
+type unknownFieldValue struct {
+	content any
+	// misplaced is true if the field belongs to the kind's other API version, as spec.strategy does in a
+	// v1beta2 MachineDeployment. No release reads it there, so its removal changes nothing.
+	misplaced bool
+}
 
 type unknownFieldKey struct{ kind, path string }
 
@@ -31,7 +38,9 @@ func unknownFieldsOf(o *model.Object, types FieldNames) unknownFieldValues {
 			continue
 		}
 		if strings.HasPrefix(v.Path(), "spec.") && v.Exists() {
-			u[unknownFieldKey{o.Kind, v.Path()}], _ = poolspec.Decode(v) // an unreadable object is reported elsewhere
+			content, _ := poolspec.Decode(v) // an unreadable object is reported elsewhere
+			isManifest := o.Rendered()       // An API server stores only the fields that its release has.
+			u[unknownFieldKey{o.Kind, v.Path()}] = unknownFieldValue{content: content, misplaced: isManifest && types.existsInSomeVersion(o, v.Path())}
 		}
 	}
 	return u
@@ -50,10 +59,16 @@ func (u unknownFieldValues) changeNote(old unknownFieldValues) (model.NotEvaluat
 		return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.path, b.path))
 	})
 	for _, key := range keys {
-		if !reflect.DeepEqual(old[key], u[key]) {
+		how := "check the release notes of the Cluster API version that you run"
+		if _, remains := u[key]; remains {
+			how = "correct the field name, or " + how
+		} else if old[key].misplaced {
+			continue
+		}
+		if !reflect.DeepEqual(old[key].content, u[key].content) {
 			return model.NotEvaluated{
 				ID: "cluster-api-version", Because: key.path + " of the " + key.kind + " changes, and Cluster API " + ClusterAPI + " does not have that field: a newer Cluster API may have the field, and replace machines when it changes",
-				How: "correct the field name, or check the release notes of the Cluster API version that you run",
+				How: how,
 			}, true
 		}
 	}

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -78,10 +79,21 @@ func changedMachineObject(change *pipeline.Change, file pipeline.ChangedFile, ma
 			return old.Kind + " " + old.Name
 		}
 	}
-	if file.PatchesMachines() {
+	if file.PatchesMachines() && !haveSameDocuments(before, after) {
 		return "a patch for pools"
 	}
 	return ""
+}
+
+// haveSameDocuments reports whether two versions of a file are known to differ only in comments and layout.
+func haveSameDocuments(before, after *manifest.File) bool {
+	for _, file := range []*manifest.File{before, after} {
+		if file == nil || file.Err != nil || len(manifest.SkippedIn(file)) > 0 {
+			return false
+		}
+	}
+	sameValue := func(a, b model.Value) bool { return manifest.Canonical(a) == manifest.Canonical(b) }
+	return slices.EqualFunc(before.Objects, after.Objects, manifest.Equal) && slices.EqualFunc(before.Other, after.Other, sameValue)
 }
 
 func objectsOf(file *manifest.File) []*model.Object {

@@ -115,6 +115,8 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 		return anyContent
 	case possibleObjectsAreListed && !f.mayContainDependency(u, g.Listed):
 		return noMachineOutput
+	case g.IfReached.Extent == render.OnlyListed && !f.mayContainDependency(u, g.IfReached.Listed):
+		return noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		return noMachineFiles
 	}

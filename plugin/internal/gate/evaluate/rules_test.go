@@ -36,10 +36,10 @@ func TestARepeatedKey(t *testing.T) {
 	pools := func(before, after string) sides { return sides{file("pool.yaml", before), file("pool.yaml", after)} }
 	const duplicate = "duplicate-key"
 	testScenarios(t, partialFolders, map[string]scenario{
-		"is an error in a pool":     {change: pools(web, repeated), blocked: duplicate},
-		"also in the base":          {change: pools(repeated, web), blocked: duplicate},
-		"not outside the selection": {change: pools(web, repeated), option: leavingOut("web"), omits: duplicate},
-		"not in a node manager":     {change: pools(web, web+manager), omits: duplicate},
+		"is an error in a pool":      {change: pools(web, repeated), blocked: duplicate},
+		"in the base, it is unknown": {change: pools(repeated, web), blocked: notKnown, omits: duplicate},
+		"not outside the selection":  {change: pools(web, repeated), option: leavingOut("web"), omits: duplicate},
+		"not in a node manager":      {change: pools(web, web+manager), omits: duplicate},
 	})
 }
 

@@ -91,6 +91,8 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 
 	refused := refusedByVerdict || d.refused[o.Reference]
 	switch {
+	case syncplan.Deletes(o) && slices.ContainsFunc(o.Old, model.JoinsDocuments):
+		return deletion{o, apply.MayDelete, o.Why} // It has the kind of one object and the name of another.
 	case syncplan.Deletes(o):
 		return deletion{o, o.Action, o.Why}
 	case !o.WhyDeletedIfRefused.IsZero() && refused:

@@ -83,7 +83,8 @@ func Run(in Input) Output {
 	if in.Admission.IsFalseRefusal != nil {
 		result.Findings = slices.DeleteFunc(result.Findings, in.Admission.IsFalseRefusal)
 	}
-	result.Merge(parseProblems(mgmt))
+	repairs := findRepairs(mgmt)
+	result.Merge(parseProblems(mgmt, repairs))
 
 	// An error refuses its Cluster, so the severities must be final before the verdicts are.
 	findings := model.WithoutPlaceholders(result.Findings, mgmt.Desired.All())
@@ -97,7 +98,8 @@ func Run(in Input) Output {
 	if in.BaseUnknown {
 		markUnknown(pools)
 	}
-	return Output{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
+	out := Output{Clusters: groups.clusters, Pools: pools, Ambiguous: ambiguous, Result: result}
+	return withRepairsUnknown(mgmt, repairs, withoutOverlaidRefusals(mgmt, out))
 }
 
 // withoutAdmitted returns the findings that can refuse their object.
@@ -118,10 +120,13 @@ func markUnknown(pools []verdict.Pool) {
 }
 
 // parseProblems reports repeated keys in both states, and what could not be read of the base.
-func parseProblems(mgmt management.Cluster) model.Result {
+// A key that the change repairs is not reported.
+func parseProblems(mgmt management.Cluster, repairs []repair) model.Result {
 	found := duplicateKeys(mgmt.Desired, mgmt.ShouldReport)
 	if mgmt.Base != nil {
-		found.Merge(duplicateKeys(mgmt.Base, mgmt.ShouldReport))
+		found.Merge(duplicateKeys(mgmt.Base, func(o *model.Object) bool {
+			return mgmt.ShouldReport(o) && !slices.ContainsFunc(repairs, func(r repair) bool { return r.old == o })
+		}))
 		found.NotEvaluated = NotEvaluated(mgmt.Base.Problems())
 	}
 	return found
