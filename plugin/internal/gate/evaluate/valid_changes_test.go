@@ -29,7 +29,7 @@ func TestARepairedManifestDoesNotPassAsNew(t *testing.T) {
 				"a Cluster":                    repair(joined(topologyCluster, service), topologyCluster+service),
 				"a class":                      repair(joined(clusterClass, service), clusterClass+service),
 				"a NodePool's repeated key":    repair(nodePool+"  replicas: 3\n", with(nodePool, "4.19.1", "4.19.2")),
-				"a Cluster's repeated key":     repair(topologyCluster+"    version: v1.33.3\n", topologyCluster),
+				"a Cluster's repeated key":     {change: repair(topologyCluster+"    version: v1.33.3\n", topologyCluster).change, blocked: notAllowed},
 				"a misspelt kind":              repair(with(web, "kind: MachineDeployment", "kind: Machinedeployment"), web),
 				"unrelated objects pass":       {change: sides{file("a.yaml", joined(service, banner)) + file("b.yaml", web), file("a.yaml", service+banner) + file("b.yaml", web)}},
 				"a hidden pool is removed":     {change: sides{file("a.yaml", joined(web, banner)), file("a.yaml", banner)}, blocked: "duplicate-key"},
