@@ -34,6 +34,8 @@ type testCase struct {
 // run is one command line, in a fresh copy of the folder of the case.
 type run struct {
 	Args []string
+	// First are commands that prepare the folder, such as approve. Their exit codes are ignored.
+	First [][]string
 	// Stdin names a file.
 	Stdin string
 	// Exit is a number or a list of numbers that are all right. Without it any code is.

@@ -94,6 +94,10 @@ func runCase(t *testing.T, dir string, c testCase) error {
 			stdin, err = os.ReadFile(filepath.Join(dir, r.Stdin))
 			require.NoError(t, err)
 		}
+		for _, args := range r.First {
+			_, err := pool.run(request{Dir: fresh, Args: args})
+			require.NoError(t, err)
+		}
 		a, err := pool.run(request{fresh, r.Args, stdin})
 		if err == nil {
 			err = r.judge(a)
