@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -106,6 +107,9 @@ func MergeFiles(files []render.File) (Values, error) {
 	for _, f := range files {
 		parsed, err := helm.ParseValues(f.Text)
 		if err != nil {
+			if conflict, found := inputfile.FindConflict(f.Name, f.Text); found {
+				return nil, &manifest.Error{Position: conflict.Position, Problem: conflict.Problem}
+			}
 			line := 1
 			if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
 				line, _ = strconv.Atoi(m[1]) // the pattern has only digits

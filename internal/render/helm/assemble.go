@@ -42,7 +42,7 @@ func (l *chartLoader) assemble(files []*archive.BufferedFile, folderOf func(char
 	c, err := loader.LoadFiles(ownFiles)
 	dir := folderOf(c.Name())
 	if err != nil {
-		return nil, loadError(dir, err)
+		return nil, loadError(dir, ownFiles, err)
 	}
 	if rawFile(c, "Chart.yaml") == nil {
 		return nil, fileError(path.Join(dir, "Chart.yaml"), fs.ErrNotExist)

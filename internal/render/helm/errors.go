@@ -6,11 +6,15 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"helm.sh/helm/v4/pkg/chart/loader/archive"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -80,10 +84,15 @@ var (
 	quotedYAML  = regexp.MustCompile("(?s)(, key: |: map\\[|: \\[\\]).*| `.*`| '[^']{2,}'")
 )
 
-func loadError(dir string, err error) *manifest.Error {
+func loadError(dir string, files []*archive.BufferedFile, err error) *manifest.Error {
 	m := loadFailure.FindStringSubmatch(err.Error())
 	if m == nil {
 		return NewFault(path.Join(dir, "Chart.yaml"), err.Error())
+	}
+	if i := slices.IndexFunc(files, func(f *archive.BufferedFile) bool { return f.Name == m[1] }); i >= 0 {
+		if conflict, found := inputfile.FindConflict(path.Join(dir, m[1]), files[i].Data); found {
+			return &manifest.Error{Position: conflict.Position, Problem: conflict.Problem, Err: ErrChart}
+		}
 	}
 	line, _ := strconv.Atoi(m[2])
 	return &manifest.Error{Position: model.Position{File: path.Join(dir, m[1]), Line: line}, Problem: yamlProblem(m[3]), Err: ErrChart}

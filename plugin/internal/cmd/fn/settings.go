@@ -48,7 +48,7 @@ func functionSettings(v model.Value) (*config.Loaded, error) {
 func configMapSettings(configMap model.Value) (*config.Loaded, error) {
 	const advice = "check the indentation, and put settings below the top-level key data"
 	if field, found := inputfile.MisplacedInMetadata(configMap); found {
-		return nil, fmt.Errorf("%s: %s is not valid metadata: %s", functionConfigName, field.Path(), advice)
+		return nil, fmt.Errorf("%s is not valid metadata: %s", field.Path(), advice)
 	}
 	for key, v := range configMap.Fields() {
 		if v.Exists() && !slices.Contains([]string{"apiVersion", "kind", "metadata", "data", "immutable"}, key) {

@@ -115,12 +115,29 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 		return anyContent
 	case possibleObjectsAreListed && !f.mayContainDependency(u, g.Listed):
 		return noMachineOutput
-	case g.IfReached.Extent == render.OnlyListed && !f.mayContainDependency(u, g.IfReached.Listed):
+	case f.isUnusedIfReached(g):
 		return noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		return noMachineFiles
 	}
 	return anyContent
+}
+
+// isUnusedIfReached reports whether a switched-off template has only objects that no machine needs. A pool
+// does not roll for the Secret that it boots with, but cannot create machines without it.
+func (f *gapFinder) isUnusedIfReached(g Gap) bool {
+	if g.IfReached.Extent != render.OnlyListed || f.mayContainDependency(g.Unit, g.IfReached.Listed) {
+		return false
+	}
+	for _, s := range f.change.Scopes {
+		for _, o := range s.Desired.All() {
+			isMentioned := func(link kinds.Link) bool { return o.Mentions(link.Name) }
+			if kinds.DescribesMachines(o.GroupKind()) && slices.ContainsFunc(g.IfReached.Listed, isMentioned) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // isNewCluster reports whether a unit is a new cluster of a product such as EKS Anywhere. Its absence

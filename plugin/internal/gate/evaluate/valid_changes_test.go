@@ -79,6 +79,13 @@ func TestATypoInTheType(t *testing.T) {
 	})
 }
 
+func TestAConflictInTheValuesOfAChart(t *testing.T) {
+	chart := pipelinetest.Chart("shop", web)
+	testScenarios(t, revisions, map[string]scenario{
+		"is named": {change: sides{chart, chart + file("shop/values.yaml", "a: 1\n<<<<<<< HEAD\nb: 1\n=======")}, fault: "values.yaml:2:1: the file has merge conflict markers"},
+	})
+}
+
 func TestAFieldOfAnotherAPIVersion(t *testing.T) {
 	pool := func(field string) string { return file("a.yaml", with(web, "replicas: 3", "replicas: 3\n  "+field)) }
 	testScenarios(t, revisions, map[string]scenario{
@@ -104,13 +111,14 @@ func TestAnOverlayCompletesAManifest(t *testing.T) {
 }
 
 func TestRemovingASwitchedOffTemplate(t *testing.T) {
-	chart := pipelinetest.Chart("shop", web) + file("nodes.yaml", tunedNodePool)
+	chart := pipelinetest.Chart("shop", web) + file("nodes.yaml", tunedNodePool+with(machinePool, "join", "spot-boot"))
 	remove := func(manifest string) sides {
 		return removing(chart, file("shop/templates/extra.yaml", "{{- if .Values.extra }}\n"+manifest+"{{- end }}"))
 	}
 	testScenarios(t, revisions, map[string]scenario{
 		"an unused ConfigMap":  {change: remove(banner)},
 		"one that a pool uses": {change: remove(with(banner, "banner", "tuning")), blocked: notKnown},
+		"a bootstrap Secret":   {change: remove(object("v1", "Secret", "spot-boot", "stringData: {value: a}")), blocked: notKnown},
 		"one of any name":      {change: remove(with(banner, "banner", "{{ .Values.name }}")), blocked: notKnown},
 		"a pool":               {change: remove(machinePool), blocked: notKnown},
 	})
