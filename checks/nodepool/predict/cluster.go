@@ -19,8 +19,6 @@ type cluster struct {
 	version version.Version
 	// versionAssumed is true if version was read from the spec for lack of a status.
 	versionAssumed bool
-	// upgradeVersion is the release to which the change upgrades the cluster, or zero.
-	upgradeVersion version.Version
 	// effects are what the cluster's edits do to the nodes of each of its pools. effectsSince423 apply
 	// only to pools of release 4.23 or later.
 	effects, effectsSince423 []effect
@@ -82,9 +80,35 @@ func (c *cluster) readVersion() {
 		c.version = wanted
 		c.versionAssumed = !wanted.IsZero()
 	}
-	if c.changesRelease() {
-		c.upgradeVersion = wanted
+}
+
+// versionAtRest returns the release that the cluster has once it has carried out the upgrade that a spec
+// asks for. Pools are judged against that, because git shows nothing else, and both must get one answer.
+func (c *cluster) versionAtRest(spec *model.Object) version.Version {
+	if spec == nil {
+		return c.version
 	}
+	requested := nodepool.Version(nodepool.TagVersion(releaseImage(spec)))
+	if c.before != nil && requested.IsZero() { // Only the status has the version of an image that is given by digest.
+		if desired := c.before.Find("status", "version", "desired"); desired.Find("image").Text() == releaseImage(spec) {
+			requested = nodepool.Version(desired.Find("version").Text())
+		}
+	}
+	switch {
+	case c.versionAssumed, c.version.IsZero():
+		return requested
+	case !requested.IsZero() && version.Newer(requested, c.version, version.IgnoreBuild):
+		return requested
+	}
+	return c.version
+}
+
+// runningVersion returns the release that the cluster has before the change.
+func (c *cluster) runningVersion() version.Version {
+	if c.versionAssumed {
+		return c.versionAtRest(c.before)
+	}
+	return c.version
 }
 
 // objectForValidation returns the HostedCluster whose settings govern release validation. That is the

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 func (p *pool) paused() bool {
@@ -53,4 +54,27 @@ func pauseEndsSooner(was, is *nodepool.Pool) bool {
 		return false
 	}
 	return was.Resumes().IsZero() || is.Resumes().Before(was.Resumes())
+}
+
+func (p *pool) endsOnDelete() bool {
+	return poolspec.OwnStrategy(p.before).OnDelete() && !poolspec.OwnStrategy(p.after).OnDelete()
+}
+
+// mayHaveOutdatedMachines is false only if the status shows that the last rollout is complete.
+func (p *pool) mayHaveOutdatedMachines() bool {
+	if !p.baseHasStatus() {
+		return true
+	}
+	reportsRest := false
+	for _, name := range []string{nodepool.UpdatingVersion, nodepool.UpdatingConfig, nodepool.UpdatingTemplate} {
+		c, _ := p.basePool.Conditions.Get(name)
+		if c.True() {
+			return true
+		}
+		reportsRest = reportsRest || c.False()
+	}
+	if w := p.basePool.Workload; w != nil && w.Counters.Updated != nil && w.Counters.Total != nil {
+		return *w.Counters.Updated < *w.Counters.Total
+	}
+	return !reportsRest
 }

@@ -25,11 +25,7 @@ func (p *pool) effects() []effect {
 		return p.rejectedEffects(p.immutableChangeText())
 	case p.isRejected():
 		return p.rejectedEffects(p.apiRejection)
-	case releaseRefusal != "" && p.clusterUpgradeAllowsRelease():
-		// The same change upgrades the HostedCluster. Once that is done, the operator accepts the release.
-		refusal := wording.New(p.releases().RefusalKey(), releaseRefusal)
-		return []effect{{rolls: nodepool.Unknown, reason: awaitsClusterUpgrade.With(refusal)}}
-	case releaseRefusal != "" && !p.admitted:
+	case releaseRefusal != "" && !p.admitted && !p.keepsRefusedRelease(): // An old refusal must not hide new edits.
 		return []effect{noRollout(releaseRefusal + ", so the HyperShift operator stops reconciling the pool")}
 	case len(p.newReconcileErrors) > 0 && !p.admitted:
 		return []effect{noRollout(p.newReconcileErrors[0].Message + ", so the HyperShift operator stops reconciling the pool")}
@@ -43,6 +39,7 @@ func (p *pool) effects() []effect {
 
 	edits := p.adjustForDeployedState(slices.Concat(
 		p.releaseEffects(),
+		p.refusedReleaseEffects(),
 		p.configEffects(),
 		p.streamEffects(),
 		p.platformEffects(),
@@ -111,6 +108,9 @@ func (p *pool) otherEffects() []effect {
 			continue
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())
+		case name == "management" && p.endsOnDelete() && p.mayHaveOutdatedMachines():
+			edits := editAt(p.after, firstEdited(p.before.Value, p.after.Value, "spec.management.replace.strategy", "spec.management"))
+			out = append(out, effect{rolls: nodepool.Unknown, field: "spec.management", edits: edits, reason: onDeleteEnds})
 		case slices.Contains(fieldsAppliedOnJoin, name):
 			out = append(out, noRollout("spec."+name+" changes, which does not roll nodes: only new Nodes get the new value"))
 		case slices.Contains(fieldsThatNeverRoll, name):

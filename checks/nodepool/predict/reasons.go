@@ -123,6 +123,14 @@ var (
 		Key:  "%s: the pool gets it if the HostedCluster completes its upgrade",
 		Text: "%s: the pool gets this release only if the HostedCluster completes its upgrade",
 	}
+	refusalEnds = wording.Phrase{
+		Key:  "%s, but the change lets the HyperShift operator accept this release",
+		Text: "%s, but the change lets the HyperShift operator accept this release",
+	}
+	onDeleteEnds = wording.New(
+		"the strategy is no longer OnDelete, so any outdated machines are replaced",
+		"the strategy is no longer OnDelete, so any outdated machines are replaced",
+	)
 	proxyImageChanges = wording.Phrase{
 		Key:  "annotation %s changes",
 		Text: "annotation %s changes",

@@ -1,6 +1,8 @@
 package predict
 
 import (
+	"cmp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -23,18 +25,22 @@ func reportRelease(id string) func(*Input, *model.Sink) {
 func (p *pool) releaseFinding() (model.Finding, bool) {
 	skew, known := p.skew()
 	refusal := p.releases().Refusal() // why the operator's validation fails, or ""
-	clusterCatchesUp := refusal != "" && p.clusterUpgradeAllowsRelease()
+
 	switch {
-	case clusterCatchesUp && releaseImage(p.before) == releaseImage(p.after):
-		return model.Finding{}, false // the release was refused earlier, and this change repairs that
 	case refusal != "":
-		return p.newReleaseFinding(releaseRefused, model.Error, "%s, so the HyperShift operator stops reconciling the pool until the release is reverted%s", refusal, p.clusterUpgradeClause()), true
+		severity := model.Error
+		if p.keepsRefusedRelease() {
+			severity = model.Warning
+		}
+		return p.newReleaseFinding(releaseRefused, severity, "%s, so the HyperShift operator stops reconciling the pool until the release is reverted", refusal), true
 	case !known:
 		return model.Finding{}, false
 	case skew.poolIsNewer:
-		return p.newReleaseFinding(aboveCluster, model.Error, "the NodePool's release %s is newer than its HostedCluster's %s, which is unsupported; the HyperShift operator sets SupportedVersionSkew to False, but still creates the nodes", skew.pool, skew.clusterVersionText()), true
+		return p.newReleaseFinding(aboveCluster, p.skewSeverity(skew), "the NodePool's release %s is newer than its HostedCluster's %s, which is unsupported; the HyperShift operator sets SupportedVersionSkew to False, but still creates the nodes", skew.pool, skew.clusterVersionText()), true
+	case p.overtakesCluster():
+		return p.overtakingFinding(), true
 	case skew.minorsBehind > version.MaxSkew:
-		return p.newReleaseFinding(tooFarBehind, model.Error, "the NodePool's release %s is %d minor versions behind its HostedCluster's %s (at most %d are supported); the HyperShift operator sets SupportedVersionSkew to False, but keeps reconciling the pool", skew.pool, skew.minorsBehind, skew.clusterVersionText(), version.MaxSkew), true
+		return p.newReleaseFinding(tooFarBehind, p.skewSeverity(skew), "the NodePool's release %s is %d minor versions behind its HostedCluster's %s (at most %d are supported); the HyperShift operator sets SupportedVersionSkew to False, but keeps reconciling the pool", skew.pool, skew.minorsBehind, skew.clusterVersionText(), version.MaxSkew), true
 	case skew.minorsBehind == version.MaxSkew:
 		return p.newReleaseFinding(littleHeadroom, model.Warning, "the NodePool's release %s is %d minor versions behind its HostedCluster's %s: the next minor upgrade of the HostedCluster makes the NodePool unsupported", skew.pool, skew.minorsBehind, skew.clusterVersionText()), true
 	case skew.minorsBehind == version.MaxSkew-1:
@@ -46,18 +52,45 @@ func (p *pool) releaseFinding() (model.Finding, bool) {
 // releases returns the versions that the operator compares to validate the pool's release.
 func (p *pool) releases() nodepool.Releases {
 	return nodepool.Releases{
-		Wanted: nodepool.Version(p.newVersion.Value), Completed: p.completedVersion, Cluster: p.cluster.version,
+		Wanted: nodepool.Version(p.newVersion.Value), Completed: p.completedVersion, Cluster: p.cluster.versionAtRest(p.cluster.after),
 		Oldest: p.oldestSupported, Newest: p.newestSupported, HostedCluster: p.cluster.objectForValidation(),
 	}
 }
 
-// clusterUpgradeClause returns the end of the refusal's message if this change also upgrades the
-// HostedCluster far enough.
-func (p *pool) clusterUpgradeClause() string {
-	if next := p.cluster.upgradeVersion; !next.IsZero() && nodepool.Minor(next) >= nodepool.Minor(nodepool.Version(p.newVersion.Value)) {
-		return ", or until the HostedCluster has completed its upgrade to " + next.String()
+// releasesInBase is like releases, but without the change.
+func (p *pool) releasesInBase() nodepool.Releases {
+	releases := p.releases()
+	releases.Wanted = nodepool.Version(p.oldVersion.Value)
+	releases.Cluster = p.cluster.versionAtRest(p.cluster.before)
+	releases.HostedCluster = cmp.Or(p.cluster.before, p.cluster.after)
+	return releases
+}
+
+// keepsRefusedRelease reports whether the pool still asks for a release that the operator refused before the change.
+func (p *pool) keepsRefusedRelease() bool {
+	return p.before != nil && p.oldVersion.Value == p.newVersion.Value && p.releasesInBase().Refusal() != ""
+}
+
+// overtakesCluster reports whether the change gives the pool a release to which its HostedCluster has yet to upgrade.
+func (p *pool) overtakesCluster() bool {
+	running := p.cluster.runningVersion()
+	if running.IsZero() || p.oldVersion.Value == p.newVersion.Value {
+		return false
 	}
-	return ""
+	return skewBetween(nodepool.Version(p.newVersion.Value), running).poolIsNewer
+}
+
+// overtakingFinding is only a warning. An error would block the sync that has the HostedCluster's upgrade.
+func (p *pool) overtakingFinding() model.Finding {
+	meanwhile := p.releases()
+	meanwhile.Cluster = p.cluster.runningVersion()
+	rule, consequence := aboveCluster, "new nodes may be newer than the control plane"
+	if meanwhile.Refusal() != "" {
+		rule, consequence = releaseRefused, "the HyperShift operator does not reconcile the pool, not even its replicas"
+	}
+	f := p.newReleaseFinding(rule, model.Warning, "the NodePool gets release %s while its HostedCluster still runs %s; until the HostedCluster has completed its upgrade, %s", meanwhile.Wanted, meanwhile.Cluster, consequence)
+	f.Fix = &model.Fix{Description: "to avoid this, raise the NodePool's release only after the HostedCluster has completed its upgrade"}
+	return f
 }
 
 // newReleaseFinding returns a finding about the pool's release image. It marks the finding as assumed

@@ -3,6 +3,7 @@ package predict
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 // The HyperShift operator reconciles a NodePool in steps, and stops at the first error, such as an invalid
@@ -74,16 +75,29 @@ func (p *pool) mayRepairRelease() bool {
 	return suppliesPullSecret(p.snapshots.manifests, p.basePool)
 }
 
-// clusterUpgradeAllowsRelease reports whether the change upgrades the HostedCluster far enough that the
-// operator accepts the pool's pending release.
-func (p *pool) clusterUpgradeAllowsRelease() bool {
-	if _, pending := p.deployedVersion(); !pending || p.cluster.upgradeVersion.IsZero() {
-		return false
+// refusedReleaseEffects says what becomes of a release that the operator refused before the change. If the
+// HostedCluster catches up, for example, the pool rolls although nobody edits it.
+func (p *pool) refusedReleaseEffects() []effect {
+	if !p.keepsRefusedRelease() {
+		return nil
+	}
+	if refusal := p.releases().Refusal(); refusal != "" {
+		return []effect{noRollout(refusal + ", so the HyperShift operator applies no change until that is resolved")}
+	}
+	if isDeployed := p.baseHasStatus() && p.newVersion.Is(p.releaseOfNewMachines()); isDeployed {
+		return nil
 	}
 
-	upgraded := p.releases()
-	upgraded.Cluster = p.cluster.upgradeVersion
-	return upgraded.Refusal() == ""
+	base := p.releasesInBase()
+	refusal := wording.New(base.RefusalKey(), base.Refusal())
+	switch {
+	case p.cluster.changesRelease():
+		edits := editAt(p.cluster.after, p.cluster.after.Get("spec", "release", "image"))
+		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: awaitsClusterUpgrade.With(refusal)}}
+	case mayRoll(p.releaseEffects()):
+		return nil // The status shows the waiting release, so its rollout is certain.
+	}
+	return []effect{{rolls: nodepool.Unknown, reason: refusalEnds.With(refusal)}}
 }
 
 // stoppedByNonConfigField reports whether the error is in the NodePool itself, and outside its

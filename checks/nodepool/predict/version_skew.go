@@ -2,6 +2,7 @@ package predict
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -22,14 +23,27 @@ func (p *pool) skew() (versionSkew, bool) {
 		return versionSkew{}, false
 	}
 
-	d := skewBetween(v, p.cluster.version)
-	next := p.cluster.upgradeVersion
-	upgrades := !next.IsZero() && version.Newer(next, p.cluster.version, version.IgnoreBuild)
-	if upgrades && !d.poolIsNewer {
-		d = skewBetween(v, next)
-		d.afterUpgrade = true
-	}
+	atRest := p.cluster.versionAtRest(p.cluster.after)
+	d := skewBetween(v, atRest)
+	d.afterUpgrade = p.cluster.changesRelease() && version.Newer(atRest, p.cluster.version, version.IgnoreBuild)
 	return d, true
+}
+
+// skewSeverity is a warning if the base had an unsupported skew in the same direction, and the change does
+// not widen it. A pool that is five minors behind may then move to four.
+func (p *pool) skewSeverity(now versionSkew) model.Severity {
+	base := p.releasesInBase()
+	if p.cluster.before == nil || base.Wanted.IsZero() || base.Cluster.IsZero() {
+		return model.Error
+	}
+	widens := now.minorsBehind > skewBetween(base.Wanted, base.Cluster).minorsBehind
+	if now.poolIsNewer {
+		widens = version.Newer(now.pool, base.Wanted, version.IgnoreBuild) || version.Older(now.cluster, base.Cluster, version.IgnoreBuild)
+	}
+	if widens {
+		return model.Error
+	}
+	return model.Warning
 }
 
 func skewBetween(pool, cluster version.Version) versionSkew {
