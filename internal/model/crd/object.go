@@ -29,11 +29,14 @@ func Unstructured(o *model.Object) (data map[string]any, ok bool) {
 // WithSpec returns a copy of the object with another spec, such as the result of defaulting. That spec is
 // unstructured data, but findings need lines in the user's file. So unchanged values keep their position
 // and spelling, and new values get the position of their parent.
-func WithSpec(o *model.Object, spec any) *model.Object {
+func WithSpec(o *model.Object, spec any) *model.Object { return WithSection(o, "spec", spec) }
+
+// WithSection is WithSpec for any top-level field that the object has, such as metadata.
+func WithSection(o *model.Object, name string, data any) *model.Object {
 	root := o.Node()
 	for i := 0; i < len(root.Content); i += 2 {
-		if root.Content[i].Value == "spec" {
-			root.Content[i+1] = nodeFor(spec, original{node: root.Content[i+1], value: o.Find("spec")})
+		if root.Content[i].Value == name {
+			root.Content[i+1] = nodeFor(data, original{node: root.Content[i+1], value: o.Find(name)})
 		}
 	}
 	out := *o

@@ -98,6 +98,9 @@ func appliers(managers []model.Value) []model.Value {
 		if m.Find("subresource").Exists() {
 			return false
 		}
+		if managerName(m) == "flux-client-side-apply" {
+			return false // Flux documents this name for manual edits that it leaves in place.
+		}
 		applies := m.Find("operation").Text() == "Apply" || slices.ContainsFunc(patchingAppliers, func(p string) bool { return strings.HasPrefix(managerName(m), p) })
 		takenOverByFlux := hasFlux && (strings.HasPrefix(managerName(m), "kubectl") || managerName(m) == "before-first-apply")
 		return (applies && writesSpec(m)) || takenOverByFlux

@@ -2,6 +2,7 @@ package poolspec
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -57,6 +58,11 @@ func TopologyPause(cluster *model.Object) Pause { return OwnPause(cluster) }
 // PauseAnnotation returns the paused annotation of an object, or of an entry of a topology.
 func PauseAnnotation(holder model.Value) model.Value {
 	return annotation(holder, wellknown.PausedAnnotation)
+}
+
+// IsUpgradeHook reports whether an annotation of a Cluster keeps the upgrade of its topology from starting.
+func IsUpgradeHook(annotation string) bool {
+	return strings.HasPrefix(annotation, "before-upgrade.hook.cluster.cluster.x-k8s.io")
 }
 
 // PausedUntil reads the pause of a NodePool or HostedCluster. HyperShift ignores a text that is

@@ -104,6 +104,17 @@ func TestOmittedField(t *testing.T) {
 	}
 }
 
+func TestOmittedPauseAnnotation(t *testing.T) {
+	const metadata = `resourceVersion: '1', annotations: {cluster.x-k8s.io/paused: ''}, managedFields: [
+  {manager: kustomize-controller, operation: Apply, apiVersion: infrastructure.cluster.x-k8s.io/v1, fieldsV1: {"f:spec": {"f:zone": {}}}},
+  {manager: %s, operation: Update, apiVersion: infrastructure.cluster.x-k8s.io/v1, fieldsV1: {"f:metadata": {"f:annotations": {"f:cluster.x-k8s.io/paused": {}}}}}]`
+	for manager, want := range map[string]bool{"clusterctl": true, "flux-client-side-apply": true, "kubectl-annotate": false} {
+		out := applyEdit(t, fmt.Sprintf(metadata, manager), "zone: b", "zone: b")
+		_, kept := out.Desired.All()[0].Annotation("cluster.x-k8s.io/paused")
+		assert.Equal(t, want, kept, manager)
+	}
+}
+
 func TestTransportRefusesRealWrites(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { t.Error("the request was sent") }))
 	defer server.Close()

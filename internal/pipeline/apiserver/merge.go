@@ -1,6 +1,7 @@
 package apiserver
 
 import (
+	"maps"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -14,6 +15,7 @@ import (
 // spec.controlPlaneEndpoint, a manifest that omits it does not remove it. Only the owned fields, which an
 // earlier apply set, are removed, and those inside a list that is replaced as a whole.
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
+	manifest = withRetainedHolds(manifest, stored, owned)
 	retained := map[string]bool{}
 	omittedAndUnowned := owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec"))
 	for _, f := range omittedAndUnowned {
@@ -30,6 +32,29 @@ func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object
 	}
 	copyRetainedFields(spec, stored.Find("spec"), retained)
 	return crd.WithSpec(manifest, spec)
+}
+
+// withRetainedHolds keeps the annotations with which somebody else pauses the object or holds back its upgrade.
+func withRetainedHolds(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
+	for key, value := range stored.Find("metadata", "annotations").Fields() {
+		if key != wellknown.PausedAnnotation && !poolspec.IsUpgradeHook(key) {
+			continue
+		}
+		if _, inManifest := manifest.Annotation(key); inManifest || owned.Get("metadata", "annotations", key).Owned() {
+			continue
+		}
+		decoded, err := poolspec.Decode(manifest.Find("metadata"))
+		metadata, isMap := decoded.(map[string]any)
+		if err != nil || !isMap {
+			return manifest
+		}
+		annotations := map[string]any{key: value.Text()}
+		written, _ := metadata["annotations"].(map[string]any)
+		maps.Copy(annotations, written)
+		metadata["annotations"] = annotations
+		manifest = crd.WithSection(manifest, "metadata", metadata)
+	}
+	return manifest
 }
 
 // mergeable reports whether stored fields can survive the apply. They cannot if the base is itself a
@@ -49,9 +74,10 @@ func isFilledInByClusterAPI(o *model.Object, path string) bool {
 	if o.Kind != "Cluster" {
 		return path == "spec.replicas"
 	}
-	isOutsideTopology := !strings.HasPrefix(path, "spec.topology.") // such as spec.controlPlaneRef
-	isVariable := strings.Contains(path, ".variables")              // The ClusterClass supplies defaults.
-	return isOutsideTopology || isVariable
+	isReference := strings.HasPrefix(path, "spec.controlPlaneRef") || strings.HasPrefix(path, "spec.infrastructureRef")
+	isEndpoint := strings.HasPrefix(path, "spec.controlPlaneEndpoint")
+	isVariable := strings.Contains(path, ".variables") // The ClusterClass supplies defaults.
+	return isReference || isEndpoint || isVariable || path == "spec.topology"
 }
 
 // copyRetainedFields walks the decoded manifest and the stored object together, pairing list items by index.
