@@ -94,6 +94,7 @@ func newAssessment(in Input) *assessment {
 		if p.Empty() && p.Replaces() {
 			p.setOutcome(unchanged())
 		}
+		m.explainEarlierRollout(p)
 		p.Stuck = m.isStuck(p) // the rollout begins, but can never create a machine
 	}
 

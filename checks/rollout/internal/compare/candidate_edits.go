@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -59,7 +61,7 @@ func (t *topology) candidateEdits(sources []editedObject) []candidateEdit {
 	after := t.assessment.newStore
 	for _, source := range sources {
 		for i, e := range source.edits {
-			if !e.isTemplateRename && len(out) < maxEdits {
+			if !e.isTemplateRename && !source.omitsControllerField(e) && len(out) < maxEdits {
 				out = append(out, candidateEdit{
 					cause:    t.causeWithPatches(source, e),
 					reverted: sync.OnceValue(func() *objectStore { return source.revert(after, i) }),
@@ -75,6 +77,18 @@ type editedObject struct {
 	old, new *model.Object
 	path     []string
 	edits    []edit
+}
+
+// controllerFields are those that Cluster API fills in on a Cluster with a topology.
+var controllerFields = []string{"spec.controlPlaneRef", "spec.infrastructureRef", "spec.controlPlaneEndpoint"}
+
+// omitsControllerField reports whether an edit only looks like one, because a manifest is compared with
+// a Cluster that the controllers have completed.
+func (source editedObject) omitsControllerField(e edit) bool {
+	if source.new.GroupKind() != ClusterKind || source.old.Rendered() || e.new.Present() {
+		return false
+	}
+	return slices.ContainsFunc(controllerFields, func(field string) bool { return strings.HasPrefix(e.old.Path(), field) })
 }
 
 // computeEdits computes the edits of each object, and drops the objects that have none.

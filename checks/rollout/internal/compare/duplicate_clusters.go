@@ -104,6 +104,7 @@ func (t *topology) copyVerdictsFrom(representative *topology) {
 // shareVersions saves memory: Clusters with equal fingerprints have equal results of resolveVersions.
 func (t *topology) shareVersions(representative *topology) {
 	t.runningVersions = representative.runningVersions
+	t.keepsRequestedVersion = representative.keepsRequestedVersion
 	t.deferrals = representative.deferrals
 	t.before.versionOverrides = representative.before.versionOverrides
 	t.after.versionOverrides = representative.after.versionOverrides

@@ -68,7 +68,7 @@ func (t *topology) poolSignature(key poolKey, entry model.Value, usage builtinUs
 	if sizeIsValid && !patchesMayReadSize {
 		delete(fields, "replicas")
 	}
-	text, _ := json.Marshal([]any{key.kind, fields, t.before.version(key), t.after.version(key), t.deferrals[key]})
+	text, _ := json.Marshal([]any{key.kind, fields, t.before.version(key), t.after.version(key), t.deferrals[key], t.keepsRequestedVersion[key]})
 	return string(text)
 }
 

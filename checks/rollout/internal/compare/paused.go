@@ -11,10 +11,10 @@ import (
 // These say why a pool rolls although the change does not edit its machines. Baselines store a hash of
 // each key, so edit only the texts.
 var (
-	alreadyUnderWay = wording.New(
-		"a rollout is already under way or due: the change adds nothing",
-		"a rollout was already under way or due before this change, and the change does not add to it",
-	)
+	upgradeHookRemoved = wording.Phrase{
+		Key:  "annotation %s no longer holds back upgrades",
+		Text: "annotation %s no longer holds back upgrades",
+	}
 	onDeleteEndedReason = wording.New(
 		"the strategy is no longer OnDelete",
 		"the strategy is no longer OnDelete",
@@ -42,20 +42,48 @@ func (t *topology) resumeReason(p *pool) wording.Reason {
 		return wording.Reason{}
 	}
 
-	oldEntry := workerEntries(t.old)[p.key]
-	before := poolspec.StrategyOf(p.Kind, oldEntry, t.before.workerClass(p.Kind, oldEntry))
-	after := poolspec.StrategyOf(p.Kind, p.entry, t.after.workerClass(p.Kind, p.entry))
+	if p.key.isControlPlane() {
+		return t.entryResumeReason(p.key, controlPlaneEntry(t.old), p.entry)
+	}
+	return t.entryResumeReason(p.key, workerEntries(t.old)[p.key], p.entry)
+}
+
+// entryResumeReason is resumeReason for the old and the new entry of a pool in spec.topology.
+func (t *topology) entryResumeReason(key poolKey, oldEntry, entry model.Value) wording.Reason {
+	before := poolspec.StrategyOf(key.kind, oldEntry, t.before.workerClass(key.kind, oldEntry))
+	after := poolspec.StrategyOf(key.kind, entry, t.after.workerClass(key.kind, entry))
 	switch {
 	case endsPause(poolspec.TopologyPause(t.old), poolspec.TopologyPause(t.new)):
 		return unpausedReason(t.new)
 	case endsPause(poolspec.ClusterPause(t.old), poolspec.ClusterPause(t.new)):
 		return unpausedReason(t.new)
-	case poolspec.PauseAnnotation(oldEntry).Present() && !poolspec.PauseAnnotation(p.entry).Present():
-		return noLongerPaused.With(cmp.Or(p.Pool, "the control plane"))
+	case poolspec.PauseAnnotation(oldEntry).Present() && !poolspec.PauseAnnotation(entry).Present():
+		return noLongerPaused.With(cmp.Or(key.pool, "the control plane"))
 	case endsOnDelete(before, after):
 		return onDeleteEndedReason
 	}
-	return wording.Reason{}
+	return t.upgradeHookReason()
+}
+
+// upgradeHookReason says if the change removes the last annotation that keeps an upgrade from starting.
+func (t *topology) upgradeHookReason() wording.Reason {
+	hook := firstUpgradeHook(t.old)
+	if hook == "" || firstUpgradeHook(t.new) != "" {
+		return wording.Reason{}
+	}
+	if noUpgradeWaits := t.observedControlPlane() != nil && !t.isControlPlaneBehind(); noUpgradeWaits {
+		return wording.Reason{}
+	}
+	return upgradeHookRemoved.With(hook)
+}
+
+func firstUpgradeHook(cluster *model.Object) string {
+	for key := range cluster.Find("metadata", "annotations").Fields() {
+		if poolspec.IsUpgradeHook(key) {
+			return key
+		}
+	}
+	return ""
 }
 
 // pendingChangesNote says that earlier changes may be pending on a resumed pool.

@@ -29,6 +29,11 @@ func (u PlannedUpgrade) ApplyTo(r *Rollout) {
 	versionIsIrrelevant := r.ByImage || r.Hosted // The image decides instead, or there are no machines.
 	scheduledRollout := r.Due                    // as set by spec.rollout.after, or zero
 
+	how := cmp.Or(r.How, Replace)
+	if u.Manual {
+		how = OnDelete
+	}
+
 	var merged outcome
 	switch {
 	case isAboutClassOnly:
@@ -36,15 +41,17 @@ func (u PlannedUpgrade) ApplyTo(r *Rollout) {
 	case u.Refused:
 		merged = refused(nil).because(r.Because) // nil: no field of the pool itself is at fault.
 		r.Stuck = false                          // A rollout that never begins cannot hang.
+		r.Why, r.WhyKey, r.UnderWay = "", "", false
 	case versionIsIrrelevant:
+		return
+	case r.keepsRequestedVersion: // The plan only continues an earlier upgrade.
+		if u.Upgrades {
+			r.markUpgradeUnderWay(how)
+		}
 		return
 	case u.Upgrades && r.Empty():
 		merged = unchanged().scheduled(scheduledRollout, "") // there is no machine to replace
 	case u.Upgrades:
-		how := cmp.Or(r.How, Replace)
-		if u.Manual {
-			how = OnDelete
-		}
 		causes := append([]Cause{u.VersionEdit}, templateCauses...)
 		merged = replaces(how, causes).scheduled(scheduledRollout, how)
 	case u.Undecided && !rollsByTemplate:

@@ -32,7 +32,7 @@ func (t *topology) samePoolInputs(p *pool) bool {
 		dropReplicas(old)
 		dropReplicas(changed)
 	}
-	return reflect.DeepEqual(old, changed) && reflect.DeepEqual(t.before.versionOverrides, t.after.versionOverrides)
+	return reflect.DeepEqual(old, changed) && t.keepsVersion(p.key)
 }
 
 // editsMetadata reports whether the change edits labels or annotations of the Cluster that a patch may read.

@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
@@ -23,15 +22,6 @@ func (m *assessment) evaluateStandalone(o *model.Object) *pool {
 	p.old, p.new = withPlaceholderVersions(old, o)
 	p.setOutcome(m.standaloneOutcome(p))
 	p.old, p.new = old, o
-
-	// If no edit causes the rollout, the machines were outdated before. Either the change releases them,
-	// by ending a pause for example, or they are already being replaced.
-	if p.Rolls == Yes && len(p.Because) == 0 {
-		resumeReason := m.standaloneResumeReason(p)
-		why := cmp.Or(resumeReason, alreadyUnderWay)
-		p.Why, p.WhyKey = why.String(), why.Key()
-		p.UnderWay = resumeReason.IsZero()
-	}
 	return p
 }
 

@@ -20,8 +20,11 @@ func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
 	}
 	result.causes, p.renamedTemplates = m.withTemplateEdits(p, result.causes)
 
-	if result.rolls == No {
+	// A rollout that began earlier must not hide a risk of this change.
+	isEarlierRollout := result.replacesWithoutEdit() && m.standaloneResumeReason(p).IsZero()
+	if result.rolls == No || isEarlierRollout {
 		if note, found := m.hiddenRiskNote(p, change.observed); found {
+			result.machines = nil // The risk is to all machines, and not only to the outdated ones.
 			return result.inDoubt(note)
 		}
 	}

@@ -26,8 +26,9 @@ type topology struct {
 	representative *topology
 
 	// The results of resolveVersions.
-	runningVersions map[poolKey]string // before the change
-	deferrals       map[poolKey]deferral
+	runningVersions       map[poolKey]string // before the change
+	keepsRequestedVersion map[poolKey]bool
+	deferrals             map[poolKey]deferral
 
 	// The results of evaluate.
 	pools       []*pool

@@ -17,8 +17,9 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	}
 
 	before, existed := t.before.generatedPool(p.key)
-	// The control plane may still run another version than the old topology asks for.
-	if running := p.observedControlPlaneVersion(); running != "" && existed {
+	// The control plane may still run another version than the old topology asks for. That counts only
+	// if the change releases or redirects the upgrade.
+	if running := p.observedControlPlaneVersion(); running != "" && existed && !p.keepsRequestedVersion {
 		before.Object = runtime.DeepCopyJSON(before.Object)
 		_ = unstructured.SetNestedField(before.Object, running, "spec", "version")
 	}

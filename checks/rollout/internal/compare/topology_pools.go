@@ -31,6 +31,8 @@ var workerKinds = []struct {
 	{MachinePoolKind, "machinePools", wellknown.TopologyPoolNameLabel},
 }
 
+func controlPlaneEntry(c *model.Object) model.Value { return c.Get("spec", "topology", "controlPlane") }
+
 func workerEntries(c *model.Object) map[poolKey]model.Value {
 	out := map[poolKey]model.Value{}
 	for _, workerKind := range workerKinds {
@@ -44,7 +46,7 @@ func workerEntries(c *model.Object) map[poolKey]model.Value {
 // addPools adds the pools of the new Cluster without verdicts, the control plane first.
 func (t *topology) addPools() {
 	spec := t.new.Get("spec", "topology")
-	controlPlane := t.addEntryPool(controlPlaneKey, spec.Get("controlPlane"), t.observedControlPlane())
+	controlPlane := t.addEntryPool(controlPlaneKey, controlPlaneEntry(t.new), t.observedControlPlane())
 	t.identifyControlPlane(controlPlane)
 
 	for _, workerKind := range workerKinds {
@@ -85,6 +87,7 @@ func (t *topology) addEntryPool(key poolKey, entry model.Value, observed *model.
 	}
 	p.Machines = entryReplicas(entry, observed)
 	p.Most = poolspec.SizeIn(entry).AutoscalerMaximum()
+	p.keepsRequestedVersion = t.keepsRequestedVersion[key]
 	p.index = len(t.pools)
 	t.pools = append(t.pools, p)
 	return p

@@ -47,7 +47,7 @@ func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 	if t.before.hasClass() || t.after.hasClass() {
 		return false
 	}
-	if !t.onlyRoutineMetadata() || !maps.Equal(t.before.versionOverrides, t.after.versionOverrides) {
+	if !t.onlyRoutineMetadata() || !t.keepsVersion(p.key) {
 		return false
 	}
 
@@ -80,7 +80,7 @@ func (t *topology) keepsMachinesWithoutClass(p *pool) bool {
 // patches. It assumes that they do not put the pool's size into templates, and adds a note if it relies
 // on that.
 func (t *topology) keepsMachinesWithExtensions(p *pool) bool {
-	if !t.sameClass() || t.editsMetadata() || !maps.Equal(t.before.versionOverrides, t.after.versionOverrides) {
+	if !t.sameClass() || t.editsMetadata() || !t.keepsVersion(p.key) {
 		return false
 	}
 	switch t.visibleEditOf(p) {

@@ -92,6 +92,10 @@ type Rollout struct {
 	Upgrade string `json:"-"`
 	// Allowed is the reason given for the rollout, if rollouts need permission.
 	Allowed string `json:"allowed,omitempty"`
+
+	// keepsRequestedVersion is true for a pool of a topology whose upgrade, if it has one, the change
+	// neither asks for nor releases.
+	keepsRequestedVersion bool
 }
 
 // Replaces reports whether the change replaces machines, now or at a set time.

@@ -35,11 +35,12 @@ const (
 
 // resolveVersions finds the version of each worker pool before and after the change. It differs from
 // the topology's if the entry has a version of its own (a pin), if an annotation defers the upgrade, or
-// if the base shows the pool at an older version.
+// if the base shows the pool at an older version, and the change releases or redirects its upgrade.
 func (t *topology) resolveVersions() {
 	t.runningVersions = map[poolKey]string{}
 	t.deferrals = map[poolKey]deferral{}
 	if t.hadTopology() {
+		t.keepsRequestedVersion = t.poolsKeepingRequestedVersion()
 		t.resolveExistingPools()
 	}
 	t.after.versionOverrides = t.versionOverrides(t.new)
@@ -51,11 +52,16 @@ func (t *topology) resolveExistingPools() {
 		knownVersion := cmp.Or(t.observedVersion(key), t.pinnedVersion(entry))
 		running := cmp.Or(knownVersion, topologyVersion(t.old))
 		t.runningVersions[key] = running
-		if running != topologyVersion(t.old) {
-			t.before.versionOverrides[key.String()] = running
+		deferred := deferredAfter[key] && t.pinnedVersion(entry) == ""
+
+		versionBefore := running
+		if t.keepsRequestedVersion[key] && !deferred { // The pool gets that version without this change too.
+			versionBefore = cmp.Or(t.pinnedVersion(entry), topologyVersion(t.old))
+		}
+		if versionBefore != topologyVersion(t.old) {
+			t.before.versionOverrides[key.String()] = versionBefore
 		}
 
-		deferred := deferredAfter[key] && t.pinnedVersion(entry) == ""
 		mayBeBehind := deferredBefore[key] && knownVersion == ""
 		switch {
 		case deferred && running != topologyVersion(t.new):
@@ -94,6 +100,11 @@ func (t *topology) versionOverrides(c *model.Object) map[string]string {
 // version returns the version of a pool in this state.
 func (state *topologyState) version(key poolKey) string {
 	return cmp.Or(state.versionOverrides[key.String()], topologyVersion(state.cluster))
+}
+
+// keepsVersion reports whether a pool is generated with the same version before and after the change.
+func (t *topology) keepsVersion(key poolKey) bool {
+	return t.before.version(key) == t.after.version(key)
 }
 
 // observedVersion returns the version of the pool's object in the base, or "".

@@ -54,6 +54,9 @@ func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 // IsNodePool reports whether the pool is HyperShift's.
 func (p Pool) IsNodePool() bool { return p.nodePool != nil }
 
+// StartsNoRollout reports whether the change itself replaces none of the pool's machines now.
+func (p Pool) StartsNoRollout() bool { return p.Rolls == rollout.No || p.UnderWay }
+
 // NodePool returns a NodePool's verdict in the form that reports publish. p must be a NodePool.
 func (p Pool) NodePool() predict.Change {
 	n := *p.nodePool
@@ -90,6 +93,9 @@ func (p Pool) Revise(revision Revision) {
 	if p.nodePool != nil && revision.Rolls != rollout.No {
 		p.recordReason(revision)
 	}
+	if p.UnderWay { // The new answer is about this change, so it needs an approval.
+		p.Why, p.WhyKey, p.UnderWay = "", "", false
+	}
 	p.Rolls = revision.Rolls
 	p.How = revision.How
 	if revision.Rolls == rollout.Yes && revision.How == rollout.Deleted {
@@ -101,7 +107,6 @@ func (p Pool) Revise(revision Revision) {
 func (p Pool) explainAsDeletion(reason wording.Reason) {
 	p.Why, p.WhyKey = reason.String(), reason.Key()
 	p.Field = ""
-	p.UnderWay = false
 	p.Due = time.Time{}
 	p.Stuck = false
 }

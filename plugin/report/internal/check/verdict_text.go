@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -42,10 +43,14 @@ func (v *Verdict) lastLine() string {
 	return text
 }
 
-// knowsOfRollouts reports whether some pool is certain to roll or to be deleted.
+// knowsOfRollouts reports whether the change is certain to roll or to delete some pool.
 func (v *Verdict) knowsOfRollouts() bool {
-	return len(v.Impact[Deleted])+len(v.Impact[rollout.Yes]) > 0
+	return len(v.Impact[Deleted]) > 0 || slices.ContainsFunc(v.Impact[rollout.Yes], isCausedByChange)
 }
+
+func isUnderWay(r rollout.Rollout) bool { return r.UnderWay }
+
+func isCausedByChange(r rollout.Rollout) bool { return !r.UnderWay }
 
 // headline is the main statement of a verdict.
 type headline int
@@ -77,6 +82,9 @@ func (v *Verdict) headline() headline {
 // Failures of lint and render-version come first, because no approval overrides them.
 func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	parts := v.headlineTexts(describePools)
+	if earlier := lists.Filter(v.Impact[rollout.Yes], isUnderWay); len(earlier) > 0 {
+		parts = append(parts, "an earlier change still rolls "+MachinesAndPoolsText(earlier))
+	}
 	if v.failsAsIncomplete() { // The reason for a failure goes first.
 		parts = slices.Insert(parts, 0, v.incompleteChecksText())
 	} else {
@@ -117,7 +125,11 @@ func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []
 		}
 		return []string{refusalOrFailure, "nothing rolls now", later, unreadFiles}
 	case headlineNothingRolls:
-		return []string{refusalOrFailure, v.nothingRollsText(), unreadFiles}
+		text := v.nothingRollsText()
+		if slices.ContainsFunc(v.Impact[rollout.Yes], isUnderWay) {
+			text = "with this change alone, " + text
+		}
+		return []string{refusalOrFailure, text, unreadFiles}
 	case headlineNoPools:
 		// Without pools, the line is usually empty. If it mentions incomplete checks, it must mention a
 		// failure too, or it would look like a pass.
@@ -136,7 +148,7 @@ func (v *Verdict) rollsNowTexts(describePools func([]rollout.Rollout) string) []
 	if len(v.gatedScaleDowns) > 0 {
 		texts = append(texts, scaleDownText(v.gatedScaleDowns))
 	}
-	if list := v.Impact[rollout.Yes]; len(list) > 0 {
+	if list := lists.Filter(v.Impact[rollout.Yes], isCausedByChange); len(list) > 0 {
 		texts = append(texts, "rolls "+describePools(list)+v.rolloutWarnings())
 	}
 	return texts

@@ -13,7 +13,7 @@ import (
 // conditionalCause returns a change that makes a pool roll, if every such change depends on an unknown
 // fact, such as the version of Helm.
 func conditionalCause(mgmt management.Cluster, r *rollout.Rollout, definition model.Reference) *apply.Outcome {
-	if r.Rolls != rollout.Yes {
+	if r.Rolls != rollout.Yes || r.UnderWay {
 		return nil
 	}
 

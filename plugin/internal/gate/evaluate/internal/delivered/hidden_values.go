@@ -56,7 +56,7 @@ func nondeterministicRenderFindings(mgmt management.Cluster) []model.Finding {
 // claimsMachinesStay reports whether a verdict says that existing machines stay, which an unreadable
 // value could make wrong.
 func claimsMachinesStay(p verdict.Pool, outcome *apply.Outcome) bool {
-	if p.Rolls != rollout.No {
+	if !p.StartsNoRollout() {
 		return false
 	}
 	hasNoMachinesYet := p.Empty() || certainlyNew(outcome)

@@ -107,6 +107,9 @@ func (c *checker) markUnknown(added []addedPart) ([]verdict.Pool, []model.NotEva
 
 // rolloutMayStart is false for a pool without machines, and for one whose verdict already says what happens.
 func rolloutMayStart(p verdict.Pool) bool {
+	if p.UnderWay {
+		return true // That rollout has been waiting for the missing part.
+	}
 	isRolledOrDeleted := p.How != "" // such as Replace or Deleted
 	if p.Empty() || isRolledOrDeleted {
 		return false
