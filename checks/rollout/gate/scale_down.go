@@ -23,6 +23,8 @@ func scaleDownSuffix(s *poolspec.ScaleDown) string {
 	switch {
 	case s.To == nil:
 		text = " gets a size that cannot be read"
+	case s.MayKeepAllMachines():
+		text = fmt.Sprintf(" may be scaled down to %d", *s.To)
 	case s.From != nil && *s.From > *s.To:
 		text += fmt.Sprintf(" from %d to %d", *s.From, *s.To)
 	default:

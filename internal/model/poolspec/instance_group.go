@@ -22,6 +22,8 @@ type instanceGroup struct {
 	autoscaler cloudAutoscaler
 	// honorsManagedBy is true if the annotation ReplicasManagedBy makes the provider disregard replicas.
 	honorsManagedBy bool
+	// omitsSection is true if the autoscaler is on only because that is the provider's default.
+	omitsSection bool
 }
 
 // cloudAutoscaler says whether the cloud's own autoscaler sizes an instance group.
@@ -73,7 +75,12 @@ func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanc
 	}
 
 	for _, fields := range kind.Scaling {
-		for _, section := range valuesAt(o.Find(specPath...), fields.SectionPath()) {
+		sections := valuesAt(o.Find(specPath...), fields.SectionPath())
+		if len(sections) == 0 && fields.DefaultMax != 0 {
+			group.omitsSection = true
+			sections = []model.Value{{}}
+		}
+		for _, section := range sections {
 			autoscaler := autoscalerIn(section, fields)
 			group.autoscaler = max(group.autoscaler, autoscaler)
 
@@ -82,6 +89,9 @@ func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanc
 			limitsApply := autoscaler != cloudAutoscalerOff || fields.Autoscales == provider.AutoscalesNever
 			if limitsApply && !group.limits.Max.Exists() {
 				group.limits = Limits{Min: section.Find(fields.Min), Max: section.Find(fields.Max), Holder: o}
+				if !group.limits.Max.Exists() && len(o.Placeholders) == 0 { // An unset variable may have been the maximum.
+					group.limits.DefaultMax = fields.DefaultMax
+				}
 			}
 		}
 	}
@@ -149,7 +159,7 @@ func mayWriteScaling(operation model.Value, fields provider.Scaling, template in
 	}
 
 	// The patch writes the whole section. That changes nothing if neither it nor the template has limits.
-	return mayContainField(operation, fields.Max) || template.limits.Max.Exists()
+	return mayContainField(operation, fields.Max) || template.limits.hasMaximum()
 }
 
 // mayContainField reports whether the value that a JSON patch writes may have a field of this name.

@@ -17,4 +17,16 @@ type ScaleDown struct {
 	// Holder is the object that has the new size, and Position is the edit that sets it.
 	Holder   model.Reference
 	Position model.Position
+	// Former is set if releases up to v0.12.0 reported something else, which their approvals therefore record.
+	Former *FormerScaleDown
 }
+
+// FormerScaleDown is what releases up to v0.12.0 reported in place of a ScaleDown.
+type FormerScaleDown struct {
+	// Reported is false if they asked for no approval of the size. Otherwise, To is the size that they named.
+	Reported bool
+	To       int
+}
+
+// MayKeepAllMachines reports whether the pool's real size is unknown, so that it may be small enough already.
+func (s *ScaleDown) MayKeepAllMachines() bool { return s.From == nil && (s.To == nil || *s.To > 0) }

@@ -31,7 +31,19 @@ type Limits struct {
 	Min, Max model.Value
 	// Holder is the object that has Max.
 	Holder *model.Object
+	// DefaultMax is the provider's maximum if Max is absent, and otherwise zero.
+	DefaultMax int
 }
+
+// Maximum returns the written or default maximum. It is nil if there is none, or if it cannot be read.
+func (l Limits) Maximum() *int {
+	if l.DefaultMax != 0 {
+		return &l.DefaultMax
+	}
+	return Number(l.Max)
+}
+
+func (l Limits) hasMaximum() bool { return l.Max.Exists() || l.DefaultMax != 0 }
 
 // ScalingOf reads a pool, control plane or MachineSet that is written as an object of its own.
 func ScalingOf(pool *model.Object, find Finder) Scaling {
@@ -126,12 +138,21 @@ func (s Scaling) Limits() Limits {
 }
 
 func (s Scaling) infrastructureLimitsApply() bool {
-	if !s.infrastructure.limits.Max.Exists() {
+	if !s.infrastructure.limits.hasMaximum() {
 		return false
 	}
 	if !s.Declared.Max.Exists() || s.infrastructure.autoscaler == cloudAutoscalerOn {
 		return true
 	}
-	declaredMax, infrastructureMax := Number(s.Declared.Max), Number(s.infrastructure.limits.Max)
+	declaredMax, infrastructureMax := Number(s.Declared.Max), s.infrastructure.limits.Maximum()
 	return declaredMax != nil && infrastructureMax != nil && *infrastructureMax < *declaredMax
+}
+
+// WithoutDefaults leaves out the autoscaler and the maximum that the provider adds by default.
+func (s Scaling) WithoutDefaults() Scaling {
+	s.infrastructure.limits.DefaultMax = 0
+	if s.infrastructure.omitsSection {
+		s.infrastructure.autoscaler = cloudAutoscalerOff
+	}
+	return s
 }

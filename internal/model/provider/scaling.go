@@ -2,6 +2,7 @@ package provider
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -12,10 +13,13 @@ type Scaling struct {
 	Section string `json:"section"`
 	Min     string `json:"min"`
 	Max     string `json:"max"`
-	// Autoscales says when the cloud's autoscaler runs, provided that the object has the section.
+	// Autoscales says when the cloud's autoscaler runs, provided that the object has the section
+	// or there is a DefaultMax.
 	Autoscales AutoscalingMode `json:"autoscales"`
 	// Switch is the boolean field that AutoscalesIfEnabled and AutoscalesUnlessDisabled refer to.
 	Switch string `json:"switch"`
+	// DefaultMax, if not zero, is the maximum that the provider uses if Max or the whole section is absent.
+	DefaultMax int `json:"defaultMax"`
 }
 
 // AutoscalingMode says when a cloud's own autoscaler sizes a pool.
@@ -57,6 +61,9 @@ func (s Scaling) note() string {
 	case AutoscalesIfEnabled:
 		return autoscales + " if " + codeSpans(s.Switch) + " is true."
 	case AutoscalesUnlessDisabled:
+		if s.DefaultMax != 0 {
+			return autoscales + " unless " + codeSpans(s.Switch) + " is false. The default maximum is " + strconv.Itoa(s.DefaultMax) + "."
+		}
 		return autoscales + " if " + codeSpans(s.Section) + " is set, unless " + codeSpans(s.Switch) + " is false."
 	default:
 		return "These limits do not turn on an autoscaler."

@@ -55,3 +55,56 @@ func argoFields(rule argoignore.Rule) []string {
 func coversReplicas(field string) bool {
 	return strings.Contains(field, "replicas") || slices.Contains([]string{"", "/spec", ".spec"}, field)
 }
+
+// IsInUnchangedRelease reports whether a HelmRelease delivers the object, and is known not to be upgraded.
+// Its manifest is then not applied, even if the object in the cluster differs.
+func (o *Outcome) IsInUnchangedRelease() bool {
+	if !o.staysInHelmRelease() {
+		return false
+	}
+	release := o.RenderedInHead[0].Unit
+	return !release.Changed() && !release.OtherSide.FromCluster && !o.startsCorrectingReplicas()
+}
+
+// WhatResetsReplicas names the step in which helm-controller may write the object's replicas again, although
+// they are not edited. It returns "" if there is none.
+func (o *Outcome) WhatResetsReplicas() string {
+	if !o.staysInHelmRelease() {
+		return ""
+	}
+
+	release := o.RenderedInHead[0].Unit
+	spec := release.Definition.Find("spec")
+	// A server-side apply takes back every field of the chart, even those in driftDetection.ignore.
+	patchesOnlyEdits := spec.Find("upgrade", "serverSideApply").Text() == "disabled" && !manifest.IsTrue(spec.Find("upgrade", "force"))
+	switch {
+	case manifest.IsTrue(spec.Find("suspend")):
+		return ""
+	case o.startsCorrectingReplicas():
+		return "the drift correction of " + release.String()
+	case release.Changed() && !patchesOnlyEdits:
+		return "this upgrade of " + release.String()
+	}
+	return ""
+}
+
+func (o *Outcome) staysInHelmRelease() bool {
+	return len(o.RenderedInBase) > 0 && len(o.RenderedInHead) > 0 && deliveredBy(o.RenderedInHead[0], manifest.HelmRelease)
+}
+
+func (o *Outcome) startsCorrectingReplicas() bool {
+	return correctsReplicas(o.RenderedInHead[0]) && !correctsReplicas(o.RenderedInBase[0])
+}
+
+// correctsReplicas reports whether helm-controller undoes a drift of the object's replicas.
+func correctsReplicas(m target.DeliveredObject) bool {
+	if !deliveredBy(m, manifest.HelmRelease) || m.Unit.Definition.Find("spec", "driftDetection", "mode").Text() != "enabled" {
+		return false
+	}
+	for _, field := range []string{"labels", "annotations"} {
+		if m.Find("metadata", field, manifest.HelmRelease.Group+"/driftDetection").Text() == "disabled" {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(driftingFields(m), coversReplicas)
+}

@@ -2,7 +2,7 @@ name: Google Cloud
 sources:
 - repository: kubernetes-sigs/cluster-api-provider-gcp
   revision: 5e0bb3b2
-  files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/webhooks, webhooks]
+  files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/api/v1beta1/types.go, exp/webhooks, webhooks]
 since: v1beta1
 imageNames:
   GCPMachineTemplate: [image, imageFamily]
@@ -31,7 +31,7 @@ kinds:
   group: infrastructure
   role: machinePool
   versions: [v1beta1]
-  scaling: [{section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling}]
+  scaling: [{section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling, defaultMax: 1}]
   ignoresReplicasManagedBy: true
   formats: {MachinePool.version: release, imageType: caseless}
   nullable: [linuxNodeConfig, kubernetesLabels.*, additionalLabels.*, management, preemptible, spot, localSsdCount]

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -19,20 +20,24 @@ func scaledToExample(replicas string) model.Example {
 var scaleDown = model.Meta{
 	ID: "rollout/scale-down", Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
-	Why: "Scaling a pool down is not a rollout, so the gate lets it pass by default. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
+	Why: "Scaling a pool down is not a rollout, so the gate counts the machines as deleted only with the setting gateScaleDown or with --gate-scale-down. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +
+		"Only a cluster shows the size of an autoscaled pool, so between git revisions any lower maximum counts, and so does a higher `replicas` below the maximum. " +
+		"An upgrade of a HelmRelease can write an unchanged `replicas` again, which gets this warning, but needs no approval in CI. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
 		"The annotation has no such effect on an AzureManagedMachinePool or on GCP.",
-	Fix:    "Make sure that you want to delete these machines. The gate counts them as deleted only with the setting gateScaleDown or with --gate-scale-down.",
+	Fix:    "Make sure that you want to delete these machines.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
 	Passes: scaledToExample("3"),
 }
 
 // ScaleDown reports a lower size of the pool r. The size is written in o, at the value at.
-func ScaleDown(o *model.Object, at model.Value, r *rollout.Rollout, why string) model.Finding {
+// If advice is empty, that of the rule applies.
+func ScaleDown(o *model.Object, at model.Value, r *rollout.Rollout, why, advice string) model.Finding {
 	f := scaleDown.Finding(verdict.Title(r) + ": " + why)
 	f.Object, f.Field, f.Position = o.Ref(), at.Path(), o.At(at)
+	f.Fix.Description = cmp.Or(advice, f.Fix.Description)
 	if o.Kind != r.Kind {
 		f.Subject = r.Subject()
 	}

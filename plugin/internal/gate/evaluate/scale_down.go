@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -17,6 +18,8 @@ import (
 // A lower size is no rollout, so it never changes whether a pool rolls. With the setting gateScaleDown,
 // a pool that gets the warning rollout/scale-down also gets a GatedScaleDown. Only the gate sees such a
 // pool as deleted; reports and drain forecasts still see a scale-down.
+
+const ungatedScaleDownHint = "The gate stops this scale-down only with the setting gateScaleDown or with --gate-scale-down."
 
 // withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
 // The result has the warnings about risky scale-downs.
@@ -35,12 +38,15 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 	}
 
 	isGated := options.GateScaleDown && options.Limits.Active()
-	var warnings model.Result
+	warnings := model.Result{Findings: sizes.HelmResets()}
 	for _, p := range pools {
 		machines, risk := sizes.ScaleDown(p.Rollout)
 		p.ScaledDown = machines
 		if risk == nil {
 			continue
+		}
+		if !options.GateScaleDown {
+			risk.Warning.Fix.Description = strings.TrimSuffix(risk.Warning.Fix.Description, ".") + ". " + ungatedScaleDownHint
 		}
 		warnings.Findings = append(warnings.Findings, risk.Warning)
 		if isGated {

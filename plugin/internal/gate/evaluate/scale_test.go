@@ -1,6 +1,10 @@
 package evaluate_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+)
 
 func TestFewerMachines(t *testing.T) {
 	resized := func(manifests string, pairs ...string) sides { return replacing(synced(manifests, ""), pairs...) }
@@ -16,8 +20,8 @@ func TestFewerMachines(t *testing.T) {
 		"so does a smaller control plane":                 {change: resized(topologyCluster, "replicas: 3", "replicas: 1"), says: warning + "...the control plane shrinks"},
 		"a hosted one only loses pods":                    {change: resized(controlPlane, "replicas: 3", "replicas: 1"), omits: "2 scaled down"},
 		"a maximum below the size cuts it":                {change: resized(workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker"), "'9'", "'2'"), says: warning + "...maximum of 2"},
-		"one at the size does not":                        {change: resized(workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker"), "'9'", "'3'"), omits: warning},
-		"nor does one that stays":                         {change: resized(workers("MachineDeployment", minSize+", "+maxSize, "12", "Docker"), "min-size: '0'", "min-size: '1'"), omits: warning},
+		"one at the written size may, too":                {change: resized(workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker"), "'9'", "'3'"), says: warning + "...may have grown"},
+		"one that stays does not":                         {change: resized(workers("MachineDeployment", minSize+", "+maxSize, "12", "Docker"), "min-size: '0'", "min-size: '1'"), omits: warning},
 		"the maximum of an infrastructure pool counts":    {change: resized(machinePool+instances, "maxSize: 9", "maxSize: 2"), says: "spot: rolls no..., 3 scaled down"},
 		"replicas in place of autoscaling get a warning":  {change: sides{synced(autoscaled, ""), synced(nodePool, "")}, says: warning + "...every machine above 3"},
 		"a dropped size is a deletion, and no scale-down": {change: resized(nodePool, "  replicas: 3\n", ""), blocked: notAllowed, says: "nodes: rolls yes Deleted..., 0 scaled down"},
@@ -34,5 +38,70 @@ func TestFewerMachines(t *testing.T) {
 		"a cluster shows the size that a maximum cuts": {
 			change: sides{file("dump.yaml", stored(autoscaled)+"status: {replicas: 6}"), file("pool.yaml", with(autoscaled, "max: 9", "max: 4"))}, says: "2 scaled down",
 		},
+	})
+}
+
+func gatingScaleDown(o *evaluate.Options) { o.GateScaleDown = true }
+
+func TestAnAutoscaledPoolHasAnUnknownSize(t *testing.T) {
+	const warning = "warning rollout/scale-down"
+	pool := workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker")
+	passes := func(change sides) scenario { return scenario{change: change, option: gatingScaleDown, omits: warning} }
+	shrinksTo := func(size string, change sides) scenario {
+		return scenario{change: change, option: gatingScaleDown, says: warning, blocked: "scaled down ...to " + size}
+	}
+	inGit := func(manifests string, pairs ...string) sides { return replacing(synced(manifests, ""), pairs...) }
+	ignored := synced(pool, "ignoreDifferences: [{group: cluster.x-k8s.io, kind: '*', jsonPointers: [/spec/replicas]}]")
+	respected := with(ignored, "syncPolicy: {", "syncPolicy: {syncOptions: [RespectIgnoreDifferences=true], ")
+	gke := func(spec string) string {
+		return with(machinePool, "AWSMachinePool", "GCPManagedMachinePool") + object("infrastructure.cluster.x-k8s.io/v1beta1", "GCPManagedMachinePool", "instances", "spec: {"+spec+"}")
+	}
+	entry := with(topologyCluster, "replicas: 4", "metadata: {annotations: {"+minSize+", "+maxSize+"}}")
+	testScenarios(t, wholeFolders, map[string]scenario{
+		"higher replicas":                 shrinksTo("4", inGit(pool, "replicas: 3", "replicas: 4")),
+		"lower replicas":                  shrinksTo("2", inGit(pool, "replicas: 3", "replicas: 2")),
+		"replicas at the maximum":         passes(inGit(pool, "replicas: 3", "replicas: 9")),
+		"replicas are removed":            passes(inGit(pool, "  replicas: 3\n", "")),
+		"the replicas of a MachineSet":    shrinksTo("4", inGit(with(pool, "MachineDeployment", "MachineSet"), "replicas: 3", "replicas: 4")),
+		"only the diff ignores replicas":  shrinksTo("4", replacing(ignored, "replicas: 3", "replicas: 4")),
+		"the sync ignores replicas":       passes(replacing(respected, "replicas: 3", "replicas: 4")),
+		"a lower maximum":                 shrinksTo("8", inGit(pool, "'9'", "'8'")),
+		"a higher maximum":                passes(inGit(pool, "'9'", "'10'")),
+		"the maximum of a topology entry": shrinksTo("8", inGit(entry, "'9'", "'8'")),
+		"a maximum without an autoscaler": passes(inGit(machinePool+instances, "maxSize: 9", "maxSize: 8")),
+		"GKE loses its maximum":           shrinksTo("1", inGit(gke("scaling: {minCount: 1, maxCount: 6}"), ", maxCount: 6", "")),
+		"GKE loses its switch":            shrinksTo("1", inGit(gke("scaling: {enableAutoscaling: false}"), "enableAutoscaling: false", "")),
+		"GKE ignores replicas by default": passes(inGit(gke(""), "replicas: 5", "replicas: 0")),
+	})
+
+	withSix := func(pairs ...string) sides {
+		return sides{file("dump.yaml", stored(with(pool, "replicas: 3", "replicas: 6"))), file("pool.yaml", with(pool, pairs...))}
+	}
+	testScenarios(t, partialFolders, map[string]scenario{
+		"a cluster has more than replicas": shrinksTo("4", withSix("replicas: 3", "replicas: 4")),
+		"a cluster has fewer":              passes(withSix("replicas: 3", "replicas: 7")),
+		"a cluster fits the maximum":       passes(withSix("replicas: 3", "replicas: 6", "'9'", "'6'")),
+	})
+}
+
+func TestHelmWritesReplicasAgain(t *testing.T) {
+	const warning = "warning rollout/scale-down"
+	release := func(spec string) string {
+		chart := "chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}}}"
+		return file("release.yaml", object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "shop", "spec: {interval: 5m, values: {team: red}, "+chart+", "+spec+"}")) +
+			file("chart/Chart.yaml", "{apiVersion: v2, name: pools, version: 1.0.0}\n") +
+			file("chart/templates/pool.yaml", workers("MachineDeployment", minSize+", "+maxSize, "3", "Docker"))
+	}
+	upgraded := func(files string) sides { return replacing(files, "team: red", "team: blue") }
+	const ignoring = "driftDetection: {mode: enabled, ignore: [{paths: [/spec/replicas]}]}"
+	testScenarios(t, revisions, map[string]scenario{
+		"an upgrade that leaves the pool alone": {change: upgraded(release("")), option: gatingScaleDown, says: warning + "...this upgrade"},
+		"despite an ignore rule":                {change: upgraded(release(ignoring)), says: warning},
+		"with client-side apply":                {change: upgraded(release("upgrade: {serverSideApply: disabled}")), omits: warning},
+		"without replicas":                      {change: upgraded(with(release(""), "  replicas: 3\n", "")), omits: warning},
+		"without an autoscaler":                 {change: upgraded(with(release(""), minSize+", "+maxSize, "")), omits: warning},
+		"another interval is no upgrade":        {change: replacing(release(""), "5m", "9m"), omits: warning},
+		"drift correction begins":               {change: sides{release(""), release("driftDetection: {mode: enabled}")}, says: warning + "...drift correction"},
+		"it ignores replicas":                   {change: sides{release(""), release(ignoring)}, omits: warning},
 	})
 }

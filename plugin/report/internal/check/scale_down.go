@@ -1,6 +1,7 @@
 package check
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -20,16 +21,20 @@ func hasUnreadableSize(r rollout.Rollout) bool {
 
 // scaleDownText returns a part of the verdict, such as "scales down prod/web to 0".
 func scaleDownText(pools []rollout.Rollout) string {
+	verb := "scales down "
+	if slices.ContainsFunc(pools, func(r rollout.Rollout) bool { return r.GatedScaleDown.MayKeepAllMachines() }) {
+		verb = "may scale down "
+	}
 	if len(pools) > 1 {
 		if unreadable := len(lists.Filter(pools, hasUnreadableSize)); unreadable > 0 {
 			return "may scale down " + display.Count(len(pools), "pool") + "; " + display.Count(unreadable, "new size") + " cannot be read"
 		}
-		return "scales down " + display.Count(len(pools), "pool")
+		return verb + display.Count(len(pools), "pool")
 	}
 
 	name := display.Clean(display.JoinNonEmpty(" in ", verdict.ShortName(&pools[0]), pools[0].Folder))
 	if to := pools[0].GatedScaleDown.To; to != nil {
-		return "scales down " + name + " to " + strconv.Itoa(*to)
+		return verb + name + " to " + strconv.Itoa(*to)
 	}
 	return "may scale down " + name + ", whose new size cannot be read"
 }
@@ -41,6 +46,8 @@ func nodePoolScaleDownText(r rollout.Rollout) string {
 		return ""
 	case hasUnreadableSize(r):
 		return "may be scaled down"
+	case r.GatedScaleDown.MayKeepAllMachines():
+		return "may be scaled down to " + strconv.Itoa(*r.GatedScaleDown.To)
 	}
 	return "is scaled down to " + strconv.Itoa(*r.GatedScaleDown.To)
 }

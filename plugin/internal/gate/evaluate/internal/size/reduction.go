@@ -11,7 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// compareSizes finds the edit that removes machines from a pool:
+// compareSizes finds the edit that removes machines from a pool, if the pool has the size that the base states:
 //
 //	Before        After                   Machines removed  Warning
 //	replicas: 5   replicas: 3             2                 no
@@ -20,6 +20,7 @@ import (
 //	maximum 9     maximum 9, replicas: 3  not known         yes
 //
 // If both the replicas and the maximum are lowered, the one that leaves fewer machines counts.
+// Stored approvals record this result, so further risks belong in withAutoscalerRisks.
 func compareSizes(before, after size, controlPlane bool) reduction {
 	byReplicas, byMaximum := lowerReplicas(before, after, controlPlane), lowerMaximum(before, after)
 	maximumIsLower := byMaximum.shrinks() && byMaximum.newSize < byReplicas.newSize
@@ -39,6 +40,8 @@ type reduction struct {
 	machines int
 	// warning, if set, says why the change may be a mistake.
 	warning string
+	// advice, if set, replaces that of the rule.
+	advice string
 }
 
 func (r reduction) shrinks() bool { return r.machines > 0 || r.warning != "" }
@@ -102,20 +105,16 @@ func (s size) upperBound(current *int) *int {
 
 // lowerMaximum finds a new autoscaling maximum that is known to be below the pool's size.
 func lowerMaximum(before, after size) reduction {
-	oldMaximum, maximum := before.maximum(), after.maximum()
-	isNewOrLower := maximum != nil && (oldMaximum == nil || *maximum < *oldMaximum)
-	if !isNewOrLower {
+	if !lowersMaximum(before, after) {
 		return reduction{}
 	}
 
-	limits := after.scaling.Limits()
-	change := reduction{newSize: *maximum, field: limits.Max, holder: limits.Holder}
+	maximum, change := after.maximum(), reductionToMaximum(after)
 	current := before.current()
 	oldMinimum := ptr.Deref(poolspec.Number(before.scaling.Limits().Min), 0)
 	switch {
 	case current != nil && *maximum < *current:
-		change.machines = *current - *maximum
-		change.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", *maximum, *current)
+		return change.fromSize(*current)
 	case current != nil && before.isFromCluster():
 		return reduction{} // The real size is within the maximum.
 	case !before.scaling.Autoscaled():
@@ -126,4 +125,26 @@ func lowerMaximum(before, after size) reduction {
 		change.warning = "the autoscaling maximum is zero, so the pool may lose all its machines"
 	}
 	return change
+}
+
+// lowersMaximum is also true for a pool's first maximum.
+func lowersMaximum(before, after size) bool {
+	return after.maximum() != nil && (before.maximum() == nil || *after.maximum() < *before.maximum())
+}
+
+func reductionToMaximum(after size) reduction {
+	limits := after.scaling.Limits()
+	change := reduction{newSize: *limits.Maximum(), field: limits.Max, holder: limits.Holder}
+	if limits.DefaultMax != 0 {
+		change.field = limits.Holder.Get("spec")
+		change.advice = fmt.Sprintf("give %s %s a maximum, or switch its autoscaler off; by default, the provider autoscales up to %d", limits.Holder.Kind, limits.Holder.Name, limits.DefaultMax)
+	}
+	return change
+}
+
+// fromSize completes the reduction to a maximum that is below the pool's size.
+func (r reduction) fromSize(current int) reduction {
+	r.machines = current - r.newSize
+	r.warning = fmt.Sprintf("the autoscaling maximum of %d is below the pool's current size of %d, so the pool may shrink to that maximum", r.newSize, current)
+	return r
 }

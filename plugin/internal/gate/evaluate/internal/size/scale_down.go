@@ -1,6 +1,8 @@
 package size
 
 import (
+	"cmp"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -34,17 +36,27 @@ func (s *Reader) ScaleDown(r *rollout.Rollout) (machines int, risk *Risk) {
 		return 0, nil // The replicas of a hosted control plane are pods, so only zero is a risk.
 	}
 
-	change := compareSizes(before, after, isControlPlane(r))
+	change := s.withAutoscalerRisks(r, before, after, compareSizes(before, after, isControlPlane(r)))
 	if change.warning == "" {
 		return change.machines, nil
 	}
 
 	// change.field is the lowered size, and change.holder the object that has that field.
-	warning := delivery.ScaleDown(after.object, change.field, r, change.warning)
+	warning := delivery.ScaleDown(after.object, change.field, r, change.warning, change.advice)
 	warning.Position = change.holder.At(change.field)
 	scaleDown := poolspec.ScaleDown{To: &change.newSize, Holder: change.holder.Reference(), Position: warning.Position}
 	scaleDown.From, scaleDown.FromAtMost = s.Before(r)
+	if former := formerScaleDown(r, before, after); !former.Reported || former.To != change.newSize {
+		scaleDown.Former = &former
+	}
 	return change.machines, &Risk{Warning: warning, ScaleDown: scaleDown}
+}
+
+// formerScaleDown repeats the comparison of releases up to v0.12.0, which took the written numbers for real.
+func formerScaleDown(r *rollout.Rollout, before, after size) poolspec.FormerScaleDown {
+	before.scaling, after.scaling = before.scaling.WithoutDefaults(), after.scaling.WithoutDefaults()
+	change := compareSizes(before, after, isControlPlane(r))
+	return poolspec.FormerScaleDown{Reported: change.warning != "", To: change.newSize}
 }
 
 // IsScalable reports whether a new size matters for a pool. It does not if the change is refused, or if
@@ -64,7 +76,7 @@ func (s *Reader) Before(r *rollout.Rollout) (machines *int, maximum int) {
 		return new(0), 0
 	}
 
-	replicas := before.current()
+	replicas := cmp.Or(before.observed(), before.current())
 	replicasAreReal := replicas != nil && (before.isFromCluster() || !s.sizeMayDrift(r, before))
 	if replicasAreReal {
 		return replicas, 0
@@ -78,5 +90,6 @@ func (s *Reader) Before(r *rollout.Rollout) (machines *int, maximum int) {
 // Shrinks reports whether a pool of workers, which exists on both sides, loses machines or may.
 func (s *Reader) Shrinks(r *rollout.Rollout) bool {
 	const controlPlane = false
-	return compareSizes(s.sizeIn(r, s.objectBefore), s.sizeIn(r, s.objectAfter), controlPlane).shrinks()
+	before, after := s.sizeIn(r, s.objectBefore), s.sizeIn(r, s.objectAfter)
+	return s.withAutoscalerRisks(r, before, after, compareSizes(before, after, controlPlane)).shrinks()
 }

@@ -3,9 +3,10 @@
 //
 // Scaling down passes the gate, with these exceptions:
 //
-//   - Scaling to zero, shrinking a control plane, an autoscaling maximum below the size, or adding
-//     replicas to an autoscaled pool: warns rollout/scale-down. With the setting gateScaleDown, it also
-//     fails as a deletion.
+//   - Scaling to zero, shrinking a control plane, a lower maximum that the pool may exceed, or adding or
+//     changing the replicas of an autoscaled pool: warns rollout/scale-down. With the setting gateScaleDown,
+//     it also fails as a deletion.
+//   - Upgrading a HelmRelease that writes the replicas of an autoscaled pool: only warns.
 //   - Removing the size, so that its default (1; for a NodePool 0) shrinks the pool: fails as a
 //     deletion.
 //   - Deleting an infrastructure pool or cluster: fails as a deletion.
@@ -63,9 +64,22 @@ type size struct {
 
 func (s size) replicas() model.Value { return s.scaling.Declared.Replicas }
 
-func (s size) maximum() *int { return poolspec.Number(s.scaling.Limits().Max) }
+func (s size) maximum() *int { return s.scaling.Limits().Maximum() }
 
 func (s size) current() *int { return cmp.Or(s.replicas().Count(), s.running) }
+
+// observed returns the real size, or nil if no cluster shows it.
+func (s size) observed() *int {
+	if !s.isFromCluster() {
+		return nil
+	}
+	// Not every provider copies the size that the cloud's autoscaler chose into the spec.
+	inStatus := s.object.Find("status", "replicas").Count()
+	if s.scaling.IgnoresReplicas() && inStatus != nil && (s.current() == nil || *inStatus > *s.current()) {
+		return inStatus
+	}
+	return s.current()
+}
 
 // objectBefore returns an object as it is before the change. The base omits those that the change deletes.
 func (s *Reader) objectBefore(ref model.Reference) *model.Object {

@@ -1,0 +1,122 @@
+package size
+
+import (
+	"fmt"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+)
+
+// Git does not show how far an autoscaler has grown a pool. A pool with replicas: 2 and a maximum of 40 may
+// have 25 machines, so each of these changes can delete some:
+//
+//	replicas: 3                     leaves 3.
+//	a maximum of 10                 leaves 10.
+//	any upgrade of its HelmRelease  writes replicas: 2 again, and leaves 2.
+
+const removeReplicasAdvice = "remove replicas from the pool's manifest or chart, so that only the autoscaler sets the size"
+
+// withAutoscalerRisks replaces the result of compareSizes if the pool's real size makes the change riskier.
+func (s *Reader) withAutoscalerRisks(r *rollout.Rollout, before, after size, stated reduction) reduction {
+	var risks []reduction
+	outcome := s.mgmt.OutcomeOfPool(r)
+	if hasOnlyDrifted := before.isFromCluster() && outcome != nil && outcome.IsInUnchangedRelease(); !hasOnlyDrifted {
+		risks = append(risks, changedReplicas(before, after))
+	}
+	if s.sizeMayDrift(r, before) {
+		risks = append(risks, maximumBelowRealSize(before, after))
+	}
+
+	worst := stated
+	for _, risk := range risks {
+		if risk.warning != "" && (worst.warning == "" || risk.newSize < worst.newSize) {
+			risk.machines = max(risk.machines, worst.machines)
+			worst = risk
+		}
+	}
+	return worst
+}
+
+// mayExceed reports whether an autoscaled pool has more than n machines, or may have.
+func (s size) mayExceed(n int) bool {
+	if observed := s.observed(); observed != nil {
+		return *observed > n
+	}
+	return s.maximum() == nil || max(*s.maximum(), ptr.Deref(s.current(), 0)) > n
+}
+
+// overridesAutoscaler reports whether writing the new replicas may delete machines that an autoscaler added.
+func overridesAutoscaler(before, after size) bool {
+	wanted := after.replicas().Count()
+	if wanted == nil || !before.scaling.Autoscaled() || poolspec.IgnoresEditOfReplicas(before.scaling, after.scaling) {
+		return false
+	}
+	return before.mayExceed(*wanted)
+}
+
+// changedReplicas finds a new value of replicas that overrides the autoscaler. If Flux or Argo CD keeps the
+// field's value, both sides have the old one.
+func changedReplicas(before, after size) reduction {
+	wanted := after.replicas().Count()
+	if !overridesAutoscaler(before, after) || ptr.Equal(before.replicas().Count(), wanted) {
+		return reduction{}
+	}
+	return reduction{
+		newSize: *wanted, field: after.replicas(), holder: after.object, advice: adviceAboutReplicas(after),
+		warning: fmt.Sprintf("an autoscaler sets the pool's size, so applying `replicas: %d` deletes every machine above %[1]d", *wanted),
+	}
+}
+
+// adviceAboutReplicas is empty unless the pool has both limits, since it would otherwise default to one machine.
+func adviceAboutReplicas(after size) string {
+	if declared := after.scaling.Declared; declared.Min.Exists() && declared.Max.Exists() {
+		return removeReplicasAdvice
+	}
+	return ""
+}
+
+// maximumBelowRealSize finds a new or lower maximum that the pool is not known to fit.
+func maximumBelowRealSize(before, after size) reduction {
+	if !lowersMaximum(before, after) || !before.mayExceed(*after.maximum()) {
+		return reduction{}
+	}
+
+	change := reductionToMaximum(after)
+	if observed := before.observed(); observed != nil {
+		return change.fromSize(*observed)
+	}
+	change.warning = fmt.Sprintf("the autoscaling maximum is lowered to %d, and the pool may have grown beyond that, so it may lose machines", change.newSize)
+	return change
+}
+
+// HelmResets warns of the autoscaled pools whose unchanged replicas helm-controller writes again. The gate does
+// not count these, because git seldom shows whether a release uses server-side apply. Such a pool may be
+// unchanged, and so have no verdict.
+func (s *Reader) HelmResets() []model.Finding {
+	var warnings []model.Finding
+	for _, outcome := range s.mgmt.SyncPlan.Outcomes() {
+		if staysInPlace := outcome.Action == apply.Unchanged || outcome.Action == apply.Update; !staysInPlace {
+			continue
+		}
+		cause := outcome.WhatResetsReplicas()
+		pool := s.mgmt.FindInDesired(outcome.Reference)
+		if cause == "" || pool == nil || !s.mgmt.Selects(pool) || !outcome.RenderedInHead[0].Unit.SelectedOnEitherSide() {
+			continue
+		}
+
+		r := &rollout.Rollout{Group: pool.Group(), Kind: pool.Kind, Namespace: pool.Namespace, Name: pool.Name}
+		before, after := s.sizeIn(r, s.objectBefore), s.sizeIn(r, s.objectAfter)
+		wanted := after.replicas().Count()
+		if before.object == nil || !ptr.Equal(before.replicas().Count(), wanted) || !overridesAutoscaler(before, after) {
+			continue
+		}
+		why := fmt.Sprintf("the chart writes replicas for this autoscaled pool, so %s can delete every machine above %d", cause, *wanted)
+		warnings = append(warnings, delivery.ScaleDown(pool, after.replicas(), r, why, adviceAboutReplicas(after)))
+	}
+	return warnings
+}
