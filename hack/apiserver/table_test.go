@@ -31,9 +31,15 @@ func TestTable(t *testing.T) {
 				if v.Subresources != nil && v.Subresources.Scale != nil && v.Subresources.Scale.SpecReplicasPath == "."+path {
 					s.Minimum = new(0.0)
 				}
-				row, err := json.Marshal(constraint(d.Spec.Names.Kind, path, s, required))
+				kept := constraint(d.Spec.Names.Kind, path, s, required)
+				for _, rule := range kept.Rules {
+					_, err := rule.Compile()
+					require.NoError(t, err, path)
+				}
+				row, err := json.Marshal(kept)
 				require.NoError(t, err)
-				if string(row) != "{}" {
+				// A test of package predict needs every field of the NodePool.
+				if string(row) != "{}" || d.Spec.Names.Kind == "NodePool" {
 					fmt.Fprintf(&table, "  %s %s\n", path, row)
 				}
 			})
@@ -73,9 +79,13 @@ func constraint(kind, path string, s props, required bool) crd.Constraint {
 		c.Default = s.Default
 	}
 	for _, r := range s.XValidations {
-		c.Immutable = c.Immutable || immutableRule.MatchString(r.Rule)
-		if m := patternRule.FindStringSubmatch(r.Rule); m != nil {
+		switch m := patternRule.FindStringSubmatch(r.Rule); {
+		case immutableRule.MatchString(r.Rule):
+			c.Immutable = true
+		case m != nil:
 			s.Pattern = strings.ReplaceAll(m[1], `\\`, `\`)
+		case kind != "HostedCluster" && kind != "NodePool": // Package crd has newer rules for these than the module.
+			c.Rules = append(c.Rules, crd.Rule{Rule: r.Rule, Message: r.Message})
 		}
 	}
 	if kind == "HostedCluster" {

@@ -56,3 +56,18 @@ func TestSchemaOfADefinition(t *testing.T) {
 	require.Len(t, schema.Validate(pool("zone: b"), old), 1)
 	require.Len(t, schema.Validate(pool("zone: a, disk: 5"), old), 1)
 }
+
+func TestBuiltInValidationRules(t *testing.T) {
+	config := func(secondName string) *model.Object {
+		return object(t, `{apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfig, metadata: {name: a}, spec: {joinConfiguration: {nodeRegistration: {
+  kubeletExtraArgs: [{name: v, value: "1"}, {name: `+secondName+`, value: "2"}]}}}}`)
+	}
+	valid, repeated := config("max-pods"), config("v")
+	schema := NewCatalog(nil).For(valid)
+	want := []Violation{{"spec.joinConfiguration.nodeRegistration.kubeletExtraArgs", "kubeletExtraArgs name must be unique"}}
+	require.Empty(t, schema.Validate(valid, nil))
+	require.Equal(t, want, schema.Validate(repeated, valid))
+
+	generated, _ := Unstructured(repeated)
+	require.Equal(t, want, BrokenRules(generated))
+}

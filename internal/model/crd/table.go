@@ -49,6 +49,8 @@ type Constraint struct {
 	MaxLength int      `json:"maxLength,omitempty"`
 	Minimum   *int     `json:"minimum,omitempty"`
 	Maximum   *int     `json:"maximum,omitempty"`
+	// Rules are the validation rules that the fields above cannot express.
+	Rules []Rule `json:"rules,omitempty"`
 }
 
 // These path segments mean every item of a list and every key of a map.
@@ -139,6 +141,10 @@ func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
 	}
 	if problem := f.ownViolation(v, old); problem != "" {
 		return append(out, Violation{v.Path(), problem})
+	}
+	if len(f.Rules) > 0 {
+		plain, _ := poolspec.Decode(v) // Other rules report what JSON cannot hold.
+		out = append(out, f.brokenRules(v.Path(), plain)...)
 	}
 	for key, field := range v.Fields() {
 		child := f.children[key]

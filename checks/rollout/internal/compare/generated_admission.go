@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 )
 
 // admitGenerated returns why admission would refuse the topology controller's write of a pool. The
@@ -44,7 +46,22 @@ func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
 	// This cannot happen in a real cluster, whose API server does not accept such empty maps.
 	_, hasConfig, _ := unstructured.NestedFieldNoCopy(after.Object, "spec", "kubeadmConfigSpec")
 	refusals = slices.DeleteFunc(refusals, func(r engine.Refusal) bool { return hasConfig && r.Field == "spec.kubeadmConfigSpec" })
+	refusals = append(refusals, newlyBrokenRules(before.Object, after.Object)...)
+	for _, path := range slices.Sorted(maps.Keys(after.Templates)) {
+		refusals = append(refusals, newlyBrokenRules(before.Templates[path], after.Templates[path])...)
+	}
 	return append(refusals, p.providerRefusals(before, after)...)
+}
+
+// newlyBrokenRules applies the CRD's validation rules. A patch may append an argument that the template already has.
+func newlyBrokenRules(old, desired engine.Object) []engine.Refusal {
+	var out []engine.Refusal
+	for _, v := range crd.BrokenRules(desired) {
+		if !slices.Contains(crd.BrokenRules(old), v) {
+			out = append(out, engine.Refusal{Field: v.Field, Message: v.Message})
+		}
+	}
+	return out
 }
 
 // withReplicasOf returns a copy of o with the replicas of source, if source has that field.
