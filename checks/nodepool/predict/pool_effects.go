@@ -48,6 +48,7 @@ func (p *pool) effects() []effect {
 		p.bundleEffects(),
 		annotationEffects(p.before, p.after),
 		p.clusterEffects(),
+		p.unknownSubfieldEffects(),
 	))
 	return append(edits, p.acceptedRefusalEffects()...)
 }
@@ -105,6 +106,8 @@ func (p *pool) otherEffects() []effect {
 	for _, name := range sortedKeyUnion(before, now) {
 		switch {
 		case slices.Contains(fieldsEvaluatedElsewhere, name) || equalValues(before.Get(name), now.Get(name)):
+			continue
+		case slices.ContainsFunc(p.unknownSubfieldEffects(), func(e effect) bool { return isAtOrBelow(e.field, "spec."+name) }):
 			continue
 		case name == "pausedUntil":
 			out = append(out, p.pauseEffect())

@@ -42,16 +42,16 @@ func classesOf(mgmt management.Cluster, rollouts []rollout.Rollout) map[[2]strin
 // unknownNodePools adds a "not evaluated" note for each NodePool with an unknown verdict, so that
 // --require-complete sees it. The rules of Cluster API add theirs themselves.
 func unknownNodePools(mgmt management.Cluster, nodePools []predict.Change, listed []model.NotEvaluated) (out model.Result) {
-	explained := map[model.Reference]bool{}
+	notes := map[model.Reference][]model.NotEvaluated{}
 	for _, n := range listed {
 		if n.Object != nil {
-			explained[n.Object.Reference()] = true
+			notes[n.Object.Reference()] = append(notes[n.Object.Reference()], n)
 		}
 	}
 
 	for _, n := range nodePools {
 		ref := verdict.NodePoolOf(n)
-		if n.Rolls != nodepool.Unknown || explained[ref] {
+		if n.Rolls != nodepool.Unknown || slices.ContainsFunc(notes[ref], func(note model.NotEvaluated) bool { return mayExplain(note, n) }) {
 			continue
 		}
 		if o := mgmt.FindInDesired(ref); o != nil {
@@ -59,6 +59,12 @@ func unknownNodePools(mgmt management.Cluster, nodePools []predict.Change, liste
 		}
 	}
 	return out
+}
+
+// mayExplain reports whether a note about a NodePool can be the reason for its unknown verdict. A missing
+// version, such as that of the HostedCluster, is not the reason if another field than the release is in doubt.
+func mayExplain(note model.NotEvaluated, n predict.Change) bool {
+	return note.ID != "release-version" || n.Field == "" || n.Field == "spec.release.image"
 }
 
 // adviceForUnknownNodePool offers the cluster as the base if that may give an answer. Only a live NodePool shows

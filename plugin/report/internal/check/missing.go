@@ -107,7 +107,7 @@ var (
 	unitNoteIDs = []string{"patched"}
 	poolNoteIDs = []string{
 		"chart-and-values", "cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
-		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "release-version", "unaccounted",
+		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "unaccounted", "release-version",
 	}
 	changeNoteIDs = []string{"unaccounted", "input"}
 )
