@@ -120,3 +120,13 @@ func (change *standaloneChange) cause(e edit) Cause {
 func (change *standaloneChange) isUnchanged() bool {
 	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
 }
+
+// orphansMachines reports whether a MachineDeployment's new selector no longer matches its Machines.
+func (change *standaloneChange) orphansMachines() bool {
+	if change.new.GroupKind() != MachineDeploymentKind || Equal(change.old.Get("spec", "selector"), change.new.Get("spec", "selector")) {
+		return false
+	}
+	old, _ := objectData(change.old) // The comparison reports an object that cannot be read.
+	orphans, err := engine.MachineDeployments{}.Strands(old, change.newData())
+	return err == nil && orphans
+}

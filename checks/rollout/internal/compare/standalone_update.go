@@ -1,7 +1,6 @@
 package compare
 
 import (
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -23,7 +22,7 @@ func (m *assessment) compareUpdate(p *pool, change *standaloneChange) outcome {
 	// A rollout that began earlier must not hide a risk of this change.
 	isEarlierRollout := result.replacesWithoutEdit() && m.standaloneResumeReason(p).IsZero()
 	if result.rolls == No || isEarlierRollout {
-		if note, found := m.hiddenRiskNote(p, change.observed); found {
+		if note, found := m.hiddenRiskNote(p, change); found {
 			result.machines = nil // The risk is to all machines, and not only to the outdated ones.
 			return result.inDoubt(note)
 		}
@@ -64,7 +63,14 @@ func (p *pool) compareWithController(change *standaloneChange) outcome {
 }
 
 // hiddenRiskNote says why a pool may lose its machines although comparing its specs shows no rollout.
-func (m *assessment) hiddenRiskNote(p *pool, observed engine.Observed) (model.NotEvaluated, bool) {
+func (m *assessment) hiddenRiskNote(p *pool, change *standaloneChange) (model.NotEvaluated, bool) {
+	if change.orphansMachines() {
+		return model.NotEvaluated{
+			ID:      "machines",
+			Because: "the new selector of " + p.title() + " orphans its Machines, and creates a second set",
+			How:     "keep spec.selector as it was, and add new labels only to spec.template",
+		}, true
+	}
 	if note, edited := m.unknownFieldNote(p); edited {
 		return note, true
 	}
@@ -76,7 +82,7 @@ func (m *assessment) hiddenRiskNote(p *pool, observed engine.Observed) (model.No
 	}
 
 	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
-	machinesUnseen := hasMachines(p.new) && len(observed.MachineSets)+len(observed.Machines) == 0
+	machinesUnseen := hasMachines(p.new) && len(change.observed.MachineSets)+len(change.observed.Machines) == 0
 	if reason := m.standaloneResumeReason(p); !reason.IsZero() && machinesUnseen {
 		return pendingChangesNote(reason), true
 	}

@@ -13,7 +13,7 @@ var selectorChanged = Rule{Meta: model.Meta{
 	ID: "rollout/selector-changed", Severity: model.Warning, NeedsBase: true,
 	Title: "The new selector does not match the existing machines",
 	Why: "Cluster API copies a MachineDeployment's new selector to its MachineSets immediately, but the existing Machines keep their old labels. " +
-		"The MachineSet then finds none of its Machines, and creates a full set of new ones. The old machines keep running, and no MachineSet manages them any more.",
+		"The MachineSet then finds none of its Machines, and creates a full set of new ones. The old machines keep running, and no MachineSet manages them any more. The gate therefore stops the change until you approve it.",
 	Fix:    "Keep spec.selector as it was, and add new labels only to spec.template. Alternatively, create a new MachineDeployment, and delete the old one when the new nodes are ready.",
 	Source: "the controllers of MachineDeployments and MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{exampleWithSelector("b")}, []string{exampleWithSelector("a")}),
