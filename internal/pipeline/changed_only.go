@@ -41,6 +41,16 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	return c.selectContextUnits(pendingUnits(units, mayConcernMachines), farReaching)
 }
 
+// possibleUsersOfSkippedObjects lists the units with pools, if a changed unit outputs an object of an unknown
+// kind. The parser drops a Server of example.com, and only a pool's infrastructureRef shows that it matters.
+func (c *Change) possibleUsersOfSkippedObjects(units []*target.Unit) []*render.Unit {
+	if !slices.ContainsFunc(units, func(u *target.Unit) bool { return u.SkipsPossibleParts() && unitOrDeliveryChanges(u) }) {
+		return nil
+	}
+	candidates := pendingUnits(units, func(u *target.Unit) bool { return u.Content.Has(machineContent) || u.Remote() })
+	return c.withoutUnusedAddOns(c.withoutUnrelatedByText(candidates))
+}
+
 func mayConcernMachines(u *target.Unit) bool {
 	return u.SelectedOnEitherSide() || mentionsRelevantKinds(u)
 }

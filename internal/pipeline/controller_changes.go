@@ -60,7 +60,17 @@ func manifestsDiffer(o *apply.Outcome) bool {
 }
 
 func dependsOnControllerVersion(o *apply.Outcome) bool {
-	return changesPinnedCluster(o) || needsControlPlaneRelease(o) || changesMinor(o)
+	return changesPinnedCluster(o) || needsControlPlaneRelease(o) || changesMinor(o) || adoptsRecentAPIVersion(o)
+}
+
+func adoptsRecentAPIVersion(o *apply.Outcome) bool {
+	switch {
+	case len(o.Desired) == 0:
+		return false
+	case len(o.Old) == 0:
+		return install.AdoptsRecentAPIVersion(nil, o.Desired[0])
+	}
+	return install.AdoptsRecentAPIVersion(o.Old[0], o.Desired[0])
 }
 
 // changesMinor reports whether a pool gets a minor of Kubernetes that Cluster API may not support.

@@ -60,6 +60,7 @@ func (c *Change) unitsToRenderNext() []*render.Unit {
 		c.unitsInOtherRepositories,
 		c.possibleControllerUnits,
 		c.unchangedUnitsToRender,
+		c.possibleUsersOfSkippedObjects,
 	}
 
 	units := slices.Concat(c.Units.Head, c.Units.Base)
@@ -102,7 +103,7 @@ func (c *Change) unitsInOtherRepositories(units []*target.Unit) []*render.Unit {
 //
 //   - An edit of a Cluster in which a pool is pinned to its own Kubernetes version.
 //   - A control plane version that needs a certain release of its provider.
-//   - A new Kubernetes minor.
+//   - A new Kubernetes minor, or a manifest that begins to use a recent API version.
 //
 // The last is frequent, so to save time it skips the units whose text names no machine API.
 func (c *Change) possibleControllerUnits(units []*target.Unit) []*render.Unit {

@@ -16,8 +16,8 @@ import (
 // hasSeveralEnvironments is true if the repository repeats names for several clusters, as in prod and test.
 func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.Outcome {
 	// Any Cluster may read a Secret or key that is removed, and only its computed topology shows that.
-	// As a limitation, unrelated Clusters are not searched for such readers if there are several environments.
-	if !hasSeveralEnvironments && slices.ContainsFunc(s.orderedOutcomes, losesData) {
+	needsReaders := slices.ContainsFunc(s.orderedOutcomes, losesData) || s.editsDataOfClass()
+	if needsReaders && !hasSeveralEnvironments {
 		return s.orderedOutcomes
 	}
 
@@ -28,11 +28,20 @@ func (s *Scope) withoutUnrelatedClusters(hasSeveralEnvironments bool) []*apply.O
 		}
 	}
 	return lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
-		if o.GroupKind != manifest.Cluster {
+		if o.GroupKind != manifest.Cluster || needsReaders && s.hasOwnClassOf(o) {
 			return true
 		}
 		return s.isInReport(o) || hasReportedPool[o.Reference] || s.mayNeedCluster(o, hasSeveralEnvironments)
 	})
+}
+
+// hasOwnClassOf is false if the scope may have another environment's ClusterClass of the name that a Cluster uses.
+func (s *Scope) hasOwnClassOf(cluster *apply.Outcome) bool {
+	if len(cluster.Desired) == 0 {
+		return false
+	}
+	class := s.outcomes[model.ClassOf(cluster.Desired[0])]
+	return class != nil && (!s.isDuplicated[class.Reference] || class.Target == cluster.Target)
 }
 
 // losesData reports whether a Secret or ConfigMap may be deleted, or loses a key.
@@ -47,6 +56,27 @@ func losesData(o *apply.Outcome) bool {
 	before, _ := kinds.DataKeys(o.Old[0])
 	after, _ := kinds.DataKeys(o.Desired[0])
 	return slices.ContainsFunc(before, func(key string) bool { return !slices.Contains(after, key) })
+}
+
+// editsDataOfClass reports whether a ClusterClass or one of its templates names an edited Secret or ConfigMap.
+func (s *Scope) editsDataOfClass() bool {
+	edited := lists.Filter(s.orderedOutcomes, func(o *apply.Outcome) bool {
+		return o.Action == apply.Update && slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind)
+	})
+	if len(edited) == 0 {
+		return false
+	}
+	classes := s.refsWhere(func(o *apply.Outcome) bool { return o.GroupKind == manifest.ClusterClass })
+	for ref := range s.deps.Used(classes...) {
+		part := s.outcomes[ref]
+		if part == nil || len(part.Desired) == 0 {
+			continue
+		}
+		if slices.ContainsFunc(edited, func(o *apply.Outcome) bool { return part.Desired[0].Mentions(o.Name) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // mayNeedCluster reports whether the rules may need a Cluster that is not in the report.

@@ -85,6 +85,7 @@ func (j *Job) cachedOutput(key string) *Output {
 	return j.Graph.builds.Get(key, func() *Output {
 		out := runSteps(j.steps)
 		out.mayDifferInHelm3 = j.state.mayDifferInHelm3
+		out.skipsPossibleParts = j.state.skipsPossibleParts
 		out.finish(j.Graph.Namespace, j.state.ChangeDigest())
 		return out
 	})
@@ -96,8 +97,9 @@ type StepState struct {
 	// planned are the digests at the end of planning.
 	planned Digests
 	// lookupDigest covers what Helm's `lookup` has found so far. It is "" if that is nothing.
-	lookupDigest     string
-	mayDifferInHelm3 bool
+	lookupDigest       string
+	mayDifferInHelm3   bool
+	skipsPossibleParts bool
 }
 
 // ChangeDigest returns Digests.Change of the unit. It is not known during planning.
@@ -113,3 +115,8 @@ func (s *StepState) RecordLookupResults(digest string) { s.lookupDigest = digest
 
 // NoteHelmDifference records that Helm 3 may give other objects than Helm 4.
 func (s *StepState) NoteHelmDifference() { s.mayDifferInHelm3 = true }
+
+// NoteSkipped records the rendered objects that the parser left out, because no rule reads their kinds.
+func (s *StepState) NoteSkipped(objects []manifest.Skipped) {
+	s.skipsPossibleParts = s.skipsPossibleParts || slices.ContainsFunc(objects, manifest.MayBePartOfPool)
+}

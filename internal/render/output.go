@@ -30,6 +30,8 @@ type Output struct {
 	stops []Stop
 	// mayDifferInHelm3 is true if the objects may depend on the version of Helm.
 	mayDifferInHelm3 bool
+	// skipsPossibleParts backs Unit.SkipsPossibleParts.
+	skipsPossibleParts bool
 }
 
 // dependsOnOtherRevision reports whether the output is valid for only one pair of base and head. Rendering

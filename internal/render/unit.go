@@ -167,6 +167,12 @@ func (u *Unit) IsUnrelated() bool {
 	return u.node != nil && u.node.Unrelated != nil && u.node.Unrelated()
 }
 
+// SkipsPossibleParts reports whether Objects omits custom resources of unknown kinds that a pool may refer to.
+func (u *Unit) SkipsPossibleParts() bool {
+	n := u.node.outputNode()
+	return n != nil && n.isRendered() && n.output.skipsPossibleParts
+}
+
 // InFullRun reports whether a comparison without --changed-only renders the unit, whatever changes.
 func (u *Unit) InFullRun() bool {
 	return u.Selected || u.Content.Has(manifest.Clusters|manifest.Machines)

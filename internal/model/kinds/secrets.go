@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"cmp"
+	"encoding/base64"
 	"slices"
 	"strings"
 
@@ -102,4 +103,35 @@ func externalKeys(spec model.Value) (keys []string, complete bool) {
 		keys = append(keys, entry.Find("secretKey").Text())
 	}
 	return keys, complete && !spec.Find("dataFrom").Exists()
+}
+
+// EditedKeys lists the keys of a Secret, SealedSecret or ConfigMap that both versions have, but with different
+// values. after is nil if the object is removed.
+func EditedKeys(before, after *model.Object) []string {
+	if after == nil || before == after || before.Kind != after.Kind {
+		return nil
+	}
+	var keys []string
+	oldValues := valuesByKey(before)
+	for key, value := range valuesByKey(after) {
+		if old, existed := oldValues[key]; existed && old != value {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// valuesByKey encodes stringData as the API server does, so that a move to data is no edit.
+func valuesByKey(o *model.Object) map[string]string {
+	values := map[string]string{}
+	for _, data := range []model.Value{o.Find("data"), o.Find("binaryData"), o.Find("spec", "encryptedData")} {
+		for key, v := range data.Fields() {
+			values[key] = v.Text()
+		}
+	}
+	for key, v := range o.Find("stringData").Fields() {
+		values[key] = base64.StdEncoding.EncodeToString([]byte(v.Text()))
+	}
+	return values
 }

@@ -30,6 +30,8 @@ type Controller struct {
 	// Reviewed is the newest release whose changes were checked for advisories, if any.
 	Reviewed   string      `json:"reviewed"`
 	Advisories []*Advisory `json:"advisories"`
+	// Additions are the API versions that earlier releases do not serve yet.
+	Additions []*Addition `json:"additions"`
 	// Removals are the API versions that later releases no longer serve.
 	Removals []*Removal `json:"removals"`
 	// Bundles are the controllers that a distribution installs with each of its releases.
@@ -43,6 +45,27 @@ type BundledController struct {
 	Component  string `json:"component"`
 	// Versions maps a minor of the distribution, such as v1.2, to the controller's version.
 	Versions map[string]string `json:"versions"`
+}
+
+// Addition is the start of an API version.
+type Addition struct {
+	APIVersion string `json:"apiVersion"`
+	// Kinds are patterns for the controller's kinds in that group.
+	Kinds []string `json:"kinds"`
+	// In is the first release with the API version.
+	In string `json:"in"`
+}
+
+// AdditionOf finds the controller that began to serve an API version of a kind. Both are nil if none is known.
+func AdditionOf(apiVersion, kind string) (*Controller, *Addition) {
+	for _, c := range Controllers() {
+		for _, a := range c.Additions {
+			if a.APIVersion == apiVersion && matchesAny(a.Kinds, kind) {
+				return c, a
+			}
+		}
+	}
+	return nil, nil
 }
 
 // Removal is the end of an API version.

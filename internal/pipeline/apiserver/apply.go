@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -92,7 +94,14 @@ func Apply(c Change, schemas *crd.Catalog) Outcome {
 		return asStored(o, old, schemas)
 	})
 
+	controllers := sync.OnceValue(func() []*install.Installation { return install.InstalledBy(c.Base, c.Desired) })
 	for _, manifest := range c.manifestsToValidate() {
+		// Without a CRD, only the controller's release shows which API versions are served.
+		if !schemas.Has(manifest.GroupKind()) && install.AdoptsRecentAPIVersion(findSameObject(c.Base, manifest), manifest) {
+			if why := install.WhyNotServedYet(manifest, controllers()); why != "" {
+				out.reject(manifest, []crd.Violation{{Field: "apiVersion", Message: why}})
+			}
+		}
 		out.validateManifest(c, manifest, schemas.For(manifest))
 		if out.editsProviderObject(manifest) && !schemas.Has(manifest.GroupKind()) {
 			out.WithoutSchema = append(out.WithoutSchema, manifest.Kind)

@@ -47,6 +47,7 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		}
 		manifests = append(manifests, f)
 		r.Content |= f.Content
+		r.StepState.NoteSkipped(manifest.SkippedIn(f))
 		if f.Err != nil && !errorMayHideMachines(f) && looksLikeManifest(s, resolved) {
 			r.AddGap(brokenAddOnGap(r.Graph, s, resolved, f))
 		}

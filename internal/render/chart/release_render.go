@@ -87,6 +87,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 			}
 			return nil, fault
 		}
+		r.StepState.NoteSkipped(manifest.SkippedIn(f))
 		for _, o := range f.Objects {
 			if !rel.isApplied(o) {
 				continue

@@ -106,6 +106,7 @@ func (b *folderBuild) run(out *render.Output) {
 
 	built, err := b.plan.Build(b.controllerPatches())
 	folderOutput.Add(built.Objects)
+	b.recipe.StepState.NoteSkipped(built.Skipped)
 	// A patch for a part that is missing changes no output, so it has to change that part's gap.
 	for i, gap := range folderOutput.Gaps {
 		folderOutput.Gaps[i] = gap.WithEdits(built.Edits[gap.Position], built.Objects)

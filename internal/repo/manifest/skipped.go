@@ -1,6 +1,11 @@
 package manifest
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 // Skipped is an object of a kind that no rule reads. It is recorded because it can still break the
 // build that delivers a pool.
@@ -23,3 +28,12 @@ func Skip(f *File, o *model.Object) {
 
 // SkippedIn lists the objects that were left out of a file.
 func SkippedIn(f *File) []Skipped { return f.skipped }
+
+// addOnGroups, with their subgroups, are common in the charts of add-ons, and belong to no provider of machines.
+var addOnGroups = []string{"k8s.io", "cert-manager.io", "cilium.io", "external-secrets.io", "fluxcd.io", "istio.io", "kyverno.io", "metallb.io", "monitoring.coreos.com", "traefik.io"}
+
+// MayBePartOfPool reports whether a skipped object is a custom resource that a pool or Cluster could refer to.
+func MayBePartOfPool(o Skipped) bool {
+	isAddOn := slices.ContainsFunc(addOnGroups, func(group string) bool { return strings.HasSuffix("."+o.Group, "."+group) })
+	return strings.Contains(o.Group, ".") && !isAddOn
+}

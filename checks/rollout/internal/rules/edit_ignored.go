@@ -13,19 +13,23 @@ import (
 
 var editIgnored = Rule{Meta: model.Meta{
 	ID: "rollout/edit-ignored", Severity: model.Info, NeedsBase: true,
-	Title: "The infrastructure provider accepts an edit, but does not apply it to the nodes",
+	Title: "An edit is accepted, but does not reach the existing nodes",
 	Why: "The infrastructure provider reads some fields of a MachinePool's infrastructure object only when it creates the pool or an instance. " +
-		"If you edit such a field, no instance is replaced, so the manifest shows an instance type or a disk that the nodes do not have.",
+		"If you edit such a field, no instance is replaced, so the manifest shows an instance type or a disk that the nodes do not have. " +
+		"Likewise, a machine gets the Secrets and ConfigMaps of its bootstrap configuration only when it is created.",
 	Fix:    "Create a new pool with the new setting, and remove the old pool when the new nodes are ready. For some fields, the finding says that you can instead combine the edit with another edit that replaces the instances, such as a new image.",
 	Source: "the controllers of Cluster API's providers; see docs/providers.md",
 	Fails:  sample.Update([]string{exampleSizedNodeGroup("m6i.2xlarge", "6")}, []string{exampleSizedNodeGroup("m6i.large", "6")}),
 	Passes: sample.Update([]string{exampleSizedNodeGroup("m6i.large", "9")}, []string{exampleSizedNodeGroup("m6i.large", "6")}),
-}, Check: eachPool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
-	edits, infrastructure := p.IgnoredEdits()
-	for _, group := range lists.GroupBy(edits, func(e provider.IgnoredEdit) string { return e.Note }) {
-		out.Report(ignoredEditFinding(p, infrastructure, group))
+}, Check: func(change *compare.Change, out *model.Sink) {
+	for p := range change.Pools() {
+		edits, infrastructure := p.IgnoredEdits()
+		for _, group := range lists.GroupBy(edits, func(e provider.IgnoredEdit) string { return e.Note }) {
+			out.Report(ignoredEditFinding(p, infrastructure, group))
+		}
 	}
-})}
+	reportEditedContent(change, out)
+}}
 
 // ignoredEditFinding reports edits that are ignored for the same reason. infrastructure is nil if a
 // topology generates it.

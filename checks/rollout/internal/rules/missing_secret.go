@@ -19,6 +19,7 @@ var missingSecret = Rule{Meta: model.Meta{
 	Title: "The bootstrap configuration reads a Secret, ConfigMap or key that is missing",
 	Why: "The bootstrap provider reads the referenced Secrets and ConfigMaps each time it prepares a new machine. " +
 		"If one of them is deleted or lacks the referenced key, the existing machines keep running, but the pool cannot scale up or replace any machine. " +
+		"Removing the pull secret of a HostedCluster stops its NodePools too, and gets a warning. " +
 		"A SealedSecret or ExternalSecret counts as the Secret that it creates. " +
 		"If your manifests contain the Secret neither before nor after the change, the rule reports nothing, because something else may create that Secret.",
 	Fix:    "Keep the Secret and its key until no pool reads them, or correct the reference in the bootstrap configuration.",

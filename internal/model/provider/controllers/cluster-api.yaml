@@ -4,6 +4,8 @@
   deployment: capi-system/capi-controller-manager
   manages: [MachineDeployment, MachinePool, ClusterClass]
   reviewed: v1.14.2
+  additions:
+  - {apiVersion: cluster.x-k8s.io/v1beta2, kinds: [Cluster*, Machine*], in: v1.11.0}
   removals:
   - {apiVersion: cluster.x-k8s.io/v1beta1, in: v1.16.0, use: v1beta2}
   - {apiVersion: addons.cluster.x-k8s.io/v1beta1, kinds: [ClusterResourceSet*], in: v1.16.0, use: v1beta2}
@@ -14,6 +16,8 @@
   deployment: capi-kubeadm-bootstrap-system/capi-kubeadm-bootstrap-controller-manager
   manages: [Kubeadm*]
   reviewed: v1.14.2
+  additions:
+  - {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kinds: [Kubeadm*], in: v1.11.0}
   removals:
   - {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kinds: [Kubeadm*], in: v1.16.0, use: v1beta2}
 
@@ -23,6 +27,8 @@
   deployment: capi-kubeadm-control-plane-system/capi-kubeadm-control-plane-controller-manager
   manages: [KubeadmControlPlane]
   reviewed: v1.14.2
+  additions:
+  - {apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kinds: [Kubeadm*], in: v1.11.0}
   removals:
   - {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kinds: [Kubeadm*], in: v1.16.0, use: v1beta2}
   advisories:

@@ -16,7 +16,7 @@ func nodeClassExample(image string) model.Example {
 var notCovered = model.Meta{
 	ID: "rollout/not-covered", Severity: model.Warning,
 	Title: "The change edits an object of another node manager, such as Karpenter",
-	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener and Crossplane replace or restart nodes by their own rules. " +
+	Why: "Karpenter, the Machine Config Operator, the OpenShift Machine API, Hive, Gardener, Crossplane and the ClusterCurator of Advanced Cluster Management replace or restart nodes by their own rules. " +
 		"The plugin does not know those rules, so its verdict says nothing about the nodes that these tools manage.",
 	Fix:    "Read the documentation of the tool that manages these nodes, such as Karpenter, to find out which nodes the change replaces. To make such changes fail the check, use --fail-on warning.",
 	Source: "our own: a gate says what it leaves out",

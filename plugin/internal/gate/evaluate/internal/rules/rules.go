@@ -79,6 +79,9 @@ func Run(in Input) Output {
 	groups := runGroups(in)
 
 	result := groups.Result
+	if in.Groups.Has("nodepool") {
+		result.Merge(removedPullSecrets(mgmt, in.Deleted))
+	}
 	result.Merge(in.Admission.Warnings)
 	if in.Admission.IsFalseRefusal != nil {
 		result.Findings = slices.DeleteFunc(result.Findings, in.Admission.IsFalseRefusal)

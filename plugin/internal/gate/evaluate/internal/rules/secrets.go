@@ -11,7 +11,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 )
 
 const missingSecretRule = "rollout/missing-secret"
@@ -76,4 +78,44 @@ func mayBeRegenerated(o *apply.Outcome, files map[string]pipeline.ChangedFile) b
 		}
 	}
 	return false
+}
+
+// removedPullSecrets warns of each HostedCluster that still names a deleted pull secret. The HyperShift
+// operator reads that Secret before anything else, so it cannot even scale the cluster's pools.
+func removedPullSecrets(mgmt management.Cluster, deleted []*model.Object) (out model.Result) {
+	for _, removed := range deleted {
+		secret := kinds.SecretOf(removed)
+		if secret.GroupKind != manifest.Secret || kinds.SecretOutlives(removed) {
+			continue
+		}
+		for _, cluster := range remainingHostedClusters(mgmt, secret.Namespace) {
+			name := cluster.Get("spec", "pullSecret", "name")
+			if name.Text() != secret.Name || !mgmt.ShouldReport(cluster) && !mgmt.ShouldReport(removed) || suppliesSecret(mgmt.Desired, secret) {
+				continue
+			}
+			out.Findings = append(out.Findings, model.Finding{
+				Rule: missingSecretRule, Severity: model.Warning, Object: cluster.Ref(), Field: name.Path(), Position: cluster.At(name),
+				Message: "the change removes Secret " + secret.Name + ", the pull secret of HostedCluster " + cluster.Name + ", without which the HyperShift operator neither scales nor updates its NodePools",
+				Fix:     &model.Fix{Description: "keep the Secret, or let a SealedSecret or ExternalSecret create it under the same name"},
+			})
+		}
+	}
+	return out
+}
+
+// remainingHostedClusters includes those that only a cluster or a dump has.
+func remainingHostedClusters(mgmt management.Cluster, namespace string) []*model.Object {
+	clusters := slices.Clone(mgmt.Desired.List(manifest.HostedCluster, namespace))
+	for _, o := range mgmt.Base.List(manifest.HostedCluster, namespace) {
+		if mgmt.FindInDesired(o.Reference()) == nil && !syncplan.MayDelete(mgmt.SyncPlan.Outcome(o.Reference())) {
+			clusters = append(clusters, o)
+		}
+	}
+	return clusters
+}
+
+func suppliesSecret(state *model.Snapshot, secret model.Reference) bool {
+	return slices.ContainsFunc(kinds.SecretAndConfigMapKinds, func(gk model.GroupKind) bool {
+		return slices.ContainsFunc(state.List(gk, secret.Namespace), func(o *model.Object) bool { return kinds.SecretOf(o) == secret })
+	})
 }
