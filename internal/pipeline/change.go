@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -27,6 +28,8 @@ type Mode struct {
 	IsNamedFile func(file string) bool
 	// IsAlreadyApplied, if set, reports whether a unit that cannot be rendered is already applied.
 	IsAlreadyApplied func(*render.Unit) bool
+
+	pruning inventory.Settings
 }
 
 // Change is the result of comparing head and base, ready for the rules to evaluate.
@@ -50,6 +53,8 @@ type Change struct {
 	comparesRevisions bool
 	// outcomes say for each object whether it is created, updated, kept or deleted.
 	outcomes []*apply.Outcome
+	// undecided are the removed objects whose content a dump lacks.
+	undecided []model.Reference
 	// prerequisites lazily finds the Secrets, hosts and IP pools that the changed pools need.
 	prerequisites func() prerequisites
 	// oldDefinitionRenders caches renderWithOldDefinition between the rounds of a comparison.

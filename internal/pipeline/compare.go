@@ -5,7 +5,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -77,6 +76,10 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 		return err
 	}
 
+	if !c.Live { // Only the reader of a cluster knows why an object is not among those that it read.
+		c.undecided = observed.Undecided
+	}
+
 	// Only a base with Flux or Argo CD objects of its own can describe several management clusters.
 	hasDefinition := func(u *render.Unit) bool { return u.Definition != nil }
 	singleCluster := c.BaseIsPlain() || c.HasBase() && !slices.ContainsFunc(baseUnits, hasDefinition)
@@ -118,7 +121,7 @@ func (c *Change) withUnitsOfStoredObjects(baseUnits, headUnits []*render.Unit) (
 
 	if len(baseUnits) == 0 { // a preflight inside Flux or Argo CD supplies them itself
 		var err error
-		if observed, err = inventory.Find(headUnits, stored, c.Live); err != nil {
+		if observed, err = inventory.Find(headUnits, stored, c.Live, c.pruning); err != nil {
 			return nil, nil, err
 		}
 		baseUnits = slices.Clone(observed.Units)
@@ -150,12 +153,41 @@ func unitOfUnattributedObjects(stored *model.Snapshot, observed *inventory.Inven
 // mayComeFromManifest is false for an object of a dump that a controller generated. Of the objects that an API
 // server has stored, only pools and Clusters count.
 func mayComeFromManifest(o *model.Object) bool {
-	_, owned := o.Label(wellknown.TopologyOwnedLabel)
 	_, malformed := render.Malformed(o)
-	if owned || inventory.HasHyperShiftOwner(o) || malformed {
+	if inventory.IsOfTopology(o) || inventory.HasHyperShiftOwner(o) || malformed {
 		return false
 	}
 	isPoolOrCluster := kinds.HasVerdict(o.GroupKind())
 	isManifest := o.Rendered() // it has neither a status nor a resourceVersion
 	return isManifest || isPoolOrCluster
+}
+
+// WithPruning adds the settings that decide which pruned objects of a cluster or dump matter. An exported
+// field would become part of the public API.
+func WithPruning(mode Mode, settings inventory.Settings) Mode {
+	mode.pruning = settings
+	return mode
+}
+
+// PrunedUnexamined lists the objects that the change may prune, and whose content is unknown. For a live
+// base, the caller passes the removed objects that it could not examine.
+func PrunedUnexamined(c *Change, unexamined []model.Reference) []model.Reference {
+	isUnexamined := map[model.Reference]bool{}
+	for _, ref := range slices.Concat(c.undecided, unexamined) {
+		isUnexamined[ref] = true
+	}
+
+	var pruned []model.Reference
+	for _, u := range c.Units.Base {
+		if u.Definition == nil {
+			continue
+		}
+		entries, _ := inventory.Entries(u.Definition.Object) // An invalid entry has already failed the comparison.
+		for _, ref := range entries {
+			if isUnexamined[ref] && apply.MayPrune(u, inventory.ObjectWithOnlyName(ref)) {
+				pruned = append(pruned, ref)
+			}
+		}
+	}
+	return lists.Distinct(pruned)
 }

@@ -77,8 +77,13 @@ func (n *node) hasFailedBuild() bool {
 // IsClaimedUnrelated reports whether a unit is excluded by --unrelated, and not by --ignore.
 func (u *Unit) IsClaimedUnrelated() bool { return u.exclusion == byUnrelated }
 
+// SpellingsOf returns the ways in which --unrelated can name a unit.
+func SpellingsOf(id ID) []string {
+	return []string{id.Name, id.Namespace + "/" + id.Name, id.Kind + "/" + id.Name, id.Key()}
+}
+
 func (u *Unit) namesForUnrelated() []string {
-	names := []string{u.Name, u.Namespace + "/" + u.Name, u.Kind + "/" + u.Name, u.Key()}
+	names := SpellingsOf(u.ID)
 	if u.node != nil {
 		names = append(names, u.node.Names...)
 	}

@@ -44,6 +44,11 @@ func (o *Outcome) keptManifest() *model.Object {
 	return remaining.Object
 }
 
+// MayPrune reports whether an object that baseUnit no longer renders may be deleted.
+func MayPrune(baseUnit *target.Unit, o *model.Object) bool {
+	return Options{}.effectOfRemoval(baseUnit, o).action.mayDelete()
+}
+
 // effectOfRemoval decides about an object that baseUnit no longer renders.
 func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) effect {
 	result := options.effectOnceSynced(baseUnit, o)

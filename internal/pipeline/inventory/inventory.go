@@ -25,6 +25,8 @@ type Inventory struct {
 	Units []*render.Unit
 	// KnownOnlyByName are the objects that a unit's status lists and the cluster's state lacks.
 	KnownOnlyByName map[model.Reference]bool
+	// Undecided are the objects that the units no longer render, and whose Relevance stays Undecided.
+	Undecided []model.Reference
 	// PoolsOfOtherUnits are the pools whose units are outside the input.
 	PoolsOfOtherUnits []*model.Object
 
@@ -39,8 +41,8 @@ func (inv *Inventory) Has(u *render.Unit) bool { return inv.observed[u] }
 // the Kustomization pools, and that the cluster has a MachineDeployment whose labels name it. The result
 // then has a unit pools with that object. If the input's unit no longer renders it, it may be pruned.
 //
-// If complete is true, an object that the snapshot lacks does not exist.
-func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Inventory, error) {
+// If complete is true, a Relevant object that the snapshot lacks does not exist.
+func Find(input []*render.Unit, cluster *model.Snapshot, complete bool, settings Settings) (*Inventory, error) {
 	isFluxOrArgoObject := func(u *render.Unit) bool { return u.Definition != nil }
 	if !slices.ContainsFunc(input, isFluxOrArgoObject) {
 		return new(Inventory), nil
@@ -50,13 +52,11 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 		return nil, err
 	}
 
-	f := newFinder(input, cluster, owners)
+	f := newFinder(input, cluster, owners, settings)
 	for _, o := range cluster.All() {
 		f.attributeToUnits(o)
 	}
-	if !complete {
-		f.attributeObjectsMissingFromDump()
-	}
+	f.attributeUnreadObjects(complete)
 	return f.result, nil
 }
 
@@ -64,43 +64,64 @@ func Find(input []*render.Unit, cluster *model.Snapshot, complete bool) (*Invent
 // annotations or status lists, delivered an object. Its inputUnits are the units of the same name in
 // the user's input.
 type finder struct {
-	result  *Inventory
-	owners  *ownerIndex
-	cluster *model.Snapshot
-	// renderedBy has the units of the input by the objects that they render.
-	renderedBy map[model.Reference][]*render.Unit
-	// required is what the pools and Clusters of the input and the cluster refer to.
-	required *kinds.Required
+	result     *Inventory
+	owners     *ownerIndex
+	cluster    *model.Snapshot
+	renderedBy Rendered
+	relevance  *Classifier
 	// units caches the results of unitOf.
 	units map[*owner]*render.Unit
 }
 
-func newFinder(input []*render.Unit, cluster *model.Snapshot, owners *ownerIndex) *finder {
-	renderedBy := map[model.Reference][]*render.Unit{}
-	referrers := kinds.ObjectsWithParts(cluster)
+func newFinder(input []*render.Unit, cluster *model.Snapshot, owners *ownerIndex, settings Settings) *finder {
+	var desired []*model.Object
 	for _, u := range input {
 		for _, o := range u.Objects {
-			renderedBy[o.Reference()] = append(renderedBy[o.Reference()], u)
-			referrers = append(referrers, o.Object)
+			desired = append(desired, o.Object)
 		}
 	}
 	return &finder{
 		result:     &Inventory{KnownOnlyByName: map[model.Reference]bool{}, observed: map[*render.Unit]bool{}},
 		owners:     owners,
 		cluster:    cluster,
-		renderedBy: renderedBy,
-		required:   kinds.NewRequired(referrers),
+		renderedBy: IndexRendered(input),
+		relevance:  NewClassifier(settings, desired, kinds.ObjectsWithParts(cluster)),
 		units:      map[*owner]*render.Unit{},
 	}
 }
 
-// attributeObjectsMissingFromDump covers the objects that only the status of a Flux or Argo CD object lists.
-func (f *finder) attributeObjectsMissingFromDump() {
+// Rendered has units by the objects that they render.
+type Rendered map[model.Reference][]*render.Unit
+
+// IndexRendered lists each object without its namespace too. The manifest of an unknown cluster-scoped
+// kind gets a default namespace, which its entry in an inventory lacks.
+func IndexRendered(units []*render.Unit) Rendered {
+	index := Rendered{}
+	for _, u := range units {
+		for _, o := range u.Objects {
+			for _, ref := range []model.Reference{o.Reference(), {GroupKind: o.GroupKind(), Name: o.Name}} {
+				index[ref] = append(index[ref], u)
+			}
+		}
+	}
+	return index
+}
+
+// attributeUnreadObjects covers the objects that only the status of a Flux or Argo CD object lists.
+func (f *finder) attributeUnreadObjects(complete bool) {
 	for _, ref := range lists.Distinct(f.owners.listed) {
-		if _, stored := f.cluster.Get(ref.GroupKind, ref.Namespace, ref.Name); stored || f.inputRenders(ref) {
+		if _, stored := f.cluster.Get(ref.GroupKind, ref.Namespace, ref.Name); stored {
 			continue
 		}
-		if deletionMayDeleteMachines(ref) || f.required.Has(ref) {
+		// An object that moves to another unit may be pruned too. But without its content it would look
+		// edited, which is harmless only for a Namespace or CRD.
+		if f.inputRenders(ref) && !IsContainer(ref.GroupKind) || !f.leavesAny(f.owners.listedBy[ref], ref) {
+			continue
+		}
+		switch relevance := f.relevance.OfName(ref); {
+		case relevance == Undecided:
+			f.addUndecided(ObjectWithOnlyName(ref))
+		case relevance == Relevant && !complete:
 			f.attributeToUnits(f.newNameOnlyObject(ref))
 		}
 	}
@@ -108,36 +129,54 @@ func (f *finder) attributeObjectsMissingFromDump() {
 
 func (f *finder) inputRenders(ref model.Reference) bool { return len(f.renderedBy[ref]) > 0 }
 
-func deletionMayDeleteMachines(ref model.Reference) bool {
-	switch gk := ref.GroupKind; {
-	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk):
-		return true
-	case gk == manifest.CRD: // Its name is PLURAL.GROUP.
-		return kinds.DescribesMachines(model.GroupKind{Group: kinds.ParseKind(ref.Name).Group})
-	}
-	// A product such as Rancher turns the objects of its own kinds into Cluster API objects.
-	return slices.Contains([]kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}, kinds.RoleOf(ref.GroupKind))
+func (f *finder) leavesAny(owners []*owner, ref model.Reference) bool {
+	return slices.ContainsFunc(owners, func(o *owner) bool { return !f.stillRenders(o, ref) })
 }
 
-// deletionMatters reports whether pruning an object can affect machines. An object that a controller
-// generated is not pruned, even if it has copied the labels of a delivered one.
-func (f *finder) deletionMatters(o *model.Object) bool {
-	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
-		return false
-	}
-	if f.required.Has(o.Reference()) {
-		return true
-	}
-	return deletionMayDeleteMachines(o.Reference()) || kinds.IsTemplate(o.GroupKind()) || kinds.IsNodeConfig(o)
-}
-
+// attributeToUnits skips an object that a controller generated. That is not pruned, even if it has copied the
+// labels of a delivered one.
 func (f *finder) attributeToUnits(o *model.Object) {
-	if !f.deletionMatters(o) {
+	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
 		return
 	}
-	hasUnit := f.addToOwners(o) != nil
-	if !hasUnit && kinds.OwnsMachines(o.GroupKind()) && !f.inputRenders(o.Reference()) {
-		f.result.PoolsOfOtherUnits = append(f.result.PoolsOfOtherUnits, o)
+	ref := o.Reference()
+	if !f.isComparedWithinUnit(o) && !f.leavesItsUnit(o) {
+		return
+	}
+
+	switch relevance := f.relevance.OfObject(o); {
+	case relevance == Undecided && !f.inputRenders(ref):
+		f.addUndecided(o)
+	case relevance == Relevant:
+		hasUnit := f.addToOwners(o) != nil
+		if !hasUnit && kinds.OwnsMachines(ref.GroupKind) && !f.inputRenders(ref) {
+			f.result.PoolsOfOtherUnits = append(f.result.PoolsOfOtherUnits, o)
+		}
+	}
+}
+
+// isComparedWithinUnit reports whether an object's unit matters even if it still renders the object. A
+// HelmRelease that is reinstalled, for example, recreates its pools and their Namespace.
+func (f *finder) isComparedWithinUnit(o *model.Object) bool {
+	gk := o.GroupKind()
+	return kinds.RoleOf(gk) != kinds.Unrelated || IsContainer(gk) || kinds.IsHost(gk) || kinds.IsNodeConfig(o) || f.relevance.required.Has(o.Reference())
+}
+
+// leavesItsUnit does not trust the labels of an owned object. The Secret of an ExternalSecret, for example,
+// has a copy of that object's labels.
+func (f *finder) leavesItsUnit(o *model.Object) bool {
+	if isListed := len(f.owners.listedBy[o.Reference()]) > 0; !isListed && o.Find("metadata", "ownerReferences").Exists() {
+		return false
+	}
+	return f.leavesAny(f.owners.ownersOf(o), o.Reference())
+}
+
+func (f *finder) addUndecided(object *model.Object) {
+	for _, owner := range f.owners.ownersOf(object) {
+		if !slices.ContainsFunc(owner.inputUnits, MayHideObjects) && f.unitOf(owner) != nil {
+			f.result.Undecided = append(f.result.Undecided, object.Reference())
+			return
+		}
 	}
 }
 
@@ -146,7 +185,7 @@ func (f *finder) addToOwners(object *model.Object) *render.Unit {
 	var first *render.Unit
 	for _, owner := range f.owners.ownersOf(object) {
 		looksRemoved := !f.stillRenders(owner, object.Reference())
-		if looksRemoved && slices.ContainsFunc(owner.inputUnits, mayHideObjects) {
+		if looksRemoved && slices.ContainsFunc(owner.inputUnits, MayHideObjects) {
 			continue // It may be in a part that failed to render, and that failure is reported instead.
 		}
 		u := f.unitOf(owner)
@@ -167,8 +206,8 @@ func (f *finder) stillRenders(o *owner, ref model.Reference) bool {
 	return slices.ContainsFunc(f.renderedBy[ref], func(u *render.Unit) bool { return slices.Contains(o.inputUnits, u) })
 }
 
-// mayHideObjects reports whether a unit may deliver pools that its output lacks.
-func mayHideObjects(u *render.Unit) bool {
+// MayHideObjects reports whether a unit may deliver pools that its output lacks.
+func MayHideObjects(u *render.Unit) bool {
 	if skippedByUser := u.Excluded && len(u.Gaps) > 0 && len(u.Objects) == 0; skippedByUser {
 		return true
 	}
@@ -177,10 +216,11 @@ func mayHideObjects(u *render.Unit) bool {
 
 func (f *finder) newNameOnlyObject(ref model.Reference) *model.Object {
 	f.result.KnownOnlyByName[ref] = true
-	return objectWithOnlyName(ref)
+	return ObjectWithOnlyName(ref)
 }
 
-func objectWithOnlyName(ref model.Reference) *model.Object {
+// ObjectWithOnlyName stands for an object that could not be read.
+func ObjectWithOnlyName(ref model.Reference) *model.Object {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	manifest.SetAt(root, []string{"apiVersion"}, manifest.StringNode(path.Join(ref.Group, "v1")))
 	manifest.SetAt(root, []string{"kind"}, manifest.StringNode(ref.Kind))
@@ -190,13 +230,19 @@ func objectWithOnlyName(ref model.Reference) *model.Object {
 	return o
 }
 
-// Undelivered lists the objects that the units have delivered, and that the input lacks.
-func (inv *Inventory) Undelivered(desired *model.Snapshot) []*model.Object {
-	var out []*model.Object
+// HasOnlyName reports whether an object is a result of ObjectWithOnlyName.
+func HasOnlyName(o *model.Object) bool {
+	return o.Origin.File == "" && o.Origin.Context == "" && !o.Find("metadata", "resourceVersion").Exists()
+}
+
+// PruneCandidates lists the objects that the units may prune, and that must be read to judge that.
+func (inv *Inventory) PruneCandidates(desired *model.Snapshot) []model.Reference {
+	out := slices.Clone(inv.Undecided)
 	for _, u := range inv.Units {
 		for _, o := range u.Objects {
-			if _, delivered := desired.Get(o.GroupKind(), o.Namespace, o.Name); !delivered {
-				out = append(out, o.Object)
+			_, delivered := desired.Get(o.GroupKind(), o.Namespace, o.Name)
+			if !slices.Contains(Kinds, o.GroupKind()) && (!delivered || inv.KnownOnlyByName[o.Reference()]) {
+				out = append(out, o.Reference())
 			}
 		}
 	}

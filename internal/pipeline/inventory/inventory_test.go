@@ -9,9 +9,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -57,6 +59,8 @@ func TestDeletionsAgainstADump(t *testing.T) {
 		return "-- chart/Chart.yaml --\n{apiVersion: v2, name: chart, version: 1.0.0}\n" + poolFile("chart/templates", "other") +
 			"-- release.yaml --\n" + pipelinetest.Object(manifest.HelmRelease, "name: shop", spec)
 	}
+	const poolCRD = "machinedeployments.cluster.x-k8s.io"
+	releaseWithCRD := stored(manifest.HelmRelease, "name: shop", chartSpec) + "status: {inventory: {entries: [{id: _" + poolCRD + "_apiextensions.k8s.io_CustomResourceDefinition}]}}\n"
 	pruning, automated := flux("prune: true"), argo("automated: {prune: true}")
 	for name, c := range map[string]struct {
 		input, dump string
@@ -80,9 +84,14 @@ func TestDeletionsAgainstADump(t *testing.T) {
 		},
 		"its Namespace is pruned": {pruning, storedPool("") + stored(manifest.Namespace, "name: team, "+fluxLabels, ""), apply.Delete},
 
-		"helm-controller's labels": {release(chartSpec), storedPool(helmLabels), apply.Delete},
-		"Helm's annotations":       {release(chartSpec), storedPool(helmNotes), apply.Delete},
-		"its chart is not at hand": {release("chart: {spec: {chart: remote, sourceRef: {kind: HelmRepository, name: remote}}}"), storedPool(helmLabels), apply.Absent},
+		"helm-controller's labels":                  {release(chartSpec), storedPool(helmLabels), apply.Delete},
+		"Helm's annotations":                        {release(chartSpec), storedPool(helmNotes), apply.Delete},
+		"its chart is not at hand":                  {release("chart: {spec: {chart: remote, sourceRef: {kind: HelmRepository, name: remote}}}"), storedPool(helmLabels), apply.Absent},
+		"the dump lacks a CRD that the chart drops": {release(chartSpec), storedPool("") + releaseWithCRD, apply.MayDelete},
+		"that CRD is from the folder crds":          {release(chartSpec), storedPool("") + releaseWithCRD + stored(manifest.CRD, "name: "+poolCRD+", "+helmLabels, ""), apply.Absent},
+		"the chart still has it there": {
+			release(chartSpec) + "-- chart/crds/pool.yaml --\n" + pipelinetest.Object(manifest.CRD, "name: "+poolCRD, ""), storedPool("") + releaseWithCRD, apply.Absent,
+		},
 		"its HelmRelease is pruned": {
 			pruning, storedPool(helmLabels) + stored(manifest.HelmRelease, "name: shop, "+fluxLabels, chartSpec), apply.Delete,
 		},
@@ -107,7 +116,34 @@ func TestDeletionsAgainstADump(t *testing.T) {
 func TestCopiedMarksDeleteNothing(t *testing.T) {
 	set := model.GroupKind{Group: wellknown.ClusterAPIGroup, Kind: "MachineSet"}
 	dump := stored(set, "name: web-1, namespace: team, labels: {app.kubernetes.io/instance: pools, cluster.x-k8s.io/deployment-name: web}", "replicas: 3")
+	dump += stored(manifest.Secret, "name: web, namespace: team, labels: {app.kubernetes.io/instance: pools}, ownerReferences: [{kind: ExternalSecret, name: web}]", "")
 	change, err := pipeline.Compare(pipelinetest.Side(t, argo("automated: {prune: true}")), pipelinetest.Side(t, "-- dump.yaml --\n"+dump), pipeline.Mode{})
 	require.NoError(t, err)
 	assert.Empty(t, change.Scopes[0].Deleted())
+}
+
+func TestPrunedObjectsThatADumpLacksAreNamed(t *testing.T) {
+	const work = "team_pools_work.open-cluster-management.io_ManifestWork"
+	inHouse := model.GroupKind{Group: "platform.example.com", Kind: "WorkerGroup"}
+	for name, c := range map[string]struct {
+		prune, file, entry string
+		wantNamed          int
+	}{
+		"a ManifestWork": {prune: "prune: true", entry: work, wantNamed: 1},
+		"pruning is off": {prune: "prune: false", entry: work},
+		"a Service":      {prune: "prune: true", entry: "team_web__Service"},
+		"a cluster-scoped object that stays": {
+			prune: "prune: true", entry: "_gpu_platform.example.com_WorkerGroup",
+			file: "-- pools/group.yaml --\n" + pipelinetest.Object(inHouse, "name: gpu", ""),
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dump := pipelinetest.Side(t, "-- dump.yaml --\n"+storedKustomization(c.prune, c.entry))
+			mode := pipeline.WithPruning(pipeline.Mode{}, inventory.Settings{MachineKinds: []kinds.Link{{Group: inHouse.Group, Kind: inHouse.Kind}}})
+			change, err := pipeline.Compare(pipelinetest.Side(t, flux(c.prune)+c.file), dump, mode)
+			require.NoError(t, err)
+			assert.Len(t, pipeline.PrunedUnexamined(change, nil), c.wantNamed)
+			assert.Empty(t, change.Scopes[0].Deleted())
+		})
+	}
 }

@@ -124,8 +124,8 @@ func (index *ownerIndex) owns(o *owner, object *model.Object) bool {
 	notInInventory := o.hasInventory && !slices.Contains(index.listedBy[object.Reference()], o)
 	switch o.GroupKind {
 	case manifest.Kustomization, manifest.HelmRelease:
-		if object.GroupKind() == manifest.CRD && o.GroupKind == manifest.HelmRelease && helmRelease(object).name == "" {
-			return false // Helm never deletes what it installed from the folder crds
+		if IsFromCRDFolder(o.GroupKind, object) {
+			return false
 		}
 		// Flux leaves its labels on what it stops delivering, and does not prune what another unit adopted.
 		current, labeled := fluxOwner(object, o.GroupKind)
@@ -138,4 +138,10 @@ func (index *ownerIndex) owns(o *owner, object *model.Object) bool {
 		return !notInInventory // charts set the same label
 	}
 	return true
+}
+
+// IsFromCRDFolder reports whether a HelmRelease has installed an object from the folder crds of its chart.
+// Helm neither annotates nor deletes those. For a CRD that could not be read, this is unknown.
+func IsFromCRDFolder(owner model.GroupKind, object *model.Object) bool {
+	return owner == manifest.HelmRelease && object.GroupKind() == manifest.CRD && !HasOnlyName(object) && helmRelease(object).name == ""
 }

@@ -59,10 +59,10 @@ func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 				return stored
 			}
 		}
-		return objectWithOnlyName(ref)
+		return ObjectWithOnlyName(ref)
 	}
 	if instance := trackingApplication(o); instance != "" {
-		return cmp.Or(findApplication(cluster, instance), objectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance}))
+		return cmp.Or(findApplication(cluster, instance), ObjectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance}))
 	}
 	for _, key := range trackingLabels {
 		instance, labeled := o.Label(key)
@@ -70,7 +70,7 @@ func definitionOf(o *model.Object, cluster *model.Snapshot) *model.Object {
 		case !labeled:
 			continue
 		case cluster == nil: // until the cluster is read, assume that the label is Argo CD's
-			return objectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
+			return ObjectWithOnlyName(model.Reference{GroupKind: manifest.Application, Name: instance})
 		case findApplication(cluster, instance) != nil: // otherwise a chart has set the same label
 			return findApplication(cluster, instance)
 		}

@@ -89,18 +89,21 @@ func generatingSet(o *model.Object) (model.Reference, bool) {
 	return model.Reference{}, false
 }
 
-// Controllers put these on the objects that they create.
-var (
-	generatedLabels = []string{wellknown.TopologyOwnedLabel}
-	// ofPoolLabels show that a Machine or MachineSet belongs to a pool or a control plane.
-	ofPoolLabels = []string{wellknown.ClusterAPIGroup + "/deployment-name", wellknown.ClusterAPIGroup + "/control-plane-name", wellknown.ClusterAPIGroup + "/pool-name"}
-)
+// ofPoolLabels show that a Machine or MachineSet belongs to a pool or a control plane.
+var ofPoolLabels = []string{wellknown.ClusterAPIGroup + "/deployment-name", wellknown.ClusterAPIGroup + "/control-plane-name", wellknown.ClusterAPIGroup + "/pool-name"}
+
+// IsOfTopology reports whether Cluster API's topology controller created an object. That controller puts
+// its label on the Cluster too, which does come from a manifest.
+func IsOfTopology(o *model.Object) bool {
+	_, labeled := o.Label(wellknown.TopologyOwnedLabel)
+	return labeled && o.GroupKind() != manifest.Cluster
+}
 
 // Generated reports whether a controller created an object. It may have copied the labels and
 // annotations of a delivered one.
 func Generated(o *model.Object) bool {
 	_, cloned := o.Annotation(wellknown.ClusterAPIGroup + "/cloned-from-name")
-	if cloned || HasHyperShiftOwner(o) || hasLabel(o, generatedLabels) {
+	if cloned || HasHyperShiftOwner(o) || IsOfTopology(o) {
 		return true
 	}
 	for _, owner := range o.Find("metadata", "ownerReferences").Items() {

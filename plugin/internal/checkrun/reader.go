@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
@@ -107,13 +108,18 @@ func (r reader) sourceOptions() source.Options {
 }
 
 func (r reader) compareOptions() pipeline.Mode {
-	return pipeline.Mode{
+	mode := pipeline.Mode{
 		Prune:              r.Input.Prune,
 		ChangedOnly:        r.changedOnly(),
 		OnlySelected:       !r.Affected,
 		KustomizeFlagGiven: r.Input.Files.Kustomize != "",
 		IsNamedFile:        r.isNamedFile,
 	}
+	return pipeline.WithPruning(mode, r.pruningSettings())
+}
+
+func (r reader) pruningSettings() inventory.Settings {
+	return inventory.Settings{MachineKinds: r.Policy.machineKinds, Unrelated: r.Policy.options.Unrelated}
 }
 
 // changedOnly reports whether unchanged units are skipped. The read for --checks ignores

@@ -2,12 +2,16 @@ package checkrun
 
 import (
 	"fmt"
+	"path"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -23,7 +27,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.Summary.Read = &c.change.Stats
 	doc.FailOn = options.FailOn
 	doc.RequireComplete = options.RequireComplete
-	doc.Merge(model.Result{NotEvaluated: c.absentAPIs})
+	doc.Merge(model.Result{NotEvaluated: slices.Concat(c.notEvaluated, prunedObjectNotes(c))})
 
 	// The log has this warning too, but a pull request shows only the report.
 	if problem := req.Policy.baseProblem; problem != "" {
@@ -34,6 +38,21 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
 	noteDownloads(doc, c.downloads)
 	return doc
+}
+
+// prunedObjectNotes names each object that may be pruned from a cluster or dump, and whose content is unknown.
+func prunedObjectNotes(c *comparison) []model.NotEvaluated {
+	return lists.Map(pipeline.PrunedUnexamined(c.change, c.unexamined), func(ref model.Reference) model.NotEvaluated {
+		alternative := "if the dump lacks the object, add it"
+		if c.change.Live {
+			alternative = "if the role cannot read the object, grant the verb get on " + strings.TrimSuffix(ref.Kind+"."+ref.Group, ".")
+		}
+		return model.NotEvaluated{
+			ID:      evidence.PrunedObject,
+			Because: ref.Kind + " " + path.Join(ref.Namespace, ref.Name) + " may be pruned, and its content, which may affect machines, is unknown",
+			How:     "check the change with --base-ref; " + alternative,
+		}
+	})
 }
 
 // UnreadFileNotes returns a "not evaluated" note for each file that could not be read.

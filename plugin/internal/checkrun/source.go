@@ -31,8 +31,11 @@ type comparison struct {
 	missingInput []model.Problem
 	// emptyInputNotes are about named inputs that had no object. They do not fail the check.
 	emptyInputNotes []model.NotEvaluated
-	// absentAPIs say that the live cluster has no Cluster API or no HyperShift. They do not fail the check.
-	absentAPIs []model.NotEvaluated
+	// notEvaluated says what a comparison with a cluster could not see, such as the value of a Secret, or
+	// that the cluster has no Cluster API. These notes do not fail the check.
+	notEvaluated []model.NotEvaluated
+	// unexamined are the removed objects of a live cluster whose content is needed and unknown.
+	unexamined []model.Reference
 	// baseUnknown is true if no base was given. That differs from an empty base.
 	baseUnknown bool
 	// poolsElsewhere is true if the input affects pools that the comparison leaves out as unchanged.

@@ -38,7 +38,7 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 
 // compareHead reads the live counterparts of a rendered head, and compares the two.
 func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *pipeline.Side) (*comparison, error) {
-	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.machineKinds())
+	state, err := r.Cluster.State(ctx, head.Snapshot(), head.UnitsForCluster, r.pruningSettings())
 	if err != nil {
 		return nil, s.Hint(err)
 	}
@@ -53,7 +53,7 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	c := r.newComparison(w, change)
 	// A chart that is downloaded later may render further objects, whose live state is needed too.
 	c.compareWithCluster = func(other *pipeline.Side) (*comparison, error) { return s.compareHead(ctx, r, w, other) }
-	c.absentAPIs = state.AbsentAPIs
+	c.notEvaluated, c.unexamined = state.AbsentAPIs, state.Unexamined
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }

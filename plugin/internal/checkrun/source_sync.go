@@ -27,6 +27,8 @@ type NextSync struct {
 	Approvals Approvals
 	// Files are the repository's files, or nil if the controller does not provide them.
 	Files *revision.Tree
+	// NotEvaluated names the limits in the revision's settings that the Job lacks.
+	NotEvaluated []model.NotEvaluated
 }
 
 // Sync is the Source for a preflight hook, a Job that runs before Flux or Argo CD syncs. It compares what is
@@ -64,11 +66,11 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.recordSecret = rendering.options.Conceal
 
 	var absentAPIs []model.NotEvaluated
-	change, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
+	change, unexamined, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
 		state, err := r.Cluster.Base(ctx, desired, r.machineKinds())
 		absentAPIs = state.AbsentAPIs
 		return state.Snapshot, err
-	})
+	}, r.pruningSettings())
 	if err != nil {
 		return nil, err
 	}
@@ -77,11 +79,12 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	approvals.enforceWindows = true
 	skipsUnchangedReleases := plan.IdleReleases > 0
 	c := &comparison{
-		change:     change,
-		approvals:  approvals,
-		downloads:  rendering.downloads,
-		absentAPIs: absentAPIs,
-		rereading:  readOnce, // the hook's RBAC role permits no second read with more kinds
+		change:       change,
+		approvals:    approvals,
+		downloads:    rendering.downloads,
+		notEvaluated: slices.Concat(absentAPIs, plan.NotEvaluated, s.next.NotEvaluated),
+		unexamined:   unexamined,
+		rereading:    readOnce, // the hook's RBAC role permits no second read with more kinds
 		// In these cases, a sync without pools is no sign that the hook is in the wrong place.
 		poolsElsewhere: skipsUnchangedReleases || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies),
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -36,6 +37,7 @@ func (s *Sync) Plan(ctx context.Context, read Reader, parse manifest.Parser) (*P
 	// Pruning a child Application may delete everything in its inventory, and runs none of its hooks. So
 	// those inventories are read too. A child that stays is checked by its own PreSync hook.
 	desired := plan.Desired()
+	plan.NotEvaluated = slices.Concat(maskedSSHKeyNotes(slices.Concat(objects, unusedSecrets)), nestedReleaseNotes(desired, appliesOtherObjects))
 	isPrunedChild := func(ref model.Reference) bool { return isApplicationOrSet(ref) && !contains(desired, ref) }
 	plan.owners, err = readInventoryOwners(ctx, read, app, isPrunedChild)
 	return plan, err
@@ -63,7 +65,7 @@ func (s *Sync) parseManifests(app *model.Object, parse manifest.Parser) (objects
 	})
 
 	isUnusedSecret := func(o *model.Object) bool {
-		return o.GroupKind() == manifest.Secret && !machinesMayRead(objects, o.Name)
+		return o.GroupKind() == manifest.Secret && !inventory.ClusterAPIMentions(objects, o.Name)
 	}
 	return slices.DeleteFunc(slices.Clone(objects), isUnusedSecret), lists.Filter(objects, isUnusedSecret), nil
 }

@@ -17,13 +17,13 @@ type Reconciliation struct {
 	Revision string
 	// Files are the files of the verified artifact.
 	Files *revision.Tree
-	// Warning is set if the Kustomization does not wait for the preflight.
-	Warning string
 
 	read             Reader
 	kustomization    *model.Object   // clusters
 	jobKustomization model.Reference // clusters-preflight
 	sourceRef        model.Reference
+	// ignoresJob is true if the Kustomization does not wait for the preflight.
+	ignoresJob bool
 }
 
 // NextReconciliation downloads the revision that the target Kustomization is about to apply.
@@ -65,7 +65,7 @@ func NextReconciliation(ctx context.Context, read Reader, target model.Reference
 	case appliesToOtherCluster(r.kustomization):
 		return nil, fmt.Errorf("%s applies to another cluster (spec.kubeConfig), which the preflight cannot read; run check in CI instead", describeRef(target))
 	case jobKustomization != nil && !waitsForAny(r.kustomization, read.ignoringErrors(ctx), jobKustomization.Reference()):
-		r.Warning = fmt.Sprintf("%s does not wait for this result. Add %s to its dependsOn, without a readyExpr.", describeRef(target), jobKustomization.Name)
+		r.ignoresJob = true
 	}
 	return r, nil
 }

@@ -38,7 +38,7 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		secret, _ := sources.get(ref) // If the render needs the Secret, it reports the error.
 		return secret, secret != nil
 	})
-	plan.Warnings = r.warnings(units, desired, r.read.ignoringErrors(ctx))
+	plan.NotEvaluated = r.notEvaluated(units, desired, r.read.ignoringErrors(ctx))
 	plan.dropIdleReleases()
 	return plan, nil
 }

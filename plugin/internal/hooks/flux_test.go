@@ -133,8 +133,9 @@ func TestNextReconciliation(t *testing.T) {
 			}
 			require.NoError(t, err)
 			require.Equal(t, []string{"a.yaml"}, r.Files.Files("."))
-			require.Equal(t, c.warning == "", r.Warning == "")
-			require.Contains(t, r.Warning, c.warning)
+			notes := r.notEvaluated(nil, model.NewBuilder().Snapshot(), nil)
+			require.Equal(t, c.warning == "", len(notes) == 0)
+			require.Contains(t, fmt.Sprint(notes), c.warning)
 		})
 	}
 }

@@ -66,8 +66,7 @@ func (o *inventoryOwner) hasInstalled(object *model.Object) bool {
 }
 
 func isCreatedByClusterAPI(object *model.Object) bool {
-	_, isOfTopology := object.Label(wellknown.TopologyOwnedLabel)
-	return isOfTopology || object.Kind == "MachineSet"
+	return inventory.IsOfTopology(object) || object.Kind == "MachineSet"
 }
 
 // noLongerOwns reports whether an object of the inventory is already being deleted, or was adopted by

@@ -2,14 +2,15 @@ package hooks
 
 import (
 	"context"
-	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/argocd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -17,8 +18,8 @@ import (
 // Kustomization, HelmRelease or Application twice: as the new revision renders it, and as the cluster
 // has it. An object that is in a live inventory but is no longer rendered may be pruned.
 type Plan struct {
-	// Warnings describe how a change can reach machines without being checked.
-	Warnings []string
+	// NotEvaluated says how a change can reach machines without being checked.
+	NotEvaluated []model.NotEvaluated
 	// IdleReleases counts the HelmReleases that are left out because they will not be upgraded.
 	IdleReleases int
 
@@ -60,41 +61,37 @@ func (p *Plan) Objects() []*render.Object {
 // LiveBase reads the live versions of the given objects, and the live objects that they depend on.
 type LiveBase func(context.Context, *model.Snapshot) (*model.Snapshot, error)
 
-// Compare compares the plan with the cluster, including the objects that the sync may prune.
-func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase LiveBase) (*pipeline.Change, error) {
+// Compare compares the plan with the cluster, including the objects that the sync may prune. unexamined
+// has the removed objects whose content is needed and unknown.
+func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase LiveBase, settings inventory.Settings) (change *pipeline.Change, unexamined []model.Reference, err error) {
 	desired := p.Desired()
-	prunable, err := p.prunableObjects(ctx, cluster, desired)
+	prunable, err := p.prunableObjects(ctx, cluster, desired, settings)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	live, err := liveBase(ctx, desired.With(prunable...))
+	stored, err := liveBase(ctx, live.WithAbsent(desired, prunable.Objects))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-
-	// A sync also harms machines if it prunes a Secret that their bootstrap configuration still names.
-	secrets, err := p.prunedSecrets(ctx, NewReader(cluster), desired)
-	if err != nil {
-		return nil, err
-	}
-	live = live.With(lists.Filter(secrets, func(o *model.Object) bool { return !contains(live, o.Reference()) })...)
+	stored = live.WithAbsent(stored, prunable.Objects, prunable.OnlyNamed)
 
 	// Whether an object is pruned depends on what applied it, so group the live objects by inventory.
 	liveByRef := map[model.Reference]*model.Object{}
-	for _, o := range slices.Concat(prunable, live.All()) {
+	for _, o := range stored.All() {
 		liveByRef[o.Reference()] = o
 	}
 	applied := p.appliedUnits(liveByRef, desired)
-	if unmanaged := unmanagedPools(prunable, liveByRef, objectsOf(applied)); len(unmanaged) > 0 {
+	if unmanaged := unmanagedPools(prunable.Objects, liveByRef, objectsOf(applied)); len(unmanaged) > 0 {
 		unitWithoutController := render.Plain(unmanaged)
 		applied = append(applied, unitWithoutController)
 	}
 
 	// Plain takes loose objects, and Extra takes units that are already rendered.
-	before := &pipeline.Side{Plain: live, Extra: applied}
+	before := &pipeline.Side{Plain: stored, Extra: applied}
 	after := &pipeline.Side{Extra: p.units}
 	isUnchanged := func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }
-	return pipeline.Compare(after, before, pipeline.Mode{Live: true, IsAlreadyApplied: isUnchanged})
+	change, err = pipeline.Compare(after, before, pipeline.Mode{Live: true, IsAlreadyApplied: isUnchanged})
+	return change, prunable.Unexamined, err
 }
 
 // appliedUnits describes the cluster in the same form as the new revision, so that the two can be
@@ -117,7 +114,7 @@ func (p *Plan) appliedUnits(liveByRef map[model.Reference]*model.Object, desired
 
 		for _, ref := range owner.inventory {
 			object := liveByRef[ref]
-			if object == nil || owner.noLongerOwns(object) {
+			if object == nil || owner.noLongerOwns(object) || inventory.IsFromCRDFolder(owner.GroupKind(), object) {
 				continue
 			}
 			unit.Objects = append(unit.Objects, &render.Object{Object: object})
@@ -145,11 +142,11 @@ func (p *Plan) appliedDigest(applied *render.Unit) string {
 }
 
 // unmanagedPools returns the prunable pools that no inventory lists, such as one that was created by
-// hand. They are deleted with their Namespace.
+// hand. They are deleted with their Namespace or CRD.
 func unmanagedPools(prunable []*model.Object, liveByRef map[model.Reference]*model.Object, inInventories *model.Snapshot) []*model.Object {
 	var pools []*model.Object
 	for _, o := range prunable {
-		if !isCreatedByClusterAPI(o) && !contains(inInventories, o.Reference()) {
+		if kinds.IsMachineAPIGroup(o.Group()) && !isCreatedByClusterAPI(o) && !contains(inInventories, o.Reference()) {
 			pools = append(pools, liveByRef[o.Reference()])
 		}
 	}

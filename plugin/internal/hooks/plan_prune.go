@@ -2,10 +2,13 @@ package hooks
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -17,23 +20,57 @@ import (
 // but is not among the desired objects of the new revision.
 //
 // It corrects the plan's inventories first, which the rest of the comparison relies on too.
-func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot) ([]*model.Object, error) {
+func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, desired *model.Snapshot, settings inventory.Settings) (live.Pruned, error) {
 	livePools, err := live.Prunable(ctx, cluster) // These include Clusters and ClusterClasses.
 	if err != nil {
-		return nil, err
+		return live.Pruned{}, err
 	}
 
+	rendered := inventory.IndexRendered(append([]*render.Unit{render.Plain(p.unusedSecrets)}, p.units...))
 	var removed []model.Reference
 	for _, owner := range p.owners {
 		owner.inventory = owner.effectiveInventory(livePools)
-		removed = append(removed, lists.Filter(owner.inventory, func(ref model.Reference) bool { return !contains(desired, ref) })...)
+		removed = append(removed, p.removedFrom(owner, rendered)...)
+	}
+	for _, pool := range inventory.CascadeDeleted(removed, livePools) {
+		if !contains(desired, pool.Reference()) && !isCreatedByClusterAPI(pool) {
+			removed = append(removed, pool.Reference())
+		}
 	}
 
-	dependencies, err := readMachineDependencies(ctx, NewReader(cluster), removed, desired)
-	if err != nil {
-		return nil, err
+	pruned, err := live.ReadPruned(ctx, cluster, removed, desired, settings)
+	if len(pruned.Refused) > 0 {
+		return live.Pruned{}, fmt.Errorf("%s; run preflight init again and apply the RBAC that it generates", pruned.Refused[0].Message)
 	}
-	return append(dependencies, prunedPools(livePools, removed, desired)...), nil
+	return pruned, err
+}
+
+// removedFrom returns the entries of an inventory that the new revision lacks. It includes a Namespace or CRD
+// that moves to another unit, because the old one may prune it first.
+func (p *Plan) removedFrom(owner *inventoryOwner, rendered inventory.Rendered) []model.Reference {
+	isOwner := func(u *render.Unit) bool { return u.ID == unitID(owner.Object) }
+	outputIsUnknown := p.hasUnknownOutput(owner)
+	return lists.Filter(owner.inventory, func(ref model.Reference) bool {
+		switch {
+		case len(rendered[ref]) > 0:
+			return inventory.IsContainer(ref.GroupKind) && !outputIsUnknown && !slices.ContainsFunc(rendered[ref], isOwner)
+		case outputIsUnknown:
+			// The failure to render is reported, and a chart's CRDs or ConfigMaps only look removed. But
+			// machines in the inventory count, even if --unrelated excuses that failure.
+			return kinds.RoleOf(ref.GroupKind) != kinds.Unrelated || kinds.IsHost(ref.GroupKind) || manifest.IsNamespace(ref.GroupKind)
+		}
+		return true
+	})
+}
+
+// hasUnknownOutput reports whether an owner, or the parent that may still define it, was not fully rendered.
+func (p *Plan) hasUnknownOutput(owner *inventoryOwner) bool {
+	for _, u := range p.units {
+		if u.ID == unitID(owner.Object) {
+			return inventory.MayHideObjects(u)
+		}
+	}
+	return owner.parent != nil && p.hasUnknownOutput(owner.parent)
 }
 
 // effectiveInventory returns the objects that the owner is able to prune in this sync.
@@ -45,48 +82,4 @@ func (o *inventoryOwner) effectiveInventory(livePools []*model.Object) []model.R
 		return lists.Map(lists.Filter(livePools, o.hasInstalled), (*model.Object).Reference)
 	}
 	return o.inventory
-}
-
-// readMachineDependencies reads those of the removed objects that machines depend on, such as a
-// Namespace, or a machine template that a desired pool still refers to.
-func readMachineDependencies(ctx context.Context, read Reader, removed []model.Reference, desired *model.Snapshot) ([]*model.Object, error) {
-	stillReferenced := kinds.NewRequired(kinds.ObjectsWithParts(desired))
-
-	var found []*model.Object
-	for _, ref := range removed {
-		// Outside the Cluster API and HyperShift groups, the Job may not read referenced objects.
-		isUsedTemplate := stillReferenced.Has(ref) && kinds.IsMachineAPIGroup(ref.Group)
-		if !isUsedTemplate && !mayDeleteMachines(ref.GroupKind) {
-			continue
-		}
-		object, err := read(ctx, ref)
-		if err != nil {
-			return nil, err
-		}
-		if object != nil {
-			found = append(found, object)
-		}
-	}
-	return found, nil
-}
-
-// prunedPools returns the pools that are removed, directly or with their Namespace.
-func prunedPools(livePools []*model.Object, removed []model.Reference, desired *model.Snapshot) []*model.Object {
-	isRemoved := map[model.Reference]bool{}
-	removedNamespaces := map[string]bool{}
-	for _, ref := range removed {
-		isRemoved[ref] = true
-		if manifest.IsNamespace(ref.GroupKind) {
-			removedNamespaces[ref.Name] = true
-		}
-	}
-	return lists.Filter(livePools, func(pool *model.Object) bool {
-		return !contains(desired, pool.Reference()) && (isRemoved[pool.Reference()] || removedNamespaces[pool.Namespace])
-	})
-}
-
-// mayDeleteMachines reports whether deleting an object of a kind other than a pool may delete machines.
-func mayDeleteMachines(gk model.GroupKind) bool {
-	roles := []kinds.Role{kinds.InfrastructureCluster, kinds.InfrastructurePool, kinds.Product}
-	return manifest.IsNamespace(gk) || kinds.IsHost(gk) || slices.Contains(roles, kinds.RoleOf(gk))
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -22,8 +23,8 @@ func TestPrunedInfrastructureIsRead(t *testing.T) {
 	require.NoError(t, err)
 
 	plan := &Plan{owners: []*inventoryOwner{{inventory: []model.Reference{group}}}}
-	found, err := plan.prunableObjects(t.Context(), cluster, model.NewBuilder().Snapshot())
+	found, err := plan.prunableObjects(t.Context(), cluster, model.NewBuilder().Snapshot(), inventory.Settings{})
 	require.NoError(t, err)
-	require.Len(t, found, 1)
-	require.Equal(t, group, found[0].Reference())
+	require.Len(t, found.Objects, 1)
+	require.Equal(t, group, found.Objects[0].Reference())
 }

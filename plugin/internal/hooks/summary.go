@@ -49,6 +49,9 @@ func (s Summary) String() string {
 	for _, warning := range s.Warnings[:min(len(s.Warnings), maxListedItems)] {
 		fmt.Fprintf(&out, "Warning: %s\n", warning)
 	}
+	if more := len(s.Warnings) - maxListedItems; more > 0 {
+		fmt.Fprintf(&out, "  and %d more, which the report in the log lists\n", more)
+	}
 	return out.String()
 }
 

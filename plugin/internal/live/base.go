@@ -69,6 +69,12 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	if needs.hasClusterAPI {
 		named = append(named, rollout.References(referring, reading.Snapshot())...)
 	}
+	isConfigMap := func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap }
+	configMaps, forbidden, err := getOrListAll(ctx, c, lists.Filter(named, isConfigMap))
+	if err != nil {
+		return State{}, err
+	}
+	named = append(slices.DeleteFunc(named, isConfigMap), forbidden...) // readByName records the refusal.
 	if err := readByName(ctx, c, desired, named, reading); err != nil {
 		return State{}, err
 	}
@@ -81,7 +87,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	}
 	reading.Add(controllers) // This adds the forbidden reads, which the report mentions.
 	return State{
-		Snapshot:   reading.Snapshot().With(slices.Concat(running, deployed)...),
+		Snapshot:   reading.Snapshot().With(slices.Concat(running, deployed, configMaps.All())...),
 		AbsentAPIs: lists.Map(reading.Absent(), absentAPINote),
 	}, nil
 }

@@ -19,6 +19,8 @@ type State struct {
 	*model.Snapshot
 	// Missing are the refused reads that may hide a deletion.
 	Missing []model.Problem
+	// Unexamined are the removed objects whose content is needed and unknown.
+	Unexamined []model.Reference
 	// AbsentAPIs has a note for Cluster API and for HyperShift, if the manifests use it and the cluster lacks it.
 	AbsentAPIs []model.NotEvaluated
 }
@@ -30,24 +32,22 @@ type Units func(cluster *model.Snapshot) []*render.Unit
 // State reads the live counterparts of the desired objects, as Base does, and also what Flux or Argo CD
 // would prune. Suppose that a commit deletes a MachineDeployment from the folder of a Kustomization. No
 // manifest names it any more, so only the Kustomization's inventory and the pool's labels show the deletion.
-func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, machineKinds []kinds.Link) (State, error) {
+func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, settings inventory.Settings) (State, error) {
 	var pruning pruneInventory
 	var err error
 	if listings := inventoryListings(desired, units(nil)); len(listings) > 0 {
-		if pruning, err = conn.readPruneInventory(ctx, listings, desired, units); err != nil {
+		if pruning, err = conn.readPruneInventory(ctx, listings, desired, units, settings); err != nil {
 			return State{}, err
 		}
 	}
-	live, err := conn.Base(ctx, desired.With(pruning.pruned...), machineKinds)
+	live, err := conn.Base(ctx, WithAbsent(desired, pruning.pruned.Objects), settings.MachineKinds)
 	if err != nil {
 		return State{}, err
 	}
 	// Prefer the objects from Base, which has read them in the manifests' API version.
-	unread := lists.Filter(slices.Concat(pruning.gitOpsObjects, pruning.pruned), func(object *model.Object) bool {
-		_, found := live.Get(object.GroupKind(), object.Namespace, object.Name)
-		return !found
-	})
-	return State{Snapshot: live.With(unread...), Missing: pruning.forbiddenReads, AbsentAPIs: live.AbsentAPIs}, nil
+	live.Snapshot = WithAbsent(live.Snapshot, pruning.gitOpsObjects, pruning.pruned.Objects, pruning.pruned.OnlyNamed)
+	live.Missing, live.Unexamined = pruning.forbiddenReads, pruning.pruned.Unexamined
+	return live, nil
 }
 
 // pruneInventory is what the cluster shows about pruning.
@@ -55,12 +55,12 @@ type pruneInventory struct {
 	// gitOpsObjects are the live Kustomizations, HelmReleases and Applications.
 	gitOpsObjects []*model.Object
 	// pruned are the objects that are no longer desired, and the pools that would be deleted with those.
-	pruned         []*model.Object
+	pruned         Pruned
 	forbiddenReads []model.Problem
 }
 
 // readPruneInventory finds the objects that Flux or Argo CD once applied, and that are no longer desired.
-func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, unitsOf Units) (pruneInventory, error) {
+func (conn *Connection) readPruneInventory(ctx context.Context, listings []source.Listing, desired *model.Snapshot, unitsOf Units, settings inventory.Settings) (pruneInventory, error) {
 	c, err := conn.Open()
 	if err != nil {
 		return pruneInventory{}, err
@@ -71,21 +71,19 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 	}
 	listed := reading.Snapshot()
 	const hasWholeCluster = false // An object that was not listed may still exist.
-	found, err := inventory.Find(unitsOf(listed), listed, hasWholeCluster)
+	found, err := inventory.Find(unitsOf(listed), listed, hasWholeCluster, settings)
 	if err != nil {
 		return pruneInventory{}, err
 	}
 	// The listing has only metadata or names, so read the pruned objects in full.
-	noLongerDesired := found.Undelivered(desired)
-	pruned := lists.Filter(noLongerDesired, func(o *model.Object) bool { return !isGitOpsKind(o.GroupKind()) })
-	pruned = append(pruned, cascadeDeleted(pruned, found.PoolsOfOtherUnits)...)
-	reading, err = c.FollowAll(ctx, lists.Map(pruned, (*model.Object).Reference), "")
+	removed := found.PruneCandidates(desired)
+	removed = append(removed, lists.Map(inventory.CascadeDeleted(removed, found.PoolsOfOtherUnits), (*model.Object).Reference)...)
+	pruned, err := ReadPruned(ctx, c, removed, desired, settings)
 	if err != nil {
 		return pruneInventory{}, err
 	}
 
-	full := reading.Snapshot()
-	forbidden := slices.Clone(full.Problems())
+	forbidden := slices.Clone(pruned.Refused)
 	for _, p := range listed.Problems() {
 		if mayHideDeletion(p.Kind, found.PoolsOfOtherUnits) {
 			forbidden = append(forbidden, p)
@@ -97,7 +95,7 @@ func (conn *Connection) readPruneInventory(ctx context.Context, listings []sourc
 		forbidden[i].Evidence = "live-read" // This is the id of the report's note.
 		forbidden[i].Message += ", so a deletion may go unnoticed"
 	}
-	return pruneInventory{gitOpsObjects: listed.Every(inventory.Kinds...), pruned: full.All(), forbiddenReads: forbidden}, nil
+	return pruneInventory{gitOpsObjects: listed.Every(inventory.Kinds...), pruned: pruned, forbiddenReads: forbidden}, nil
 }
 
 func isGitOpsKind(kind model.GroupKind) bool { return slices.Contains(inventory.Kinds, kind) }
@@ -137,22 +135,6 @@ func inventoryListings(desired *model.Snapshot, units []*render.Unit) []source.L
 		r.Optional = true   // and neither is a missing CRD.
 		// If the list across all namespaces is forbidden, those of the manifests are listed.
 		out = append(out, source.Listing{Resource: r, Otherwise: namespaces})
-	}
-	return out
-}
-
-// cascadeDeleted lists the pools that are deleted with a pruned Namespace or CRD. otherPools are the live
-// pools that the Kustomizations, HelmReleases and Applications under check are not known to have applied.
-func cascadeDeleted(pruned, otherPools []*model.Object) []*model.Object {
-	var out []*model.Object
-	for _, o := range pruned {
-		for _, pool := range otherPools {
-			inNamespace := manifest.IsNamespace(o.GroupKind()) && o.Name == pool.Namespace
-			ofGroup := o.GroupKind() == manifest.CRD && kinds.ParseKind(o.Name).Group == pool.Group()
-			if inNamespace || ofGroup {
-				out = append(out, pool)
-			}
-		}
 	}
 	return out
 }

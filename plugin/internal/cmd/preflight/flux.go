@@ -79,29 +79,35 @@ func (o *preflightFluxOptions) Next(ctx context.Context, read hooks.Reader, pars
 		return nil, err
 	}
 	o.revision = next.Revision
-	approvals, err := o.readApprovals(next, parse)
+	revisionSettings, err := o.settingsOf(next)
+	if err != nil {
+		return nil, err
+	}
+	approvals, err := readApprovals(next, cmp.Or(o.Loaded.ApprovalsDir, revisionSettings.ApprovalsDir), parse)
 	if err != nil {
 		return nil, err
 	}
 	plan := func(options pipeline.Options, trust func(string)) (*hooks.Plan, error) {
 		return next.Plan(ctx, options.Renderer(), trust)
 	}
-	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files}, nil
+	missing := missingLimitNotes(revisionSettings, o.flags.Options(), o.Loaded.MachineKinds)
+	return &checkrun.NextSync{Plan: plan, Approvals: approvals, Files: next.Files, NotEvaluated: missing}, nil
+}
+
+// settingsOf parses the artifact's settings. Only approvalsDir takes effect, or a commit could switch off its
+// own check. So invalid settings are no error if the Job has its own approvalsDir.
+func (o *preflightFluxOptions) settingsOf(next *hooks.Reconciliation) (*config.Loaded, error) {
+	if text, err := next.Files.ReadFile(config.FileName); err == nil {
+		if parsed, err := config.Parse(text, config.FileName); err == nil || o.Loaded.ApprovalsDir == "" {
+			return parsed, err
+		}
+	}
+	return new(config.Loaded), nil
 }
 
 // readApprovals reads the artifact's approvals, which are manifests that permit a rollout, whether or not
-// Flux applies them. If the setting approvalsDir names a folder, only those in it count.
-//
-// No other setting is taken from the artifact, or a commit could switch off its own check.
-func (o *preflightFluxOptions) readApprovals(next *hooks.Reconciliation, parse manifest.Parser) (checkrun.Approvals, error) {
-	dir := o.Loaded.ApprovalsDir
-	if text, err := next.Files.ReadFile(config.FileName); err == nil && dir == "" {
-		settings, err := config.Parse(text, config.FileName)
-		if err != nil {
-			return checkrun.Approvals{}, err
-		}
-		dir = settings.ApprovalsDir
-	}
+// Flux applies them. If dir names a folder, only those in it count.
+func readApprovals(next *hooks.Reconciliation, dir string, parse manifest.Parser) (checkrun.Approvals, error) {
 	manifests, err := next.Approvals(path.Clean(dir), parse)
 	if err != nil {
 		return checkrun.Approvals{}, err

@@ -21,7 +21,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -54,7 +53,8 @@ repository. It changes nothing in the cluster.
 
 The Job runs in the namespace of the Kustomization or Application that it checks, unless you pass
 --namespace. Any flags after -- are added to the Job's command line, for example "-- --max-machines
-10". If your settings have gateScaleDown: true, the Job also gets --gate-scale-down.`,
+10". The Job also gets your settings maxMachines, maxMinorSkew, gateScaleDown, profile and
+featureGates as flags. The command warns of other settings that the Job will lack.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
@@ -93,6 +93,7 @@ The Job runs in the namespace of the Kustomization or Application that it checks
 
 // completeJob validates the Job's flags and image now, because a mistake would block every sync.
 func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) error {
+	job.Flags().String("config", "", "") // This global flag names a file in the pod, which must not be read here.
 	if err := job.Flags().Parse(args); err != nil {
 		return fmt.Errorf("flags after --: %w", err)
 	}
@@ -104,14 +105,12 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	}
 	o.hook.Args = args
 
-	// The Job ignores the repository's settings, so it gets this one as a flag.
 	loaded, err := o.Settings()
 	if err != nil {
 		return err
 	}
-	if settings.Enabled(loaded.GateScaleDown) && !job.Flags().Changed("gate-scale-down") {
-		o.hook.Args = append(o.hook.Args, "--gate-scale-down")
-	}
+	limits, warnings := settingsForJob(loaded, job.Flags())
+	o.hook.Args = append(o.hook.Args, limits...)
 	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")
 	}
@@ -120,6 +119,9 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	}
 	if _, err := reference.Parse(o.hook.Image); err != nil {
 		return fmt.Errorf("--image %q: name the container image of rollout-pin, as REPOSITORY:TAG", o.hook.Image)
+	}
+	for _, warning := range warnings {
+		fmt.Fprintln(o.ErrOut, warning)
 	}
 	return nil
 }

@@ -54,8 +54,7 @@ func isTextOutput(t cli.Destination) bool {
 // syncResult is the outcome of checking a sync.
 type syncResult struct {
 	report *report.Check
-	// warnings and idleReleases come from rendering, so they may be set although the check then failed.
-	warnings     []string
+	// idleReleases comes from rendering, so it may be set although the check then failed.
 	idleReleases int // HelmReleases that the sync does not upgrade
 }
 
@@ -82,7 +81,6 @@ func (o *preflightOptions) evaluate(ctx context.Context, planner syncPlanner) (s
 	result, err := checkrun.Run(ctx, req)
 	var checked syncResult
 	if plan := next.Plan(); plan != nil {
-		checked.warnings = plan.Warnings
 		checked.idleReleases = plan.IdleReleases
 	}
 

@@ -9,15 +9,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
+
+// summarizedNotes are the "not evaluated" notes that say how a rollout can get past the Job, most urgent first.
+var summarizedNotes = []string{evidence.PreflightBypass, evidence.PreflightSettings, evidence.SecretValue, evidence.NestedRelease, evidence.PrunedObject}
 
 // summary builds the lines that open the Job's log: whether the sync passed, and why. If err is set,
 // the check could not run, which blocks the sync.
 func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
-	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), Warnings: lists.Map(checked.warnings, clean), IdleReleases: checked.idleReleases}
+	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), IdleReleases: checked.idleReleases}
 	if o.reportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}
@@ -31,6 +35,13 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 	s.Verdict = clean(cmp.Or(doc.Effect(), "the revision changes no pool"))
 	if assumption := doc.Assumption(); assumption != "" {
 		s.Warnings = append(s.Warnings, clean("the verdict assumes that "+assumption))
+	}
+	for _, id := range summarizedNotes {
+		for _, n := range doc.NotEvaluated() {
+			if n.ID == id {
+				s.Warnings = append(s.Warnings, clean(n.Because+". Fix: "+n.How+"."))
+			}
+		}
 	}
 	outcome := o.flags.Output.Outcome(doc)
 	if outcome.Status == coverage.Passed {

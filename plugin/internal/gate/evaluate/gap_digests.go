@@ -32,7 +32,7 @@ func gapApprovalDigest(u *target.Unit, gap render.Gap) string {
 // inputs, which a preflight inside the cluster does not have.
 func baseApprovalDigest(u *target.Unit) string {
 	if !inBothRevisions(u) {
-		return manifest.Hash("removed", u.Key())
+		return removalDigest(u.ID)
 	}
 	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
 }
@@ -40,3 +40,5 @@ func baseApprovalDigest(u *target.Unit) string {
 func classDigests(edits []pipeline.ClassEdit) []string {
 	return lists.SortedUnique(lists.Map(edits, func(edit pipeline.ClassEdit) string { return edit.Digest }))
 }
+
+func removalDigest(unit render.ID) string { return manifest.Hash("removed", unit.Key()) }

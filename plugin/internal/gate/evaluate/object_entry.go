@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -56,6 +57,10 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		},
 	}
 	needed.request.ManagementCluster = entry.managementCluster
+	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
+		needed.formerDigests = []string{needed.request.Digest}
+		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
+	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
 	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {
 		needed.request.Folder = mgmt.SyncPlan.Folder

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
@@ -85,6 +86,9 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	} else if c.isWrapper() {
 		c.relation = embedsManifests
 		c.whyRelated = "this object embeds a pool, a cluster or a template"
+	} else if c.isPrunedInstaller() {
+		c.relation = makesMachines
+		c.whyRelated = "the objects that it installed are unknown"
 	}
 }
 
@@ -123,6 +127,16 @@ func findInput(inputs []releaseInput, objects ...model.Reference) (releaseInput,
 		}
 	}
 	return releaseInput{}, false
+}
+
+// isPrunedInstaller reports whether an object such as a Giant Swarm App is pruned from a cluster or a dump.
+// Between git revisions, the same removal is that of a unit which could not be rendered.
+func (c *objectChange) isPrunedInstaller() bool {
+	if c.action != deleted || c.base != clusterBase || !inventory.IsInstaller(c.old.GroupKind()) {
+		return false
+	}
+	_, isUnderstood := manifest.Unwrap(c.old)
+	return !manifest.IsWrapper(c.old.GroupKind()) || !isUnderstood
 }
 
 func (c *objectChange) isWrapper() bool {

@@ -37,6 +37,17 @@ const (
 // APINotInstalled is the id of the note about a live base without Cluster API or HyperShift.
 const APINotInstalled = "api-not-installed"
 
+// These ids are for what a comparison of git revisions sees, and one with a cluster may not.
+const (
+	PrunedObject      = "pruned-object"
+	SecretValue       = "secret-value"
+	NestedRelease     = "nested-release"
+	PreflightSettings = "preflight-settings"
+)
+
+// PreflightBypass is the id of the note that Flux does not wait for a preflight.
+const PreflightBypass = "preflight-bypass"
+
 // Kinds lists all ids.
 func Kinds() []Kind { return slices.Clone(kinds) }
 
@@ -321,6 +332,36 @@ var kinds = []Kind{
 		ID:       APINotInstalled,
 		Title:    "The cluster has no Cluster API or no HyperShift, so nothing was compared and those objects count as new",
 		Fix:      "Unless this is the first sync of a new management cluster, choose the management cluster with --context.",
+		Optional: true,
+	},
+	{
+		ID:       PrunedObject,
+		Title:    "An object may be pruned, and its content, which may include pools, is unknown",
+		Fix:      "Check the change with --base-ref, grant the verb get on the object's kind, or add the object to the dump.",
+		Optional: true,
+	},
+	{
+		ID:       SecretValue,
+		Title:    "A preflight cannot see the new value of a Secret that machines depend on",
+		Fix:      "Check edits of the Secret with --base-ref in CI.",
+		Optional: true,
+	},
+	{
+		ID:       NestedRelease,
+		Title:    "A preflight did not render a HelmRelease, Application or similar object that the sync applies",
+		Fix:      "Check edits of the object with --base-ref in CI.",
+		Optional: true,
+	},
+	{
+		ID:       PreflightSettings,
+		Title:    "The repository's settings have a limit that the preflight Job lacks",
+		Fix:      "Repeat `preflight init` with --overwrite, and follow its advice.",
+		Optional: true,
+	},
+	{
+		ID:       PreflightBypass,
+		Title:    "Flux applies some changes without waiting for the preflight",
+		Fix:      "Run `preflight doctor`, and follow its advice.",
 		Optional: true,
 	},
 	{

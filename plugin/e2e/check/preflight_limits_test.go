@@ -1,0 +1,61 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestPreflightGatesAScaleToZeroOnRequest(t *testing.T) {
+	emptied := strings.Replace(hookPool, "replicas: 3", "replicas: 0", 1)
+	require.NotEqual(t, hookPool, emptied)
+	scene := newHookScene(t, emptied)
+
+	for _, tool := range []string{"flux", "argocd"} {
+		t.Run(tool, func(t *testing.T) {
+			byDefault := scene.run(t, tool, "pools")
+			assert.Equal(t, 0, byDefault.Code, byDefault.Stdout)
+			assert.Contains(t, byDefault.Stdout, "rollout/scale-down")
+
+			gated := scene.run(t, tool, "pools", "--gate-scale-down")
+			assert.Equal(t, 1, gated.Code, gated.Stdout)
+			assert.Contains(t, gated.Stdout, "rollout/not-allowed")
+			assert.Regexp(t, `approve .*--gate-scale-down`, gated.Stdout)
+			assert.Regexp(t, `approve .*MachineDeployment/prod/web@[0-9a-f]{32}`, gated.Stdout)
+		})
+	}
+}
+
+func TestAFluxJobNamesTheLimitsThatItLacks(t *testing.T) {
+	scene := newHookScene(t, hookPool+"-- .rollout-pin.yaml --\nmaxMachines: 2\n")
+
+	older := scene.run(t, "flux", "pools", "--require-complete")
+	assert.Zero(t, older.Code, older.Stdout)
+	assert.Contains(t, older.Stdout, "Warning: the Job does not enforce the setting maxMachines")
+	assert.NotContains(t, scene.run(t, "flux", "pools", "--max-machines=2").Stdout, "maxMachines")
+}
+
+func TestEncryptedValuesAreInTheJSONReportOfAFluxJob(t *testing.T) {
+	scene := newHookScene(t, `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: nested, namespace: flux-system}
+spec:
+  path: ./nested
+  sourceRef: {kind: GitRepository, name: fleet}
+  postBuild: {substituteFrom: [{kind: Secret, name: variables, optional: true}]}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: variables, namespace: flux-system}
+stringData: {VERSION: "ENC[AES256_GCM,data:AAAA,iv:AAAA,tag:AAAA,type:str]"}
+-- nested/web.yaml --
+`+hookPool)
+
+	got := scene.run(t, "flux", "pools", "-o", "json", "--require-complete")
+	assert.Zero(t, got.Code, got.Stderr)
+	assert.Contains(t, got.Stdout, `"secret-value"`)
+	assert.Contains(t, got.Stdout, `"preflight-bypass"`)
+	assert.Contains(t, got.Stderr, "Warning: Secret flux-system/variables is encrypted")
+}

@@ -1,0 +1,96 @@
+package preflight
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
+)
+
+// The Job ignores the repository's settings, or a commit could switch off its own check. So `preflight init`
+// copies the gate's limits into the Job's flags, and names the settings that it does not copy.
+
+// copiedSettings has the flag for each setting that the Job gets.
+var copiedSettings = map[string]string{
+	"gateScaleDown": "gate-scale-down",
+	"maxMachines":   "max-machines",
+	"maxMinorSkew":  "max-minor-skew",
+	"profile":       "profile",
+	"featureGates":  "feature-gates",
+}
+
+// optInSettings have a flag too, but the user must ask for it. A cluster causes warnings and notes that CI
+// never sees, so failOn and requireComplete could block every sync. The others open the Job's network, exempt
+// changes from it, or need a file.
+var optInSettings = map[string]string{
+	"failOn":          "fail-on",
+	"requireComplete": "require-complete",
+	"fetch":           "fetch",
+	"fetchAllow":      "fetch-allow",
+	"unrelated":       "unrelated",
+	"baseline":        "baseline",
+}
+
+// needlessSettings make no difference to the Job. It always requires approvals, finds them itself, and gets the
+// base, schemas and variables from the cluster. The last line is for other commands.
+var needlessSettings = []string{
+	"noRollout", "requireApproval", "approvalsDir", "base", "crds", "lookup", "set", "setFrom", "releases",
+	"checks", "emit", "stamp", "prune", "renderPin",
+}
+
+const mountAdvice = "mount a settings file into the pod, and pass -- --config PATH to preflight init"
+
+// settingsForJob returns the arguments that give the Job the limits of the settings, and a warning for each
+// other setting that it will lack. job has the flags after --, which take precedence.
+func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet) (args, warnings []string) {
+	for _, row := range loaded.Effective() {
+		flag := cmp.Or(copiedSettings[row.Name], optInSettings[row.Name])
+		switch {
+		case row.Origin == "default", row.Value == false, slices.Contains(needlessSettings, row.Name), job.Changed(flag):
+		case row.Name == "featureGates":
+			args = append(args, "--"+flag+"="+loaded.Gates())
+		case copiedSettings[row.Name] != "":
+			args = append(args, strings.TrimSuffix(fmt.Sprintf("--%s=%v", flag, row.Value), "=true"))
+		case job.Changed("config"): // The Job has a settings file of its own.
+		case job.Lookup(flag) != nil:
+			warnings = append(warnings, fmt.Sprintf("Warning: the Job does not get the setting %s. To use it there, add --%s after --.", row.Name, flag))
+		default:
+			warnings = append(warnings, fmt.Sprintf("Warning: the Job does not get the setting %s. To use it there, %s.", row.Name, mountAdvice))
+		}
+	}
+	return args, warnings
+}
+
+// missingLimitNotes names the settings of a revision by which CI blocks changes that this Job passes. job and
+// jobKinds are the options and the machineKinds with which the Job runs.
+func missingLimitNotes(revision *config.Loaded, job checkrun.Options, jobKinds []string) []model.NotEvaluated {
+	const regenerate = "repeat preflight init with --overwrite, and push the new Job"
+	var notes []model.NotEvaluated
+	for _, limit := range []struct {
+		setting   string
+		isMissing bool
+		advice    string
+	}{
+		{"maxMachines", isLower(revision.MaxMachines, job.Limits.MaxMachines), regenerate},
+		{"maxMinorSkew", isLower(revision.MaxMinorSkew, job.Topology.MaxMinorSkew), regenerate},
+		{"gateScaleDown", settings.Enabled(revision.GateScaleDown) && !job.GateScaleDown, regenerate},
+		{"machineKinds", slices.ContainsFunc(revision.MachineKinds, func(kind string) bool { return !slices.Contains(jobKinds, kind) }), mountAdvice},
+	} {
+		if limit.isMissing {
+			because := "the Job does not enforce the setting " + limit.setting + " of " + config.FileName
+			notes = append(notes, model.NotEvaluated{ID: evidence.PreflightSettings, Because: because, How: limit.advice})
+		}
+	}
+	return notes
+}
+
+// isLower compares two limits, of which nil is unlimited.
+func isLower(limit, than *int) bool { return limit != nil && (than == nil || *limit < *than) }
