@@ -2,6 +2,9 @@
 # the generation fail, and then nothing is synced. Name the plugin in the application
 # (spec.source.plugin.name: rollout-pin-v1.0): discovery that is cancelled can fall back
 # to the native generator, which checks nothing.
+#
+# To block rollouts and deletions, put two files next to kustomization.yaml: .rollout-pin-base
+# with the previous build, and .rollout-pin.yaml with requireApproval: true.
 apiVersion: argoproj.io/v1alpha1
 kind: ConfigManagementPlugin
 metadata:
@@ -20,5 +23,5 @@ spec:
       kustomize build . > "$rendered"
       base=none
       if [ -e .rollout-pin-base ]; then base=.rollout-pin-base; fi
-      kubectl-rollout_pin check --filename - --base "$base" < "$rendered" >&2
+      kubectl-rollout_pin check --filename - --base "$base" --prune < "$rendered" >&2
       cat "$rendered"

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -82,5 +84,43 @@ func TestIntegrationConfigManagementPlugin(t *testing.T) {
 				require.Equal(t, "Cluster", doc["kind"])
 			})
 		}
+	}
+}
+
+// This follows the guide's steps for making the plugin a gate.
+func TestIntegrationConfigManagementPluginAsAGate(t *testing.T) {
+	searchPath := strings.Join([]string{program.InPath(t), filepath.Dir(realtest.Kustomize(t)), os.Getenv("PATH")}, string(os.PathListSeparator))
+	generate, _ := at(manifests(t, "argocd", "cmp", "plugin.yaml")[0], "spec", "generate", "args", 0).(string)
+	approve := regexp.MustCompile(`kustomize build .* approve .*`).FindString(fixture.Read(t, "../../../docs/guides/argocd.md"))
+	pools := fixture.Read(t, "../../../gitops/kustomize/gate/pools.yaml")
+	nodePool, _, _ := strings.Cut(pools, "---")
+	other := strings.Replace(nodePool, "name: workers", "name: other", 1)
+
+	for name, changed := range map[string]string{
+		"a rollout":      strings.Replace(nodePool, "4.18.5", "4.18.6", 1) + "---\n" + other,
+		"a removed pool": other,
+	} {
+		t.Run(name, func(t *testing.T) {
+			repository := t.TempDir()
+			dir := filepath.Join(repository, "clusters")
+			shell := func(script string, wantCode int) string {
+				cmd := exec.Command(realtest.Program(t, "sh"), "-c", script)
+				cmd.Dir, cmd.Env = dir, append(os.Environ(), "PATH="+searchPath)
+				out, _ := cmd.CombinedOutput()
+				require.Equal(t, wantCode, cmd.ProcessState.ExitCode(), "%s", out)
+				return string(out)
+			}
+			fixture.Unpack(t, dir, "-- kustomization.yaml --\nresources:\n- pools.yaml\n-- pools.yaml --\n"+nodePool+"---\n"+other)
+			fixture.CommitOnMain(t, repository)
+			shell("kustomize build . > .rollout-pin-base", 0)
+			fixture.Unpack(t, dir, "-- pools.yaml --\n"+changed)
+			shell(generate, 0)
+
+			fixture.Unpack(t, dir, "-- .rollout-pin.yaml --\nrequireApproval: true\napprovalsDir: approvals\n")
+			require.Contains(t, shell(generate, 1), "rollout/not-allowed")
+			shell(strings.Replace(approve, "kubectl rollout-pin", "kubectl-rollout_pin", 1), 0)
+			require.NoError(t, os.RemoveAll(filepath.Join(repository, ".git"))) // The sidecar need not get it.
+			shell(generate, 0)
+		})
 	}
 }
