@@ -1,0 +1,223 @@
+package livetest
+
+import (
+	"cmp"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// gatePath is one of the ways to gate a change.
+type gatePath string
+
+const (
+	viaGit    gatePath = "--base-ref"
+	viaLive   gatePath = "--base live"
+	viaFlux   gatePath = "the Flux preflight"
+	viaArgoCD gatePath = "the Argo CD preflight"
+)
+
+var (
+	preflights   = []gatePath{viaFlux, viaArgoCD}
+	clusterPaths = []gatePath{viaLive, viaFlux, viaArgoCD}
+)
+
+const (
+	notAllowed = "rollout/not-allowed"
+	notKnown   = "rollout/not-known"
+)
+
+// parityRow is one commit. The zero value of an answer means that all paths pass.
+type parityRow struct {
+	name string
+	// part is added to the part "common" of testdata/parity.txtar.
+	part string
+	// before edits the last commit and the cluster. change and remove make the new commit.
+	before, change fileEdits
+	remove         []string
+	// readsInstallers adds get on ManifestWorks and the like to the shipped roles.
+	readsInstallers bool
+	// mountsSettings gives the Jobs the settings of the last commit, as preflight init advises.
+	mountsSettings bool
+
+	want answer
+	// If CI blocks the commit, it is approved from git with the arguments approve, and gated again.
+	approve      []string
+	wantApproved answer
+}
+
+// fileEdits has pairs of an old and a new text for each file.
+type fileEdits map[string][]string
+
+type answer struct {
+	// blockedBy is a rule that must report an error.
+	blockedBy string
+	except    exception
+}
+
+// exception is the other answer of some paths.
+type exception struct {
+	paths     []gatePath
+	blockedBy string
+	// notEvaluated is the id of the note by which these paths say what they could not see.
+	notEvaluated string
+	because      string
+}
+
+var (
+	rolls      = answer{blockedBy: notAllowed}
+	unknown    = answer{blockedBy: notKnown}
+	unreadable = answer{notKnown, exception{paths: clusterPaths, notEvaluated: "pruned-object", because: "the shipped roles cannot read the kind"}}
+
+	newVersion = fileEdits{"clusters/web.yaml": {"v1.33.1", "v1.33.2"}}
+	holder     = []string{"clusters/holder.yaml"}
+)
+
+func withSetting(line string) fileEdits {
+	return fileEdits{".rollout-pin.yaml": {"approvalsDir:", line + "\napprovalsDir:"}}
+}
+
+var editRows = []parityRow{
+	{name: "an unchanged pool and CRD", part: "crd"},
+	{name: "an unchanged child Kustomization", part: "child"},
+	{name: "an unchanged ConfigMap with a pool", part: "config-map"},
+	{
+		name: "an unchanged ManifestWork with a pool", part: "manifest-work",
+		want: answer{except: exception{paths: clusterPaths, blockedBy: notKnown, notEvaluated: "live-read", because: "the shipped roles cannot read the kind, so it may be edited"}},
+	},
+	{name: "a scale-up", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 5"}}},
+	{name: "a scale to zero", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls},
+	{name: "a new version", change: newVersion, want: rolls},
+	{
+		name:   "a rotated template",
+		change: fileEdits{"clusters/web.yaml": {"small", "large"}, "clusters/small.yaml": {"small", "large", "os-a", "os-b"}},
+		want:   rolls,
+	},
+	{
+		name: "more machines than maxMachines", before: fileEdits{".rollout-pin.yaml": {"maxMachines: 20", "maxMachines: 2"}}, change: newVersion,
+		want: rolls, wantApproved: answer{blockedBy: "rollout/too-many"},
+	},
+	{
+		name: "an approval for a later window", change: newVersion, want: rolls, approve: []string{"--not-before", "2999-01-01T00:00:00Z"},
+		wantApproved: answer{except: exception{paths: preflights, blockedBy: notAllowed, because: "the commit may be merged before its window opens, but not applied"}},
+	},
+	{name: "a scale-up of a topology", part: "topology", change: fileEdits{"clusters/mill.yaml": {"replicas: 4", "replicas: 6"}}},
+	{name: "an upgrade of a topology", part: "topology", change: fileEdits{"clusters/mill.yaml": {"v1.33.2", "v1.33.3"}}, want: rolls},
+	{name: "a new image in a topology", part: "topology", change: fileEdits{"clusters/mill.yaml": {"os-a", "os-b"}}, want: rolls},
+	{name: "a scale-up of a NodePool", part: "hypershift", change: fileEdits{"clusters/node-pool.yaml": {"replicas: 3", "replicas: 5"}}},
+	{name: "a new release of a HostedCluster", part: "hypershift", change: fileEdits{"clusters/hosted-cluster.yaml": {"4.19.5", "4.19.7"}}},
+	{name: "a new configuration of a NodePool", part: "hypershift", change: fileEdits{"clusters/kubelet.yaml": {"250", "500"}}, want: rolls},
+	{
+		name: "a renamed configuration of a NodePool", part: "hypershift",
+		change: fileEdits{"clusters/kubelet.yaml": {"name: kubelet", "name: pod-limit"}, "clusters/node-pool.yaml": {"name: kubelet", "name: pod-limit"}},
+	},
+	{
+		name: "a new SSH key", part: "hypershift", change: fileEdits{"clusters/ssh.yaml": {"first", "second"}},
+		want: answer{notAllowed, exception{paths: []gatePath{viaArgoCD}, notEvaluated: "secret-value", because: "Argo CD masks the values of Secrets"}},
+	},
+	{
+		name: "a new chart inside a ManifestWork", part: "embedded-release", change: fileEdits{"clusters/holder.yaml": {"1.0.0", "2.0.0"}},
+		want: answer{notKnown, exception{paths: preflights, notEvaluated: "nested-release", because: "a Job cannot read the sources of an embedded release"}},
+	},
+	{
+		name: "an edit of a kind in machineKinds", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
+		mountsSettings: true, readsInstallers: true, change: fileEdits{"clusters/holder.yaml": {"os-a", "os-b"}}, want: unknown,
+	},
+}
+
+var removalRows = []parityRow{
+	{name: "a removed add-on", part: "add-on", remove: []string{"clusters/add-on.yaml"}},
+	{name: "a removed pool", part: "batch", remove: []string{"clusters/batch.yaml"}, want: rolls},
+	{
+		name: "a removed pool that opts out of pruning", part: "batch", remove: []string{"clusters/batch.yaml"},
+		before: fileEdits{"clusters/batch.yaml": {"name: batch", "name: batch, annotations: {kustomize.toolkit.fluxcd.io/prune: disabled, argocd.argoproj.io/sync-options: Prune=false}"}},
+	},
+	{name: "a removed Cluster with a topology", part: "topology", remove: []string{"clusters/mill.yaml"}, want: rolls},
+	{name: "a removed NodePool", part: "hypershift", remove: []string{"clusters/node-pool.yaml"}, want: rolls},
+	{name: "a removed HostedCluster", part: "hypershift", remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml", "clusters/ssh.yaml", "clusters/kubelet.yaml"}, want: rolls},
+	{name: "a removed SSH key", part: "hypershift", remove: []string{"clusters/ssh.yaml"}, want: unknown},
+	{name: "a removed Namespace", part: "namespace", remove: []string{"clusters/namespace.yaml"}, want: rolls},
+	{
+		name: "a removed Namespace with a pool that was made by hand", part: "manual", remove: []string{"clusters/team.yaml"},
+		want: answer{except: exception{paths: clusterPaths, blockedBy: notAllowed, because: "the pool is only in the cluster"}},
+	},
+	{name: "a removed CRD of Cluster API", part: "crd", remove: []string{"clusters/crd.yaml"}, want: rolls},
+	{name: "a removed child that installs that CRD", part: "child", remove: []string{"clusters/child.yaml", "capi/crd.yaml"}, want: rolls},
+	{name: "the same child if its folder stays", part: "child", remove: []string{"clusters/child.yaml"}, want: rolls},
+	{name: "a removed ConfigMap with a pool", part: "config-map", remove: holder, want: unknown},
+	{name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder, want: unreadable},
+	{name: "a removed ResourceSet with a pool", part: "resource-set", remove: holder, want: unreadable},
+	{name: "a removed Giant Swarm App", part: "app", remove: holder, want: unreadable},
+	{name: "a removed and readable ManifestWork", part: "manifest-work", readsInstallers: true, remove: holder, want: unknown},
+	{name: "a removed and readable ResourceSet", part: "resource-set", readsInstallers: true, remove: holder, want: unknown},
+	{name: "a removed and readable App", part: "app", readsInstallers: true, remove: holder, want: unknown},
+	{name: "a removed App that is unrelated", part: "app", before: withSetting("unrelated: [cluster-aws]"), mountsSettings: true, readsInstallers: true, remove: holder},
+	{
+		name: "a removed kind in machineKinds", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
+		mountsSettings: true, remove: holder, want: unknown,
+	},
+}
+
+const releaseRefused = "pin/nodepool-release-refused"
+
+var (
+	invalidSurge = fileEdits{"clusters/web.yaml": {"v1.33.1", "v1.33.2", "selector: {}", "selector: {}\n  rollout: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: many}}}"}}
+	olderMinor   = fileEdits{"clusters/node-pool.yaml": {"4.19.5", "4.18.9"}}
+)
+
+var predictionRows = []parityRow{
+	{name: "a predicted refusal with a plain approval", change: invalidSurge, want: answer{blockedBy: "admission/refused"}, wantApproved: answer{blockedBy: "admission/refused"}},
+	{name: "a predicted refusal that is accepted by name", change: invalidSurge, want: answer{blockedBy: "admission/refused"}, approve: []string{"admission/refused"}},
+	{
+		name: "a predicted downgrade that reverts an unfinished upgrade", part: "hypershift", change: olderMinor,
+		before:  fileEdits{"controllers/node-pool.yaml": {"4.19.5", "4.18.9", "UpdatingVersion, status: 'False'", "UpdatingVersion, status: 'True'"}},
+		want:    answer{releaseRefused, exception{paths: clusterPaths, blockedBy: notAllowed, because: "the status shows that the pool never reached the new release"}},
+		approve: []string{releaseRefused},
+	},
+	{
+		name: "a predicted downgrade that is real", part: "hypershift", change: olderMinor, want: answer{blockedBy: releaseRefused}, approve: []string{releaseRefused},
+		wantApproved: answer{except: exception{paths: clusterPaths, blockedBy: releaseRefused, because: "the status refutes what was accepted from git"}},
+	},
+}
+
+// A commit that passes CI must not stop the sync, and a direct push must not get past the Job.
+func TestFourPathsAgree(t *testing.T) {
+	server := startParityServer(t)
+	for _, row := range slices.Concat(editRows, removalRows, predictionRows) {
+		t.Run(row.name, func(t *testing.T) {
+			commit := server.prepare(t, row)
+			commit.expect(t, "unapproved", row.want)
+			if row.want.blockedBy == "" {
+				return
+			}
+
+			t.Chdir(commit.repository)
+			approved := run(t, append([]string{"approve", "--base-ref", "main", "--reason", "planned"}, row.approve...)...)
+			require.Zero(t, approved.code, approved.out+approved.errOut)
+			commit.expect(t, "approved", row.wantApproved)
+		})
+	}
+}
+
+func (c parityCommit) expect(t *testing.T, stage string, want answer) {
+	require.Equal(t, len(want.except.paths) > 0, want.except.because != "", "an exception needs a reason")
+	c.publish(t)
+	for _, path := range append([]gatePath{viaGit}, clusterPaths...) {
+		got := c.gate(t, path)
+		context := stage + ", " + string(path) + ":\n" + cmp.Or(got.out, got.errOut)
+		rule := want.blockedBy
+		if slices.Contains(want.except.paths, path) {
+			rule = want.except.blockedBy
+			if want.except.notEvaluated != "" {
+				assert.Contains(t, got.notEvaluated, want.except.notEvaluated, context)
+			}
+		}
+		if rule == "" {
+			assert.Zero(t, got.code, context)
+		} else if assert.Equal(t, 1, got.code, context) {
+			assert.Contains(t, got.errors, rule, context)
+		}
+	}
+}
