@@ -58,6 +58,32 @@ func enterManifests(t *testing.T, manifests string) (commit string) {
 	return enterHistory(t, prunedFolder.and(edits{"pools/all.yaml": manifests, ".rollout-pin.yaml": "gateScaleDown: true\n"}))[0]
 }
 
+// withMachinePool adds a MachinePool to a Cluster and its class. Its bootstrap configuration is edited in place.
+func withMachinePool(topology string) string {
+	return strings.NewReplacer("\n    workers:\n", `
+    workers:
+      machinePools: [{class: spot, name: spot, replicas: 4}]
+`, "\n  workers:\n", `
+  workers:
+    machinePools:
+    - class: spot
+      bootstrap:
+        templateRef: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, kind: KubeadmConfigTemplate, name: spot}
+      infrastructure:
+        templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSMachinePoolTemplate, name: spot}
+`).Replace(topology) + `---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: AWSMachinePoolTemplate
+metadata: {name: spot, namespace: default}
+spec: {template: {spec: {minSize: 1, maxSize: 9, awsLaunchTemplate: {instanceType: m5.large}}}}
+---
+apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+kind: KubeadmConfigTemplate
+metadata: {name: spot, namespace: default}
+spec: {template: {spec: {users: [{name: ops, sshAuthorizedKeys: [ssh-ed25519 first]}]}}}
+`
+}
+
 func TestApprovedCommitsInOneRange(t *testing.T) {
 	file, err := os.ReadFile("../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base/all.yaml")
 	require.NoError(t, err)
@@ -74,7 +100,7 @@ func TestApprovedCommitsInOneRange(t *testing.T) {
 		commits   []textEdit
 		code      int
 	}{
-		"an upgrade, then the workers' image":     {topology, []textEdit{upgrade, workerImage}, 0},
+		"an upgrade, then the workers' image":     {withMachinePool(topology), []textEdit{upgrade, workerImage}, 0},
 		"an upgrade, then the CoreDNS tag":        {meadowControlPlane, []textEdit{{"v1.32.1", "v1.32.2"}, {"v1.11.1", "v1.11.3"}}, 0},
 		"a rollout, then the HostedCluster twice": {orchardWithKey, []textEdit{moreCores, newControlPlane, {"  sshKey:", "  configuration: {oauth: {tokenConfig: {accessTokenMaxAgeSeconds: 600}}}\n  sshKey:"}}, 0},
 		"a rollout, then a scale-down":            {autoscaled, []textEdit{moreCores, lowerLimits}, 0},
@@ -85,6 +111,7 @@ func TestApprovedCommitsInOneRange(t *testing.T) {
 
 		// These second edits roll nothing, but the waiting rollout would carry them to every machine.
 		"a rollout, then an SSH key in its template":    {meadowWithKey, []textEdit{{"v1.32.0", "v1.32.1"}, newSSHKey}, 1},
+		"an upgrade, then an SSH key of a MachinePool":  {withMachinePool(topology), []textEdit{upgrade, newSSHKey}, 1},
 		"a rollout, then the image of the emptied pool": {topology, []textEdit{upgrade, {"replicas: 2", "replicas: 0"}, workerImage, {"replicas: 0", "replicas: 2"}}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -9,17 +9,19 @@ func TestWhatDeletesTheMachinesOfAPool(t *testing.T) {
 	machine := object(clusterAPI, "Machine", "single", "spec: {clusterName: shop}")
 	const deleted = "MachineDeployment web: rolls yes Deleted, 3 machines"
 	testScenarios(t, wholeFolders, map[string]scenario{
-		"the pool is pruned": {change: pruned("", web), blocked: notAllowed, says: deleted, omits: "MachineDeployment web is deleted:"},
-		"its Cluster is pruned, and is not listed beside it": {
-			change: pruned(web, plainCluster), blocked: notAllowed, says: deleted, omits: "Cluster shop: rolls",
+		"the pool is pruned":    {change: pruned("", web), blocked: notAllowed, says: deleted, omits: "MachineDeployment web is deleted:"},
+		"its Cluster is pruned": {change: pruned(web, plainCluster), blocked: notAllowed, says: deleted},
+		"that Cluster is listed without machines": {
+			change: pruned(web, plainCluster), blocked: notAllowed, says: "Cluster shop: rolls yes Deleted, 0 machines",
 		},
 		"a Cluster without visible pools is listed itself": {change: pruned("", plainCluster), blocked: "shop", says: "Cluster shop: rolls yes Deleted"},
 		"its infrastructure cluster is pruned":             {change: pruned(web+plainCluster, network), blocked: notAllowed, says: "DockerCluster shop is deleted: ", omits: "unaccounted"},
 		"its infrastructure pool is pruned":                {change: pruned(machinePool, instances), blocked: notAllowed, says: "MachinePool spot: rolls yes Deleted", omits: "unaccounted"},
 		"a pruned template deletes none":                   {change: pruned("", webImage), says: "deleting a template replaces no machines"},
 		"a NodePool is pruned":                             {change: pruned("", nodePool), blocked: notAllowed, says: "NodePool nodes: rolls yes Deleted, 3 machines"},
-		"its HostedCluster is pruned, and is not listed beside it": {
-			change: pruned(nodePool, hosted), blocked: notAllowed, says: "NodePool nodes: rolls yes Deleted", omits: "HostedCluster hosted: rolls",
+		"its HostedCluster is pruned":                      {change: pruned(nodePool, hosted), blocked: notAllowed, says: "NodePool nodes: rolls yes Deleted"},
+		"that HostedCluster is listed without machines": {
+			change: pruned(nodePool, hosted), blocked: notAllowed, says: "HostedCluster hosted: rolls yes Deleted, 0 machines",
 		},
 		"a HostedCluster without visible pools is listed itself": {change: pruned("", hosted), blocked: "hosted", says: "HostedCluster hosted: rolls yes Deleted"},
 		"a single Machine is pruned":                             {change: pruned("", machine), blocked: "single", says: "Machine single: rolls yes Deleted"},
