@@ -81,8 +81,7 @@ func (s *Scope) markUnreported() {
 	}
 }
 
-// isAffectedDuringOrAfterSync also counts the mixed states through which a sync may pass: a release has its
-// old chart with its new values, or the reverse.
+// isAffectedDuringOrAfterSync also counts the mixed states through which a sync may pass.
 func (s *Scope) isAffectedDuringOrAfterSync(ref model.Reference) bool {
 	return s.affected[ref] || s.change.isAffectedInMixedState(ref)
 }

@@ -59,8 +59,10 @@ type Change struct {
 	prerequisites func() prerequisites
 	// oldDefinitionRenders caches renderWithOldDefinition between the rounds of a comparison.
 	oldDefinitionRenders map[string]*render.Unit
-	// mixedStates compare the base with an old chart that has the new values, or the reverse.
+	// mixedStates compare the base with the states through which the sync can pass.
 	mixedStates []MixedState
+	// unrenderedSteps are the units for which such a state could not be rendered here.
+	unrenderedSteps []UnrenderedStep
 	// baseRef is the git revision of the base, if revisions are compared.
 	baseRef string
 }

@@ -7,6 +7,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // Compare compares the work tree with the base revision.
@@ -41,8 +43,8 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 			continue
 		}
 
-		// A release may also run its old chart with its new values, or the reverse.
-		c.mixedStates = c.findMixedStates(options, singleCluster)
+		// On its way to the head, a unit may sync with only some of its new inputs.
+		c.mixedStates, c.unrenderedSteps = c.findMixedStates(options, singleCluster)
 		needed := c.unitsNeededByMixedStates()
 		if len(needed) == 0 {
 			break
@@ -86,6 +88,16 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 
 	// Charts were rendered with Helm 4. Render those again for which the cluster's Helm 3 would differ.
 	units := apply.UnitsNeedingHelm3(c.Units.Head)
+	if c.mayUpgradeFluxOrArgoCD() {
+		// Another version of Helm can roll the pools of a release that is not edited.
+		moved := lists.Filter(target.DeliveredUnits(slices.Concat(c.Units.Head, c.Units.Base)), apply.ChangesHelm)
+		if needed := pendingUnits(moved, (*target.Unit).InFullRun); len(needed) > 0 {
+			return true, r.renderUnits(needed)
+		}
+		for _, u := range lists.Filter(moved, apply.HasOtherPoolsInHelm3) {
+			units = append(units, u.Unit)
+		}
+	}
 	if len(units) == 0 {
 		return false, nil
 	}
@@ -93,6 +105,21 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 		return false, err
 	}
 	return true, r.renderInitialUnits(c.Mode)
+}
+
+// mayUpgradeFluxOrArgoCD is a quick test that spares most changes the search for the versions of those tools.
+func (c *Change) mayUpgradeFluxOrArgoCD() bool {
+	if !shortcut.Allowed() {
+		return true
+	}
+	for _, file := range c.Files {
+		if before, after := file.Texts(); render.NamesToolImage(before) || render.NamesToolImage(after) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool {
+		return o.Changes() && slices.ContainsFunc(o.Desired, render.ShowsToolVersion)
+	})
 }
 
 func (r *Revisions) renderUnits(units []*render.Unit) error {

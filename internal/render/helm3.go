@@ -17,6 +17,9 @@ import (
 // UsesHelm3 reports whether the steps of the unit must render as Helm 3 would.
 func (info *UnitInfo) UsesHelm3() bool { return info.node.helm3 }
 
+// IsSwitchedToHelm3 reports whether SwitchToHelm3 has rendered the unit.
+func IsSwitchedToHelm3(u *Unit) bool { return u.node != nil && u.node.outputNode().helm3 }
+
 // MayDifferInHelm3 reports whether Helm 3 may give other objects than a unit got from Helm 4.
 func (u *Unit) MayDifferInHelm3() bool {
 	n := u.node.outputNode() // u.node, unless the build of an earlier commit replaces its output

@@ -30,8 +30,12 @@ type Found struct {
 // better match, so the lookup is remembered, and this unit is planned again if its result changes. Find
 // records no input: the caller must do that for what it uses.
 func (r *Recipe) Find(ref model.Reference) []*Object {
-	g, origin := r.lookupOrigin(ref)
-	found := g.findNearest(origin, ref)
+	var found []providedObject
+	if r.node.findInMix != nil {
+		found = r.node.findInMix(ref)
+	} else {
+		found = r.Graph.findNearest(r.node, ref)
+	}
 	r.lookups = append(r.lookups, lookup{ref, found})
 	return objectsIn(found)
 }
@@ -95,9 +99,7 @@ func (r *Recipe) lookUpInCluster(ref model.Reference, found *Found) {
 // recordObject adds the parts of an object that are not secret to the unit's approval digest, which
 // users commit. It returns a fingerprint of all that the unit uses of the object, secrets included.
 func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use entryUse) (token string) {
-	if manifest.IsTrue(o.Find("spec", "suspend")) {
-		r.sourceSuspended = true
-	}
+	NoteSuspension(r, o.Find("spec"))
 	data := manifest.DecodedData(o.Object)
 	var unused []string
 	for key := range data {
@@ -112,6 +114,11 @@ func (r *Recipe) recordObject(ref model.Reference, o *Object, keys []string, use
 	specWithoutScheduling := manifest.Canonical(o.Find("spec"), FluxSchedulingFields...)
 	digestsOfUnknownFields := o.Tokens()
 	return manifest.Hash(fmt.Sprintf("%q", data), specWithoutScheduling) + digestsOfUnknownFields
+}
+
+// NoteSuspension records whether the spec of one of the unit's Flux sources suspends that source.
+func NoteSuspension(r *Recipe, sourceSpec model.Value) {
+	r.sourceSuspended = r.sourceSuspended || manifest.IsTrue(sourceSpec.Find("suspend"))
 }
 
 // Lookups gives each name that the unit looked up, with the objects found.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
@@ -39,8 +40,8 @@ type node struct {
 	offline bool
 	// helm3 is true if its charts are rendered as Helm 3 would.
 	helm3 bool
-	// mixed is set for a release whose chart and values are from different revisions; see chart_order.go.
-	mixed *lookupOrigins
+	// findInMix replaces the lookup of objects in a unit whose inputs are from two revisions; see mixed.go.
+	findInMix func(model.Reference) []providedObject
 }
 
 // isSelfOrAncestor reports whether a definition in n's output is that of n or of a unit above it. A

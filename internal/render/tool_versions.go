@@ -1,6 +1,7 @@
 package render
 
 import (
+	"bytes"
 	"fmt"
 	"path"
 	"regexp"
@@ -92,6 +93,20 @@ func (t tool) helmOf(v version.Version) Helm {
 		return UnknownHelm // This early Helm 4 treats null defaults differently from ours.
 	}
 	return Helm4
+}
+
+// toolImage matches the image of Argo CD or helm-controller in a workload, a kustomization or Helm values.
+var toolImage = regexp.MustCompile(`\b(image|name|newName|repository)"?: *["']?(\S*/(argocd|helm-controller)\b|(argocd|helm-controller):)`)
+
+// NamesToolImage reports whether a file may set the image of Argo CD or helm-controller.
+func NamesToolImage(text []byte) bool {
+	hasKeyword := bytes.Contains(text, []byte(argoCD.keyword)) || bytes.Contains(text, []byte(helmController.keyword))
+	return hasKeyword && toolImage.Match(text)
+}
+
+// ShowsToolVersion reports whether an object shows the version of Argo CD or helm-controller.
+func ShowsToolVersion(o *model.Object) bool {
+	return !argoCD.versionOf(o).IsZero() || !helmController.versionOf(o).IsZero()
 }
 
 type toolVersionsKey string

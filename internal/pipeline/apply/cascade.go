@@ -146,6 +146,9 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 		return
 	}
 	if !isDeletedWithUnit(u, o.Old[0]) {
+		if doubt := doubtAboutOptOut(u, o.Old[0]); !doubt.IsZero() && o.Old[0].Rendered() && isDeletedWithUnit(u, objectWithoutOverrides()) {
+			o.escalate(effect{MayDelete, doubt})
+		}
 		return
 	}
 

@@ -17,6 +17,7 @@ import (
 // its Kustomization has prune: false. An edit is not applied to an object with reconcile: disabled. And an
 // untouched pool is deleted if its Namespace is.
 func DecideAll(c *target.Comparison, options Options) []*Outcome {
+	options.outdatedInCluster = findOutdatedInCluster(c.Base)
 	outcomes := lists.Map(c.Entries, func(e *target.Entry) *Outcome { return &Outcome{Entry: e} })
 	parallel.Each(parallel.Processors, outcomes, func(_ int, o *Outcome) { options.decide(o) })
 
@@ -40,6 +41,9 @@ type Options struct {
 	ActionWithoutController Action
 	// KnownOnlyByName are the objects that the inventory of Flux or Argo CD lists, and the base lacks.
 	KnownOnlyByName map[model.Reference]bool
+
+	// outdatedInCluster are the units of a cluster or dump that may sync before they get their new spec.
+	outdatedInCluster map[*target.Unit]bool
 }
 
 func (options Options) decide(o *Outcome) {
@@ -117,7 +121,7 @@ func (options Options) keepOldValues(o *Outcome) {
 		o.Desired[0] = copyOf(old)
 		o.WhyMayChange = componentUnavailable.With(head.Unit.String())
 	default:
-		o.Desired[0] = withOldValues(o.Desired[0], old, ignoredFields(head))
+		o.Desired[0] = withOldValues(o.Desired[0], old, options.fieldsIgnoredInTime(head))
 
 		// A field that cannot be read, such as an encrypted one, has a placeholder, which must not pass for an edit.
 		againstCluster := options.Live || len(o.RenderedInBase) == 0

@@ -38,6 +38,36 @@ func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	return units
 }
 
+// ChangesHelm reports whether the change moves a unit from one known version of Helm to the other, as an
+// upgrade of Argo CD from 3.4 to 3.5 does. The first call renders both revisions in full.
+func ChangesHelm(u *target.Unit) bool {
+	if u.OtherSide == nil {
+		return false
+	}
+	own, other := u.Helm(), u.OtherSide.Helm()
+	return own != other && own != render.UnknownHelm && other != render.UnknownHelm
+}
+
+// HasOtherPoolsInHelm3 reports whether Helm 3 delivers a unit, and gives it other pools than were rendered.
+func HasOtherPoolsInHelm3(u *target.Unit) bool {
+	if !u.MayDifferInHelm3() || u.Helm() != render.Helm3 {
+		return false
+	}
+	objects, renders := u.ObjectsOfHelm3()
+	return renders && len(editsOfPools(u, objects, u.Objects)) > 0
+}
+
+// HelmChangeNotes explains the edits of pools that another version of Helm causes, which no diff shows.
+func HelmChangeNotes(head []*target.Unit) []string {
+	names := lists.FilterMap(head, func(u *target.Unit) (string, bool) {
+		return u.String(), u.OtherSide != nil && render.IsSwitchedToHelm3(u.Unit) != render.IsSwitchedToHelm3(u.OtherSide.Unit)
+	})
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"This change of Argo CD or Flux switches between Helm 3 and Helm 4, which render the pools of " + lists.JoinAtMost(names, 3) + " differently."}
+}
+
 // HelmGaps returns a gap if Helm 3 may install the release u, and would make an edit that the rendered
 // output lacks. The gap tells the user that the effect is unknown, and its digest lets them approve it.
 func HelmGaps(u *target.Unit) []render.Gap {
@@ -70,7 +100,7 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
 	for _, u := range target.DeliveredUnits(head) {
 		helm3, helm4 := editsByHelmVersion(u)
-		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 {
+		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 || ChangesHelm(u) {
 			continue
 		}
 

@@ -3,6 +3,7 @@ package apply
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/go-openapi/jsonpointer"
@@ -39,6 +40,30 @@ func ignoredFields(m target.DeliveredObject) [][]string {
 		}
 	}
 	return fields
+}
+
+// fieldsIgnoredInTime omits the rules that may reach the cluster only after the edit. Between revisions,
+// the step with the old definition is rendered instead, which also shows whether that step has the edit.
+func (options Options) fieldsIgnoredInTime(head target.DeliveredObject) [][]string {
+	base := head.Unit.OtherSide
+	if !options.outdatedInCluster[base] {
+		return ignoredFields(head)
+	}
+	inCluster := ignoredFields(target.DeliveredObject{Object: head.Object, Unit: base})
+	return lists.Filter(ignoredFields(head), func(field []string) bool {
+		return slices.ContainsFunc(inCluster, func(outer []string) bool { return len(outer) <= len(field) && slices.Equal(outer, field[:len(outer)]) })
+	})
+}
+
+func findOutdatedInCluster(base []*target.Unit) map[*target.Unit]bool {
+	order := NewSyncOrder(base)
+	outdated := map[*target.Unit]bool{}
+	for _, u := range base {
+		if u.FromCluster && hasController(u) && u.Definition.Find("spec").Exists() && !SyncsOnlyOnRequest(u) {
+			outdated[u] = order.MaySyncWithOldDefinition(u)
+		}
+	}
+	return outdated
 }
 
 func splitJSONPointer(text string) []string {

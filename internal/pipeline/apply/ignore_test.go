@@ -70,16 +70,17 @@ func TestIgnoredFieldsKeepTheirValues(t *testing.T) {
 	}
 	const kept, applied = "spec: {image:old}", "spec: {image:new}"
 	texts{
-		"a rule that the same commit adds": {edit(pruning+old, byFlux("/spec/image")+edited), kept},
-		"other fields are applied":         {under(byFlux("/spec/image"), "image: old, size: 1", "image: new, size: 2"), "spec: {image:old,size:2}"},
-		"a field that the object lacks":    {under(byFlux("/spec/image"), "", "image: new"), applied},
-		"a field that the manifest drops":  {under(byFlux("/spec/image"), "image: old", ""), kept},
-		"an item of a list":                {under(byFlux("/spec/zones/1"), "zones: [a, b]", "zones: [c, d]"), "spec: {zones:[c,b]}"},
-		"escapes in a pointer":             {under(byFlux("/spec/a~1b~0c"), "a/b~c: old", "a/b~c: new"), "spec: {a/b~c:old}"},
-		"a jq path":                        {under(byArgo("jqPathExpressions: [.spec.image]"), "image: old", "image: new"), kept},
-		"a jq path with an index":          {under(byArgo("jqPathExpressions: ['.spec.zones[1]']"), "zones: [a, b]", "zones: [c, d]"), "spec: {zones:[c,b]}"},
-		"not a jq filter":                  {under(byArgo("jqPathExpressions: ['.spec.image | select(. == 1)']"), "image: old", "image: new"), applied},
-		"not the fields of a manager":      {under(byArgo("managedFieldsManagers: [capi]"), "image: old", "image: new"), applied},
+		"a rule that the same commit adds":  {edit(pruning+old, byFlux("/spec/image")+edited), kept},
+		"not if the cluster lacks the rule": {edit(pruning+old, byFlux("/spec/image")+edited, observed), applied},
+		"other fields are applied":          {under(byFlux("/spec/image"), "image: old, size: 1", "image: new, size: 2"), "spec: {image:old,size:2}"},
+		"a field that the object lacks":     {under(byFlux("/spec/image"), "", "image: new"), applied},
+		"a field that the manifest drops":   {under(byFlux("/spec/image"), "image: old", ""), kept},
+		"an item of a list":                 {under(byFlux("/spec/zones/1"), "zones: [a, b]", "zones: [c, d]"), "spec: {zones:[c,b]}"},
+		"escapes in a pointer":              {under(byFlux("/spec/a~1b~0c"), "a/b~c: old", "a/b~c: new"), "spec: {a/b~c:old}"},
+		"a jq path":                         {under(byArgo("jqPathExpressions: [.spec.image]"), "image: old", "image: new"), kept},
+		"a jq path with an index":           {under(byArgo("jqPathExpressions: ['.spec.zones[1]']"), "zones: [a, b]", "zones: [c, d]"), "spec: {zones:[c,b]}"},
+		"not a jq filter":                   {under(byArgo("jqPathExpressions: ['.spec.image | select(. == 1)']"), "image: old", "image: new"), applied},
+		"not the fields of a manager":       {under(byArgo("managedFieldsManagers: [capi]"), "image: old", "image: new"), applied},
 		"not without RespectIgnoreDifferences": {
 			under(argo("ignoreDifferences: [{"+anyKind+"jsonPointers: [/spec/image]}]"), "image: old", "image: new"), applied,
 		},

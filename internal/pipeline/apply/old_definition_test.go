@@ -177,8 +177,8 @@ func TestSyncsOutdated(t *testing.T) {
 		"a FluxInstance syncs nothing itself":  {unit(manifest.FluxInstance, "name: u", "sync: {kind: GitRepository, path: pools}"), false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			sides, _ := edit(c.files, c.files).decide(t)
-			assert.Equal(t, c.want, apply.MaySyncWithOldDefinition(named(t, sides.Base, "u")))
+			sides, _ := edit(c.files, folders).decide(t)
+			assert.Equal(t, c.want, apply.NewSyncOrder(sides.Base).MaySyncWithOldDefinition(named(t, sides.Base, "u")))
 		})
 	}
 }

@@ -28,6 +28,8 @@ func TestAnObjectWithoutAControllerIsRemoved(t *testing.T) {
 }
 
 func TestFluxPrunes(t *testing.T) {
+	const neverApplied = "may never have reached the cluster"
+	frozen := root("") + unit(manifest.Kustomization, "name: u, annotations: {"+fluxKey+"ssa: IfNotPresent}", "path: pools, prune: false")
 	removed := func(annotation string) change { return edit(pruning+annotated(annotation, "old"), pruning) }
 	actions{
 		"with prune":                        {edit(pruning+old, pruning), apply.Delete, "Kustomization default/u " + prunes},
@@ -38,8 +40,13 @@ func TestFluxPrunes(t *testing.T) {
 		"whatever the case of that value":   {removed(fluxKey + "prune: Disabled"), apply.Keep, doesNotPrune},
 		"not with that as a label":          {edit(pruning+poolWith("labels: {"+fluxKey+"prune: disabled}", ""), pruning), apply.Keep, doesNotPrune},
 		"with prune: enabled":               {removed(fluxKey + "prune: enabled"), apply.Delete, prunes},
-		"not with reconcile: disabled":      {removed(fluxKey + "reconcile: disabled"), apply.Keep, doesNotPrune},
-		"not with ssa: Ignore":              {removed(fluxKey + "ssa: Ignore"), apply.Keep, doesNotPrune},
+		"perhaps with reconcile: disabled":  {removed(fluxKey + "reconcile: disabled"), apply.MayDelete, neverApplied},
+		"perhaps with ssa: Ignore":          {removed(fluxKey + "ssa: Ignore"), apply.MayDelete, neverApplied},
+		"not if the cluster has that":       {edit(pruning+annotated(fluxKey+"ssa: Ignore", "old"), pruning, observed), apply.Keep, doesNotPrune},
+		"not if it prunes nothing anyway":   {edit(notPruning+annotated(fluxKey+"ssa: Ignore", "old"), notPruning), apply.Keep, doesNotPrune},
+		"perhaps if the opt-out is skipped": {removed(fluxKey + "prune: disabled, " + fluxKey + "ssa: IfNotPresent"), apply.MayDelete, neverApplied},
+		"perhaps if prune is a variable":    {edit(flux("prune: '${P}'")+old, flux("prune: '${P}'")), apply.MayDelete, "cannot be read"},
+		"perhaps if its spec is skipped":    {edit(frozen+old, frozen), apply.MayDelete, "is not updated from git"},
 		"despite ssa: IfNotPresent":         {removed(fluxKey + "ssa: IfNotPresent"), apply.Delete, prunes},
 		"despite Helm's resource policy":    {removed(helmKeep), apply.Delete, prunes},
 	}.run(t)

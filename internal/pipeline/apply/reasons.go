@@ -92,6 +92,18 @@ var (
 		"the part that is not rendered has it",
 		"the object is in the part that could not be rendered",
 	)
+	protectionNotApplied = wording.Phrase{
+		Key:  "%s skips it because of %s, so its protection may not be applied",
+		Text: "%s may delete the object: it skips updates of a manifest with `%s`, so the protection in git may never have reached the cluster",
+	}
+	protectionUnreadable = wording.Phrase{
+		Key:  "%s of %s cannot be read",
+		Text: "%s of %s cannot be read, so the object may be pruned",
+	}
+	settingsMayBeOutdated = wording.Phrase{
+		Key:  "%s is not updated, and may still prune",
+		Text: "%s is not updated from git, so it may still prune the object",
+	}
 	maySyncEarly = wording.Phrase{
 		Key:  "%s can sync the new files before it gets its new definition, and would then prune it",
 		Text: "%s can sync the new files before its own spec is updated, and would then prune the object",

@@ -21,6 +21,9 @@ func (options Options) decideRemoval(o *Outcome) {
 	}
 	if o.Action == MayDelete { // a download of the missing part may settle it
 		o.DeletionRemedy = remedyForNewGap(o.RenderedInBase[0].Unit)
+		if o.Why == options.doubtAboutProtection(o.RenderedInBase[0].Unit, o.Old[0]) {
+			o.DeletionRemedy = doubtfulProtectionRemedy
+		}
 	}
 	if o.Action == Keep {
 		o.Desired = []*model.Object{o.keptManifest()}
@@ -55,6 +58,11 @@ func (options Options) effectOfRemoval(baseUnit *target.Unit, o *model.Object) e
 	if result.action == Keep && mayPruneEarly(baseUnit, o) {
 		// The unit may sync the new commit with its old spec, which still prunes.
 		return effect{MayDelete, earlyPruneReason(baseUnit)}
+	}
+	if result.action == Keep {
+		if doubt := options.doubtAboutProtection(baseUnit, o); !doubt.IsZero() {
+			return effect{MayDelete, doubt}
+		}
 	}
 	if result.action != Delete {
 		return result

@@ -210,9 +210,10 @@ func whyEarlierEditsApply(base, head target.DeliveredObject) wording.Reason {
 // IsSuspended reports whether edits of a unit do not reach the cluster for now: it or its
 // source is suspended, or its parent does not update its definition.
 func IsSuspended(u *target.Unit) bool {
-	if setsSuspend(u) || u.SourceSuspended {
-		return true
-	}
+	return setsSuspend(u) || u.SourceSuspended || parentSkipsUpdates(u)
+}
+
+func parentSkipsUpdates(u *target.Unit) bool {
 	return u.ParentUnit != nil && settingThatSkipsUpdates(target.DeliveredObject{Object: u.Definition, Unit: u.ParentUnit}) != ""
 }
 

@@ -78,6 +78,7 @@ func hasUnknownFields(def *render.Object) bool {
 
 func findChart(r *render.Recipe, spec model.Value) (foundChart, error) {
 	chartSpec := spec.Find("chart", "spec")
+	render.NoteSuspension(r, chartSpec)
 	if hasInlineOCI(spec) {
 		return findInlineOCIChart(r, chartSpec), nil
 	}

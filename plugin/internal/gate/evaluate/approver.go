@@ -17,6 +17,7 @@ import (
 type approver struct {
 	matcher *approval.Matcher
 	gate    *gatekeeper
+	former  formerVerdicts
 	// removedObject returns the old manifest of an object that the change may delete, or nil.
 	removedObject func(model.Reference) *model.Object
 }
@@ -39,6 +40,9 @@ func approvalOfAll[T any](items []T, lookUp func(T) gate.Approval) gate.Approval
 // Pool implements gate.Approver.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	direct := a.matcher.Pool(r)
+	if former := a.approvalOfFormerVerdict(r); !isApproved(direct) && isApprovedNowOrLater(former) {
+		return former
+	}
 	rollsForControllerUpgrade := r.Upgrade != "" // no approval of a release covers that
 	if isApproved(direct) || rollsForControllerUpgrade {
 		return direct

@@ -10,7 +10,7 @@ import (
 // enforce checks a change against limits such as --no-rollout. It adds a finding to v for each violation that
 // no approval excuses, and notes in each approved pool why it may roll. If in has rollouts, they must be those
 // of v.Pools, in that order.
-func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher) (gatedVerdicts, error) {
+func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Matcher, former formerVerdicts) (gatedVerdicts, error) {
 	if !in.Active() { // The user has set no limit.
 		return gatedVerdicts{Verdicts: v}, nil
 	}
@@ -20,7 +20,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
-	in.Approver = approver{matcher: matcher, gate: g, removedObject: indexByReference(in.Removed)}
+	in.Approver = approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed)}
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))

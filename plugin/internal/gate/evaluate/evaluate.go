@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
@@ -25,7 +26,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	unitsWithoutOutput := findUnitsWithoutOutput(gaps)
 	incompleteRevisions := revisionsWithUnknownOutput(gaps)
 
-	// A chart and its values arrive separately, so the cluster may get a state that neither revision has.
+	// A commit arrives in steps, so the cluster may get a state that neither revision has.
 	partialSyncs, err := evaluatePartialSyncs(change, incompleteRevisions, options)
 	if err != nil {
 		return nil, cmp.Or(buildErr, err)
@@ -92,6 +93,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		result.Objects += len(reportedForThisCluster)
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
+	result.Notes = append(result.Notes, apply.HelmChangeNotes(change.Units.Head)...)
 	result.Findings = withTemplateRemedies(result.Findings, change)
 	for _, p := range predictions {
 		if !p.Approval.Opens.IsZero() {
@@ -100,6 +102,8 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
+	result.Merge(describeUnrenderedSteps(change))
+	result.Merge(warnOfIgnoredChartEdits(change, mgmtResults))
 	result.Merge(model.Result{NotEvaluated: result.MissingEvidence})
 	return result, nil
 }

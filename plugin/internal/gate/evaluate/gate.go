@@ -91,7 +91,7 @@ func (g *gatekeeper) run(mgmtResults []mgmtResult, unreadable []model.Problem) (
 	// This pass has no pools. It gates only what belongs to no single management cluster.
 	first := g.change.Scopes[0]
 	wholeChange := &gate.Input{Limits: g.limits, New: first.Desired, Base: first.Base, Units: g.unaccounted, Unseen: unreadable}
-	all, err := g.enforce(perCluster.Verdicts, wholeChange, g.newMatcher(wholeChange))
+	all, err := g.enforce(perCluster.Verdicts, wholeChange, g.newMatcher(wholeChange), formerVerdicts{})
 	if err != nil {
 		return gatedVerdicts{}, err
 	}
@@ -169,7 +169,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	matcher.FormerUpgrade = evaluated.controllers.FormerUpgrade
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
 	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }
-	out, err := g.enforce(evaluated.Verdicts, in, matcher)
+	out, err := g.enforce(evaluated.Verdicts, in, matcher, evaluated.former)
 	if err != nil {
 		return gatedVerdicts{}, err
 	}

@@ -71,7 +71,7 @@ type mgmtInput struct {
 	// accepted is empty until the findings of the rules are known.
 	accepted acceptedRefusals
 	missing  missingInput
-	// partialSyncs are the pools, of any management cluster, that suffer if a chart and its values arrive separately.
+	// partialSyncs are the pools, of any management cluster, that suffer if the commit arrives in steps.
 	partialSyncs []partialSyncVerdict
 }
 

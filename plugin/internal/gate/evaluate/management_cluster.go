@@ -30,6 +30,10 @@ type mgmtResult struct {
 	admitted map[model.Reference]bool
 	acceptor *acceptor
 
+	// harmfulSyncs are the partial syncs that do more to a pool than the head.
+	harmfulSyncs []partialSyncVerdict
+	former       formerVerdicts
+
 	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
 	locator   *locate.Locator
@@ -101,8 +105,9 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	upgraded := withControllerChanges(mgmt, sizes, resolved.Pools, options.rulesConfig())
 	result.Merge(upgraded.result)
 
-	// The verdicts about the head are complete, so they can be compared with what happens if a release
-	// gets only one of its new chart and its new values.
+	// The verdicts about the head are complete, so they can be compared with what happens if a unit
+	// syncs with only some of its new inputs.
+	former := findFormerVerdicts(in, sizes, locator, upgraded.pools, amended.Remarks, options)
 	partialRollouts, partialScaleDowns := worseThanHead(in, sizes, upgraded.pools)
 	pools, notes := withPartialSyncRollouts(in, partialRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
 	result.NotEvaluated = notes
@@ -110,7 +115,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
 	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, options)
 	result.Merge(warnings)
-	pools, warnings = withPartialSyncScaleDowns(partialScaleDowns, pools)
+	pools, warnings = withPartialSyncScaleDowns(mgmt, partialScaleDowns, pools)
 	result.Merge(warnings)
 
 	// All causes are known now. The rest only finds their positions in the files.
@@ -134,6 +139,8 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 		refusedPools: refusedPools,
 		templates:    templates,
 		locator:      locator,
+		harmfulSyncs: slices.Concat(partialRollouts, partialScaleDowns),
+		former:       former,
 	}
 }
 

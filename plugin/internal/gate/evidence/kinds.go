@@ -111,8 +111,8 @@ var kinds = []Kind{
 	},
 	{
 		ID:    "chart-and-values",
-		Title: "A chart and its values change together, and either one without the other may replace or delete machines",
-		Fix:   "Raise the chart's version if the report says that this is enough. Otherwise, change the chart and the values in separate commits.",
+		Title: "A commit arrives in steps, such as a chart and then its values, and a state in between may replace or delete machines",
+		Fix:   "Raise the chart's version if the report says that this is enough. Otherwise, make the edits in separate commits.",
 	},
 	{
 		ID:    "removed",

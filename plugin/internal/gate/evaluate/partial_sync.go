@@ -1,0 +1,189 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/references"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// A commit can reach a unit in steps. Suppose that it renames a value in a chart and in its HelmRelease, so
+// that the head renders the same pools as the base. If the release gets only one of the two edits, which is
+// a partial sync, the chart misses its value, and may roll or delete a pool. This file evaluates such
+// states, and finds the pools that fare worse there than in the head.
+
+// evaluatePartialSyncs lists the pools that may lose machines in a partial sync.
+func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]partialSyncVerdict, error) {
+	var out []partialSyncVerdict
+	for _, state := range pipeline.MixedStates(change) {
+		kapp := newKapp(state.Change)
+		for _, plan := range state.Change.Scopes { // one for each management cluster
+			in, err := prepare(state.Change, plan, kapp, options)
+			if err != nil {
+				return nil, err
+			}
+
+			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
+			sizes := size.NewReader(in.mgmt)
+			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
+				outcome := plan.Outcome(verdict.DefinitionOf(p.Rollout))
+				_, scaleDown := sizes.ScaleDown(p.Rollout)
+				mayLoseMachines := harmOf(p.Rollout) != machinesStay || scaleDown != nil || p.ScaledDown > 0
+				if outcome != nil && mayLoseMachines {
+					out = append(out, partialSyncVerdict{
+						pool: p, target: outcome.Target, StepClass: state.StepClass,
+						steps: stepsBehind(p, plan, state), scaleDown: scaleDown,
+					})
+				}
+			}
+		}
+	}
+	return out, nil
+}
+
+// partialSyncVerdict is a pool that may lose machines in a partial sync.
+type partialSyncVerdict struct {
+	pool verdict.Pool
+	pipeline.StepClass
+	// target is the pool's management cluster.
+	target target.Key
+	// steps has the step that causes the verdict, or else all that may.
+	steps []pipeline.RenderedStep
+	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
+	scaleDown *size.Risk
+	advice    string
+}
+
+const (
+	bumpAdvice = "raise the version in the chart's Chart.yaml"
+	// splitAdvice has both orders, because the verdicts do not show which of the two edits was made.
+	splitAdvice = "use two commits, and let the first sync before you merge the second " +
+		"(to rename a value, first commit a chart that has a higher version and reads both names, and then the values; " +
+		"to keep an old default, first commit the values, and then the chart with a higher version)"
+	stepsAdvice = "use separate commits, and let each sync before you merge the next: first add the new values or settings " +
+		"and keep the old ones, then make the edit that relies on them, and then remove the old ones"
+)
+
+// harm ranks what a verdict means for existing machines.
+type harm int
+
+const (
+	machinesStay harm = iota
+	machinesReplaced
+	machinesDeleted
+)
+
+func harmOf(r *rollout.Rollout) harm {
+	switch {
+	case !gate.NeedsApproval(*r):
+		return machinesStay
+	case r.How == rollout.Deleted:
+		return machinesDeleted
+	}
+	return machinesReplaced
+}
+
+// stepsBehind finds the step of the unit that delivers a pool or one of its inputs. If the pool is affected
+// in another way, as through its Namespace, it returns all steps.
+func stepsBehind(p verdict.Pool, plan *pipeline.Scope, state pipeline.MixedState) []pipeline.RenderedStep {
+	for _, ref := range append([]model.Reference{verdict.DefinitionOf(p.Rollout)}, p.Inputs...) {
+		o := plan.Outcome(ref)
+		if o == nil || len(o.RenderedInBase) == 0 {
+			continue
+		}
+		for i, step := range state.Steps {
+			if o.RenderedInBase[0].Unit.IsWithin(step.Unit.OtherSide.Unit) {
+				return state.Steps[i : i+1]
+			}
+		}
+	}
+	return state.Steps
+}
+
+// worseThanHead selects the verdicts of partial syncs that do more to a pool than the head does, and gives them
+// their advice. A verdict can be in both lists.
+func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []partialSyncVerdict) {
+	if len(in.partialSyncs) == 0 {
+		return nil, nil
+	}
+	inHead := indexPools(pools)
+	rollouts = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isWorseThanHead(in.mgmt, inHead) })
+	scaleDowns = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isSmallerThanHead(in.mgmt, sizes, inHead) })
+
+	// A higher chart version reaches the other management clusters too. What the head intends there is not
+	// known here, so any loss of their machines speaks against it.
+	elsewhere := lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return !partial.existsIn(in.mgmt) })
+	bumpWouldHarm := slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), partialSyncVerdict.assumesVersionBump)
+	return realSyncsWithAdvice(rollouts, bumpWouldHarm), realSyncsWithAdvice(scaleDowns, bumpWouldHarm)
+}
+
+// assumesVersionBump is true for what would happen if the user raised the chart's version, which the change
+// does not do. Such a verdict serves only to choose the advice.
+func (partial partialSyncVerdict) assumesVersionBump() bool {
+	return partial.Order == pipeline.NewChartFirstIfBumped
+}
+
+func realSyncsWithAdvice(verdicts []partialSyncVerdict, bumpWouldHarm bool) []partialSyncVerdict {
+	var out []partialSyncVerdict
+	for _, partial := range verdicts {
+		if partial.assumesVersionBump() {
+			continue
+		}
+		switch {
+		case partial.Order == pipeline.OtherOrder:
+			partial.advice = stepsAdvice
+		case partial.Order == pipeline.OldChartStays && !bumpWouldHarm:
+			partial.advice = bumpAdvice
+		default:
+			partial.advice = splitAdvice
+		}
+		out = append(out, partial)
+	}
+	return out
+}
+
+func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
+	byKey := map[verdict.Key]verdict.Pool{}
+	for _, p := range pools {
+		byKey[verdict.KeyOf(p.Rollout)] = p
+	}
+	return byKey
+}
+
+func (partial partialSyncVerdict) existsIn(mgmt management.Cluster) bool {
+	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
+	if outcome == nil || outcome.Target != partial.target {
+		return false
+	}
+	return len(outcome.Old) > 0 && mgmt.ShouldReport(outcome.Old[0])
+}
+
+// isWorseThanHead reports whether the pool exists in the management cluster, and the partial
+// sync does more to it than the head intends.
+func (partial partialSyncVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
+	if harmOf(partial.pool.Rollout) == machinesStay || !partial.existsIn(mgmt) {
+		return false
+	}
+
+	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
+	head, hasVerdict := inHead[verdict.KeyOf(partial.pool.Rollout)]
+	switch {
+	case !hasVerdict:
+		return len(outcome.Desired) > 0 // The head keeps the pool as it is.
+	case head.Rolls == rollout.Refused:
+		return false
+	case apply.MayBePrunedEarly(outcome):
+		// The head's verdict already warns that a partial sync may delete the pool, but lacks the advice for a chart.
+		return partial.pool.How == rollout.Deleted && partial.steps[0].Unit.Chart != ""
+	}
+	return harmOf(partial.pool.Rollout) > harmOf(head.Rollout)
+}

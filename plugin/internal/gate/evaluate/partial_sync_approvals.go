@@ -1,0 +1,66 @@
+package evaluate
+
+import (
+	"maps"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/locate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// v0.12.0 knew only the partial syncs of a chart in git. It approved a rollout for a commit that raises the
+// tag of an OCIRepository and renames a value, where the pool is now known to be deleted on the way. Such an
+// approval must keep matching. One with the marker of later releases covers only what its report showed.
+
+// formerVerdict is the verdict about a pool without the partial syncs that v0.12.0 did not know.
+type formerVerdict struct {
+	rollout      rollout.Rollout
+	mayBeDeleted bool
+}
+
+type formerVerdicts map[verdict.Key]formerVerdict
+
+func (partial partialSyncVerdict) wasFormerlyKnown() bool {
+	return partial.Order != pipeline.OtherOrder && !partial.Indirect
+}
+
+// findFormerVerdicts completes copies of the verdicts about the head as v0.12.0 did. It returns nothing if
+// that release knew every partial sync of the change.
+func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator, head []verdict.Pool, remarks delivered.Remarks, options Options) formerVerdicts {
+	known := lists.Filter(in.partialSyncs, partialSyncVerdict.wasFormerlyKnown)
+	if len(known) == len(in.partialSyncs) {
+		return nil
+	}
+	in.partialSyncs = known
+	remarks.MayBeDeleted, remarks.DeletionRemedies = maps.Clone(remarks.MayBeDeleted), maps.Clone(remarks.DeletionRemedies)
+	pools := lists.Map(head, func(p verdict.Pool) verdict.Pool { return verdict.Of(new(*p.Rollout)) })
+
+	rollouts, scaleDowns := worseThanHead(in, sizes, pools)
+	pools, _ = withPartialSyncRollouts(in, rollouts, pools, remarks, nil)
+	pools, _ = withSizeChanges(in.mgmt, sizes, locator, pools, options)
+	pools, _ = withPartialSyncScaleDowns(in.mgmt, scaleDowns, pools)
+
+	former := formerVerdicts{}
+	for _, r := range withScaleDownsAsDeletions(lists.Map(pools, func(p verdict.Pool) rollout.Rollout { return *p.Rollout })) {
+		if key := verdict.KeyOf(&r); gate.NeedsApproval(r) {
+			former[key] = formerVerdict{rollout: r, mayBeDeleted: remarks.MayBeDeleted[key]}
+		}
+	}
+	return former
+}
+
+// approvalOfFormerVerdict looks for an entry without the marker that approves what v0.12.0 said of a pool.
+func (a approver) approvalOfFormerVerdict(r rollout.Rollout) gate.Approval {
+	former, found := a.former[verdict.KeyOf(&r)]
+	if !found {
+		return gate.Approval{}
+	}
+	matcher := a.matcher.Unmarked()
+	matcher.MayDelete = func(rollout.Rollout) bool { return former.mayBeDeleted }
+	return matcher.Pool(former.rollout)
+}

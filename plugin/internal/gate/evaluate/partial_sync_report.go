@@ -1,0 +1,168 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+// withPartialSyncRollouts reports the pools that are at risk halfway through a sync.
+//
+// Suppose that a commit renames a value both in a chart and in its HelmRelease. The finished sync (the head)
+// changes no pool. But Flux may combine the old chart with the new values, which renders no pool at all.
+//
+// worse has the verdicts for such a state, and pools those for the head. A milder verdict in pools becomes
+// "unknown", and each pool at risk gets a note with advice. Possible deletions are added to remarks, for the gate.
+func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
+	if len(worse) == 0 {
+		return pools, notes
+	}
+
+	inHead := indexPools(pools)
+	reported := map[verdict.Key]harm{}
+	for _, partial := range worse {
+		key, ref := verdict.KeyOf(partial.pool.Rollout), verdict.DefinitionOf(partial.pool.Rollout)
+		if harmOf(partial.pool.Rollout) <= reported[key] {
+			continue // An earlier step does as much.
+		}
+		reported[key] = harmOf(partial.pool.Rollout)
+		if _, hasVerdict := inHead[key]; !hasVerdict { // An unchanged pool may not be listed yet.
+			inHead[key] = unchangedPool(*partial.pool.Rollout)
+			pools = append(pools, inHead[key])
+		}
+		partial.amend(inHead[key])
+
+		if partial.pool.How == rollout.Deleted {
+			remarks.MayBeDeleted[key] = true
+			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
+			notes = delivered.WithoutDeletionNote(notes, ref)
+		}
+		notes = append(notes, partial.note(in.mgmt))
+	}
+	verdict.Sort(pools)
+	return pools, notes
+}
+
+// amend makes the head's verdict unknown, with the causes and size of the partial sync. It edits the
+// verdict in place, since a verdict.Pool embeds a pointer to its Rollout.
+//
+// Harm rises from none through replacement to deletion. A verdict with as much harm stays as it is,
+// because users' baselines match findings by their reason.
+func (partial partialSyncVerdict) amend(head verdict.Pool) {
+	if harmOf(head.Rollout) >= harmOf(partial.pool.Rollout) {
+		return
+	}
+	if harmOf(head.Rollout) == machinesReplaced && head.Rolls == rollout.Yes {
+		return // the rollout is certain, and the note tells of the deletion
+	}
+
+	causes := slices.Clone(partial.pool.Because)
+	if partial.pool.How == rollout.Deleted && len(causes) > 0 {
+		causes[0].Via = []string{partial.reason().String()} // how the edit reaches the machines
+	}
+	head.Because = causes
+	head.Machines = partial.pool.Machines
+	head.Most = partial.pool.Most                        // the autoscaler's maximum
+	head.Why, head.WhyKey, head.UnderWay = "", "", false // The head's explanation no longer applies.
+	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: partial.pool.How, Reason: partial.reason(), Edits: causes})
+}
+
+// partialSyncID is the ID of the "not evaluated" notes about partial syncs.
+const partialSyncID = "chart-and-values"
+
+func (partial partialSyncVerdict) note(mgmt management.Cluster) model.NotEvaluated {
+	object := syncplan.LastManifest(mgmt.OutcomeOfPool(partial.pool.Rollout))
+	return model.NotEvaluated{ID: partialSyncID, Object: object.Ref(), Because: partial.reason().String(), How: partial.advice}
+}
+
+var (
+	oldChartStays = wording.Phrase{
+		Key:  "%s keeps its old chart and gets the new values",
+		Text: "the chart's version does not change, so Flux upgrades %s with the old chart and the new values",
+	}
+	newChartFirst = wording.Phrase{
+		Key:  "%s can get its new chart before the new values",
+		Text: "%s can get the new chart before it gets the new values",
+	}
+	inputFirst = wording.Phrase{
+		Key:  "%s can get %s before %s",
+		Text: "%s can get %s before it gets %s",
+	}
+	newFiles   = wording.New("the new files", "the new files")
+	newSpec    = wording.New("its new spec", "its own new spec")
+	editOf     = wording.Phrase{Key: "the edit of %s %s", Text: "the edit of %s %s"}
+	otherEdits = wording.New("the other edits", "the other edits")
+	oneEdit    = wording.New("one edit", "one edit")
+)
+
+func (partial partialSyncVerdict) reason() wording.Reason {
+	units := lists.JoinAtMost(lists.Map(partial.steps, func(step pipeline.RenderedStep) string { return step.Unit.String() }), 2)
+	switch {
+	case partial.Order == pipeline.OldChartStays:
+		return oldChartStays.With(units)
+	case partial.Order == pipeline.NewChartFirst:
+		return newChartFirst.With(units)
+	case len(partial.steps) > 1:
+		return inputFirst.With(units, oneEdit, otherEdits)
+	}
+	step := partial.steps[0]
+	return inputFirst.With(units, describeInput(step.Arrived[len(step.Arrived)-1]), describeInput(step.Missing[0]))
+}
+
+func describeInput(in apply.Input) wording.Reason {
+	switch in.Kind {
+	case apply.Files:
+		return newFiles
+	case apply.Definition:
+		return newSpec
+	case apply.Values, apply.Source:
+	}
+	return editOf.With(in.Object.Kind, in.Object.Name)
+}
+
+// describeUnrenderedSteps names the partial syncs that were not examined.
+func describeUnrenderedSteps(change *pipeline.Change) model.Result {
+	return model.Result{NotEvaluated: lists.Map(lists.Distinct(pipeline.UnrenderedSteps(change)), func(step pipeline.UnrenderedStep) model.NotEvaluated {
+		return model.NotEvaluated{
+			ID: partialSyncID, Object: step.Unit.Definition.Ref(), How: stepsAdvice,
+			Because: step.Unit.String() + " can sync with only some of its edits, and that state could not be rendered: " + step.Reason,
+		}
+	})}
+}
+
+// warnOfIgnoredChartEdits warns once of each chart of pools that is edited without a new version. It omits a
+// chart whose old version harms a pool now, since the advice for that pool knows whether a new version is safe.
+func warnOfIgnoredChartEdits(change *pipeline.Change, mgmtResults []mgmtResult) model.Result {
+	reported := map[string]bool{}
+	for _, evaluated := range mgmtResults {
+		for _, partial := range evaluated.harmfulSyncs {
+			if u := partial.steps[0].Unit; partial.Order == pipeline.OldChartStays {
+				reported[render.IgnoredChartEdit(u.OtherSide.Unit, u.Unit)] = true
+			}
+		}
+	}
+
+	var result model.Result
+	for _, u := range target.DeliveredUnits(change.Units.Head) {
+		if u.OtherSide == nil || !u.Changed() || !u.SelectedOnEitherSide() || u.Excluded {
+			continue
+		}
+		if file := render.IgnoredChartEdit(u.OtherSide.Unit, u.Unit); file != "" && !reported[file] && u.LeadsToPools() {
+			reported[file] = true
+			result.Findings = append(result.Findings, delivery.ChartNotBumped(u.Definition.Object, file))
+		}
+	}
+	return result
+}
