@@ -51,6 +51,8 @@ func NewClassifier(settings Settings, desired, existing []*model.Object) *Classi
 // OfName classifies an entry of an inventory.
 func (c *Classifier) OfName(ref model.Reference) Relevance {
 	switch gk := ref.GroupKind; {
+	case gk == manifest.Secret && IsNodeContent(c.desired, ref):
+		return Undecided // Losing an SSH key deletes no machine, and an annotation may protect the Secret.
 	case c.deletesMachines(ref), c.required.Has(ref), c.isReadByMachines(ref):
 		return Relevant
 	case gk == manifest.ConfigMap, gk == manifest.ClusterClass, kinds.MakesSecret(gk):

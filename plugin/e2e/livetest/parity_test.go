@@ -63,7 +63,9 @@ type exception struct {
 	blockedBy string
 	// notEvaluated is the id of the note by which these paths say what they could not see.
 	notEvaluated string
-	because      string
+	// warning is a rule that only warns on these paths.
+	warning string
+	because string
 }
 
 var (
@@ -85,7 +87,7 @@ var editRows = []parityRow{
 	{name: "an unchanged ConfigMap with a pool", part: "config-map"},
 	{
 		name: "an unchanged ManifestWork with a pool", part: "manifest-work",
-		want: answer{except: exception{paths: clusterPaths, blockedBy: notKnown, notEvaluated: "live-read", because: "the shipped roles cannot read the kind, so it may be edited"}},
+		want: answer{except: exception{paths: clusterPaths, blockedBy: notKnown, because: "the live ManifestWork is not read, so only git shows that it is unchanged"}},
 	},
 	{name: "a scale-up", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 5"}}},
 	{name: "a scale to zero", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls},
@@ -137,7 +139,15 @@ var removalRows = []parityRow{
 	{name: "a removed Cluster with a topology", part: "topology", remove: []string{"clusters/mill.yaml"}, want: rolls},
 	{name: "a removed NodePool", part: "hypershift", remove: []string{"clusters/node-pool.yaml"}, want: rolls},
 	{name: "a removed HostedCluster", part: "hypershift", remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml", "clusters/ssh.yaml", "clusters/kubelet.yaml"}, want: rolls},
-	{name: "a removed SSH key", part: "hypershift", remove: []string{"clusters/ssh.yaml"}, want: unknown},
+	{
+		name: "a removed SSH key", part: "hypershift", remove: []string{"clusters/ssh.yaml"},
+		want: answer{notKnown, exception{paths: clusterPaths, notEvaluated: "pruned-object", because: "a Secret is never read, and may opt out of pruning"}},
+	},
+	{
+		name: "a removed Secret that new machines read", part: "mirror", remove: []string{"clusters/mirror.yaml"}, approve: []string{"rollout/missing-secret"},
+		before: fileEdits{"clusters/web.yaml": {"dataSecretName: boot", "configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: web}"}},
+		want:   answer{"rollout/missing-secret", exception{paths: clusterPaths, warning: "rollout/missing-secret", because: "a Secret is never read, and may opt out of pruning"}},
+	},
 	{name: "a removed Namespace", part: "namespace", remove: []string{"clusters/namespace.yaml"}, want: rolls},
 	{
 		name: "a removed Namespace with a pool that was made by hand", part: "manual", remove: []string{"clusters/team.yaml"},
@@ -182,10 +192,35 @@ var predictionRows = []parityRow{
 	},
 }
 
+var (
+	// The control plane is on its way to v1.33.2, and the workers wait for it.
+	upgradingTopology = fileEdits{
+		"controllers/mill.yaml":    {"upToDateReplicas: 3, observedGeneration: 1, version: v1.33.2", "upToDateReplicas: 1, observedGeneration: 1, version: v1.32.4"},
+		"controllers/workers.yaml": {"v1.33.2", "v1.32.4"},
+	}
+	// As the state before a commit, this is an upgrade that neither status shows as complete.
+	raisedTogether = fileEdits{"clusters/hosted-cluster.yaml": {"4.19.5", "4.19.7"}, "clusters/node-pool.yaml": {"4.19.5", "4.19.7"}}
+)
+
+var busyRows = []parityRow{
+	{name: "an unchanged topology during its upgrade", part: "topology", before: upgradingTopology},
+	{name: "a scale-up during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"replicas: 4", "replicas: 6"}}},
+	{name: "a pause during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"spec:", "spec:\n  paused: true"}}},
+	{name: "a new image during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"os-a", "os-b"}}, want: rolls},
+	{name: "an unchanged topology during a pause by another manager", part: "topology", before: fileEdits{"controllers/mill.yaml": {"  controlPlaneRef:", "  paused: true\n  controlPlaneRef:"}}},
+	{name: "a HostedCluster and its NodePool raised together", part: "hypershift", change: raisedTogether, want: rolls},
+	{
+		name: "both raised together to the next minor", part: "hypershift", want: rolls,
+		change: fileEdits{"clusters/hosted-cluster.yaml": {"4.19.5", "4.20.1"}, "clusters/node-pool.yaml": {"4.19.5", "4.20.1"}},
+	},
+	{name: "a scale-up during a HostedCluster's upgrade", part: "hypershift", before: raisedTogether, change: fileEdits{"clusters/node-pool.yaml": {"replicas: 3", "replicas: 5"}}},
+	{name: "a new configuration during a HostedCluster's upgrade", part: "hypershift", before: raisedTogether, change: fileEdits{"clusters/kubelet.yaml": {"250", "500"}}, want: rolls},
+}
+
 // A commit that passes CI must not stop the sync, and a direct push must not get past the Job.
 func TestFourPathsAgree(t *testing.T) {
 	server := startParityServer(t)
-	for _, row := range slices.Concat(editRows, removalRows, predictionRows) {
+	for _, row := range slices.Concat(editRows, removalRows, predictionRows, busyRows) {
 		t.Run(row.name, func(t *testing.T) {
 			commit := server.prepare(t, row)
 			commit.expect(t, "unapproved", row.want)
@@ -210,6 +245,9 @@ func (c parityCommit) expect(t *testing.T, stage string, want answer) {
 		rule := want.blockedBy
 		if slices.Contains(want.except.paths, path) {
 			rule = want.except.blockedBy
+			if want.except.warning != "" {
+				assert.Contains(t, got.out, "warning  "+want.except.warning, context)
+			}
 			if want.except.notEvaluated != "" {
 				assert.Contains(t, got.notEvaluated, want.except.notEvaluated, context)
 			}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
@@ -43,14 +44,18 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 // prunedObjectNotes names each object that may be pruned from a cluster or dump, and whose content is unknown.
 func prunedObjectNotes(c *comparison) []model.NotEvaluated {
 	return lists.Map(pipeline.PrunedUnexamined(c.change, c.unexamined), func(ref model.Reference) model.NotEvaluated {
-		alternative := "if the dump lacks the object, add it"
-		if c.change.Live {
-			alternative = "if the role cannot read the object, grant the verb get on " + strings.TrimSuffix(ref.Kind+"."+ref.Group, ".")
+		how := "check the change with --base-ref"
+		switch {
+		case ref.GroupKind == manifest.Secret: // It is never read from a cluster, and belongs in no dump.
+		case !c.change.Live:
+			how += "; if the dump lacks the object, add it"
+		default:
+			how += "; if the role cannot read the object, grant the verb get on " + strings.TrimSuffix(ref.Kind+"."+ref.Group, ".")
 		}
 		return model.NotEvaluated{
 			ID:      evidence.PrunedObject,
 			Because: ref.Kind + " " + path.Join(ref.Namespace, ref.Name) + " may be pruned, and its content, which may affect machines, is unknown",
-			How:     "check the change with --base-ref; " + alternative,
+			How:     how,
 		}
 	})
 }

@@ -31,8 +31,10 @@ func ReadPruned(ctx context.Context, c *source.Cluster, removed []model.Referenc
 	var pruned Pruned
 	var wanted []model.Reference
 	for _, ref := range lists.Distinct(removed) {
-		switch {
-		case relevance.OfName(ref) == inventory.Irrelevant:
+		switch byName := relevance.OfName(ref); {
+		case byName == inventory.Irrelevant:
+		case ref.GroupKind == manifest.Secret && byName == inventory.Undecided:
+			pruned.Unexamined = append(pruned.Unexamined, ref)
 		case ref.GroupKind == manifest.Secret:
 			pruned.OnlyNamed = append(pruned.OnlyNamed, inventory.ObjectWithOnlyName(ref))
 		default:
