@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 )
 
 var (
@@ -29,13 +29,13 @@ func isPlainArgument(e *Entry, names []string) bool {
 
 	switch key := match[1]; key {
 	case "name":
-		return kubeflags.IsFlag(e.Value)
+		return flagtable.IsFlag(e.Value)
 	case "value":
-		return slices.ContainsFunc(names, kubeflags.IsFlag) && plainValue.MatchString(e.Value)
+		return slices.ContainsFunc(names, flagtable.IsFlag) && plainValue.MatchString(e.Value)
 	case "":
 		flag, value, _ := strings.Cut(strings.TrimLeft(e.Value, "-"), "=")
-		return kubeflags.IsFlag(flag) && plainValue.MatchString(value)
+		return flagtable.IsFlag(flag) && plainValue.MatchString(value)
 	default:
-		return kubeflags.IsFlag(key) && plainValue.MatchString(e.Value)
+		return flagtable.IsFlag(key) && plainValue.MatchString(e.Value)
 	}
 }

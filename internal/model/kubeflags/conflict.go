@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 )
 
 // The ids of the rules that report conflicts.
@@ -30,7 +32,7 @@ type Argument struct {
 // Flag returns the name with its underscores replaced, as the components read it.
 func (a Argument) Flag() string { return normalizeFlag(a.Name) }
 
-func normalizeFlag(name string) string { return strings.ReplaceAll(name, "_", "-") }
+func normalizeFlag(name string) string { return flagtable.Normalize(name) }
 
 // Written returns the flag or field as the user wrote it.
 func (a Argument) Written() string { return cmp.Or(a.KubeletConfigField, "--"+a.Name) }

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 )
 
 func TestConflicts(t *testing.T) {
@@ -118,7 +120,7 @@ func TestValuesThatAreNotJudged(t *testing.T) {
 
 func TestFormsAreValid(t *testing.T) {
 	for name, f := range formatByFlag() {
-		assert.True(t, IsFlag(name), name)
+		assert.True(t, flagtable.IsFlag(name), name)
 		assert.NotEmpty(t, f.Source, name)
 		assert.NotEqual(t, refusesByFormat[f.Form] == nil, len(f.OneOf) == 0, "%s needs a form or oneOf", name)
 	}

@@ -14,12 +14,3 @@ func ReadsValue(flag string) bool {
 	}
 	return formatByFlag()[flag] != nil || slices.Contains(pluginFlags, flag)
 }
-
-// IsFlag reports whether any component has or had a flag of this name.
-func IsFlag(name string) bool {
-	name = normalizeFlag(name)
-	return slices.ContainsFunc(Components(), func(c Component) bool {
-		_, listed := flags()[tableKey{c, name}]
-		return listed
-	})
-}

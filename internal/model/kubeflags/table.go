@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -49,14 +50,12 @@ func (c Component) gateTableKey() Component {
 }
 
 var (
-	//go:embed flags.txt
-	flagsText string
 	//go:embed gates.txt
 	gatesText string
 	//go:embed plugins.txt
 	pluginsText string
 
-	flags   = sync.OnceValue(func() table { return mustRead(flagsText, false) })
+	flags   = sync.OnceValue(func() table { return mustRead(flagtable.Text, false) })
 	gates   = sync.OnceValue(func() table { return mustRead(gatesText, true) }) // true: with columns for locks
 	plugins = sync.OnceValue(func() table { return mustRead(pluginsText, false) })
 )

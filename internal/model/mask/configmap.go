@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 )
 
 // maxScalar is the length up to which a text without spaces is a setting rather than a file.
@@ -105,5 +105,5 @@ func namesSetting(key string) bool {
 	}
 
 	// A one-word flag name, such as config, is also a common file name.
-	return len(words) > 1 && kubeflags.IsFlag(strings.Join(words, "-"))
+	return len(words) > 1 && flagtable.IsFlag(strings.Join(words, "-"))
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	providerdata "github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider/data"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
@@ -49,7 +49,7 @@ func IsBootstrapPath(path string) bool { return bootstrap.MatchString(path) }
 // IsSensitiveField reports whether a field may hold a secret: it belongs to a bootstrap provider, or
 // the provider's description lists it as sensitive.
 func IsSensitiveField(group, kind, path string) bool {
-	return strings.HasPrefix(group, "bootstrap.") || provider.Sensitive(group, kind, path)
+	return strings.HasPrefix(group, "bootstrap.") || providerdata.Sensitive(group, kind, path)
 }
 
 // IsFreeFormPath reports whether a field holds scripts, arguments or variables, so that a message about

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
+	providerdata "github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider/data"
 )
 
 // Private reports whether a value must be left out of a file that we write for the user to share.
@@ -26,9 +25,9 @@ func (f Field) isSafeToStore() bool {
 	switch {
 	case f.describesVariable(), f.isPathOfFile():
 		return true // These only describe a value, even if that value is secret.
-	case f.secretByName(), provider.Sensitive(f.Group, f.Kind, path):
+	case f.secretByName(), providerdata.Sensitive(f.Group, f.Kind, path):
 		return false
-	case poolspec.Encrypted(f.Text):
+	case IsEncrypted(f.Text):
 		return true // Git has the ciphertext too.
 	case f.Kind == "ClusterClass" && !IsBootstrapPath(path):
 		return !hasGeneratedWord(f.Text) // A patch cannot be evaluated without its template.
@@ -37,6 +36,9 @@ func (f Field) isSafeToStore() bool {
 	}
 	return isOrdinaryText(placeholder.ReplaceAllString(f.Text, ""))
 }
+
+// IsEncrypted reports whether the text has the form of SOPS ciphertext.
+func IsEncrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
 
 // describesVariable reports whether the field is part of a variable's schema, and not an example value.
 func (f Field) describesVariable() bool {
@@ -69,12 +71,12 @@ func (f Field) isUnknownArgument() bool {
 	// A key may name the flag, as in kubeletExtraArgs.max-pods.
 	names := slices.DeleteFunc(subPath, isValueKey)
 	if len(names) > 0 {
-		return !kubeflags.IsFlag(names[0])
+		return !flagtable.IsFlag(names[0])
 	}
 
 	// The text itself may be a flag, such as --name=value.
 	name, _, hasValue := strings.Cut(strings.TrimLeft(f.Text, "-"), "=")
-	return hasValue && !kubeflags.IsFlag(strings.TrimRight(name, "+-"))
+	return hasValue && !flagtable.IsFlag(strings.TrimRight(name, "+-"))
 }
 
 var (

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // Bool reads a boolean as Kubernetes does. Unlike model.Value.Bool, it accepts the unquoted words of
@@ -45,7 +46,7 @@ func Text(v model.Value) string {
 
 // Encrypted reports whether the text is SOPS ciphertext, or the placeholder for a value that a chart
 // computes from one.
-func Encrypted(text string) bool { return strings.HasPrefix(text, "ENC[") }
+func Encrypted(text string) bool { return mask.IsEncrypted(text) }
 
 // IsUnknownText reports whether the text stands in for a real value: a variable, SOPS ciphertext, an
 // Argo CD Vault placeholder, or a checksum from the snapshot command.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 )
 
 // decode converts the content of a provider's field to the flags that a component gets. For example:
@@ -125,7 +126,7 @@ func mayBeSecret(word string) bool {
 		return false
 	}
 	// k3s and RKE2 accept a boolean flag without dashes. Only the list of known flags tells it from a password.
-	return !kubeflags.IsFlag(word)
+	return !flagtable.IsFlag(word)
 }
 
 // maskedWord replaces a word that may be secret. It has the form of a variable, so checks treat it as unknown.

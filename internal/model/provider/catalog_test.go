@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider/data"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -97,4 +98,17 @@ func TestAdvisoriesAreValid(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestMaskingKnowsEverySensitiveField(t *testing.T) {
+	var checked []string
+	for key, k := range builtinCatalog().kinds {
+		for _, name := range k.Sensitive {
+			assert.True(t, data.Sensitive(key.group, key.kind, "spec."+name), "%s of %s", name, key.kind)
+			assert.True(t, data.Sensitive(key.group, key.kind+"Template", "spec.template.spec."+name), "%s of the template of %s", name, key.kind)
+			checked = append(checked, name)
+		}
+		assert.False(t, data.Sensitive(key.group, key.kind, "spec.version"), key.kind)
+	}
+	assert.Contains(t, checked, "rootPass")
 }

@@ -81,7 +81,7 @@ type Kind struct {
 	// Nullable fields differ when one side is absent and the other is empty, false or 0, like pointers
 	// and map entries in Go. This does not extend to the fields below them.
 	Nullable []string `json:"nullable"`
-	// Sensitive lists field names below which no value is printed.
+	// Sensitive lists field names below which no value is printed. Package data reads it.
 	Sensitive []string `json:"sensitive"`
 
 	// Effects are tried in order, then those of the Cluster API contract. A field that

@@ -46,9 +46,3 @@ func (k *Kind) FollowsBootstrapConfig(pool Object) bool {
 	imaginedEdit := difference{path: path{{name: "BootstrapConfig"}}}
 	return k.ruleFor(imaginedEdit, variables{self: spec, oldSelf: spec}).Effect == Replace
 }
-
-// Sensitive reports whether a field of a kind, or of that kind's template, may hold a secret.
-func Sensitive(group, kind, field string) bool {
-	k, ok := Lookup(group, strings.TrimSuffix(kind, "Template"))
-	return ok && slices.ContainsFunc(k.Sensitive, func(name string) bool { return strings.Contains(field, "."+name) })
-}
