@@ -51,6 +51,9 @@ func (in *Input) unrenderedFinding(u cloudinit.Unrendered) model.Finding {
 	case cloudinit.WrongType: // handled below
 	}
 	f := newFinding(u.At, "Content-Type", "the MIME part with the bootstrap data has the content type %s, %s", u.Type, harm)
+	if u.Type == cloudinit.CloudConfigType {
+		f.Message += ". The example in the module contract has this type too, but works only for bootstrap data without placeholders"
+	}
 	return withFix(f, "change the content type of that part to "+autodetectType, in.contentTypeEdits(u))
 }
 

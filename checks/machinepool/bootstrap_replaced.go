@@ -62,6 +62,9 @@ func (in *Input) mergeConflictFinding(c cloudinit.Conflict) model.Finding {
 		return withAdvice(f, "move "+c.Key+" to a separate MIME part after the bootstrap data, with the merge type "+cloudinit.Append)
 	case cloudinit.AddMergeType: // handled below
 	}
+	if c.PayloadLost {
+		f.Message += ". The example in the module contract is not enough: it sets no merge type, and by default cloud-init replaces lists"
+	}
 	if header := c.Later.Header(); header.Filename != "" {
 		return withFix(f, "make cloud-init combine the lists, by giving the later of the two "+
 			"MIME parts the header "+strings.TrimSpace(mergeHeader), in.insertHeader(header, mergeHeader))

@@ -48,7 +48,7 @@ func checkBootstrapStale(in *Input, pool *flow.Node, out *model.Sink) {
 	case deliveryUnknown:
 		in.noteUnknownEffect(pool, contract.BootstrapData, out)
 	case inputStale, inputAbsent:
-		out.Report(withAdvice(staleFinding(pool, delivery), in.staleAdvice(pool, delivery)))
+		out.Report(withAdvice(staleFinding(pool, delivery), in.staleAdvice(pool, contract.BootstrapData, delivery)))
 	}
 }
 
@@ -68,14 +68,19 @@ func staleFinding(pool *flow.Node, delivery deliveryResult) model.Finding {
 
 // staleAdvice recognizes an ignore_changes list or a write-only argument by the position of the cause.
 // Other stale data is put down to an old version of the launch template.
-func (in *Input) staleAdvice(pool *flow.Node, delivery deliveryResult) string {
+func (in *Input) staleAdvice(pool *flow.Node, input string, delivery deliveryResult) string {
+	what, asText := "the bootstrap data", "var.bootstrap_data"
+	if input == contract.NodeLabels {
+		what, asText = "the labels", "jsonencode(var.node_labels)"
+	}
+
 	for _, n := range in.managedResources() {
 		if ignored := n.Resource().Lifecycle.IgnoreAttribute; ignored != nil && ignored.NameRange == delivery.causeAt {
-			return "take the argument that passes on the bootstrap data out of ignore_changes of " + n.Address()
+			return "take the argument that passes on " + what + " out of ignore_changes of " + n.Address()
 		}
 		for _, argument := range lists.Filter(n.Arguments(), n.WriteOnly) {
 			if n.RangeOf(argument) == delivery.causeAt {
-				return "make the version argument of " + argument + " change with the bootstrap data, by setting it to parseint(substr(sha256(var.bootstrap_data), 0, 8), 16)"
+				return "make the version argument of " + argument + " change with " + what + ", by setting it to parseint(substr(sha256(" + asText + "), 0, 8), 16)"
 			}
 		}
 	}
@@ -89,7 +94,7 @@ func (in *Input) staleAdvice(pool *flow.Node, delivery deliveryResult) string {
 			return "set " + templateRef.Version + " = " + strconv.Quote(latestAliases[0])
 		}
 	}
-	return "pass var.bootstrap_data in " + userDataArgument(pool) + delivery.formatSuffix()
+	return "pass var." + input + " in " + userDataArgument(pool) + delivery.formatSuffix()
 }
 
 // userDataArgument names the argument that usually holds the pool's user data, for advice. It names

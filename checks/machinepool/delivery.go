@@ -99,8 +99,16 @@ func (r deliveryResult) formatSuffix() string {
 func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.Delivery {
 	group := view.Node(pool.Address())
 	if input == contract.NodeLabels && isManagedNodePool(group) {
-		if c := view.Of(group.Argument(typeFacts(group).Service.NodeLabels), input); c != flow.No {
+		labels := argumentRef{group, typeFacts(group).Service.NodeLabels}
+		if c := view.Of(group.Argument(labels.path), input); c != flow.No {
 			return flow.Delivery{Certainty: c}
+		}
+		if labels.ignoresChangeOf(view, input) && view.Delivers(group, input).Certainty == flow.No {
+			return flow.Delivery{
+				Certainty: in.reachesUnanalyzedCode(view, input),
+				Stuck:     group.Address() + "." + labels.path + " is listed in ignore_changes",
+				At:        flow.Step{Range: group.Resource().Lifecycle.IgnoreAttribute.NameRange},
+			}
 		}
 	}
 	d := view.Delivers(group, input)

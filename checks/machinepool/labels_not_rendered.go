@@ -29,8 +29,15 @@ func poolLabelsNotRendered() Rule {
 			}
 			delivery := in.checkDelivery(pool, contract.NodeLabels)
 			switch delivery.state {
-			case inputDelivered, inputStale:
+			case inputDelivered:
 				return
+			case inputStale:
+				// If the bootstrap data is stale for the same reason, pool/bootstrap-stale reports that.
+				if in.checkDelivery(pool, contract.BootstrapData).whyStale != delivery.whyStale {
+					f := newFinding(delivery.causeAt, pool.Address(), "new instances of %s do not get the current var.%s%s, because %s",
+						pool.Address(), contract.NodeLabels, delivery.formatSuffix(), delivery.whyStale)
+					out.Report(withAdvice(f, in.staleAdvice(pool, contract.NodeLabels, delivery)))
+				}
 			case inputAbsent:
 				f := newFinding(pool.Resource().Block.DefRange(), pool.Address(),
 					"var.%s does not reach the user data of %s%s, so the Nodes do not get the MachinePool's labels and "+

@@ -20,7 +20,8 @@ func poolUnexpectedRoll() Rule {
 				"anyone reviewing the plan, so a routine edit could replace every instance. If the cause is a change of the failure domains, of " +
 				"var.captf_cluster_outputs or of one of the module's own variables, the finding has the severity info, because some modules " +
 				"replace instances on purpose when these change.",
-			Fix: "Do not use the variable in an argument that replaces the scaling group or its launch template. The finding's flow lines show how " +
+			Fix: "Do not use the variable in an argument that replaces the scaling group or its launch template, and do not list its " +
+				"argument in the triggers of an instance refresh. The finding's flow lines show how " +
 				"the variable reaches such an argument.",
 			Source: "CAPTF MachinePool role",
 			Fails:  model.Example{Args: lintArgs, Files: googlePool("    source_image =", "    labels       = local.tags\n    source_image =")},
@@ -77,10 +78,22 @@ func (in *Input) unexpectedRollFinding(pool *flow.Node, unexpected []unexpectedR
 	for _, s := range unexpected[1:] {
 		f.Related = append(f.Related, relatedPosition(lastArgumentRange(s.roll.Path), "var."+s.input, fmt.Sprintf("a change to var.%s also rolls the instances", s.input)))
 	}
+	// The contract requires the tags and the size on the group, so the trigger has to go instead.
+	if trigger, found := listedTrigger(pool, first.roll); found {
+		return withAdvice(f, fmt.Sprintf("remove %q from %s of %s", trigger, first.roll.Effect.Listed, pool.Address()))
+	}
 	if resource, argument := in.firstArgument(first.roll.Path); resource != nil && first.severity != model.Info {
 		f = withAdvice(f, "do not use var."+first.input+" in the argument "+argument+" of "+resource.Address())
 	}
 	return f
+}
+
+// listedTrigger returns the argument that starts a roll, if it does so only because the module lists it,
+// as with instance_refresh { triggers = ["tag"] }.
+func listedTrigger(pool *flow.Node, r flow.Roll) (argument string, found bool) {
+	argument, _, _ = strings.Cut(mechanismOf(pool, r).argument, ".")
+	alwaysRolls := slices.Contains(r.Effect.Arguments, argument)
+	return argument, r.Effect.Listed != "" && !alwaysRolls && slices.Contains(pool.Arguments(), argument)
 }
 
 // isExemptInput reports whether an input never changes, or has its own rule.

@@ -17,7 +17,8 @@ func poolVersionNotDelivered() Rule {
 			Title: "A Kubernetes upgrade replaces the instances, but the new instances run the old version",
 			Why: "The Cluster API Terraform provider (CAPTF) passes the MachinePool's Kubernetes version in var.kubernetes_version. An instance " +
 				"gets its kubelet from the machine image, or from user data that installs it. If neither depends on var.kubernetes_version, an " +
-				"upgrade replaces every instance and still never completes. The rule reports nothing if another variable selects the image, " +
+				"upgrade replaces every instance and still never completes. The same happens if ignore_changes lists that argument, unless the " +
+				"upgrade also replaces its resource. The rule reports nothing if another variable selects the image, " +
 				"because you can then set that variable to a matching image whenever you change the version. If the module is only " +
 				"for RKE2 or K3s, the finding is an info, because their bootstrap data installs the version unless the cluster is air-gapped.",
 			Fix:    "Select the machine image by var.kubernetes_version, or make the user data install that version of the kubelet.",
@@ -39,8 +40,17 @@ func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
 	if !complete {
 		return // A template outside the module may select the image.
 	}
+	if ignored, found := in.ignoredImage(pool, templates); found && !in.userDataMayHaveVersion(pool) {
+		out.Report(in.ignoredVersionFinding(pool, ignored))
+		return
+	}
+
 	image := fixedImage(append(templates, pool))
 	if image == nil || in.mayPassVersion() {
+		return
+	}
+	if ignored := in.argumentsWithVersion(); len(ignored) > 0 { // None of them passes it on.
+		out.Report(in.ignoredVersionFinding(pool, ignored[0]))
 		return
 	}
 
@@ -112,7 +122,15 @@ func (in *Input) mayPassVersion() bool {
 	if in.reachesUnanalyzedCode(view, contract.Version) != flow.No {
 		return true
 	}
+	isApplied := func(a argumentRef) bool { return !a.ignoresChangeOf(view, contract.Version) }
+	return slices.ContainsFunc(in.argumentsWithVersion(), isApplied) || in.anyFileMatches(readsTags)
+}
 
+// argumentsWithVersion returns the arguments that an instance could read, and whose expressions may
+// depend on the version.
+func (in *Input) argumentsWithVersion() []argumentRef {
+	view := in.allInputsFlow()
+	var out []argumentRef
 	for _, n := range in.managedResources() {
 		// Skip scalers, which depend on the version only through the name of their group.
 		if isScaler := isKnownType(n) && typeFacts(n).Target != ""; isScaler || !isKnownType(n) {
@@ -123,11 +141,11 @@ func (in *Input) mayPassVersion() bool {
 		}
 		for _, argument := range n.Arguments() {
 			if mayDependOn(view, n.Written(argument), contract.Version) && !isNameTagOrTemplateReference(n, argument) {
-				return true
+				out = append(out, argumentRef{n, argument})
 			}
 		}
 	}
-	return in.anyFileMatches(readsTags)
+	return out
 }
 
 // isNameTagOrTemplateReference reports whether an argument only identifies something. Modules put the

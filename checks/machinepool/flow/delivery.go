@@ -59,6 +59,9 @@ func (n *Node) deliveryByUserData(inputBit inputSet) delivery {
 func (n *Node) deliveryByArgument(argument string, inputBit inputSet) delivery {
 	written := n.Written(argument)
 	applied := n.Argument(argument) // without what ignore_changes hides
+	if n.Ignores(argument) {
+		applied = Taint{} // The argument may be a key of a computed map, whose keys are not told apart.
+	}
 	if n.typeFacts.Kind == provider.Machine {
 		applied = written // A new machine is created from the current configuration.
 	}

@@ -71,11 +71,11 @@ func (u templateUse) versionFromAttribute(site argumentSite) versionChoice {
 		if read.node != u.template {
 			continue
 		}
+		if u.group.newMembersIgnore(u.syntax.Version) {
+			return u.ignoredVersion() // Unlike an alias, the attribute is a number that has to be updated.
+		}
 		switch read.Attribute {
 		case newestAttribute:
-			if u.group.newMembersIgnore(u.syntax.Version) {
-				return u.ignoredVersion()
-			}
 			return versionChoice{isNewest: Yes}
 		case defaultAttribute:
 			return u.defaultVersion("the default version", site.attribute.NameRange)

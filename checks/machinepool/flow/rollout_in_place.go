@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/ternary"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 )
@@ -18,7 +20,7 @@ func (n *Node) keepsMembers(rollout provider.Effect, bit inputSet) Certainty {
 	if rollout.Spares == nil || !hasOneTemplate {
 		return No
 	}
-	changesOtherArguments := templates[0].updateTaintExcept(rollout.Spares.Arguments).certainty(bit)
+	changesOtherArguments := templates[0].appliedTaintExcept(rollout.Spares.Arguments).certainty(bit)
 	if changesOtherArguments != No {
 		return No
 	}
@@ -40,8 +42,20 @@ func (n *Node) updatesLive(rollout provider.Effect, bit inputSet) Certainty {
 		out = min(out, Maybe)
 	}
 	for _, template := range templates {
-		needsRestart := template.updateTaintExcept(rollout.Spares.Arguments).certainty(bit)
+		needsRestart := template.appliedTaintExcept(rollout.Spares.Arguments).certainty(bit)
 		out = min(out, ternary.Not(needsRestart))
 	}
 	return out
+}
+
+// appliedTaintExcept returns the inputs that change any other argument than those in except. An argument
+// in ignore_changes counts if the same input replaces the resource, which then gets its current value.
+func (n *Node) appliedTaintExcept(except []string) Taint {
+	t := n.updateTaintExcept(except)
+	for _, name := range n.Arguments() {
+		if !slices.Contains(except, name) {
+			t = join(t, intersect(n.Replacement(), n.Written(name)))
+		}
+	}
+	return t
 }

@@ -52,7 +52,11 @@ func (n *Node) hasArgumentFrom(input inputSet) bool {
 // ignore_changes = [content], for example, that argument is written but not effective, and goes stale.
 func (n *Node) storesCurrentValue(input inputSet) delivery {
 	written := n.writtenArguments().totalTaint()
-	effective := join(n.effectiveArguments().totalTaint(), n.Replacement())
+	updated := n.effectiveArguments().totalTaint()
+	if updated.payloadEncodings == Hashed && written.payloadEncodings != Hashed {
+		updated = Taint{} // Only a digest such as etag changes, so the update uploads the old content again.
+	}
+	effective := join(updated, n.Replacement())
 	if c := effective.certainty(input); c != No {
 		return delivery{Certainty: c, dependencyPath: effective.dependencyPath}
 	}

@@ -70,7 +70,7 @@ func (n *Node) whyArgumentIsStale(input inputSet) (why string, at hcl.Range) {
 	arguments := n.writtenArguments().fields
 	for _, name := range sortedKeys(arguments) {
 		mayReadInput := arguments[name].totalTaint().certainty(input) != No
-		if !mayReadInput {
+		if isApplied := n.Argument(name).certainty(input) != No; isApplied || !mayReadInput {
 			continue
 		}
 		if version := n.writeOnlyVersionArgument(name); version != "" && !n.Ignores(name) {
