@@ -29,7 +29,10 @@ func TestOnlyACheckThatReportsIsComplete(t *testing.T) {
 	var result model.Result
 	record.AddTo(&report, &result)
 	assert.Equal(t, []model.NotEvaluated{none, refused, unreadable}, result.NotEvaluated)
-	assert.Equal(t, "pool modules and drains were not evaluated; some render versions were not evaluated", Of(&report).Caveat())
+	assert.Equal(t, "pool modules and drains were not evaluated; some rendered output was not compared", Of(&report).Caveat())
+
+	unseenEdit := Result{Examined: 1, Gaps: NewGaps(Subject, model.NotEvaluated{ID: "chart-edit"})}
+	assert.Contains(t, Record{{Check: RenderVersions, Result: unseenEdit}}.Caveat(), "no effect with the checked values")
 }
 
 func TestPrecedenceOfStatuses(t *testing.T) {

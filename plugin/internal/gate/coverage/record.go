@@ -154,10 +154,21 @@ func (r Record) Caveat() string {
 	if names := r.names(notExamined); names != "" {
 		parts = append(parts, names+" were not evaluated")
 	}
-	if names := r.names(partial); names != "" {
+	if names := r.Without(RenderVersions).names(partial); names != "" {
 		parts = append(parts, "some "+names+" were not evaluated")
 	}
+	if e, requested := r.find(RenderVersions); requested && e.Result.state() == partial {
+		parts = append(parts, renderCaveat(e.Result.Gaps))
+	}
 	return strings.Join(parts, "; ")
+}
+
+// renderCaveat says what an incomplete check of render versions has missed, which is output, not a version.
+func renderCaveat(gaps []Gap) string {
+	if slices.ContainsFunc(gaps, func(g Gap) bool { return g.note.ID != "chart-edit" }) {
+		return "some rendered output was not compared"
+	}
+	return "some chart edits have no effect with the checked values, but may with others"
 }
 
 func (r Record) names(wanted state) string {

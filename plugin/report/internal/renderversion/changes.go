@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
@@ -19,11 +20,15 @@ import (
 //
 //	Secret/kube-system/join
 //	  + /data/token  (value hidden: it may be secret, and no flag shows it)
+//
+//	30 documents: ConfigMap/a, ConfigMap/b, ConfigMap/c and 27 more
+//	  ~ /metadata/labels/version  2.0.0 -> 2.1.0
 func (r *Render) writeChanges(p *display.Page) {
 	hintWritten := false
-	for _, same := range lists.GroupBy(r.Changes, documentTitle) {
+	for _, section := range changeSections(r.Changes) {
+		same := section.changes
 		p.BlankLine()
-		p.Line(p.Bold(display.Clean(documentTitle(same[0]))))
+		section.writeTitle(p)
 		for _, c := range same[:min(len(same), maxShown)] {
 			p.Line("  " + changeText(c, p.Wide))
 		}
@@ -34,6 +39,67 @@ func (r *Render) writeChanges(p *display.Page) {
 			p.Line(p.Wrap("To see which fields of an embedded file changed, add --open-embedded.", "  ", "  "))
 			hintWritten = true
 		}
+	}
+}
+
+// changeSection is a list of changes, each of which occurs in all of the documents.
+type changeSection struct {
+	documents []string
+	changes   []rendering.Change
+}
+
+// changeSections lists each distinct change once. The changes of the fewest documents come first, so
+// that a label which changes everywhere does not bury them.
+func changeSections(changes []rendering.Change) []changeSection {
+	var sections []changeSection
+	indexByDocuments := map[string]int{}
+	for _, identical := range lists.GroupBy(changes, identityOf) {
+		documents := lists.Map(identical, documentTitle)
+		key := strings.Join(documents, "\x00")
+		i, found := indexByDocuments[key]
+		if !found {
+			i = len(sections)
+			indexByDocuments[key] = i
+			sections = append(sections, changeSection{documents: documents})
+		}
+		sections[i].changes = append(sections[i].changes, identical[0])
+	}
+	slices.SortStableFunc(sections, func(a, b changeSection) int { return cmp.Compare(len(a.documents), len(b.documents)) })
+	return sections
+}
+
+// changeIdentity is equal for changes that are printed as one.
+type changeIdentity struct{ line, from, to, document string }
+
+func identityOf(c rendering.Change) changeIdentity {
+	id := changeIdentity{line: changeText(c, false)}
+	// The line may have only an excerpt of each value.
+	if c.From != nil {
+		id.from = *c.From
+	}
+	if c.To != nil {
+		id.to = *c.To
+	}
+	// Hidden values and whole documents may differ although their lines are equal.
+	if c.Secret || c.Path == "" {
+		id.document = documentTitle(c)
+	}
+	return id
+}
+
+func (s changeSection) writeTitle(p *display.Page) {
+	if len(s.documents) == 1 {
+		p.Line(p.Bold(display.Clean(s.documents[0])))
+		return
+	}
+
+	named := 3
+	if p.Wide {
+		named = len(s.documents)
+	}
+	title := display.Count(len(s.documents), "document") + ": " + lists.JoinAtMost(s.documents, named)
+	for line := range strings.SplitSeq(p.Wrap(display.Clean(title), "", "    "), "\n") {
+		p.Line(p.Bold(line))
 	}
 }
 
