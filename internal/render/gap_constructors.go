@@ -66,6 +66,8 @@ func (e *RemoteError) advice() string {
 		return e.Remedy
 	case downloadsAreOff && lacksDependency:
 		return "give a copy of that dependency with --source " + dependency.Repository + "=PATH, or run with --fetch"
+	case downloadsAreOff && errors.Is(e.Err, fetch.ErrUnusableTag):
+		return "the git tag of that version has no usable chart, so put the published archive (helm pull) into the folder that --source names, or run with --fetch"
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):
 		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
 	case downloadsAreOff:

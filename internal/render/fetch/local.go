@@ -21,6 +21,14 @@ import (
 // ErrNotInCopy says that the folder of --source lacks a version of a chart.
 var ErrNotInCopy = errors.New("that version is not in the local copy")
 
+// ErrUnusableTag accompanies ErrNotInCopy if the folder has a git tag for the version, but the chart cannot
+// be built from it. Some projects generate Chart.yaml only when they publish the chart.
+var ErrUnusableTag = errors.New("the tag of that version has no usable chart")
+
+func withUnusableTag(err error) error {
+	return &sourceError{err.Error(), errors.Join(err, ErrUnusableTag)}
+}
+
 func (c *Client) localCopyOfChart(ref chartRef) (string, bool) {
 	if local, ok := c.localCopies[NormalizeURL(ref.request().source)]; ok {
 		return local, true
@@ -53,7 +61,11 @@ func (c *Client) localChart(ctx context.Context, local string, ref chartRef) ([]
 	index.Entries[name] = slices.DeleteFunc(slices.Clone(available), func(v *repo.ChartVersion) bool { return !filter.MatchString(v.Version) })
 	found, err := index.Get(name, version)
 	if err != nil {
-		return nil, fmt.Errorf("%w that --source names (the folder %s), which has %s", ErrNotInCopy, local, describeVersions(name, version, available, tagged))
+		err = fmt.Errorf("%w that --source names (the folder %s), which has %s", ErrNotInCopy, local, describeVersions(name, version, available, tagged))
+		if tagged.hasTagFor(name, exactVersion(version, filter)) {
+			return nil, withUnusableTag(err)
+		}
+		return nil, err
 	}
 
 	c.recordResolution(ref.request(), cacheEntry{Resolved: ref.resolvedIfMutable(found.Version)}, false)

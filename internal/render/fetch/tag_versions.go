@@ -75,10 +75,12 @@ func chooseTag(candidates []taggedChart) (chosen taggedChart, ok bool) {
 var versionTag = regexp.MustCompile(`^(?:(.*?)[-_/@])??v?(\d+\.\d+\.\d+(?:[-+][\w.+-]+)?)$`)
 
 // tagVersion returns the version in the tag's name, or "" if the tag's prefix names another chart.
-func (c taggedChart) tagVersion() string {
-	parts := versionTag.FindStringSubmatch(c.tag)
+func (c taggedChart) tagVersion() string { return versionInTag(c.tag, c.metadata.Name) }
+
+func versionInTag(tag, chartName string) string {
+	parts := versionTag.FindStringSubmatch(tag)
 	label := parts[1]
-	if label == "" || slices.Contains([]string{c.metadata.Name, c.metadata.Name + "-chart", "chart", "helm", "helm-chart", "release"}, path.Base(label)) {
+	if label == "" || slices.Contains([]string{chartName, chartName + "-chart", "chart", "helm", "helm-chart", "release"}, path.Base(label)) {
 		return parts[2]
 	}
 	return ""

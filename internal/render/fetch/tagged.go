@@ -33,6 +33,15 @@ type taggedVersions struct {
 	placeholder string
 	// isClone is true if the folder was expected to have tags, so that an error may say that none fits.
 	isClone bool
+	// tags are all tags that end in a version, with or without the chart.
+	tags []gitTag
+}
+
+// hasTagFor reports whether a tag is named after a version of a chart.
+func (t taggedVersions) hasTagFor(name, version string) bool {
+	return version != "" && slices.ContainsFunc(t.tags, func(tag gitTag) bool {
+		return versionInTag(tag.name, name) == strings.TrimPrefix(version, "v")
+	})
 }
 
 // findTaggedVersions returns as many of a chart's tagged versions as are needed to choose one. exact is
@@ -112,6 +121,7 @@ func (c *clone) allVersions(ctx context.Context, name string) (taggedVersions, e
 	}
 	out := versionsOf(charts)
 	out.isClone = true
+	out.tags = tags
 	return out, nil
 }
 
@@ -133,7 +143,7 @@ func (c *Client) packageTag(ctx context.Context, folder string, tagged taggedCha
 	}
 	if err != nil {
 		// The published archive may still be in the cache, and has its dependencies.
-		return nil, fmt.Errorf("%w %s, whose tag %s cannot be packaged: %s", ErrNotInCopy, folder, tagged.tag, err.Error())
+		return nil, withUnusableTag(fmt.Errorf("%w %s, whose tag %s cannot be packaged: %s", ErrNotInCopy, folder, tagged.tag, err.Error()))
 	}
 	return loaded.StampedArchive(tagged.stamp)
 }

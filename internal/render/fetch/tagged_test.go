@@ -123,6 +123,13 @@ func TestACloneWithoutTagsSaysSo(t *testing.T) {
 	assert.ErrorContains(t, chartError(t, cloneClient(u.dir), taggedURL, "0.2.0"), "which has pool 0.1.0, and no git tag for that chart")
 }
 
+func TestATagWithoutTheChartIsNotAMissingTag(t *testing.T) {
+	u := newUpstream(t)
+	u.release("v1.2.0", "other", "version: 1.2.0")
+	assert.ErrorIs(t, chartError(t, cloneClient(u.dir), taggedURL, "1.2.0"), ErrUnusableTag)
+	assert.NotErrorIs(t, chartError(t, cloneClient(u.dir), taggedURL, "1.3.0"), ErrUnusableTag)
+}
+
 func TestNearestVersions(t *testing.T) {
 	versions := []string{"9.0.0", "8.0.0", "7.0.0", "6.0.0", "5.0.0", "4.0.0", "3.0.0", "2.0.0"}
 	assert.Equal(t, []string{"3.0.0", "4.0.0", "5.0.0", "6.0.0", "7.0.0", "8.0.0"}, nearestVersions(versions, "5.5.0"))
