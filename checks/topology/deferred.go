@@ -25,7 +25,7 @@ var deferred = Rule{Meta: model.Meta{
 		return
 	}
 	v, key := p.New.holdingAnnotation()
-	f := c.entryFinding(p, v, "%s would stay at %s while the Cluster is upgraded to %s, because the annotation %s%s defers the pool's upgrade", p, running, c.To(), key, p.New.holderSuffix())
+	f := c.entryFinding(p, v, "%s would stay at %s while the Cluster is upgraded to %s, because the annotation %s%s defers the pool's upgrade", p, c.heldVersionText(p), c.To(), key, p.New.holderSuffix())
 	if p.New.holderSuffix() != "" {
 		f.Message += ". That annotation also applies to the pools that come later in spec.topology.workers"
 	}

@@ -1,6 +1,10 @@
 package topology
 
-import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 var gateOffWithPins = Rule{Meta: model.Meta{
 	ID: "pin/gate-off-with-pins", Severity: model.Warning, NeedsBase: true,
@@ -29,11 +33,20 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 	}
 
 	if c.Kind != Unchanged {
-		out.Skip(model.NotEvaluated{
+		note := model.NotEvaluated{
 			ID: featureGateNoteID, How: "enable the feature gate, or try the change in a test environment with the same build of Cluster API",
 			Because: "the feature gate " + PinningGate + " is off, and only some builds of Cluster API then keep pinned pools on their versions",
-		})
+		}
+		if slices.ContainsFunc(c.Pools, c.mayIgnorePin) {
+			note.Object = c.New.Ref() // The report then gives it as the reason why these pools are unknown.
+		}
+		out.Skip(note)
 	}
 	f := c.newFinding(c.New.topology.Get("workers"), "the feature gate %s is off, but the Cluster has pinned pools (%s). Depending on your build of Cluster API, these pools may be upgraded with the Cluster", PinningGate, abbreviateNames(pinned))
 	out.Report(withAdvice(f, "enable the feature gate again, or remove the pins before you disable it, which upgrades those pools to the Cluster's version"))
 }}
+
+// mayIgnorePin reports whether it depends on the build of Cluster API if a pinned pool follows this upgrade.
+func (c *Change) mayIgnorePin(p *Pool) bool {
+	return c.Gates.isOff(PinningGate) && !c.draftRequiresUnpin() && c.changesVersion() && p.isPinned() && !p.New.upgradeHeld
+}

@@ -33,6 +33,11 @@ func (c *Change) reportBlockingDeferral(p *Pool, out *model.Sink) {
 	if c.changesVersion() && wasAlreadyBehind {
 		return // this change is already that next upgrade, and another rule refuses it
 	}
+	if c.mayAlreadyBeBehind(p) {
+		f := c.heldPoolFinding(p, "the upgrade of %s was already deferred, so Cluster API refuses this change if the pool is still behind %s. Otherwise it would refuse any further upgrade of the Cluster until the pool runs %s", p, c.From(), c.To())
+		out.Report(withAdvice(f, "check the pool's version with --base live. If the pool is behind, %s in a separate change, and let the pool finish its upgrade first", p.catchUpAdvice(c.From().MinorString())))
+		return
+	}
 	f := c.heldPoolFinding(p, "the upgrade of %s is deferred at %s, so Cluster API would refuse any further upgrade of the Cluster until the pool also runs the Cluster's version, %s", p, c.heldVersion(p), c.To())
 	out.Report(withAdvice(f, "%s before the next upgrade of the Cluster", p.catchUpAdvice(c.To().MinorString())))
 }

@@ -30,6 +30,21 @@ func (c *Change) heldVersion(p *Pool) version.Version {
 	return running
 }
 
+// mayAlreadyBeBehind reports whether the base defers a pool too, and does not show its version. The pool
+// may then have missed an earlier upgrade, so the old topology version is only an upper bound.
+func (c *Change) mayAlreadyBeBehind(p *Pool) bool {
+	_, assumed := c.runningVersion(p)
+	return assumed && p.isHeldByAnnotation() && p.Old.upgradeHeld && !p.wasPinned()
+}
+
+// heldVersionText is heldVersion for a message.
+func (c *Change) heldVersionText(p *Pool) string {
+	if c.mayAlreadyBeBehind(p) {
+		return "its current version (" + c.heldVersion(p).String() + " or older)"
+	}
+	return c.heldVersion(p).String()
+}
+
 // isHeldBehind reports whether a pool is held below, or at another build of, the topology version.
 func (c *Change) isHeldBehind(p *Pool) bool {
 	at := c.heldVersion(p)
@@ -63,8 +78,16 @@ func (p *Pool) catchUpAdvice(minor string) string {
 
 // skipPreflightAdvice says how preflight checks are switched off for a held pool. The topology
 // controller does not update a deferred MachineDeployment, not even its annotations.
-func (c *Change) skipPreflightAdvice(p *Pool, checks ...string) string {
-	// The annotation holds one list, so the new value must repeat the checks that are already skipped.
+func (c *Change) skipPreflightAdvice(p *Pool) string {
+	// The annotation holds one list, so every finding must give the same value: all checks that fail,
+	// after those that are already skipped.
+	var checks []string
+	if !c.skipsControlPlaneSkew(p) {
+		checks = append(checks, "ControlPlaneVersionSkew")
+	}
+	if c.failsKubeadmSkew(p) {
+		checks = append(checks, "KubeadmVersionSkew")
+	}
 	alreadySkipped := strings.Fields(strings.ReplaceAll(c.skippedPreflightChecks(p), ",", " "))
 	value := strings.Join(lists.Distinct(append(alreadySkipped, checks...)), ",")
 

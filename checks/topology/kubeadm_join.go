@@ -23,12 +23,10 @@ var kubeadmJoin = Rule{Meta: model.Meta{
 }, Check: func(c *Change, out *model.Sink) {
 	bootstrapUnknown := false
 	for _, p := range c.Pools {
-		if !c.isHeldBehind(p) || c.heldVersion(p).Minor() == c.To().Minor() {
-			continue
+		if c.isHeldOnOlderMinor(p) && c.bootstrapKind(p) == "" {
+			bootstrapUnknown = true
 		}
-		kind := c.bootstrapKind(p)
-		bootstrapUnknown = bootstrapUnknown || kind == ""
-		if strings.HasPrefix(kind, "KubeadmConfig") && !c.isPreflightSkipped(p, "KubeadmVersionSkew") {
+		if c.failsKubeadmSkew(p) {
 			out.Report(c.cannotJoinFinding(p))
 		}
 	}
@@ -38,12 +36,21 @@ var kubeadmJoin = Rule{Meta: model.Meta{
 	}
 }}
 
+func (c *Change) isHeldOnOlderMinor(p *Pool) bool {
+	return c.isHeldBehind(p) && c.heldVersion(p).Minor() != c.To().Minor()
+}
+
+// failsKubeadmSkew reports whether a pool's kubeadm is too old to join, and the user has not skipped that check.
+func (c *Change) failsKubeadmSkew(p *Pool) bool {
+	return c.isHeldOnOlderMinor(p) && strings.HasPrefix(c.bootstrapKind(p), "KubeadmConfig") && !c.isPreflightSkipped(p, "KubeadmVersionSkew")
+}
+
 func (c *Change) cannotJoinFinding(p *Pool) model.Finding {
 	consequence := "Cluster API would block new Machines, which stops scaling up, remediation and autoscaling"
 	if p.Lane == MachinePool {
 		consequence = "Cluster API does not check this for a MachinePool, so instances with an older kubeadm would fail to join"
 	}
-	f := c.heldPoolFinding(p, "%s would be at %s, but its new nodes would need kubeadm %s to join the newer control plane. %s", p, c.heldVersion(p), c.To().MinorString(), consequence)
+	f := c.heldPoolFinding(p, "%s would be at %s, but its new nodes would need kubeadm %s to join the newer control plane. %s", p, c.heldVersionText(p), c.To().MinorString(), consequence)
 	return withAdvice(f, "%s", c.joinAdvice(p))
 }
 
@@ -56,8 +63,8 @@ func (c *Change) joinAdvice(p *Pool) string {
 		return advice + ", then suppress this warning"
 	}
 	if c.skipsControlPlaneSkew(p) {
-		return advice + ". Then, to skip Cluster API's version check, " + c.skipPreflightAdvice(p, "KubeadmVersionSkew")
+		return advice + ". Then, to skip Cluster API's version check, " + c.skipPreflightAdvice(p)
 	}
 	// Another minor fails both checks.
-	return advice + ". Then, to skip Cluster API's version checks, " + c.skipPreflightAdvice(p, "ControlPlaneVersionSkew", "KubeadmVersionSkew")
+	return advice + ". Then, to skip Cluster API's version checks, " + c.skipPreflightAdvice(p)
 }

@@ -22,6 +22,6 @@ var legacyKubelet = Rule{Meta: model.Meta{
 	if !c.isHeldBehind(p) || !acceptedButUnsupported {
 		return
 	}
-	f := c.heldPoolFinding(p, "%s would be at %s, %d minor versions behind the control plane at %s. Cluster API accepts that, but Kubernetes supports a difference of only %d for kubelets older than v1.25", p, heldVersion, skew, c.To(), supported)
+	f := c.heldPoolFinding(p, "%s would be at %s, %d minor versions behind the control plane at %s. Cluster API accepts that, but Kubernetes supports a difference of only %d for kubelets older than v1.25", p, c.heldVersionText(p), skew, c.To(), supported)
 	out.Report(withAdvice(f, "%s", p.catchUpAdvice(version.MinorOf(c.To().Major(), c.To().Minor()-supported))))
 })}

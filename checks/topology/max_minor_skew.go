@@ -24,6 +24,6 @@ var maxMinorSkew = Rule{Meta: model.Meta{
 		return
 	}
 	f := c.heldPoolFinding(p, "%s would be at %s, %s behind the control plane at %s, but --max-minor-skew allows only %d",
-		p, heldVersion, plural.Count(version.Skew(c.To(), heldVersion), "minor version"), c.To(), *c.MaxMinorSkew)
+		p, c.heldVersionText(p), plural.Count(version.Skew(c.To(), heldVersion), "minor version"), c.To(), *c.MaxMinorSkew)
 	out.Report(withAdvice(f, "%s", p.catchUpAdvice(version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew))))
 })}

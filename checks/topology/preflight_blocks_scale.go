@@ -15,6 +15,7 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 		"While the control plane is upgrading, the check ControlPlaneIsStable blocks new Machines too. " +
 		"The draft implementation of pins (--profile draft-impl) skips ControlPlaneVersionSkew for pinned pools.",
 	Fix: "Add the annotation " + wellknown.SkipPreflightChecksAnnotation + ": ControlPlaneVersionSkew to the pool's entry in the Cluster. " +
+		"If pin/kubeadm-join reports the pool too, the value must also list KubeadmVersionSkew. " +
 		"For a deferred pool, add the annotation before the upgrade, because Cluster API does not update a pool while its upgrade is deferred.",
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.31.5", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),
@@ -30,8 +31,11 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 	if p.isPinRaised() {
 		consequence = "The pool could not finish its upgrade, scale up or replace unhealthy machines"
 	}
-	f := c.heldPoolFinding(p, "%s would be at %s and the control plane at %s, so Cluster API's preflight check ControlPlaneVersionSkew would block the pool's new Machines. %s", p, c.heldVersion(p), c.To(), consequence)
-	advice := "skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p, "ControlPlaneVersionSkew")
+	f := c.heldPoolFinding(p, "%s would be at %s and the control plane at %s, so Cluster API's preflight check ControlPlaneVersionSkew would block the pool's new Machines. %s", p, c.heldVersionText(p), c.To(), consequence)
+	advice := "skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p)
+	if c.failsKubeadmSkew(p) {
+		advice += ". New nodes also need the control plane's version of kubeadm (see pin/kubeadm-join)"
+	}
 	if p.isPinned() {
 		advice += ". If you run Cluster API's draft implementation of version pins, pass --profile draft-impl instead"
 	}

@@ -11,12 +11,15 @@ import (
 // Stay describes a pool that does not follow a new topology version, because of a pin (a version of its
 // own) or an annotation.
 type Stay struct {
-	Pool    string
+	Pool string
+	// Version is zero if the base does not show it.
 	Version version.Version
 	// Why is "pinned" or the annotation that keeps the pool back.
 	Why string
 	// Headroom is how many minors the control plane may still go up.
 	Headroom int
+	// Uncertain is true if the pool may be upgraded all the same, because the feature gate for pins is off.
+	Uncertain bool
 }
 
 // heldPools describes the pools that stay at their version while the topology upgrades.
@@ -30,12 +33,15 @@ func (c *Change) heldPools() []Stay {
 		if !held[p.String()] || p.New == nil {
 			continue
 		}
-		s := Stay{Pool: p.String(), Version: p.pin, Why: "pinned"}
+		s := Stay{Pool: p.String(), Version: p.pin, Why: "pinned", Uncertain: c.mayIgnorePin(p)}
 		if !p.isPinned() {
 			_, s.Why = p.New.holdingAnnotation()
 			s.Version, _ = c.runningVersion(p)
 		}
 		s.Headroom = plan.Headroom(c.To(), s.Version)
+		if c.mayAlreadyBeBehind(p) {
+			s.Version = version.Version{}
+		}
 		out = append(out, s)
 	}
 	return out

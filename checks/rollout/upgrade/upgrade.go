@@ -111,11 +111,19 @@ func (c Judged) plannedUpgrade(pool topology.Owner) compare.PlannedUpgrade {
 	// Admission accepts some upgrades on which the topology controller then gets stuck. A pool that is
 	// upgraded before that point does roll, so it must not count as refused.
 	rollsUntilStuck := outcome.Stuck != "" && pool.Rolls
-	return compare.PlannedUpgrade{
+	planned := compare.PlannedUpgrade{
 		Refused:     outcome.Refused && !rollsUntilStuck,
 		Undecided:   outcome.Undecided != "",
 		Upgrades:    pool.Rolls,
 		VersionEdit: rollout.Cause{Path: pool.Field, From: pool.From, To: pool.To, Position: pool.Position},
 		Manual:      pool.Manual,
 	}
+	for _, stay := range outcome.Stays {
+		if stay.Uncertain && !pool.Rolls && stay.Pool == pool.Kind+"/"+pool.Pool {
+			field := c.New.Get("spec", "topology", "version")
+			planned.MayIgnorePin = true
+			planned.VersionEdit = rollout.Cause{Path: field.Path(), From: stay.Version.String(), To: c.To().String(), Position: c.New.At(field)}
+		}
+	}
+	return planned
 }

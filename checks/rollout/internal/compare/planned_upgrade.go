@@ -15,6 +15,8 @@ type PlannedUpgrade struct {
 	// Upgrades is true if the pool gets a new Kubernetes version, and VersionEdit is the edit that sets it.
 	Upgrades    bool
 	VersionEdit Cause
+	// MayIgnorePin is true if only some builds of Cluster API keep the pool from VersionEdit.
+	MayIgnorePin bool
 	// Manual is true if the machines must be replaced by hand.
 	Manual bool
 }
@@ -54,6 +56,8 @@ func (u PlannedUpgrade) ApplyTo(r *Rollout) {
 	case u.Upgrades:
 		causes := append([]Cause{u.VersionEdit}, templateCauses...)
 		merged = replaces(how, causes).scheduled(scheduledRollout, how)
+	case u.MayIgnorePin && !rollsByTemplate && !r.Empty():
+		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: append([]Cause{u.VersionEdit}, templateCauses...)}
 	case u.Undecided && !rollsByTemplate:
 		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: r.Because}
 	default:

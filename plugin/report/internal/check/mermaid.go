@@ -47,6 +47,7 @@ const (
 func (g *planGraph) addCluster(s ClusterSummary) {
 	if s.isRefused() {
 		g.addNode(s.WhyNotPlanned(), nil, redNode)
+		g.addPoolsOutsidePlan(s) // An edit of the ClusterClass still reaches them.
 		return
 	}
 	nodesBefore := g.nodeCount
@@ -56,6 +57,19 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 		}
 		g.addSteps(*s.Change)
 	}
+	g.addPoolsOutsidePlan(s)
+	if g.nodeCount == nodesBefore {
+		g.addNode("nothing rolls"+s.Proviso, nil, plainNode)
+	}
+	if s.Change != nil {
+		for _, stay := range s.Change.Stays { // the pools that keep their version during the upgrade
+			g.addNode(stayText(stay), nil, dashedNode)
+		}
+	}
+}
+
+// addPoolsOutsidePlan adds the pools that roll, or may roll, for another cause than a step of the upgrade.
+func (g *planGraph) addPoolsOutsidePlan(s ClusterSummary) {
 	for _, cause := range s.sharedCauses() {
 		if s.isShownInPlan(cause) { // The steps already show a new version.
 			continue
@@ -68,14 +82,6 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 	}
 	if unknown := s.PoolsWithAnswer(rollout.Unknown); len(unknown) > 0 {
 		g.addNode("unknown whether it rolls: "+PoolList(unknown, false), nil, dashedNode)
-	}
-	if g.nodeCount == nodesBefore {
-		g.addNode("nothing rolls"+s.Proviso, nil, plainNode)
-	}
-	if s.Change != nil {
-		for _, stay := range s.Change.Stays { // the pools that keep their version during the upgrade
-			g.addNode(stayText(stay), nil, dashedNode)
-		}
 	}
 }
 

@@ -37,7 +37,7 @@ func (d *Check) poolsDependingOnPins() []string {
 // an annotation.
 func poolsHeldByPin(staying []topology.Stay) (pools []string) {
 	for _, stay := range staying {
-		if stay.Why == "pinned" {
+		if stay.Why == "pinned" && !stay.Uncertain {
 			_, name, _ := strings.Cut(stay.Pool, "/") // such as "MachineDeployment/gpu"
 			pools = append(pools, name)
 		}

@@ -129,6 +129,13 @@ func (s ClusterSummary) Remarks() []string {
 // stayText describes a pool that keeps its version. For a pool with its own (pinned) version, headroom
 // is how many more minor versions the control plane may advance.
 func stayText(s topology.Stay) string {
+	switch {
+	case s.Uncertain:
+		return display.Clean(fmt.Sprintf("%s is pinned to %s, but may be upgraded too, because the feature gate for pins is off", s.Pool, s.Version))
+	case s.Version.IsZero():
+		return display.Clean(fmt.Sprintf("%s stays at its current version (%s)", s.Pool, s.Why))
+	}
+
 	text := fmt.Sprintf("%s stays at %s (%s)", s.Pool, s.Version, s.Why)
 	if s.Why != "pinned" {
 		return display.Clean(text)
