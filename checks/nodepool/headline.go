@@ -22,7 +22,7 @@ func (p *Pool) blockPrefix() string {
 	}
 	cause := block.describe(explainedOperator)
 	if stopsNextReconcile := block.Holds(); stopsNextReconcile {
-		return "Blocked: " + cause + ", and nothing rolls until the cause is fixed. After that: "
+		return "Blocked: " + cause + ", and nothing rolls until " + p.endOfBlock(block) + ". After that: "
 	}
 	return capitalize(cause) + "; the pool has been edited since, so the next reconcile may succeed. "
 }

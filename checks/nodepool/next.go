@@ -25,7 +25,7 @@ func nextActions(p *Pool) []string {
 		out = append(out, fmt.Sprintf("Every reconcile fails until HostedCluster %s/%s exists; then:", p.Namespace, p.ClusterName))
 	}
 	if b, ok := p.activeBlock(); ok {
-		out = append(out, fmt.Sprintf("Every reconcile stops at condition %s (%s) until the cause is fixed; then:", b.Type, b.Reason))
+		out = append(out, fmt.Sprintf("Every reconcile stops at condition %s (%s) until %s; then:", b.Type, b.Reason, p.endOfBlock(b)))
 	}
 	out = append(out, p.Health().Advice()...)
 	out = append(out, stateActions(p)...)

@@ -22,7 +22,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 	}
 
 	if block, ok := p.Blocked(); ok {
-		out = append(out, block.fault(p.Object))
+		out = append(out, block.fault(p.Object, p.awaitedUpgrade(block)))
 	}
 	if p.silentStop.Step != reconcile.None {
 		out = append(out, p.silentStopFault())
@@ -35,15 +35,17 @@ func (p *Pool) operatorFaults() []health.Fault {
 
 // fault converts a condition that stops the operator. If the pool was edited since, the edit may be the
 // repair. The fault is then advisory: it is reported, but does not change the pool's health.
-func (b Block) fault(pool *model.Object) health.Fault {
+func (b Block) fault(pool *model.Object, awaited *health.ControlPlaneUpgrade) health.Fault {
 	c := health.Condition(b.Condition)
 	editedSince, onlyPredicted := b.Over, b.Ahead
 	f := health.Fault{
-		Step: health.OperatorReconcile, Object: pool, Condition: c, Advisory: editedSince,
+		Step: health.OperatorReconcile, Object: pool, Condition: c, Advisory: editedSince, AwaitedUpgrade: awaited,
 		Quoted: &health.Problem{Object: pool, At: b.Value, Condition: c, Message: b.describe(explainedOperator)},
 	}
 	if onlyPredicted {
 		f.Condition = health.Condition{Reason: b.Reason, Message: "the HyperShift operator will refuse the pool's release: " + b.Message}
+	}
+	if onlyPredicted && awaited == nil {
 		f.Remedy = "revert spec.release.image"
 	}
 	return f

@@ -25,6 +25,9 @@ type Parameters struct {
 	Payloads bool
 	// Clock adjusts the time limits of the pool's health.
 	Clock health.Clock
+	// InputFlags are appended to a suggested explain command, so that it reads the same objects. An
+	// example is " -f dump.yaml".
+	InputFlags string
 }
 
 // Key names a value that the user can give with --assume, because no object records it.

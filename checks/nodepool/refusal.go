@@ -156,7 +156,11 @@ func (p *Pool) predictRefusal() string {
 	if operatorHasSeenSpec || !predictable {
 		return ""
 	}
+	return p.comparedReleases().Refusal()
+}
 
+// comparedReleases returns the versions by which the operator validates a pool that has a HostedCluster.
+func (p *Pool) comparedReleases() Releases {
 	wanted := p.Versions.Requested
 	if !wanted.Known {
 		wanted = requestedVersion(p)
@@ -165,7 +169,7 @@ func (p *Pool) predictRefusal() string {
 	r := *p.releases
 	r.Wanted = Version(wanted.Value)
 	r.Completed = Version(p.Object.Find("status", "version").Text())
-	return r.Refusal()
+	return r
 }
 
 func releasesByCluster(s *model.Snapshot) map[*model.Object]*Releases {

@@ -79,7 +79,7 @@ func (p *Pool) recordControlPlaneMachines(compared []comparedMachine) {
 	}
 	sortHistory(p.History)
 	p.comparison.totalMachines = len(compared)
-	p.Versions.Running = sortedVersionCounts(running)
+	p.Versions.Running = sortedVersionCounts(correctedByKubelets(running, p.machines))
 	p.Rollout.Available = availableCount(p.Object, p.machines, p.comparison.totalMachines)
 }
 

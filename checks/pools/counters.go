@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -130,6 +131,20 @@ func capAtReadyNodes(pool *model.Object, available int) int {
 		available = min(available, len(nodes.Items()))
 	}
 	return available
+}
+
+// correctedByKubelets takes the number of machines for each version in their specs, and moves those that
+// run another version to the version of their kubelet.
+func correctedByKubelets(bySpec map[string]int, machines []*model.Object) map[string]int {
+	running := maps.Clone(bySpec)
+	for _, m := range machines {
+		wanted := m.Find("spec", "version").Text()
+		if kubelet, differs := health.UnexpectedKubelet(m); differs && running[wanted] > 0 {
+			running[wanted]--
+			running[kubelet]++
+		}
+	}
+	return running
 }
 
 // sortedVersionCounts returns the nonzero counts, the oldest version first.

@@ -142,7 +142,7 @@ func (p *Pool) countMachines(sets engine.Sets) {
 	if availabilityKnown {
 		p.Rollout.Available = &available
 	}
-	p.Versions.Running = sortedVersionCounts(running)
+	p.Versions.Running = sortedVersionCounts(correctedByKubelets(running, p.machines))
 }
 
 // newestOutdatedSet returns the newest outdated MachineSet that still has machines.

@@ -30,7 +30,7 @@ var leftoverSecrets = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 		for _, s := range leftovers {
 			f.Related = append(f.Related, relatedAt(s.Object, s.Object.Get("metadata", "name"), s.Name, "the Secret belongs to an earlier payload"))
 		}
-		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: kubectl rollout-pin explain secret/" + first.Name + " -n " + p.ControlPlaneNamespace}
+		f.Fix = &model.Fix{Description: "before you delete a Secret, check that this is safe: kubectl rollout-pin explain secret/" + first.Name + " -n " + p.ControlPlaneNamespace + p.Params.InputFlags}
 		out.Report(f)
 	}
 	noteMissingSecrets(p, out)

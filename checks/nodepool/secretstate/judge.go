@@ -167,7 +167,7 @@ var retiredFates = []nodepool.Fate{nodepool.Expiring, nodepool.ExpiredFate, node
 // whyPoolMayNeedItLater says why the pool may later need a Secret that it does not use now. It returns
 // "" if the operator is working normally.
 func whyPoolMayNeedItLater(p *nodepool.Pool) (reason, next string) {
-	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace
+	explainPool := "kubectl rollout-pin explain np/" + p.Name + " -n " + p.Namespace + p.Params.InputFlags
 
 	switch {
 	case p.State == nodepool.Unsupported:

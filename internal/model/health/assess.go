@@ -105,6 +105,10 @@ func (r *Report) nextSteps(analysis cause.Analysis, diagnosis cause.Diagnosis, p
 		return nil
 	}
 
+	if text.HasSpecialCase(analysis, steps.AwaitsControlPlaneUpgrade) {
+		return []string{"the pool upgrades when the control plane has finished upgrading"}
+	}
+
 	// Underway is a condition that has only recently stopped HyperShift's operator.
 	if stop := r.Assessment.Underway; stop != nil {
 		return []string{"the HyperShift operator applies no change to the pool until " + stop.Type + " is True"}

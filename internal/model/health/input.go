@@ -90,12 +90,23 @@ type Fault struct {
 	// Advisory is true for a fault that changes no health, because it may be over or blocks only other
 	// pools. The caller's rule still reports it.
 	Advisory bool
+	// AwaitedUpgrade is the upgrade of the control plane that ends the fault, or nil. The fault is then a
+	// normal wait, with a longer limit.
+	AwaitedUpgrade *ControlPlaneUpgrade
 	// Quoted, if set, is what that rule reports instead of Condition.
 	Quoted *Problem
 	// Rule is the id of that rule, if it reports Finding unchanged. Without a Finding, the input cannot
 	// prove the fault, which is then Advisory.
 	Rule    string
 	Finding *model.Finding
+}
+
+// ControlPlaneUpgrade has the times of a HostedCluster's upgrade.
+type ControlPlaneUpgrade = steps.ControlPlaneUpgrade
+
+// UnexpectedKubelet returns the version of a Machine's kubelet, if that is not the version in its spec.
+func UnexpectedKubelet(machine *model.Object) (kubelet string, found bool) {
+	return steps.UnexpectedKubelet(machine)
 }
 
 // Deleting reports whether the pool or its parent is being deleted.
@@ -151,12 +162,13 @@ func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *
 
 func (f Fault) forSteps() steps.Fault {
 	return steps.Fault{
-		Step:          f.Step,
-		Object:        f.Object,
-		Condition:     f.Condition,
-		Remedy:        f.Remedy,
-		Limit:         f.Limit,
-		BlockerReason: f.Blocks,
-		Advisory:      f.Advisory,
+		Step:           f.Step,
+		Object:         f.Object,
+		Condition:      f.Condition,
+		Remedy:         f.Remedy,
+		Limit:          f.Limit,
+		BlockerReason:  f.Blocks,
+		Advisory:       f.Advisory,
+		AwaitedUpgrade: f.AwaitedUpgrade,
 	}
 }

@@ -502,6 +502,12 @@ func limitCases() map[string]limitCase {
 		"NodePool alone rolls": {limits.RolloutSummary, 120, stuck, health.CreateInstance, "NodePool/workers", func(n int) []fields {
 			return []fields{nodePool("aaaaaaaa", fields{"replicas": 2}, 2, cond(n, "UpdatingConfig True"), cond(n, "AllMachinesReady False Odd"), cond(0, "AllNodesHealthy False Odd"))}
 		}},
+		"new machine has the old kubelet": {limits.MachineCondition, int(limits.MachineCondition.Duration().Minutes()), stuck, health.MachineConditions, "Machine/m", func(n int) []fields {
+			return withKubelet(n, "v1.33.4")
+		}},
+		"NodePool waits for its control plane": {limits.HostedUpgrade, 120, stuck, health.OperatorReconcile, "NodePool/workers", func(n int) []fields {
+			return refusedRelease("4.20.3", fields{"state": "Partial", "version": "4.20.3", "startedTime": ago(n)})
+		}},
 		"completion is not recorded": {limits.Completion, 10, stuck, health.RecordCompletion, "NodePool/workers", func(n int) []fields {
 			outdated := cond(month, "MachinesUpToDate False NotUpToDate * Node.status.nodeInfo.kubeletVersion v1.32.1, 4.19.1 required")
 			objects := scene{machines: []machine{healthy, healthy}, deployment: []fields{outdated}}.objects()

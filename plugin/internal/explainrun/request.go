@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -74,14 +75,42 @@ const (
 	RowsWithReasons
 )
 
-// withDefaults returns a copy whose Parameters have the request's time, and for the sample its assumptions.
+// withDefaults returns a copy whose Parameters have the request's time and input, and for the sample its assumptions.
 func (req *Request) withDefaults() *Request {
 	out := *req
 	out.Parameters.Now = req.Now
+	out.Parameters.InputFlags = req.inputFlags()
 	if req.Demo {
 		out.Parameters.Assume = slices.Concat(demoAssumptions(), req.Parameters.Assume)
 	}
 	return &out
+}
+
+// inputFlags repeats the flags that chose the input, quoted for a shell, each after a space.
+func (req *Request) inputFlags() string {
+	flag := func(name string, value *string) string {
+		if value == nil || *value == "" {
+			return ""
+		}
+		return " " + name + " " + workdir.ShellQuote(*value)
+	}
+
+	var flags string
+	switch {
+	case req.readsFiles():
+		for _, name := range req.Files.Filenames {
+			flags += flag("-f", &name)
+		}
+		flags += flag("-k", &req.Files.Kustomize)
+		if req.Dated {
+			flags += " --now " + req.Now.Format(time.RFC3339)
+		}
+	case req.Demo:
+		flags = " --demo"
+	case req.Config != nil:
+		flags = flag("--kubeconfig", req.Config.KubeConfig) + flag("--context", req.Config.Context)
+	}
+	return flags
 }
 
 func (req *Request) readsFiles() bool {

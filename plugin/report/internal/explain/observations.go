@@ -69,8 +69,12 @@ func (p poolPage) quotedCauses() []string {
 // withoutShown removes the observations that one of the shown lines quotes.
 func withoutShown(all []health.Observation, shown []string) []health.Observation {
 	return lists.Filter(all, func(o health.Observation) bool {
+		text := o.Text()
+		if isCondition := o.Type != ""; !isCondition {
+			text = strings.TrimPrefix(text, o.Reason+": ") // A cause quotes failureMessage without failureReason.
+		}
 		return !slices.ContainsFunc(shown, func(line string) bool {
-			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, o.Text())
+			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, text)
 		})
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
@@ -24,17 +25,35 @@ func causeMessages(s pool.Status) shownMessages {
 	var q shownMessages
 	for _, c := range slices.Concat([]pool.Cause{*s.Cause}, s.Chain, s.Also) {
 		q = q.with(c)
+		if quotesFailureField(s, c) {
+			q = q.withMessage(c.Message)
+		}
 	}
 	return q
+}
+
+// quotesFailureField reports whether a cause is a field such as status.failureMessage. Unlike a condition or
+// an Event, such a field has neither a type nor a time.
+func quotesFailureField(s pool.Status, c pool.Cause) bool {
+	return slices.ContainsFunc(s.Observations, func(o health.Observation) bool {
+		return o.Type == "" && o.At.IsZero() && strings.HasSuffix(o.Text(), c.Message)
+	})
 }
 
 // with adds the message of a condition, if it is long enough to be worth replacing. A cause without a
 // condition is in our own words, which a finding may need to repeat.
 func (q shownMessages) with(c pool.Cause) shownMessages {
-	if c.Condition == "" || len(c.Message) < 2*len(seeAbove) {
+	if c.Condition == "" {
 		return q
 	}
-	q = append(slices.Clone(q), c.Message)
+	return q.withMessage(c.Message)
+}
+
+func (q shownMessages) withMessage(message string) shownMessages {
+	if len(message) < 2*len(seeAbove) {
+		return q
+	}
+	q = append(slices.Clone(q), message)
 	slices.SortStableFunc(q, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
 	return q
 }

@@ -67,7 +67,7 @@ func mayHaveExternalCause(analysis Analysis, unmet steps.Unmet, ownCause chain.L
 
 func awaitsHostedCluster(analysis Analysis, unmet steps.Unmet) bool {
 	if unmet.Step == steps.OperatorReconcile {
-		return unmet.Condition.AwaitsHostedCluster()
+		return unmet.Condition.AwaitsHostedCluster() || unmet.SpecialCase == steps.AwaitsControlPlaneUpgrade
 	}
 	return unmet.Step == steps.InitializeControlPlane && analysis.Tree.IsNodePool()
 }

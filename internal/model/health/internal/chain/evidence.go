@@ -84,10 +84,12 @@ func failureFields(o *tree.Object) []Link {
 	}
 
 	links := []Link{first}
+	seen := map[string]bool{"": true, first.At.Text(): true}
 	for _, path := range conditions.StatusPaths {
 		for _, field := range []string{"failureMessage", "errorMessage"} {
 			value := o.Find(path...).Find(field)
-			if value.Text() != "" && value.Node() != first.At.Node() {
+			if !seen[value.Text()] {
+				seen[value.Text()] = true
 				links = append(links, Link{Object: o.Object, Reason: "Failed", Message: Sanitize(value.Text()), At: value, Significance: ReportsError})
 			}
 		}

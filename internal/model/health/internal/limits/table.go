@@ -50,6 +50,7 @@ const (
 
 	// A NodePool.
 	HostedCluster
+	HostedUpgrade
 	SilentOperator
 	ReconcileError
 	Payload
@@ -287,6 +288,12 @@ var table = [...]row{
 		start:     "the last change of the condition",
 		duration:  30 * time.Minute,
 		reason:    "A new hosted control plane takes a while to provide what its NodePools need.",
+	},
+	HostedUpgrade: {
+		situation: "A NodePool is waiting for its HostedCluster to reach the same minor version.",
+		start:     "the start of that upgrade",
+		duration:  2 * time.Hour,
+		reason:    "The upgrade includes every cluster operator.",
 	},
 	SilentOperator: {
 		situation: "The HyperShift operator does not finish reconciling a NodePool, and no condition says why.",

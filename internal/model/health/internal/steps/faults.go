@@ -23,6 +23,8 @@ type Fault struct {
 	BlockerReason string
 	// Advisory is true if it changes no health, because it may be over or blocks only other pools.
 	Advisory bool
+	// AwaitedUpgrade is the upgrade of the control plane that ends the fault, or nil.
+	AwaitedUpgrade *ControlPlaneUpgrade
 }
 
 // isListedAsBlocker reports whether the fault appears in blockedBy, instead of in a rule's own finding.
@@ -45,9 +47,12 @@ func knownFaults(in *Input) []observation {
 			ReportAs:  DedicatedFinding,
 			Remedy:    f.Remedy,
 		}
-		if conditions.StopsNodePoolReconcile(f.Condition) {
+		switch {
+		case awaitsUpgrade(in, f):
+			found = append(found, observeAwaitedUpgrade(unmet, *f.AwaitedUpgrade))
+		case conditions.StopsNodePoolReconcile(f.Condition):
 			found = append(found, stoppedReconcile(unmet))
-		} else {
+		default:
 			found = append(found, observeFault(in, f, unmet))
 		}
 	}

@@ -45,7 +45,9 @@ func oldestBootWithoutNode(in *Input) (started time.Time, awaitsNode bool) {
 		if poolReportsMissingInstance(in) {
 			return time.Time{}, false
 		}
-		return time.Time{}, !poolReportsNodes(in)
+		// An empty pool does not reach the ignition server either. These conditions change when it gets a machine.
+		started = tree.Latest(in.Tree.Pool.Condition("Ready").Changed, in.Tree.Pool.Condition("AllMachinesReady").Changed)
+		return started, !poolReportsNodes(in)
 	}
 
 	for _, m := range in.Tree.Machines {

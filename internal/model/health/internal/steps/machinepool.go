@@ -1,8 +1,11 @@
 package steps
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -79,4 +82,42 @@ func instancesWithoutNodes(in *Input, earlier UnmetList) []observation {
 		SpecialCase: InstancesWithoutNodes, // selects the advice
 	}
 	return []observation{{unmet: unmet, limit: after(limits.PoolMachines.Duration())}}
+}
+
+// staleReplicaCount returns an unmet step if each instance of a MachinePool has a ready Node, but
+// status.replicas has another number. Cluster API then sets ReplicasReady to False, just as it does
+// for a missing Node.
+func staleReplicaCount(in *Input, earlier UnmetList) []observation {
+	c := in.Tree.Pool.Condition("ReplicasReady")
+	if !c.False() || in.Tree.IsRollingOut() || earlier.anyExplainsPoolStatus() {
+		return nil
+	}
+	if _, fails := chain.InstanceFailure(in.Tree.Infrastructure); fails || in.Tree.Pool.Condition("InfrastructureReady").False() {
+		return nil // What the provider reports explains more.
+	}
+
+	status := in.Tree.Pool.Get("status")
+	// Only the counter of v1beta1 is about Nodes.
+	ready := cmp.Or(status.Find("deprecated", "v1beta1", "readyReplicas").Count(), status.Find("readyReplicas").Count())
+	counted := status.Find("replicas").Count()
+	if !tree.KnownUnequal(ready, counted) {
+		return nil
+	}
+	instances := max(len(in.Tree.Pool.Find("spec", "providerIDList").Items()), len(status.Find("nodeRefs").Items()))
+	mayAwaitInstance := *ready < *counted && tree.KnownUnequal(in.Tree.Counts.Desired, ready)
+	if *ready < instances || mayAwaitInstance {
+		return nil
+	}
+
+	message := fmt.Sprintf("it has %s, but status.replicas is %d", plural.Count(*ready, "ready Node"), *counted)
+	unmet := Unmet{
+		Step:               PoolConditions,
+		Object:             in.Tree.Pool,
+		Condition:          tree.Condition{Reason: "CountersDisagree", Message: message, Value: status.Get("replicas")},
+		Since:              summaryStart(in, c.Changed),
+		ReportAs:           Unhealthy,
+		SpecialCase:        StaleReplicaCount,
+		explainsPoolStatus: true,
+	}
+	return []observation{{unmet: unmet, limit: after(limits.Summary.Duration())}}
 }

@@ -30,6 +30,33 @@ func stoppedReconcile(unmet Unmet) observation {
 	return observation{unmet: unmet, limit: retriedFailureLimit}
 }
 
+// ControlPlaneUpgrade is the upgrade of a HostedCluster to the minor version that a NodePool asks for.
+// Each time is zero until the HostedCluster's status records it.
+type ControlPlaneUpgrade struct{ Started, Completed time.Time }
+
+// awaitsUpgrade reports whether a fault is only the wait for the control plane. The operator needs a
+// moment to notice the end of the upgrade. A refusal that outlasts that moment has another cause.
+func awaitsUpgrade(in *Input, f Fault) bool {
+	if f.AwaitedUpgrade == nil {
+		return false
+	}
+	completed := f.AwaitedUpgrade.Completed
+	return completed.IsZero() || !in.isOverdue(completed, limits.Blocked)
+}
+
+func observeAwaitedUpgrade(unmet Unmet, upgrade ControlPlaneUpgrade) observation {
+	unmet.SpecialCase = AwaitsControlPlaneUpgrade
+	unmet.PoolEffect = ProvesPendingWork
+	unmet.explainsPoolStatus = true
+	if !upgrade.Started.IsZero() {
+		unmet.Since = upgrade.Started
+	}
+	if unmet.Since.IsZero() || !upgrade.Completed.IsZero() {
+		return observation{unmet: unmet, limit: noLimit}
+	}
+	return observation{unmet: unmet, limit: after(limits.HostedUpgrade.Duration())}
+}
+
 // retriedFailureLimit measures from the condition's time, unless the failure is known to be older.
 func retriedFailureLimit(in *Input, unmet Unmet) timing {
 	byCondition := after(limits.Blocked.Duration())(in, unmet)

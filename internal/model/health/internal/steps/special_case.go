@@ -9,6 +9,7 @@ const (
 	ControllerReportsNothing
 	OperatorReportsNothing
 	AwaitsHostedCluster
+	AwaitsControlPlaneUpgrade
 	HostedClusterPaused
 	ClusterPausedInDeletion
 	PreflightCheck
@@ -27,6 +28,8 @@ const (
 	InPlaceStall
 	InPlaceDrain
 	InstancesWithoutNodes
+	StaleReplicaCount
+	WrongKubelet
 	RemediationLoop
 	UnhealthyControlPlaneMember
 	ControlPlaneHook
@@ -43,4 +46,5 @@ var blockedByInSpecialCase = map[SpecialCase]string{
 	ControlPlaneLooksStable: ByPreflight,
 	SelectorMismatch:        BySelector,
 	ProviderFailure:         ByInfrastructure,
+	WrongKubelet:            ByNode,
 }

@@ -125,8 +125,8 @@ func explainStall(in *Input, unmet Unmet) Unmet {
 
 	unmet.Condition.Message = "no progress has been visible for " + in.ChainReader().AgeAndTime(unmet.Since)
 	unmet.Causes = poolCauses(in, unmet)
-	if len(unmet.Causes) == 0 {
-		unmet.Causes = kubeletVersionMismatch(in)
+	if mismatch := kubeletVersionMismatch(in); len(unmet.Causes) == 0 && len(mismatch) > 0 {
+		unmet.Causes, unmet.SpecialCase = mismatch, WrongKubelet
 	}
 	if in.Tree.Strategy == tree.InPlace && in.Tree.IsRollingOut() {
 		return explainInPlaceStall(in, unmet)

@@ -115,6 +115,8 @@ func findUnmet(in *Input) UnmetList {
 	found = appendObserved(in, found, poolAwaitsCluster(in, prerequisite, found))
 	found = appendObserved(in, found, poolBootstrapData(in, found))
 	found = appendObserved(in, found, instancesWithoutNodes(in, found))
+	found = appendObserved(in, found, staleReplicaCount(in, found))
+	found = appendObserved(in, found, wrongKubelets(in))
 
 	// The topology controller and HyperShift's operator act before any machine does.
 	found = appendObserved(in, found, knownFaults(in))

@@ -23,8 +23,16 @@ func hasPendingWork(in *Input, found UnmetList) bool {
 		return true
 	case found.AnyOverdueOrBlocking(isOverdueWork):
 		return true // such as a stuck drain, which the counts need not show
+	case slices.ContainsFunc(found, isUnfinishedUpgrade):
+		return true
 	}
 	return awaitsFirstNode(in)
+}
+
+// isUnfinishedUpgrade reports whether a step shows that the machines lack the pool's version. The pool is
+// then not Healthy even within the step's limit, or `wait` would succeed.
+func isUnfinishedUpgrade(unmet Unmet) bool {
+	return unmet.SpecialCase == WrongKubelet || unmet.SpecialCase == AwaitsControlPlaneUpgrade
 }
 
 // awaitsFirstNode reports whether a machine that the pool lacks has never had a healthy node.

@@ -46,6 +46,9 @@ var missingAtStep = map[steps.Step]string{
 // missingInSpecialCase has the sentences for special cases of a step, which replace that of the step.
 var missingInSpecialCase = map[steps.SpecialCase]string{
 	steps.AwaitsHostedCluster:          "the NodePool waits for its HostedCluster",
+	steps.AwaitsControlPlaneUpgrade:    "the NodePool waits for the upgrade of its control plane",
+	steps.StaleReplicaCount:            "the pool's Nodes are ready, but its replica count is out of date",
+	steps.WrongKubelet:                 machinePlaceholder + " runs another Kubernetes version than the pool asks for",
 	steps.PreflightCheck:               "a preflight check keeps " + subjectPlaceholder + " from adding or removing a machine",
 	steps.UnhealthyControlPlane:        "the control plane has a member that is not healthy",
 	steps.ControlPlaneNotInInput:       "the pool waits for its control plane",

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
@@ -104,6 +105,10 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return analysis.Holds[0].Until
 	case hasUnobservedEdit:
 		return "the controller to see the latest edit"
+	case HasSpecialCase(analysis, steps.AwaitsControlPlaneUpgrade):
+		return "the upgrade of its control plane"
+	case HasSpecialCase(analysis, steps.WrongKubelet):
+		return "its kubelets to run the pool's version"
 	case tree.KnownGreater(c.Total, c.UpToDate):
 		return plural.Count(*c.Total-*c.UpToDate, "outdated machine") + " to be replaced or updated"
 	case tree.KnownGreater(c.Desired, c.Total):
@@ -118,4 +123,10 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 		return "the rollout to finish"
 	}
 	return "the controller to report that the pool is ready"
+}
+
+// HasSpecialCase reports whether any unmet step of the pool, overdue or not, is that special case.
+func HasSpecialCase(analysis cause.Analysis, special steps.SpecialCase) bool {
+	matches := func(unmet steps.Unmet) bool { return unmet.SpecialCase == special }
+	return slices.ContainsFunc(analysis.Steps.OverdueOrBlocking, matches) || slices.ContainsFunc(analysis.Steps.StillWaiting, matches)
 }

@@ -71,6 +71,8 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"
 	case unmet.SpecialCase == steps.AwaitsHostedCluster:
 		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + ", which must provide what the NodePool waits for"
+	case unmet.SpecialCase == steps.AwaitsControlPlaneUpgrade:
+		return "check the conditions of HostedCluster " + t.Pool.Find("spec", "clusterName").Text() + " to see why its upgrade does not finish; the NodePool then continues by itself"
 	case unmet.SpecialCase == steps.ControlPlaneNotInInput:
 		return "the pool waits for its control plane, which the input lacks; add the control plane, its Machines and the Cluster to the input, or read the cluster: " +
 			"kubectl rollout-pin explain cluster/" + t.Pool.Find("spec", "clusterName").Text() + " -n " + t.Pool.Namespace

@@ -1,0 +1,77 @@
+package steps
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+// UnexpectedKubelet returns the version of a Machine's kubelet, if that is not the version in the
+// Machine's spec. Suffixes such as +rke2r1 do not count.
+func UnexpectedKubelet(machine *model.Object) (kubelet string, found bool) {
+	kubelet = machine.Find("status", "nodeInfo", "kubeletVersion").Text()
+	running, wanted := version.ParseOrZero(kubelet), version.ParseOrZero(machine.Find("spec", "version").Text())
+	switch {
+	case running.IsZero(), wanted.IsZero():
+		return "", false
+	case running.Major() != wanted.Major():
+		return "", false // HyperShift's Machines have the version of OpenShift.
+	case running.Minor() == wanted.Minor() && !version.Older(running, wanted, version.CoreOnly):
+		return "", false // An image that is looked up by minor version, as on EKS, has the newest patch.
+	}
+	return kubelet, true
+}
+
+// wrongKubelets returns a step for each Machine that no controller will replace, although it runs
+// another Kubernetes version than it should:
+//
+//	spec:   {version: v1.34.2}
+//	status: {nodeInfo: {kubeletVersion: v1.33.4}}  # The image was not changed with the version.
+//
+// Before v1.14, Cluster API calls such a Machine up to date, and the upgrade complete.
+func wrongKubelets(in *Input) []observation {
+	if in.Tree.IsNodePool() || in.Tree.IsMachinePool() {
+		return nil // A MachinePool's outdated machines are already counted by their kubelets.
+	}
+
+	var found []observation
+	for _, m := range in.Tree.Machines {
+		kubelet, isWrong := UnexpectedKubelet(m.Object)
+		if !isWrong || awaitsReplacementOrUpdate(in, m) {
+			continue
+		}
+
+		unmet := Unmet{
+			Step:   MachineConditions,
+			Object: m,
+			Condition: tree.Condition{
+				Reason:  "KubeletVersionMismatch",
+				Message: "its kubelet is " + kubelet + " instead of " + m.Find("spec", "version").Text(),
+				Value:   m.Get("status", "nodeInfo", "kubeletVersion"),
+			},
+			Since:       tree.LastActivity(m),
+			ReportAs:    Blocking,
+			PoolEffect:  ProvesPendingWork,
+			SpecialCase: WrongKubelet,
+		}
+		limit := limits.MachineCondition
+		// Some control planes, such as that of k0s, upgrade existing machines without a condition.
+		if edited := in.Tree.Pool.EditedAt(); in.Tree.IsControlPlane() && edited.After(unmet.Since) {
+			unmet.Since, limit = edited, limits.MachineUpdate
+		}
+		found = append(found, observation{unmet: unmet, limit: after(limit.Duration()), listedAtOnce: true})
+	}
+	return found
+}
+
+// awaitsReplacementOrUpdate reports whether a controller is still going to change what a Machine runs.
+func awaitsReplacementOrUpdate(in *Input, m *tree.Object) bool {
+	switch upToDate := m.Condition("UpToDate"); {
+	case m.Deleting, m.Condition("Updating").True():
+		return true
+	case upToDate.False():
+		return !upToDate.KubeletDiffers() // Cluster API names the kubelet only if nothing else differs.
+	}
+	return in.Tree.IsRollingOut() && !m.UpToDate
+}
