@@ -89,7 +89,7 @@ func TestFaultsOfPublished(t *testing.T) {
 			{name: "no trigger", old: "    replace_triggered_by  = [terraform_data.roll]\n", new: "", want: []string{"error pool/version-no-roll"}},
 			{name: "a fixed name", old: "  name_prefix            = \"${local.name}-\"\n", new: "  name = local.name\n", want: []string{"error pool/version-no-roll", "warning pool/create-before-destroy"}},
 			{name: "limits of the scaler always", old: "var.autoscaling.enabled ? var.autoscaling.min : var.replicas", new: "var.autoscaling.min", want: []string{"warning pool/min-max-pin"}},
-			{name: "a default version that nothing moves", old: `"$Latest"`, new: `"$Default"`, also: []string{"  update_default_version = true\n", ""}, want: nil},
+			{name: "a default version that nothing moves", old: `"$Latest"`, new: `"$Default"`, also: []string{"  update_default_version = true\n", ""}, want: []string{"error pool/labels-not-rendered"}},
 		},
 		"oci": {
 			{name: "images by the whole version", old: "= var.image_id\n", new: "= lookup({ \"v1.31.4+rke2r1\" = var.image_id }, coalesce(var.kubernetes_version, \"-\"), var.image_id)\n", want: nil},

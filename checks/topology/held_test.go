@@ -62,7 +62,7 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 	}
 
 	for rule, value := range map[string]string{
-		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew",
+		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 		kubeadmJoin.ID:          "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 	} {
 		assert.Contains(t, fixes[rule], "`"+wellknown.SkipPreflightChecksAnnotation+": "+value+"` in metadata.annotations of the pool's entry", rule)

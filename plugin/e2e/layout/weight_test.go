@@ -27,7 +27,7 @@ func TestNodePoolRulesStayLight(t *testing.T) {
 
 // A renderer imports this package for one unit test, and gets each of these modules in its go.mod.
 func TestRenderRulesStayLight(t *testing.T) {
-	const mostModules = 8
+	const mostModules = 5
 
 	out, err := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", module+"/checks/render").Output()
 	require.NoError(t, err)
