@@ -125,7 +125,9 @@ func TestACloneWithoutTagsSaysSo(t *testing.T) {
 
 func TestATagWithoutTheChartIsNotAMissingTag(t *testing.T) {
 	u := newUpstream(t)
-	u.release("v1.2.0", "other", "version: 1.2.0")
+	write(t, u.dir+"/pool/Chart.template.yaml", "name: pool")
+	u.commit("v1.2.0")
+	u.git("tag", "v1.2.0")
 	assert.ErrorIs(t, chartError(t, cloneClient(u.dir), taggedURL, "1.2.0"), ErrUnusableTag)
 	assert.NotErrorIs(t, chartError(t, cloneClient(u.dir), taggedURL, "1.3.0"), ErrUnusableTag)
 }

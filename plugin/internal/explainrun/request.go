@@ -108,7 +108,7 @@ func (req *Request) inputFlags() string {
 	case req.Demo:
 		flags = " --demo"
 	case req.Config != nil:
-		flags = flag("--kubeconfig", req.Config.KubeConfig) + flag("--context", req.Config.Context)
+		flags = flag("--context", req.Config.Context) // The report must not depend on whose kubeconfig was used.
 	}
 	return flags
 }
