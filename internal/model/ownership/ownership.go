@@ -94,17 +94,23 @@ func writesSpec(manager model.Value) bool { return manager.Find("fieldsV1", "f:s
 // under Flux those managers count too.
 func appliers(managers []model.Value) []model.Value {
 	hasFlux := slices.ContainsFunc(managers, func(m model.Value) bool { return managerName(m) == "kustomize-controller" })
+	isSynced := slices.ContainsFunc(managers, syncsSpec)
 	return lists.Filter(managers, func(m model.Value) bool {
 		if m.Find("subresource").Exists() {
 			return false
 		}
-		if managerName(m) == "flux-client-side-apply" {
-			return false // Flux documents this name for manual edits that it leaves in place.
-		}
-		applies := m.Find("operation").Text() == "Apply" || slices.ContainsFunc(patchingAppliers, func(p string) bool { return strings.HasPrefix(managerName(m), p) })
+		// Beside Flux or Argo CD, another server-side manager is a script or a person, whose fields a sync leaves alone.
+		appliesServerSide := m.Find("operation").Text() == "Apply" && (!isSynced || rankOf(m) == rankGitOpsTool || isKubectl(managerName(m)))
+		applies := appliesServerSide || slices.ContainsFunc(patchingAppliers, func(p string) bool { return strings.HasPrefix(managerName(m), p) })
 		takenOverByFlux := hasFlux && (strings.HasPrefix(managerName(m), "kubectl") || managerName(m) == "before-first-apply")
 		return (applies && writesSpec(m)) || takenOverByFlux
 	})
+}
+
+// syncsSpec reports whether the manager is Flux or Argo CD, and applies the object's spec server-side.
+func syncsSpec(manager model.Value) bool {
+	isGitOpsTool := managerName(manager) == "kustomize-controller" || managerName(manager) == "argocd-controller"
+	return isGitOpsTool && manager.Find("operation").Text() == "Apply" && writesSpec(manager)
 }
 
 // ServerSideManager names the manager that applies the object server-side, "" if none does.

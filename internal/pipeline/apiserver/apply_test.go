@@ -96,6 +96,7 @@ func TestOmittedField(t *testing.T) {
 		{manager("helm", "Update", "id"), false, true},
 		{manager("helm", "Update", "zone") + manager("operator", "Update", "id"), true, false},
 		{manager("argocd-controller", "Apply", "zone") + manager("kubectl-edit", "Update", "id"), true, false},
+		{manager("kustomize-controller", "Apply", "zone") + manager("backup-script", "Apply", "id"), true, false},
 		{manager("kustomize-controller", "Apply", "zone") + manager("kubectl-edit", "Update", "id"), false, true},
 	} {
 		out := applyEdit(t, "resourceVersion: '1', managedFields: ["+c.managers+"]", "id: a, zone: b", "zone: b")
