@@ -52,7 +52,7 @@ func poolsRollingTogether(t compare.Topology) []string {
 		if p.Pool == "" || p.ChangesVersion() {
 			continue
 		}
-		if p.Rolls == compare.Yes && p.How == compare.Replace {
+		if p.Rolls == compare.Yes && p.How == compare.Replace && !p.UnderWay {
 			names = append(names, p.Subject())
 		}
 	}
