@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -67,7 +68,8 @@ func FromNode(node *yaml.Node, file string) (*Loaded, error) {
 		if e.Kind != Kind || e.APIVersion != APIVersion {
 			return nil, &Error{positions[""], fmt.Sprintf("settings are of kind %s, apiVersion %s", Kind, APIVersion)}
 		}
-		if field, found := inputfile.MisplacedInMetadata(model.NewValue(node)); found {
+		settings := inputfile.SettingKeysOf(reflect.TypeFor[Settings]())
+		if field, found := settings.FindIn(model.NewValue(node).Get("metadata")); found {
 			at := model.Position{File: file, Line: field.Line(), Column: field.Column()}
 			return nil, &Error{at, field.Path() + " is not valid metadata: check the indentation, and put settings below the top-level key spec"}
 		}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
+	"reflect"
 
 	"go.yaml.in/yaml/v3"
 
@@ -47,11 +47,13 @@ func functionSettings(v model.Value) (*config.Loaded, error) {
 // configMapSettings refuses settings outside the data of a ConfigMap, because they would be ignored.
 func configMapSettings(configMap model.Value) (*config.Loaded, error) {
 	const advice = "check the indentation, and put settings below the top-level key data"
-	if field, found := inputfile.MisplacedInMetadata(configMap); found {
+	settings := inputfile.SettingKeysOf(reflect.TypeFor[config.Settings]())
+	if field, found := settings.FindIn(configMap.Get("metadata")); found {
 		return nil, fmt.Errorf("%s is not valid metadata: %s", field.Path(), advice)
 	}
 	for key, v := range configMap.Fields() {
-		if v.Exists() && !slices.Contains([]string{"apiVersion", "kind", "metadata", "data", "immutable"}, key) {
+		_, holdsSetting := settings.FindIn(v)
+		if key != "data" && v.Exists() && (settings.Has(key) || holdsSetting) {
 			return nil, fmt.Errorf("%s: the key %q of a ConfigMap is not read: %s", functionConfigName, key, advice)
 		}
 	}
