@@ -67,18 +67,32 @@ func (s *Scope) markUnreported() {
 		}
 	}
 
+	losesSharedData := s.namespacesLosingSharedData()
 	reportsUsers := !s.change.OnlySelected
 	for _, o := range s.orderedOutcomes {
 		isWantedUser := reportsUsers && usesSelected[o.Reference]
 		isChangedDependency := usedBySelected[o.Reference] && o.Changes()
 		reported := isInSelectedUnit(o) || isWantedUser || isChangedDependency
 		if s.change.ChangedOnly {
-			reported = reported && s.isAffectedDuringOrAfterSync(o.Reference)
+			mayReadLostData := losesSharedData[o.Namespace] && isPoolOrCluster(o)
+			reported = reported && (mayReadLostData || s.isAffectedDuringOrAfterSync(o.Reference))
 		}
 		if !reported {
 			s.unreported[o.Reference] = true
 		}
 	}
+}
+
+// namespacesLosingSharedData finds the Secrets and ConfigMaps of other scopes that are removed or lose a key.
+// If prod and test share a Secret, the Secret's own scope lacks their pools, so each must check its own.
+func (s *Scope) namespacesLosingSharedData() map[string]bool {
+	namespaces := map[string]bool{}
+	for _, o := range s.orderedOutcomes {
+		if belongsToOtherScope := s.unreported[o.Reference]; belongsToOtherScope && losesData(o) {
+			namespaces[o.Namespace] = true
+		}
+	}
+	return namespaces
 }
 
 // isAffectedDuringOrAfterSync also counts the mixed states through which a sync may pass.

@@ -36,7 +36,13 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	}
 
 	if updatesOnlyClustersAndValues(farReaching, readByUnits) && !c.needsOtherClusters(units) {
-		units = lists.Filter(units, func(u *target.Unit) bool { return !hasOnlyClusters(u) })
+		edited := lists.FilterMap(farReaching, func(o *apply.Outcome) (model.Reference, bool) { return o.Reference, o.GroupKind == manifest.Cluster })
+		// An unchanged unit may define an edited Cluster a second time. Its two revisions have the same text.
+		mayRedefine := map[*target.Unit]bool{}
+		for _, u := range c.Units.Head {
+			mayRedefine[u] = u.Pending && hasOnlyClusters(u) && u.MayName(edited)
+		}
+		units = lists.Filter(units, func(u *target.Unit) bool { return !hasOnlyClusters(u) || mayRedefine[u] || mayRedefine[u.OtherSide] })
 	}
 	return c.selectContextUnits(pendingUnits(units, mayConcernMachines), farReaching)
 }

@@ -286,6 +286,7 @@ func TestWhichUnchangedUnitsAChangeNeeds(t *testing.T) {
 		"a comment needs nothing":                    {workers + "# our fleet", editReadme, nothing},
 		"so does a new controller":                   {web, [2]string{web, deployed}, all},
 		"an updated Cluster needs no other Cluster":  {classCluster, addReplica, noCluster},
+		"unless that one has the same name":          {strings.Replace(classCluster, "prod", "test", 1), addReplica, all},
 		"a new minor needs any controller":           {classCluster, editVersion, all},
 		"a ConfigMap takes the full run":             {configMap("banner"), editBanner, all},
 		"a new Cluster needs the other Clusters":     {web, [2]string{web, classCluster}, all},
