@@ -64,6 +64,7 @@ func (r *Revisions) pairUnits(singleCluster bool) *target.Comparison {
 	head, base := r.Head.Units(), r.Base.Units()
 	dropServerFields(head)
 	dropServerFields(base)
+	renameJoinedDocuments(base, head)
 	// A variant is a chart rendered with a values file that no release uses. If only one side has it, its pools
 	// would look new or deleted, so it is left out.
 	return target.Compare(withPairedVariants(head, base), withPairedVariants(base, head), singleCluster)

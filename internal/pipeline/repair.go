@@ -65,7 +65,7 @@ func (r *Revisions) isNewRepair(u *target.Unit) bool {
 	switch {
 	case u.Undelivered, u.NotApplied:
 		return false // it is in git, but reaches no cluster
-	case !u.Changed(), !u.FailsToBuild():
+	case !u.Changed(), !u.FailsToBuild() && !r.onlyCorrectsTypos(u):
 		return false
 	case inHead != nil && inHead.FailsToBuild():
 		return false // nothing is applied after the change either

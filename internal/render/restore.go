@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -57,7 +58,7 @@ func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 			return nil, err
 		case old == nil:
 			results[i].Build = Absent
-		case old.failsToBuild():
+		case old.failsToBuild(), u.HasDamagedObject() && old.hasDamagedObject():
 			results[i].Build = Failed
 		default:
 			results[i] = Restoration{Build: Built, Inputs: slices.Concat(old.inputFiles, u.node.inputFiles)}
@@ -70,6 +71,13 @@ func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 		return results, nil
 	}
 	return results, g.expandUntilStable() // the restored output may define more units
+}
+
+// HasDamagedObject reports whether a unit builds, but a typo keeps one of its objects from being applied.
+func (u *Unit) HasDamagedObject() bool { return u.node != nil && u.node.hasDamagedObject() }
+
+func (n *node) hasDamagedObject() bool {
+	return slices.ContainsFunc(n.objects(), func(o *Object) bool { return manifest.HidesKnownObject(o.Object) }) && !n.failsToBuild()
 }
 
 // FailingDependencies takes units of a later commit than that of g. It lists those of their dependencies that

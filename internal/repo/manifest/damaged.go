@@ -29,8 +29,8 @@ type Damage struct {
 type knownType struct {
 	// kind may be a suffix, as in "*ControlPlane".
 	group, kind string
-	// keys occur somewhere in the spec of a whole object. They tell it from a patch, which needs no
-	// apiVersion, and from another project's kind of the same name. If there are none, it cannot be told.
+	// keys occur somewhere in a whole object. They tell it from a fragment, and from another project's kind
+	// of the same name. If there are none, it cannot be told.
 	keys []string
 }
 
@@ -50,12 +50,16 @@ var knownTypes = []knownType{
 	{controlPlaneGroup, "KubeadmControlPlane", []string{"version", "infrastructureRef"}},
 	{controlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureRef"}},
 	{controlPlaneGroup, "*ControlPlane", []string{"version", "infrastructureTemplate"}},
-	{controlPlaneGroup, "*ManagedControlPlane", []string{"version", "region"}},
+	{controlPlaneGroup, "*ManagedControlPlane", []string{"version"}},
 	{controlPlaneGroup, "*ControlPlane", nil},
-	{controlPlaneGroup, "*ControlPlaneTemplate", nil},
-	{bootstrapGroup, "*ConfigTemplate", nil},
-	{infrastructureGroup, "*MachineTemplate", nil},
-	{infrastructureGroup, "*MachinePool", nil},
+	{controlPlaneGroup, "*ControlPlaneTemplate", []string{"template"}},
+	{bootstrapGroup, "KubeadmConfig", []string{"joinConfiguration"}},
+	{bootstrapGroup, "*ConfigTemplate", []string{"template"}},
+	{infrastructureGroup, "*MachineTemplate", []string{"template"}},
+	{infrastructureGroup, "*MachinePool", []string{"spec"}},
+	{infrastructureGroup, "*MachinePoolTemplate", []string{"template"}},
+	{infrastructureGroup, "*ClusterTemplate", []string{"template"}},
+	{infrastructureGroup, "*Cluster", []string{"controlPlaneEndpoint"}},
 	{infrastructureGroup, "*Cluster", nil},
 	{wellknown.HyperShiftGroup, "NodePool", []string{"clusterName", "release"}},
 	{wellknown.HyperShiftGroup, "HostedCluster", []string{"release", "platform"}},
@@ -81,6 +85,21 @@ func DamageOf(o *model.Object) (Damage, bool) {
 		return missingAPIVersion(o)
 	}
 	return mistypedType(o)
+}
+
+// HidesKnownObject reports whether a document parses, but not as the objects of a known kind that its author
+// meant: it has Damage, or lacks the "---" between two objects.
+func HidesKnownObject(o *model.Object) bool {
+	if !model.JoinsDocuments(o) {
+		_, isDamaged := DamageOf(o)
+		return isDamaged
+	}
+	for key, v := range o.Fields() {
+		if key == "apiVersion" && slices.ContainsFunc(knownTypes, func(t knownType) bool { return t.group == model.GroupOf(v.Text()) }) {
+			return true
+		}
+	}
+	return false
 }
 
 func missingKind(o *model.Object) (Damage, bool) {
@@ -150,6 +169,9 @@ func (t knownType) hasMistypedGroup(apiVersion, kind string) bool {
 	if group == t.group {
 		return false
 	}
+	if group == "apps" { // The manifest began as a copy of a Deployment.
+		return true
+	}
 	// Flux has a group for each controller, and users mix them up.
 	const flux = "toolkit.fluxcd.io"
 	return strings.HasSuffix(group, flux) && strings.HasSuffix(t.group, flux) || isTypoOf(group, t.group, maxTyposInGroup)
@@ -170,7 +192,7 @@ func isTypoOf(written, intended string, maxEdits int) bool {
 }
 
 func (t knownType) isWhole(o *model.Object) bool {
-	return t.keys != nil && !slices.ContainsFunc(t.keys, func(key string) bool { return !hasNestedKey(o.Find("spec"), key) })
+	return t.keys != nil && !slices.ContainsFunc(t.keys, func(key string) bool { return !hasNestedKey(o.Value, key) })
 }
 
 func hasNestedKey(v model.Value, wanted string) bool {

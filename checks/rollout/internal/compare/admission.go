@@ -69,6 +69,9 @@ func (m *assessment) admitNonPoolObjects() {
 			}
 
 			refusals, err := newRefusals(hook, m.oldStore.data(m.oldForAdmission(old, o)), m.newStore.data(o))
+			if err != nil { // Perhaps only the old manifest cannot be decoded. No API server has stored that one.
+				refusals, err = hook(nil, m.newStore.data(o))
+			}
 			if err != nil {
 				refusals = []engine.Refusal{{Message: err.Error()}}
 			}

@@ -67,6 +67,8 @@ func TestATypoInTheType(t *testing.T) {
 		"no apiVersion":       {change: addFile(withoutVersion), fault: noVersion},
 		"beside a shell's #@": {change: addFile(withoutVersion + "# ${#@}"), fault: noVersion},
 		"a misspelt key":      {change: addFile(with(webImage, "apiVersion:", "apiVerison:")), fault: "rename the key apiVerison"},
+		"a template":          {change: addFile(with(webImage, "apiVersion:", "# apiVersion:")), fault: noVersion},
+		"a built-in group":    {change: addFile(with(web, clusterAPI, "apps/v1")), fault: "write cluster.x-k8s.io/"},
 		"an empty kind":       {change: addFile(with(nodePool, "kind: NodePool", "kind:")), fault: "no kind"},
 		"no group":            {change: addFile(with(nodePool, hyperShift, "v1beta1")), fault: "write hypershift.openshift.io/"},
 		"a similar group":     {change: addFile(with(web, clusterAPI, "cluster.k8s.io/v1beta2")), fault: "write cluster.x-k8s.io/"},
@@ -92,6 +94,18 @@ func TestAFieldOfAnotherAPIVersion(t *testing.T) {
 		"can be removed":            {change: sides{pool("revisionHistoryLimit: 1"), pool("")}},
 		"unlike one of no version":  {change: sides{pool("future: 1"), pool("")}, blocked: notKnown},
 		"its new place is compared": {change: sides{pool("rolloutAfter: '2030-01-01T00:00:00Z'"), pool("rollout: {after: '2030-01-01T00:00:00Z'}")}, blocked: notAllowed},
+	})
+}
+
+func TestArgumentsInTheFormOfAnotherAPIVersion(t *testing.T) {
+	template := func(arguments string) string {
+		return file("a.yaml", web+object("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfigTemplate", "spare",
+			"spec: {template: {spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: "+arguments+"}}}}}"))
+	}
+	asMap, asList := template("{v: '2'}"), template("[{name: v, value: '2'}]")
+	testScenarios(t, revisions, map[string]scenario{
+		"are refused":     {change: sides{asList, asMap}, blocked: "admission/refused"},
+		"can be repaired": {change: sides{asMap, asList}},
 	})
 }
 
