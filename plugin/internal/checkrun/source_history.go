@@ -138,6 +138,7 @@ func (s *Commit) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 	approvals := Approvals{Ledger: approval.NewLedger(), inHeadManifests: revisions.Head.Approvals(), inBaseManifests: revisions.Base.Approvals()}
+	approvals.Ledger.History = r.Policy.Against(s.Parent).ApprovalHistory(ctx, approvals.Ledger)
 
 	change, err := revisions.Compare(pipeline.Mode{ChangedOnly: true})
 	if err != nil {
