@@ -70,5 +70,8 @@ func (c *Change) KindsOverlaidWith(text string) []string {
 
 // OverlaidFields lists the paths that the overlays of the head may write into objects of a kind.
 func (c *Change) OverlaidFields(kind string) []string {
+	if c.head == nil {
+		return nil // The objects were not rendered, as in `admission test`.
+	}
 	return lists.FlatMap(c.head.Graphs, func(g *render.Graph) []string { return carvel.ProjectOf(g).OverlaidFields(kind) })
 }
