@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
 // Skipped is an object of a kind that no rule reads. It is recorded because it can still break the
@@ -30,7 +31,7 @@ func Skip(f *File, o *model.Object) {
 func SkippedIn(f *File) []Skipped { return f.skipped }
 
 // addOnGroups, with their subgroups, are common in the charts of add-ons, and belong to no provider of machines.
-var addOnGroups = []string{"k8s.io", "cert-manager.io", "cilium.io", "external-secrets.io", "fluxcd.io", "istio.io", "kyverno.io", "metallb.io", "monitoring.coreos.com", "traefik.io"}
+var addOnGroups = []string{"k8s.io", "cert-manager.io", "cilium.io", wellknown.ExternalSecretsGroup, "fluxcd.io", "istio.io", "kyverno.io", "metallb.io", "monitoring.coreos.com", "traefik.io"}
 
 // MayBePartOfPool reports whether a skipped object is a custom resource that a pool or Cluster could refer to.
 func MayBePartOfPool(o Skipped) bool {

@@ -127,8 +127,17 @@ version: v1.13.1
 	assert.Contains(t, r.Stdout, "error  rollout/controller-too-old", r.Stderr)
 	assert.Contains(t, r.Stdout, "v1.13.1 (according to Provider control-plane-kubeadm)")
 
-	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(plane, "v1.35.4", "v1.31.1", 1)), 0o600))
-	older := strings.NewReplacer("v1.13.1", "v1.7.4", "v1.35.4", "v1.30.4").Replace(provider + plane)
+	const olderPlane = `apiVersion: controlplane.cluster.x-k8s.io/v1beta1
+kind: KubeadmControlPlane
+metadata: {name: shop, namespace: fleet}
+spec:
+  replicas: 3
+  version: v1.30.4
+  kubeadmConfigSpec: {}
+  machineTemplate: {infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DockerMachineTemplate, name: shop}}
+`
+	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(olderPlane, "v1.30.4", "v1.31.1", 1)), 0o600))
+	older := strings.Replace(provider, "v1.13.1", "v1.7.4", 1) + olderPlane
 	r = program.RunLive(t, releaseServer(t, "cluster-api", "v1.7.4", older), "check", "-f", file, "--base", "live")
 	assert.Contains(t, r.Stdout, "warning  rollout/unsupported-version", r.Stderr)
 }
