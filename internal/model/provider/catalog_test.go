@@ -104,9 +104,7 @@ func TestAdvisoriesAreValid(t *testing.T) {
 func TestMaskingKnowsEverySensitiveField(t *testing.T) {
 	var checked []string
 	for key, k := range builtinCatalog().kinds {
-		if strings.HasSuffix(key.kind, "Template") {
-			continue // A template has the list of the kind that it creates.
-		}
+		key.kind = strings.TrimSuffix(key.kind, "Template")
 		for _, name := range k.Sensitive {
 			assert.True(t, data.Sensitive(key.group, key.kind, "spec."+name), "%s of %s", name, key.kind)
 			assert.True(t, data.Sensitive(key.group, key.kind+"Template", "spec.template.spec."+name), "%s of the template of %s", name, key.kind)
@@ -114,5 +112,5 @@ func TestMaskingKnowsEverySensitiveField(t *testing.T) {
 		}
 		assert.False(t, data.Sensitive(key.group, key.kind, "spec.version"), key.kind)
 	}
-	assert.Contains(t, checked, "strategicPatches")
+	assert.Subset(t, checked, []string{"strategicPatches", "rootPass"})
 }

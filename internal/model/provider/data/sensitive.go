@@ -18,9 +18,14 @@ var files embed.FS
 
 type groupKind struct{ group, kind string }
 
+// keyOf gives a kind and its template the same key, because a description may name either.
+func keyOf(group, kind string) groupKind {
+	return groupKind{group, strings.TrimSuffix(kind, "Template")}
+}
+
 // Sensitive reports whether a field of a kind, or of that kind's template, may hold a secret.
 func Sensitive(group, kind, field string) bool {
-	names := sensitiveFields()[groupKind{group, strings.TrimSuffix(kind, "Template")}]
+	names := sensitiveFields()[keyOf(group, kind)]
 	return slices.ContainsFunc(names, func(name string) bool { return strings.Contains(field, "."+name) })
 }
 
@@ -58,7 +63,8 @@ func readSensitiveFields() (map[groupKind][]string, error) {
 			return nil, fmt.Errorf("%s: %w", entry.Name(), err)
 		}
 		for _, k := range description.Kinds {
-			fields[groupKind{k.Group + ".cluster.x-k8s.io", k.Kind}] = k.Sensitive
+			key := keyOf(k.Group+".cluster.x-k8s.io", k.Kind)
+			fields[key] = append(fields[key], k.Sensitive...)
 		}
 	}
 	return fields, nil
