@@ -104,11 +104,7 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 			return flow.Delivery{Certainty: c}
 		}
 		if labels.ignoresChangeOf(view, input) && view.Delivers(group, input).Certainty == flow.No {
-			return flow.Delivery{
-				Certainty: in.reachesUnanalyzedCode(view, input),
-				Stuck:     group.Address() + "." + labels.path + " is listed in ignore_changes",
-				At:        flow.Step{Range: group.Resource().Lifecycle.IgnoreAttribute.NameRange},
-			}
+			return in.ignoredDelivery(view, labels, input)
 		}
 	}
 	d := view.Delivers(group, input)
@@ -118,10 +114,39 @@ func (in *Input) delivery(view *flow.View, pool *flow.Node, input string) flow.D
 	if fetched := view.Fetches(group, input); fetched.Certainty != flow.No || deliversOldValue(fetched) {
 		d = fetched
 	}
-	if d.Certainty == flow.No {
-		d.Certainty = in.reachesUnanalyzedCode(view, input)
+	if d.Certainty != flow.No {
+		return d
 	}
+	if source, found := ignoredSourceOfUserData(view, group, input); found && !deliversOldValue(d) {
+		return in.ignoredDelivery(view, source, input)
+	}
+	d.Certainty = in.reachesUnanalyzedCode(view, input)
 	return d
+}
+
+// ignoredDelivery describes an input that gets no further than an argument in ignore_changes.
+func (in *Input) ignoredDelivery(view *flow.View, ignored argumentRef, input string) flow.Delivery {
+	return flow.Delivery{
+		Certainty: in.reachesUnanalyzedCode(view, input),
+		Stuck:     ignored.resource.Address() + "." + ignored.path + " is listed in ignore_changes",
+		At:        flow.Step{Range: ignored.resource.Resource().Lifecycle.IgnoreAttribute.NameRange},
+	}
+}
+
+// ignoredSourceOfUserData finds a resource, such as a terraform_data, that gives the user data an old value.
+func ignoredSourceOfUserData(view *flow.View, group *flow.Node, input string) (argumentRef, bool) {
+	templates, _ := launchTemplatesOf(group)
+	for _, n := range append(templates, group) {
+		if !isKnownType(n) {
+			continue
+		}
+		for _, userData := range typeFacts(n).Payloads {
+			if source, found := (argumentRef{n, userData.Argument}).ignoredSource(view, input); found {
+				return source, true
+			}
+		}
+	}
+	return argumentRef{}, false
 }
 
 // reachesUnanalyzedCode returns Maybe if an input goes into a remote module, a provisioner, a provider

@@ -51,6 +51,10 @@ func TestIgnoreChangesOnEachCarrier(t *testing.T) {
 	stored := func(value string, pairs ...string) []string {
 		return adding("resource \"aws_s3_object\" \"stored\" {\nbucket = \"b\"\nkey = \"node-data\"\ntags = var.captf_tags\n"+value+"\n}", pairs...)
 	}
+	through := func(resourceType, arguments string, pairs ...string) string {
+		return awsPool(adding(`resource "`+resourceType+`" "between" {`+"\n"+arguments+"\n}", pairs...)...)
+	}
+	const image, named = "data.aws_ami.node.id", "name = \"node\"\ntags = var.captf_tags\n"
 	const fetch = "runcmd: [aws s3 cp s3://b/node-data /run]\n--part--"
 
 	type ignored struct{ resource, argument, wantRule string }
@@ -92,6 +96,20 @@ func TestIgnoreChangesOnEachCarrier(t *testing.T) {
 			"user_data              = local.user_data", `user_data = base64encode("#include\nhttps://b.example.com/node-data")`)...), []ignored{
 			{"stored", "content_base64", oldData},
 			{"stored", "etag", harmless},
+		}},
+		"aws with the image in terraform_data": {through("terraform_data", "input = data.aws_ami.node.image_id", image, "terraform_data.between.output"), []ignored{
+			{"between", "input", oldVersion},
+		}},
+		"aws with a copied image": {through("aws_ami_copy", named+"source_ami_id = data.aws_ami.node.image_id", image, "aws_ami_copy.between.id"), []ignored{
+			{"between", "source_ami_id", oldVersion},
+			{"between", "name", harmless},
+		}},
+		"aws with the image in a parameter": {through("aws_ssm_parameter", named+"value = data.aws_ami.node.image_id", image, `"resolve:ssm:${aws_ssm_parameter.between.name}"`), []ignored{
+			{"between", "value", oldVersion},
+		}},
+		"aws with the user data in terraform_data": {through("terraform_data", "input = local.user_data",
+			"user_data              = local.user_data", "user_data = terraform_data.between.output"), []ignored{
+			{"between", "input", oldData},
 		}},
 		"google": {googlePool(), []ignored{
 			{"roll", "triggers_replace", harmless}, // A new image still replaces the template.

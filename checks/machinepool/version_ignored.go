@@ -33,6 +33,27 @@ func (a argumentRef) ignoresChangeOf(view *flow.View, input string) bool {
 	return mayDependOn(view, n.Written(a.path), input) && !mayDependOn(view, n.Argument(a.path), input)
 }
 
+// ignoredSource finds an argument of another resource, from which this one gets an old value of an input:
+//
+//	image_id = aws_ami_copy.encrypted.id # That resource has ignore_changes = [source_ami_id].
+func (a argumentRef) ignoredSource(view *flow.View, input string) (argumentRef, bool) {
+	if mayDependOn(view, a.resource.Written(a.path), input) {
+		return argumentRef{}, false
+	}
+	for _, n := range a.resource.BehindArgument(a.path) {
+		if n.Exists() == flow.No || mayDependOn(view, n.Argument("*"), input) {
+			continue
+		}
+		for _, path := range n.Arguments() {
+			onlyDescribes := slices.Contains([]string{"name", "description", "tags", "labels"}, path)
+			if source := (argumentRef{n, path}); !onlyDescribes && source.ignoresChangeOf(view, input) {
+				return source, true
+			}
+		}
+	}
+	return argumentRef{}, false
+}
+
 // mayBeRecreatedBy reports whether new instances may come from a new resource after an input changes.
 // Terraform creates a resource from its current configuration, whatever ignore_changes lists.
 func mayBeRecreatedBy(view *flow.View, n *flow.Node, input string) bool {
@@ -40,12 +61,16 @@ func mayBeRecreatedBy(view *flow.View, n *flow.Node, input string) bool {
 }
 
 // ignoredImage finds the argument in ignore_changes that keeps an upgrade from changing the image. That
-// is the image itself, or the group's reference to a launch template that the upgrade replaces.
+// is the image, its source, or the group's reference to a launch template that the upgrade replaces.
 func (in *Input) ignoredImage(pool *flow.Node, templates []*flow.Node) (argumentRef, bool) {
 	for _, n := range append(slices.Clone(templates), pool) {
 		for _, path := range typeFacts(n).Images {
-			if image := (argumentRef{n, path}); in.keepsImageInUpgrade(image) {
+			image := argumentRef{n, path}
+			if in.keepsImageInUpgrade(image) {
 				return image, true
+			}
+			if source, found := image.ignoredSource(in.allInputsFlow(), contract.Version); found {
+				return source, true
 			}
 		}
 	}

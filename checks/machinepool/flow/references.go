@@ -58,6 +58,17 @@ func (i *moduleInstance) directReferences(part hclsyntax.Node) *Sources {
 // Behind returns the resources and data sources that n refers to, directly or indirectly.
 func (n *Node) Behind() []*Node { return n.instance.transitiveReferences(n.resource.Block.Body).Nodes }
 
+// BehindArgument is like Behind, but starts from the argument at a dotted path.
+func (n *Node) BehindArgument(path string) []*Node {
+	var nodes []*Node
+	for _, s := range n.Settings(path) {
+		if s.Attribute != nil {
+			nodes = append(nodes, n.instance.transitiveReferences(s.Attribute.Expr).Nodes...)
+		}
+	}
+	return nodes
+}
+
 func (s *Sources) add(i *moduleInstance, part hclsyntax.Node) {
 	if b, ok := part.(*hclsyntax.Body); ok {
 		for _, a := range module.SortedAttributes(b) {
