@@ -1,6 +1,8 @@
 package nodepool
 
 import (
+	"regexp"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -15,15 +17,15 @@ func (p *Pool) awaitedUpgrade(block Block) *health.ControlPlaneUpgrade {
 	if block.Type != validRelease || !block.Holds() || p.HostedCluster == nil {
 		return nil
 	}
-	target := p.clusterTargetVersion()
-	if target.IsZero() || !p.acceptsReleaseAt(target) {
+	release, target := p.releaseRefusedByVersion(block), p.clusterTargetVersion()
+	if release.IsZero() || target.IsZero() || !p.acceptsReleaseAt(release, target) {
 		return nil
 	}
 
 	var upgrade health.ControlPlaneUpgrade
 	// The history begins with the newest entry.
 	for _, entry := range p.HostedCluster.Find("status", "version", "history").Items() {
-		if !p.acceptsReleaseAt(Version(entry.Find("version").Text())) {
+		if !p.acceptsReleaseAt(release, Version(entry.Find("version").Text())) {
 			return &upgrade
 		}
 		if upgrade.Started.IsZero() {
@@ -39,10 +41,29 @@ func (p *Pool) awaitedUpgrade(block Block) *health.ControlPlaneUpgrade {
 	return nil
 }
 
-// acceptsReleaseAt reports whether the operator accepts the pool's release if the control plane has a version.
-func (p *Pool) acceptsReleaseAt(controlPlane version.Version) bool {
+// tooNewRelease matches the message of HyperShift's IsValidReleaseVersion. The condition has the same
+// reason if the image cannot be pulled, which no upgrade repairs.
+var tooNewRelease = regexp.MustCompile(`the latest version supported is.*Attempting to use: "([^"]+)"`)
+
+// releaseRefusedByVersion returns the version of the pool's release, even if its image has only a digest.
+// It returns zero if the operator reports another fault than a version that is too new.
+func (p *Pool) releaseRefusedByVersion(block Block) version.Version {
+	if onlyPredicted := block.Ahead; onlyPredicted {
+		return p.comparedReleases().Wanted
+	}
+	if match := tooNewRelease.FindStringSubmatch(block.Message); match != nil {
+		return Version(match[1])
+	}
+	return version.Version{}
+}
+
+// acceptsReleaseAt reports whether the operator accepts a release for the pool if the control plane has a version.
+func (p *Pool) acceptsReleaseAt(release, controlPlane version.Version) bool {
 	r := p.comparedReleases()
 	r.Cluster = controlPlane
+	if r.Wanted.IsZero() {
+		r.Wanted = release
+	}
 	return r.Refusal() == ""
 }
 

@@ -24,7 +24,7 @@ func refusedRelease(clusterRelease string, newer ...fields) []fields {
 	cluster := hostedCluster()
 	cluster["spec"] = fields{"release": release(clusterRelease)}
 	cluster["status"] = fields{"version": fields{"history": append(newer, fields{"state": "Completed", "version": "4.19.1"})}}
-	refusal := cond(3*hour, "ValidReleaseImage False ValidationFailed too new")
+	refusal := cond(3*hour, `ValidReleaseImage False ValidationFailed the latest version supported is: "4.19". Attempting to use: "4.20.3"`)
 	return []fields{cluster, nodePool("aaaaaaaa", fields{"replicas": 2, "release": release("4.20.3")}, 2, refusal)}
 }
 
@@ -42,7 +42,8 @@ func TestFinishedFailedAndWaitingUpgrades(t *testing.T) {
 	}{
 		"the wanted kubelet":                       {withKubelet(hour, "v1.34.2"), health.Healthy, ""},
 		"a kubelet with a suffix":                  {withKubelet(hour, "v1.34.2-eks-1234"), health.Healthy, ""},
-		"a later patch":                            {withKubelet(hour, "v1.34.5"), health.Healthy, ""},
+		"a later patch":                            {withKubelet(hour, "v1.34.5"), stuck, "machine image"},
+		"a later patch on EKS":                     {withKubelet(hour, "v1.34.5-eks-1234"), health.Healthy, ""},
 		"an earlier patch":                         {withKubelet(hour, "v1.34.1"), stuck, "machine image"},
 		"an old kubelet that has just joined":      {withKubelet(1, "v1.33.4"), health.Progressing, ""},
 		"an old kubelet with Cluster API v1.14":    {withKubelet(hour, "v1.33.4", namedByClusterAPI), stuck, "machine image"},

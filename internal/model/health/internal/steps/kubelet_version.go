@@ -1,6 +1,8 @@
 package steps
 
 import (
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -17,8 +19,10 @@ func UnexpectedKubelet(machine *model.Object) (kubelet string, found bool) {
 		return "", false
 	case running.Major() != wanted.Major():
 		return "", false // HyperShift's Machines have the version of OpenShift.
-	case running.Minor() == wanted.Minor() && !version.Older(running, wanted, version.CoreOnly):
-		return "", false // An image that is looked up by minor version, as on EKS, has the newest patch.
+	case version.Compare(running, wanted, version.CoreOnly) == version.Equal:
+		return "", false
+	case strings.Contains(kubelet, "-eks-") && running.Minor() == wanted.Minor() && version.Older(wanted, running, version.CoreOnly):
+		return "", false // An image of EKS is looked up by minor version, so it has the newest patch.
 	}
 	return kubelet, true
 }
