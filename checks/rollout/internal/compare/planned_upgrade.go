@@ -56,10 +56,11 @@ func (u PlannedUpgrade) ApplyTo(r *Rollout) {
 	case u.Upgrades:
 		causes := append([]Cause{u.VersionEdit}, templateCauses...)
 		merged = replaces(how, causes).scheduled(scheduledRollout, how)
-	case u.MayIgnorePin && !rollsByTemplate && !r.Empty():
-		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: append([]Cause{u.VersionEdit}, templateCauses...)}
 	case u.Undecided && !rollsByTemplate:
 		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: r.Because}
+	case u.MayIgnorePin && r.Rolls != Unknown && !rollsByTemplate && !r.Empty():
+		r.MayIgnorePin = true
+		merged = outcome{rolls: Unknown, due: scheduledRollout, causes: append([]Cause{u.VersionEdit}, templateCauses...)}
 	default:
 		return
 	}

@@ -1,6 +1,8 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -51,6 +53,9 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 	if covering := a.approvalOfParts(r); isApprovedNowOrLater(covering) && direct.Opens.IsZero() {
 		return covering
 	}
+	if covering := a.unmarkedApprovalOfUpgrade(r); isApprovedNowOrLater(covering) && direct.Opens.IsZero() {
+		return covering
+	}
 
 	// The user may have approved the pool's kustomization as a whole: either the change repairs it, or an
 	// earlier version of this program could not build it.
@@ -62,6 +67,25 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 		return covering
 	}
 	return direct
+}
+
+// unmarkedApprovalOfUpgrade keeps the approvals of v0.12.0 and earlier valid. Those releases wrote no entry
+// for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it.
+func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approval {
+	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
+	if !pinned.MayIgnorePin || hasOtherRisk {
+		return gate.Approval{}
+	}
+	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }
+	for _, pool := range a.matcher.Change.Rollouts {
+		if !pool.Replaces() || !a.isPoolOf(pool, pinned) || !slices.ContainsFunc(pool.Because, isUpgrade) {
+			continue
+		}
+		if answer := a.matcher.Unmarked().Pool(pool); isApprovedNowOrLater(answer) {
+			return answer
+		}
+	}
+	return gate.Approval{}
 }
 
 // Unit implements gate.Approver. It looks up a release, object or file whose effect is unknown.
