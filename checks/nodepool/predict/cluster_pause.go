@@ -21,6 +21,9 @@ func (p *pool) clusterPauseEffects() []effect {
 			return []effect{{rolls: nodepool.Unknown, edits: edits, reason: conditionShowsPending.With(ends, name)}}
 		}
 	}
+	if refusal := p.refusalUntilClusterUpgrades(); !refusal.IsZero() { // The operator stops before it sets those conditions.
+		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: refusalEnds.With(refusal)}}
+	}
 	return []effect{noRollout(ends.String() + ", and no change is pending")}
 }
 

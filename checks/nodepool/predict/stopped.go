@@ -79,9 +79,13 @@ func (p *pool) mayRepairRelease() bool {
 // HostedCluster catches up, for example, the pool rolls although nobody edits it.
 func (p *pool) refusedReleaseEffects() []effect {
 	if !p.keepsRefusedRelease() {
-		return nil
+		return p.forcedReleaseEffects()
 	}
-	if refusal := p.releases().Refusal(); refusal != "" {
+	after := p.releases()
+	if p.cluster.changesRelease() && nodepool.TagVersion(releaseImage(p.cluster.after)) == "" {
+		after.Cluster = after.Wanted // An image that is given by digest may be new enough.
+	}
+	if refusal := after.Refusal(); refusal != "" {
 		return []effect{noRollout(refusal + ", so the HyperShift operator applies no change until that is resolved")}
 	}
 	if isDeployed := p.baseHasStatus() && p.newVersion.Is(p.releaseOfNewMachines()); isDeployed {
@@ -98,6 +102,37 @@ func (p *pool) refusedReleaseEffects() []effect {
 		return nil // The status shows the waiting release, so its rollout is certain.
 	}
 	return []effect{{rolls: nodepool.Unknown, reason: refusalEnds.With(refusal)}}
+}
+
+// refusalUntilClusterUpgrades says why the pool's unchanged release waits for the HostedCluster to complete
+// an upgrade. It returns no reason if the status shows no such wait.
+func (p *pool) refusalUntilClusterUpgrades() wording.Reason {
+	if !p.baseHasStatus() || p.oldVersion.Value != p.newVersion.Value || p.newVersion.Is(p.releaseOfNewMachines()) {
+		return wording.Reason{}
+	}
+	meanwhile := p.releasesInBase()
+	meanwhile.Cluster = p.cluster.runningVersion()
+	if meanwhile.Refusal() == "" || p.keepsRefusedRelease() {
+		return wording.Reason{}
+	}
+	return wording.New(meanwhile.RefusalKey(), meanwhile.Refusal())
+}
+
+const forceUpgradeAnnotation = "hypershift.openshift.io/force-upgrade-to"
+
+// forcedReleaseEffects covers the annotations that end such a wait if the HostedCluster's upgrade is stuck.
+func (p *pool) forcedReleaseEffects() []effect {
+	refusal := p.refusalUntilClusterUpgrades()
+	if refusal.IsZero() || p.cluster.before == nil || mayRoll(p.releaseEffects()) {
+		return nil
+	}
+	for _, key := range []string{forceUpgradeAnnotation, nodepool.AnnotationSkipValidation} {
+		value := p.cluster.after.Find("metadata", "annotations", key)
+		if value.Present() && annotationChanges(p.cluster.before, p.cluster.after, key) {
+			return []effect{{rolls: nodepool.Unknown, edits: editAt(p.cluster.after, value), reason: refusalEnds.With(refusal)}}
+		}
+	}
+	return nil
 }
 
 // stoppedByNonConfigField reports whether the error is in the NodePool itself, and outside its

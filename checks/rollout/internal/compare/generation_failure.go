@@ -30,6 +30,11 @@ func (t *topology) findBrokenPatch() error {
 	return t.after.err
 }
 
+// keepsFailingPatch reports whether a patch fails for the Cluster as a server has stored it, and after the change too.
+func (t *topology) keepsFailingPatch() bool {
+	return !t.old.Rendered() && engine.IsPatchValueError(t.before.err) && engine.IsPatchValueError(t.after.err)
+}
+
 // worksWithStoredDefaults reports whether the patches work with the defaults of the old ClusterClass. Cluster
 // API's webhook has written those into the stored Cluster, which may keep them when the class drops a default.
 func (t *topology) worksWithStoredDefaults() bool {

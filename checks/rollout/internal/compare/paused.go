@@ -15,6 +15,14 @@ var (
 		Key:  "annotation %s no longer holds back upgrades",
 		Text: "annotation %s no longer holds back upgrades",
 	}
+	upgradePathAdded = wording.Phrase{
+		Key:  "ClusterClass %s now has the steps of an upgrade that was waiting",
+		Text: "ClusterClass %s now has the steps of an upgrade that was waiting",
+	}
+	preflightCheckSkipped = wording.Phrase{
+		Key:  "the preflight check %s no longer holds back new machines",
+		Text: "the preflight check %s no longer holds back new machines",
+	}
 	onDeleteEndedReason = wording.New(
 		"the strategy is no longer OnDelete",
 		"the strategy is no longer OnDelete",
@@ -62,7 +70,41 @@ func (t *topology) entryResumeReason(key poolKey, oldEntry, entry model.Value) w
 	case endsOnDelete(before, after):
 		return onDeleteEndedReason
 	}
-	return t.upgradeHookReason()
+	return cmp.Or(t.upgradeHookReason(), t.classResumeReason())
+}
+
+// classResumeReason says how an edit of the ClusterClass lets the topology controller continue. That
+// controller waits for a class that is not reconciled, and cannot cross two minors without the steps.
+func (t *topology) classResumeReason() wording.Reason {
+	if !t.before.hasClass() || !t.after.hasClass() {
+		return wording.Reason{}
+	}
+	old, class := t.before.blueprint.class, t.after.blueprint.class
+	switch {
+	case endsPause(poolspec.OwnPause(old), poolspec.OwnPause(class)) && !isReconciled(old):
+		return unpausedReason(class)
+	case !hasUpgradeSteps(old) && hasUpgradeSteps(class) && t.awaitsSeveralMinors():
+		return upgradePathAdded.With(class.Name)
+	}
+	return wording.Reason{}
+}
+
+// isReconciled reports whether the status shows that the controller has seen the object's last edit.
+func isReconciled(o *model.Object) bool {
+	observed := o.Find("status", "observedGeneration")
+	return observed.Exists() && observed.Text() == o.Find("metadata", "generation").Text()
+}
+
+func hasUpgradeSteps(class *model.Object) bool {
+	return len(class.Find("spec", "kubernetesVersions").Items()) > 0 || class.Find("spec", "upgrade", "external", "generateUpgradePlanExtension").Exists()
+}
+
+func (t *topology) awaitsSeveralMinors() bool {
+	if !t.isControlPlaneBehind() {
+		return false
+	}
+	requested := ParseVersion(t.old.Find("spec", "topology", "version"))
+	return requested.Minor() > ParseVersion(VersionOf(t.observedControlPlane())).Minor()+1
 }
 
 // upgradeHookReason says if the change removes the last annotation that keeps an upgrade from starting.

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
 const preflightGate = "MachineSetPreflightChecks"
@@ -18,6 +19,19 @@ func (m *assessment) isStuck(p *pool) bool { return p.Replaces() && m.failingPre
 // failingPreflight names the check that blocks every new Machine of a standalone MachineDeployment, or
 // returns "". A topology upgrades its pools in a valid order, and other rules check their pinned versions.
 func (m *assessment) failingPreflight(p *pool) string {
+	return m.failingPreflightIn(m.newStore, p.new, p)
+}
+
+// skippedCheckReason says if the change skips the check at which an existing pool's rollout would stay stuck.
+func (m *assessment) skippedCheckReason(p *pool) wording.Reason {
+	if check := m.failingPreflightIn(m.oldStore, p.old, p); check != "" && m.failingPreflight(p) == "" {
+		return preflightCheckSkipped.With(check)
+	}
+	return wording.Reason{}
+}
+
+// failingPreflightIn takes the checks to skip from the pool's old or new definition, and its store.
+func (m *assessment) failingPreflightIn(store *objectStore, definition *model.Object, p *pool) string {
 	if on, isSet := m.Gates[preflightGate]; isSet && !on {
 		return ""
 	}
@@ -31,7 +45,7 @@ func (m *assessment) failingPreflight(p *pool) string {
 		return ""
 	}
 
-	skipped := m.skippedPreflightChecks(p)
+	skipped := skippedPreflightChecks(store, definition, p)
 	byKubeadm := model.RefKind(bootstrapRefOf(p)) == model.GroupKind{Group: wellknown.BootstrapGroup, Kind: "KubeadmConfigTemplate"}
 	for _, check := range []struct {
 		name  string
@@ -50,9 +64,9 @@ func (m *assessment) failingPreflight(p *pool) string {
 }
 
 // skippedPreflightChecks reads the annotation of the pool, or else of its bootstrap template.
-func (m *assessment) skippedPreflightChecks(p *pool) []string {
-	text, _ := p.new.Annotation(wellknown.SkipPreflightChecksAnnotation)
-	for _, template := range m.newStore.findReferenced(bootstrapRefOf(p), p.Namespace) {
+func skippedPreflightChecks(store *objectStore, definition *model.Object, p *pool) []string {
+	text, _ := definition.Annotation(wellknown.SkipPreflightChecksAnnotation)
+	for _, template := range store.findReferenced(bootstrapRefOf(p), p.Namespace) {
 		onTemplate, _ := template.Annotation(wellknown.SkipPreflightChecksAnnotation)
 		text = cmp.Or(text, onTemplate)
 	}

@@ -50,6 +50,8 @@ func (t *topology) generatedOutcome(p *pool, before, after engine.Made) outcome 
 		return unchanged().withNote(failure) // one note covers the whole Cluster
 	case isNewTopology:
 		return unchanged()
+	case failed && t.keepsFailingPatch() && t.isUntouched(p):
+		return unchanged().withNote(failure) // An old fault must not block the syncs of all other clusters.
 	case failed:
 		return unknown(failure)
 	case !existed:

@@ -31,7 +31,7 @@ func (m *assessment) explainEarlierRollout(p *pool) {
 			p.markUpgradeUnderWay(p.upgradeStrategy())
 		}
 	case p.currentOutcome().replacesWithoutEdit() && p.old != nil:
-		released := m.standaloneResumeReason(p)
+		released := cmp.Or(m.standaloneResumeReason(p), m.skippedCheckReason(p))
 		why := cmp.Or(released, alreadyUnderWay)
 		p.Why, p.WhyKey = why.String(), why.Key()
 		p.UnderWay = released.IsZero()
