@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -89,7 +90,7 @@ func (c *Classifier) ofInstaller(o *model.Object) Relevance {
 	case EmbedsRelease(o):
 		return Undecided // The inventory of that release is in another cluster.
 	}
-	if _, isUnderstood := manifest.Unwrap(o); !isUnderstood || len(manifest.DeletedNamespaces(o, nil)) > 0 {
+	if IsOpaqueWrapper(o) || len(manifest.DeletedNamespaces(o, nil)) > 0 {
 		return Relevant
 	}
 	return Irrelevant
@@ -170,4 +171,25 @@ func CascadeDeleted(pruned []model.Reference, pools []*model.Object) []*model.Ob
 			return container.Name == pool.Namespace
 		})
 	})
+}
+
+// IsOpaqueWrapper reports whether an object such as a ManifestWork holds a pool, or something else that is not evaluated.
+func IsOpaqueWrapper(o *model.Object) bool {
+	if !manifest.IsWrapper(o.GroupKind()) {
+		return false
+	}
+	_, isUnderstood := manifest.Unwrap(o)
+	return !isUnderstood
+}
+
+// IsAppliedWrapper reports whether a cluster or dump already has exactly this opaque wrapper. That proves
+// nothing for one whose manifests take values from other objects, through references or templates.
+func IsAppliedWrapper(o *model.Object, cluster *model.Snapshot) bool {
+	stored, found := cluster.Get(o.GroupKind(), o.Namespace, o.Name)
+	if !found || !IsOpaqueWrapper(o) {
+		return false
+	}
+	spec := manifest.Canonical(o.Find("spec"))
+	hasTemplates := o.Group() == wellknown.OCMPolicyGroup && strings.Contains(spec, "{{")
+	return !hasTemplates && !o.Find("spec", "references").Exists() && spec == manifest.Canonical(stored.Find("spec"))
 }

@@ -133,6 +133,9 @@ func (s *parityServer) prepare(t *testing.T, row parityRow) parityCommit {
 		files[name] = textedit.All(files[name], edits...)
 	}
 	s.sync(t, files)
+	if row.pausedByScript {
+		s.applyAs(t, "backup-script", parseObjects(t, "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: mill, namespace: plant}, spec: {paused: true}}"))
+	}
 
 	c := parityCommit{parityServer: s, repository: t.TempDir()}
 	for name, text := range files {

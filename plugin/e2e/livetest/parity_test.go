@@ -41,6 +41,8 @@ type parityRow struct {
 	readsInstallers bool
 	// mountsSettings gives the Jobs the settings of the last commit, as preflight init advises.
 	mountsSettings bool
+	// pausedByScript pauses the Cluster of the part "topology" by a server-side apply of another manager.
+	pausedByScript bool
 
 	want answer
 	// If CI blocks the commit, it is approved from git with the arguments approve, and gated again.
@@ -63,8 +65,8 @@ type exception struct {
 	blockedBy string
 	// notEvaluated is the id of the note by which these paths say what they could not see.
 	notEvaluated string
-	// warning is a rule that only warns on these paths.
-	warning string
+	// says is a text that these paths print.
+	says    string
 	because string
 }
 
@@ -87,7 +89,16 @@ var editRows = []parityRow{
 	{name: "an unchanged ConfigMap with a pool", part: "config-map"},
 	{
 		name: "an unchanged ManifestWork with a pool", part: "manifest-work",
-		want: answer{except: exception{paths: clusterPaths, blockedBy: notKnown, because: "the live ManifestWork is not read, so only git shows that it is unchanged"}},
+		want: answer{except: exception{paths: clusterPaths, blockedBy: notKnown, notEvaluated: "embedded-pools", because: "the shipped roles cannot read the kind"}},
+	},
+	{name: "an unchanged and readable ManifestWork", part: "manifest-work", readsInstallers: true},
+	{
+		name: "a new version in a readable ManifestWork", part: "manifest-work", readsInstallers: true,
+		change: fileEdits{"clusters/holder.yaml": {"v1.33.1", "v1.33.2"}}, want: unknown,
+	},
+	{
+		name: "a readable ManifestWork that loses its pool", part: "manifest-work", readsInstallers: true,
+		change: fileEdits{"clusters/holder.yaml": {"cluster.x-k8s.io", "example.com", "MachineDeployment", "Dashboard", "DockerMachineTemplate", "Panel"}}, want: unknown,
 	},
 	{name: "a scale-up", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 5"}}},
 	{name: "a scale to zero", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls},
@@ -127,6 +138,11 @@ var editRows = []parityRow{
 		name: "an edit of a kind in machineKinds", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
 		mountsSettings: true, readsInstallers: true, change: fileEdits{"clusters/holder.yaml": {"os-a", "os-b"}}, want: unknown,
 	},
+	{
+		name: "the same edit if the Jobs lack machineKinds", part: "in-house", before: withSetting("machineKinds: [WorkerGroup.platform.example.com]"),
+		readsInstallers: true, change: fileEdits{"clusters/holder.yaml": {"os-a", "os-b"}},
+		want: answer{notKnown, exception{paths: preflights, says: "the setting machineKinds", because: "a Job ignores the repository's settings"}},
+	},
 }
 
 var removalRows = []parityRow{
@@ -146,7 +162,7 @@ var removalRows = []parityRow{
 	{
 		name: "a removed Secret that new machines read", part: "mirror", remove: []string{"clusters/mirror.yaml"}, approve: []string{"rollout/missing-secret"},
 		before: fileEdits{"clusters/web.yaml": {"dataSecretName: boot", "configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: web}"}},
-		want:   answer{"rollout/missing-secret", exception{paths: clusterPaths, warning: "rollout/missing-secret", because: "a Secret is never read, and may opt out of pruning"}},
+		want:   answer{"rollout/missing-secret", exception{paths: clusterPaths, says: "warning  rollout/missing-secret", because: "a Secret is never read, and may opt out of pruning"}},
 	},
 	{name: "a removed Namespace", part: "namespace", remove: []string{"clusters/namespace.yaml"}, want: rolls},
 	{
@@ -207,7 +223,7 @@ var busyRows = []parityRow{
 	{name: "a scale-up during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"replicas: 4", "replicas: 6"}}},
 	{name: "a pause during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"spec:", "spec:\n  paused: true"}}},
 	{name: "a new image during that upgrade", part: "topology", before: upgradingTopology, change: fileEdits{"clusters/mill.yaml": {"os-a", "os-b"}}, want: rolls},
-	{name: "an unchanged topology during a pause by another manager", part: "topology", before: fileEdits{"controllers/mill.yaml": {"  controlPlaneRef:", "  paused: true\n  controlPlaneRef:"}}},
+	{name: "an unchanged topology during a pause by another manager", part: "topology", pausedByScript: true},
 	{name: "a HostedCluster and its NodePool raised together", part: "hypershift", change: raisedTogether, want: rolls},
 	{
 		name: "both raised together to the next minor", part: "hypershift", want: rolls,
@@ -245,8 +261,8 @@ func (c parityCommit) expect(t *testing.T, stage string, want answer) {
 		rule := want.blockedBy
 		if slices.Contains(want.except.paths, path) {
 			rule = want.except.blockedBy
-			if want.except.warning != "" {
-				assert.Contains(t, got.out, "warning  "+want.except.warning, context)
+			if want.except.says != "" {
+				assert.Contains(t, got.out, want.except.says, context)
 			}
 			if want.except.notEvaluated != "" {
 				assert.Contains(t, got.notEvaluated, want.except.notEvaluated, context)

@@ -53,7 +53,7 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	c := r.newComparison(w, change)
 	// A chart that is downloaded later may render further objects, whose live state is needed too.
 	c.compareWithCluster = func(other *pipeline.Side) (*comparison, error) { return s.compareHead(ctx, r, w, other) }
-	c.notEvaluated, c.unexamined = state.AbsentAPIs, state.Unexamined
+	c.notEvaluated, c.unexamined = state.NotEvaluated, state.Unexamined
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }

@@ -65,10 +65,10 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.plan = plan
 	s.recordSecret = rendering.options.Conceal
 
-	var absentAPIs []model.NotEvaluated
+	var ofCluster []model.NotEvaluated
 	change, unexamined, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
 		state, err := r.Cluster.Base(ctx, desired, r.machineKinds())
-		absentAPIs = state.AbsentAPIs
+		ofCluster = state.NotEvaluated
 		return state.Snapshot, err
 	}, r.pruningSettings())
 	if err != nil {
@@ -82,7 +82,7 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 		change:       change,
 		approvals:    approvals,
 		downloads:    rendering.downloads,
-		notEvaluated: slices.Concat(absentAPIs, plan.NotEvaluated, s.next.NotEvaluated),
+		notEvaluated: slices.Concat(ofCluster, plan.NotEvaluated, s.next.NotEvaluated),
 		unexamined:   unexamined,
 		rereading:    readOnce, // the hook's RBAC role permits no second read with more kinds
 		// In these cases, a sync without pools is no sign that the hook is in the wrong place.

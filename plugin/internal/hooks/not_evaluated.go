@@ -2,6 +2,7 @@ package hooks
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/hosted"
@@ -100,6 +101,20 @@ func maskedSSHKeyNotes(objects []*model.Object) []model.NotEvaluated {
 		Because: "Argo CD masks the SSH key in " + describeSome(keys) + ", and a new key replaces the nodes of any HostedCluster that uses it",
 		How:     checkInCI,
 	}}
+}
+
+// CustomKinds lists the custom resources of unknown purpose that the sync applies or may prune, as KIND.GROUP.
+func (p *Plan) CustomKinds() []string {
+	refs := lists.Map(p.Desired().All(), (*model.Object).Reference)
+	for _, owner := range p.owners {
+		refs = append(refs, owner.inventory...)
+	}
+	return lists.SortedUnique(lists.FilterMap(refs, func(ref model.Reference) (string, bool) {
+		gk := ref.GroupKind
+		isCustom := strings.Contains(gk.Group, ".") && !strings.HasSuffix(gk.Group, ".k8s.io")
+		isKnown := kinds.RoleOf(gk) != kinds.Unrelated || kinds.IsHost(gk) || kinds.MakesSecret(gk) || manifest.DefinesUnit(gk)
+		return gk.Kind + "." + gk.Group, isCustom && !isKnown
+	}))
 }
 
 func describeSome(objects []*model.Object) string {

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
@@ -28,7 +29,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	needs := listNeedsOf(desired)
 	named := comparedByName(desired, machineKinds)
 	installers := lists.Filter(desired.All(), install.InstallsController)
-	if len(needs.listings())+len(named)+len(installers) == 0 {
+	if len(needs.listings())+len(named)+len(installers) == 0 && !slices.ContainsFunc(desired.All(), inventory.IsOpaqueWrapper) {
 		return State{Snapshot: model.NewBuilder().Snapshot()}, nil
 	}
 
@@ -85,11 +86,44 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	if err != nil {
 		return State{}, err
 	}
+	wrappers, unread, err := readWrappers(ctx, c, desired)
+	if err != nil {
+		return State{}, err
+	}
 	reading.Add(controllers) // This adds the forbidden reads, which the report mentions.
 	return State{
-		Snapshot:   reading.Snapshot().With(slices.Concat(running, deployed, configMaps.All())...),
-		AbsentAPIs: lists.Map(reading.Absent(), absentAPINote),
+		Snapshot:     WithAbsent(reading.Snapshot().With(slices.Concat(running, deployed, configMaps.All())...), wrappers),
+		NotEvaluated: append(lists.Map(reading.Absent(), absentAPINote), unread...),
 	}, nil
+}
+
+// readWrappers returns the live ManifestWorks and the like that hold a pool, and that stay as they are or
+// lose their last pool. Any other that holds a pool counts as new, as stored approvals expect.
+// Our roles cannot read these kinds, which may embed Secrets.
+func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.NotEvaluated, err error) {
+	for _, gk := range lists.Filter(desired.Kinds(), manifest.IsWrapper) {
+		wrappers := desired.List(gk, "")
+		reading, err := c.FollowAll(ctx, lists.Map(wrappers, (*model.Object).Reference), "")
+		if err != nil {
+			return nil, nil, err
+		}
+		found := reading.Snapshot()
+		for _, o := range wrappers {
+			old, exists := found.Get(gk, o.Namespace, o.Name)
+			losesPools := exists && inventory.IsOpaqueWrapper(old) && !inventory.IsOpaqueWrapper(o)
+			if losesPools || inventory.IsAppliedWrapper(o, found) {
+				stored = append(stored, old)
+			}
+		}
+		if wasRefused(found, gk) {
+			unread = append(unread, model.NotEvaluated{
+				ID:      evidence.EmbeddedPools,
+				Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
+				How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with --api-group " + gk.Group,
+			})
+		}
+	}
+	return stored, unread, nil
 }
 
 // apiVersionsOf returns the API version in which each kind is written. Live objects are read in the same

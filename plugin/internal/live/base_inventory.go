@@ -21,8 +21,8 @@ type State struct {
 	Missing []model.Problem
 	// Unexamined are the removed objects whose content is needed and unknown.
 	Unexamined []model.Reference
-	// AbsentAPIs has a note for Cluster API and for HyperShift, if the manifests use it and the cluster lacks it.
-	AbsentAPIs []model.NotEvaluated
+	// NotEvaluated has notes that fail no check, such as that the cluster lacks Cluster API.
+	NotEvaluated []model.NotEvaluated
 }
 
 // Units lists the Flux Kustomizations, HelmReleases and Argo CD Applications that apply the desired

@@ -79,7 +79,11 @@ func (o *preflightArgoCDOptions) Next(ctx context.Context, read hooks.Reader, _ 
 	}
 	o.revision = strings.Join(running.Revisions, ", ")
 	plan := func(options pipeline.Options, _ func(string)) (*hooks.Plan, error) {
-		return running.Plan(ctx, read, options.Parse)
+		planned, err := running.Plan(ctx, read, options.Parse)
+		if hasSettings := o.Loaded.File != ""; err == nil && !hasSettings {
+			planned.NotEvaluated = append(planned.NotEvaluated, customKindNotes(planned.CustomKinds())...)
+		}
+		return planned, err
 	}
 
 	// An approval is a manifest that permits a rollout. The Job has no clone of the repository, so it

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
@@ -90,6 +91,19 @@ func missingLimitNotes(revision *config.Loaded, job checkrun.Options, jobKinds [
 		}
 	}
 	return notes
+}
+
+// customKindNotes is for a Job that cannot see the revision's settings, whose machineKinds may list these kinds.
+func customKindNotes(customKinds []string) []model.NotEvaluated {
+	if len(customKinds) == 0 {
+		return nil
+	}
+	const maxListed = 5
+	return []model.NotEvaluated{{
+		ID:      evidence.CustomKinds,
+		Because: "the Job lacks the setting machineKinds, so it does not know whether machines are created from " + lists.JoinAtMost(customKinds, maxListed),
+		How:     "if your settings list such a kind, " + mountAdvice,
+	}}
 }
 
 // isLower compares two limits, of which nil is unlimited.

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -48,7 +49,19 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.change.IsAlreadyApplied != nil && f.change.IsAlreadyApplied(u.Unit) {
 		return false
 	}
+	if f.isAppliedWrapper(u) {
+		return false
+	}
 	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
+}
+
+// isAppliedWrapper reports whether the unit is a ManifestWork or the like that a cluster or dump already has.
+func (f *gapFinder) isAppliedWrapper(u *target.Unit) bool {
+	if u.Definition == nil || !f.change.Live && !f.change.BaseIsPlain() {
+		return false
+	}
+	stored := f.change.Scopes[0].Base // Such a base is a single management cluster.
+	return stored != nil && inventory.IsAppliedWrapper(u.Definition.Object, stored)
 }
 
 // isUnchangedBrokenFolder reports whether a build error only seems new. In the base, the folder lay unused

@@ -132,11 +132,14 @@ func findInput(inputs []releaseInput, objects ...model.Reference) (releaseInput,
 // isPrunedInstaller reports whether an object such as a Giant Swarm App is pruned from a cluster or a dump.
 // Between git revisions, the same removal is that of a unit which could not be rendered.
 func (c *objectChange) isPrunedInstaller() bool {
-	if c.action != deleted || c.base != clusterBase || !inventory.IsInstaller(c.old.GroupKind()) {
+	if c.old == nil || c.base != clusterBase || !inventory.IsInstaller(c.old.GroupKind()) {
 		return false
 	}
-	_, isUnderstood := manifest.Unwrap(c.old)
-	return !manifest.IsWrapper(c.old.GroupKind()) || !isUnderstood
+	if !manifest.IsWrapper(c.old.GroupKind()) {
+		return c.action == deleted
+	}
+	isEmptied := c.action == updated && !manifest.IsUnit(c.new) // It stays, but loses its last pool.
+	return inventory.IsOpaqueWrapper(c.old) && (c.action == deleted || isEmptied)
 }
 
 func (c *objectChange) isWrapper() bool {

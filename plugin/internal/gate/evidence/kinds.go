@@ -40,6 +40,8 @@ const APINotInstalled = "api-not-installed"
 // These ids are for what a comparison of git revisions sees, and one with a cluster may not.
 const (
 	PrunedObject      = "pruned-object"
+	EmbeddedPools     = "embedded-pools"
+	CustomKinds       = "custom-kinds"
 	SecretValue       = "secret-value"
 	NestedRelease     = "nested-release"
 	PreflightSettings = "preflight-settings"
@@ -338,6 +340,18 @@ var kinds = []Kind{
 		ID:       PrunedObject,
 		Title:    "An object may be pruned, and its content, which may include pools, is unknown",
 		Fix:      "Check the change with --base-ref, grant the verb get on the object's kind, or add the object to the dump.",
+		Optional: true,
+	},
+	{
+		ID:       EmbeddedPools,
+		Title:    "An object that may embed pools, such as a ManifestWork, could not be read from the cluster",
+		Fix:      "Grant the verb get on its kind. For a Job, repeat `preflight init` with --api-group.",
+		Optional: true,
+	},
+	{
+		ID:       CustomKinds,
+		Title:    "The preflight Job for Argo CD cannot see whether the setting machineKinds lists a kind of the sync",
+		Fix:      "If it does, mount a settings file into the pod, and pass `-- --config PATH` to `preflight init`.",
 		Optional: true,
 	},
 	{
