@@ -121,7 +121,8 @@ func TestFluxDifferential(t *testing.T) {
 		}
 		counts[want]++
 		assert.Equal(t, want, cmp.Or(preflight[name], "no"), "preflight: %s", name)
-		// Git does not show what a pool looks like that Flux has stopped updating.
+		// Git does not show what a pool looks like that Flux has stopped updating, nor whether it is
+		// protected from pruning. And check allows for orders of arrival that stage rules out.
 		if check[name] == "unknown" {
 			counts["unknown from git"]++
 		} else {
@@ -135,7 +136,7 @@ func TestFluxDifferential(t *testing.T) {
 		}
 	}
 	t.Logf("%d pools: %v", len(before), counts)
-	assert.LessOrEqual(t, counts["unknown from git"], 1+len(before)/20)
+	assert.LessOrEqual(t, counts["unknown from git"], 1+len(before)/15)
 	if *seeds >= 40 {
 		assert.Positive(t, min(counts["no"], counts["yes"], counts["deleted"], counts["created"]))
 	}

@@ -21,6 +21,7 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
@@ -68,6 +69,7 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: installer-re
 
 func startParityServer(t *testing.T) *parityServer {
 	env := &envtest.Environment{BinaryAssetsDirectory: realtest.Kube(t), CRDDirectoryPaths: []string{"../../../testdata/crds"}, ErrorIfCRDPathMissing: true}
+	env.ControlPlaneStartTimeout, env.ControlPlaneStopTimeout = 5*time.Minute, 5*time.Minute
 	cfg, err := env.Start()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })

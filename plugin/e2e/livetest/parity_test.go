@@ -95,6 +95,10 @@ var editRows = []parityRow{
 	{
 		name: "a new version in a readable ManifestWork", part: "manifest-work", readsInstallers: true,
 		change: fileEdits{"clusters/holder.yaml": {"v1.33.1", "v1.33.2"}}, want: unknown,
+		wantApproved: answer{except: exception{
+			paths: []gatePath{viaArgoCD}, blockedBy: notKnown, says: "approve ManifestWork/shop/holder@",
+			because: "a known false block: git approves a unit, and this Job has only the digest of the object",
+		}},
 	},
 	{
 		name: "a readable ManifestWork that loses its pool", part: "manifest-work", readsInstallers: true,

@@ -142,7 +142,7 @@ func testDeletedPool(t *testing.T, h *hosted) {
 		for _, left := range []string{cluster, "# nothing is left\n"} {
 			run = elsewhere.wait(h.repository(cluster+elsewhere.deployment("web", "", 2, "v1.32.1"), left)...)
 			run.Exits(2)
-			run.PrintsLine(namespace+"/web", "--context")
+			run.PrintsLine("the change deletes", namespace+"/", "--context") // It names the pool, or the Cluster if that goes too.
 		}
 	}
 }
