@@ -63,8 +63,8 @@ test_integration() {
     if [ "$module" = hack/release ] && [ -n "${GITHUB_ACTIONS:-}" ]; then
       launcher="sudo -E env 'PATH=$PATH'"
     fi
-    # make test-argocd runs the tests that need Argo CD.
-    go test -C "$module" ${launcher:+-exec "$launcher"} -timeout 30m -skip '^TestArgoCD' "$@" ./... || status=$?
+    # The tests that need Argo CD or helm-controller have make targets of their own.
+    go test -C "$module" ${launcher:+-exec "$launcher"} -timeout 30m -skip '^Test(ArgoCD|HelmController)' "$@" ./... || status=$?
   done
   return $status
 }

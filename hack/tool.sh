@@ -10,6 +10,7 @@
 #   hack/tool.sh helm        helm registry
 #   hack/tool.sh flux        kustomize-controller
 #   hack/tool.sh argocd      argocd
+#   hack/tool.sh helm-controller
 #
 # The folder lies in the user's cache, keyed by what decides the result (go.sum,
 # the build script and the Go version), so a second call only prints it.
@@ -47,6 +48,15 @@ build_argocd() {
   go mod edit -replace "$module=$copy/source" "$copy/go.mod"
   build argocd -modfile "$copy/go.mod" $module/cmd
 }
+# helm-controller needs a newer Go, which the go command downloads. It shares no build
+# cache with the other tools, so it is compiled without optimisation, which is quicker.
+build_helm_controller() {
+  local module=github.com/fluxcd/helm-controller
+  export GOTOOLCHAIN=auto
+  go -C "$tool" mod download $module
+  cat "$(go -C "$tool" list -m -f '{{.Dir}}' $module)"/config/crd/bases/*.yaml >"$dir/crds.yaml"
+  build helm-controller -gcflags='all=-N -l -dwarf=false' $module
+}
 case $tool in
 kube)
   for name in kube-apiserver etcd kube-controller-manager kube-scheduler kubectl; do
@@ -61,6 +71,7 @@ helm)
   build registry ./registry
   ;;
 flux) build kustomize-controller github.com/fluxcd/kustomize-controller ;;
+helm-controller) [ -x "$dir/helm-controller" ] || build_helm_controller ;;
 argocd) [ -x "$dir/argocd" ] || build_argocd ;;
 lint) build golangci-lint github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
 kustomize) build kustomize sigs.k8s.io/kustomize/kustomize/v5 ;;

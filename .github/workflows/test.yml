@@ -1,4 +1,4 @@
-# Runs the steps of .ci/run side by side, and the tests with a real Argo CD. The workflow docs builds the site.
+# Runs the steps of .ci/run side by side, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
 name: test
 on:
   pull_request:
@@ -72,3 +72,17 @@ jobs:
         sudo apt-get install -y -qq --no-install-recommends redis-server iproute2
         sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: make test-argocd
+  helm-controller:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
+    - name: Cache the real components
+      uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      with:
+        path: ~/.cache/rollout-pin
+        key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
+    - run: make test-helm-controller

@@ -91,4 +91,5 @@ func TestWorkflowRunsEveryStepOfCI(t *testing.T) {
 	require.NoError(t, err, output)
 	assert.ElementsMatch(t, finishedSteps(output), steps)
 	assert.Contains(t, string(text), "- run: make test-argocd\n")
+	assert.Contains(t, string(text), "- run: make test-helm-controller\n")
 }
