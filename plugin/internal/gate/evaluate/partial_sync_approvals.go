@@ -1,10 +1,12 @@
 package evaluate
 
 import (
+	"cmp"
 	"maps"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -52,6 +54,19 @@ func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locato
 		}
 	}
 	return former
+}
+
+// withFormerOfBoth prepares the scale-down of a partial sync to replace a milder one, which may be nil. If
+// v0.12.0 reported only the milder one, its approvals record that size.
+func withFormerOfBoth(smaller poolspec.ScaleDown, milder *poolspec.ScaleDown) poolspec.ScaleDown {
+	if smaller.Former == nil || milder == nil || milder.To == nil {
+		return smaller
+	}
+	other := cmp.Or(milder.Former, &poolspec.FormerScaleDown{Reported: true, To: *milder.To})
+	if other.Reported && (!smaller.Former.Reported || other.To < smaller.Former.To) {
+		smaller.Former = other
+	}
+	return smaller
 }
 
 // approvalOfFormerVerdict looks for an entry without the marker that approves what v0.12.0 said of a pool.

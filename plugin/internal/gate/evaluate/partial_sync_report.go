@@ -44,12 +44,16 @@ func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []v
 		}
 		partial.amend(inHead[key])
 
+		note := partial.note(in.mgmt)
 		if partial.pool.How == rollout.Deleted {
+			if inHead[key].How != rollout.Deleted { // The verdict tells only of the rollout.
+				note.Because += "; in that state, the pool is deleted"
+			}
 			remarks.MayBeDeleted[key] = true
 			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
 			notes = delivered.WithoutDeletionNote(notes, ref)
 		}
-		notes = append(notes, partial.note(in.mgmt))
+		notes = append(notes, note)
 	}
 	verdict.Sort(pools)
 	return pools, notes

@@ -70,7 +70,7 @@ func withPartialSyncScaleDowns(mgmt management.Cluster, smaller []partialSyncVer
 		}
 		smallest[key] = *partial.scaleDown.ScaleDown.To
 		if partial.pool.GatedScaleDown != nil {
-			gateScaleDown(head, *partial.pool.GatedScaleDown)
+			gateScaleDown(head, withFormerOfBoth(*partial.pool.GatedScaleDown, head.GatedScaleDown))
 		}
 
 		warning := partial.scaleDown.Warning

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 
@@ -19,6 +20,13 @@ const notKnownRule = "rollout/not-known"
 
 // withRemedies adds to each finding about an unknown pool the advice that was recorded with its verdict.
 func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.Finding {
+	// The finding about a removed pool has no API version, so its remedy is also listed without the group.
+	deletionRemedies := maps.Clone(remarks.DeletionRemedies)
+	for ref, remedy := range remarks.DeletionRemedies {
+		ref.Group = ""
+		deletionRemedies[ref] = max(deletionRemedies[ref], remedy)
+	}
+
 	for i := range findings {
 		f := &findings[i]
 		if f.Rule != notKnownRule || f.Object == nil || f.Fix == nil {
@@ -27,7 +35,7 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.F
 		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" {
 			f.Fix = model.PrependRemedy(f.Fix, remedy)
 		}
-		if remedy := remarks.DeletionRemedies[f.Object.Reference()]; remedy != "" {
+		if remedy := deletionRemedies[f.Object.Reference()]; remedy != "" {
 			f.Fix = model.ReplaceRemedy(f.Fix, model.RemedyKeepPool, remedy)
 		}
 	}
