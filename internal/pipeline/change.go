@@ -28,6 +28,8 @@ type Mode struct {
 	IsNamedFile func(file string) bool
 	// IsAlreadyApplied, if set, reports whether a unit that cannot be rendered is already applied.
 	IsAlreadyApplied func(*render.Unit) bool
+	// UneditedInputs are the values and sources of HelmReleases that a preflight found unchanged in the cluster.
+	UneditedInputs map[model.Reference]bool
 
 	pruning inventory.Settings
 }

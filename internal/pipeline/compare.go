@@ -96,7 +96,7 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 		u.InputsChanged = parentIsUnbuiltInBase
 	}
 
-	options := apply.Options{Stored: c.storedObjects(), Live: c.Live, KnownOnlyByName: observed.KnownOnlyByName}
+	options := apply.Options{Stored: c.storedObjects(), Live: c.Live, KnownOnlyByName: observed.KnownOnlyByName, UneditedInputs: c.UneditedInputs}
 	// The head may be partial. So a plain manifest that only the base has counts as deleted only with --prune.
 	options.ActionWithoutController = apply.Absent
 	if c.Prune {

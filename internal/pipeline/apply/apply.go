@@ -75,6 +75,8 @@ type Outcome struct {
 	WhyUninstalledIfRefused wording.Reason
 	// UnstableField, if set, is a field that changes on every sync.
 	UnstableField *render.Opaque
+
+	inIdleRelease bool
 }
 
 // Condition is an unknown fact on which a change depends, and the step that makes it known.

@@ -25,6 +25,7 @@ func DecideAll(c *target.Comparison, options Options) []*Outcome {
 	markUninstallRemediation(outcomes)           // a failed Helm upgrade may uninstall the whole release
 	cascade(outcomes, c.Base)                    // a deleted Namespace, CRD or HelmRelease takes its objects along
 	options.markOrphaningUnits(outcomes, c.Base) // a removed Kustomization may leave all its objects behind
+	options.markIdleReleases(outcomes)           // a HelmRelease is upgraded if its values or its source are edited
 	if !options.Live {
 		markHelm4Only(outcomes, c.Head) // some edits happen only if Helm 4 installs the release
 	}
@@ -41,6 +42,8 @@ type Options struct {
 	ActionWithoutController Action
 	// KnownOnlyByName are the objects that the inventory of Flux or Argo CD lists, and the base lacks.
 	KnownOnlyByName map[model.Reference]bool
+	// UneditedInputs are values and sources that the cluster already has, although Stored may lack them.
+	UneditedInputs map[model.Reference]bool
 
 	// outdatedInCluster are the units of a cluster or dump that may sync before they get their new spec.
 	outdatedInCluster map[*target.Unit]bool

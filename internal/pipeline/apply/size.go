@@ -56,16 +56,6 @@ func coversReplicas(field string) bool {
 	return strings.Contains(field, "replicas") || slices.Contains([]string{"", "/spec", ".spec"}, field)
 }
 
-// IsInUnchangedRelease reports whether a HelmRelease delivers the object, and is known not to be upgraded.
-// Its manifest is then not applied, even if the object in the cluster differs.
-func (o *Outcome) IsInUnchangedRelease() bool {
-	if !o.staysInHelmRelease() {
-		return false
-	}
-	release := o.RenderedInHead[0].Unit
-	return !release.Changed() && !release.OtherSide.FromCluster && !o.startsCorrectingReplicas()
-}
-
 // WhatResetsReplicas names the step in which helm-controller may write the object's replicas again, although
 // they are not edited. It returns "" if there is none.
 func (o *Outcome) WhatResetsReplicas() string {

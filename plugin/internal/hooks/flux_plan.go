@@ -3,11 +3,11 @@ package hooks
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -26,12 +26,17 @@ func (r *Reconciliation) Plan(ctx context.Context, renderer *render.Renderer, al
 		return nil, err
 	}
 
-	plan := &Plan{units: units, owners: owners, unchangedUnits: map[render.ID]bool{}}
+	plan := &Plan{units: units, owners: owners, unchangedUnits: map[render.ID]bool{}, uneditedInputs: map[model.Reference]bool{}}
 	desired := plan.Desired()
 	for _, u := range units {
 		// The previous artifact is not at hand, so any file of this one may have changed.
 		readsArtifact := len(u.InputFiles) > 0
 		plan.unchangedUnits[u.ID] = !readsArtifact && sources.isUpToDate(u.Definition.Object, desired)
+		if u.Kind == manifest.HelmRelease.Kind {
+			for _, ref := range append(valuesFromRefs(u.Definition.Object), SourceOf(u.Definition.Object)) {
+				plan.uneditedInputs[ref] = contains(desired, ref) && !sources.differsFromLive(ref, desired)
+			}
+		}
 	}
 
 	plan.secrets = lists.FilterMap(secretRefs(owners), func(ref model.Reference) (*model.Object, bool) {
@@ -86,10 +91,7 @@ func (s *liveSources) differsFromLive(ref model.Reference, desired *model.Snapsh
 		return false // The Job cannot decrypt the Secret, so the render used the live one.
 	}
 	current, _ := s.get(ref)
-	if current == nil {
-		return true
-	}
-	return !sameSpec(next.Find("spec"), current.Find("spec")) || !maps.Equal(manifest.DecodedData(next), manifest.DecodedData(current))
+	return current == nil || !apply.SameFluxInput(next, current)
 }
 
 // dropIdleReleases removes the objects of the HelmReleases that Flux will not upgrade. Otherwise their
@@ -122,12 +124,7 @@ func staysIdle(release *render.Unit, liveRelease *inventoryOwner) bool {
 	if release.Parent == nil || liveRelease.parent == nil {
 		return false
 	}
-	const forceAt = "reconcile.fluxcd.io/forceAt"
-	forceRequest, forced := release.Definition.Annotation(forceAt)
-	handledForceRequest, _ := liveRelease.Annotation(forceAt)
-	forcesUpgrade := forced && forceRequest != handledForceRequest
-
 	hasSameParent := unitID(liveRelease.parent.Object) == release.Parent.ID
 	isInstalled := len(liveRelease.Get("status", "history").Items()) > 0
-	return isInstalled && hasSameParent && !forcesUpgrade
+	return isInstalled && hasSameParent && !apply.ForcesUpgrade(liveRelease.Object, release.Definition.Object)
 }

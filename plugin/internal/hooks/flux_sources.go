@@ -3,11 +3,11 @@ package hooks
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -64,7 +64,7 @@ func (s *liveSources) get(ref model.Reference) (*model.Object, error) {
 // sourceIfUpToDate returns a live source if Flux has reconciled it with the given spec, or else nil.
 func (s *liveSources) sourceIfUpToDate(ref model.Reference, spec model.Value) (*model.Object, error) {
 	live, err := s.get(ref)
-	if live == nil || !sameSpec(spec, live.Find("spec")) {
+	if live == nil || !apply.SameFluxSpec(spec, live.Find("spec")) {
 		return nil, err
 	}
 
@@ -130,27 +130,4 @@ func (s *liveSources) installedVersion(release, source *model.Object) string {
 		return ""
 	}
 	return history[0].Get("chartVersion").Text()
-}
-
-// specDefaults are the values that Flux's CRDs fill in, or that its controllers omit.
-var specDefaults = []string{
-	"version=*", "reconcileStrategy=ChartVersion", "provider=generic", "provider=cosign", "mode=HEAD", "force=false", "optional=false", "suspend=false",
-	"deletionPropagation=background", "ignoreMissingValuesFiles=false",
-}
-
-// sameSpec compares the specs of two Flux objects, ignoring intervals, timeouts and default values.
-func sameSpec(a, b model.Value) bool {
-	// A HelmChart's sourceRef has no namespace or apiVersion, unlike the HelmRelease's template for it.
-	isChart := a.Find("chart").IsScalar()
-	skip := func(key string, value model.Value) bool {
-		if key == "namespace" || key == "apiVersion" {
-			return isChart
-		}
-		return strings.HasSuffix(strings.ToLower(key), "interval") || key == "timeout" || slices.Contains(specDefaults, key+"="+value.Text())
-	}
-	// Helm values and variables are the user's own data, in which a key such as "timeout" does count.
-	exactlyEqual := func(keys ...string) bool {
-		return manifest.Canonical(a.Find(keys...)) == manifest.Canonical(b.Find(keys...))
-	}
-	return a.Canonical(skip) == b.Canonical(skip) && exactlyEqual("values") && exactlyEqual("postBuild", "substitute")
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 )
 
 // readerOf serves the objects of a YAML stream.
@@ -81,7 +82,7 @@ func TestSameSpec(t *testing.T) {
 		{"{chart: a, ignoreMissingValuesFiles: true}", "{chart: a}", false},
 		{"{values: {deletionPropagation: background}}", "{values: {}}", false},
 	} {
-		require.Equal(t, c.same, sameSpec(value(c.written), value(c.live)), c.written)
+		require.Equal(t, c.same, apply.SameFluxSpec(value(c.written), value(c.live)), c.written)
 	}
 }
 

@@ -33,6 +33,8 @@ type Plan struct {
 	unusedSecrets []*model.Object
 	// unchangedUnits marks the units whose spec, source and values are already in the cluster.
 	unchangedUnits map[render.ID]bool
+	// uneditedInputs marks the values and sources of HelmReleases that are already in the cluster.
+	uneditedInputs map[model.Reference]bool
 }
 
 // Desired returns the rendered objects.
@@ -90,7 +92,7 @@ func (p *Plan) Compare(ctx context.Context, cluster *source.Cluster, liveBase Li
 	before := &pipeline.Side{Plain: stored, Extra: applied}
 	after := &pipeline.Side{Extra: p.units}
 	isUnchanged := func(u *render.Unit) bool { return p.unchangedUnits[u.ID] }
-	change, err = pipeline.Compare(after, before, pipeline.Mode{Live: true, IsAlreadyApplied: isUnchanged})
+	change, err = pipeline.Compare(after, before, pipeline.Mode{Live: true, IsAlreadyApplied: isUnchanged, UneditedInputs: p.uneditedInputs})
 	return change, prunable.Unexamined, err
 }
 

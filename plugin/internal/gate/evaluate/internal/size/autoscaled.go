@@ -25,7 +25,9 @@ const removeReplicasAdvice = "remove replicas from the pool's manifest or chart,
 func (s *Reader) withAutoscalerRisks(r *rollout.Rollout, before, after size, stated reduction) reduction {
 	var risks []reduction
 	outcome := s.mgmt.OutcomeOfPool(r)
-	if hasOnlyDrifted := before.isFromCluster() && outcome != nil && outcome.IsInUnchangedRelease(); !hasOnlyDrifted {
+	if hasOnlyDrifted := before.scaling.Autoscaled() && outcome != nil && outcome.IsInIdleRelease(); hasOnlyDrifted {
+		stated = reduction{}
+	} else {
 		risks = append(risks, changedReplicas(before, after))
 	}
 	if s.sizeMayDrift(r, before) {
