@@ -56,9 +56,14 @@ func coversReplicas(field string) bool {
 	return strings.Contains(field, "replicas") || slices.Contains([]string{"", "/spec", ".spec"}, field)
 }
 
-// WhatResetsReplicas names the step in which helm-controller may write the object's replicas again, although
+// WhatResetsReplicas names the step in which Flux or Argo CD may write the object's replicas again, although
 // they are not edited. It returns "" if there is none.
 func (o *Outcome) WhatResetsReplicas() string {
+	if slices.ContainsFunc(o.RenderedInBase, keepsLiveReplicas) && len(o.RenderedInHead) > 0 {
+		if head := o.RenderedInHead[0]; !keepsLiveReplicas(head) && settingThatSkipsUpdates(head) == "" {
+			return head.Unit.String() + ", which no longer ignores the field,"
+		}
+	}
 	if !o.staysInHelmRelease() {
 		return ""
 	}
@@ -76,6 +81,10 @@ func (o *Outcome) WhatResetsReplicas() string {
 		return "this upgrade of " + release.String()
 	}
 	return ""
+}
+
+func keepsLiveReplicas(m target.DeliveredObject) bool {
+	return slices.ContainsFunc(ignoredFields(m), func(field []string) bool { return coversReplicas("/" + strings.Join(field, "/")) })
 }
 
 func (o *Outcome) staysInHelmRelease() bool {

@@ -38,7 +38,7 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 	}
 
 	isGated := options.GateScaleDown && options.Limits.Active()
-	warnings := model.Result{Findings: sizes.HelmResets()}
+	warnings := model.Result{Findings: sizes.ResetWarnings()}
 	for _, p := range pools {
 		machines, risk := sizes.ScaleDown(p.Rollout)
 		p.ScaledDown = machines

@@ -96,10 +96,10 @@ func maximumBelowRealSize(before, after size) reduction {
 	return change
 }
 
-// HelmResets warns of the autoscaled pools whose unchanged replicas helm-controller writes again. The gate does
+// ResetWarnings warns of the autoscaled pools whose unchanged replicas a sync writes again. The gate does
 // not count these, because git seldom shows whether a release uses server-side apply. Such a pool may be
 // unchanged, and so have no verdict.
-func (s *Reader) HelmResets() []model.Finding {
+func (s *Reader) ResetWarnings() []model.Finding {
 	var warnings []model.Finding
 	for _, outcome := range s.mgmt.SyncPlan.Outcomes() {
 		if staysInPlace := outcome.Action == apply.Unchanged || outcome.Action == apply.Update; !staysInPlace {
@@ -117,7 +117,7 @@ func (s *Reader) HelmResets() []model.Finding {
 		if before.object == nil || !ptr.Equal(before.replicas().Count(), wanted) || !overridesAutoscaler(before, after) {
 			continue
 		}
-		why := fmt.Sprintf("the chart writes replicas for this autoscaled pool, so %s can delete every machine above %d", cause, *wanted)
+		why := fmt.Sprintf("the manifest sets replicas for this autoscaled pool, so %s can delete every machine above %d", cause, *wanted)
 		warnings = append(warnings, delivery.ScaleDown(pool, after.replicas(), r, why, adviceAboutReplicas(after)))
 	}
 	return warnings
