@@ -22,6 +22,8 @@ type Summary struct {
 	Reasons []string
 	// ApproveCommands are alternative commands that unblock the sync.
 	ApproveCommands []string
+	// AcceptCommands each accept some of the errors that may be mistaken.
+	AcceptCommands []string
 	// IdleReleases counts the HelmReleases that the sync does not upgrade.
 	IdleReleases int
 }
@@ -39,6 +41,10 @@ func (s Summary) String() string {
 	if len(s.ApproveCommands) > 0 {
 		out.WriteString("To approve, run one of these commands in the repository and push the files that it writes (--base-ref names the last applied commit):\n")
 		fmt.Fprintf(&out, "  %s\n", strings.Join(s.ApproveCommands, "\n  "))
+	}
+	if len(s.AcceptCommands) > 0 {
+		out.WriteString("Correct the errors. If you know that one is mistaken, run its command in the repository and push the files that it writes:\n")
+		fmt.Fprintf(&out, "  %s\n", strings.Join(s.AcceptCommands[:min(len(s.AcceptCommands), maxListedItems)], "\n  "))
 	}
 	if s.IdleReleases > 0 {
 		fmt.Fprintf(&out, "HelmReleases that were not checked, because this sync does not upgrade them: %d\n", s.IdleReleases)
@@ -63,6 +69,9 @@ func (s Summary) TerminationMessage() string {
 	}
 	if len(s.String()) > maxTerminationMessage {
 		s.ApproveCommands = lists.Filter(s.ApproveCommands, func(command string) bool { return len(command) <= maxShortenedLine })
+	}
+	for len(s.String()) > maxTerminationMessage && len(s.AcceptCommands) > 0 {
+		s.AcceptCommands = s.AcceptCommands[:len(s.AcceptCommands)-1]
 	}
 	return truncate(s.String(), maxTerminationMessage)
 }

@@ -58,7 +58,16 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 	}
 	s.Reasons = lists.Map(reasons, clean)
 	s.ApproveCommands = lists.Map(doc.Approve, o.Variables.Mask)
+	s.AcceptCommands = lists.Map(lists.Distinct(lists.FilterMap(outcome.Findings, acceptCommand)), o.Variables.Mask)
 	return s
+}
+
+// acceptCommand returns the command that ends the advice of a prediction.
+func acceptCommand(f *model.Finding) (command string, found bool) {
+	if f.Fix != nil {
+		_, command = model.CutCommand(f.Fix)
+	}
+	return command, command != ""
 }
 
 func blockingReason(f *model.Finding) string {
