@@ -87,7 +87,7 @@ var identityFields = []string{"About", "APIVersion", "File", "Kind", "Name", "Na
 
 // keyFields are further fields that are not masked, because a report groups and decides by them.
 var keyFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Finding]():      {"Field", "Folder"},
+	reflect.TypeFor[model.Finding]():      {"Field", "Folder", "ManagementCluster"},
 	reflect.TypeFor[model.NotEvaluated](): {"ID"},
 	reflect.TypeFor[rollout.Rollout]():    {"Cluster", "Folder", "Group", "How", "Pool"},
 	reflect.TypeFor[predict.Change]():     {"Change", "Folder", "How"},
