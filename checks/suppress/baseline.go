@@ -25,6 +25,8 @@ type BaselineEntry struct {
 	// them.
 	Reason string `json:"reason,omitempty"`
 	Until  string `json:"until,omitempty"`
+	// MatchesFormer is true if a release up to v0.12.0 may have written the entry: see model.Finding.Former.
+	MatchesFormer bool `json:"-"`
 	// Position of the entry in its file.
 	model.Position `json:"-"`
 }
@@ -74,7 +76,11 @@ func (s Suppressor) NewBaseline(findings []*model.Finding) []BaselineEntry {
 		if f.Object == nil {
 			e.File = f.File
 		}
-		if old := s.matchingEntries(earlier, f, about); len(old) > 0 {
+		old := s.matchingEntries(earlier, f, about)
+		if len(old) == 0 && len(f.Former) > 0 {
+			old = s.formerEntries(earlier, *f, f.Former[0])
+		}
+		if len(old) > 0 {
 			e.Reason = old[0].Reason
 			e.Until = old[0].Until
 		}

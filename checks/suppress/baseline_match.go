@@ -19,30 +19,59 @@ func (run *suppressionRun) suppressByBaseline(findings []*model.Finding) {
 		return
 	}
 
-	uses := map[quota]int{}
+	uses := quotaUses{}
 	entries := run.unexpiredEntries()
 	for _, f := range findings {
-		for _, e := range run.matchingEntries(entries, f, run.locate(f)) {
-			q := quotaFor(e, f)
-			if uses[q] >= e.acceptedFindings() {
-				continue
-			}
-
+		for _, q := range run.quotasToUse(entries, uses, f) {
 			uses[q]++
-			run.usedBaseline[e.key()] = true
+			run.usedBaseline[q.entry.key()] = true
 			if f.Suppressed == nil {
-				f.Suppressed = &model.Suppression{Reason: cmp.Or(e.Reason, defaultBaselineReason), Until: e.Until, By: "baseline"}
+				f.Suppressed = &model.Suppression{Reason: cmp.Or(q.entry.Reason, defaultBaselineReason), Until: q.entry.Until, By: "baseline"}
 			}
-			break
 		}
 	}
+}
+
+// quotasToUse returns the quota of the finding's own entry, or else one for each of its former findings.
+// It returns none if the baseline does not accept the finding.
+func (s Suppressor) quotasToUse(entries entriesByFingerprint, uses quotaUses, f *model.Finding) []quota {
+	for _, e := range s.matchingEntries(entries, f, s.locate(f)) {
+		if q := quotaFor(e, f); uses.hasRoom(q) {
+			return []quota{q}
+		}
+	}
+
+	var quotas []quota
+	for _, former := range f.Former {
+		candidates := lists.Map(s.formerEntries(entries, *f, former), func(e *BaselineEntry) quota {
+			return quota{entry: e, forCluster: former.Object.Compare(f.Object) != 0 || former.Subject != f.Subject}
+		})
+		i := slices.IndexFunc(candidates, uses.hasRoom)
+		if i < 0 {
+			return nil
+		}
+		quotas = append(quotas, candidates[i])
+	}
+	return quotas
+}
+
+// formerEntries returns the entries that an earlier release wrote for what it reported in place of f.
+func (s Suppressor) formerEntries(entries entriesByFingerprint, f model.Finding, former model.FormerFinding) []*BaselineEntry {
+	f.Rule, f.Object, f.Subject, f.About = former.Rule, former.Object, former.Subject, former.About
+	return lists.Filter(s.matchingEntries(entries, &f, s.locate(&f)), func(e *BaselineEntry) bool { return e.MatchesFormer })
 }
 
 // quota identifies the findings that together use up the Count of an entry.
 type quota struct {
 	entry  *BaselineEntry
 	folder string
+	// forCluster is true if the entry of a pool stands for its deleted cluster. The pool needs that entry too.
+	forCluster bool
 }
+
+type quotaUses map[quota]int
+
+func (uses quotaUses) hasRoom(q quota) bool { return uses[q] < q.entry.acceptedFindings() }
 
 // quotaFor handles a repository with a folder for each management cluster. A broken HelmRelease that 50
 // clusters share is recorded as one problem, so each folder may use the whole Count. A pool that rolls

@@ -65,6 +65,9 @@ type Finding struct {
 	// About distinguishes findings that differ only in the change that they report, so that accepting
 	// one change does not accept the next. It holds no secret.
 	About string `json:"-"`
+	// Former are the findings that releases up to v0.12.0 reported in place of this one. A baseline of theirs
+	// accepts this finding if it has all of them.
+	Former []FormerFinding `json:"-"`
 	// Cause is the part of Message that gives the cause of a rollout.
 	Cause string `json:"-"`
 	// Statement, if set, replaces Message in a report that shows the cause elsewhere.
@@ -79,6 +82,13 @@ type Finding struct {
 	ManagementCluster string `json:"-"`
 	// Order is the index of the subject in its list; it only sorts findings.
 	Order int `json:"-"`
+}
+
+// FormerFinding has the fields of a finding that an earlier release reported differently.
+type FormerFinding struct {
+	Rule           string
+	Object         *ObjectRef
+	Subject, About string
 }
 
 // Related is another location or subject that helps to understand a finding.

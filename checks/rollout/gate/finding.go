@@ -34,6 +34,23 @@ func (in *Input) newFinding(r rollout.Rollout, message string) model.Finding {
 	return f
 }
 
+// formerFindings returns what the baselines of earlier releases have in place of the finding about a verdict.
+func (in *Input) formerFindings(r rollout.Rollout) []model.FormerFinding {
+	if in.Former == nil {
+		return nil
+	}
+	var out []model.FormerFinding
+	for _, former := range in.Former(r) {
+		rule := notKnownID
+		if former.Replaces() && in.requiresPermission() {
+			rule = notAllowedID
+		}
+		f := in.newFinding(former, "")
+		out = append(out, model.FormerFinding{Rule: rule, Object: f.Object, Subject: f.Subject, About: f.About})
+	}
+	return out
+}
+
 // removedObject returns the old manifest of a pool that the change deletes, or nil.
 func (in *Input) removedObject(r rollout.Rollout) *model.Object {
 	for _, o := range in.Removed {

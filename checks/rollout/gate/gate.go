@@ -52,6 +52,8 @@ type Input struct {
 	Approver Approver
 	// Suppress marks the findings that the user has suppressed. It may be nil.
 	Suppress func([]*model.Finding)
+	// Former returns the verdicts that releases up to v0.12.0 gave in place of one, if they differ. It may be nil.
+	Former func(rollout.Rollout) []rollout.Rollout
 
 	approvals map[poolKey]Approval
 }

@@ -8,8 +8,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
+const notKnownID = "rollout/not-known"
+
 var notKnown = Rule{Meta: model.Meta{
-	ID: "rollout/not-known", Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: notKnownID, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "It is unknown whether machines would roll",
 	Why:    "A change that `check` could not evaluate may replace machines, so it must not pass unnoticed. An unknown result fails --no-rollout and --require-approval, and fails --max-machines when the limit could be exceeded.",
 	Fix:    "If the report lists files or objects as missing, give them to `check`. Otherwise, review the change and record an approval with `kubectl rollout-pin approve`.",
@@ -40,7 +42,11 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 				outcome = scaleDownSuffix(r.GatedScaleDown)
 			}
 			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines)
-			out.Report(in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: "run with --base live to count the machines in the cluster"}))
+			f := in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: "run with --base live to count the machines in the cluster"})
+			for i := range f.Former {
+				f.Former[i].Rule = notKnownID // The size was unknown to earlier releases too.
+			}
+			out.Report(f)
 		}
 	}
 }

@@ -56,7 +56,22 @@ func (in *Input) excess() (_ model.Finding, exceeds bool) {
 func (in *Input) limitFinding(r rollout.Rollout, message string) model.Finding {
 	f := in.newFinding(r, message)
 	f.Rule, f.Subject, f.Folder = tooManyID, "", r.Folder
+	for _, former := range in.formerFindings(r) {
+		former.Rule, former.Subject = tooManyID, ""
+		f.Former = append(f.Former, former)
+	}
 	return f
+}
+
+// countedRollouts leaves out a deleted cluster whose machines are counted in its pools. Suppressions and
+// baselines expect the finding at one of those pools.
+func (in *Input) countedRollouts(yield func(rollout.Rollout) bool) {
+	for r := range in.causedRollouts {
+		addsNoMachines := r.IsCluster() && r.Machines != nil && *r.Machines == 0
+		if !addsNoMachines && !yield(r) {
+			return
+		}
+	}
 }
 
 // splitBySuppression returns the pools for which the rule is suppressed, and the input without them. A
@@ -71,7 +86,7 @@ func (in *Input) splitBySuppression(excess model.Finding) (exempt []rollout.Roll
 		return nil, counted
 	}
 
-	pools := slices.Collect(in.causedRollouts)
+	pools := slices.Collect(in.countedRollouts)
 	atEachPool := lists.Map(pools, func(r rollout.Rollout) *model.Finding { return new(in.limitFinding(r, excess.Message)) })
 	in.Suppress(atEachPool)
 
@@ -88,7 +103,7 @@ func (in *Input) splitBySuppression(excess model.Finding) (exempt []rollout.Roll
 
 // certainExcess reports that the pools which certainly roll have more machines than the limit.
 func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
-	for r := range in.causedRollouts {
+	for r := range in.countedRollouts {
 		if !r.Replaces() {
 			continue
 		}
@@ -148,7 +163,7 @@ func (in *Input) possibleExcess() (model.Finding, bool) {
 		return model.Finding{}, false
 	}
 
-	for r := range in.causedRollouts {
+	for r := range in.countedRollouts {
 		certain := r.Replaces() && r.Machines != nil
 		if certain || !in.Permits(r) {
 			continue

@@ -200,3 +200,56 @@ func TestInstallerApprovalCoversOnlyWhatItsReleaseSaw(t *testing.T) {
 		gateSince(t, "HEAD", 1)
 	}
 }
+
+func TestAcceptedErrorOutlastsLaterEdits(t *testing.T) {
+	start := enterManifests(t, orchardWithKey)
+	textEdit{"4.19.6", "4.18.6"}.merge(t, "pin/nodepool-release-refused", "--until", "2090-01-01")
+
+	textEdit{"replicas: 3", "replicas: 4"}.write(t)
+	gateBothWays(t, 0, voidedRule)
+	assert.Contains(t, approveWorkTree(t), "Updated")
+	commitEdits(t, nil)
+	moreCores.merge(t)
+	gateSince(t, start, 0)
+
+	// A second downgrade is an error of its own, which nobody has accepted.
+	textEdit{"4.18.6", "4.17.6"}.write(t)
+	assert.NotContains(t, approveWorkTree(t), "Updated")
+	assert.Contains(t, gateSince(t, start, 1), "its errors changed after the approval")
+}
+
+func TestControllerUpgradeAndLaterRolloutsPassTogether(t *testing.T) {
+	installer, err := os.ReadFile("../../../testdata/cases/check-nodepool/installer-approval-a/before/install.yaml")
+	require.NoError(t, err)
+	start := enterManifests(t, orchardWithKey+"---\n"+string(installer))
+	for _, commit := range []textEdit{{"MIRROR=a", "MIRROR=b"}, moreCores, {"cores: 8", "cores: 16"}} {
+		commit.merge(t)
+		gateSince(t, start, 0)
+	}
+	textEdit{"MIRROR=b", "MIRROR=c"}.write(t)
+	gateSince(t, start, 1)
+}
+
+func TestPossibleDeletionAndLaterRolloutPassTogether(t *testing.T) {
+	application := func(name string) string { return strings.ReplaceAll(argoApplication, "pools", name) }
+	other := func(name string) string {
+		return "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: " + name + ", namespace: farm}\n"
+	}
+	start := enterHistory(t, prunedFolder.and(edits{
+		"argo/old.yaml": application("old"), "old/account.yaml": other("old"), "old/all.yaml": meadowPool,
+	}))[0]
+	edits{"old/all.yaml": "", "pools/all.yaml": meadowPool}.write(t)
+	require.Contains(t, approveWorkTree(t), "delete MachineDeployment/farm/apps")
+	commitEdits(t, nil)
+
+	upgraded := strings.Replace(meadowPool, "v1.32.0", "v1.32.1", 1)
+	edits{"pools/all.yaml": upgraded}.write(t)
+	approveWorkTree(t)
+	gateSince(t, start, 0)
+
+	// What the entry has inherited covers neither a removal nor a second move.
+	edits{"pools/all.yaml": ""}.write(t)
+	gateSince(t, start, 1)
+	edits{"old/all.yaml": upgraded}.write(t)
+	gateSince(t, "HEAD", 1)
+}

@@ -150,3 +150,38 @@ func TestDeletedClusterNeedsItsOwnApproval(t *testing.T) {
 		gateSince(t, "HEAD", 0)
 	})
 }
+
+// The baseline of the first edit is what v0.12.0 wrote for both, apart from the marker.
+func TestOnlyAnOldBaselineCoversWhatItsReleaseDidNotReport(t *testing.T) {
+	autoscaled := strings.Replace(orchardWithKey, "replicas: 3", "autoScaling: {min: 1, max: 9}", 1)
+	for name, tc := range map[string]struct {
+		manifests            string
+		reported, unreported textEdit
+	}{
+		"a deleted HostedCluster": {orchardWithKey, textEdit{orchardPool, ""}, textEdit{orchardCluster, ""}},
+		"a lower maximum":         {autoscaled, moreCores, textEdit{"max: 9", "max: 5"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "baseline.yaml")
+			enterManifests(t, tc.manifests)
+			tc.reported.write(t)
+			gateSince(t, "HEAD", 0, "--write-baseline", file, "--max-machines", "1")
+			tc.unreported.write(t)
+			gateSince(t, "HEAD", 1, "--baseline", file)
+
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			_, withoutMarker, _ := strings.Cut(string(text), "\n")
+			require.NoError(t, os.WriteFile(file, []byte(withoutMarker), 0o600))
+			gateSince(t, "HEAD", 0, "--baseline", file, "--max-machines", "1")
+		})
+	}
+}
+
+// Stored baselines have the finding at the pool.
+func TestLimitIsReportedAtAPoolOfADeletedCluster(t *testing.T) {
+	enterManifests(t, orchardWithKey)
+	edits{"pools/all.yaml": ""}.write(t)
+	approveWorkTree(t)
+	assert.Regexp(t, `rollout/too-many \S+ NodePool farm/apps`, gateSince(t, "HEAD", 1, "--max-machines", "2"))
+}

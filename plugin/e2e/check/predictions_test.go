@@ -71,6 +71,7 @@ func TestClusterNeedsItsOwnApprovalOfAnErrorAboutState(t *testing.T) {
 
 	printed := regexp.MustCompile(`Finding/prod/MachineDeployment/web/rollout/missing-template@[0-9a-f]{32}`).FindString(blocked["flux"].Stdout)
 	require.NotEmpty(t, printed, blocked["flux"].Stdout)
+	assert.Regexp(t, `push the files that it writes:\n  kubectl rollout-pin approve .?`+printed, blocked["flux"].Stdout, "the summary has the command")
 	require.Zero(t, program.Run(t, "approve", printed, "--reason", "it arrives later").Code)
 
 	for path, got := range gateAgainstCluster(t) {
@@ -147,4 +148,27 @@ func TestTopologyIsJudgedOnceItsRefusalIsAccepted(t *testing.T) {
 			assert.Zero(t, got.Code, got.Stdout)
 		})
 	}
+}
+
+func TestPartialSyncIsJudgedOnceItsRefusalIsAccepted(t *testing.T) {
+	const template, release = "charts/pools/templates/pools.yaml", "clusters/shop.yaml"
+	inExampleRepository(t, "fleet")
+	replace := func(file, from, to string) {
+		edits{file: strings.Replace(fixture.Read(t, file), from, to, 1)}.write(t)
+	}
+	replace(release, "  values:\n", "  values:\n    version: v1.33.2\n")
+	commitEdits(t, nil)
+
+	replace("charts/pools/Chart.yaml", "1.0.0", "1.1.0")
+	replace(template, "  selector:", "  deletion: {order: Cheapest}\n  selector:")
+	approveWorkTree(t, "admission/refused")
+	gateSince(t, "HEAD", 0)
+
+	// The head stays as approved, but the new chart gives the old values its default version.
+	replace(template, ".Values.version", ".Values.kubernetes")
+	replace("charts/pools/values.yaml", "version:", "kubernetes:")
+	replace(release, "  values:\n", "  values:\n    kubernetes: v1.33.2\n")
+	assert.Contains(t, gateSince(t, "HEAD", 1), "can get the new chart before")
+	approveWorkTree(t)
+	gateSince(t, "HEAD", 0)
 }

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 	sigsyaml "sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
@@ -26,10 +28,19 @@ type baselineFile struct {
 	Entries    []suppress.BaselineEntry `json:"entries"`
 }
 
+// marker tells a baseline from those of releases up to v0.12.0, which reported less. In theirs, the entry for
+// the last pool also stands for its deleted cluster. It is a comment, because they reject unknown fields.
+const marker = "# Keep this line: each entry covers only what was reported."
+
+func isAboutRollout(e suppress.BaselineEntry) bool { return gate.Enforces(e.Rule) }
+
 func formatBaseline(entries []suppress.BaselineEntry) ([]byte, error) {
 	data, err := sigsyaml.Marshal(baselineFile{report.APIVersion, "Baseline", entries})
 	if err != nil {
 		return nil, fmt.Errorf("encode baseline: %w", err)
+	}
+	if slices.ContainsFunc(entries, isAboutRollout) {
+		data = append([]byte(marker+"\n"), data...)
 	}
 	return data, nil
 }
@@ -89,7 +100,9 @@ func decodeBaseline(data []byte, name string) ([]suppress.BaselineEntry, error) 
 	if file.APIVersion != report.APIVersion || file.Kind != "Baseline" {
 		return nil, fmt.Errorf("baseline %s: it is of kind %q, apiVersion %q: write it with --write-baseline", name, file.Kind, file.APIVersion)
 	}
+	hasMarker := bytes.Contains(data, []byte(marker))
 	for i := range file.Entries {
+		file.Entries[i].MatchesFormer = !hasMarker && isAboutRollout(file.Entries[i])
 		path := fmt.Sprintf("entries[%d]", i)
 		file.Entries[i].Position = positions[path]
 		if file.Entries[i].Rule == "" || file.Entries[i].Fingerprint == "" {

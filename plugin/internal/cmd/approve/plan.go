@@ -87,6 +87,8 @@ type neededApproval struct {
 	// deliveredBy names what applies the pool, such as an Argo CD Application: first after the change,
 	// then before it.
 	deliveredBy []string
+	// inherited are the sources that the entry takes over from the merged one.
+	inherited []approval.Source
 }
 
 func (s neededApproval) isApproved() bool { return s.existing.Reason != "" }
@@ -101,6 +103,7 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 			existing:    management.Change.Approval(r),
 			pool:        poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool},
 			deliveredBy: management.DefiningUnits(r),
+			inherited:   management.InheritedSources(r),
 		})
 	}
 	for _, unrendered := range management.Change.Units {
@@ -113,6 +116,7 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 // ConfigMap for all pools of a Cluster.
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
+	record.Sources = append(record.Sources, needed.inherited...)
 	if len(needed.deliveredBy) > 0 {
 		// The preflight Job of an Argo CD Application needs the approval in a folder that this Application applies.
 		applier := needed.deliveredBy[0]

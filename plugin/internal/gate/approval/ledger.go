@@ -132,6 +132,8 @@ type entryIndex struct {
 	bySubject map[string][]Entry
 	byTarget  map[subjectInTarget][]Entry
 	decoded   map[*model.Object]bool
+	// accepted are the entries with the action Accept.
+	accepted []Entry
 }
 
 type subjectInTarget struct{ subject, target string }
@@ -160,6 +162,9 @@ func (x *entryIndex) add(e Entry) {
 	key := subjectInTarget{e.Subject, e.Target}
 	x.bySubject[e.Subject] = append(x.bySubject[e.Subject], e)
 	x.byTarget[key] = append(x.byTarget[key], e)
+	if e.Action == Accept {
+		x.accepted = append(x.accepted, e)
+	}
 }
 
 // find returns a new list of the entries that may be about a pool. An empty target matches all others.

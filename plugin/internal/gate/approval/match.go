@@ -22,6 +22,8 @@ type Matcher struct {
 	WrittenInBase func(model.Reference) Written
 	// Verdicts are Change.Rollouts before scale-downs were counted as deletions. Only Updates reads them.
 	Verdicts []rollout.Rollout
+	// PassesRule reports whether the change gets no error of a rule for an object. Only Updates calls it. It may be nil.
+	PassesRule func(rule string, o *model.Object) bool
 	// FormerUpgrade translates Rollout.Upgrade into what v0.11.0 recorded for it. It may be nil.
 	FormerUpgrade func(upgrade string) string
 	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
@@ -162,7 +164,7 @@ func (m *Matcher) whyNotForState(e Entry, s Subject) string {
 	if m.Ledger.IsUsedUp(e) {
 		return "the recorded approval was for an earlier change"
 	}
-	return s.Mismatch(e, m.Live)
+	return s.Mismatch(m.withInherited(e, s), m.Live)
 }
 
 // ValidEntry finds an entry that approves a subject now or later.

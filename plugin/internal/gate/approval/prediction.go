@@ -50,11 +50,7 @@ func (m *Matcher) Prediction(rule model.Meta, findings []*model.Finding, basis B
 	p := Prediction{
 		Rule:   rule.ID,
 		fields: lists.SortedUnique(lists.Map(findings, func(f *model.Finding) string { return m.Mask(f.Subject + " " + f.Field) })),
-		object: Subject{
-			ID:     m.Mask(strings.Join([]string{findingKind, ref.Namespace, ref.Kind, ref.Name, rule.ID}, "/")),
-			Target: m.Change.Target, Action: Accept, Namespace: ref.Namespace, Owner: ref.Name,
-			excerpts: sync.OnceValue(func() []*excerpt { return m.wholeManifest(ref) }),
-		},
+		object: m.findingSubject(rule.ID, ref),
 	}
 	if rule.Assumes == model.AssumesState {
 		p.basis = basis // The tables are the same for every basis.
@@ -66,39 +62,57 @@ func (m *Matcher) Prediction(rule model.Meta, findings []*model.Finding, basis B
 	return p
 }
 
+func (m *Matcher) findingSubject(rule string, ref model.Reference) Subject {
+	return Subject{
+		ID:     m.Mask(strings.Join([]string{findingKind, ref.Namespace, ref.Kind, ref.Name, rule}, "/")),
+		Target: m.Change.Target, Action: Accept, Namespace: ref.Namespace, Owner: ref.Name,
+		excerpts: sync.OnceValue(func() []*excerpt { return m.wholeManifest(ref) }),
+	}
+}
+
 // Subject names the prediction and the file of its approval. Only Prediction.Entry gives that approval.
 func (p Prediction) Subject() Subject { return p.object }
 
 // Entry returns the approval to store, without a reason and a time window.
-func (p Prediction) Entry() Entry {
-	e := p.object.Entry()
-	e.Sources = slices.Insert(e.Sources, 0, p.source())
-	e.Digest = hash(e.Digest, p.source().Digest)
+func (p Prediction) Entry() Entry { return p.object.entryWithFindings(p.source()) }
+
+func (s Subject) entryWithFindings(findings Source) Entry {
+	e := s.Entry()
+	e.Sources = slices.Insert(e.Sources, 0, findings)
+	e.Digest = hash(e.Digest, findings.Digest)
 	return e
 }
 
+// findingsNames are the stored names of the source that covers the errors.
+var findingsNames = map[Basis]string{Manifests: "findings", Dump: "findings against a dump", LiveCluster: "findings against the cluster"}
+
 func (p Prediction) source() Source {
-	return Source{Object: "findings", Digest: hash(p.Rule, fmt.Sprint(int(p.basis)), hash(p.fields...))}
+	return Source{Object: findingsNames[p.basis], Digest: hash(p.Rule, fmt.Sprint(int(p.basis)), hash(p.fields...))}
 }
 
 // ObjectOfPrediction returns the name of the object in a subject such as "Finding/prod/Cluster/shop/pin/skew".
 func ObjectOfPrediction(subject string) (name string, isPrediction bool) {
+	_, object, isPrediction := parseFindingSubject(subject)
+	return object.Name, isPrediction
+}
+
+func parseFindingSubject(subject string) (rule string, object model.ObjectRef, ok bool) {
 	parts := strings.Split(subject, "/")
 	if len(parts) < 6 || parts[0] != findingKind {
-		return "", false
+		return "", model.ObjectRef{}, false
 	}
-	return parts[3], true
+	return strings.Join(parts[4:], "/"), model.ObjectRef{Namespace: parts[1], Kind: parts[2], Name: parts[3]}, true
+}
+
+// HasEntryFor reports whether the change accepts errors of this rule and object, for whichever manifest.
+func (m *Matcher) HasEntryFor(p Prediction) bool {
+	return slices.ContainsFunc(m.entriesFor(p.object), func(e Entry) bool { return !e.Expired(m.Now) && !m.Ledger.IsUsedUp(e) })
 }
 
 // Accepts looks up the approval of a prediction.
 func (m *Matcher) Accepts(p Prediction) gate.Approval {
-	target := p.object.Target
-	if m.Live {
-		target = "" // This matches the entries of any management cluster.
-	}
-
 	var answer gate.Approval
-	for _, e := range m.Ledger.Entries(p.object.ID, target) {
+	for _, e := range m.entriesFor(p.object) {
 		switch madeFrom, matches := p.basisOf(e, m.Live); {
 		case m.Ledger.IsUsedUp(e):
 			answer.Problem = cmp.Or(answer.Problem, "the recorded approval was for an earlier change")

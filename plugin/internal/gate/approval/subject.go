@@ -140,5 +140,5 @@ func (s Subject) Entry() Entry {
 }
 
 func (s Subject) upgradeSource() Source {
-	return Source{Object: "controller upgrade", Digest: hash(s.upgrade)}
+	return Source{Object: upgradeName, Digest: hash(s.upgrade)}
 }

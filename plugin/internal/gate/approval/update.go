@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A merged approval may still be needed, by a preflight that waits for its window or by a promotion from
@@ -29,12 +30,10 @@ func (m *Matcher) Updates(wanted func(Entry) bool) []Update {
 	if m.Live || m.Change.Base == nil || m.Ledger.IsEmpty() {
 		return nil
 	}
-	var out []Update
+	isCandidate := func(e Entry) bool { return e.Target == m.Change.Target && !e.Expired(m.Now) && wanted(e) }
+	out := lists.FilterMap(lists.Filter(m.Ledger.current.accepted, isCandidate), m.updateOfAccepted)
 	for _, r := range m.Verdicts {
-		for _, e := range m.Ledger.Entries(poolID(r), m.Change.Target) {
-			if e.Target != m.Change.Target || e.Expired(m.Now) || !wanted(e) {
-				continue
-			}
+		for _, e := range lists.Filter(m.Ledger.Entries(poolID(r), m.Change.Target), isCandidate) {
 			if update, needed := m.updateOf(e, r); needed {
 				out = append(out, update)
 			}
@@ -46,7 +45,7 @@ func (m *Matcher) Updates(wanted func(Entry) bool) []Update {
 func (m *Matcher) updateOf(stored Entry, r rollout.Rollout) (_ Update, needed bool) {
 	// The base's copy decides, because an earlier run on this branch may have updated the stored one.
 	merged, isMerged := m.Ledger.inBase(stored)
-	before, after := m.subjectInBase(r), m.PoolSubject(r)
+	before, after := m.forBase().PoolSubject(r), m.PoolSubject(r)
 	if !isMerged || len(after.excerpts()) == 0 || !before.hasManifestsOf(merged) {
 		return Update{}, false
 	}
@@ -77,10 +76,36 @@ func (m *Matcher) updateOf(stored Entry, r rollout.Rollout) (_ Update, needed bo
 	return Update{Old: stored, New: updated, Voided: !matches && !gate.NeedsApproval(r)}, true
 }
 
-// subjectInBase describes a pool as the base revision has it.
-func (m *Matcher) subjectInBase(r rollout.Rollout) Subject {
-	inBase := Matcher{Change: &gate.Input{New: m.Change.Base, Target: m.Change.Target}, Mask: m.Mask, WrittenManifest: m.WrittenInBase}
-	return inBase.PoolSubject(r)
+// updateOfAccepted keeps an error accepted if a later edit of its manifest has no such error, as when a pool is
+// scaled after the revert of an upgrade. An entry that was made from the cluster's state is not updated,
+// because git cannot show whether the edit has that error.
+func (m *Matcher) updateOfAccepted(stored Entry) (_ Update, needed bool) {
+	merged, isMerged := m.Ledger.inBase(stored)
+	findings, isFromManifests := merged.sourceNamed(findingsNames[Manifests])
+	if !isMerged || !isFromManifests || m.PassesRule == nil {
+		return Update{}, false
+	}
+
+	rule, object, _ := parseFindingSubject(stored.Subject)
+	for _, kind := range m.Change.New.Kinds() { // The subject lacks the API group.
+		o, found := m.Change.New.Get(kind, object.Namespace, object.Name)
+		if !found || kind.Kind != object.Kind {
+			continue
+		}
+		before := m.forBase().findingSubject(rule, o.Reference()).entryWithFindings(findings)
+		after := m.findingSubject(rule, o.Reference()).entryWithFindings(findings)
+		if before.Digest == merged.Digest && after.Digest != stored.Digest && m.PassesRule(rule, o) {
+			updated := stored
+			updated.Digest, updated.Sources = after.Digest, after.Sources
+			return Update{Old: stored, New: updated, Voided: true}, true
+		}
+	}
+	return Update{}, false
+}
+
+// forBase returns a matcher that describes subjects as the base revision has them.
+func (m *Matcher) forBase() *Matcher {
+	return &Matcher{Change: &gate.Input{New: m.Change.Base, Target: m.Change.Target}, Mask: m.Mask, WrittenManifest: m.WrittenInBase}
 }
 
 // hasManifestsOf reports whether the pool's manifests are as an entry recorded them, whatever its action is.

@@ -40,12 +40,14 @@ type acceptor struct {
 	basis      approval.Basis
 	rejectedBy map[model.Reference]apiserver.Validator
 	matcher    func() *approval.Matcher
+
+	isPartialSync bool
 }
 
 func newAcceptor(in mgmtInput, options Options) *acceptor {
 	mgmt := in.mgmt
 	return &acceptor{
-		options: options.Acceptance, plan: mgmt.SyncPlan, basis: basisOf(mgmt), rejectedBy: in.rejectedBy,
+		options: options.Acceptance, plan: mgmt.SyncPlan, basis: basisOf(mgmt), rejectedBy: in.rejectedBy, isPartialSync: in.isPartialSync,
 		matcher: sync.OnceValue(func() *approval.Matcher { return predictionMatcher(mgmt, options) }),
 	}
 }

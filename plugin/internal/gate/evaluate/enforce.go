@@ -20,7 +20,8 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
-	in.Approver = approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed)}
+	lookup := approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed)}
+	in.Approver, in.Former = lookup, lookup.formerlyReported
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))

@@ -132,7 +132,9 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 		ownObjects := func(plan *pipeline.Scope) []*model.Object { return lists.Filter(plan.Desired.All(), plan.Reports) }
 		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
 	}
-	total.Rollouts = withScaleDownsAsDeletions(joined.allPools(total.New, total.Base))
+	pools := joined.allPools(total.New, total.Base)
+	total.Rollouts = withScaleDownsAsDeletions(pools)
+	total.Former = func(r rollout.Rollout) []rollout.Rollout { return withFormerScaleDown(r, pools) }
 	if g.suppress != nil {
 		total.Suppress = func(findings []*model.Finding) {
 			pipeline.AssignFindings(findings, g.change.Scopes...)
@@ -166,6 +168,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
 	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(plan, ref) }
 	matcher.Verdicts = pools
+	matcher.PassesRule = evaluated.passesRule
 	matcher.FormerUpgrade = evaluated.controllers.FormerUpgrade
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
 	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }

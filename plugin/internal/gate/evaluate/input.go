@@ -71,6 +71,8 @@ type mgmtInput struct {
 	// accepted is empty until the findings of the rules are known.
 	accepted acceptedRefusals
 	missing  missingInput
+	// isPartialSync is true if the desired state is a step on the way to the head.
+	isPartialSync bool
 	// partialSyncs are the pools, of any management cluster, that suffer if the commit arrives in steps.
 	partialSyncs []partialSyncVerdict
 }

@@ -32,6 +32,7 @@ func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrende
 				return nil, err
 			}
 
+			in.isPartialSync = true
 			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
 			sizes := size.NewReader(in.mgmt)
 			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {

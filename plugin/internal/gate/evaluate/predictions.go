@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -39,6 +40,15 @@ func (a *acceptor) isAboutOwnObject(f *model.Finding) bool {
 	o := management.Find(f.Object.Reference(), a.plan.Desired, a.plan.Base)
 	isDeleted := o == nil && a.plan.Outcome(f.Object.Reference()) != nil
 	return (f.Folder == "" || f.Folder == a.plan.Folder) && (isDeleted || o != nil && a.plan.Reports(o))
+}
+
+// passesRule reports whether a rule has examined an object, and has found no error. Drains are examined only
+// after the gate.
+func (r mgmtResult) passesRule(rule string, o *model.Object) bool {
+	isError := func(f model.Finding) bool {
+		return f.Severity == model.Error && ruleAndObjectOf(&f) == ruleAndObject{rule, o.Reference()}
+	}
+	return rule != drain.BlockedRule && r.mgmt.ShouldReport(o) && !slices.ContainsFunc(r.Findings, isError)
 }
 
 func basisOf(mgmt management.Cluster) approval.Basis {
@@ -96,7 +106,10 @@ func (a *acceptor) markApproved(findings []*model.Finding) []predictedErrors {
 		p.Approval = a.matcher().Accepts(p.Prediction)
 		out = append(out, predictedErrors{p, same})
 
-		if isNamed := a.options.Approves != nil && a.options.Approves(rule.ID); isNamed || isApproved(p.Approval) {
+		isNamed := a.options.Approves != nil && a.options.Approves(rule.ID)
+		// An entry has the digest of the head's manifest. If the cluster takes that, it may take a step before it.
+		isAcceptedInHead := a.isPartialSync && a.matcher().HasEntryFor(p.Prediction)
+		if isNamed || isAcceptedInHead || isApproved(p.Approval) {
 			for _, f := range same {
 				f.Suppressed = &model.Suppression{By: model.ByApproval, Reason: p.Approval.Reason}
 			}
