@@ -203,8 +203,9 @@ func TestEveryWayToCompareAgrees(t *testing.T) {
 			folders, _ := gateOf(t, copies, "-f", "after", "--base", "before", "--prune")
 			archives, _ := gateOf(t, copies, "-f", "after.tar", "--base", "before.tar", "--prune")
 			assert.Equal(t, want, changedOnly, "--changed-only")
-			assert.Equal(t, want, folders, "folders")
-			assert.Equal(t, want, archives, "archives")
+			// A damaged base is bad input if it is a folder, but makes the verdict unknown if it is a revision.
+			assert.Equal(t, want == 0, folders == 0, "folders")
+			assert.Equal(t, folders, archives, "archives")
 		})
 	}
 }

@@ -62,6 +62,7 @@ func fileFlags() []namedFile {
 		{"check", "config", "settings.yaml", asText, change + " --config settings.yaml"},
 		{"approve", "filename", "new.yaml", asObjects, change + approving},
 		{"approve", "base", "old.yaml", asObjects, change + approving},
+		{"approve", "workload", "workload.yaml", asObjects, "-f drain/new.yaml --base drain/base.yaml --workload shop=workload.yaml" + approving},
 		{"admission test", "filename", "new.yaml", asObjects, "rollouts " + change},
 		{"admission test", "base", "old.yaml", asObjects, "rollouts " + change},
 		{"explain", "filename", "old.yaml", asObjects, "-f old.yaml -f list.yaml" + atNoon},
