@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
 const (
@@ -252,4 +254,24 @@ func TestPossibleDeletionAndLaterRolloutPassTogether(t *testing.T) {
 	gateSince(t, start, 1)
 	edits{"old/all.yaml": upgraded}.write(t)
 	gateSince(t, "HEAD", 1)
+}
+
+func TestApprovalOfARepairedRootCoversNoLaterRollout(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/unrelated-repair-rolls-a/before")))
+	fixture.CommitOnMain(t, dir)
+	t.Chdir(dir)
+	replace := func(file, from, to string) {
+		edits{file: strings.Replace(fixture.Read(t, file), from, to, 1)}.write(t)
+	}
+	flags := []string{"-f", ".", "--unrelated", "root"}
+
+	replace("root/kustomization.yaml", "- project.yaml\n", "")
+	approveWorkTree(t, flags...)
+	gateSince(t, "HEAD", 0, flags...)
+	replace("root/shop.yaml", "v1.33.2", "v1.33.3")
+	gateSince(t, "HEAD", 1, flags...)
+
+	removeFromApprovals(t, markerLines)
+	gateSince(t, "HEAD", 0, flags...)
 }

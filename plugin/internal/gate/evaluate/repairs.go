@@ -36,7 +36,8 @@ func (a approver) repairApproval(mgmtFolder string, ref model.Reference) gate.Ap
 
 // unbuiltParentApproval handles a broken unit that defines another, as a Kustomization defines a
 // HelmRelease. The base then lacks the child's objects, so they look new although they may exist. Earlier
-// releases took them for new, and asked only for an approval of the parent.
+// releases took them for new, and asked only for an approval of the parent. A newer entry for the parent
+// covers no pool: its digest may be that of the base alone, so it would outlast any further edit.
 func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) gate.Approval {
 	for _, s := range a.gate.change.Scopes {
 		o := s.Outcome(ref)
@@ -56,7 +57,7 @@ func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) 
 		parentInHead := target.Counterpart(brokenParentInBase)
 		for _, request := range a.gate.unaccounted { // the changes that need approval because their effect is unknown
 			if isRequestFor(request, brokenParentInBase) || isRequestFor(request, parentInHead) {
-				return a.matcher.Unit(request)
+				return a.matcher.Unmarked().Unit(request)
 			}
 		}
 	}
