@@ -21,7 +21,7 @@ var unsupportedVersion = Rule{Meta: model.Meta{
 		"The rule reads the Talos release from the name of the machine image, or else from machine.install.image, or else from talosVersion. The machines may run a newer release than talosVersion says.",
 	Fix:    "Upgrade Cluster API or Talos before you move to a newer Kubernetes version. Upgrade old pools before you install a release that no longer supports their Kubernetes version.",
 	Source: "reference/versions.md of the Cluster API book; pkg/machinery/compatibility of Talos",
-	Fails:  sample.Update(exampleWithController("v1.10.4", "v1.34.1"), exampleWithController("v1.10.4", "v1.33.4")),
+	Fails:  sample.Update(exampleWithController("v1.11.0", "v1.34.1"), exampleWithController("v1.11.0", "v1.33.4")),
 	Passes: sample.Update(exampleWithController("v1.11.1", "v1.34.1"), exampleWithController("v1.11.1", "v1.33.4")),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	checkClusterAPISupport(change, out)

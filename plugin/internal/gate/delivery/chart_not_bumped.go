@@ -8,7 +8,7 @@ import (
 )
 
 var chartNotBumped = model.Meta{
-	ID: "rollout/chart-not-bumped", Severity: model.Warning, NeedsBase: true,
+	ID: "rollout/chart-not-bumped", Severity: model.Warning,
 	Title: "A chart of pools is edited, but Flux ignores the edit until the chart's version changes",
 	Why: "By default, Flux packages a chart from git again only when its version changes. The cluster keeps the old chart, while later pull requests are compared with the edited one. " +
 		"They can then pass although they roll or delete a pool, and so can the commit that finally raises the version.",
