@@ -29,11 +29,12 @@ func duplicateKeyRule() Meta {
 func DuplicateKeyFindings(objects []*Object) []Finding {
 	var out []Finding
 	for _, o := range objects {
+		lacksSeparator := JoinsDocuments(o)
 		for _, d := range o.Duplicates {
 			f := duplicateKeyRule().Finding(fmt.Sprintf(
 				"the key %s appears twice, in lines %d and %d: YAML parsers disagree on which value applies, so the object is not evaluated",
 				d.Path, d.First.Line, d.Second.Line))
-			if JoinsDocuments(o) {
+			if lacksSeparator {
 				f.Fix = &Fix{Description: `add a line with "---" between the two objects`}
 			}
 			f.Object = o.Ref()
