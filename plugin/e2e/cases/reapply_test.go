@@ -42,7 +42,7 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 			t.Run(strings.TrimPrefix(path, root+"/"), func(t *testing.T) {
 				gate := reapply.Gate{Main: plugin.Main, Args: append(flags, "--base", path)}
 				rolling := reapply.Rolling(t, applied)
-				if slices.ContainsFunc(gate.Errors(t, applied), provesInvalidDump) {
+				if slices.ContainsFunc(applied, isIncompleteCluster) || slices.ContainsFunc(gate.Errors(t, applied), provesInvalidDump) {
 					t.Skip("no API server would have stored these objects")
 				}
 				gate.AssertLaw(t, applied, rolling)
@@ -50,6 +50,12 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 		}
 	}
 	assert.Greater(t, len(tried), 100)
+}
+
+// Some dumps abbreviate the spec of a Cluster so far that its webhook refuses every edit, even a pause.
+func isIncompleteCluster(o reapply.Object) bool {
+	spec, hasSpec := o["spec"].(reapply.Object)
+	return o["kind"] == "Cluster" && hasSpec && spec["controlPlaneRef"] == nil && spec["infrastructureRef"] == nil && spec["topology"] == nil
 }
 
 // A webhook validates an unchanged object too.

@@ -283,7 +283,7 @@ items:
   kind: MachineSet
   metadata:
     name: elm-md-n
-    uid: n
+    uid: MachineSet-elm-md-n
     generation: 1
     creationTimestamp: '2026-12-10T11:00:00Z'
     labels: {cluster.x-k8s.io/cluster-name: elm, cluster.x-k8s.io/deployment-name: elm-md}
@@ -318,7 +318,7 @@ items:
     finalizers: [machine.cluster.x-k8s.io]
     namespace: fleet
     ownerReferences:
-    - {apiVersion: cluster.x-k8s.io/v1beta1, kind: MachineSet, name: elm-md-n, uid: n, controller: true}
+    - {apiVersion: cluster.x-k8s.io/v1beta1, kind: MachineSet, name: elm-md-n, uid: MachineSet-elm-md-n, controller: true}
   spec:
     clusterName: elm
     version: v1.33.1
