@@ -256,7 +256,7 @@ func TestPossibleDeletionAndLaterRolloutPassTogether(t *testing.T) {
 	gateSince(t, "HEAD", 1)
 }
 
-func TestApprovalOfARepairedRootCoversNoLaterRollout(t *testing.T) {
+func TestApprovalOfARepairedRootCoversNoLaterEdit(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/unrelated-repair-rolls-a/before")))
 	fixture.CommitOnMain(t, dir)
@@ -272,6 +272,56 @@ func TestApprovalOfARepairedRootCoversNoLaterRollout(t *testing.T) {
 	replace("root/shop.yaml", "v1.33.2", "v1.33.3")
 	gateSince(t, "HEAD", 1, flags...)
 
-	removeFromApprovals(t, markerLines)
+	upgraded := edits{"root/shop.yaml": fixture.Read(t, "root/shop.yaml"), "root/kustomization.yaml": fixture.Read(t, "root/kustomization.yaml")}
+	replace("root/kustomization.yaml", "- shop.yaml\n", "")
+	edits{"root/shop.yaml": ""}.write(t)
+	assert.Contains(t, gateSince(t, "HEAD", 1, flags...), "does not include this change of the folder that did not build")
+	approveWorkTree(t, flags...)
 	gateSince(t, "HEAD", 0, flags...)
+
+	// Earlier releases wrote neither source.
+	removeFromApprovals(t, markerLines+`|.*the folder that did not build\n.*\n`)
+	gateSince(t, "HEAD", 0, flags...)
+	upgraded.write(t)
+	gateSince(t, "HEAD", 0, flags...)
+}
+
+func TestTooManyOrdersOfArrivalAreNamed(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))
+	t.Chdir(dir)
+	before, after := edits{"hub/quay.yaml": fixture.Read(t, "hub/quay.yaml") + "  valuesFrom:\n"}, edits{}
+	_, sync, _ := strings.Cut(fixture.Read(t, "hub/sync.yaml"), "---\n")
+	for name := range strings.FieldsSeq("a b c d e f g") {
+		before["hub/quay.yaml"] += "  - {kind: ConfigMap, name: " + name + "}\n"
+		before["hub/"+name+".yaml"] = strings.Replace(strings.Replace(sync, "flux-system", name, 1), "hub", name, 1)
+		values := "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + ", namespace: fleet}\ndata:\n  values.yaml: "
+		before[name+"/map.yaml"], after[name+"/map.yaml"] = values+"'note: old'\n", values+"'note: new'\n"
+	}
+	before.write(t)
+	fixture.CommitOnMain(t, dir)
+
+	after.write(t)
+	assert.Contains(t, gateSince(t, "HEAD", 0, "-f", ".", "--source", "oci://registry.example.com/charts=.copies"), "too many orders")
+}
+
+func TestStepThatOnlyHelmMayRenderIsNamed(t *testing.T) {
+	for valuesFrom, isNamed := range map[string]bool{"": false, "  valuesFrom: [{kind: Secret, name: outside}]\n": true} {
+		t.Run(valuesFrom, func(t *testing.T) {
+			dir := t.TempDir()
+			require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))
+			t.Chdir(dir)
+			release := fixture.Read(t, "hub/quay.yaml") + valuesFrom
+			edits{
+				"hub/quay.yaml":                    release,
+				".copies/one/templates/pools.yaml": `{{ if ne .Values.zone "b" }}{{ fail "wrong zone" }}{{ end }}` + "\n" + meadowPool,
+				".copies/two/templates/pools.yaml": `{{ if ne .Values.zone "c" }}{{ fail "wrong zone" }}{{ end }}` + "\n" + meadowPool,
+			}.write(t)
+			fixture.CommitOnMain(t, dir)
+
+			edits{"hub/quay.yaml": strings.NewReplacer("1.0.0", "2.0.0", "zone: b", "zone: c").Replace(release)}.write(t)
+			report := gateSince(t, "HEAD", 0, "-f", ".", "--source", "oci://registry.example.com/charts=.copies")
+			assert.Equal(t, isNamed, strings.Contains(report, "that state could not be rendered"), report)
+		})
+	}
 }

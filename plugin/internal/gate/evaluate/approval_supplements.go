@@ -19,11 +19,32 @@ import (
 // does not list it: OnlyIfRecorded any approval, and VisiblePartInDigest one in the old format.
 func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	u := d.find(folder, key).unit
-	replacements := d.possibleReplacements(key)
+	replacements := slices.Concat(d.possibleReplacements(key), d.repairedFolder(folder, key))
 	if u == nil {
 		return replacements
 	}
 	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), replacements)
+}
+
+// repairedFolder handles a folder that holds its own Application or Kustomization. If it does not build in
+// the base, it has another key there than in the head. Its main digest is then that of a removal, which
+// would outlast any further edit of the folder.
+func (d *unitDigests) repairedFolder(folder, key string) []approval.Supplement {
+	if !d.change.ComparesRevisions() {
+		return nil
+	}
+	for _, base := range d.change.Units.Base {
+		isUnpairedFolder := !inBothRevisions(base) && !isControllerManaged(base)
+		if !isUnpairedFolder || !base.IsUnbuilt() || base.Environment != folder || base.Key() != key {
+			continue
+		}
+		digest := removalDigest(base.ID)
+		if head := target.Counterpart(base); head != nil {
+			digest = head.ApprovalDigest
+		}
+		return []approval.Supplement{{Name: "the folder that did not build", Digest: digest, Changed: true, OnlyIfRecorded: true}}
+	}
+	return nil
 }
 
 // recordedInputs returns the supplements that the renderer recorded for the unit, in either revision.
