@@ -34,6 +34,7 @@ func TestControllers(t *testing.T) {
 	t.Run("slow", p.testSlowRollouts)
 	t.Run("cases", p.testCases)
 	t.Run("rollouts", p.testRollouts)
+	t.Run("gate", p.testGate)
 	t.Run("changes", p.testChanges)
 	t.Run("handover", p.testHandoverToAutoscaler)
 	t.Run("wait", p.testWait)

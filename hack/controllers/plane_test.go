@@ -66,6 +66,7 @@ func startPlane(t *testing.T) *plane {
 	log.SetLogger(logr.Discard())
 	require.NoError(t, feature.MutableGates.(featuregate.MutableFeatureGate).Set("ClusterTopology=true"))
 	env := &envtest.Environment{BinaryAssetsDirectory: assets, ControlPlaneStartTimeout: 5 * time.Minute}
+	env.CRDInstallOptions.MaxTime = 5 * time.Minute
 	module := moduleDir(t)
 	for _, part := range []string{"core", "bootstrap/kubeadm", "controlplane/kubeadm"} {
 		env.CRDs = append(env.CRDs, contractCRDs(t, filepath.Join(module, part, "config/crd/bases"))...)
@@ -77,9 +78,10 @@ func startPlane(t *testing.T) *plane {
 		crd.Name = crd.Spec.Names.Plural + "." + crd.Spec.Group
 		env.CRDs = append(env.CRDs, crd)
 	}
+	// A start that fails halfway leaves the servers running.
+	t.Cleanup(func() { require.NoError(t, env.Stop()) })
 	cfg, err := env.Start()
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, env.Stop()) })
 	cfg.QPS = -1
 	m := &memory{answers: map[string]map[string]answer{}, writes: map[string]int{}}
 	cfg.Wrap(func(rt http.RoundTripper) http.RoundTripper {
