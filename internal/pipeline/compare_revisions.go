@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -114,6 +115,9 @@ func (c *Change) mayUpgradeFluxOrArgoCD() bool {
 		return true
 	}
 	for _, file := range c.Files {
+		if !discover.IsManifest(file.name) {
+			continue // A partial clone may lack the content of other files, such as large pictures.
+		}
 		if before, after := file.Texts(); render.NamesToolImage(before) || render.NamesToolImage(after) {
 			return true
 		}
