@@ -286,6 +286,23 @@ func TestApprovalOfARepairedRootCoversNoLaterEdit(t *testing.T) {
 	gateSince(t, "HEAD", 0, flags...)
 }
 
+func TestApprovalOfABrokenRootCoversNoLaterEditOfAChild(t *testing.T) {
+	const source = "../../../testdata/cases/gitops/broken-parent-deletes-nothing-a/"
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(source+"before")))
+	fixture.CommitOnMain(t, dir)
+	require.NoError(t, os.RemoveAll(dir+"/root"))
+	require.NoError(t, os.CopyFS(dir+"/root", os.DirFS(source+"after/root")))
+	t.Chdir(dir)
+	approveWorkTree(t, "-f", ".")
+	gateSince(t, "HEAD", 0, "-f", ".")
+
+	edits{"pools/shop/pool.yaml": ""}.write(t)
+	assert.Contains(t, gateSince(t, "HEAD", 1, "-f", "."), "the files of its children")
+	approveWorkTree(t, "-f", ".")
+	gateSince(t, "HEAD", 0, "-f", ".")
+}
+
 func TestTooManyOrdersOfArrivalAreNamed(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))

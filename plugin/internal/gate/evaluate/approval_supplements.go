@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -23,7 +24,38 @@ func (d *unitDigests) supplements(folder, key string) []approval.Supplement {
 	if u == nil {
 		return replacements
 	}
-	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), replacements)
+	return slices.Concat(d.recordedInputs(u), d.filesThatMayBeRead(u), d.changedValuesFiles(u), d.editsOfHiddenChildren(u), replacements)
+}
+
+// editsOfHiddenChildren handles a parent that no longer builds. Its children with pools are then not
+// compared, but they stay in the cluster and go on applying their files.
+func (d *unitDigests) editsOfHiddenChildren(parent *target.Unit) []approval.Supplement {
+	if !d.change.ComparesRevisions() || !parent.IsUnbuilt() {
+		return nil
+	}
+	children := lists.Filter(d.change.Units.Base, func(u *target.Unit) bool {
+		return target.UnbuiltParentInOtherRevision(u) == parent && u.ShowsPools()
+	})
+	if len(children) == 0 {
+		return nil
+	}
+
+	var digests []string
+	for _, child := range children {
+		for _, name := range child.InputFiles {
+			// The approval cannot store the digest of its own file.
+			if file, changed := d.change.Files[d.change.WithoutRevision(name)]; changed && !holdsOnlyApprovals(file) {
+				digests = append(digests, file.Digest())
+			}
+		}
+	}
+	return []approval.Supplement{{Name: "the files of its children", Digest: manifest.Hash(lists.SortedUnique(digests)...), Changed: true, OnlyIfRecorded: true}}
+}
+
+func holdsOnlyApprovals(file pipeline.ChangedFile) bool {
+	before, after := file.Manifests()
+	objects := slices.Concat(objectsOf(before), objectsOf(after))
+	return len(objects) > 0 && len(lists.Filter(objects, approval.IsManifest)) == len(objects)
 }
 
 // repairedFolder handles a folder that holds its own Application or Kustomization. If it does not build in
