@@ -190,7 +190,7 @@ func agree(t *testing.T, profile topology.Profile) {
 		}
 		want := map[model.Severity][]string{model.Error: {}, model.Warning: {}}
 		for _, f := range evaluator.Evaluate(topology.Changes(in)[0]).Findings {
-			if strings.Contains(f.Message, "deferred at") {
+			if f.Rule == "pin/headroom" && strings.Contains(f.Field, "annotations") {
 				continue // the policies are about pins
 			}
 			if s := severities[f.Rule]; s != "" && s == f.Severity {

@@ -70,7 +70,8 @@ func rollingPools(ran request, a answer) []rollout.Rollout {
 
 	var pools []rollout.Rollout
 	for _, pool := range slices.Concat(report.Rollouts, report.NodePools) {
-		if pool.How == rollout.Deleted {
+		isUnderWay := len(pool.Because) == 0 // No edit of the change causes this rollout.
+		if pool.How == rollout.Deleted || isUnderWay {
 			continue
 		}
 		if pool.Replaces() && gate.NeedsApproval(pool) {

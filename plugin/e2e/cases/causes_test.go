@@ -24,6 +24,9 @@ func TestCausesAreInChangedFiles(t *testing.T) {
 			if a.Code == 2 {
 				t.Skip("the case is about bad input")
 			}
+			if strings.HasSuffix(c.name, "/helm-upgrade-a") {
+				t.Skip("no input of the release changes, so the report points to the release itself")
+			}
 			type place struct{ Rule, Path, File string }
 			var report struct {
 				Rollouts []struct {

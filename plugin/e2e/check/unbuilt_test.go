@@ -521,13 +521,16 @@ func TestTheCRDOfArgoCDMayMoveToARemotePart(t *testing.T) {
 	}
 }
 
-func TestTheApprovalOfARootCoversAPoolThatMayBeNew(t *testing.T) {
+func TestOnlyAnOldApprovalOfARootCoversAPoolThatMayBeNew(t *testing.T) {
 	tree := unitTree{Tool: "argocd", Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "duplicate", VersionIn: "definition"}
 	enterHistory(t, tree.files(treeState{broken: true, version: "v1.32.0", pool: "listed"}))
 	tree.files(treeState{version: "v1.32.5", pool: "listed"}).write(t)
 
 	approved := program.Run(t, "approve", "-f", ".", "--base-ref", "HEAD", "--reason", "reviewed", "Application/root")
 	require.Equal(t, program.ExitOK, approved.Code, approved.Stderr)
+	gateSince(t, "HEAD", 1, "-f", ".")
+
+	removeFromApprovals(t, markerLines)
 	got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--require-approval")
 	assert.Equal(t, program.ExitOK, got.Code, got.Stdout)
 }
