@@ -216,9 +216,19 @@ func (c lawCase) approve(base, head revisionFiles, rules ...string) revisionFile
 	return c.run(base, head, append([]string{"approve", "--reason", "reviewed"}, rules...)...).files
 }
 
-// approveAll returns head after the one approve command that names every prediction of the report.
+// approveAll approves the rollouts, and each prediction once by name. An edit is judged only after its
+// refusal is accepted, which can reveal the error of another rule.
 func (c lawCase) approveAll(base, head revisionFiles) revisionFiles {
-	return c.approve(base, head, c.check(base, head).predictions...)
+	var named []string
+	rules := c.check(base, head).predictions
+	for {
+		head = c.approve(base, head, rules...)
+		named = append(named, rules...)
+		rules = slices.DeleteFunc(c.check(base, head).predictions, func(rule string) bool { return slices.Contains(named, rule) })
+		if len(rules) == 0 {
+			return head
+		}
+	}
 }
 
 // partialChanges returns up to four different revisions between those of the case.
