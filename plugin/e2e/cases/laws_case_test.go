@@ -239,6 +239,8 @@ func (c lawCase) partialChanges() []partialChange {
 	var parts []partialChange
 	seen := []revisionFiles{c.before, c.after}
 	for _, part := range candidates {
+		// The settings change last, because merging a weaker setting first is meant to let a change pass.
+		part.files.takeFile(lawSettings, c.before)
 		if len(parts) < 4 && !slices.ContainsFunc(seen, func(files revisionFiles) bool { return maps.Equal(files, part.files) }) {
 			parts = append(parts, part)
 			seen = append(seen, part.files)

@@ -85,6 +85,18 @@ func (files revisionFiles) rewritten(kinds string, replace func(manifest string)
 	return result
 }
 
+// defines reports whether there is a plain manifest for "Kind/name" in any namespace.
+func (files revisionFiles) defines(subject string) bool {
+	kind, name := path.Split(subject)
+	isSubject := func(m manifestText) bool { return strings.HasPrefix(m.name, kind) && path.Base(m.name) == name }
+	for _, text := range files {
+		if slices.ContainsFunc(splitManifests(text), isSubject) {
+			return true
+		}
+	}
+	return false
+}
+
 // manifestText is a YAML document. Only a plain manifest has a kind ("apiVersion kind") and a name.
 type manifestText struct{ kind, name, text string }
 
@@ -162,9 +174,6 @@ type partialChange struct {
 func singleEdits(start, end revisionFiles, suffix string) []partialChange {
 	var parts []partialChange
 	for _, file := range differingFiles(start, end) {
-		if file == lawSettings {
-			continue // A team may merge a weaker setting first.
-		}
 		wholeFile := start.with(nil)
 		wholeFile.takeFile(file, end)
 		parts = append(parts, partialChange{file + suffix, wholeFile})

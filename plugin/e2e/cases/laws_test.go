@@ -139,9 +139,12 @@ func (c lawCase) expectRestUnapproved(trial string, first, whole revisionFiles) 
 	if len(shown.unapproved) == 0 || shown.mentions(`"rollout/defined-twice"`) {
 		return
 	}
-	// A pool is deleted only once, and nothing applies the folder that a removed Kustomization leaves behind.
 	rest := slices.DeleteFunc(c.check(first, whole).unapproved, func(subject string) bool {
-		return slices.Contains(shown.deleted, subject) || strings.HasPrefix(subject, "Kustomize/")
+		// A pool is deleted only once, and an AWSMachinePool/web goes with its MachinePool/web.
+		wasShownAsDeleted := slices.ContainsFunc(shown.deleted, func(pool string) bool { return strings.HasSuffix(subject, pool) })
+		isOnlyInFirstCommit := first.defines(subject) && !c.before.defines(subject) && !whole.defines(subject)
+		// Nothing applies the folder that a removed Kustomization leaves behind.
+		return wasShownAsDeleted || isOnlyInFirstCommit || strings.HasPrefix(subject, "Kustomize/")
 	})
 	if len(rest) == 0 || len(c.check(c.before, whole).unapproved) == 0 {
 		return
@@ -205,12 +208,19 @@ func TestLawApprovedCommitsPassTogether(t *testing.T) {
 			return
 		}
 		for _, part := range c.partialChanges() {
-			c.expectPassTogether(part.name, c.before, part.files, c.after)
+			// A pool that is deleted and then created again is another change than a pool that moves.
+			returns := func(pool string) bool { return !part.files.defines(pool) && c.after.defines(pool) }
+			if !slices.ContainsFunc(c.check(c.before, part.files).deleted, returns) {
+				c.expectPassTogether(part.name, c.before, part.files, c.after)
+			}
 		}
 		if !whole.blocksReplacement() {
 			return
 		}
-		c.expectPassTogether("then a harmless edit", c.before, c.after, c.after.patched(editBesidePools))
+		// No edit is known to be harmless for an object that could not be evaluated.
+		if !slices.Contains(whole.errors, "rollout/not-known") {
+			c.expectPassTogether("then a harmless edit", c.before, c.after, c.after.patched(editBesidePools))
+		}
 
 		before, after := c.before.withSetting("gateScaleDown: true"), c.after.withSetting("gateScaleDown: true")
 		c.expectPassTogether("then a scale-down", before, after, after.patched(scaleToZero))
