@@ -70,8 +70,10 @@ func rollingPools(ran request, a answer) []rollout.Rollout {
 
 	var pools []rollout.Rollout
 	for _, pool := range slices.Concat(report.Rollouts, report.NodePools) {
-		isUnderWay := len(pool.Because) == 0 // No edit of the change causes this rollout.
-		if pool.How == rollout.Deleted || isUnderWay {
+		// If the base already asks for the rollout, its approval rightly matches. Such a rollout has no
+		// cause in the change, except for the versions of a ClusterClass that let it start.
+		isRequestedByBase := len(pool.Because) == 0 || len(pool.Because) == 1 && pool.Because[0].Path == "spec.kubernetesVersions"
+		if pool.How == rollout.Deleted || isRequestedByBase {
 			continue
 		}
 		if pool.Replaces() && gate.NeedsApproval(pool) {
