@@ -80,30 +80,45 @@ func TestFiguresOfReadmeMatchAccuracy(t *testing.T) {
 	page := readAccuracyPage(t)
 
 	assertSaysf(t, readme, "We ran the gate on %d commits", page.harmful()+page.harmless())
-	assertSaysf(t, readme, "all %[1]d commits that replace machines. For %[2]d of the %[1]d,", page.rolling.all, page.rolling.otherwiseBlocked)
-	assertSaysf(t, readme, "Without any set-up, it blocked %s of the %d harmless commits", tableCells(t, page.text, "Without any set-up")[2], page.harmless())
-	assertSaysf(t, readme, "After that set-up, the gate blocked %s", boldPercent(page.harmlessBlocked(), page.harmless()))
-	assertSaysf(t, readme, "%s of the commits that have nothing to do with machines", boldPercent(page.unrelated.otherwiseBlocked, page.unrelated.all))
-	assertSaysf(t, readme, "%s of the commits that concern machines", boldPercent(page.related.otherwiseBlocked, page.related.all))
+	assertSaysf(t, readme, "all %d commits that replace machines, and all %d that would be refused", page.rolling.all, page.refused.all)
+	assertSaysf(t, readme, "%s of the %d harmless commits after set-up", boldPercent(page.harmlessBlocked(), page.harmless()), page.harmless())
+	assertSaysf(t, readme, "%s without set-up", tableCells(t, page.text, "Without any set-up")[2])
 }
 
 func TestFiguresOfReadmeMatchPerformance(t *testing.T) {
 	readme := fixture.Read(t, filepath.Join(top, "README.md"))
 	page := fixture.Read(t, filepath.Join(top, "docs", "performance.md"))
 
-	elapsedSeconds := func(benchmark string) float64 {
-		seconds, err := strconv.ParseFloat(strings.TrimSuffix(tableCells(t, page, benchmark)[1], " s"), 64)
-		require.NoError(t, err, benchmark)
-		return seconds
-	}
-	assertSaysf(t, readme, "takes %.1f seconds for an edit of one Cluster", elapsedSeconds("`flux/one`"))
-	assertSaysf(t, readme, "builds every overlay and takes %.1f seconds", elapsedSeconds("`flux/addon`"))
-	assertSaysf(t, readme, "affects every Cluster takes %.1f seconds", elapsedSeconds("`flux/class`"))
+	seconds, err := strconv.ParseFloat(strings.TrimSuffix(tableCells(t, page, "`flux/one`")[1], " s"), 64)
+	require.NoError(t, err)
+	assertSaysf(t, readme, "takes %.1f seconds for an edit of one Cluster", seconds)
 
 	size := regexp.MustCompile(`repository of ([\d,]+) Clusters, on (\d+) cores`).FindStringSubmatch(readme)
 	require.NotNil(t, size, "the README must name the numbers of Clusters and cores")
 	assertSaysf(t, page, "each define %s Clusters", strings.ReplaceAll(size[1], ",", ""))
 	assertSaysf(t, page, "with %s cores", size[2])
+}
+
+func TestSupportedVersionsAreThoseThatTestsBuild(t *testing.T) {
+	readme := fixture.Read(t, filepath.Join(top, "README.md"))
+	fluxGuide := fixture.Read(t, filepath.Join(top, "docs", "guides", "flux.md"))
+
+	assertSaysf(t, readme, "| Cluster API | %s,", builtVersion(t, "controllers", "sigs.k8s.io/cluster-api"))
+	assertSaysf(t, readme, "| Argo CD | %s.", builtVersion(t, "argocd", "github.com/argoproj/argo-cd/v3"))
+	assertSaysf(t, readme, "| Kubernetes | %s |", builtVersion(t, "kube", "k8s.io/kubernetes"))
+	for _, page := range []string{readme, fluxGuide} {
+		assertSaysf(t, page, "kustomize-controller %s", builtVersion(t, "flux", "github.com/fluxcd/kustomize-controller"))
+		assertSaysf(t, page, "helm-controller %s", builtVersion(t, "helm-controller", "github.com/fluxcd/helm-controller"))
+	}
+}
+
+// builtVersion returns the version of a module that the go.mod of a folder below hack requires.
+func builtVersion(t *testing.T, folder, module string) string {
+	t.Helper()
+	goMod := fixture.Read(t, filepath.Join(top, "hack", folder, "go.mod"))
+	match := regexp.MustCompile(regexp.QuoteMeta(module) + ` (v\S+)`).FindStringSubmatch(goMod)
+	require.NotNil(t, match, "hack/%s/go.mod does not require %s", folder, module)
+	return match[1]
 }
 
 // assertSaysf checks that a page contains a phrase, without printing the whole page if it does not.
