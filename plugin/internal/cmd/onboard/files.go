@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/fluxcd/pkg/sourceignore"
@@ -194,6 +195,9 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	if job.Written {
 		steps = append(steps, s.Plugin.installNote(s.CI, job.Path))
+	} else if lacksPlugin(root, job) {
+		return append(steps, "The existing job cannot run, because it lacks the repository or version of this plugin. "+
+			"Delete "+job.Path+" and run init --write again with --plugin-repository URL --plugin-version TAG_OR_COMMIT.")
 	}
 	if !job.Written && len(s.Checks) > 0 {
 		steps = append(steps, "Check that your job runs check with "+s.gateFlags()+".")
@@ -211,6 +215,15 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 		steps = append(steps, s.finalStep(job, "switch on \"Pipelines must succeed\" for merge requests"))
 	}
 	return steps
+}
+
+// emptyPluginField matches the line that either job has for an unknown field of Plugin.
+var emptyPluginField = regexp.MustCompile(`(?m)^ +(repository|version|ROLLOUT_PIN_REPOSITORY|ROLLOUT_PIN_VERSION): ""\r?$`)
+
+// lacksPlugin reports whether an earlier run wrote the job without knowing where CI gets the plugin.
+func lacksPlugin(root *os.Root, job File) bool {
+	text, err := root.ReadFile(job.Path)
+	return err == nil && emptyPluginField.Match(text)
 }
 
 func (s Setup) finalStep(job File, enforce string) string {
