@@ -51,15 +51,16 @@ func (p *Pool) Formulas(version string) []payload.Variant {
 	}
 
 	type cacheKey struct {
-		cluster         *model.Object
-		version, stream string
+		cluster *model.Object
+		suffix  payload.Suffix
 	}
-	key := cacheKey{p.HostedCluster, version, p.Object.Find("spec", "osImageStream", "name").Text()}
+	in := payload.InputsOf(p.Object, p.HostedCluster, version)
+	key := cacheKey{p.HostedCluster, in.Suffix(version)}
 	if cached, ok := p.formulaCache.Load(key); ok {
 		return cached.([]payload.Variant)
 	}
 
-	variants, err := payload.FormulaVariants(payload.Inputs{Cluster: payload.NewCluster(key.cluster), Version: key.version, Stream: key.stream})
+	variants, err := payload.FormulaVariants(in)
 	if err != nil {
 		variants = nil
 	}

@@ -25,11 +25,12 @@ func (p *Pool) suffixInputs(s *Secret, runc bool) (in payload.Inputs, missing st
 		return in, "the release of the payload is unknown"
 	}
 
-	return payload.Inputs{
-		Cluster: payload.NewCluster(p.HostedCluster), Version: versions[0], OtherVersions: versions[1:],
-		Stream: p.Object.Get("spec", "osImageStream", "name").Text(), Runc: runc,
-		OtherPullSecrets: p.otherPullSecrets(), OtherTrustBundles: p.otherTrustBundles(),
-	}, ""
+	in = payload.InputsOf(p.Object, p.HostedCluster, versions[0])
+	in.Runc = runc
+	in.OtherVersions = versions[1:]
+	in.OtherPullSecrets = p.otherPullSecrets()
+	in.OtherTrustBundles = p.otherTrustBundles()
+	return in, ""
 }
 
 // payloadVersions returns the releases for which a payload may have been generated, the most likely

@@ -90,9 +90,9 @@ func (p *Pool) findRequestedPayload(formulas payload.Calibration, in payload.Rol
 	return tokenPayload{}, false
 }
 
-// rolloutInputs returns what the hash covers besides the payload: the release version, the OS image stream,
-// and settings of the HostedCluster.
+// rolloutInputs returns what the hash covers besides the payload.
 func (p *Pool) rolloutInputs(version string, content *payload.Payload) (payload.RolloutInputs, error) {
-	stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), version, content.Runc())
-	return payload.NewCluster(p.HostedCluster).Rollout(version, stream)
+	in := payload.InputsOf(p.Object, p.HostedCluster, version)
+	in.Runc = content.Runc()
+	return in.Rollout()
 }

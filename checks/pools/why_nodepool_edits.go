@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
@@ -26,7 +27,7 @@ func poolConfigWrites(p *nodepool.Pool, updatingConfig nodepool.Condition) []Cau
 	// A new release is listed as a cause already, and accounts for the last write of the NodePool.
 	releaseExplainsWrite := rollsOnAnyPayloadChange(p) && changesRelease(p)
 	if !releaseExplainsWrite {
-		out = lastWrites(p.Object, "spec.config", "spec.tuningConfig", "spec.osImageStream", "spec.release.image")
+		out = lastWrites(p.Object, payload.PoolFields()...)
 	}
 	refs := slices.Concat(p.Object.Get("spec", "config").Items(), p.Object.Get("spec", "tuningConfig").Items())
 	for _, ref := range refs {

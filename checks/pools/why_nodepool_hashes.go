@@ -56,13 +56,10 @@ func completedInputs(p *nodepool.Pool) (payload.Suffix, bool) {
 		return payload.Suffix{}, false
 	}
 
-	guesses, err := payload.Variants(payload.Inputs{
-		Cluster:           payload.NewCluster(p.HostedCluster),
-		Version:           p.Versions.Completed.Value,
-		Stream:            p.Object.Find("spec", "osImageStream", "name").Text(),
-		OtherPullSecrets:  namesWithKey(p, nodepool.SecretKind, ".dockerconfigjson"),
-		OtherTrustBundles: namesWithKey(p, nodepool.ConfigMapKind, "ca-bundle.crt"),
-	})
+	in := payload.InputsOf(p.Object, p.HostedCluster, p.Versions.Completed.Value)
+	in.OtherPullSecrets = namesWithKey(p, nodepool.SecretKind, ".dockerconfigjson")
+	in.OtherTrustBundles = namesWithKey(p, nodepool.ConfigMapKind, "ca-bundle.crt")
+	guesses, err := payload.Variants(in)
 	if err != nil {
 		return payload.Suffix{}, false
 	}

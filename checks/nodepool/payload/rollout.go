@@ -40,24 +40,33 @@ type RolloutInputs struct {
 	publicHost, publicPort string
 }
 
-// Rollout reads the inputs of rollout hashes for a version.
+// Rollout returns the inputs of the pool's rollout hashes.
+func (in Inputs) Rollout() (RolloutInputs, error) {
+	return in.Cluster.rolloutInputs(in.Suffix(in.Version))
+}
+
+// Rollout is like Inputs.Rollout, for a caller that has no NodePool. It hashes stream as it is given.
 func (c Cluster) Rollout(version, stream string) (RolloutInputs, error) {
-	global, err := c.GlobalConfig(Elements{TLSProfile: ElementsOf(version).TLSProfile})
+	suffix := Inputs{Cluster: c}.Suffix(version)
+	suffix.Stream = stream
+	return c.rolloutInputs(suffix)
+}
+
+func (c Cluster) rolloutInputs(suffix Suffix) (RolloutInputs, error) {
+	global, err := c.GlobalConfig(Elements{TLSProfile: ElementsOf(suffix.Version).TLSProfile})
 	if err != nil {
 		return RolloutInputs{}, err
 	}
+	suffix.GlobalConfig = global
 
 	endpoint := hosted.EndpointOf(c.object)
 	return RolloutInputs{
 		publicHost: endpoint.PublicHost,
 		publicPort: endpoint.PublicPort,
-		Suffix: Suffix{
-			Version: version, PullSecret: c.PullSecret(), TrustBundle: c.TrustBundle(),
-			GlobalConfig: global, Stream: stream,
-		},
-		Access:  cmp.Or(c.spec.Get("platform", "aws", "endpointAccess").Text(), "Public"),
-		Address: c.spec.Get("networking", "apiServer", "advertiseAddress").Text(),
-		Port:    cmp.Or(c.spec.Get("networking", "apiServer", "port").Text(), "6443"),
+		Suffix:     suffix,
+		Access:     cmp.Or(c.spec.Get("platform", "aws", "endpointAccess").Text(), "Public"),
+		Address:    c.spec.Get("networking", "apiServer", "advertiseAddress").Text(),
+		Port:       cmp.Or(c.spec.Get("networking", "apiServer", "port").Text(), "6443"),
 	}, nil
 }
 
@@ -93,8 +102,13 @@ func (f RolloutFormula) Hash(config Hash, in RolloutInputs) Hash {
 
 // HashWithoutVersion returns the operator's RolloutHashWithoutVersion.
 func (f RolloutFormula) HashWithoutVersion(config Hash, in RolloutInputs) Hash {
-	s := in.Suffix
-	return config.Append(s.PullSecret + s.TrustBundle + s.GlobalConfig + s.Stream + f.endpoint(in))
+	return config.Append(in.Suffix.afterVersion() + f.endpoint(in))
+}
+
+// Fits reports whether two rollout hashes, without and with the version, were computed from these inputs
+// and the endpoint. If so, stripping them from both hashes leaves the same hash of the MachineConfig text.
+func (in RolloutInputs) Fits(baseline, target Hash, endpoint string) bool {
+	return baseline.Strip(in.Suffix.afterVersion()+endpoint) == target.Strip(in.Suffix.full()+endpoint)
 }
 
 // Calibration is the set of formulas that reproduce the hashes which a pool has recorded.

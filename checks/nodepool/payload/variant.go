@@ -27,7 +27,7 @@ func Variants(in Inputs) ([]Variant, error) {
 			return nil, err
 		}
 
-		start := Variant{Suffix: Suffix{Version: version, Stream: Stream(in.Stream, version, in.Runc)}}
+		start := Variant{Suffix: in.Suffix(version)}
 		if version != in.Version {
 			start = start.withValueNote("version " + version)
 		}
@@ -41,21 +41,6 @@ func Variants(in Inputs) ([]Variant, error) {
 		return cmp.Compare(a.noteCount(), b.noteCount())
 	})
 	return out, nil
-}
-
-// Inputs are today's values for the suffix, and the values that they may have had before.
-type Inputs struct {
-	Cluster Cluster
-	// Version is the expected release; OtherVersions are tried after it.
-	Version       string
-	OtherVersions []string
-	// Stream is the RHEL stream that the pool asks for.
-	Stream string
-	// Runc says that the nodes use that container runtime, which changes the default stream.
-	Runc bool
-	// OtherPullSecrets and OtherTrustBundles are names the cluster may have
-	// used before.
-	OtherPullSecrets, OtherTrustBundles []string
 }
 
 // Variant is one guess at the suffix.

@@ -48,9 +48,7 @@ func rolloutHashStateOf(p *nodepool.Pool, operator nodepool.Operator) rolloutHas
 // Workload) records. The suffix consists of settings of the HostedCluster, and only in the newest formula does it
 // end with the API endpoint.
 //
-// The machine configuration is not known here, but FNV-1a can be reversed over a known suffix. If that leaves the
-// same value of both hashes, the suffix was right. The container runtime and the form of the endpoint are not
-// known either, so each is tried.
+// The container runtime and the form of the endpoint are not known here, so each is tried.
 func usesNewestFormula(p *nodepool.Pool, recorded string) bool {
 	if p.Workload == nil || p.HostedCluster == nil {
 		return false
@@ -60,16 +58,15 @@ func usesNewestFormula(p *nodepool.Pool, recorded string) bool {
 	if !hasBaseline || !hasTarget {
 		return false
 	}
-	release := p.Workload.Version
+	inputs := payload.InputsOf(p.Object, p.HostedCluster, p.Workload.Version)
 	for _, usesRunc := range []bool{false, true} {
-		stream := payload.Stream(p.Object.Get("spec", "osImageStream", "name").Text(), release, usesRunc)
-		in, err := payload.NewCluster(p.HostedCluster).Rollout(release, stream)
+		inputs.Runc = usesRunc
+		rollout, err := inputs.Rollout()
 		if err != nil {
 			return false
 		}
 		for _, endpoint := range hosted.HashedEndpoints(hosted.EndpointOf(p.HostedCluster.Value)) {
-			suffix := in.Suffix.PullSecret + in.Suffix.TrustBundle + in.Suffix.GlobalConfig + in.Suffix.Stream + endpoint
-			if baseline.Strip(suffix) == target.Strip(release+suffix) { // Strip undoes the hashing of a suffix
+			if rollout.Fits(baseline, target, endpoint) {
 				return true
 			}
 		}

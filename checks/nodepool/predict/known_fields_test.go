@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
@@ -70,4 +71,12 @@ func TestUnknownSubfields(t *testing.T) {
 			assert.Equal(t, nodepool.No, rolls(edited, textedit.First(edited, "replicas: 2", "replicas: 3")), "unchanged")
 		})
 	}
+}
+
+func TestEveryHashedFieldIsEvaluated(t *testing.T) {
+	var hashed []string
+	for _, path := range payload.PoolFields() {
+		hashed = append(hashed, strings.Split(path, ".")[1])
+	}
+	assert.ElementsMatch(t, hashed, payloadFields)
 }

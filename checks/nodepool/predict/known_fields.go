@@ -24,6 +24,18 @@ var knownSubfields = map[string][]string{
 	"spec.tuningConfig":                     {"name"},
 }
 
+// stringFields are the fields of a NodePool's spec that the rules read as strings.
+var stringFields = [][]string{
+	{"clusterName"},
+	{"release", "image"},
+	{"arch"},
+	{"pausedUntil"},
+	{"osImageStream", "name"},
+	{"platform", "type"},
+	{"management", "upgradeType"},
+	{"management", "replace", "strategy"},
+}
+
 var knownBlocks = slices.Sorted(maps.Keys(knownSubfields))
 
 // unknownSubfieldEffects returns an unknown effect for each edit of a field that knownSubfields lacks.
@@ -52,4 +64,16 @@ func unknownSubfields(nodePool *model.Object) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// ambiguousScalarFindings reports string fields that YAML reads as another type, such as `pausedUntil:
+// true`. Null counts as absent.
+func ambiguousScalarFindings(o *model.Object) []model.Finding {
+	list := lists.Map(stringFields, func(path []string) model.Value { return o.Get("spec").Get(path...) })
+	for _, ref := range configLists {
+		for _, item := range o.Get("spec", ref.field).Items() {
+			list = append(list, item.Get("name"))
+		}
+	}
+	return model.AmbiguousScalarFindings(o, lists.Filter(list, model.Value.Exists)...)
 }
