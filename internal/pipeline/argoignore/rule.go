@@ -2,10 +2,9 @@
 package argoignore
 
 import (
-	"github.com/gobwas/glob"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 )
 
 // Rule names fields that Argo CD leaves out when it compares some objects with git.
@@ -43,14 +42,8 @@ func (r Rule) Selects(ref model.Reference) bool {
 	if r.Namespace != "" && r.Namespace != ref.Namespace {
 		return false
 	}
-	return matchesGlob(r.Group, ref.Group) && matchesGlob(r.Kind, ref.Kind)
-}
-
-// matchesGlob uses the same library as Argo CD. A malformed pattern matches nothing.
-func matchesGlob(pattern, text string) bool {
-	// The library compiles some malformed patterns, such as "Cluster{", and panics when it matches them.
-	defer func() { _ = recover() }()
-
-	compiled, err := glob.Compile(pattern)
-	return err == nil && compiled.Match(text)
+	// A malformed pattern selects nothing, so that it cannot hide an edit.
+	matchesGroup, _ := argoglob.Match(r.Group, ref.Group)
+	matchesKind, _ := argoglob.Match(r.Kind, ref.Kind)
+	return matchesGroup && matchesKind
 }

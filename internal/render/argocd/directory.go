@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gobwas/glob"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -27,12 +26,18 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 		dir = resolved
 	}
 
+	candidates := lists.Filter(s.Tree.Files(dir), func(name string) bool {
+		return isCandidate(options, strings.TrimPrefix(name, dir+"/")) && s.Tree.IsFile(name)
+	})
+	selected, badPattern := applyPatterns(r.Definition(), options, dir, candidates)
+	if badPattern != nil {
+		r.AddGap(render.BrokenGap(badPattern))
+		selected = candidates // The pattern may be meant to select any of them.
+	}
+
 	var manifests []*manifest.File
 	lastJsonnetFile := ""
-	for _, name := range s.Tree.Files(dir) {
-		if !isIncluded(options, strings.TrimPrefix(name, dir+"/")) || !s.Tree.IsFile(name) {
-			continue
-		}
+	for _, name := range selected {
 		// A symbolic link and its target are both inputs.
 		resolved, _ := s.Tree.Resolve(name) // IsFile has resolved it before
 		r.Read(s, slices.Compact([]string{name, resolved})...)
@@ -59,24 +64,35 @@ func planDirectory(r *render.Recipe, s *render.Source, dir string, options model
 	r.AddStep(func(out *render.Output) { out.Merge(outputOfManifests(manifests), s) })
 }
 
-// isIncluded applies the options of a directory source to a path inside it.
-func isIncluded(options model.Value, name string) bool {
-	include, exclude := options.Find("include").Text(), options.Find("exclude").Text()
+// isCandidate applies the options of a directory source, except its patterns, to a path inside it.
+func isCandidate(options model.Value, name string) bool {
 	isManifest := slices.Contains([]string{".yaml", ".yml", ".json", ".jsonnet"}, path.Ext(name))
-	switch {
-	case !isManifest && !manifest.IsTrue(options.Find("disableExtensionFilter")):
-		return false
-	case strings.Contains(name, "/") && !manifest.IsTrue(options.Find("recurse")):
-		return false
-	case exclude != "" && matchesGlob(exclude, name):
+	if !isManifest && !manifest.IsTrue(options.Find("disableExtensionFilter")) {
 		return false
 	}
-	return include == "" || matchesGlob(include, name)
+	return !strings.Contains(name, "/") || manifest.IsTrue(options.Find("recurse"))
 }
 
-func matchesGlob(pattern, name string) bool {
-	compiled, err := glob.Compile(pattern)
-	return err == nil && compiled.Match(name)
+// applyPatterns returns the files of dir that pass the options exclude and include.
+func applyPatterns(app *render.Object, options model.Value, dir string, files []string) ([]string, *manifest.Error) {
+	for _, option := range []string{"exclude", "include"} {
+		pattern := options.Find(option)
+		if pattern.Text() == "" {
+			continue
+		}
+		var kept []string
+		for _, name := range files {
+			matches, err := argoglob.Match(pattern.Text(), strings.TrimPrefix(name, dir+"/"))
+			if err != nil {
+				return nil, manifest.Errorf(app.At(pattern), "directory.%s: %v", option, err)
+			}
+			if keepsMatches := option == "include"; matches == keepsMatches {
+				kept = append(kept, name)
+			}
+		}
+		files = kept
+	}
+	return files, nil
 }
 
 func outputOfManifests(files []*manifest.File) *render.Output {

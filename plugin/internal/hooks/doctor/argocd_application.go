@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gobwas/glob"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
@@ -109,17 +109,17 @@ func (a *argoChecker) checkProject(ctx context.Context) (err error) {
 		return nil
 	}
 	// Negated destinations are left to Argo CD, which names them in the sync's error.
-	permitted := slices.ContainsFunc(a.project.Get("spec", "destinations").Items(), func(destination model.Value) bool {
+	permitted := false
+	for _, destination := range a.project.Get("spec", "destinations").Items() {
 		pattern := destination.Get("namespace").Text()
-		return strings.HasPrefix(pattern, "!") || matchesGlob(pattern, a.preflight.Job.Namespace)
-	})
+		matches, err := argoglob.Match(pattern, a.preflight.Job.Namespace)
+		if err != nil {
+			a.addProblem(describe(ref)+" has a malformed destination", err.Error())
+		}
+		permitted = permitted || matches || strings.HasPrefix(pattern, "!")
+	}
 	if !permitted {
 		a.addProblem(fmt.Sprintf("namespace %s, where the Job runs, is not a destination of %s", a.preflight.Job.Namespace, describe(ref)), "add the namespace to the project's destinations, or "+a.regenerateAdvice("--namespace NAME"))
 	}
 	return nil
-}
-
-func matchesGlob(pattern, text string) bool {
-	compiled, err := glob.Compile(pattern)
-	return err == nil && compiled.Match(text)
 }

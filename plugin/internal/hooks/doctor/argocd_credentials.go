@@ -14,6 +14,7 @@ import (
 	"k8s.io/client-go/util/cert"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -114,7 +115,11 @@ func (a *argoChecker) missingRoleAdvice(policyLine string) string {
 // form: p, SUBJECT, RESOURCE, ACTION, OBJECT, EFFECT.
 func allowsGet(policy, object string) bool {
 	fields := lists.Map(strings.Split(policy, ","), strings.TrimSpace)
-	return len(fields) == 6 && matchesGlob(fields[2], "applications") && matchesGlob(fields[3], "get") && matchesGlob(fields[4], object) && fields[5] == "allow"
+	matches := func(pattern, text string) bool {
+		matched, _ := argoglob.Match(pattern, text) // A malformed pattern allows nothing.
+		return matched
+	}
+	return len(fields) == 6 && matches(fields[2], "applications") && matches(fields[3], "get") && matches(fields[4], object) && fields[5] == "allow"
 }
 
 func describeExpiry(expiry time.Time) string {
