@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
@@ -23,7 +24,7 @@ func newMachine(o *model.Object) *Machine {
 		Object:    o,
 		Reference: o.Find("spec", "bootstrap", "dataSecretName").Text(),
 		Node:      o.Find("status", "nodeRef", "name").Text(),
-		Deleting:  o.Find("metadata", "deletionTimestamp").Exists(),
+		Deleting:  conditions.IsDeleting(o),
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/hypershift/reconcile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
@@ -128,11 +129,11 @@ func (p *Pool) SecretNamed(name string) (*Secret, bool) {
 func (p *Pool) Deleting() bool { return p.PoolDeleting() || p.ClusterDeleting() }
 
 // PoolDeleting reports whether the NodePool has a deletion timestamp.
-func (p *Pool) PoolDeleting() bool { return p.Object.Find("metadata", "deletionTimestamp").Exists() }
+func (p *Pool) PoolDeleting() bool { return conditions.IsDeleting(p.Object) }
 
 // ClusterDeleting reports whether the HostedCluster has a deletion timestamp.
 func (p *Pool) ClusterDeleting() bool {
-	return p.HostedCluster != nil && p.HostedCluster.Find("metadata", "deletionTimestamp").Exists()
+	return p.HostedCluster != nil && conditions.IsDeleting(p.HostedCluster)
 }
 
 // ClusterMissing reports whether the HostedCluster is known not to exist.

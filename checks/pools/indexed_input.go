@@ -1,12 +1,12 @@
 package pools
 
 import (
-	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -79,7 +79,7 @@ func (index *indexedInput) isControlPlaneKind(gk model.GroupKind) bool {
 	if gk.Group == wellknown.HyperShiftGroup || gk.Kind == "" {
 		return false
 	}
-	hasControlPlaneName := gk.Group == wellknown.ControlPlaneGroup && strings.HasSuffix(gk.Kind, "ControlPlane")
+	hasControlPlaneName := gk.Group == wellknown.ControlPlaneGroup && kinds.NamedLikeControlPlane(gk.Kind)
 	return hasControlPlaneName || index.clusters.Controls(gk)
 }
 

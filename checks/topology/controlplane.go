@@ -2,9 +2,9 @@ package topology
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -90,5 +90,5 @@ func (c ControlPlane) whyNotRunning(want version.Version) string {
 // isControlPlaneKind reports whether a kind is named like a control plane. Others are found only
 // through controlPlaneRef.
 func isControlPlaneKind(gk model.GroupKind) bool {
-	return strings.HasSuffix(gk.Kind, "ControlPlane") && gk.Group != ""
+	return kinds.NamedLikeControlPlane(gk.Kind) && gk.Group != ""
 }

@@ -40,3 +40,26 @@ func (v Value) followFirstSegment(path string) (next Value, rest string, ok bool
 	}
 	return v.Get(path[:end]), path[end:], end > 0
 }
+
+// ValuesAt returns the values that exist at a path, in which "*" stands for each item of a list.
+func ValuesAt(v Value, path []string) []Value {
+	return ValuesAtExcept(v, path, func(Value) bool { return false })
+}
+
+// ValuesAtExcept is like ValuesAt, but leaves out each skipped value with all that is below it.
+func ValuesAtExcept(v Value, path []string, skip func(Value) bool) []Value {
+	switch {
+	case !v.Exists() || skip(v):
+		return nil
+	case len(path) == 0:
+		return []Value{v}
+	case path[0] != "*":
+		return ValuesAtExcept(v.Find(path[0]), path[1:], skip)
+	}
+
+	var found []Value
+	for _, item := range v.Items() {
+		found = append(found, ValuesAtExcept(item, path[1:], skip)...)
+	}
+	return found
+}

@@ -9,7 +9,6 @@ package upgrade
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
@@ -88,7 +87,7 @@ func (c Judged) isSubjectOf(r *rollout.Rollout) bool {
 func isVerdictFor(pool topology.Owner, r *rollout.Rollout) bool {
 	// Only workers have a name in the topology. The plan may not know the exact kind of the control plane.
 	if isControlPlane := pool.Pool == ""; isControlPlane {
-		return r.Pool == "" && strings.HasSuffix(r.Kind, "ControlPlane")
+		return r.Pool == "" && r.IsControlPlane()
 	}
 	return r.Pool == pool.Pool && r.Kind == pool.Kind
 }

@@ -6,6 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
@@ -71,7 +72,7 @@ func isBlocked(o *model.Object) bool {
 	if poolspec.IsTrue(o.Find("spec", "externallyProvisioned")) {
 		return true
 	}
-	if o.Find("metadata", "deletionTimestamp").Exists() || o.Find("status", "errorMessage").Text() != "" {
+	if conditions.IsDeleting(o) || o.Find("status", "errorMessage").Text() != "" {
 		return true
 	}
 	return slices.Contains(blockingStates, o.Find("status", "provisioning", "state").Text())

@@ -68,7 +68,7 @@ func RoleOfPart(gk model.GroupKind) Role {
 		return role
 	case strings.HasSuffix(gk.Kind, "Template"):
 		return Template
-	case strings.HasSuffix(gk.Kind, "ControlPlane"):
+	case NamedLikeControlPlane(gk.Kind):
 		return ControlPlane
 	case strings.HasSuffix(gk.Kind, "MachinePool"):
 		return InfrastructurePool
@@ -79,6 +79,10 @@ func RoleOfPart(gk model.GroupKind) Role {
 	}
 	return Unclassified
 }
+
+// NamedLikeControlPlane reports whether a kind has the suffix of a control plane. Unrelated kinds, such
+// as ServiceMeshControlPlane, have it too, so ask RoleOf about an arbitrary object.
+func NamedLikeControlPlane(kind string) bool { return strings.HasSuffix(kind, "ControlPlane") }
 
 var coreRoles = map[model.GroupKind]Role{
 	{Group: wellknown.ClusterAPIGroup, Kind: "Cluster"}:              Cluster,

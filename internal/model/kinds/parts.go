@@ -56,7 +56,7 @@ var machineTemplatePaths = [][]string{
 
 // HasParts reports whether objects of the kind can refer to parts.
 func HasParts(gk model.GroupKind) bool {
-	if strings.HasSuffix(gk.Kind, "ControlPlane") {
+	if NamedLikeControlPlane(gk.Kind) {
 		return gk.Group != wellknown.HyperShiftGroup
 	}
 	return gk.Group == wellknown.ClusterAPIGroup && slices.Contains([]string{"Cluster", "ClusterClass", "MachineDeployment", "MachineSet", "MachinePool"}, gk.Kind)

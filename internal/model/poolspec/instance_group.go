@@ -75,7 +75,7 @@ func readGroup(kind *provider.Kind, o *model.Object, specPath ...string) instanc
 	}
 
 	for _, fields := range kind.Scaling {
-		sections := valuesAt(o.Find(specPath...), fields.SectionPath())
+		sections := model.ValuesAt(o.Find(specPath...), fields.SectionPath())
 		if len(sections) == 0 && fields.DefaultMax != 0 {
 			group.omitsSection = true
 			sections = []model.Value{{}}
@@ -115,28 +115,10 @@ func autoscalerIn(section model.Value, fields provider.Scaling) cloudAutoscaler 
 	return cloudAutoscalerOff
 }
 
-// valuesAt returns the values that exist at a path, in which "*" stands for each item of a list.
-func valuesAt(v model.Value, path []string) []model.Value {
-	switch {
-	case !v.Exists():
-		return nil
-	case len(path) == 0:
-		return []model.Value{v}
-	case path[0] != "*":
-		return valuesAt(v.Find(path[0]), path[1:])
-	}
-
-	var found []model.Value
-	for _, item := range v.Items() {
-		found = append(found, valuesAt(item, path[1:])...)
-	}
-	return found
-}
-
 // patchOperations lists the JSON patches that a ClusterClass has for the templates of one kind.
 func patchOperations(class *model.Object, templateKind string) []model.Value {
 	var operations []model.Value
-	for _, definition := range valuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}) {
+	for _, definition := range model.ValuesAt(class.Value, []string{"spec", "patches", "*", "definitions", "*"}) {
 		if definition.Find("selector", "kind").Text() == templateKind {
 			operations = append(operations, definition.Find("jsonPatches").Items()...)
 		}

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -144,7 +145,7 @@ func nodePoolStrategy(from specReader) Strategy {
 // providerStrategy reads the field with which a control plane provider deletes a machine before it
 // creates the next, and returns that as a maxSurge of 0.
 func providerStrategy(kind string, from specReader) Strategy {
-	if !strings.HasSuffix(kind, "ControlPlane") {
+	if !kinds.NamedLikeControlPlane(kind) {
 		return Strategy{}
 	}
 

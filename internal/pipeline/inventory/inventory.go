@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -136,7 +137,7 @@ func (f *finder) leavesAny(owners []*owner, ref model.Reference) bool {
 // attributeToUnits skips an object that a controller generated. That is not pruned, even if it has copied the
 // labels of a delivered one.
 func (f *finder) attributeToUnits(o *model.Object) {
-	if Generated(o) || o.Find("metadata", "deletionTimestamp").Exists() {
+	if Generated(o) || conditions.IsDeleting(o) {
 		return
 	}
 	ref := o.Reference()

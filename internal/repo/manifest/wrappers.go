@@ -123,22 +123,7 @@ func hasTemplatedUnit(v model.Value) bool {
 	return false
 }
 
-// valuesAt returns the values at a path in which "*" means every item of a list.
+// valuesAt is model.ValuesAt without the objects that a policy removes instead of delivering them.
 func valuesAt(v model.Value, path []string) []model.Value {
-	switch {
-	case !v.Exists():
-		return nil
-	case v.Find("complianceType").Text() == "mustnothave":
-		// The policy removes this object instead of delivering it.
-		return nil
-	case len(path) == 0:
-		return []model.Value{v}
-	case path[0] != "*":
-		return valuesAt(v.Find(path[0]), path[1:])
-	}
-	var out []model.Value
-	for _, item := range v.Items() {
-		out = append(out, valuesAt(item, path[1:])...)
-	}
-	return out
+	return model.ValuesAtExcept(v, path, func(v model.Value) bool { return v.Find("complianceType").Text() == "mustnothave" })
 }

@@ -1,14 +1,12 @@
 package checkrun
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -102,8 +100,7 @@ func clusterOf(o *model.Object) workloadcluster.ID {
 	case kinds.RoleOf(gk) == kinds.Cluster:
 		id.Name = o.Name
 	case kinds.OwnsMachines(gk):
-		label, _ := o.Label(wellknown.ClusterNameLabel)
-		id.Name = cmp.Or(o.Find("spec", "clusterName").Text(), label)
+		id.Name = model.Clusters{}.Of(o)
 	}
 	return id
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -51,7 +52,7 @@ func controlPlaneKind(s *model.Snapshot, cluster *model.Object) model.GroupKind 
 	if class, ok := s.Get(ref.GroupKind, ref.Namespace, ref.Name); ok {
 		controlPlane := class.Find("spec", "controlPlane")
 		kind := strings.TrimSuffix(cmp.Or(controlPlane.Find("templateRef", "kind").Text(), controlPlane.Find("ref", "kind").Text()), "Template")
-		if strings.HasSuffix(kind, "ControlPlane") {
+		if kinds.NamedLikeControlPlane(kind) {
 			gk.Kind = kind
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -74,7 +75,7 @@ func isCreatedByClusterAPI(object *model.Object) bool {
 func (o *inventoryOwner) noLongerOwns(object *model.Object) bool {
 	current, labelled := AppliedBy(object)
 	adopted := o.Group() == wellknown.FluxKustomizeGroup && labelled && current != o.Reference()
-	return object.Get("metadata", "deletionTimestamp").Exists() || adopted
+	return conditions.IsDeleting(object) || adopted
 }
 
 // WithDescendants returns a live Kustomization, and then the Kustomizations and HelmReleases that it

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -52,7 +51,7 @@ func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 	var out []model.Reference
 	for _, o := range desired.All() {
 		refs := manifest.References(o)
-		if cluster, ok := live.Get(manifest.Cluster, o.Namespace, clusterNameOf(o)); ok {
+		if cluster, ok := live.Get(manifest.Cluster, o.Namespace, model.Clusters{}.Of(o)); ok {
 			refs = append(refs, manifest.References(cluster)...)
 		}
 
@@ -65,13 +64,6 @@ func claimingTemplates(desired, live *model.Snapshot) []model.Reference {
 		}
 	}
 	return lists.Distinct(out)
-}
-
-func clusterNameOf(o *model.Object) string {
-	if name, labelled := o.Label(wellknown.ClusterAPIGroup + "/cluster-name"); labelled {
-		return name
-	}
-	return o.Find("spec", "clusterName").Text()
 }
 
 // capacityListings returns the list requests for the hosts and IP pools that the objects may claim. It

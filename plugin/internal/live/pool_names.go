@@ -1,12 +1,11 @@
 package live
 
 import (
-	"cmp"
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -32,8 +31,7 @@ func NamedPools(ctx context.Context, c *source.Cluster, namespaces []string) ([]
 		if _, hosted := nodepool.Owner(o); hosted {
 			continue
 		}
-		label, _ := o.Label(wellknown.ClusterNameLabel)
-		out = append(out, poolname.Of(o, cmp.Or(o.Find("spec", "clusterName").Text(), label)))
+		out = append(out, poolname.Of(o, model.Clusters{}.Of(o)))
 	}
 	return out, nil
 }

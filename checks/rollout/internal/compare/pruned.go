@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -22,7 +23,7 @@ func ownsMachines(o *model.Object) bool {
 	if _, generated := o.Label(wellknown.TopologyOwnedLabel); generated {
 		return false
 	}
-	isControlPlane := strings.HasPrefix(o.Group(), "controlplane.") && strings.HasSuffix(o.Kind, "ControlPlane")
+	isControlPlane := strings.HasPrefix(o.Group(), "controlplane.") && kinds.NamedLikeControlPlane(o.Kind)
 	return isControlPlane || slices.Contains([]model.GroupKind{ClusterKind, MachineDeploymentKind, MachinePoolKind}, o.GroupKind())
 }
 

@@ -1,9 +1,8 @@
 package compare
 
 import (
-	"strings"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -66,7 +65,7 @@ func (m *assessment) isPoolKind(gk model.GroupKind) bool {
 
 // isControlPlaneKind reports whether a kind is named like a control plane, or a Cluster refers to it as one.
 func (m *assessment) isControlPlaneKind(gk model.GroupKind) bool {
-	hasControlPlaneName := IsRelevantKind(gk) && strings.HasSuffix(gk.Kind, "ControlPlane")
+	hasControlPlaneName := IsRelevantKind(gk) && kinds.NamedLikeControlPlane(gk.Kind)
 	return hasControlPlaneName || m.clusterIndex.Controls(gk)
 }
 

@@ -1,10 +1,10 @@
 package compare
 
 import (
-	"strings"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
@@ -104,7 +104,7 @@ type Rollout struct {
 func (r Rollout) Replaces() bool { return r.Rolls == Yes || !r.Due.IsZero() }
 
 // IsControlPlane reports whether the verdict is about a control plane.
-func (r Rollout) IsControlPlane() bool { return strings.HasSuffix(r.Kind, "ControlPlane") }
+func (r Rollout) IsControlPlane() bool { return kinds.NamedLikeControlPlane(r.Kind) }
 
 // IsCluster reports whether the verdict is about the deletion of a Cluster or HostedCluster.
 func (r Rollout) IsCluster() bool { return r.Kind == "Cluster" || r.Kind == "HostedCluster" }

@@ -2,10 +2,10 @@ package fn
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -100,7 +100,7 @@ func (c *invocation) lacksControlPlaneVersion(doc *report.Check) bool {
 	for _, r := range doc.Rollouts {
 		// An item without a namespace gets the default namespace in the report.
 		isUnversioned := unversioned[objectKey{r.Kind, r.Namespace, r.Name}] || unversioned[objectKey{r.Kind, "", r.Name}]
-		if strings.HasSuffix(r.Kind, "ControlPlane") && !isUnversioned {
+		if kinds.NamedLikeControlPlane(r.Kind) && !isUnversioned {
 			hasControlPlane[clusterKey{r.Namespace, r.Cluster}] = true
 		}
 	}
@@ -126,7 +126,7 @@ func (c *invocation) controlPlanesWithoutVersion() map[objectKey]bool {
 	unversioned := map[objectKey]bool{}
 	for _, item := range c.built.items {
 		kind := item.Find("kind").Text()
-		if strings.HasSuffix(kind, "ControlPlane") && item.Find("spec", "version").Text() == "" {
+		if kinds.NamedLikeControlPlane(kind) && item.Find("spec", "version").Text() == "" {
 			key := objectKey{kind, item.Find("metadata", "namespace").Text(), item.Find("metadata", "name").Text()}
 			unversioned[key] = true
 		}

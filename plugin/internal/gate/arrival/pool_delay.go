@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -61,7 +62,7 @@ func (p *poll) hasEditWithStatus(pool *Pool, wanted ...editStatus) bool {
 }
 
 func isDeleting(o *model.Object) bool {
-	return o != nil && o.Get("metadata", "deletionTimestamp").Exists()
+	return o != nil && conditions.IsDeleting(o)
 }
 
 // reportAbsentPool adds to the result a pool that the commit concerns, and that the cluster does not have.

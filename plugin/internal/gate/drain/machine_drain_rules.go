@@ -96,7 +96,7 @@ func (p *pool) builtInLabels(n *node) map[string]string {
 	labels := map[string]string{clusterv1.ClusterNameLabel: n.Annotations[clusterv1.ClusterNameAnnotation]}
 	entryLabel := clusterv1.ClusterTopologyMachineDeploymentNameLabel
 	switch {
-	case p.isControlPlane():
+	case p.IsControlPlane():
 		labels[clusterv1.MachineControlPlaneLabel] = ""
 		labels[clusterv1.MachineControlPlaneNameLabel] = owner
 	case p.Kind == machinePool:

@@ -64,7 +64,7 @@ func (np *nodePredictor) additions(pools []*pool, replaced sets.Set[*pool]) []fo
 	var additions []forecast.Addition
 	for _, p := range pools {
 		existing := np.nodes[p]
-		isControlPlaneWithoutNodes := p.Hosted || p.isControlPlane() && len(existing) == 0
+		isControlPlaneWithoutNodes := p.Hosted || p.IsControlPlane() && len(existing) == 0
 		isDeletedOrRefused := p.How == rollout.Deleted || p.Rolls == rollout.Refused
 		if isControlPlaneWithoutNodes || isDeletedOrRefused {
 			continue

@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/labels/format"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
@@ -93,8 +94,8 @@ func (p *pool) provablyOwns(n *node) (belongs, known bool) {
 	switch {
 	case p.IsNodePool():
 		return n.Labels[wellknown.NodePoolAnnotation] == p.Name, true
-	case p.isControlPlane():
-		return strings.HasSuffix(n.Annotations[clusterv1.OwnerKindAnnotation], "ControlPlane"), true
+	case p.IsControlPlane():
+		return kinds.NamedLikeControlPlane(n.Annotations[clusterv1.OwnerKindAnnotation]), true
 	case p.Kind == machine:
 		return n.Annotations[clusterv1.MachineAnnotation] == p.Name, true
 	case p.Kind != machineDeployment:

@@ -97,7 +97,7 @@ func (p *pool) setRolloutPace(plan *forecast.Plan, drainedBy drainer) {
 	}
 	plan.Surge = strategy.Surge(size)
 	plan.Unavailable = strategy.Unavailable(size)
-	if p.isControlPlane() {
+	if p.IsControlPlane() {
 		plan.Surge = min(1, plan.Surge)
 	}
 }

@@ -2,7 +2,6 @@ package drain
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -105,8 +104,6 @@ func (p *pool) losesMachines() bool {
 func (p *pool) mayLoseAllMachines() bool { return gate.NeedsApproval(*p.Rollout) }
 
 func (p *pool) title() string { return verdict.Title(p.Rollout) }
-
-func (p *pool) isControlPlane() bool { return strings.HasSuffix(p.Kind, "ControlPlane") }
 
 // topologyName returns the name of a worker pool in its Cluster's spec.topology, or "" for any other pool.
 func (p *pool) topologyName() string { return p.Rollout.Pool }

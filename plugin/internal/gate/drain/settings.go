@@ -52,7 +52,7 @@ func (p *pool) settingLayers() []model.Value {
 
 	entry := p.TopologyEntry(p.definition)
 	class := p.classEntry(entry)
-	if p.isControlPlane() {
+	if p.IsControlPlane() {
 		return []model.Value{entry, class, p.specOf(firstValue(class, "templateRef", "ref"))}
 	}
 	return []model.Value{entry, class}
@@ -74,7 +74,7 @@ func (p *pool) classEntry(entry model.Value) model.Value {
 	if class == nil {
 		return model.Value{}
 	}
-	if p.isControlPlane() {
+	if p.IsControlPlane() {
 		return class.Find("spec", "controlPlane")
 	}
 

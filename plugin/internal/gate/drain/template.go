@@ -72,7 +72,7 @@ func canonical(value model.Value) string {
 func (p *pool) bootstrapConfig() model.Value {
 	// A control plane has its bootstrap configuration in its own spec, which is the last layer of its
 	// settings.
-	if p.isControlPlane() {
+	if p.IsControlPlane() {
 		layers := p.settingLayers()
 		spec := layers[len(layers)-1]
 		if nested := firstValue(spec, "kubeadmConfigSpec", "kthreesConfigSpec"); nested.Exists() {

@@ -27,7 +27,7 @@ func (t *poll) traceClusterPools(ctx context.Context, list []Pool) error {
 	var topologyPools []topologyPool
 	for _, p := range list {
 		t.tracer.hadPools[clusterOf(p)] = true // remembered for later polls
-		if isDeleting(p.Object) {
+		if conditions.IsDeleting(p.Object) {
 			continue
 		}
 		if cluster := t.find(clusterOf(p)); isManagedByTopology(p, cluster) {
@@ -76,7 +76,7 @@ func (pool topologyPool) classAndClusterDelay(c *class) Delay {
 }
 
 func hasTopology(cluster *model.Object) bool {
-	return cluster.Get("spec", "topology").Exists() && !isDeleting(cluster)
+	return cluster.Get("spec", "topology").Exists() && !conditions.IsDeleting(cluster)
 }
 
 func isManagedByTopology(p Pool, cluster *model.Object) bool {

@@ -20,7 +20,7 @@ var validationConditions = []string{"ValidConfiguration", "SupportedHostedCluste
 // also passes through the HostedControlPlane, whose operator writes part of the nodes' configuration.
 func (t *poll) hostedClusterDelay(p Pool) Delay {
 	hc, ok := t.input.Snapshot.Get(nodepool.HostedClusterKind, p.Namespace, p.Cluster)
-	if !ok || isDeleting(hc) {
+	if !ok || conditions.IsDeleting(hc) {
 		return Delay{}
 	}
 	controlPlane, _ := t.input.Snapshot.Get(hostedControlPlaneKind, nodepool.ControlPlaneNamespace(p.Namespace, p.Cluster), p.Cluster)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -52,9 +53,9 @@ func (t *poll) missingPoolDelay(cluster *model.Object, exists map[entryKey]bool)
 	controlPlane := controlPlaneOf(cluster)
 	controlPlaneAbsent := controlPlane.Name != "" && t.find(controlPlane) == nil
 	switch {
-	case isDeleting(cluster) && awaitsFirstPool:
+	case conditions.IsDeleting(cluster) && awaitsFirstPool:
 		return newDelay(Underway, cluster, "NotDeleted", "it has no pools, and is being deleted")
-	case isDeleting(cluster):
+	case conditions.IsDeleting(cluster):
 		return Delay{}
 	case controlPlaneAbsent && !t.input.Snapshot.Complete(controlPlane.GroupKind, controlPlane.Namespace):
 		return newDelay(Underway, cluster, "NotServed", "its control plane is a %s, a kind that is not served or cannot be read", controlPlane.Kind)

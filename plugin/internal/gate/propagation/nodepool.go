@@ -22,7 +22,7 @@ func (t *poll) traceNodePools(ctx context.Context, list []Pool) error {
 	}
 	for _, p := range list {
 		switch {
-		case isDeleting(p.Object):
+		case conditions.IsDeleting(p.Object):
 		case poolspec.PauseOf(p.Object, nil, t.input.Now).Active(): // the reconcile of a paused pool never finishes
 			t.record(p, markPaused(firstDelay(observedGenerationDelay(p.Object), updateDelay(p), t.hostedClusterDelay(p), t.configMapDelay(p))))
 		default:

@@ -177,5 +177,3 @@ func generation(o *model.Object) int {
 	n, _ := o.Get("metadata", "generation").Int()
 	return n
 }
-
-func isDeleting(o *model.Object) bool { return o.Get("metadata", "deletionTimestamp").Exists() }

@@ -16,9 +16,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// isControlPlane reports whether a kind is named like a control plane.
-func isControlPlane(kind string) bool { return strings.HasSuffix(kind, "ControlPlane") }
-
 // apiDiscovery finds the version in which a cluster serves a resource. It fetches only the groups that
 // are asked for, each once.
 type apiDiscovery struct {

@@ -82,7 +82,7 @@ var (
 	clusterPoolResources = []Resource{
 		{Group: wellknown.ClusterAPIGroup, Name: "clusters", Kind: "Cluster", List: true, Optional: true, Evidence: "pool-cluster"},
 		{Group: wellknown.ClusterAPIGroup, Name: "machinepools", Kind: "MachinePool", List: true, Optional: true, Evidence: "machine-pools"},
-		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-planes"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: kinds.NamedLikeControlPlane, List: true, Optional: true, Evidence: "control-planes"},
 	}
 	// machineSourceResources are the configurations, templates and controllers from which machines were
 	// made.
@@ -102,7 +102,7 @@ var (
 	diagnosticResources = []Resource{
 		{Version: "v1", Name: "events", Kind: "Event", List: true, Evidence: "pool-machines"},
 		{Group: wellknown.ClusterAPIGroup, Name: "machinehealthchecks", Kind: "MachineHealthCheck", List: true, Optional: true, Evidence: "pool-machines"},
-		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, Get: true, Evidence: "control-planes"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: kinds.NamedLikeControlPlane, Get: true, Evidence: "control-planes"},
 	}
 	// controlPlaneResources are in HyperShift's control-plane namespaces.
 	controlPlaneResources = []Resource{
@@ -204,7 +204,7 @@ func TopologyResources() []Resource {
 			Suffices: wellknown.ClusterCRD, List: true, ClusterScoped: true, Evidence: "crd-serves-pin",
 		},
 		{Group: wellknown.RuntimeGroup, Name: "extensionconfigs", Kind: "ExtensionConfig", List: true, ClusterScoped: true, Optional: true, Evidence: "upgrade-plan-extension"},
-		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: isControlPlane, List: true, Optional: true, Evidence: "control-plane-version"},
+		{Group: wellknown.ControlPlaneGroup, Name: "*", Matches: kinds.NamedLikeControlPlane, List: true, Optional: true, Evidence: "control-plane-version"},
 		infraResource("azuremanagedcontrolplanes", "AzureManagedControlPlane"),
 		infraResource("azureasomanagedcontrolplanes", "AzureASOManagedControlPlane"),
 		infraResource("gcpmanagedcontrolplanes", "GCPManagedControlPlane"),
@@ -222,7 +222,7 @@ func anyKindOf(group string) Resource {
 
 func infraResource(name, kind string) Resource {
 	evidence := "control-plane-version"
-	if !isControlPlane(kind) {
+	if !kinds.NamedLikeControlPlane(kind) {
 		evidence = "running-worker-version"
 	}
 	return Resource{Group: wellknown.InfrastructureGroup, Name: name, Kind: kind, List: true, Optional: true, Evidence: evidence}

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/payload"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -81,7 +82,7 @@ func KeepsManagedFields(kind string) bool {
 	case "NodePool", "HostedCluster", "ConfigMap", "Cluster", "ClusterClass", "MachineDeployment":
 		return true
 	}
-	return strings.HasSuffix(kind, "ControlPlane") || strings.HasSuffix(kind, "Template") || strings.HasSuffix(kind, "MachinePool")
+	return kinds.NamedLikeControlPlane(kind) || strings.HasSuffix(kind, "Template") || strings.HasSuffix(kind, "MachinePool")
 }
 
 // needsLastApplied reports whether the last-applied annotation is needed. It shows which fields the

@@ -77,11 +77,7 @@ func subjectOf(t *tree.Tree) string {
 
 // clusterNameOf returns the name of an object's Cluster, or a word for the user to replace.
 func clusterNameOf(o *tree.Object) string {
-	if o.Kind == "Cluster" {
-		return o.Name
-	}
-	label, _ := o.Label(wellknown.ClusterNameLabel)
-	return cmp.Or(o.Find("spec", "clusterName").Text(), label, "CLUSTER")
+	return cmp.Or(model.Clusters{}.Of(o.Object), "CLUSTER")
 }
 
 // IsShellSafeName reports whether a name is safe in a command that a user pastes into a shell.

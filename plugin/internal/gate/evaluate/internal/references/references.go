@@ -24,6 +24,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
@@ -123,7 +124,7 @@ func hasGeneratedReferences(o *model.Object) bool {
 
 // isBeingDeleted reports whether an object is, or may be, deleted, by itself or with its Cluster.
 func (c *checker) isBeingDeleted(o *model.Object) bool {
-	if c.deleted()[o.Reference()] || o.Find("metadata", "deletionTimestamp").Exists() {
+	if c.deleted()[o.Reference()] || conditions.IsDeleting(o) {
 		return true
 	}
 

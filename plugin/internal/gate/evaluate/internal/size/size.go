@@ -23,7 +23,6 @@ package size
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -132,7 +131,7 @@ func (s size) isFromCluster() bool { return management.CameFromAPIServer(s.objec
 func workerEntryName(r *rollout.Rollout) string { return r.Pool }
 
 func isControlPlane(r *rollout.Rollout) bool {
-	return workerEntryName(r) == "" && strings.HasSuffix(r.Kind, "ControlPlane")
+	return workerEntryName(r) == "" && r.IsControlPlane()
 }
 
 // isHosted reports whether the replicas of a control plane are pods, and no machines.
