@@ -3,6 +3,8 @@ package machinepool
 import (
 	_ "embed"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Each example is a complete module that meets the contract on one platform. A rule's failing example
@@ -32,14 +34,14 @@ func singleMachinesPool(changes ...string) string { return editedExample(machine
 
 // gkePool omits payload.tf, because GKE joins the nodes itself.
 func gkePool(changes ...string) string {
-	_, rest, _ := strings.Cut(contractExample, "-- module/payload.tf --\n")
+	_, rest, _ := strings.Cut(embedded.Text(contractExample), "-- module/payload.tf --\n")
 	return editedExample(gkeExample, append([]string{"-- module/payload.tf --\n" + rest, ""}, changes...))
 }
 
 // editedExample joins the contract's declarations and an example. pairs holds old and new texts, and
 // each is replaced once.
 func editedExample(example string, pairs []string) string {
-	text := contractExample + example
+	text := embedded.Text(contractExample + example)
 	for n := 0; n+1 < len(pairs); n += 2 {
 		text = strings.Replace(text, pairs[n], pairs[n+1], 1)
 	}

@@ -8,6 +8,8 @@ import (
 	"embed"
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Files are the GitHub action and the GitLab job template.
@@ -25,13 +27,13 @@ var (
 // GitHubWorkflow returns a workflow that checks the given folder. The owner and version of
 // its action are placeholders.
 func GitHubWorkflow(manifests string) string {
-	return strings.Replace(workflow, "MANIFESTS: clusters", "MANIFESTS: "+strconv.Quote(manifests), 1)
+	return strings.Replace(embedded.Text(workflow), "MANIFESTS: clusters", "MANIFESTS: "+strconv.Quote(manifests), 1)
 }
 
 // GitLabJob returns a file to include, with a job that checks the given folder. The job
 // needs the variable ROLLOUT_PIN_REPOSITORY.
 func GitLabJob(manifests string) string {
-	_, template, _ := strings.Cut(gitlab, "\n.rollout-pin:\n")
+	_, template, _ := strings.Cut(embedded.Text(gitlab), "\n.rollout-pin:\n")
 	return `# Fails a merge request that replaces or deletes machines without an approval.
 rollout-pin:
   extends: .rollout-pin

@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/table"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Table answers questions about resource types.
@@ -52,6 +53,9 @@ func load() (*Table, error) {
 		dec.KnownFields(true)
 		if err := dec.Decode(f); err != nil {
 			return nil, fmt.Errorf("read resource table %s: %w", e.Name(), err)
+		}
+		if err := embedded.CheckNotEmpty(e.Name(), slices.Concat(f.Resources, f.Data)); err != nil {
+			return nil, err
 		}
 		t.add(f)
 	}

@@ -1,6 +1,7 @@
 package crd
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -70,4 +71,22 @@ func TestBuiltInValidationRules(t *testing.T) {
 
 	generated, _ := Unstructured(repeated)
 	require.Equal(t, want, BrokenRules(generated))
+}
+
+func TestTablesAreNeverLost(t *testing.T) {
+	for _, text := range []string{generatedTable, supplementTable} {
+		withCRLF := rowsByKind("table", strings.ReplaceAll(text, "\n", "\r\n"))
+		require.Contains(t, withCRLF, "hypershift.openshift.io/v1beta1 NodePool")
+		require.Equal(t, rowsByKind("table", text), withCRLF)
+	}
+	require.Panics(t, func() { rowsByKind("table", "# Only\n# comments.\n") })
+}
+
+// supplement.txt gives the reason.
+func TestAzureValuesOfOlderOperatorsStayValid(t *testing.T) {
+	azure := parseTables("hypershift.openshift.io/v1beta1", "NodePool").findOrAdd("spec.platform.azure")
+
+	require.Contains(t, azure.findOrAdd("osDisk.diskStorageAccountType").Enum, "UltraSSD_LRS")
+	require.Equal(t, 65536, *azure.findOrAdd("osDisk.sizeGiB").Maximum)
+	require.ElementsMatch(t, []string{"Managed", "UserManaged", "Disabled"}, azure.findOrAdd("diagnostics.storageAccountType").Enum)
 }

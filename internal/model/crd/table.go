@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"unicode/utf8"
 
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // These tables stand in for CRDs that the input lacks. Each has a paragraph for each version of a kind,
@@ -74,13 +76,26 @@ func builtinSchema(apiVersion, kind string) *Schema {
 	return &Schema{defaults: onlyDefaults(root.structural()), validate: root.checkObject}
 }
 
+var builtinTables = sync.OnceValue(func() []map[string]string {
+	return []map[string]string{rowsByKind("table.txt", generatedTable), rowsByKind("supplement.txt", supplementTable)}
+})
+
+// rowsByKind splits a table at its headings, such as "hypershift.openshift.io/v1beta1 NodePool".
+func rowsByKind(file, text string) map[string]string {
+	sections := map[string]string{}
+	for section := range strings.SplitSeq(embedded.Text(text), "\n\n") {
+		if heading, rows, _ := strings.Cut(section, "\n"); rows != "" && !strings.HasPrefix(heading, "#") {
+			sections[heading] = rows
+		}
+	}
+	return embedded.MustHaveEntries(file, sections)
+}
+
 // parseTables returns the root of the constraints of a kind.
 func parseTables(apiVersion, kind string) *tableField {
 	root := &tableField{}
-	for _, table := range []string{generatedTable, supplementTable} {
-		_, rows, _ := strings.Cut(table, "\n"+apiVersion+" "+kind+"\n")
-		rows, _, _ = strings.Cut(rows, "\n\n")
-		for row := range strings.Lines(rows) {
+	for _, table := range builtinTables() {
+		for row := range strings.Lines(table[apiVersion+" "+kind]) {
 			path, constraint, _ := strings.Cut(strings.TrimSpace(row), " ")
 			if path == "#" {
 				continue

@@ -10,6 +10,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // operator is an entry of operators.yaml: a Kubernetes operator that blocks evictions on purpose, and
@@ -102,7 +104,7 @@ var operators = sync.OnceValue(func() []*operator {
 	if err := yaml.UnmarshalStrict(operatorsYAML, &list); err != nil {
 		panic(fmt.Errorf("operators.yaml: %w", err))
 	}
-	return list
+	return embedded.MustHaveEntries("operators.yaml", list)
 })
 
 func (p budgetPattern) matches(b *budget) bool {

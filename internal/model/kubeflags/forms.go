@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	cliflag "k8s.io/component-base/cli/flag"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // This file finds flag values that a Kubernetes component cannot parse. A bootstrap script may replace
@@ -49,7 +51,7 @@ var formatByFlag = sync.OnceValue(func() map[string]*valueFormat {
 			byFlag[name] = row
 		}
 	}
-	return byFlag
+	return embedded.MustHaveEntries("forms.yaml", byFlag)
 })
 
 var (

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags/flagtable"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Oldest and Newest are the minors of Kubernetes v1 that the tables cover.
@@ -55,9 +56,9 @@ var (
 	//go:embed plugins.txt
 	pluginsText string
 
-	flags   = sync.OnceValue(func() table { return mustRead(flagtable.Text, false) })
-	gates   = sync.OnceValue(func() table { return mustRead(gatesText, true) }) // true: with columns for locks
-	plugins = sync.OnceValue(func() table { return mustRead(pluginsText, false) })
+	flags   = sync.OnceValue(func() table { return mustRead("flags.txt", flagtable.Text, false) })
+	gates   = sync.OnceValue(func() table { return mustRead("gates.txt", gatesText, true) }) // true: with columns for locks
+	plugins = sync.OnceValue(func() table { return mustRead("plugins.txt", pluginsText, false) })
 )
 
 type tableKey struct {
@@ -92,7 +93,7 @@ func (t table) namesIn(owner Component, minor int) []string {
 }
 
 // mustRead parses a table. withLocks is true for gates.txt, which has two more columns.
-func mustRead(text string, withLocks bool) table {
+func mustRead(file, text string, withLocks bool) table {
 	out := make(table, strings.Count(text, "\n"))
 	for line := range strings.Lines(text) {
 		columns := strings.Fields(line)
@@ -105,7 +106,7 @@ func mustRead(text string, withLocks bool) table {
 		}
 		out[tableKey{Component(columns[0]), columns[1]}] = r
 	}
-	return out
+	return embedded.MustHaveEntries(file, out)
 }
 
 // readRow parses the columns: component, name, added, [locked, locked to,] removed, advice.

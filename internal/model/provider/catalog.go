@@ -11,6 +11,8 @@ import (
 	"sync"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 const groupSuffix = ".cluster.x-k8s.io"
@@ -100,7 +102,7 @@ func readProviderFile(fsys fs.FS, name string) (p Provider, err error) {
 	if err := yaml.UnmarshalStrict(text, &p); err != nil {
 		return p, fmt.Errorf("%s: %w", name, err)
 	}
-	return p, nil
+	return p, embedded.CheckNotEmpty(name, p)
 }
 
 func (c *catalog) add(k *Kind) error {

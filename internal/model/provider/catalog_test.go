@@ -114,3 +114,13 @@ func TestMaskingKnowsEverySensitiveField(t *testing.T) {
 	}
 	assert.Subset(t, checked, []string{"strategicPatches", "rootPass"})
 }
+
+func TestFileWithoutEntriesIsAnError(t *testing.T) {
+	empty := &fstest.MapFile{Data: []byte("# Only a comment.\n")}
+	files := fstest.MapFS{"contract.yaml": {Data: []byte("kinds: [{role: other}]")}, "data/a.yaml": empty, "controllers/a.yaml": empty}
+
+	_, err := loadCatalog(files)
+	require.ErrorContains(t, err, "data/a.yaml has no entries")
+	_, err = loadControllers(files)
+	require.ErrorContains(t, err, "controllers/a.yaml has no entries")
+}

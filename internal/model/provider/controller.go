@@ -9,6 +9,8 @@ import (
 	"sync"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Controller is an entry of a file in controllers/: a component that manages machines.
@@ -106,6 +108,9 @@ func loadControllers(fsys fs.FS) ([]*Controller, error) {
 		var list []*Controller
 		if err := yaml.UnmarshalStrict(text, &list); err != nil {
 			return nil, fmt.Errorf("%s: %w", name, err)
+		}
+		if err := embedded.CheckNotEmpty(name, list); err != nil {
+			return nil, err
 		}
 		all = append(all, list...)
 	}

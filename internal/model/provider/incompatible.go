@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // The ids of the rules that report the rows of incompatible.yaml.
@@ -74,7 +75,7 @@ var builtinIncompatibilities = sync.OnceValue(func() []*Incompatibility {
 	if err != nil {
 		panic(fmt.Errorf("incompatible.yaml: %w", err)) // the file is embedded, and the tests load it
 	}
-	return rows
+	return embedded.MustHaveEntries("incompatible.yaml", rows)
 })
 
 func inAny(ranges []Range, v version.Version) bool {

@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // CannotJoin is the id of the rule that reports the rows of obstacles.yaml.
@@ -84,7 +85,7 @@ var builtinObstacles = sync.OnceValue(func() []*Obstacle {
 	if err != nil {
 		panic(fmt.Errorf("obstacles.yaml: %w", err)) // the file is embedded, and the tests load it
 	}
-	return rows
+	return embedded.MustHaveEntries("obstacles.yaml", rows)
 })
 
 // Likelihood says how sure it is that a machine has an obstacle.

@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // requirementsFile is requirements.yaml: what a new machine needs besides its templates.
@@ -80,7 +82,7 @@ var requirements = sync.OnceValue(func() (file requirementsFile) {
 	if err := yaml.UnmarshalStrict(requirementsText, &file); err != nil {
 		panic(err) // the file is embedded, and the tests load it
 	}
-	return file
+	return embedded.MustHaveEntries("requirements.yaml", file)
 })
 
 // SurgeOf returns the surge setting of a control plane kind.

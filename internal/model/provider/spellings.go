@@ -5,6 +5,8 @@ import (
 	"sync"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Spelling lists kinds of one API group that have had the same API versions.
@@ -25,5 +27,5 @@ var loadSpellings = sync.OnceValue(func() []Spelling {
 	if err := yaml.UnmarshalStrict(spellingsFile, &out); err != nil {
 		panic(err) // the file is embedded, and the tests load it
 	}
-	return out
+	return embedded.MustHaveEntries("spellings.yaml", out)
 })

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Link leads from a provider's object to the object behind it, such as the host of a machine. If
@@ -141,5 +143,5 @@ var statusFacts = sync.OnceValue(func() statusFile {
 	if err := yaml.UnmarshalStrict(linksFile, &out); err != nil {
 		panic(err) // the file is embedded, and the tests load it
 	}
-	return out
+	return embedded.MustHaveEntries("links.yaml", out)
 })

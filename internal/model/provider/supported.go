@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Product is a key of supported.yaml.
@@ -44,7 +45,7 @@ var supportTables = sync.OnceValue(func() (tables map[Product]supportTable) {
 	if err != nil {
 		panic(fmt.Errorf("supported.yaml: %w", err)) // the file is embedded, and the tests load it
 	}
-	return tables
+	return embedded.MustHaveEntries("supported.yaml", tables)
 })
 
 // Supports returns the Kubernetes versions that a release supports, or zero if the release is unknown

@@ -7,12 +7,15 @@ import (
 	"bytes"
 	"embed"
 	"fmt"
+	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Files has one file for each provider, in the folder data.
@@ -116,26 +119,26 @@ func PlatformOf(resourceType string) *Platform {
 }
 
 var clouds = sync.OnceValue(func() map[string]*Cloud {
-	byProvider, err := load()
+	byProvider, err := load(Files)
 	if err != nil {
 		panic(err) // the files are part of the program
 	}
 	return byProvider
 })
 
-func load() (map[string]*Cloud, error) {
-	entries, err := Files.ReadDir("data")
+func load(files fs.FS) (map[string]*Cloud, error) {
+	entries, err := fs.ReadDir(files, "data")
 	if err != nil {
 		return nil, fmt.Errorf("read provider table: %w", err)
 	}
 
 	byProvider := map[string]*Cloud{}
 	for _, entry := range entries {
-		text, err := Files.ReadFile("data/" + entry.Name())
+		text, err := fs.ReadFile(files, "data/"+entry.Name())
 		if err != nil {
 			return nil, fmt.Errorf("read provider table: %w", err)
 		}
-		_, second, found := bytes.Cut(text, []byte("\n---\n"))
+		_, second, found := bytes.Cut(embedded.Text(text), []byte("\n---\n"))
 		if !found {
 			continue
 		}
@@ -148,5 +151,5 @@ func load() (map[string]*Cloud, error) {
 		}
 		byProvider[strings.TrimSuffix(entry.Name(), ".yaml")] = cloud
 	}
-	return byProvider, nil
+	return byProvider, embedded.CheckNotEmpty("data/*.yaml", byProvider)
 }

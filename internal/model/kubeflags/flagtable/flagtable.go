@@ -6,6 +6,8 @@ import (
 	_ "embed"
 	"strings"
 	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 // Text is the table. Each row begins with a component and the name of one of its flags.
@@ -20,7 +22,7 @@ var names = sync.OnceValue(func() map[string]bool {
 			out[columns[1]] = true
 		}
 	}
-	return out
+	return embedded.MustHaveEntries("flags.txt", out)
 })
 
 // IsFlag reports whether any component has or had a flag of this name.

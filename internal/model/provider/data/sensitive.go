@@ -11,6 +11,8 @@ import (
 	"sync"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 //go:embed *.yaml
@@ -34,7 +36,7 @@ var sensitiveFields = sync.OnceValue(func() map[groupKind][]string {
 	if err != nil {
 		panic(err) // The files are embedded, and the tests load them.
 	}
-	return fields
+	return embedded.MustHaveEntries("data/*.yaml", fields)
 })
 
 func readSensitiveFields() (map[groupKind][]string, error) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
 const (
@@ -27,7 +28,7 @@ const (
 var workflowTemplate string
 
 func (s Setup) githubFiles() ([]File, error) {
-	tmpl, err := template.New(githubWorkflow).Delims("[[", "]]").Funcs(template.FuncMap{"quote": strconv.Quote}).Parse(workflowTemplate)
+	tmpl, err := template.New(githubWorkflow).Delims("[[", "]]").Funcs(template.FuncMap{"quote": strconv.Quote}).Parse(embedded.Text(workflowTemplate))
 	if err != nil {
 		return nil, fmt.Errorf("workflow template: %w", err)
 	}
@@ -54,7 +55,7 @@ func (s Setup) githubFiles() ([]File, error) {
 		if err != nil {
 			return nil, fmt.Errorf("copy the action: %w", err)
 		}
-		files = append(files, File{Path: path.Join(copiedAction, name), text: string(text)})
+		files = append(files, File{Path: path.Join(copiedAction, name), text: embedded.Text(string(text))})
 	}
 	return files, nil
 }

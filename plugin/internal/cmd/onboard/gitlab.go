@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/gitops/ci"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -143,7 +144,7 @@ func (s Setup) gitlabFiles(config *gitlabConfig) ([]File, error) {
 		return nil, fmt.Errorf("job template: %w", err)
 	}
 	// Copy the hidden job .rollout-pin from the shipped file, for the generated job to extend.
-	_, template, _ := strings.Cut(string(text), "\n.rollout-pin:\n")
+	_, template, _ := strings.Cut(embedded.Text(string(text)), "\n.rollout-pin:\n")
 	rules := map[pipelineKind]string{
 		mergeRequestPipelines: inMergeRequests, branchPipelines: inBranches,
 		workflowPipelines: inMergeRequests + inBranches, unknownPipelines: inMergeRequests + inBranches,

@@ -14,6 +14,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 )
 
@@ -35,12 +36,12 @@ func (h Hook) Generate() (files []File, instructions string, err error) {
 			return nil, "", err
 		}
 		files[i].Path = path.Join(h.Dir, file.Path)
-		files[i].Content = out.Bytes()
+		files[i].Content = embedded.Text(out.Bytes())
 	}
 
 	var out strings.Builder
 	err = t.ExecuteTemplate(&out, "instructions.tmpl", h)
-	return files, out.String(), err
+	return files, embedded.Text(out.String()), err
 }
 
 // files lists the files to generate, without their content. An Optional file is one that the user does

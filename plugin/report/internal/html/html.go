@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -113,7 +114,7 @@ func firstNotes(list []document.Note) []document.Note {
 
 // scriptWithHash returns a script, and the hash by which the page's Content Security Policy allows it.
 func scriptWithHash(script string) (template.JS, string) {
-	script = strings.TrimSpace(script)
+	script = strings.TrimSpace(embedded.Text(script)) // A browser hashes the script with LF line ends.
 	hash := sha256.Sum256([]byte(script))
 	return template.JS(script), base64.StdEncoding.EncodeToString(hash[:])
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/memo"
 )
 
@@ -39,7 +40,7 @@ var KnownErrors = sync.OnceValue(func() []KnownError {
 	if err := yaml.UnmarshalStrict(symptomsFile, &all); err != nil {
 		panic("symptoms.yaml: " + err.Error())
 	}
-	return all
+	return embedded.MustHaveEntries("symptoms.yaml", all)
 })
 
 // KnownErrorIn returns the first known error that matches the message and applies to the step, or zero.
