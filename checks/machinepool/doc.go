@@ -30,5 +30,5 @@
 //	shapes.go                                   the literals in outputs
 //	undecided.go, blind_spots*.go               what flow and trial cannot decide
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package machinepool

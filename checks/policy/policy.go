@@ -1,7 +1,7 @@
 // Package policy generates ValidatingAdmissionPolicies from the rules that have a CEL expression, and
 // evaluates requests with them as the API server does.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package policy
 
 import (

@@ -16,7 +16,7 @@
 // The engine may be of another release than the controllers in the cluster, and may disagree with them.
 // A managed control plane, such as that of EKS, has no Machines.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package pools
 
 import (

@@ -7,7 +7,7 @@
 //
 // Its package internal/compare gives the verdicts, and the rules in internal/rules read them.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package rollout
 
 import (

@@ -1,7 +1,7 @@
 // Package since compares explained pools at two moments: which changed their state, which fields were
 // edited, and which machines and Secrets were created or deleted.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package since
 
 import (

@@ -2,7 +2,7 @@
 // settings entry or a baseline. It also reports suppressions that lack a reason, name an unknown rule,
 // have expired or are unused.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package suppress
 
 import (

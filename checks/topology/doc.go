@@ -30,5 +30,22 @@
 //
 // Refused makes the decision from the findings. refusal.go is only about the topology version.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// A rule's file is named after its ID: pin/max-minor-skew is in max_minor_skew.go. The other files
+// hold what rules share:
+//
+//	rules.go, examples.go, settings.go                the list of rules, their examples, and the profiles
+//	change*.go, new_change.go, inventory.go           a Change, and how it is built from the input
+//	cluster.go, class.go, controlplane.go, worker.go  the objects that it reads
+//	entry.go, pool.go, match_pools.go, held.go        the worker entries, old and new
+//	keys.go, version_field.go                         the kinds, annotations and version fields
+//	crd.go, pin_support.go                            whether the management cluster supports pins
+//	stability.go, upgrade_signs.go                    whether an earlier upgrade is still running
+//	planning.go, plan_errors.go, owners.go            the steps of an upgrade, and the pools that they roll
+//	preflight.go, manual_replacement.go               what keeps machines from being replaced
+//	evaluate*.go, duplicates.go, equality.go          running the rules, once for equal Clusters
+//	findings.go, notes.go, precedence.go              the findings, and which of them are redundant
+//	summary.go, next_edits.go                         the pools that stay behind, and the edits to make next
+//	cel*.go                                           the rules as CEL, for admission policies
+//
+// The exported API of this package is frozen. Other programs should use package plugin.
 package topology

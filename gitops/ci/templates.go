@@ -1,7 +1,7 @@
 // Package ci gives the plugin the job templates of this folder. It is here because a
 // package can embed only files beside it.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package ci
 
 import (

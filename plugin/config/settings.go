@@ -2,7 +2,7 @@
 // .rollout-pin.yaml and for the functionConfig of the KRM function, decoded
 // strictly and with the position of every value.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package config
 
 import (

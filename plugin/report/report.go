@@ -1,7 +1,7 @@
 // Package report turns the result of a command into the formats that people and programs
 // read. It has the public names and the list of formats; the code is in the packages below.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package report
 
 import (

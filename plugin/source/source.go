@@ -13,7 +13,7 @@
 // content, and plain manifests are streamed. Unwanted kinds are dropped without being parsed. Errors
 // are a manifest.Error internally, and are converted to the public Error.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package source
 
 import (

@@ -2,7 +2,7 @@
 // (CAPTF) and a MachinePool module: the inputs that the controller's generated root module passes, the
 // outputs that it reads, and the reserved names. Each contract version is one table.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package contract
 
 import (

@@ -1,7 +1,7 @@
 // Package fix makes and applies the mechanical edits of module rules. Edits are
 // as small as they can be, so that comments and layout survive.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package fix
 
 import (

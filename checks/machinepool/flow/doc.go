@@ -52,5 +52,5 @@
 //   - node_labels may go into the pool's own labels argument.
 //   - It is enough that a new minor version rolls the pool, because EKS takes no patch version.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package flow

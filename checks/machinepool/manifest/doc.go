@@ -5,7 +5,7 @@
 // The provider is CAPTF, the Cluster API provider for Terraform. A scaling group is the cloud's group
 // of instances that a TerraformMachinePool manages.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package manifest
 
 import (

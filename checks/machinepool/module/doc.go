@@ -8,5 +8,5 @@
 // from an argument (inside resources), it stays an argument with an object or a
 // list of objects as its value; Blocks reads both.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package module

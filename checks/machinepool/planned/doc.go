@@ -5,5 +5,5 @@
 // Plans hold secrets. Values are compared, but never stored or printed. Not even the attribute names
 // inside a sensitive value are reported.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package planned

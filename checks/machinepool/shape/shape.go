@@ -5,7 +5,7 @@
 // Each possible form is an Alternative. What cannot be followed is an alternative
 // with a nil Expr, so that a rule never mistakes missing knowledge for proof.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package shape
 
 import (

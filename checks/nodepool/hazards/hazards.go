@@ -1,7 +1,7 @@
 // Package hazards has the rules for HyperShift NodePools that package nodepool has explained. Each rule
 // reads one pool and changes nothing. Package nodepool defines the terms.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package hazards
 
 import (

@@ -6,7 +6,7 @@
 //
 // It does no I/O, and only the results of comparing tokens and payloads leave the package.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package payload
 
 import (

@@ -19,7 +19,7 @@
 //
 // README.md describes the reconcile errors that can be predicted.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package predict
 
 import (

@@ -5,7 +5,7 @@
 // effective payload. That is usually the current one (which it would generate now) or the deployed one
 // (which new machines boot with).
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package secretstate
 
 import (

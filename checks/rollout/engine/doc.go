@@ -3,7 +3,7 @@
 // It works in memory, without a cluster. The results depend on feature gates, so call it inside
 // [With]. The hub version is v1beta2, to which v1beta1 objects are converted.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package engine
 
 import (

@@ -3,7 +3,7 @@
 // variable gets both: the plan says which pools the version reaches, and the comparison of the generated
 // templates says which pools the variable reaches.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package upgrade
 
 import (

@@ -8,7 +8,7 @@
 // Compute says what the topology controller does with an accepted change. NextEdits says how a user
 // can divide a refused change into edits that admission accepts one after another.
 //
-// This package is kept for compatibility. New programs should use package plugin.
+// The exported API of this package is frozen. Other programs should use package plugin.
 package plan
 
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"

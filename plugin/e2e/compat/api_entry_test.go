@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,6 +20,9 @@ var entryPoints = map[string][]string{
 	"checks/render": {"Verify"},
 }
 
+// forwarders only keep released names. New code belongs in the other packages.
+var forwarders = []string{"checks", "checks/tree", "checks/lists", "checks/version", "checks/topology/nodepools"}
+
 // A reader of any public package learns from its documentation whether to use it.
 func TestPublicPackagesSayHowToUseThem(t *testing.T) {
 	page := strings.Join(lines(t, filepath.Join(root, "docs", "scripting.md")), "\n")
@@ -26,8 +30,10 @@ func TestPublicPackagesSayHowToUseThem(t *testing.T) {
 
 	for _, dir := range publicFolders(files) {
 		pkg := documentation(t, dir)
-		if entryPoints[dir] == nil {
-			assert.Contains(t, pkg.Doc, "This package is kept for compatibility.", dir)
+		onlyForwards := slices.Contains(forwarders, dir)
+		assert.Equal(t, onlyForwards, strings.Contains(pkg.Doc, "This package is kept for compatibility."), dir)
+		if entryPoints[dir] == nil && !onlyForwards {
+			assert.Contains(t, pkg.Doc, "The exported API of this package is frozen.", dir)
 		}
 
 		for _, name := range entryPoints[dir] {

@@ -5,7 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"io/fs"
+	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -80,5 +83,19 @@ func list(t *testing.T) []pkg {
 		}
 		require.NoError(t, err)
 		pkgs = append(pkgs, p)
+	}
+}
+
+func TestPackageMapsNameExistingFiles(t *testing.T) {
+	fileName := regexp.MustCompile(`[\w*]+\.go\b`)
+	for _, dir := range []string{"checks/machinepool", "checks/topology", "checks/rollout/internal/compare", "plugin/internal/gate/evaluate"} {
+		files := os.DirFS("../../../" + dir)
+		comment, err := fs.ReadFile(files, "doc.go")
+		require.NoError(t, err)
+		for _, pattern := range fileName.FindAllString(string(comment), -1) {
+			matches, err := fs.Glob(files, pattern)
+			require.NoError(t, err)
+			require.NotEmpty(t, matches, "%s/doc.go names %s", dir, pattern)
+		}
 	}
 }

@@ -8,6 +8,22 @@
 //
 // The other files make the comparison. newAssessment in assessment.go lists its steps.
 //
+//	evaluate.go, assessment.go, object*.go        the entry point, and the objects of both states
+//	pool.go, outcome.go, verdict*.go              a pool and its verdict
+//	standalone*.go, replaced_templates.go         pools that are written as objects
+//	topolog*.go, blueprint.go, generat*.go        pools that a ClusterClass generates
+//	provider*.go                                  kinds whose controller is not compiled in
+//	affected_pools.go, other_pools.go             pools that are only in the base
+//	admission*.go, admitted.go                    what the API server refuses
+//	*_class.go, unknown_*.go, unsupported.go      input that cannot be fully evaluated
+//	pruned.go, gone.go, dangling.go               deleted objects, and references to them
+//	paused.go, under_way.go, preflight.go         rollouts that wait, or have already begun
+//	versions.go, skew.go, planned_upgrade.go      Kubernetes versions
+//	*_size.go, replicas.go                        the number of machines
+//	new_machines.go, settings.go                  what a new machine is made from
+//	*edits.go, cause*.go, summary.go              the edits behind a rollout, and their stored keys
+//	duplicate_*.go, *_fingerprint.go, *_usage.go  which pools can share a verdict
+//
 // # The two states
 //
 // The input is the new state, and the base is the old one. The input may be a single file, so the new

@@ -24,6 +24,27 @@
 // A fleet has many verdicts, so a stage that returns a list of pools or findings reuses the one
 // that it was given.
 //
+// # Files
+//
+//	evaluate.go, options.go, result.go                Run, with its input and output
+//	gap*.go, build_errors.go, unknown_output.go       what was not rendered, and whether that passes
+//	broken_units.go, repairs.go, stops.go             units that do not build, or are not applied
+//	unrelated*.go, dependency_closure.go              whether pools need what was not rendered
+//	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change
+//	partial_sync*.go                                  a commit that reaches the cluster in steps
+//	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
+//	acceptance.go, refusals.go, predictions.go        predicted errors, and the user's exceptions
+//	scale_down*.go, machine_sets.go, namespaces.go    machines that are lost without a rollout
+//	controller*.go, definitions.go                    changed controllers and CRDs
+//	object*.go, coverage.go, field*.go, harmless*.go  the dispositions of objects
+//	relation*.go, parts.go, users.go                  which objects a pool reads
+//	wrappers.go, unwrap.go, embedded_pools.go         manifests inside other objects
+//	unit*.go                                          the dispositions and digests of units
+//	file*.go, chart_files.go, unread.go, moved.go     the dispositions of files
+//	gate*.go, enforce.go, evidence.go, remedies.go    the decision, and its advice
+//	approver.go, subject.go, *approval*.go            which approval covers a change
+//	former_*.go                                       what earlier releases have stored
+//
 // # Terms
 //
 // A change has two sides: the base, and the head that replaces it. A scope, here also called the sync
