@@ -9,7 +9,7 @@ func Rules() []model.Rule[*Comparison] { return rules }
 // run for each object.
 func SideRules() []model.Rule[*Comparison] { return []model.Rule[*Comparison]{singleBundleRule} }
 
-const ruleSource = "renderer versions: a changed renderer is a changed desired state"
+const ruleSource = "Ichor's TestRenderVersionMatchesOutput"
 
 var rules = []model.Rule[*Comparison]{
 	versionUnreadableRule,

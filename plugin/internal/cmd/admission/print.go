@@ -30,8 +30,8 @@ func newAdmissionPrintCommand(sh *cli.Shared) *cobra.Command {
 		Short: "Print the policies and their bindings",
 		Long:  "Print ValidatingAdmissionPolicies and their bindings, ready for kubectl apply.\n\nIf you name no policy, only pins is printed. These are the policies:\n" + policyList(),
 		Example: `  # try the policies with a dry run, then install them
-  kubectl rollout-pin admission print | kubectl apply --dry-run=server -f -
-  kubectl rollout-pin admission print | kubectl apply -f -`,
+  kubectl rollout-pin admission print pins rollouts | kubectl apply --dry-run=server -f -
+  kubectl rollout-pin admission print pins rollouts | kubectl apply -f -`,
 		ValidArgsFunction: completePolicies,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error

@@ -43,6 +43,8 @@ var citations = []citation{
 	{"cloud-init, Merging user data sections", cloudInit + "reference/merging.rst"},
 	{"google_container_node_pool", "https://github.com/hashicorp/terraform-provider-google/blob/e03b7622a2/website/docs/r/container_node_pool.html.markdown"},
 
+	{"Ichor's TestRenderVersionMatchesOutput", "https://github.com/maeshinshin/ichor/blob/acddf6cd14/pkg/render/version_test.go"},
+
 	{"docs/controller-upgrades.md", "../../controller-upgrades.md"},
 }
 
