@@ -3,20 +3,18 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/clonedir"
 )
 
 // clones makes working copies in scratch, and leaves the user's folder as it is.
 type clones struct{ folder, scratch string }
-
-var errNoClone = errors.New("there is no clone")
 
 func git(dir string, args ...string) (string, error) {
 	var stderr bytes.Buffer
@@ -47,19 +45,16 @@ func checkOut(dir, id string) error {
 
 // open returns a copy with the public URL as its origin, and nothing checked out.
 func (c clones) open(repo string) (string, error) {
-	name := strings.ReplaceAll(repo, "/", "+")
-	bare, _ := filepath.Glob(filepath.Join(c.folder, name, "HEAD")) // a bad pattern matches nothing
-	nested, _ := filepath.Glob(filepath.Join(c.folder, name, "*", "HEAD"))
-	heads := slices.Concat(bare, nested)
-	if len(heads) == 0 {
-		return "", errNoClone
-	}
-
-	dir, err := os.MkdirTemp(c.scratch, name)
+	original, err := clonedir.Find(c.folder, repo)
 	if err != nil {
 		return "", err
 	}
-	if _, err := git(dir, "clone", "--shared", "--no-checkout", filepath.Dir(heads[0]), "."); err != nil {
+
+	dir, err := os.MkdirTemp(c.scratch, path.Base(repo))
+	if err != nil {
+		return "", err
+	}
+	if _, err := git(dir, "clone", "--shared", "--no-checkout", original, "."); err != nil {
 		return "", err
 	}
 	_, err = git(dir, "remote", "set-url", "origin", "https://github.com/"+repo)

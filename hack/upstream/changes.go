@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/clonedir"
 )
 
 // changes are what a repository has gained since a citation.
@@ -19,7 +20,7 @@ type changes struct {
 
 // changesSince fails if the clone cannot tell, so that missing input never counts as "no change".
 func changesSince(cited citation, clones string) (changes, error) {
-	repository, err := findClone(clones, cited.Repository)
+	repository, err := openClone(clones, cited.Repository)
 	if err != nil {
 		return changes{}, err
 	}
@@ -42,22 +43,17 @@ func changesSince(cited citation, clones string) (changes, error) {
 // clone is the path of a git directory.
 type clone string
 
-// findClone accepts OWNER+NAME as a mirror, or as a folder that contains a git directory such as .git.
-func findClone(clones, repository string) (clone, error) {
-	folder := filepath.Join(clones, strings.ReplaceAll(repository, "/", "+"))
-	for _, pattern := range []string{"HEAD", "*/HEAD"} {
-		heads, _ := filepath.Glob(filepath.Join(folder, pattern)) // A bad pattern matches nothing.
-		if len(heads) == 0 {
-			continue
-		}
-		found := clone(filepath.Dir(heads[0]))
-		shallow, err := found.git("rev-parse", "--is-shallow-repository")
-		if slices.Contains(shallow, "true") {
-			return "", fmt.Errorf("the clone %s is shallow; run git fetch --unshallow there", folder)
-		}
-		return found, err
+// openClone refuses a shallow clone, whose log would omit commits.
+func openClone(clones, repository string) (clone, error) {
+	dir, err := clonedir.Find(clones, repository)
+	if err != nil {
+		return "", err
 	}
-	return "", fmt.Errorf("there is no clone at %s", folder)
+	shallow, err := clone(dir).git("rev-parse", "--is-shallow-repository")
+	if slices.Contains(shallow, "true") {
+		return "", fmt.Errorf("the clone %s is shallow; run git fetch --unshallow there", dir)
+	}
+	return clone(dir), err
 }
 
 // commitsSince lists the commits of the default branch that touch the paths.

@@ -2,7 +2,13 @@
 sources:
 - repository: openshift/hypershift
   revision: 3ee9615567
-  files: [hypershift-operator/controllers/nodepool, api/hypershift/v1beta1, support/globalconfig, support/supportedversion]
+  files:
+  - api/hypershift/v1beta1
+  - cmd/install
+  - hypershift-operator/controllers/nodepool
+  - ignition-server/controllers
+  - support/globalconfig
+  - support/supportedversion
 
 # The repository of each controller that has a `reviewed` release in internal/model/provider/controllers.
 controllers:
