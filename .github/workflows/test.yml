@@ -1,4 +1,4 @@
-# Runs the steps of .ci/run side by side, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
+# Runs the steps of .ci/run side by side, one check on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
 name: test
 on:
   pull_request:
@@ -35,6 +35,24 @@ jobs:
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
     - run: .ci/run demo test test-race
+  smoke:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run: {shell: bash}
+    steps:
+    - name: Allow the long paths of the test cases
+      run: git config --global core.longpaths true
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with: {persist-credentials: false}
+    - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+      with: {go-version: "1.26", check-latest: true}
+    - run: . hack/env.sh && go build -o bin/ ./cmd/kubectl-rollout_pin
+    - run: hack/smoke.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
   integration:
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -3,7 +3,6 @@ package render
 import (
 	"errors"
 	"io/fs"
-	"os"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
@@ -134,7 +133,7 @@ func (g *Graph) gitIgnores(name string) bool {
 	}
 	return OncePerGraph(g, ignoredKey(name), func() bool {
 		// check-ignore fails if no name is ignored. The user's global ignore file must not count.
-		ignored, _ := git.Run(g.ctx, g.GitDir, "-c", "core.excludesFile="+os.DevNull, "check-ignore", "--no-index", "--", name, name+"/")
+		ignored, _ := git.Run(g.ctx, g.GitDir, "-c", "core.excludesFile=", "check-ignore", "--no-index", "--", name, name+"/")
 		return ignored != ""
 	})
 }

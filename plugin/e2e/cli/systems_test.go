@@ -2,10 +2,12 @@ package cli
 
 import (
 	"bytes"
+	"os/exec"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
@@ -23,5 +25,24 @@ func TestConsolesWithoutUTF8(t *testing.T) {
 		for _, line := range strings.Split(out.String()+errOut.String(), "\n") {
 			assert.Equal(t, -1, strings.IndexFunc(line, func(r rune) bool { return r > 0x7e }), "%s: %s", args, line)
 		}
+	}
+}
+
+// The workflow test runs this script on macOS and Windows.
+func TestSmokeScript(t *testing.T) {
+	smoke := func(name string) (string, error) {
+		binary, err := exec.LookPath(name)
+		require.NoError(t, err)
+		out, err := exec.CommandContext(t.Context(), "../../../hack/smoke.sh", binary).CombinedOutput()
+		return string(out), err
+	}
+
+	out, err := smoke("kubectl-rollout_pin")
+	require.NoError(t, err, out)
+
+	for name, want := range map[string]string{"true": "the exit code is 0", "false": "the report lacks"} {
+		out, err := smoke(name)
+		require.Error(t, err, name)
+		assert.Contains(t, out, want)
 	}
 }
