@@ -10,7 +10,7 @@ updates:
       patterns: ["k8s.io/*", "sigs.k8s.io/*"]
 # The tests compare the plugin with these components. Their libraries follow hack/align.sh.
 - package-ecosystem: gomod
-  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/kube]
+  directories: [/hack/apiserver, /hack/argocd, /hack/flux, /hack/helm-controller, /hack/kube]
   schedule: {interval: monthly}
   allow:
   - {dependency-name: github.com/openshift/hypershift/api, dependency-type: all}

@@ -36,7 +36,7 @@ func changesSince(cited citation, clones string) (changes, error) {
 	if err != nil {
 		return changes{}, err
 	}
-	releases, err := repository.releases("--contains", cited.Revision, "--no-merged", cited.Revision)
+	releases, err := repository.releasesSince(cited.Revision)
 	return changes{commits: commits, releases: releases}, err
 }
 
@@ -64,7 +64,34 @@ func (c clone) commitsSince(revision string, paths []string) ([]string, error) {
 			return nil, fmt.Errorf("the revision %s has no path %s; correct the citation", revision, path)
 		}
 	}
-	return c.git(append([]string{"log", "--no-follow", "--format=%h %cs %s", revision + "..HEAD", "--"}, paths...)...)
+	branch := c.defaultBranch()
+	if c.isAncestor(branch, revision) && !c.isAncestor(revision, branch) {
+		return nil, fmt.Errorf("the default branch of the clone ends before the revision %s; clone it again", revision)
+	}
+	return c.git(append([]string{"log", "--no-follow", "--format=%h %cs %s", revision + ".." + branch, "--"}, paths...)...)
+}
+
+// defaultBranch avoids the HEAD of a work tree, which git fetch does not move, and which a maintainer may
+// have set to the cited revision.
+func (c clone) defaultBranch() string {
+	const remote = "refs/remotes/origin/HEAD"
+	if _, err := c.git("rev-parse", "--verify", remote); err == nil {
+		return remote
+	}
+	return "HEAD"
+}
+
+func (c clone) isAncestor(older, newer string) bool {
+	_, err := c.git("merge-base", "--is-ancestor", older, newer)
+	return err == nil
+}
+
+// releasesSince lists the releases above a release, or those that descend from any other revision.
+func (c clone) releasesSince(revision string) ([]string, error) {
+	if releaseTag.MatchString(revision) {
+		return c.releasesAbove(revision)
+	}
+	return c.releases("--contains", revision, "--no-merged", revision)
 }
 
 // releasesAbove compares versions, because a patch release is not an ancestor of the next minor release.

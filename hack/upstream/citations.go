@@ -11,6 +11,7 @@ import (
 const (
 	providerFiles   = "internal/model/provider/data/*.yaml"
 	controllerFiles = "internal/model/provider/controllers/*.yaml"
+	contractFile    = "internal/model/provider/contract.yaml"
 	ownSources      = "hack/upstream/sources.yaml"
 )
 
@@ -49,7 +50,7 @@ func readSources(project fs.FS) ([]citation, error) {
 	}
 
 	var citations []citation
-	for _, file := range append(files, ownSources) {
+	for _, file := range append(files, contractFile, ownSources) {
 		content, err := readYAML[struct{ Sources []citation }](project, file)
 		if err != nil {
 			return nil, err

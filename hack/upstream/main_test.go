@@ -17,6 +17,8 @@ git checkout -qb release-1.9 && commit README.md "Backport a fix" && git tag v1.
 commit webhook.go "Allow another region" && git tag v1.10.0-rc.1
 commit README.md "Edit the README" && git tag v1.10.0
 git clone -q --mirror . ../example+mirror
+git clone -q --branch v1.9.0 . ../example+checkout
+git clone -q --bare . ../example+behind && git -C ../example+behind update-ref HEAD v1.9.0
 git clone -q --depth 1 "file://$PWD" ../example+shallow
 `
 
@@ -40,6 +42,10 @@ func TestReport(t *testing.T) {
 	}{
 		"a cited file changed": {source("provider", "v1.9.0", "webhook.go"), exitChanged, "Allow another region\n  releases: v1.9.1 v1.10.0\n"},
 		"a mirror":             {source("mirror", "v1.9.0", "webhook.go"), exitChanged, "Allow another region"},
+		"an old checkout":      {source("checkout", "v1.9.0", "webhook.go"), exitChanged, "Allow another region"},
+		"an outdated branch":   {source("behind", "v1.10.0", "webhook.go"), exitIncomplete, "ends before the revision"},
+		"a release branch":     {source("provider", "v1.9.1", "webhook.go"), exitChanged, "releases: v1.10.0\n"},
+		"between releases":     {source("provider", "main~", "webhook.go"), exitChanged, "releases: v1.10.0\n"},
 		"the newest revision":  {source("provider", "v1.10.0", "webhook.go"), exitUnchanged, "1 current"},
 		"a newer release":      {release("v1.9.1"), exitChanged, "releases: v1.10.0\n"},
 		"the newest release":   {release("v1.10.0"), exitUnchanged, "1 current"},
@@ -73,7 +79,11 @@ func TestReadsOurCitations(t *testing.T) {
 			t.Errorf("incomplete citation: %+v", cited)
 		}
 	}
-	for _, file := range []string{ownSources, "internal/model/provider/data/aws.yaml", "internal/model/provider/controllers/hypershift.yaml"} {
+	citing, err := exec.Command("git", "-C", "../..", "grep", "-lE", "^(sources|  reviewed):", "--", "internal/model/*.yaml", ownSources).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for file := range strings.FieldsSeq(string(citing)) {
 		if !slices.ContainsFunc(citations, func(cited citation) bool { return cited.citedIn == file }) {
 			t.Errorf("no citation of %s was read", file)
 		}
