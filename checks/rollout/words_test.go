@@ -35,6 +35,22 @@ func TestRemovedOwnersOfMachines(t *testing.T) {
 	assert.ElementsMatch(t, []string{"KubeadmControlPlane", "MachineDeployment"}, kinds)
 }
 
+func TestRemovedControlPlanesOfAnyProvider(t *testing.T) {
+	for _, c := range []struct {
+		group, kind string
+		want        int
+	}{
+		{"infrastructure.cluster.x-k8s.io", "AzureManagedControlPlane", 1},
+		{"infrastructure.cluster.x-k8s.io", "GCPManagedControlPlane", 1},
+		{"controlplane.example.com", "CustomControlPlane", 1},
+		{"hypershift.openshift.io", "HostedControlPlane", 0},
+		{"maistra.io", "ServiceMeshControlPlane", 0},
+	} {
+		base := snapshot(t, "apiVersion: "+c.group+"/v1beta1\nkind: "+c.kind+"\nmetadata: {name: shop, namespace: prod}\n")
+		assert.Len(t, Removed(snapshot(t), base), c.want, c.kind)
+	}
+}
+
 func TestLabels(t *testing.T) {
 	for want, r := range map[string]Rollout{
 		"md-0": {Kind: "MachineDeployment", Name: "prod-md-0", Pool: "md-0"}, "prod-md-0": {Kind: "MachineDeployment", Name: "prod-md-0"},

@@ -23,7 +23,9 @@ func ownsMachines(o *model.Object) bool {
 	if _, generated := o.Label(wellknown.TopologyOwnedLabel); generated {
 		return false
 	}
-	isControlPlane := strings.HasPrefix(o.Group(), "controlplane.") && kinds.NamedLikeControlPlane(o.Kind)
+	// Some control planes, such as AzureManagedControlPlane, are in the infrastructure group.
+	isProviderKind := IsRelevantKind(o.GroupKind()) || strings.HasPrefix(o.Group(), "controlplane.")
+	isControlPlane := isProviderKind && kinds.NamedLikeControlPlane(o.Kind)
 	return isControlPlane || slices.Contains([]model.GroupKind{ClusterKind, MachineDeploymentKind, MachinePoolKind}, o.GroupKind())
 }
 
