@@ -41,7 +41,7 @@ func Fault(u *render.Unit, gap render.Gap) *manifest.Error {
 	if u.Definition != nil || u.Kind == string(discover.Kustomize) {
 		problem += " (in " + u.String() + ")"
 	}
-	if !gap.Cause.FailsForReal() {
+	if !gap.Cause.FailsForReal() || gap.Kind == render.LimitReached {
 		problem += "; " + gap.Advice.Text()
 	}
 	return &manifest.Error{Position: gap.Position, Problem: problem, Err: gap.Err}

@@ -130,6 +130,8 @@ const (
 	TemplateNotReached
 	// UnusedValues is a file that looks like values for a chart, and that no unit installs the chart with.
 	UnusedValues
+	// LimitReached is a chart at which the plugin stopped because of its own limits. Helm may render it.
+	LimitReached
 )
 
 // IsComponent reports whether the part is a remote kustomize Component.

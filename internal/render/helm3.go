@@ -45,6 +45,20 @@ func (u *Unit) ObjectsOfHelm3() (objects []*Object, ok bool) {
 	return n.helm3Output.Objects, !failsOnlyInHelm3
 }
 
+// LimitOfHelm3 returns the gap of a unit that reaches a limit of the plugin only when it is rendered as
+// Helm 3 would. Unlike another failure, that does not show that Helm 3 cannot be in use.
+func (u *Unit) LimitOfHelm3() (Gap, bool) {
+	if _, renders := u.ObjectsOfHelm3(); renders {
+		return Gap{}, false
+	}
+	for _, gap := range u.node.outputNode().helm3Output.Gaps {
+		if gap.Kind == LimitReached {
+			return gap, true
+		}
+	}
+	return Gap{}, false
+}
+
 // renderWithHelm3 renders a new plan of the unit, since the render steps of a plan run only once.
 func (n *node) renderWithHelm3() *Output {
 	copied := n.helm3Copy()

@@ -71,6 +71,9 @@ func HelmChangeNotes(head []*target.Unit) []string {
 // HelmGaps returns a gap if Helm 3 may install the release u, and would make an edit that the rendered
 // output lacks. The gap tells the user that the effect is unknown, and its digest lets them approve it.
 func HelmGaps(u *target.Unit) []render.Gap {
+	if gap, reached := helm3LimitGap(u); reached {
+		return []render.Gap{gap}
+	}
 	helm3, helm4 := editsByHelmVersion(u)
 	var onlyHelm3 []string
 	for e := range helm3 {
@@ -92,6 +95,29 @@ func HelmGaps(u *target.Unit) []render.Gap {
 		Advice:   render.FinalAdvice(helmVersionAdvice(u) + ", or " + render.ReviewIt),
 		Excluded: target.IsFullyExcluded(u),
 	}}
+}
+
+// helm3LimitGap returns a gap if Helm 3 may install the release, and a limit of the plugin hides its output.
+func helm3LimitGap(u *target.Unit) (render.Gap, bool) {
+	if !mayDependOnHelmVersion(u) {
+		return render.Gap{}, false
+	}
+	limit, reached := u.LimitOfHelm3()
+	if !reached {
+		limit, reached = u.OtherSide.LimitOfHelm3()
+	}
+	if !reached || deliveringHelm(u) == render.Helm4 {
+		return render.Gap{}, false
+	}
+	return render.Gap{
+		Position: u.Position(),
+		Cause:    render.MattersIfChanged,
+		Bounds:   render.Bounds{Extent: render.OnlyFields},
+		Digests:  render.GapDigests{Inputs: manifest.Hash("limit of Helm 3")},
+		Reason:   "it is unknown what Helm 3 would change: " + limit.Reason,
+		Advice:   render.FinalAdvice(render.ReviewIt),
+		Excluded: target.IsFullyExcluded(u),
+	}, true
 }
 
 // markHelm4Only notes on the objects of a release that their change may not happen, if Helm 3 may install

@@ -2,6 +2,7 @@ package argocd
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"helm.sh/helm/v4/pkg/strvals"
@@ -90,6 +91,9 @@ func (r *sourceBuild) setValueReaders(rel *chart.Release, options model.Value, f
 		if f.unreadable {
 			r.NoteUnreadable(f.Name)
 			rel.ReadOverrides = readerOf(files[i:]) // f itself has no text
+			if slices.ContainsFunc(files[:i], func(earlier helmFile) bool { return !earlier.unreadable }) {
+				rel.OrderRemedy = "list the files that cannot be read first in helm.valueFiles"
+			}
 		}
 	}
 	r.hasRepeatedValuesFiles = r.hasRepeatedValuesFiles || hasRepeats(files)

@@ -55,6 +55,19 @@ func (a *lookupAnswers) get(call partial.Call) partial.Answer {
 	return found
 }
 
+// hasKnown reports whether any call has had an answer. a is nil for a release that cannot look up.
+func (a *lookupAnswers) hasKnown() bool {
+	if a == nil {
+		return false
+	}
+	for _, answer := range a.found {
+		if answer.Known {
+			return true
+		}
+	}
+	return false
+}
+
 // record makes the answers to some calls an input of the unit, and returns their digest.
 func (a *lookupAnswers) record(calls []partial.Call) (digest string) {
 	for _, call := range calls {

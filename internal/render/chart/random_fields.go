@@ -3,6 +3,7 @@ package chart
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
@@ -20,6 +21,9 @@ func markRandomFields(r *render.Recipe, rel *Release, rendered *helm.Output, out
 			return m.Text
 		})
 		out.MarkDifferences(others, mark)
+	}
+	if rendered.VariantLimit != "" {
+		mark.Reason = wording.New(mark.Reason.Key(), "may depend on a random value or the clock ("+rendered.VariantLimit+")")
 	}
 	for _, m := range rendered.Manifests {
 		for _, o := range out.Objects {

@@ -41,6 +41,9 @@ func gapForError(rel *Release, err error) render.Gap {
 	if _, isRemote := errors.AsType[*render.RemoteError](err); isRemote {
 		return render.UnavailableGap(err)
 	}
+	if untraced, ok := errors.AsType[*helm.UntracedError](err); ok {
+		return gapForUntraced(rel, untraced)
+	}
 	if fault, ok := helm.AsFault(err); ok {
 		return gapForChartFault(rel, fault)
 	}
@@ -66,7 +69,8 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 		gap.Cause = render.RejectsValues
 	}
 	if errors.Is(fault, helm.ErrLimit) {
-		gap.Err = tree.ErrLimit
+		gap.Kind, gap.Err = render.LimitReached, tree.ErrLimit
+		gap.Advice.Remedy = renderWithHelm
 	}
 	if isPublished := rel.Source == nil; isPublished { // the user cannot open the template
 		gap.Position = model.Position{}
@@ -75,9 +79,28 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	return gap
 }
 
+const renderWithHelm = "if Helm can render the chart, " + render.RenderIt
+
+// gapForUntraced is for a chart that fails with stand-ins, and that the evaluator could not follow. The gap
+// lacks tree.ErrLimit, since another release of the chart may hide fewer values and must still be rendered.
+func gapForUntraced(rel *Release, untraced *helm.UntracedError) render.Gap {
+	gap, limit := gapForChartFault(rel, untraced.WithStandIns), gapForChartFault(rel, untraced.Limit)
+	gap.Kind = render.LimitReached
+	if gap.Cause == render.LacksValues { // The chart only asks for a value that is probably a hidden one.
+		gap.Position, gap.Reason, gap.Advice = limit.Position, limit.Reason, rel.untracedAdvice()
+		return gap
+	}
+	gap.Reason = limit.Reason + ", so it is unknown whether the real inputs avoid this error: " + gap.Reason
+	gap.Advice = limit.Advice
+	return gap
+}
+
 // withValuesAdvice says how to supply values, if others may make the chart render.
 func withValuesAdvice(r *render.Recipe, rel *Release, gap render.Gap) render.Gap {
 	if gap.Cause != render.LacksValues && gap.Cause != render.RejectsValues {
+		return gap
+	}
+	if hasOwnAdvice := gap.Kind == render.LimitReached && gap.Cause == render.LacksValues; hasOwnAdvice {
 		return gap
 	}
 	// No HelmRelease or Application installs a standalone chart. The user can either pass its values, or

@@ -125,7 +125,7 @@ func (u *unknownMarker) encryptedValuesGap(values Values) render.Gap {
 func (u *unknownMarker) failedEvaluationGap(options helm.Release) render.Gap {
 	gap := render.ReviewGap("it is unknown which fields depend on the inputs that cannot be read: " + u.rendered.Undetermined)
 	if u.rel.hasUnreadableSource() {
-		gap.Advice = u.advice(partial.Causes{Sources: partial.Assumed})
+		gap.Advice = u.rel.untracedAdvice()
 	}
 	gap.Bounds = u.bounds().gapBounds(hiddenInputsOf(u.recipe, u.rel, options))
 	return gap

@@ -44,6 +44,18 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
 }
 
+// untracedAdvice is for a release whose unknown values the evaluator could not follow. With fewer of
+// them, it has less to follow.
+func (rel *Release) untracedAdvice() render.Advice {
+	switch {
+	case rel.ValuesRemedy != "":
+		return render.Advice{Remedy: rel.ValuesRemedy + ", or review the change and approve it"}
+	case rel.OrderRemedy != "":
+		return render.Advice{Remedy: render.ReviewIt + "; to leave fewer values unknown in later changes, " + rel.OrderRemedy + ", unless they must override the others"}
+	}
+	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
+}
+
 // valuesRemedy is empty unless a source of values that cannot be read is among the causes.
 func (u *unknownMarker) valuesRemedy(causes partial.Causes) string {
 	if !causes.Has(partial.Assumed) {

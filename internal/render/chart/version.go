@@ -1,12 +1,15 @@
 package chart
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // markVersion marks the fields that depend on the suffix that Flux adds to a chart's version. It finds
@@ -21,12 +24,14 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	}
 	options.Version, _, _ = strings.Cut(c.Version(), "+")
 	options.Version += "+0123456789ab"
-	rendered, err := c.Render(r.Graph.Context(), options)
-	if err != nil {
-		return err
+	// Only the text is compared. The runs that TextOnly saves can add just two things: answers of `lookup`,
+	// which are inputs of the release, and a reason to drop a document that does not parse.
+	options.TextOnly = shortcut.Allowed() && !rel.answers.hasKnown()
+	others, err := renderObjects(r, rel, c, options)
+	if options.TextOnly && !errors.Is(err, helm.ErrLimit) && (err != nil || rel.answers.hasKnown()) {
+		options.TextOnly = false
+		others, err = renderObjects(r, rel, c, options)
 	}
-	dropUnparsed(r.Graph, rendered)
-	others, err := parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 	if err != nil {
 		return err
 	}
@@ -44,4 +49,13 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 		}
 	}
 	return nil
+}
+
+func renderObjects(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) ([]*model.Object, error) {
+	rendered, err := c.Render(r.Graph.Context(), options)
+	if err != nil {
+		return nil, err
+	}
+	dropUnparsed(r.Graph, rendered)
+	return parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
 }

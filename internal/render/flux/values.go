@@ -51,6 +51,9 @@ func planValues(r *render.Recipe, rel *chart.Release, spec model.Value) (unreada
 	if v.maySetAnyValue {
 		rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return v.merge(spec, v.refs[v.firstCertain:]) }
 	}
+	if v.hidesEarlierValues {
+		rel.OrderRemedy = "list the sources that cannot be read first in spec.valuesFrom"
+	}
 	return v.unreadableFingerprint
 }
 
@@ -66,6 +69,8 @@ type valuesFrom struct {
 	// maySetAnyValue is true if a source has unknown keys. refs[firstCertain:] come after the last such source.
 	maySetAnyValue bool
 	firstCertain   int
+	// hidesEarlierValues is true if an unreadable source follows a readable one.
+	hidesEarlierValues bool
 	// unreadableFingerprint changes when a source that cannot be read changes.
 	unreadableFingerprint string
 }
@@ -128,6 +133,7 @@ func (v *valuesFrom) addUnreadable(from meta.ValuesReference, fingerprint string
 	v.r.NoteUnreadable(from.Kind + " " + from.Name)
 	if from.TargetPath == "" {
 		v.unreadableFingerprint += fingerprint
+		v.hidesEarlierValues = slices.ContainsFunc(v.refs, func(earlier meta.ValuesReference) bool { return earlier.TargetPath == "" })
 		v.markEarlierValuesUncertain()
 		return
 	}

@@ -55,7 +55,7 @@ func (c *Chart) runEngine(ctx context.Context, release Release, options runOptio
 		}
 		return nil
 	})
-	return r, sandboxError(err)
+	return r, runError(err)
 }
 
 // validatedValues puts in the stand-ins, and checks the result against values.schema.json. It ignores

@@ -29,6 +29,17 @@ var (
 	ErrLimit = fmt.Errorf("%w: it exceeds a limit", ErrChart)
 )
 
+// UntracedError says that a chart fails with stand-ins for its unknown inputs, and that the evaluator reached
+// a limit before it could tell whether the chart fails with the real inputs too.
+type UntracedError struct {
+	WithStandIns, Limit *manifest.Error
+}
+
+func (e *UntracedError) Error() string { return e.Limit.Error() }
+
+// Unwrap returns Helm's error, which decides whether other values may render.
+func (e *UntracedError) Unwrap() error { return e.WithStandIns }
+
 // NewFault reports a problem of a file of a chart.
 func NewFault(file, problem string) *manifest.Error {
 	return &manifest.Error{Position: model.Position{File: file}, Problem: problem, Err: ErrChart}
@@ -52,6 +63,15 @@ func limitError(file, format string, args ...any) *manifest.Error {
 func sandboxError(err error) error {
 	if e, ok := errors.AsType[*manifest.Error](err); ok && errors.Is(e, sandbox.ErrRefused) {
 		return &manifest.Error{Position: e.Position, Problem: e.Problem, Err: ErrLimit}
+	}
+	return err
+}
+
+// runError is sandboxError for a run of the templates. Helm has other limits, so the chart may be valid.
+func runError(err error) error {
+	err = sandboxError(err)
+	if e, ok := AsFault(err); ok && errors.Is(e, ErrLimit) {
+		e.Problem = "the plugin stopped at one of its own limits: " + e.Problem
 	}
 	return err
 }

@@ -69,7 +69,7 @@ type evaluation struct {
 // run fills in ev.result. The sandbox limits the time and memory that the templates may use.
 func (ev evaluation) run(ctx context.Context) error {
 	ev.result.documents = map[string][]partial.Document{}
-	return sandboxError(sandbox.Run(ctx, func(budget *sandbox.Budget) error { return ev.runWithin(ctx, budget) }))
+	return runError(sandbox.Run(ctx, func(budget *sandbox.Budget) error { return ev.runWithin(ctx, budget) }))
 }
 
 func (ev evaluation) runWithin(ctx context.Context, budget *sandbox.Budget) error {

@@ -53,6 +53,9 @@ type Release struct {
 	Helm3 bool
 	// Upgrade sets .Release.IsUpgrade and makes .Release.Revision unknown.
 	Upgrade bool
+	// TextOnly is for a caller that reads only Manifest.Text. It saves the run with other random values,
+	// and a run of the engine that would only call Lookup.
+	TextOnly bool
 	// Sensitive lists values that no error may contain.
 	Sensitive []string
 }
@@ -80,6 +83,8 @@ type Output struct {
 	Unanswered []partial.Call
 	// Undetermined, if set, says why it is not known what depends on the unknown inputs.
 	Undetermined string
+	// VariantLimit, if set, names the limit because of which manifests are Uncertain.
+	VariantLimit string
 	// MayDifferInHelm3 is false if Release.Helm3 is certain to change no object.
 	MayDifferInHelm3 bool
 }

@@ -25,13 +25,16 @@ import (
 //   - If a template uses randAlpha, now or the like, it runs a second time with other results for them.
 func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 	run, err := c.runEngineOrEvaluator(ctx, release)
+	if untraced, ok := errors.AsType[*UntracedError](err); ok {
+		return nil, &UntracedError{WithStandIns: c.withoutSecrets(untraced.WithStandIns, release), Limit: untraced.Limit}
+	}
 	if fault, ok := AsFault(err); ok {
 		return nil, c.withoutSecrets(fault, release)
 	} else if err != nil {
 		return nil, err
 	}
 
-	variant := c.runWithOtherRandomValues(ctx, release, run)
+	variant, variantLimit := c.runWithOtherRandomValues(ctx, release, run)
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -43,6 +46,7 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 		Credentials:      mask.Credentials([]any{release.Values, release.Defaults, c.root.Values}),
 		Unanswered:       run.result.unanswered,
 		Undetermined:     run.evaluationFailure,
+		VariantLimit:     variantLimit,
 		MayDifferInHelm3: c.mayDifferInHelm3(release, run.result),
 	}, nil
 }
@@ -74,6 +78,7 @@ func (c *Chart) runEngineOrEvaluator(ctx context.Context, release Release) (chos
 
 	evaluated, evaluatorErr := evaluate()
 	fault, isFault := AsFault(evaluatorErr)
+	engineFault, isEngineFault := AsFault(engineErr)
 	switch {
 	case evaluatorErr == nil:
 		return chosenRun{result: evaluated, byEvaluator: true}, nil
@@ -81,18 +86,20 @@ func (c *Chart) runEngineOrEvaluator(ctx context.Context, release Release) (chos
 		return chosenRun{}, evaluatorErr
 	case engineErr == nil:
 		return chosenRun{result: byEngine, evaluationFailure: c.withoutSecrets(fault, release).Error()}, nil
-	case errors.Is(fault, ErrLimit), hasSamePosition(fault, engineErr): // Helm's message is the better one
+	case errors.Is(fault, ErrLimit) && isEngineFault:
+		return chosenRun{}, &UntracedError{WithStandIns: engineFault, Limit: fault}
+	case hasSamePosition(fault, engineErr): // Helm's message is the better one
 		return chosenRun{}, engineErr
 	}
 	return chosenRun{}, fault // the engine failed elsewhere, so a stand-in caused its error
 }
 
 // runWithOtherRandomValues repeats a run. It returns the same result if no template uses a random
-// value, the clock or .Release.Revision, and nil if the second run fails.
-func (c *Chart) runWithOtherRandomValues(ctx context.Context, release Release, first chosenRun) *rendering {
+// value, the clock or .Release.Revision, and nil if the second run fails. limit is set if a limit ended that run.
+func (c *Chart) runWithOtherRandomValues(ctx context.Context, release Release, first chosenRun) (variant *rendering, limit string) {
 	mayVary := len(first.result.randomCalls) > 0 || release.Upgrade && first.result.mentions(".Revision")
-	if !mayVary {
-		return first.result
+	if !mayVary || release.TextOnly {
+		return first.result, ""
 	}
 
 	run := c.runEngine
@@ -101,10 +108,13 @@ func (c *Chart) runWithOtherRandomValues(ctx context.Context, release Release, f
 	}
 	release.SkipSchema = true // the first run has validated the values
 	variant, err := run(ctx, release, runOptions{otherRandom: true})
-	if err != nil {
-		return nil
+	switch {
+	case err == nil:
+		return variant, ""
+	case errors.Is(err, ErrLimit):
+		return nil, err.Error()
 	}
-	return variant
+	return nil, ""
 }
 
 // runOptions vary one run of the templates.
@@ -186,7 +196,8 @@ func (r *rendering) mayReadCapabilities(release Release) bool {
 // The engine is still needed to record `lookup` calls, and to reject an undefined function in a branch
 // that is not taken.
 func (r *rendering) evaluatorReplacesEngine(release Release) bool {
-	if release.Lookup != nil || !r.needsEvaluation(release, nil) {
+	recordsLookups := release.Lookup != nil && !release.TextOnly
+	if recordsLookups || !r.needsEvaluation(release, nil) {
 		return false
 	}
 	for _, file := range r.templates {

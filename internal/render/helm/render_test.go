@@ -16,6 +16,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 type files map[string]string
@@ -193,6 +194,7 @@ func TestRunawayTemplatesAreRefused(t *testing.T) {
 		"printf":          `{{ printf "%999999d" (until 999) }}`,
 		"YAML aliases":    `{{ print "- &a " (repeat 999999 "x") (repeat 500 "\n- *a") | fromYamlArray }}`,
 		"many objects":    `{{ repeat 300000 "---\na: 1\n" }}`,
+		"repeated search": `{{ $s := repeat 999999 "x" }}{{ range 99999 }}{{ $_ := contains "y" $s }}{{ end }}`,
 		"uniq":            `{{ uniq (until 99999) }}`,
 		"fromYaml":        `{{ repeat 999999 "- 1\n" | fromYamlArray }}`,
 	} {
@@ -202,18 +204,39 @@ func TestRunawayTemplatesAreRefused(t *testing.T) {
 			e := renderError(t, files{"templates/a.yaml": template}, Release{})
 			runtime.ReadMemStats(&after)
 			assert.ErrorIs(t, e, ErrLimit, e.Problem)
+			assert.Contains(t, e.Problem, "the plugin stopped at one of its own limits: ")
+			assert.NotContains(t, e.Problem, "CPU time")
 			assert.Equal(t, "c/templates/a.yaml", e.File)
 			assert.Less(t, after.Sys-before.Sys, uint64(400<<20))
 		})
 	}
 }
 
-func TestExpensiveFunctionsAreRefusedByCPUTime(t *testing.T) {
-	if testing.Short() {
-		t.Skip("uses up the CPU limit")
-	}
-	e := renderError(t, files{"templates/a.yaml": `{{ $s := repeat 9999999 "x" }}{{ range 999999 }}{{ $_ := sha256sum $s }}{{ end }}`}, Release{})
-	assert.Contains(t, e.Problem, "CPU time")
+func TestRememberedResultsAreNotModified(t *testing.T) {
+	const template = `{{ range until 2 }}{{ $m := fromYaml "a: {b: 1}" }}
+v{{ . }}: {{ tpl "{{ .a.b }}" $m }}{{ $_ := set $m.a "b" 2 }}{{ end }}`
+	release := Release{Overrides: map[string]any{}}
+	fast := renderOne(t, template, release)
+	assert.Contains(t, string(fast.Text), "v0: 1\nv1: 1\n")
+	shortcut.Without(func() { assert.Equal(t, fast, renderOne(t, template, release)) })
+}
+
+func TestTextOnlyGivesTheSameText(t *testing.T) {
+	const template = `v: {{ randAlpha 5 }}{{ keys (dict "a" 1 "b" 2) }}{{ .Values.a }}{{ lookup "v1" "ConfigMap" "a" "b" }}`
+	release := Release{Overrides: map[string]any{}, Lookup: noAnswer}
+	whole := renderOne(t, template, release)
+	release.TextOnly = true
+	text := renderOne(t, template, release)
+	assert.Equal(t, whole.Text, text.Text)
+	assert.NotNil(t, whole.RandomVariant)
+	assert.Nil(t, text.RandomVariant)
+}
+
+func TestLimitWithOtherRandomValuesIsNamed(t *testing.T) {
+	out, err := load(t, files{"templates/a.yaml": `v: {{ until (randInt 1 999999999) }}`}).Render(t.Context(), Release{})
+	require.NoError(t, err)
+	assert.True(t, out.Manifests[0].Uncertain)
+	assert.Contains(t, out.VariantLimit, "the limit of 16 MiB")
 }
 
 func TestExponentialSchemaIsRefused(t *testing.T) {

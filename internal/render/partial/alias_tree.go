@@ -1,10 +1,5 @@
 package partial
 
-import (
-	"maps"
-	"slices"
-)
-
 // aliasNode records the writes that may have changed an unknown template value, or one part of it:
 //
 //	{{ $m := fromYaml .secret }}
@@ -23,6 +18,8 @@ import (
 type aliasNode struct {
 	parent   *aliasNode
 	children map[string]*aliasNode
+	// sortedChildren has the children in the order of their keys. It is out of date if it is shorter.
+	sortedChildren []*aliasNode
 	// otherView is byRange for a byName node, the reverse, and empty for all other nodes.
 	otherView string
 
@@ -35,10 +32,18 @@ type aliasNode struct {
 	// With an encrypted key, `get .pools .secret` may be any map in .pools, so a write to it may change each.
 	maps       []map[string]any
 	otherNodes []*aliasNode
+	// otherNodeSet indexes otherNodes once that is too long to search.
+	otherNodeSet map[*aliasNode]bool
 	// referrers are the nodes that list this one in otherNodes. A write here is recorded for them too.
 	referrers []referrer
 	// createdAt is a logical time. It tells the values that a loop creates from those that precede it.
 	createdAt int
+
+	// notedBy is the last walk that logged a write for this node. Referrers can form cycles.
+	notedBy writeWalk
+	// The walk passedBy has already passed its write on to the first passedTo referrers.
+	passedBy writeWalk
+	passedTo int
 }
 
 // The keys of the two views in aliasNode.children.
@@ -57,8 +62,39 @@ type referrer struct {
 // writeLog is a running hash of writes. A write inside an `if` is hashed together with the condition, so
 // it can stay in the log while the `else` is evaluated.
 type writeLog struct {
-	digest    *unknown // Only its id and causes are used.
-	createdAt int      // that of its node
+	hasWrites bool
+	sum       writeDigest
+	// asUnknown caches the result of digest until the next write.
+	asUnknown *unknown
+	createdAt int // that of its node
+}
+
+// writeDigest has the id and the causes of a write. Unlike an unknown value, it needs no allocation, and one
+// evaluation may make a million.
+type writeDigest struct {
+	id     [idBytes]byte
+	causes Causes
+}
+
+func digestOf(write *unknown) writeDigest {
+	return writeDigest{[idBytes]byte([]byte(write.id)), write.causes}
+}
+
+func (l *writeLog) add(write writeDigest) {
+	if l.hasWrites {
+		write = writeDigest{hashToArray(string(l.sum.id[:]), string(write.id[:])), l.sum.causes.With(write.causes)}
+	}
+	l.replace(write)
+}
+
+func (l *writeLog) replace(sum writeDigest) { l.hasWrites, l.sum, l.asUnknown = true, sum, nil }
+
+// digest returns nil if there is no write. Only the id and the causes of the result are set.
+func (l *writeLog) digest() *unknown {
+	if l.hasWrites && l.asUnknown == nil {
+		l.asUnknown = &unknown{id: string(l.sum.id[:]), causes: l.sum.causes}
+	}
+	return l.asUnknown
 }
 
 // joinDigests combines two digests. The first may be nil.
@@ -108,26 +144,33 @@ func (node *aliasNode) elements() *aliasNode {
 	return node.child(byRange)
 }
 
-func (node *aliasNode) withAncestors() (all []*aliasNode) {
+// appendAncestry appends the node, which may be nil, and its ancestors.
+func (node *aliasNode) appendAncestry(all []*aliasNode) []*aliasNode {
 	for at := node; at != nil; at = at.parent {
 		all = append(all, at)
 	}
 	return all
 }
 
-func (node *aliasNode) withDescendants() []*aliasNode {
-	all := []*aliasNode{node}
-	for i := 0; i < len(all); i++ {
-		for _, key := range slices.Sorted(maps.Keys(all[i].children)) {
-			all = append(all, all[i].children[key])
+// appendSubtree appends the node and its descendants, level by level.
+func (node *aliasNode) appendSubtree(all []*aliasNode) []*aliasNode {
+	all = append(all, node)
+	for i := len(all) - 1; i < len(all); i++ {
+		at := all[i]
+		if len(at.sortedChildren) < len(at.children) {
+			at.sortedChildren = at.sortedChildren[:0]
+			for _, key := range sortedKeys(at.children) {
+				at.sortedChildren = append(at.sortedChildren, at.children[key])
+			}
 		}
+		all = append(all, at.sortedChildren...)
 	}
 	return all
 }
 
 // otherViews lists the views that may reach the same entry in another way.
 func (node *aliasNode) otherViews() (views []*aliasNode) {
-	for _, at := range node.withAncestors() {
+	for at := node; at != nil; at = at.parent {
 		if at.otherView != "" {
 			views = append(views, at.parent.child(at.otherView))
 		}
@@ -140,10 +183,10 @@ func (node *aliasNode) writesDigest() *unknown {
 	if node == nil {
 		return nil
 	}
-	all := node.childWrites.digest
+	all := node.childWrites.digest()
 	for at := node; at != nil; at = at.parent {
-		if at.deepWrites.digest != nil {
-			all = joinDigests(all, at.deepWrites.digest)
+		if deep := at.deepWrites.digest(); deep != nil {
+			all = joinDigests(all, deep)
 		}
 	}
 	return all

@@ -31,9 +31,9 @@ func (e *Evaluator) writeThroughUnknown(u *unknown, w modification) {
 		e.giveUp("%s may modify any of more than %d maps", w.operation, maxAliases)
 	}
 
-	noted := map[*aliasNode]bool{}
+	walk := e.newWriteWalk()
 	for _, node := range append([]*aliasNode{writtenEntry}, otherUnknowns...) {
-		e.noteWrite(node, write, noted)
+		e.noteWrite(node, digestOf(write), walk)
 		e.addAliasesInAllViews(node, w.value)
 	}
 
@@ -83,9 +83,9 @@ func (e *Evaluator) updateKnownMap(m map[string]any, key string, value any) {
 	}
 	e.detachLookup(m) // if m came from Helm's `lookup`, a later call must not see this write
 	if referrers := e.referrersByMap[address(m)]; len(referrers) > 0 {
-		write, noted := e.describeWrite("update", key, value), map[*aliasNode]bool{}
+		write, walk := digestOf(e.describeWrite("update", key, value)), e.newWriteWalk()
 		for _, ref := range referrers {
-			e.noteWriteForReferrer(ref, write, noted)
+			e.noteWriteForReferrer(ref, write, walk)
 			e.addAliases(ref.node, value, startDepth)
 		}
 	}
@@ -122,44 +122,58 @@ func (e *Evaluator) addAliasesInAllViews(node *aliasNode, v any) {
 //	$m.disk                     node: deepWrites changes it and everything in it
 //	the elements of `range $m`  another view of the same entry, which is treated like node
 //	a value that may be $m      a referrer, for which all this is repeated
-//
-// noted has the nodes that are done, since referrers can form cycles.
-func (e *Evaluator) noteWrite(node *aliasNode, write *unknown, noted map[*aliasNode]bool) {
-	if noted[node] {
+func (e *Evaluator) noteWrite(node *aliasNode, write writeDigest, walk writeWalk) {
+	if node.notedBy == walk {
 		return
 	}
-	noted[node] = true
-	affectedNodes := node.withAncestors()[1:]
+	node.notedBy = walk
+	affectedNodes := node.parent.appendAncestry(make([]*aliasNode, 0, 16))
 	for _, ancestor := range affectedNodes {
 		e.appendToLog(&ancestor.childWrites, write)
 	}
-	for _, view := range append(node.otherViews(), node) {
+	for _, view := range node.otherViews() {
 		e.appendToLog(&view.deepWrites, write)
-		affectedNodes = append(affectedNodes, view.withDescendants()...)
+		affectedNodes = view.appendSubtree(affectedNodes)
 	}
-	for _, at := range affectedNodes {
+	e.appendToLog(&node.deepWrites, write)
+
+	for _, at := range node.appendSubtree(affectedNodes) {
 		e.chargeVisit(startDepth)
-		for _, ref := range at.referrers {
-			if !noted[ref.node] {
-				e.noteWriteForReferrer(ref, write, noted)
-			}
+		if at.passedBy != walk {
+			at.passedBy, at.passedTo = walk, 0
+		}
+		for at.passedTo < len(at.referrers) {
+			at.passedTo++
+			e.noteWriteForReferrer(at.referrers[at.passedTo-1], write, walk)
 		}
 	}
 }
 
+// writeWalk numbers the walks that take a write to all the values that may see it, one walk at a time.
+type writeWalk int
+
+func (e *Evaluator) newWriteWalk() writeWalk {
+	e.lastWalk++
+	return e.lastWalk
+}
+
 // noteWriteForReferrer passes a write on to a value that may be any of several maps. ref.position says which
 // of them was written, so that the same write to another gives another digest.
-func (e *Evaluator) noteWriteForReferrer(ref referrer, write *unknown, noted map[*aliasNode]bool) {
-	e.noteWrite(ref.node, deriveUnknown(write, strconv.Itoa(ref.position)), noted)
+func (e *Evaluator) noteWriteForReferrer(ref referrer, write writeDigest, walk writeWalk) {
+	if ref.node.notedBy != walk {
+		position := strconv.AppendInt(make([]byte, 0, 20), int64(ref.position), 10)
+		write.id = hashToArray(string(position), string(write.id[:]))
+		e.noteWrite(ref.node, write, walk)
+	}
 }
 
 // maxLogged bounds the work of following writes, which can grow with the square of their number.
 const maxLogged = 1_000_000
 
-func (e *Evaluator) appendToLog(l *writeLog, write *unknown) {
+func (e *Evaluator) appendToLog(l *writeLog, write writeDigest) {
 	if len(e.loggedWrites) == maxLogged {
-		e.giveUp("the templates modify too many values that depend on hidden inputs")
+		e.giveUp("following `set` and `merge` through hidden values exceeds the limit of %d writes", maxLogged)
 	}
-	l.digest = joinDigests(l.digest, write)
+	l.add(write)
 	e.loggedWrites = append(e.loggedWrites, l)
 }

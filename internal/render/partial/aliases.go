@@ -1,9 +1,6 @@
 package partial
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // aliasNodeFor starts the pointer analysis of an unknown value that may be any map within values.
 // Maps are references in Helm templates:
@@ -30,11 +27,10 @@ func (e *Evaluator) toUnknown(v any) *unknown {
 	return &u
 }
 
-// aliasEdge says that a node may refer to a known map, or else to another node.
+// aliasEdge says that a node may refer to a known map.
 type aliasEdge struct {
 	from       *aliasNode
 	mapAddress uintptr
-	other      *aliasNode
 }
 
 // addAliases records that a node may be, or contain, the maps of a value.
@@ -64,34 +60,48 @@ func (e *Evaluator) addAliases(node *aliasNode, v any, depth int) {
 // referrer, because a write to the map may change the value of node too.
 func (e *Evaluator) addMapAliases(node *aliasNode, m map[string]any, depth int) {
 	at := address(m)
-	if isNew := e.addAliasEdge(aliasEdge{from: node, mapAddress: at}, e.allocations[at].createdAt); !isNew {
+	edge := aliasEdge{from: node, mapAddress: at}
+	if e.aliasEdges[edge] {
 		return
 	}
+	e.aliasEdges[edge] = true
+	e.noteNewEdge(node, e.allocations[at].createdAt)
 	e.referrersByMap[at] = append(e.referrersByMap[at], referrer{node: node, position: len(node.maps)})
 	node.maps = append(node.maps, m)
-	for _, key := range slices.Sorted(maps.Keys(m)) {
+	for _, key := range sortedKeys(m) {
 		e.addAliases(node, m[key], depth+1)
 	}
 }
 
 // addNodeAlias links node to that of another unknown value, and back.
 func (e *Evaluator) addNodeAlias(node, other *aliasNode) {
-	if isNew := e.addAliasEdge(aliasEdge{from: node, other: other}, other.createdAt); isNew {
-		other.referrers = append(other.referrers, referrer{node: node, position: len(node.otherNodes)})
-		node.otherNodes = append(node.otherNodes, other)
+	if node.refersTo(other) {
+		return
 	}
+	e.noteNewEdge(node, other.createdAt)
+	other.referrers = append(other.referrers, referrer{node: node, position: len(node.otherNodes)})
+	node.otherNodes = append(node.otherNodes, other)
 }
 
-// addAliasEdge records an edge, and reports whether it is new. createdAt is when its target was created:
-// a loop is evaluated again if its body links two values that are both older than the loop.
-func (e *Evaluator) addAliasEdge(edge aliasEdge, createdAt int) bool {
-	if e.aliasEdges[edge] {
-		return false
+func (node *aliasNode) refersTo(other *aliasNode) bool {
+	const longestSearch = 64
+	if len(node.otherNodes) <= longestSearch {
+		return slices.Contains(node.otherNodes, other)
 	}
+	if node.otherNodeSet == nil {
+		node.otherNodeSet = map[*aliasNode]bool{}
+	}
+	for _, added := range node.otherNodes[len(node.otherNodeSet):] {
+		node.otherNodeSet[added] = true
+	}
+	return node.otherNodeSet[other]
+}
+
+// noteNewEdge charges and logs an edge. createdAt is when its target was created: a loop is evaluated
+// again if its body links two values that are both older than the loop.
+func (e *Evaluator) noteNewEdge(from *aliasNode, createdAt int) {
 	e.budget.Allocate(aliasEdgeBytes)
-	e.aliasEdges[edge] = true
-	e.aliasEdgeTimes = append(e.aliasEdgeTimes, max(edge.from.createdAt, createdAt))
-	return true
+	e.aliasEdgeTimes = append(e.aliasEdgeTimes, max(from.createdAt, createdAt))
 }
 
 // aliasEdgeBytes is the approximate memory of one edge.
@@ -103,9 +113,9 @@ const aliasEdgeBytes = 128
 // that $pool may hold, so the edges of ancestors count too. A deep write, such as a merge of nested maps,
 // also follows those of descendants.
 func (e *Evaluator) reachableFrom(node *aliasNode, deep bool) (knownMaps []map[string]any, others []*aliasNode) {
-	queue := node.withAncestors()
+	queue := node.appendAncestry(nil)
 	if deep {
-		queue = append(queue, node.withDescendants()...)
+		queue = node.appendSubtree(queue)
 	}
 	visited, seenOthers, seenMaps := map[*aliasNode]bool{}, map[*aliasNode]bool{}, map[uintptr]bool{}
 	for ; len(queue) > 0; queue = queue[1:] {
@@ -125,7 +135,7 @@ func (e *Evaluator) reachableFrom(node *aliasNode, deep bool) (knownMaps []map[s
 			if !seenOthers[other] {
 				seenOthers[other] = true
 				others = append(others, other)
-				queue = append(append(queue, other.withAncestors()...), other.withDescendants()...)
+				queue = other.appendSubtree(other.appendAncestry(queue))
 			}
 		}
 	}

@@ -22,6 +22,8 @@ func (e *Evaluator) evalIfElse(c condition, then, otherwise func() (any, error))
 		return nil, nil
 	}
 	thenBranch, elseBranch := e.evalBranch(c, then), e.evalBranch(c.not(), otherwise)
+	defer e.releaseBuffer(thenBranch.output)
+	defer e.releaseBuffer(elseBranch.output)
 	likely, unlikely := thenBranch, elseBranch
 	if !c.holdsForStandIns() {
 		likely, unlikely = elseBranch, thenBranch
@@ -60,7 +62,7 @@ func (e *Evaluator) evalBranch(when condition, body func() (any, error)) *branch
 	outerOutput := e.output
 	facts := e.addFacts(when)
 	e.branches = append(e.branches, b)
-	e.output = nil
+	e.output = e.newBuffer()
 	if body != nil {
 		b.value, b.err = body()
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"text/template"
 
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
@@ -112,31 +113,43 @@ func encodings(b *sandbox.Budget) template.FuncMap {
 			return strings.TrimSuffix(string(text), "\n")
 		}
 	}
-	fromYAML := func(text []byte, into any) error { return yaml.Unmarshal(text, into) }
 	return template.FuncMap{
-		"toYaml": encode(cachingYAMLMarshal()), "fromYaml": decodeMap(b, fromYAML), "fromYamlArray": decodeList(b, fromYAML),
+		"toYaml": encode(marshalYAML), "fromYaml": decodeYAMLMap(b), "fromYamlArray": decodeList(b, fromYAML),
 		"toJson": encode(json.Marshal), "fromJson": decodeMap(b, json.Unmarshal), "fromJsonArray": decodeList(b, json.Unmarshal),
 	}
 }
 
-// cachingYAMLMarshal is yaml.Marshal with a cache for its slow step, JSON to YAML. Both sides of a
-// branch on an unknown value encode much the same.
-func cachingYAMLMarshal() func(any) ([]byte, error) {
-	known := map[string][]byte{}
-	return func(v any) ([]byte, error) {
-		asJSON, err := json.Marshal(v)
-		if err != nil {
-			return nil, err
-		}
-		if text, found := known[string(asJSON)]; found {
-			return text, nil
-		}
+var (
+	jsonToYAML = memoize(func(text string) ([]byte, error) { return yaml.JSONToYAML([]byte(text)) })
+	yamlToMap  = memoize(func(text string) (map[string]any, error) {
+		m := map[string]any{}
+		err := fromYAML([]byte(text), &m)
+		return m, err
+	})
+)
 
-		text, err := yaml.JSONToYAML(asJSON)
-		if err == nil {
-			known[string(asJSON)] = text
+func fromYAML(text []byte, into any) error { return yaml.Unmarshal(text, into) }
+
+// marshalYAML is yaml.Marshal with a memo for its slow step.
+func marshalYAML(v any) ([]byte, error) {
+	asJSON, err := json.Marshal(v)
+	if err != nil {
+		return nil, err
+	}
+	return jsonToYAML(string(asJSON))
+}
+
+func decodeYAMLMap(b *sandbox.Budget) func(string) map[string]any {
+	withoutMemo := decodeMap(b, fromYAML)
+	return func(text string) map[string]any {
+		if sandbox.MayHaveAlias(text) { // A short text may give a value that is too large to keep.
+			return withoutMemo(text)
 		}
-		return text, err
+		m, err := yamlToMap(b.Decode(text))
+		if err != nil {
+			return map[string]any{"Error": fmt.Sprint(err)}
+		}
+		return runtime.DeepCopyJSON(m) // The template may modify it.
 	}
 }
 

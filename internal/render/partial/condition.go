@@ -49,14 +49,21 @@ func (c condition) holdsForStandIns() bool {
 
 // key identifies the condition: "is" or "not", followed by the id of its predicate.
 func (c condition) key() string {
-	key := "is"
+	prefix, id := "is", ""
 	if c.negated {
-		key = "not"
+		prefix = "not"
 	}
 	if c.predicate != nil {
-		key += c.id
+		id = c.id
 	}
-	return key
+	return prefix + id
+}
+
+func (c condition) equals(other condition) bool {
+	if c.isKnown() || other.isKnown() {
+		return c == other
+	}
+	return c.negated == other.negated && c.id == other.id
 }
 
 // areOpposite reports whether two keys are those of a condition and its negation.
@@ -75,11 +82,11 @@ func newCondition(u *unknown, question string, standIn bool) condition {
 
 func and(a, b condition) condition {
 	switch {
-	case a.isConstant(false), b.isConstant(true), a.key() == b.key():
+	case a.isConstant(false), b.isConstant(true), a.equals(b):
 		return a
 	case b.isConstant(false), a.isConstant(true):
 		return b
-	case a.key() == b.not().key():
+	case a.equals(b.not()):
 		return constant(false)
 	}
 	return condition{predicate: &predicate{
@@ -95,7 +102,7 @@ func or(a, b condition) condition { return and(a.not(), b.not()).not() }
 // ifElse is a if c holds, and b otherwise.
 func ifElse(c, a, b condition) condition {
 	switch {
-	case a.key() == b.key():
+	case a.equals(b):
 		return a
 	case a.isConstant(true):
 		return or(c, b)

@@ -110,6 +110,10 @@ func (c *cursor) recordLine(l pendingLine, parent []string) {
 	l.path = cutAtUntakenItem(l.path) // the untaken items of a list have no index, and count as one field
 	c.draft.lines = append(c.draft.lines, l.line)
 
+	if len(l.leadingUnknowns) == 0 && len(l.unknownLeaves) == 0 {
+		return
+	}
+
 	// `{{ .secret }}: 1` may set any field of the parent.
 	guards := l.guards()
 	startsField := !l.inMultilineScalar && !isBlank(l.renderedText)

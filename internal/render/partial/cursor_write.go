@@ -127,6 +127,9 @@ func (c *cursor) addGuardsToLine() {
 	}
 	c.line.hasContent = true
 	c.line.lastGuards = c.guards
+	if len(c.line.dependencies) == 0 {
+		c.line.dependencies = slices.Grow(c.line.dependencies, len(c.guards))
+	}
 	for _, guard := range c.guards {
 		if !slices.Contains(c.line.dependencies, guard) {
 			c.line.dependencies = append(c.line.dependencies, guard)

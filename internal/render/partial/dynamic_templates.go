@@ -45,10 +45,10 @@ func (e *Evaluator) evalStandInOrElse(u *unknown, run func(string) (any, error),
 	return e.evalIfElse(equalsStandIn, func() (any, error) { return run(standIn) }, otherwise)
 }
 
-// capture returns the output of a template.
+// capture returns the output of a template, in a buffer for takeValue.
 func (e *Evaluator) capture(d definition, dot any) (Text, error) {
 	callerOutput := e.output
-	e.output = nil
+	e.output = e.newBuffer()
 	err := e.runTemplate(d, dot)
 	captured := e.output
 	e.output = callerOutput
@@ -70,7 +70,7 @@ func (e *Evaluator) include(name string, dot any) (any, error) {
 	e.callDepth[name]++
 	text, err := e.capture(d, dot)
 	e.callDepth[name]--
-	return text.value(), err
+	return e.takeValue(text), err
 }
 
 // skipTemplate returns the output of a template that is not evaluated: an unknown value that depends on

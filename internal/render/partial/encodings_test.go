@@ -8,11 +8,10 @@ import (
 )
 
 func TestRememberedYAMLIsThatOfMarshal(t *testing.T) {
-	remembered := cachingYAMLMarshal()
 	compare := func(v any) {
 		t.Helper()
 		want, wantErr := yaml.Marshal(v)
-		got, err := remembered(v)
+		got, err := marshalYAML(v)
 		assert.Equal(t, string(want), string(got))
 		assert.Equal(t, wantErr != nil, err != nil)
 	}

@@ -48,6 +48,9 @@ type Evaluator struct {
 	loop      *loop
 	output    Text
 
+	// spareBuffers are outputs of finished branches and calls, whose memory can be used again.
+	spareBuffers []Text
+
 	loopDepth int
 	// callDepth counts the running calls of each named template.
 	callDepth map[string]int
@@ -59,10 +62,13 @@ type Evaluator struct {
 	branches []*branch
 	// facts are the values of conditions within those branches.
 	facts map[string]bool
+	// factIDs are the keys of facts, the newest last.
+	factIDs []string
 
 	// referrersByMap are the unknown values that may refer to a known map; see aliases.go.
 	referrersByMap map[uintptr][]referrer
 	aliasEdges     map[aliasEdge]bool
+	lastWalk       writeWalk
 
 	// These logs only grow, so that a loop can see what one pass added; see unknown_loop.go.
 	aliasEdgeTimes   []int
@@ -111,7 +117,7 @@ func (e *Evaluator) addDefinitions(f *File) {
 // Execute evaluates a file that was added. If enabled is unknown, so is whether the output exists. An
 // error is a *manifest.Error that occurs whatever the unknown values are.
 func (e *Evaluator) Execute(name string, dot, enabled any) ([]Document, error) {
-	e.output = nil
+	e.output = e.output[:0]
 	_, err := e.evalIfElse(e.branchCondition(enabled), func() (any, error) { return nil, e.runTemplate(e.templates[name], dot) }, nil)
 	if err != nil {
 		return nil, err

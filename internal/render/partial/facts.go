@@ -38,28 +38,32 @@ func (e *Evaluator) simplifyAt(c condition, depth int) condition {
 	return c
 }
 
-// addFacts assumes that a condition holds. It returns the ids to pass to removeFacts.
-func (e *Evaluator) addFacts(c condition) []string { return e.addFactsAt(c, 0) }
+// addFacts assumes that a condition holds. It returns the number of earlier facts, for removeFacts.
+func (e *Evaluator) addFacts(c condition) (earlier int) {
+	earlier = len(e.factIDs)
+	e.addFactsAt(c, 0)
+	return earlier
+}
 
-func (e *Evaluator) addFactsAt(c condition, depth int) (added []string) {
+func (e *Evaluator) addFactsAt(c condition, depth int) {
 	if _, settled := e.facts[c.id]; settled {
-		return nil
+		return
 	}
 	e.facts[c.id] = !c.negated
-	added = []string{c.id}
+	e.factIDs = append(e.factIDs, c.id)
 	// `and a b` proves both operands, while `not (and a b)` proves nothing about either.
 	if !c.negated && depth < maxConjunction {
 		for _, part := range c.conjuncts {
-			added = append(added, e.addFactsAt(part, depth+1)...)
+			e.addFactsAt(part, depth+1)
 		}
 	}
-	return added
 }
 
-func (e *Evaluator) removeFacts(facts []string) {
-	for _, id := range facts {
+func (e *Evaluator) removeFacts(earlier int) {
+	for _, id := range e.factIDs[earlier:] {
 		delete(e.facts, id)
 	}
+	e.factIDs = e.factIDs[:earlier]
 }
 
 // narrowToBranch drops the alternatives of a value that the enclosing branches rule out.

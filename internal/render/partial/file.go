@@ -14,6 +14,8 @@ type File struct {
 	defines      map[string]*parse.Tree
 	// definesModifier is true if one of the definitions has a function that modifies a map.
 	definesModifier func() bool
+	// effects has an entry for main and for each definition.
+	effects map[*parse.Tree]func() templateEffects
 	// callsUnknown is true if the file names a function that classes.go does not list.
 	callsUnknown bool
 }
@@ -26,8 +28,9 @@ func Parse(path, source string) (*File, error) {
 	if _, err := parser.Parse(source, "", "", trees); err != nil {
 		return nil, err
 	}
-	f := &File{path: path, source: source, main: trees[main], defines: trees}
+	f := &File{path: path, source: source, main: trees[main], defines: trees, effects: map[*parse.Tree]func() templateEffects{}}
 	for _, tree := range trees {
+		f.effects[tree] = sync.OnceValue(func() templateEffects { return effectsOf(tree) })
 		f.callsUnknown = f.callsUnknown || callsUnknown(tree.Root)
 	}
 	delete(trees, main)

@@ -29,6 +29,9 @@ func setsEmptyDict(function string, operands []parse.Node) bool {
 	if function != "set" || len(operands) != 3 {
 		return false
 	}
+	if pipe, ok := operands[2].(*parse.PipeNode); ok && (len(pipe.Cmds) != 1 || len(pipe.Cmds[0].Args) != 1) {
+		return false // Printing a long pipeline is costly.
+	}
 	value := operands[2].String()
 	return value == "dict" || value == "(dict)"
 }

@@ -79,5 +79,10 @@ const (
 )
 
 func hasGuard(guards []dependency, guard dependency) bool {
-	return slices.ContainsFunc(guards, func(other dependency) bool { return other.id == guard.id })
+	for i := range guards {
+		if guards[i].id == guard.id {
+			return true
+		}
+	}
+	return false
 }

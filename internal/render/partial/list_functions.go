@@ -59,8 +59,7 @@ func (e *Evaluator) sortAlpha(list any) (any, error) {
 	// An unknown list that a template computed may be a []string, which the real call would modify.
 	// Record that as a write, which all variables that refer to the list then see.
 	if u, ok := list.(*unknown); ok && mayBeStringSlice(u) && u.aliases != nil {
-		visited := map[*aliasNode]bool{}
-		e.noteWrite(u.aliases, e.describeWrite(name, u.id), visited)
+		e.noteWrite(u.aliases, digestOf(e.describeWrite(name, u.id)), e.newWriteWalk())
 	}
 	return sorted, err
 }

@@ -1,9 +1,6 @@
 package partial
 
-import (
-	"slices"
-	"strconv"
-)
+import "strconv"
 
 // finish applies the output and the assignments of a template loop whose number of iterations is unknown:
 //
@@ -34,7 +31,7 @@ func (a *loopAnalysis) digestStates(pass *branch) (usedPlaceholder bool) {
 	for _, state := range a.states {
 		state.initialDigest = a.evaluator.summarize(state.valueBefore)
 		if state.isWriteLog() { // the writes to an unknown map, which already are a digest
-			state.stepDigest = state.log.digest
+			state.stepDigest = state.log.digest()
 			continue
 		}
 		assigned := pass.writesByLocation[state.write.location].after
@@ -50,7 +47,6 @@ func (a *loopAnalysis) placeholdersIn(causes Causes) uint64 { return causes.loop
 // emitOutput records what the loop's body writes, like the untaken side of an `if`: it is left out of the
 // rendered text, but still counts when two revisions are compared.
 func (a *loopAnalysis) emitOutput(pass *branch) (usedPlaceholder bool) {
-	pass.output = slices.Clone(pass.output)
 	for i := range pass.output {
 		if piece := &pass.output[i]; a.placeholdersIn(piece.causes) != 0 {
 			resolved := a.withHistory(&unknown{id: piece.id, causes: piece.causes})
@@ -73,7 +69,7 @@ func (a *loopAnalysis) assignResults(loopRuns condition) {
 	}
 	for i, state := range a.states {
 		if state.isWriteLog() {
-			state.log.digest = digests[i]
+			state.log.replace(digestOf(digests[i]))
 			continue
 		}
 		result := state.unknownResult(digests[i], loopRuns)
@@ -151,13 +147,44 @@ func (a *loopAnalysis) history(causes Causes) *unknown {
 	if digest := a.histories[used]; digest != nil {
 		return digest
 	}
-	all := a.withIndirectPlaceholders(used)
-	var parts []any
+	all := a.withIndirectPlaceholders(used) & a.bits
+	parts := 0
 	for _, state := range a.states {
 		if all&state.bit != 0 {
-			parts = append(parts, state.placeholder.id, state.initialDigest, state.stepDigest)
+			parts += len(state.summaries())
 		}
 	}
-	a.histories[used] = a.evaluator.summarize(parts)
+	a.evaluator.budget.Visit(1 + parts)
+	if a.historiesByClosure[all] == nil {
+		a.historiesByClosure[all] = a.digestOfStates(all, parts)
+	}
+	a.histories[used] = a.historiesByClosure[all]
 	return a.histories[used]
+}
+
+// digestOfStates gives the id and the causes that summarize would give for a list of the states' parts.
+func (a *loopAnalysis) digestOfStates(bits uint64, parts int) *unknown {
+	ids := append(make([]string, 0, 1+parts), "list")
+	var causes Causes
+	for _, state := range a.states {
+		if bits&state.bit == 0 {
+			continue
+		}
+		for _, part := range state.summaries() {
+			ids, causes = append(ids, part.id), causes.With(part.causes)
+		}
+	}
+	return &unknown{id: hash(ids...), causes: causes}
+}
+
+// summaries can keep its result, because finish computes all histories before it writes anything.
+func (state *carriedState) summaries() []*unknown {
+	if state.historyParts == nil {
+		name := state.placeholder.id
+		state.historyParts = []*unknown{
+			{id: hash(plainID(name)), causes: Causes{tplActions: actionsInText(name)}},
+			withWritesSoFar(state.initialDigest), withWritesSoFar(state.stepDigest),
+		}
+	}
+	return state.historyParts
 }

@@ -22,6 +22,8 @@ type carriedState struct {
 	// initialDigest covers valueBefore, and stepDigest what one iteration assigns. Both are set after the
 	// last pass.
 	initialDigest, stepDigest *unknown
+	// historyParts are the summaries of the placeholder's id and of those two digests, once they are needed.
+	historyParts []*unknown
 }
 
 func (state *carriedState) isWriteLog() bool { return state.log != nil }
@@ -45,17 +47,20 @@ type loopAnalysis struct {
 	// bits is the union of the bits of states, and histories caches history by such bits.
 	bits      uint64
 	histories map[uint64]*unknown
+	// historiesByClosure has the same digests by the result of withIndirectPlaceholders, which many share.
+	historiesByClosure map[uint64]*unknown
 }
 
 func (e *Evaluator) newLoopAnalysis(collection *unknown) *loopAnalysis {
 	return &loopAnalysis{
-		evaluator:         e,
-		startedAt:         e.nextTimestamp(),
-		causes:            collection.causes.withoutActions(),
-		firstBit:          e.placeholderBitsInUse,
-		carriedByLocation: map[location]*carriedState{},
-		logs:              map[*writeLog]bool{},
-		histories:         map[uint64]*unknown{},
+		evaluator:          e,
+		startedAt:          e.nextTimestamp(),
+		causes:             collection.causes.withoutActions(),
+		firstBit:           e.placeholderBitsInUse,
+		carriedByLocation:  map[location]*carriedState{},
+		logs:               map[*writeLog]bool{},
+		histories:          map[uint64]*unknown{},
+		historiesByClosure: map[uint64]*unknown{},
 	}
 }
 
@@ -66,7 +71,7 @@ func (a *loopAnalysis) setPlaceholders() {
 	a.evaluator.placeholderBitsInUse = a.firstBit + len(a.states)
 	for _, state := range a.states {
 		if state.isWriteLog() {
-			a.evaluator.appendToLog(state.log, state.placeholder)
+			a.evaluator.appendToLog(state.log, digestOf(state.placeholder))
 			continue
 		}
 		var value any = state.placeholder

@@ -34,7 +34,7 @@ func (e *Evaluator) evalNodes(dot any, nodes []parse.Node) error {
 func (e *Evaluator) evalNode(dot any, node parse.Node) error {
 	switch n := node.(type) {
 	case *parse.TextNode:
-		e.emit(string(n.Text))
+		e.emitLiteral(string(n.Text))
 	case *parse.ActionNode:
 		v, err := e.evalPipeline(dot, n.Pipe)
 		if err == nil && len(n.Pipe.Decl) == 0 {
@@ -121,12 +121,12 @@ func (e *Evaluator) evalPipeline(dot any, pipe *parse.PipeNode) (value any, err 
 	if pipe == nil {
 		return nil, nil
 	}
-	var piped []any
+	piped := make([]any, 0, 1)
 	for _, command := range pipe.Cmds {
 		if value, err = e.evalCommand(dot, command.Args[0], command.Args[1:], piped); err != nil {
 			return nil, err
 		}
-		piped = []any{value}
+		piped = append(piped[:0], value)
 	}
 	for _, declared := range pipe.Decl {
 		if !pipe.IsAssign {
@@ -147,7 +147,7 @@ func (e *Evaluator) evalCommand(dot any, word parse.Node, operands []parse.Node,
 	if n, ok := word.(*parse.IdentifierNode); ok && (n.Ident == "and" || n.Ident == "or") {
 		return e.shortCircuit(dot, n.Ident == "or", operands, piped)
 	}
-	args := make([]any, 0, len(operands)+1)
+	args := make([]any, 0, len(operands)+len(piped))
 	for _, operand := range operands {
 		v, err := e.evalCommand(dot, operand, nil, nil)
 		if err != nil {

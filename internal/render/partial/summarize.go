@@ -3,9 +3,8 @@ package partial
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"reflect"
-	"slices"
+	"strconv"
 )
 
 // summarize describes a template value, which may have unknown parts at any depth, as one unknown
@@ -32,6 +31,7 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	case *unknown:
 		return withWritesSoFar(v) // The template may have modified it with `set` or `merge`.
 	case Text:
+		e.chargeHashing(v.size())
 		return v.summary()
 	case missing:
 		return &unknown{id: "missing", standIn: v, mayBeMissing: true, shape: scalarShape}
@@ -40,7 +40,9 @@ func (e *Evaluator) summarizeAt(v any, depth int) *unknown {
 	case []any:
 		return e.summarizeList(v, depth)
 	}
-	return &unknown{id: hash(plainID(v)), causes: Causes{tplActions: actionsIn(reflect.ValueOf(v))}, standIn: v, typeKnown: true, shape: shapeOf(v)}
+	id := plainID(v)
+	e.chargeHashing(len(id))
+	return &unknown{id: hash(id), causes: Causes{tplActions: actionsIn(reflect.ValueOf(v))}, standIn: v, typeKnown: true, shape: shapeOf(v)}
 }
 
 // summarizeChoice takes the stand-in from the likely alternative, and everything else from both.
@@ -65,7 +67,7 @@ func (e *Evaluator) summarizeChoice(v *choice, depth int) *unknown {
 
 func (e *Evaluator) summarizeList(list []any, depth int) *unknown {
 	u := &unknown{typeKnown: true, shape: noMapShape}
-	ids := []string{"list"}
+	ids := append(make([]string, 0, 8), "list")
 	items := make([]any, len(list))
 	for i, item := range list {
 		part := e.summarizeAt(item, depth+1)
@@ -80,10 +82,11 @@ func (e *Evaluator) summarizeList(list []any, depth int) *unknown {
 
 func (e *Evaluator) summarizeMap(m map[string]any, depth int) *unknown {
 	u := &unknown{typeKnown: true, shape: anyShape} // The other shapes rule out a map.
-	ids := []string{"map"}
+	ids := append(make([]string, 0, 1+2*len(m)), "map")
 	entries := make(map[string]any, len(m))
-	for _, key := range slices.Sorted(maps.Keys(m)) {
+	for _, key := range sortedKeys(m) {
 		part := e.summarizeAt(m[key], depth+1)
+		e.chargeHashing(len(key))
 		ids = append(ids, key, part.id)
 		u.causes = u.causes.With(part.causes)
 		u.causes.tplActions |= actionsInText(key)
@@ -101,6 +104,12 @@ func plainID(v any) string {
 	switch v := v.(type) {
 	case string:
 		return "string " + v
+	case bool:
+		return "bool " + strconv.FormatBool(v)
+	case int:
+		return "int " + strconv.Itoa(v)
+	case nil:
+		return "<nil> null"
 	case fmt.Stringer:
 		return fmt.Sprintf("%T %v", v, v)
 	}
@@ -144,6 +153,12 @@ func (e *Evaluator) chargeVisit(depth int) {
 	if depth > maxDepth {
 		e.budget.Exceed("a value contains itself or exceeds the limit of %d levels", maxDepth)
 	}
-	const bytesPerValue = 8
-	e.budget.Allocate(bytesPerValue)
+	e.budget.Visit(1)
+}
+
+// chargeHashing charges the budget for a text that goes into a digest.
+func (e *Evaluator) chargeHashing(size int) {
+	if e.budget != nil {
+		e.budget.Read(size)
+	}
 }

@@ -3,8 +3,10 @@ package partial
 import (
 	"reflect"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"text/template/parse"
 )
 
 // actionSet says which {{ actions }} an unknown text may contain, in case a chart passes it to `tpl`. Text
@@ -54,6 +56,11 @@ func actionsInText(text string) actionSet {
 	case !strings.Contains(text[start:], "}}"): // an unknown value may complete the action
 		return actionsOutsideStandIn | modifyingActions
 	}
+	set, _ := completeActions(text) // it does not fail
+	return set
+}
+
+var completeActions = memoize(func(text string) (actionSet, error) {
 	set := standInActions
 	for _, action := range actionPattern.FindAllString(text, -1) {
 		if modifyingCall.MatchString(action) {
@@ -63,8 +70,8 @@ func actionsInText(text string) actionSet {
 			set |= callingActions
 		}
 	}
-	return set
-}
+	return set, nil
+})
 
 // actionsIn finds the actions in a known value, such as a text or the files of a chart.
 func actionsIn(v reflect.Value) (set actionSet) {
@@ -110,19 +117,33 @@ func (e *Evaluator) mayModifyMaps(name string, visited map[string]bool) bool {
 		return false
 	}
 	visited[name] = true
-	for _, action := range actionPattern.FindAllString(d.tree.Root.String(), -1) {
+	effects := d.file.effects[d.tree]()
+	return effects.mayModifyMaps || slices.ContainsFunc(effects.callees, func(callee string) bool { return e.mayModifyMaps(callee, visited) })
+}
+
+// templateEffects is what the text of one template shows about its writes.
+type templateEffects struct {
+	// mayModifyMaps is true if it calls a function such as `set`, or a template whose name is computed.
+	mayModifyMaps bool
+	// callees are the templates on which the answer otherwise depends.
+	callees []string
+}
+
+func effectsOf(tree *parse.Tree) templateEffects {
+	var callees []string
+	for _, action := range actionPattern.FindAllString(tree.Root.String(), -1) {
 		if modifyingCall.MatchString(action) {
-			return true
+			return templateEffects{mayModifyMaps: true}
 		}
 		for _, call := range templateCall.FindAllStringSubmatch(action, -1) {
 			callee, err := strconv.Unquote(call[1])
-			nameIsComputed := err != nil
-			if nameIsComputed || e.mayModifyMaps(callee, visited) {
-				return true
+			if nameIsComputed := err != nil; nameIsComputed {
+				return templateEffects{mayModifyMaps: true}
 			}
+			callees = append(callees, callee)
 		}
 	}
-	return false
+	return templateEffects{callees: callees}
 }
 
 // anyTemplateModifiesMaps reports whether any named template has a function that modifies a map.

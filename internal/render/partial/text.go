@@ -2,6 +2,7 @@ package partial
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -30,7 +31,6 @@ const (
 
 // piece is one part of a Text.
 type piece struct {
-	kind pieceKind
 	text string
 	// id is a digest of how the unknown value, or the branch's condition, is computed.
 	id string
@@ -38,10 +38,11 @@ type piece struct {
 	causes Causes
 	// standInIsFiller is true if text is arbitrary, and false if it is what the value probably is.
 	standInIsFiller bool
-	// layout records how `indent` and `trim` change the real text of an unknown value or a branch.
-	layout string
+	kind            pieceKind
 	// notTaken is true for a branch that the stand-ins do not take.
 	notTaken bool
+	// layout records how `indent` and `trim` change the real text of an unknown value or a branch.
+	layout string
 	// encoded, if set, is the map or list whose YAML or JSON the piece is.
 	encoded *encodedValue
 }
@@ -104,11 +105,14 @@ func (t Text) summary() *unknown {
 // digest covers all pieces, whether they are taken or not.
 func (t Text) digest() string {
 	var all strings.Builder
+	all.Grow(t.size() + 2*len(t))
 	for _, p := range t {
 		if p.kind == literalPiece {
 			all.WriteString(p.text)
 		} else {
-			all.WriteString("\x00" + string(rune('0'+p.kind)) + p.id + p.layout)
+			all.Write([]byte{0, '0' + byte(p.kind)})
+			all.WriteString(p.id)
+			all.WriteString(p.layout)
 		}
 	}
 	return hash("text", all.String())
@@ -139,17 +143,67 @@ func (k pieceKind) depthChange() int {
 
 // value returns a string if nothing in the text is unknown.
 func (t Text) value() any {
-	var out strings.Builder
-	for _, p := range t {
-		if p.kind != literalPiece {
+	for i := range t {
+		if t[i].kind != literalPiece {
 			return t
 		}
-		out.WriteString(p.text)
+	}
+	var out strings.Builder
+	out.Grow(t.size())
+	for i := range t {
+		out.WriteString(t[i].text)
 	}
 	return out.String()
 }
 
+// size is the length of the texts, ids and layouts of all pieces.
+func (t Text) size() (size int) {
+	for i := range t {
+		size += len(t[i].text) + len(t[i].id) + len(t[i].layout)
+	}
+	return size
+}
+
+// newBuffer returns an empty output for a branch or a call.
+func (e *Evaluator) newBuffer() Text {
+	last := len(e.spareBuffers) - 1
+	if last < 0 {
+		return nil
+	}
+	buffer := e.spareBuffers[last]
+	e.spareBuffers = e.spareBuffers[:last]
+	return buffer
+}
+
+// releaseBuffer gives back an output whose pieces have been copied or dropped.
+func (e *Evaluator) releaseBuffer(buffer Text) {
+	const maxSpare, maxPieces = 64, 8192
+	if len(e.spareBuffers) < maxSpare && cap(buffer) <= maxPieces {
+		e.spareBuffers = append(e.spareBuffers, buffer[:0])
+	}
+}
+
+// takeValue turns an output into a template value, and releases its buffer.
+func (e *Evaluator) takeValue(buffer Text) any {
+	defer e.releaseBuffer(buffer)
+	if known, ok := buffer.value().(string); ok {
+		return known
+	}
+	return slices.Clone(buffer)
+}
+
+func (e *Evaluator) emitLiteral(text string) {
+	if text != "" {
+		e.budget.Write(len(text) + 1)
+		e.output = append(e.output, piece{text: text})
+	}
+}
+
 func (e *Evaluator) emit(v any) {
+	if known, ok := v.(string); ok {
+		e.emitLiteral(known)
+		return
+	}
 	text := e.print(v)
 	for _, p := range text {
 		e.budget.Write(len(p.text) + 1)
@@ -187,12 +241,13 @@ func (e *Evaluator) print(v any) Text {
 // Branches are written to e.output, so it is set aside meanwhile.
 func (e *Evaluator) printAlternatives(c *choice) Text {
 	outer := e.output
-	e.output = nil
+	e.output = e.newBuffer()
 	_, _ = e.evalEachAlternative(c, func(side any) (any, error) { // printing does not fail
 		e.emit(side)
 		return nil, nil
 	})
-	printed := e.output
+	printed := slices.Clone(e.output)
+	e.releaseBuffer(e.output)
 	e.output = outer
 	return printed
 }

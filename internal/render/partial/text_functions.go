@@ -53,11 +53,14 @@ func (e *Evaluator) indent(t Text, width int, newline bool) any {
 	if newline {
 		out[0].text = "\n" + pad
 	}
+	lineBreak, layout := "\n"+pad, "indent "+strconv.Itoa(width)+";"
 	for _, p := range t {
-		e.budget.Allocate(len(p.text) + width*strings.Count(p.text, "\n"))
-		p.text = strings.ReplaceAll(p.text, "\n", "\n"+pad)
+		if p.text != "" {
+			e.budget.Allocate(len(p.text) + width*strings.Count(p.text, "\n"))
+			p.text = strings.ReplaceAll(p.text, "\n", lineBreak)
+		}
 		if p.kind == unknownPiece {
-			p.layout += "indent " + strconv.Itoa(width) + ";"
+			p.layout += layout
 		}
 		out = append(out, p)
 	}

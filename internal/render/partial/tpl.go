@@ -61,6 +61,8 @@ func (e *Evaluator) tplOtherThanStandIn(text *unknown, dot any) *unknown {
 	return e.skipTemplate(text, dot, mayModifyMaps)
 }
 
+var parseTpl = memoize(func(source string) (*File, error) { return Parse("", source) })
+
 // tplString runs a known text. Its definitions last only for this call.
 func (e *Evaluator) tplString(source string, dot any) (any, error) {
 	if !strings.Contains(source, "{{") {
@@ -71,7 +73,7 @@ func (e *Evaluator) tplString(source string, dot any) (any, error) {
 	if strings.Count(source, "{{") > sandbox.MaxActions {
 		e.budget.Exceed("tpl: the template has more than %d actions", sandbox.MaxActions)
 	}
-	f, err := Parse("", source)
+	f, err := parseTpl(source)
 	if err != nil {
 		return nil, e.errorf("cannot parse template")
 	}
@@ -81,9 +83,9 @@ func (e *Evaluator) tplString(source string, dot any) (any, error) {
 		e.templates = maps.Clone(templates)
 		e.addDefinitions(f)
 	}
-	text, err := e.capture(definition{f, f.main}, dot)
-	for i := range text {
-		text[i].text = strings.ReplaceAll(text[i].text, noValue, "")
+	output, err := e.capture(definition{f, f.main}, dot)
+	for i := range output {
+		output[i].text = strings.ReplaceAll(output[i].text, noValue, "")
 	}
-	return text.value(), err
+	return e.takeValue(output), err
 }

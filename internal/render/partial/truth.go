@@ -13,6 +13,8 @@ func (e *Evaluator) truthOf(v any) condition {
 		return e.hasEntries(m)
 	}
 	switch v := v.(type) {
+	case bool:
+		return constant(v)
 	case missing:
 		return constant(false)
 	case *choice: // one of two values, depending on an unknown condition
@@ -21,11 +23,12 @@ func (e *Evaluator) truthOf(v any) condition {
 		return e.truthOf(v.summary())
 	case *unknown:
 		// An unknown map is another value after each `set` or `merge`, so the question includes those writes.
-		if withWritesSoFar(v).nonEmpty {
+		v = withWritesSoFar(v)
+		if v.nonEmpty {
 			return constant(true)
 		}
 		likelyTrue := e.truthOf(v.standIn).holdsForStandIns()
-		return e.simplify(newCondition(withWritesSoFar(v), "truth", likelyTrue))
+		return e.simplify(newCondition(v, "truth", likelyTrue))
 	}
 	truth, _ := template.IsTrue(v)
 	return constant(truth)

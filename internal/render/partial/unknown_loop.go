@@ -38,10 +38,13 @@ func (e *Evaluator) evalUnknownIterations(l *loop, collection *unknown) loopEffe
 		}
 		foundState := analysis.addCarriedState(pass, e.loggedWrites[before.writes:])
 		if !foundState && !analysis.aliasingChangedSince(before) {
-			return analysis.finish(pass)
+			effect := analysis.finish(pass)
+			e.releaseBuffer(pass.output)
+			return effect
 		}
+		e.releaseBuffer(pass.output)
 	}
-	e.giveUp("a loop over an unknown value assigns to too many places")
+	e.giveUp("following the assignments in a loop over an unknown value exceeds the limit of %d passes", maxPasses)
 	return changesNothing
 }
 

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"reflect"
+	"slices"
 
 	"helm.sh/helm/v4/pkg/chart/common"
 )
@@ -155,13 +156,25 @@ func Ciphertext(text string, standIn any, typeKnown bool) any {
 	return &unknown{id: hash("encrypted", text), causes: Causes{Sources: Encrypted}, standIn: standIn, typeKnown: typeKnown, nonEmpty: typeKnown && isText, shape: scalarShape}
 }
 
+const idBytes = 16
+
 func hash(parts ...string) string {
+	sum := hashToArray(parts...)
+	return string(sum[:])
+}
+
+func hashToArray(parts ...string) [idBytes]byte {
 	data := make([]byte, 0, 128)
+	size := 0
+	for _, part := range parts {
+		size += len(part) + 2
+	}
+	data = slices.Grow(data, size)
 	for _, part := range parts {
 		data = append(binary.AppendUvarint(data, uint64(len(part))), part...)
 	}
 	sum := sha256.Sum256(data)
-	return string(sum[:16])
+	return [idBytes]byte(sum[:])
 }
 
 func asMap(v any) (map[string]any, bool) {
@@ -194,7 +207,8 @@ func isSymbolic(v any) bool {
 // deriveUnknown returns the result of an operation on an unknown value. The words that describe the operation
 // only go into the id. The caller sets the stand-in.
 func deriveUnknown(from *unknown, operation ...string) *unknown {
-	return &unknown{id: hash(append(operation, from.id)...), causes: from.causes, standInIsFiller: from.standInIsFiller}
+	parts := append(make([]string, 0, 4), operation...)
+	return &unknown{id: hash(append(parts, from.id)...), causes: from.causes, standInIsFiller: from.standInIsFiller}
 }
 
 // derivePart is deriveUnknown for an entry of a map or list. A `set` on such a part also modifies the container,
@@ -210,6 +224,10 @@ func same(a, b any) bool {
 	if x, ok := a.(*unknown); ok {
 		y, ok := b.(*unknown)
 		return ok && x.id == y.id && x.mayBeMissing == y.mayBeMissing && x.aliases == y.aliases
+	}
+	switch a.(type) {
+	case string, bool, missing, *choice:
+		return a == b
 	}
 	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
 	switch {

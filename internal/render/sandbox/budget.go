@@ -15,8 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Limits on one render. They are counts or CPU time, so the load of the machine does not decide whether
-// a chart renders.
+// Limits on one render. They are counts, so the speed of the machine does not decide whether a chart renders.
 const (
 	maxSteps       = 1_000_000 // loop iterations and template calls
 	maxNesting     = 2000      // template calls and the blocks within them
@@ -26,8 +25,12 @@ const (
 	maxAllocated   = 160 << 20 // all results of functions
 	maxNodes       = 200_000   // in one document to encode or decode
 	maxOutputNodes = 400_000
-	maxCPU         = 5 * time.Second
+	maxRead        = 2 << 30 // all arguments of functions
 )
+
+// maxCPU is the last defence, against work that no count covers. Real charts must stay far below it, even
+// on a slow machine.
+const maxCPU = 15 * time.Second
 
 // ErrRefused is the cause of every error that says why a template was refused or stopped.
 var ErrRefused = errors.New("the template is refused")
@@ -57,6 +60,8 @@ type Budget struct {
 	outermostFile string
 
 	steps, nesting, output, outputNodes, allocated int
+	workSinceTimeCheck                             int
+	read                                           int64
 	cpuAtStart                                     time.Duration
 	nextCPUCheck                                   time.Time
 }
@@ -144,10 +149,39 @@ func (b *Budget) Write(size int) {
 
 // Allocate charges bytes of memory.
 func (b *Budget) Allocate(size int) {
+	b.addAllocated(size)
+	const bytesPerCall = 512
+	b.checkTimeAfter(size + bytesPerCall)
+}
+
+func (b *Budget) addAllocated(size int) {
 	if b.allocated += size; b.allocated > maxAllocated {
 		b.Exceed("the computed values exceed the limit of %d MiB", maxAllocated>>20)
 	}
-	b.checkTime()
+}
+
+// Read charges bytes that a function goes through. They take time even if the result is small, as with sha256sum.
+func (b *Budget) Read(size int) {
+	if b.read += int64(size); b.read > maxRead {
+		b.Exceed("the arguments of functions exceed the limit of %d GiB", maxRead>>30)
+	}
+	b.checkTimeAfter(size)
+}
+
+// checkTimeAfter reads the clock only once in a while, since that costs more than work on a few bytes.
+func (b *Budget) checkTimeAfter(size int) {
+	const bytesPerTimeCheck = 4 << 10
+	if b.workSinceTimeCheck += size; b.workSinceTimeCheck > bytesPerTimeCheck {
+		b.workSinceTimeCheck = 0
+		b.checkTime()
+	}
+}
+
+// Visit charges steps of a walk through nested values.
+func (b *Budget) Visit(values int) {
+	const bytesPerValue = 8
+	b.addAllocated(values * bytesPerValue)
+	b.Read(values * bytesPerValue)
 }
 
 // CheckSize limits the bytes of one value.

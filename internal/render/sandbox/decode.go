@@ -42,7 +42,7 @@ func estimateDecodedSize(text string) (expandedSize, error) {
 	for _, separator := range []string{"\n", ",", "[", "{"} {
 		e.nodes += strings.Count(text, separator)
 	}
-	if mayHaveAlias(text) {
+	if MayHaveAlias(text) {
 		var document yaml.Node
 		for decoder := yaml.NewDecoder(strings.NewReader(text)); e.withinLimits() && decoder.Decode(&document) == nil; {
 			e.addAliases(&document, false)
@@ -54,9 +54,9 @@ func estimateDecodedSize(text string) (expandedSize, error) {
 	return e, nil
 }
 
-// mayHaveAlias reports whether a name follows both an ampersand and an asterisk. Most CRDs have those
+// MayHaveAlias reports whether a name follows both an ampersand and an asterisk. Most CRDs have those
 // characters in their rules, and decoding them costs more than rendering them.
-func mayHaveAlias(text string) bool {
+func MayHaveAlias(text string) bool {
 	if strings.IndexByte(text, 0) >= 0 { // it may be UTF-16
 		return true
 	}

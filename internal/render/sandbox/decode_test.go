@@ -24,11 +24,11 @@ func TestEveryAliasThatTheParserFindsIsExpected(t *testing.T) {
 		for decoder := yaml.NewDecoder(strings.NewReader(text)); decoder.Decode(&document) == nil; {
 			if hasAlias(&document) {
 				aliases++
-				require.True(t, mayHaveAlias(text), text)
+				require.True(t, MayHaveAlias(text), text)
 			}
 		}
 	}
 	assert.Greater(t, aliases, 30)
-	assert.True(t, mayHaveAlias("\xff\xfe&\x00a\x00 \x00*\x00a\x00"))
-	assert.False(t, mayHaveAlias("rule: a && b*c\nurl: ?a=1&d=2"))
+	assert.True(t, MayHaveAlias("\xff\xfe&\x00a\x00 \x00*\x00a\x00"))
+	assert.False(t, MayHaveAlias("rule: a && b*c\nurl: ?a=1&d=2"))
 }

@@ -42,26 +42,65 @@ func (b *Budget) Meter(name string, function any) any {
 	if cheapFunctions[name] || checkedInTemplate {
 		return function
 	}
+	switch f := function.(type) { // The most common signatures are much cheaper without reflect.MakeFunc.
+	case func(string) string:
+		return func(text string) string {
+			b.beforeCall(name, reflect.ValueOf(text))
+			return charged(b, name, f(text))
+		}
+	case func(int, string) string:
+		return func(n int, text string) string {
+			b.beforeCall(name, reflect.ValueOf(n), reflect.ValueOf(text))
+			return charged(b, name, f(n, text))
+		}
+	case func(...any) []any:
+		return meterVariadic(b, name, f)
+	case func(...any) map[string]any:
+		return meterVariadic(b, name, f)
+	case func(...any) string:
+		return meterVariadic(b, name, f)
+	}
+
 	f := reflect.ValueOf(function)
 	invoke := f.Call
 	if f.Type().IsVariadic() {
 		invoke = f.CallSlice
 	}
 	return reflect.MakeFunc(f.Type(), func(args []reflect.Value) []reflect.Value {
-		b.checkArguments(name, args)
-		b.CheckSize(b.predictSize(name, args))
+		b.beforeCall(name, args...)
 		results := invoke(args)
-		switch name {
-		case "set", "merge", "mustMerge", "mergeOverwrite", "mustMergeOverwrite":
-			b.Allocate(mapEntryBytes) // they change and return their argument, which is already charged
-		case "deepCopy", "mustDeepCopy", "chunk", "mustChunk":
-			b.Allocate(b.checkExpandedSize(results[0]).bytes)
-		default:
-			b.CheckSize(float64(shallowSize(results[0])))
-			b.Allocate(shallowSize(results[0]))
-		}
+		b.afterCall(name, results[0])
 		return results
 	}).Interface()
+}
+
+func meterVariadic[T any](b *Budget, name string, f func(...any) T) func(...any) T {
+	return func(args ...any) T {
+		b.beforeCall(name, reflect.ValueOf(args))
+		return charged(b, name, f(args...))
+	}
+}
+
+func charged[T any](b *Budget, name string, result T) T {
+	b.afterCall(name, reflect.ValueOf(result))
+	return result
+}
+
+func (b *Budget) beforeCall(name string, args ...reflect.Value) {
+	b.checkArguments(name, args)
+	b.CheckSize(b.predictSize(name, args))
+}
+
+func (b *Budget) afterCall(name string, result reflect.Value) {
+	switch name {
+	case "set", "merge", "mustMerge", "mergeOverwrite", "mustMergeOverwrite":
+		b.Allocate(mapEntryBytes) // they change and return their argument, which is already charged
+	case "deepCopy", "mustDeepCopy", "chunk", "mustChunk":
+		b.Allocate(b.checkExpandedSize(result).bytes)
+	default:
+		b.CheckSize(float64(shallowSize(result)))
+		b.Allocate(shallowSize(result))
+	}
 }
 
 // checkArguments ends the render if the function would walk a value that is too large or cyclic.
@@ -79,11 +118,14 @@ func (b *Budget) checkArguments(name string, args []reflect.Value) {
 			}
 			maps = append(maps, source)
 		}
+	case "derivePassword":
+		const scryptBytes = 32 << 20
+		b.Read(scryptBytes + b.checkExpandedSize(args...).bytes)
 	case "mustFromJson":
 		b.Decode(args[0].String())
 	default:
 		if !shallowFunctions[name] {
-			b.checkExpandedSize(args...)
+			b.Read(b.checkExpandedSize(args...).bytes)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 	"text/template"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -29,6 +30,25 @@ func TestPlainTemplate(t *testing.T) {
 	require.NoError(t, execute(2))
 	assert.Equal(t, "{1\n 0 1", out.String())
 	assert.Equal(t, &manifest.Error{Position: model.Position{File: "a.tpl", Line: 2}, Problem: "the output exceeds the limit of 48 MiB", Err: ErrRefused}, execute(999999))
+}
+
+func TestCPUTimeIsTheLastDefence(t *testing.T) {
+	for name, charge := range map[string]func(*Budget){
+		"steps":         (*Budget).Step,
+		"visits":        func(b *Budget) { b.Visit(1) },
+		"empty results": func(b *Budget) { b.Allocate(0) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			err := Run(t.Context(), func(b *Budget) error {
+				b.cpuAtStart, b.nextCPUCheck = b.cpuAtStart-maxCPU, time.Time{} // as if the time were used up
+				for range 1000 {
+					charge(b)
+				}
+				return nil
+			})
+			assert.ErrorContains(t, err, "the limit of 15s of CPU time")
+		})
+	}
 }
 
 func TestCheckYAML(t *testing.T) {

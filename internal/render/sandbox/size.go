@@ -48,6 +48,13 @@ func (b *Budget) addSize(e *expandedSize, v reflect.Value, depth int) {
 			b.addSize(e, v.Index(i), depth+1)
 		}
 	case reflect.Map:
+		if m, ok := reflect.TypeAssert[map[string]any](v); ok { // Reflection would copy each entry.
+			for key, entry := range m {
+				e.bytes += 2*elementBytes + len(key)
+				b.addSize(e, reflect.ValueOf(entry), depth+1)
+			}
+			break
+		}
 		for entry := v.MapRange(); entry.Next(); {
 			e.bytes += 2*elementBytes + shallowSize(entry.Key())
 			b.addSize(e, entry.Value(), depth+1)

@@ -102,6 +102,19 @@ func tarOfLinks(w io.Writer) {
 	}
 }
 
+func tarOfChart(template string) func(io.Writer) {
+	return func(w io.Writer) {
+		t := tar.NewWriter(w)
+		add := func(name, text string) {
+			_ = t.WriteHeader(&tar.Header{Name: name, Mode: 0o644, Size: int64(len(text))})
+			_, _ = io.WriteString(t, text)
+		}
+		add("charts/c/Chart.yaml", "apiVersion: v2\nname: c\nversion: 1.0.0\n")
+		add("charts/c/templates/pool.yaml", poolHead+template)
+		_ = t.Close()
+	}
+}
+
 func zipOfMany(w io.Writer) {
 	z := zip.NewWriter(w)
 	defer z.Close()
@@ -145,6 +158,8 @@ func hostiles() []hostile {
 		{"a module with 1,000,000 open brackets", "main.tf", "lint .", repeated("locals {\n  x = ", "[", 1_000_000, ""), ""},
 		{"a module whose locals double 60 times", "main.tf", "lint .", doubling, ""},
 		{"a module with 20,000 resources", "main.tf", "lint .", numbered("", "resource \"aws_instance\" \"r%d\" {\n  user_data = var.bootstrap_data\n}\n", 20_000, ""), ""},
+		{"a chart that loops for ever", "x.tar", "check -f x.tar --base none", tarOfChart("{{ range 99999999999 }}{{ end }}"), "limit of 1000000 loop iterations"},
+		{"a chart that searches a terabyte", "x.tar", "check -f x.tar --base none", tarOfChart(`{{ $s := repeat 999999 "x" }}{{ range 999999 }}{{ $_ := contains "y" $s }}{{ end }}`), "limit of 2 GiB"},
 		{"settings whose aliases expand to 2^60 values", ".rollout-pin.yaml", "explain --demo", laughs, ""},
 	}
 }

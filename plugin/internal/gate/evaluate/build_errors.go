@@ -55,7 +55,7 @@ func (f *gapFinder) breaksExistingDefinition(u *target.Unit) bool {
 func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
 	existed := inBothRevisions(u) || f.breaksExistingDefinition(u)
-	if existed && gap.Cause.FailsForReal() {
+	if existed && gap.Cause.FailsForReal() && gap.Kind != render.LimitReached {
 		err.Problem += "; the change does not build"
 	}
 	if f.mayBeTemplateFolder(u) {
