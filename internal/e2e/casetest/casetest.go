@@ -4,12 +4,14 @@ package casetest
 
 import (
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,38 +49,50 @@ func findRoot() string {
 	return ""
 }
 
-// Select returns the wanted cases, sorted by name. It fails if there are fewer than least.
-func Select(t *testing.T, least int, wanted func(Case) bool) []Case {
-	t.Helper()
+// readAll reads the cases once for all tests of a package, and sorts them by name.
+var readAll = sync.OnceValues(func() ([]Case, error) {
 	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
-	require.NoError(t, err)
+	if err != nil {
+		return nil, err
+	}
 
-	var selected []Case
+	var all []Case
 	for _, file := range files {
 		text, err := os.ReadFile(file)
-		require.NoError(t, err)
+		if err != nil {
+			return nil, err
+		}
 
 		c := Case{Dir: filepath.Dir(file)}
 		c.Name = filepath.Base(c.Dir)
-		require.NoError(t, json.Unmarshal(text, &c), file)
-
-		if wanted(c) {
-			selected = append(selected, c)
+		if err := json.Unmarshal(text, &c); err != nil {
+			return nil, fmt.Errorf("%s: %w", file, err)
 		}
+		all = append(all, c)
 	}
-	require.GreaterOrEqual(t, len(selected), least, "too few cases fit")
 
-	slices.SortFunc(selected, func(a, b Case) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(all, func(a, b Case) int { return strings.Compare(a.Name, b.Name) })
+	return all, nil
+})
+
+// Select returns the wanted cases, sorted by name. It fails if there are fewer than least.
+// Tests share the runs of a case, so they must not change them.
+func Select(t *testing.T, least int, wanted func(Case) bool) []Case {
+	t.Helper()
+	all, err := readAll()
+	require.NoError(t, err)
+
+	selected := slices.DeleteFunc(slices.Clone(all), func(c Case) bool { return !wanted(c) })
+	require.GreaterOrEqual(t, len(selected), least, "too few cases fit")
 	return selected
 }
 
 // Dir is the folder of the case with a name.
 func Dir(t *testing.T, name string) string {
 	t.Helper()
-	dirs, err := filepath.Glob(filepath.Join(root, "*", name))
-	require.NoError(t, err)
-	require.Len(t, dirs, 1, "cases named %s", name)
-	return dirs[0]
+	named := Select(t, 0, func(c Case) bool { return c.Name == name })
+	require.Len(t, named, 1, "cases named %s", name)
+	return named[0].Dir
 }
 
 // Copy is a copy of that folder. In place, check would read this whole repository as the case's context.
@@ -88,6 +102,9 @@ func Copy(t *testing.T, name string) string {
 	require.NoError(t, os.CopyFS(dir, os.DirFS(Dir(t, name))))
 	return dir
 }
+
+// String returns the name.
+func (c Case) String() string { return c.Name }
 
 // Command is that of the first run.
 func (c Case) Command() string {
@@ -126,8 +143,13 @@ func (c Case) Kinds(t *testing.T) []string {
 		}
 
 		text, err := fs.ReadFile(files, name)
-		for _, match := range kindField.FindAllSubmatch(text, -1) {
-			kinds = append(kinds, string(match[1]))
+		for line := range strings.Lines(string(text)) {
+			if !strings.Contains(line, "kind") {
+				continue // The pattern is slow.
+			}
+			for _, match := range kindField.FindAllStringSubmatch(line, -1) {
+				kinds = append(kinds, match[1])
+			}
 		}
 		return err
 	})

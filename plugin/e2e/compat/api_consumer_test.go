@@ -21,6 +21,7 @@ func TestAnotherModuleCanUsePipeline(t *testing.T) {
 	var stderr strings.Builder
 	run := exec.CommandContext(t.Context(), "go", "run", ".")
 	run.Dir, run.Stderr = consumerModule(t), &stderr
+	run.Env = append(run.Environ(), "GOWORK="+filepath.Join(run.Dir, "go.work"))
 	out, err := run.Output()
 	require.NoError(t, err, stderr.String())
 
@@ -36,20 +37,16 @@ planner: true false true
 `, string(out))
 }
 
-// consumerModule makes a module of testdata/consumer, and returns its folder. It requires the work tree
-// and the same dependencies, so that those are neither downloaded nor compiled again.
+// consumerModule makes a module of testdata/consumer, and returns its folder. The module shares a workspace
+// with the work tree. A require directive would give our packages a version, and Go would compile them again.
 func consumerModule(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/consumer")))
-	for _, name := range []string{"go.mod", "go.sum"} {
-		text, err := os.ReadFile(filepath.Join(root, name))
-		require.NoError(t, err)
-		require.NoError(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
-	}
 
 	workTree, err := filepath.Abs(root)
 	require.NoError(t, err)
-	output(t, "go", "mod", "edit", "-module=example.com/consumer", "-require="+module+"@v0.0.0", "-replace="+module+"="+workTree, filepath.Join(dir, "go.mod"))
+	output(t, "go", "-C", dir, "mod", "init", "example.com/consumer")
+	output(t, "go", "-C", dir, "work", "init", ".", workTree)
 	return dir
 }

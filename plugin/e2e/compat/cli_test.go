@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -92,31 +93,45 @@ func TestCommandsAndFlags(t *testing.T) {
 }
 
 func TestRuleIDs(t *testing.T) {
+	var ids []string
 	for _, release := range releases {
-		for _, id := range lines(t, filepath.Join("testdata", release, "rules.txt")) {
-			expect(t, 0, "rules explain "+id)
-		}
+		ids = append(ids, lines(t, filepath.Join("testdata", release, "rules.txt"))...)
+	}
+	slices.Sort(ids)
+	for _, id := range slices.Compact(ids) {
+		expect(t, 0, "rules explain "+id)
 	}
 }
 
 // Together the runs in json-runs.txt print every field of json-fields.txt. If a corrected
 // answer no longer has a field, add a run that does.
 func TestJSONFields(t *testing.T) {
+	fieldsOfRun := map[string]map[string]bool{} // Most runs are recorded for several releases.
 	for _, release := range releases[1:] {
 		printed := map[string]bool{}
 		for _, line := range lines(t, filepath.Join("testdata", release, "json-runs.txt")) {
-			dir, args, _ := strings.Cut(line, " ")
-			t.Run(release+"/"+dir, func(t *testing.T) {
-				enterCase(t, filepath.Join(root, "testdata", "cases", dir))
-				got := program.Run(t, strings.Fields(args)...)
-				var report any
-				require.NoError(t, json.Unmarshal([]byte(got.Stdout), &report), got.Stderr)
-				collectFields(printed, strings.Fields(args)[0], report)
-			})
+			if fieldsOfRun[line] == nil {
+				fieldsOfRun[line] = printedFields(t, line)
+			}
+			maps.Copy(printed, fieldsOfRun[line])
 		}
 		recorded := lines(t, filepath.Join("testdata", release, "json-fields.txt"))
 		assert.Empty(t, slices.DeleteFunc(recorded, func(field string) bool { return printed[field] }), release)
 	}
+}
+
+// printedFields runs a line of json-runs.txt.
+func printedFields(t *testing.T, line string) map[string]bool {
+	printed := map[string]bool{}
+	dir, args, _ := strings.Cut(line, " ")
+	t.Run(dir, func(t *testing.T) {
+		enterCase(t, filepath.Join(root, "testdata", "cases", dir))
+		got := program.Run(t, strings.Fields(args)...)
+		var report any
+		require.NoError(t, json.Unmarshal([]byte(got.Stdout), &report), got.Stderr)
+		collectFields(printed, strings.Fields(args)[0], report)
+	})
+	return printed
 }
 
 func collectFields(into map[string]bool, path string, value any) {

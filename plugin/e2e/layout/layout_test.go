@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -67,11 +68,15 @@ func below(path, folder string) bool {
 	return path == folder || (strings.Contains(folder, ".") && strings.HasPrefix(path, folder+"/"))
 }
 
-func list(t *testing.T) []pkg {
-	t.Helper()
+var goList = sync.OnceValues(func() ([]byte, error) {
 	cmd := exec.Command("go", "list", "-json=ImportPath,Imports", "./...")
 	cmd.Dir = "../../.."
-	out, err := cmd.Output()
+	return cmd.Output()
+})
+
+func list(t *testing.T) []pkg {
+	t.Helper()
+	out, err := goList()
 	require.NoError(t, err)
 	var pkgs []pkg
 	dec := json.NewDecoder(strings.NewReader(string(out)))

@@ -36,9 +36,10 @@ func TestUpstreamNamesHaveOneConstant(t *testing.T) {
 
 			text, err := fs.ReadFile(root, name)
 			require.NoError(t, err)
-			code := comment.ReplaceAllString(string(text), "")
+			code := string(text)
 			for _, constant := range constants {
-				if strings.Contains(code, constant[2]) {
+				// Removing comments is slow, and few files need it.
+				if strings.Contains(code, constant[2]) && strings.Contains(comment.ReplaceAllString(code, ""), constant[2]) {
 					t.Errorf("%s spells out %s: use wellknown.%s", name, constant[2], constant[1])
 				}
 			}
