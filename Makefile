@@ -50,7 +50,8 @@ test-unit:
 test-compile:
 	@hack/test.sh compile
 
-# Every test that needs only Go, all cases among them.
+# Every test that needs only Go, all cases among them. Sweeps take a sample, unless you ask for all:
+#   make test ROLLOUT_PIN_SAMPLE=all
 test:
 	@hack/test.sh go
 

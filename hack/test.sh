@@ -8,6 +8,8 @@
 # A test of the second half is named TestIntegration..., or lies in a package of server_packages
 # or in a module below hack. It skips with a reason if a program of the system is missing.
 # ROLLOUT_PIN_REQUIRE=all turns those skips into failures.
+#
+# In the first half, sweeps take a sample of their inputs. ROLLOUT_PIN_SAMPLE is its seed, or "all".
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . hack/env.sh
@@ -19,6 +21,18 @@ modules_with_tests() {
   local module
   for module in hack/*/go.mod; do
     [ -z "$(find "${module%/go.mod}" -name '*_test.go')" ] || echo "${module%/go.mod}"
+  done
+}
+
+packages_with_integration_tests() {
+  grep -rl --include='*_test.go' '^func TestIntegration' checks cmd internal plugin | sed 's|^|./|; s|/[^/]*$||' | sort -u
+}
+
+# The first half would link these packages only to skip all their tests.
+packages_with_only_integration_tests() {
+  local package
+  for package in $(packages_with_integration_tests); do
+    grep -hE '^func (Test|Fuzz|Example)' "$package"/*_test.go | grep -v '^func TestIntegration' >/dev/null || echo "$package"
   done
 }
 
@@ -34,8 +48,8 @@ compile_tests() {
 test_go() {
   echo "==> Tests that need only Go"
   local packages
-  packages=$(go list ./... | grep -vxF "$(go list "${server_packages[@]}")")
-  ROLLOUT_PIN_ONLY_GO=1 go test -timeout 30m -skip '^TestIntegration' "$@" $packages
+  packages=$(go list ./... | grep -vxF "$(go list "${server_packages[@]}" $(packages_with_only_integration_tests))")
+  ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 30m -skip '^TestIntegration' "$@" $packages
 }
 
 test_integration() {
@@ -48,8 +62,7 @@ test_integration() {
   local status=0 mixed module launcher
 
   echo "==> Tests with real programs"
-  mixed=$(grep -rl --include='*_test.go' '^func TestIntegration' checks cmd internal plugin | sed 's|^|./|; s|/[^/]*$||' | sort -u |
-    grep -vxF "$(printf '%s\n' "${server_packages[@]}")")
+  mixed=$(packages_with_integration_tests | grep -vxF "$(printf '%s\n' "${server_packages[@]}")")
   go test -timeout 30m -run '^TestIntegration' "$@" $mixed || status=$?
 
   echo "==> Tests on an API server"

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 const (
@@ -65,6 +67,7 @@ func TestModulesThatRejectFormatsOrReleases(t *testing.T) {
 	for n, rejection := range rejections {
 		cloud := clouds[n%len(clouds)]
 		t.Run(cloud+"/"+rejection.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			sound := withFile(examples[cloud], rejection.blocks)
 			result := evaluated(t, sound)
 			assert.Subset(t, ids(evaluated(t, examples[cloud]).Findings), ids(result.Findings))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/fix"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -307,7 +308,10 @@ func TestAdviceWorks(t *testing.T) {
 	for rule, cases := range adviceCases() {
 		for _, c := range cases {
 			for cloud := range strings.FieldsSeq(c.clouds) {
-				t.Run(rule+" "+cloud, func(t *testing.T) { followAdvice(t, rule, examples[cloud], c) })
+				t.Run(rule+" "+cloud, func(t *testing.T) {
+					sweep.SkipUnlessIncluded(t)
+					followAdvice(t, rule, examples[cloud], c)
+				})
 			}
 		}
 	}

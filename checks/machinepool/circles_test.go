@@ -7,6 +7,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // circles are modules whose references come back to where they began. Some are
@@ -157,6 +158,9 @@ func TestCircles(t *testing.T) {
 	for name, text := range circles {
 		for whole, example := range map[string]string{"alone": "", "in a pool": awsPool()} {
 			t.Run(name+" "+whole, func(t *testing.T) {
+				if example != "" && !sweep.IsWhole() {
+					t.Skip("a pool repeats the circle for each scenario, so a sample takes each circle alone")
+				}
 				archive := txtar.Parse([]byte(example))
 				archive.Files = append(archive.Files,
 					txtar.File{Name: "module/circle.tf", Data: []byte(text)}, txtar.File{Name: "module/inner/main.tf", Data: []byte(innerModule)})

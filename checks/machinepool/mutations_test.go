@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -45,7 +46,7 @@ func testMutations(t *testing.T, base string, list []mutation) {
 	for _, note := range clean.NotEvaluated {
 		assert.Contains(t, note.Because, "so lint cannot check the list of instances and the provider IDs", "as in the node pool of a service")
 	}
-	for _, m := range list {
+	for _, m := range sweep.Sample(t, list, func(m mutation) string { return m.name }) {
 		t.Run(m.name, func(t *testing.T) {
 			require.True(t, m.missed == "" || m.want == nil)
 			text := base

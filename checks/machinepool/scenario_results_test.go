@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/symptom"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -194,6 +195,7 @@ func TestResults(t *testing.T) {
 	} {
 		for name, pairs := range edits {
 			t.Run(rule+" "+name, func(t *testing.T) {
+				sweep.SkipUnlessIncluded(t)
 				text := observant()
 				for pair := range slices.Chunk(pairs, 2) {
 					require.Contains(t, text, pair[0])

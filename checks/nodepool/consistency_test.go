@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -153,7 +154,7 @@ func TestAnswersOfTheCasesAreCoherent(t *testing.T) {
 // moment, and then replaces values at random: no evidence, however odd, may make
 // an answer contradict itself without a finding that the evidence does.
 func TestAnswersAreCoherent(t *testing.T) {
-	for seed := range uint64(150) {
+	for seed := range sweep.Size[uint64](150) {
 		o := newOperator(seed)
 		for range 4 {
 			for range 1 + o.r.IntN(9) {

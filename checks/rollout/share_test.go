@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/sample"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -53,7 +54,7 @@ func randomFleet(random *rand.Rand) []string {
 // TestSharedVerdicts: whatever a patch reads, twins get the verdicts of the slow way, in any order.
 func TestSharedVerdicts(t *testing.T) {
 	answers := map[Answer]bool{}
-	for seed := range uint64(*sharedSeeds) {
+	for seed := range uint64(sweep.Size(*sharedSeeds)) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		before, after := randomImage(random)
 		class := func(image string) []string {

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -48,7 +49,7 @@ func TestReference(t *testing.T) {
 	})
 	t.Run("agrees with what the cases print", func(t *testing.T) {
 		compared := 0
-		for _, c := range jsonCases(t) {
+		for _, c := range sweep.Sample(t, jsonCases(t), func(c jsonCase) string { return c.dir }) {
 			cmd, _, err := root.Find(c.args)
 			require.NoError(t, err, c.dir)
 			if doc := c.run(t); doc != nil {
@@ -56,7 +57,7 @@ func TestReference(t *testing.T) {
 				compared++
 			}
 		}
-		assert.Greater(t, compared, 100)
+		assert.Greater(t, compared, sweep.Size(100))
 	})
 }
 

@@ -20,6 +20,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/manifests"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
@@ -202,7 +203,7 @@ func TestWordsDoNotMatter(t *testing.T) {
 		if len(want) == 0 {
 			withoutPools = append(withoutPools, d.name)
 		}
-		for _, word := range []string{"failover", "error-pages", "quota-lab"} {
+		for _, word := range sweep.Sample(t, []string{"failover", "error-pages", "quota-lab"}, func(word string) string { return d.name + word }) {
 			plain := func(answer string) string { return strings.ReplaceAll(answer, word+"-", "") }
 			assert.ElementsMatch(t, lists.Map(want, plain), lists.Map(d.answers(t, d.rename(t, word)), plain), "%s as %s", d.name, word)
 		}

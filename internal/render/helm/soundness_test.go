@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 )
 
@@ -171,11 +172,11 @@ type soundnessTally struct {
 // must have its real value, and an edit that changes a field must change what is seen of it.
 func TestHiddenValuesHideNoChange(t *testing.T) {
 	var tally soundnessTally
-	for seed := *firstChart; uint64(tally.charts) < *chartCount; seed++ {
+	for seed := *firstChart; uint64(tally.charts) < sweep.Size(*chartCount); seed++ {
 		tally.try(t, seed)
 	}
 	t.Logf("%+v", tally)
-	if *chartCount >= 100 {
+	if sweep.Size(*chartCount) >= 100 {
 		assert.Less(t, tally.undetermined, tally.charts/5)
 		assert.Positive(t, tally.known)
 		assert.Positive(t, tally.changed)
@@ -186,10 +187,10 @@ func TestHiddenValuesHideNoChange(t *testing.T) {
 // The same holds if only the listed keys of a source are taken to be hidden.
 func TestHiddenKeysHideNoChange(t *testing.T) {
 	tally := soundnessTally{keyed: true}
-	for seed := *firstChart | 1; uint64(tally.charts) < *chartCount/2; seed += 2 { // even seeds are encrypted
+	for seed := *firstChart | 1; uint64(tally.charts) < sweep.Size(*chartCount/2); seed += 2 { // even seeds are encrypted
 		tally.try(t, seed)
 	}
-	if *chartCount >= 100 {
+	if sweep.Size(*chartCount) >= 100 {
 		assert.Positive(t, tally.known)
 		assert.Positive(t, tally.changed)
 	}

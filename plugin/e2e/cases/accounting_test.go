@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 )
 
@@ -45,22 +46,22 @@ func readFiles(t *testing.T, dir string) map[string]string {
 }
 
 // drawCases picks wanted cases that have two trees and no settings.
-func drawCases(t *testing.T, r *rand.Rand, wanted func(casetest.Case) bool) []revisionPair {
-	var all []revisionPair
-	for _, found := range casetest.Select(t, 81, wanted) {
+func drawCases(t *testing.T, wanted func(casetest.Case) bool) []revisionPair {
+	var drawn []revisionPair
+	for _, found := range shuffledCases(t, 81, wanted) {
 		c, err := load(found.Dir)
 		require.NoError(t, err)
 
 		pair := revisionPair{found.Name, readFiles(t, filepath.Join(found.Dir, "before")), readFiles(t, filepath.Join(found.Dir, "after"))}
-		if len(c.Symlinks) == 0 && pair.before[".rollout-pin.yaml"]+pair.after[".rollout-pin.yaml"] == "" {
-			all = append(all, pair)
+		if len(c.Symlinks) > 0 || pair.before[".rollout-pin.yaml"]+pair.after[".rollout-pin.yaml"] != "" {
+			continue
+		}
+		drawn = append(drawn, pair)
+		if len(drawn) == sweep.Size(*samples) {
+			break
 		}
 	}
-	r.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
-	if *samples == 0 {
-		return all
-	}
-	return all[:min(*samples, len(all))]
+	return drawn
 }
 
 // checksRevisions selects the cases that compare a work tree with its commit.
@@ -88,7 +89,7 @@ var (
 // Each machine-related object of a case is edited and deleted in turn. Unless the gate fails,
 // the report must list the object, and not as being outside.
 func TestEveryObjectGetsADisposition(t *testing.T) {
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 1)), checksRevisions) {
+	for _, c := range drawCases(t, checksRevisions) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			dir := commitAndEdit(t, c.before, c.before)
@@ -165,7 +166,7 @@ var harmlessFiles = []string{
 
 func TestHarmlessEditsHideNoRollout(t *testing.T) {
 	r := rand.New(rand.NewPCG(*seed, 2))
-	for _, c := range drawCases(t, r, checksRevisions) {
+	for _, c := range drawCases(t, checksRevisions) {
 		after := maps.Clone(c.after)
 		after["README.md"] = "An edit.\n"
 		after["elsewhere/added.yaml"] = harmlessFiles[r.IntN(len(harmlessFiles))] + "\n"
@@ -178,6 +179,20 @@ func TestHarmlessEditsHideNoRollout(t *testing.T) {
 	}
 }
 
+// isDamaged reports whether a part of a folder cannot be read or rendered.
+func isDamaged(t *testing.T, dir, folder string) bool {
+	a, err := pool.run(request{dir, []string{"check", "-f", folder, "--base", "none", "-o", "json"}, nil})
+	require.NoError(t, err)
+	if a.Code == 2 {
+		return true
+	}
+
+	type note struct{ ID string }
+	var report struct{ NotEvaluated []note }
+	require.NoError(t, json.Unmarshal(a.Stdout, &report))
+	return slices.Contains(report.NotEvaluated, note{ID: "unreadable-file"})
+}
+
 // The way in which the two sides are given does not decide whether the gate passes.
 func TestEveryWayToCompareAgrees(t *testing.T) {
 	// A case that maps URLs to folders depends on how its repository is recognised.
@@ -185,7 +200,7 @@ func TestEveryWayToCompareAgrees(t *testing.T) {
 		return checksRevisions(c) && !slices.Contains(c.Runs[0].Args, "--source")
 	}
 
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 3)), withoutSources) {
+	for _, c := range drawCases(t, withoutSources) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			repository, copies := commitAndEdit(t, c.before, c.after), t.TempDir()
@@ -203,8 +218,12 @@ func TestEveryWayToCompareAgrees(t *testing.T) {
 			folders, _ := gateOf(t, copies, "-f", "after", "--base", "before", "--prune")
 			archives, _ := gateOf(t, copies, "-f", "after.tar", "--base", "before.tar", "--prune")
 			assert.Equal(t, want, changedOnly, "--changed-only")
-			// A damaged base is bad input if it is a folder, but makes the verdict unknown if it is a revision.
-			assert.Equal(t, want == 0, folders == 0, "folders")
+			// The repair of a damaged base may pass against a revision, but not against a folder.
+			if want == 0 && folders != 0 {
+				assert.True(t, isDamaged(t, copies, "before"), "folders")
+			} else {
+				assert.Equal(t, want == 0, folders == 0, "folders")
+			}
 			assert.Equal(t, folders, archives, "archives")
 		})
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 const root = "../../../testdata/cases"
@@ -72,9 +73,16 @@ func TestCases(t *testing.T) {
 	assert.Empty(t, pending, "pending.txt names cases that do not exist")
 }
 
+func anyCase(casetest.Case) bool { return true }
+
+// shuffledCases returns the wanted cases in the order in which the test draws them.
+func shuffledCases(t *testing.T, least int, wanted func(casetest.Case) bool) []casetest.Case {
+	return sweep.Shuffled(fmt.Sprint(*seed, t.Name()), casetest.Select(t, least, wanted), casetest.Case.String)
+}
+
 // Tests find a case by its name alone.
 func TestCaseNamesAreUnique(t *testing.T) {
-	for _, c := range casetest.Select(t, 1, func(casetest.Case) bool { return true }) {
+	for _, c := range casetest.Select(t, 1, anyCase) {
 		assert.Equal(t, c.Dir, casetest.Dir(t, c.Name))
 	}
 }
@@ -102,7 +110,7 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		if err == nil {
 			err = r.judge(a)
 		}
-		if err == nil && c.Git {
+		if err == nil && c.Git && sweep.Includes(t) {
 			err = agreesWithChangedOnly(request{fresh, r.Args, stdin}, a)
 		}
 		if err == nil && !c.Git {
@@ -150,7 +158,7 @@ func readPending(t *testing.T) map[string]string {
 
 // Any rule or mistake could cause a failing exit code.
 func TestFailingRunsNameTheirCause(t *testing.T) {
-	for _, found := range casetest.Select(t, 1, func(casetest.Case) bool { return true }) {
+	for _, found := range casetest.Select(t, 1, anyCase) {
 		c, err := load(found.Dir)
 		require.NoError(t, err)
 

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
@@ -220,7 +221,7 @@ func inUTF16(text string, order unicode.Endianness) string {
 func TestDamageOfEveryNamedFile(t *testing.T) {
 	dir := fileFixture(t)
 	random := rand.New(rand.NewPCG(*seed, 8))
-	for _, n := range fileFlags() {
+	for _, n := range sweep.Sample(t, fileFlags(), func(n namedFile) string { return n.command + " " + n.flag }) {
 		resave := resavings[random.IntN(len(resavings))]
 		message := errorMessages[random.IntN(len(errorMessages))]
 		t.Run(n.command+" "+n.flag, func(t *testing.T) { n.tryDamages(t, dir, resave, message) })

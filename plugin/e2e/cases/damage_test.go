@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var damagedRuns = flag.Int("damaged-runs", 3, "failing runs of each check that TestDamageIsNoPass takes")
@@ -42,14 +44,13 @@ var itemKind = regexp.MustCompile(`(?m)^(|  |- )kind: (Cluster|Machine|NodePool|
 func TestDamageIsNoPass(t *testing.T) {
 	byCheck := failingRuns(t)
 	for _, check := range []string{"check", "check --base-ref", "check --checks", "check --workload", "lint", "render-version check", "render-version diff", "fn", "explain", "admission"} {
-		runs := byCheck[check]
+		runs := sweep.Shuffled(fmt.Sprint(*seed), byCheck[check], func(r failingRun) string { return filepath.Base(r.dir) })
 		require.NotEmpty(t, runs, check)
 
-		random := rand.New(rand.NewPCG(7, 1))
-		for _, i := range random.Perm(len(runs))[:min(len(runs), *damagedRuns)] {
-			t.Run(check+"/"+filepath.Base(runs[i].dir), func(t *testing.T) {
+		for _, r := range runs[:min(len(runs), sweep.Size(*damagedRuns))] {
+			t.Run(check+"/"+filepath.Base(r.dir), func(t *testing.T) {
 				t.Parallel()
-				runs[i].tryDamages(t)
+				r.tryDamages(t)
 			})
 		}
 	}

@@ -1,7 +1,6 @@
 package cases
 
 import (
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // An API server ignores the status of an applied manifest. These tests add what generators and exports
@@ -43,11 +43,8 @@ status: {replicas: 1, version: 1.15.2, observedGeneration: 1, inventory: {entrie
 
 // drawCasesOfManifests draws a few wanted cases whose files have a text, and hold no dump and no digest.
 func drawCasesOfManifests(t *testing.T, text string, wanted func(casetest.Case) bool) []sampleCase {
-	all := casetest.Select(t, 100, wanted)
-
 	var drawn []sampleCase
-	for _, i := range rand.New(rand.NewPCG(*seed, 19)).Perm(len(all)) {
-		found := all[i]
+	for _, found := range shuffledCases(t, 100, wanted) {
 		first := found.Runs[0]
 		switch {
 		case first.Stdin != "", slices.Contains(first.Args, "--fetch"), !manifestsMention(t, found.Dir, []string{text}):
@@ -59,7 +56,7 @@ func drawCasesOfManifests(t *testing.T, text string, wanted func(casetest.Case) 
 		c, err := load(found.Dir)
 		require.NoError(t, err)
 		drawn = append(drawn, sampleCase{testCase: c, name: found.Name, dir: found.Dir, args: slices.Concat(first.Args, []string{"-o", "json"})})
-		if len(drawn) == *samples {
+		if len(drawn) == sweep.Size(*samples) {
 			break
 		}
 	}

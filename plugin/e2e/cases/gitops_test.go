@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -23,7 +24,7 @@ func TestGateOnRandomRepositories(t *testing.T) {
 	sample, err := os.ReadFile(filepath.Join(root, "check-topology/c01-variable-in-worker-patch/base/all.yaml"))
 	require.NoError(t, err)
 	_, class, _ := strings.Cut(string(sample), "---\n")
-	for i := range uint64(*repositories) {
+	for i := range uint64(sweep.Size(*repositories)) {
 		t.Run(fmt.Sprint("seed-", *seed+i), func(t *testing.T) {
 			t.Parallel()
 			r := rand.New(rand.NewPCG(*seed+i, 0))

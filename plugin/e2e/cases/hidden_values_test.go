@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var hiddenCharts = flag.Int("charts", 40, "how many random charts TestHiddenInputsHideNoRollout edits")
@@ -176,7 +178,7 @@ spec:
 // gate without them.
 func TestHiddenInputsHideNoRollout(t *testing.T) {
 	var rolling, harmless, passed int
-	for i := range uint64(*hiddenCharts) {
+	for i := range uint64(sweep.Size(*hiddenCharts)) {
 		r := rand.New(rand.NewPCG(*seed+i, 1))
 		how := encryptedFile + hiding(r.IntN(3))
 		before := randomRelease{
@@ -203,6 +205,8 @@ func TestHiddenInputsHideNoRollout(t *testing.T) {
 		}
 	}
 	t.Logf("%d changes roll, and all fail the gate; %d do not, of which %d pass", rolling, harmless, passed)
-	require.Positive(t, rolling)
-	require.Positive(t, passed, "a gate that always fails is sound too")
+	if sweep.IsWhole() {
+		require.Positive(t, rolling)
+		require.Positive(t, passed, "a gate that always fails is sound too")
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 )
 
@@ -129,6 +130,7 @@ func checkEdit(t *testing.T, before, after map[string]string, args ...string) (c
 func TestNoInvalidSettingLocksARepositoryOrOpensItsGate(t *testing.T) {
 	for _, test := range slices.Concat(invalidSettings, wronglyTypedSettings()) {
 		t.Run(test.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			valid := gatedRepository(test.valid, test.validFiles)
 			invalid := gatedRepository(test.invalid, test.invalidFiles)
 

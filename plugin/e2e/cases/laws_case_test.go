@@ -21,6 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // This file runs the gate on the pull requests that the laws derive from a case.
@@ -42,7 +43,7 @@ type lawCase struct {
 // testLaw checks a law on a seeded sample, and on the named cases, which are known to need the law.
 func testLaw(t *testing.T, law func(lawCase), named ...string) {
 	all := casetest.Select(t, 200, func(c casetest.Case) bool { return c.Git && baseRefArgs(c) != nil })
-	slices.SortFunc(all, func(a, b casetest.Case) int { return cmp.Compare(seededRank(a.Name), seededRank(b.Name)) })
+	all = sweep.Shuffled(fmt.Sprint(*seed), all, casetest.Case.String)
 	for _, name := range named {
 		require.True(t, slices.ContainsFunc(all, func(c casetest.Case) bool { return c.Name == name }), "no case %s", name)
 	}
@@ -51,7 +52,7 @@ func testLaw(t *testing.T, law func(lawCase), named ...string) {
 	t.Cleanup(func() { t.Logf("%d trials", total.Load()) })
 	for i, found := range all {
 		isNamed := slices.Contains(named, found.Name)
-		if *lawSample > 0 && i >= *lawSample && !isNamed {
+		if *lawSample > 0 && i >= sweep.Size(*lawSample) && !isNamed {
 			continue
 		}
 		t.Run(found.Name, func(t *testing.T) {
@@ -64,11 +65,6 @@ func testLaw(t *testing.T, law func(lawCase), named ...string) {
 			}
 		})
 	}
-}
-
-// seededRank orders names at random. Unlike a shuffle, it keeps the sample when a case is added.
-func seededRank(name string) string {
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, *seed, name)))
 }
 
 // baseRefArgs returns the first command line that checks the work tree against a revision, or nil.
@@ -234,7 +230,7 @@ func (c lawCase) approveAll(base, head revisionFiles) revisionFiles {
 // partialChanges returns up to four different revisions between those of the case.
 func (c lawCase) partialChanges() []partialChange {
 	candidates := slices.Concat(singleEdits(c.before, c.after, " first"), singleEdits(c.after, c.before, " last"))
-	slices.SortStableFunc(candidates, func(a, b partialChange) int { return cmp.Compare(seededRank(a.name), seededRank(b.name)) })
+	candidates = sweep.Shuffled(fmt.Sprint(*seed), candidates, func(part partialChange) string { return part.name })
 
 	var parts []partialChange
 	seen := []revisionFiles{c.before, c.after}

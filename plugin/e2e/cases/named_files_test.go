@@ -3,7 +3,6 @@ package cases
 import (
 	"encoding/json"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path"
 	"path/filepath"
@@ -45,7 +44,7 @@ func namedFiles(files map[string]string) map[string]bool {
 // Each file of a case is edited in turn. One that a unit names is never reported as unread, and
 // --changed-only gives the exit code of the full run wherever the unedited case passes.
 func TestEveryNamedFileIsRead(t *testing.T) {
-	for _, c := range drawCases(t, rand.New(rand.NewPCG(*seed, 4)), checksRevisions) {
+	for _, c := range drawCases(t, checksRevisions) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			dir, named := commitAndEdit(t, c.before, c.before), namedFiles(c.before)

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/reapply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -24,7 +25,7 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
 	require.NoError(t, err)
 	tried := map[string]bool{}
-	for _, file := range files {
+	for _, file := range sweep.Sample(t, files, filepath.ToSlash) {
 		c, err := load(filepath.Dir(file))
 		require.NoError(t, err)
 		for _, r := range c.Runs {
@@ -49,7 +50,9 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 			})
 		}
 	}
-	assert.Greater(t, len(tried), 100)
+	if sweep.IsWhole() {
+		assert.Greater(t, len(tried), 100)
+	}
 }
 
 // Some dumps abbreviate the spec of a Cluster so far that its webhook refuses every edit, even a pause.

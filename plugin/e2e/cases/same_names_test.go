@@ -3,7 +3,6 @@ package cases
 import (
 	"encoding/json"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // These tests give two management clusters objects of the same names. Nothing that is accepted for one
@@ -116,11 +116,11 @@ func failuresInProdAlone(t *testing.T, before, after string) []string {
 }
 
 func TestACopyInAnotherClusterChangesNoVerdict(t *testing.T) {
-	all := casetest.Select(t, 50, func(c casetest.Case) bool { return c.Command() == "check" && c.Has("base.yaml") && c.Has("new.yaml") })
+	all := shuffledCases(t, 50, func(c casetest.Case) bool { return c.Command() == "check" && c.Has("base.yaml") && c.Has("new.yaml") })
 
 	tried := 0
-	for _, i := range rand.New(rand.NewPCG(*seed, 23)).Perm(len(all)) {
-		files := readFiles(t, all[i].Dir)
+	for _, c := range all {
+		files := readFiles(t, c.Dir)
 		before, after := files["base.yaml"], files["new.yaml"]
 		if plainDocuments([]byte(before)) == nil || plainDocuments([]byte(after)) == nil || strings.Contains(before, "status:") {
 			continue
@@ -130,11 +130,11 @@ func TestACopyInAnotherClusterChangesNoVerdict(t *testing.T) {
 			continue
 		}
 
-		t.Run(all[i].Name, func(t *testing.T) {
+		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
 			assertOtherClusterHasNoSay(t, before, after, want)
 		})
-		if tried++; tried == *samples {
+		if tried++; tried == sweep.Size(*samples) {
 			break
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io/fs"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,6 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var sampled = flag.Int("sample", 60, "how many cases the tests of properties take; -seed chooses them")
@@ -30,21 +31,21 @@ type sampleCase struct {
 
 // sampleCases draws cases that run check on files.
 func sampleCases(t *testing.T, wanted func(sampleCase) bool) []sampleCase {
-	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
-	require.NoError(t, err)
 	var out []sampleCase
-	for _, i := range rand.New(rand.NewPCG(*seed, 7)).Perm(len(files)) {
-		c := sampleCase{dir: filepath.Dir(files[i])}
-		c.name = filepath.Base(filepath.Dir(c.dir)) + "/" + filepath.Base(c.dir)
-		c.testCase, err = load(c.dir)
+	for _, found := range shuffledCases(t, 1, anyCase) {
+		definition, err := load(found.Dir)
 		require.NoError(t, err)
+		c := sampleCase{testCase: definition, name: filepath.Base(filepath.Dir(found.Dir)) + "/" + found.Name, dir: found.Dir}
 		first := slices.IndexFunc(c.Runs, func(r run) bool { return r.Args[0] == "check" && r.Stdin == "" && !slices.Contains(r.Args, "--fetch") })
 		if first < 0 {
 			continue
 		}
 		c.args = slices.Concat(c.Runs[first].Args, []string{"-o", "json"})
-		if len(out) < *sampled && wanted(c) {
+		if wanted(c) {
 			out = append(out, c)
+		}
+		if len(out) == sweep.Size(*sampled) {
+			break
 		}
 	}
 	require.NotEmpty(t, out)

@@ -22,6 +22,7 @@ import (
 	kubernetes "sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // TestSpellingChangesNoAnswer writes the inputs of cases in other ways that Kubernetes reads alike.
@@ -54,15 +55,11 @@ func TestAPIVersionChangesNoAnswer(t *testing.T) {
 
 // casesOnPlainFiles draws cases of check and explain whose manifests have one of the texts.
 func casesOnPlainFiles(t *testing.T, texts ...string) []sampleCase {
-	files, err := filepath.Glob(filepath.Join(root, "*", "*", "case.json"))
-	require.NoError(t, err)
-
 	var drawn []sampleCase
-	for _, i := range rand.New(rand.NewPCG(*seed, 11)).Perm(len(files)) {
-		c := sampleCase{dir: filepath.Dir(files[i])}
-		c.name = filepath.Base(c.dir)
-		c.testCase, err = load(c.dir)
+	for _, found := range shuffledCases(t, 1, anyCase) {
+		definition, err := load(found.Dir)
 		require.NoError(t, err)
+		c := sampleCase{testCase: definition, name: found.Name, dir: found.Dir}
 
 		last := c.Runs[len(c.Runs)-1]
 		switch {
@@ -78,7 +75,7 @@ func casesOnPlainFiles(t *testing.T, texts ...string) []sampleCase {
 		if manifestsMention(t, c.dir, texts) {
 			drawn = append(drawn, c)
 		}
-		if len(drawn) == *sampled {
+		if len(drawn) == sweep.Size(*sampled) {
 			break
 		}
 	}

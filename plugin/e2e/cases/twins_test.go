@@ -16,6 +16,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var (
@@ -35,7 +36,7 @@ func TestTwins(t *testing.T) {
 		cases = append(cases, c.Files("base*")...)
 	}
 
-	for i := range uint64(*fleets) {
+	for i := range uint64(sweep.Size(*fleets)) {
 		t.Run(fmt.Sprint(*seed+i), func(t *testing.T) {
 			t.Parallel()
 			f := newFleet(t, *seed+i, cases)

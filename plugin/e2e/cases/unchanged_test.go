@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // TestNothingRollsWithoutAChange compares manifests with themselves, written with and
@@ -26,6 +28,7 @@ func TestNothingRollsWithoutAChange(t *testing.T) {
 		}
 		compared++
 		t.Run(strings.TrimPrefix(file, root+"/"), func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			t.Parallel()
 			dir := t.TempDir()
 			bare := strings.ReplaceAll(string(text), "version: v1.", "version: 1.")

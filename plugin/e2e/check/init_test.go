@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -21,9 +22,9 @@ import (
 // commit rendered is reused for the next, and must never alter its answer.
 func TestInitAgreesWithCheck(t *testing.T) {
 	cases := casetest.Select(t, 270, func(c casetest.Case) bool { return c.Git && c.Command() == "check" })
-	step := len(cases) / 30
+	count := sweep.Size(30)
 	if testing.Short() {
-		step *= 4
+		count = min(count, 8)
 	}
 	dir := t.TempDir()
 	run := func(args ...string) {
@@ -31,9 +32,9 @@ func TestInitAgreesWithCheck(t *testing.T) {
 		require.NoError(t, err)
 	}
 	run("init", "-q", "-b", "main")
-	for group := range slices.Chunk(cases, step) {
+	for _, c := range sweep.Shuffled(t.Name(), cases, casetest.Case.String)[:count] {
 		for _, side := range []string{"before", "after", "before"} {
-			files := filepath.Join(group[0].Dir, side)
+			files := filepath.Join(c.Dir, side)
 			run("rm", "-rq", "--ignore-unmatch", ".")
 			require.NoError(t, os.CopyFS(dir, os.DirFS(files)))
 			require.NoError(t, os.RemoveAll(filepath.Join(dir, ".rollout-pin.yaml"))) // init takes the settings of the work tree
@@ -82,7 +83,9 @@ func TestInitAgreesWithCheck(t *testing.T) {
 			assert.True(t, slices.ContainsFunc(c.Reasons, begins), "%s: %q lacks %q", c.Subject, c.Reasons, reason)
 		}
 	}
-	assert.True(t, results["passes"] && results["rolls"], "the history has both: %v", results)
+	if sweep.IsWhole() {
+		assert.True(t, results["passes"] && results["rolls"], "the history has both: %v", results)
+	}
 }
 
 func TestInitKeepsTextOnItsLine(t *testing.T) {

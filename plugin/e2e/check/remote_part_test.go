@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -149,7 +150,7 @@ func TestUnrelatedAgreesWithTheSuppliedAddOn(t *testing.T) {
 	require.NoError(t, os.WriteFile(addOn, []byte(addOnManifests), 0o600))
 
 	outcomes := map[bool]int{}
-	for seed := first * fleets; seed < (first+1)*fleets; seed++ {
+	for seed := first * fleets; seed < first*fleets+sweep.Size[uint64](fleets); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			files := randomFleet(random)

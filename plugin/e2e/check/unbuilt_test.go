@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -169,7 +170,7 @@ func TestNoClaimHidesAPoolBelowAnUnbuiltParent(t *testing.T) {
 	const trees = 24
 	first, _ := strconv.ParseUint(os.Getenv("SEED"), 10, 64) // 0 without one
 
-	for seed := first * trees; seed < (first+1)*trees; seed++ {
+	for seed := first * trees; seed < first*trees+sweep.Size[uint64](trees); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			tree := randomTree(random)

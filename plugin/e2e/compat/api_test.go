@@ -14,6 +14,7 @@ import (
 	"golang.org/x/exp/apidiff"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
@@ -32,7 +33,8 @@ func TestGoAPI(t *testing.T) {
 		"v0.3.0": "testdata/da6a74e/api-changes.txt",
 		"v0.4.0": "testdata/4db4e69/api-changes.txt",
 	}
-	for _, release := range project.Releases {
+	// A sample takes the latest releases, because they have the largest API.
+	for _, release := range project.Releases[len(project.Releases)-sweep.Size(len(project.Releases)):] {
 		known := lines(t, "testdata/api-internal-changes.txt")
 		if file := releasedBreaks[release.Version]; file != "" {
 			known = append(known, lines(t, file)...)

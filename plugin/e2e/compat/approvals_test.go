@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // Each archive holds the approvals with which a release passed a change. The change is in
@@ -21,6 +23,7 @@ func TestApprovals(t *testing.T) {
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txtar"), func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			archive, err := txtar.ParseFile(file)
 			require.NoError(t, err)
 			recorded, err := txtar.FS(archive)

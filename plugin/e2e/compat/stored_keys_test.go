@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -27,6 +28,7 @@ func TestStoredKeys(t *testing.T) {
 		dir, args, _ := strings.Cut(run, " ")
 
 		t.Run(dir, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			enterCase(t, filepath.Join(root, "testdata", "cases", dir))
 
 			assert.ElementsMatch(t, strings.Fields(recorded), gateFingerprints(t, strings.Fields(args)))

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sarifschema"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -72,6 +73,7 @@ func TestExamplesAsSARIF(t *testing.T) {
 			continue
 		}
 		t.Run(m.ID, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			e := m.Fails
 			e.Args += " -o sarif"
 			out, _ := runExample(t, e)

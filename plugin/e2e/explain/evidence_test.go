@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -112,6 +113,7 @@ func (d dump) explain(t *testing.T, objects []object) program.Result {
 func TestNoFailureIsDropped(t *testing.T) {
 	for n, d := range dumps(t) {
 		t.Run(d.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			objects := d.objects(t)
 			if objects == nil || d.explain(t, objects).Code != program.ExitOK {
 				t.Skip("the dump is refused")

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var (
@@ -29,6 +30,7 @@ func TestPagesCutOnlyQuotedText(t *testing.T) {
 	pages := 0
 	for _, c := range casetest.Select(t, 100, explainsFiles) {
 		t.Run(c.Name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			t.Chdir(c.Dir)
 			for _, columns := range []int{80, 100} {
 				report := onTerminal(t, columns, slices.Concat(c.Runs[0].Args, []string{"-o", "table"})...)

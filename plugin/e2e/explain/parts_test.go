@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -140,7 +141,7 @@ func TestCommandsThatExplainPrintsFindTheirObject(t *testing.T) {
 	assert.Contains(t, output, "NodePool clusters/workers")
 
 	printed := 0
-	for _, d := range dumps(t) {
+	for _, d := range sweep.Sample(t, dumps(t), func(d dump) string { return d.name }) {
 		input := []string{"-f", d.file, "--now", d.now, "--fail-on", "never"}
 		for _, command := range printedCommands(program.Run(t, append([]string{"explain", "-o", "wide"}, input...)...).Stdout) {
 			printed++
@@ -149,7 +150,9 @@ func TestCommandsThatExplainPrintsFindTheirObject(t *testing.T) {
 			assert.NotEmpty(t, got.Stdout, d.name)
 		}
 	}
-	assert.Positive(t, printed)
+	if sweep.IsWhole() {
+		assert.Positive(t, printed)
+	}
 }
 
 func TestCommandsThatWaitPrintsFindTheirObject(t *testing.T) {

@@ -21,6 +21,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
@@ -271,6 +272,7 @@ func TestFunctionAgreesWithCommands(t *testing.T) {
 		}
 		dir := filepath.Dir(file)
 		t.Run(filepath.Base(filepath.Dir(dir))+"/"+filepath.Base(dir), func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			work := t.TempDir()
 			require.NoError(t, os.CopyFS(work, os.DirFS(dir)))
 			t.Chdir(work)
@@ -293,7 +295,7 @@ func TestFunctionAgreesWithCommands(t *testing.T) {
 		})
 	}
 	t.Logf("compared runs: %v", compared)
-	if len(compared) > 1 { // not one folder, selected with -run
+	if sweep.IsWhole() && len(compared) > 1 { // not one folder, selected with -run
 		for command, least := range map[string]int{"check": 300, "explain": 190, "lint": 130, "render-version": 2} {
 			assert.GreaterOrEqual(t, compared[command], least, command)
 		}

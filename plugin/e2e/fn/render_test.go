@@ -15,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -169,7 +170,7 @@ func assertOneJudge(t *testing.T, command, gate, pin string) []string {
 }
 
 func TestCommandGateAndFunctionAgreeOnVersionedObjects(t *testing.T) {
-	for seed := range uint64(120) {
+	for seed := range sweep.Size[uint64](120) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			var base, head, want []string

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -26,6 +27,7 @@ func TestFunctionWithoutBaseCallsNoChangeSound(t *testing.T) {
 	passedButRefused := 0
 	for _, c := range casetest.Select(t, 200, checksVersions) {
 		t.Run(c.Name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			t.Chdir(casetest.Copy(t, c.Name))
 
 			for _, run := range c.Runs {
@@ -49,7 +51,7 @@ func TestFunctionWithoutBaseCallsNoChangeSound(t *testing.T) {
 	}
 
 	t.Logf("%d changes with errors pass without their base", passedButRefused)
-	if !t.Failed() && passedButRefused > 0 { // not one case, selected with -run
+	if sweep.IsWhole() && !t.Failed() && passedButRefused > 0 { // not one case, selected with -run
 		assert.GreaterOrEqual(t, passedButRefused, 50)
 	}
 }

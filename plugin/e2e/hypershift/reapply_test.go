@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/reapply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -20,6 +21,7 @@ func TestGateJudgesOnlyTheChange(t *testing.T) {
 		r := readRecording(t, file)
 		for _, s := range r.Snapshots {
 			t.Run(filepath.Base(file)+"/"+s.Name, func(t *testing.T) {
+				sweep.SkipUnlessIncluded(t)
 				live := make([]reapply.Object, len(s.Objects))
 				for i, index := range s.Objects {
 					require.NoError(t, json.Unmarshal(r.Objects[index], &live[i]))

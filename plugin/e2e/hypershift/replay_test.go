@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/golden"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -99,15 +100,19 @@ func replay(t *testing.T, r recording, from input, goldenFile string) {
 	total := scores{}
 	for _, s := range r.Snapshots {
 		t.Run(s.Name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			scoreExplain(t, run(t, s.moment, from, "explain"), s, total)
 		})
 	}
 	for _, e := range r.Edits {
 		t.Run(e.Name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			scoreCheck(t, run(t, e.moment, from, "check", "-f", r.manifests(t, e.Manifests)), e, total)
 		})
 	}
-	golden.Equal(t, goldenFile, []byte(total.String()))
+	if sweep.IsWhole() {
+		golden.Equal(t, goldenFile, []byte(total.String()))
+	}
 }
 
 // report is what is scored of the JSON of both commands.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -87,7 +88,7 @@ func TestNoDeletableSecretIsUsedLater(t *testing.T) {
 	require.NoError(t, err)
 
 	asked, safe := 0, 0
-	for _, file := range files {
+	for _, file := range sweep.Sample(t, files, filepath.Base) {
 		r := readRecording(t, file)
 		objects := r.parsed(t)
 
@@ -108,5 +109,7 @@ func TestNoDeletableSecretIsUsedLater(t *testing.T) {
 	}
 
 	t.Logf("%d of %d answers were yes", safe, asked)
-	assert.Positive(t, safe)
+	if sweep.IsWhole() {
+		assert.Positive(t, safe)
+	}
 }

@@ -17,7 +17,7 @@ import (
 func runCI(t *testing.T, failing ...string) (output string, err error) {
 	t.Helper()
 	standIns := map[string]string{
-		"make":       `case " $FAILING " in *" $1 "*) echo "$1.go:1:1: broken" >&2; exit 2; esac`,
+		"make":       `echo "$1 samples $ROLLOUT_PIN_SAMPLE"; case " $FAILING " in *" $1 "*) echo "$1.go:1:1: broken" >&2; exit 2; esac`,
 		"go":         `shift 2 && exec "$@"`, // go run CANARY make TARGET
 		"id":         "echo 0",
 		"sudo":       "true",
@@ -30,7 +30,7 @@ func runCI(t *testing.T, failing ...string) (output string, err error) {
 	}
 
 	cmd := exec.CommandContext(t.Context(), "bash", "../../../.ci/run")
-	cmd.Env = append(cmd.Environ(), "FAILING="+strings.Join(failing, " "), "XDG_CACHE_HOME="+dir,
+	cmd.Env = append(cmd.Environ(), "ROLLOUT_PIN_SAMPLE=1", "FAILING="+strings.Join(failing, " "), "XDG_CACHE_HOME="+dir,
 		"PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()
 	return string(out), err
@@ -55,6 +55,13 @@ func TestCIRunsEveryStepAfterAFailure(t *testing.T) {
 			assert.Contains(t, output, "==> Failed steps: "+failing+"\n")
 		})
 	}
+}
+
+func TestCIRunsSweepsWhole(t *testing.T) {
+	output, err := runCI(t)
+
+	require.NoError(t, err, output)
+	assert.Contains(t, output, "test samples all\n")
 }
 
 func TestCIEndsWithAllFailures(t *testing.T) {

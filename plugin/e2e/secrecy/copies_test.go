@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -98,7 +99,7 @@ func randomCredential(random *rand.Rand) string {
 func TestPlantedCredentials(t *testing.T) {
 	random := rand.New(rand.NewPCG(*secretSeed, 0))
 	names := []string{"password", "apiToken", "DB_PASS", "registryAuth", "client_secret", "licenseKey"}
-	for _, shape := range credentialShapes(t) {
+	for _, shape := range sweep.Sample(t, credentialShapes(t), func(s credentialShape) string { return s.name }) {
 		t.Run(shape.name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			var p plant

@@ -22,6 +22,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -169,7 +170,7 @@ func TestHostileInputs(t *testing.T) {
 	binary := filepath.Join(program.InPath(t), "kubectl-rollout_pin")
 	var rows []string
 	t.Cleanup(func() { t.Log("\n" + strings.Join(rows, "\n")) })
-	for _, h := range hostiles() {
+	for _, h := range sweep.Sample(t, hostiles(), func(h hostile) string { return h.name }) {
 		t.Run(h.name, func(t *testing.T) {
 			dir := t.TempDir()
 			file, err := os.Create(filepath.Join(dir, h.file))

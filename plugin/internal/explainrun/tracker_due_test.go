@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/clock"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
@@ -66,7 +67,7 @@ func caseDumps(t *testing.T) (out []dump) {
 	t.Helper()
 	paths, err := filepath.Glob("../../../testdata/cases/*/*/case.json")
 	require.NoError(t, err)
-	for _, path := range paths {
+	for _, path := range sweep.Sample(t, paths, filepath.ToSlash) {
 		var c struct{ Runs []struct{ Args []string } }
 		text, err := os.ReadFile(path)
 		require.NoError(t, err)
@@ -78,7 +79,7 @@ func caseDumps(t *testing.T) (out []dump) {
 			}
 		}
 	}
-	require.Greater(t, len(out), 250)
+	require.Greater(t, len(out), sweep.Size(250))
 	return out
 }
 
@@ -202,5 +203,7 @@ func TestHealthyPoolsAreNotRefreshed(t *testing.T) {
 			}
 		}
 	}
-	assert.Greater(t, healthy, 50)
+	if sweep.IsWhole() {
+		assert.Greater(t, healthy, 50)
+	}
 }
