@@ -14,8 +14,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
+const scriptDir = "testdata/script"
+
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){program.Name: program.Main})
+	testscript.Main(m, map[string]func(){program.Name: program.Main, workerName: serve})
 }
 
 // TestScripts runs the user stories of testdata/script, each in a directory of
@@ -28,7 +30,7 @@ func TestMain(m *testing.M) {
 // rest.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
-		Dir:             filepath.Join("testdata", "script"),
+		Dir:             scriptDir,
 		UpdateScripts:   golden.Updating(),
 		Setup:           isolate,
 		ContinueOnError: true,
@@ -42,27 +44,18 @@ func isolate(env *testscript.Env) error {
 	env.Setenv("KUBECONFIG", filepath.Join(home, "kubeconfig"))
 	env.Setenv("NO_COLOR", "1")
 	env.Setenv("GOGC", os.Getenv("GOGC")) // each start of the program would collect garbage several times
-	env.Setenv("GOCACHE", goCache())
+	// With another cache or other flags, a script that builds a program would compile the standard library again.
+	for _, name := range []string{"GOCACHE", "GOFLAGS", "CGO_ENABLED"} {
+		env.Setenv(name, os.Getenv(name))
+	}
 	env.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 	env.Setenv("GIT_CONFIG_GLOBAL", filepath.Join(home, "gitconfig"))
 	for _, who := range []string{"AUTHOR", "COMMITTER"} {
 		env.Setenv("GIT_"+who+"_NAME", "tester")
 		env.Setenv("GIT_"+who+"_EMAIL", "tester@example.com")
 	}
+	env.Values[workerName] = &worker{env: env.Vars}
 	return os.MkdirAll(home, 0o755)
-}
-
-// goCache is the build cache of whoever runs the test: compiling the standard
-// library again for a script would take longer than all scripts together.
-func goCache() string {
-	if dir := os.Getenv("GOCACHE"); dir != "" {
-		return dir
-	}
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(dir, "go-build")
 }
 
 func exits(ts *testscript.TestScript, neg bool, args []string) {
@@ -71,16 +64,21 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
-	got := 0
-	err = ts.Exec(args[1], args[2:]...)
-	var exit *exec.ExitError
-	switch {
-	case errors.As(err, &exit):
-		got = exit.ExitCode()
-	case err != nil:
-		ts.Fatalf("%v", err)
-	}
-	if got != want {
+	if got := exitCode(ts, args[1:]); got != want {
 		ts.Fatalf("%s exits with %d, want %d", args[1], got, want)
 	}
+}
+
+func exitCode(ts *testscript.TestScript, argv []string) int {
+	if argv[0] == program.Name && canUseWorker(ts) {
+		return ts.Value(workerName).(*worker).run(ts, argv)
+	}
+
+	err := ts.Exec(argv[0], argv[1:]...)
+	var exit *exec.ExitError
+	if errors.As(err, &exit) {
+		return exit.ExitCode()
+	}
+	ts.Check(err)
+	return 0
 }
