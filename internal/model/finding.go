@@ -68,6 +68,9 @@ type Finding struct {
 	// Former are the findings that releases up to v0.12.0 reported in place of this one. A baseline of theirs
 	// accepts this finding if it has all of them.
 	Former []FormerFinding `json:"-"`
+	// NoWorseThanBase is true if the rule has measured the fault in the base too, and it has not grown. The
+	// messages cannot show that for a pool that moves from five minor versions behind to four.
+	NoWorseThanBase bool `json:"-"`
 	// Cause is the part of Message that gives the cause of a rollout.
 	Cause string `json:"-"`
 	// Statement, if set, replaces Message in a report that shows the cause elsewhere.

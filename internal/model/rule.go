@@ -14,6 +14,8 @@ type Meta struct {
 	Severity Severity
 	// Assumes says why an error of the rule can be mistaken. Every rule that can fail a gate sets it.
 	Assumes Assumption
+	// IfStanding says what becomes of an error that the unchanged manifests get too.
+	IfStanding StandingPolicy
 	// NeedsBase is true if the rule compares with the previous state, and reports nothing without it.
 	NeedsBase bool
 	// ChecksSkew is true if the rule compares the version of a pool with that of its control plane.
@@ -45,6 +47,26 @@ const (
 	AssumesState
 	// AssumesTables is for errors that rest on schemas, tables or copies of upstream's logic, which grow old.
 	AssumesTables
+)
+
+// StandingPolicy says when the gate lowers a standing error, one that existed before the change, to a warning.
+type StandingPolicy int
+
+const (
+	// StaysError is the default. It suits a check of a schema or webhook, which fails the sync even for an
+	// unchanged object.
+	StaysError StandingPolicy = iota
+	// WarnsUnlessWorse is for a fault with which the object can still be applied.
+	WarnsUnlessWorse
+	// WarnsUnlessRolled is like WarnsUnlessWorse, for a fault that breaks a rollout. It stays an error if the
+	// change rolls the pool.
+	WarnsUnlessRolled
+	// WarnsUnlessAffected is for an invalid manifest. It is lowered only between git revisions in which the
+	// object and all its inputs are the same.
+	WarnsUnlessAffected
+	// WarnsUnlessCopied is for an object with several manifests. It is lowered only between git revisions, if
+	// the change adds no further one.
+	WarnsUnlessCopied
 )
 
 // IsPrediction reports whether the errors of a rule can be approved by its name.

@@ -8,7 +8,7 @@ import (
 func autoscalingAnnotations() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/autoscaling-annotations", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/autoscaling-annotations", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessWorse,
 			Title: "A machine pool's autoscaling annotations are invalid",
 			Why: "The Cluster API Terraform provider (CAPTF) turns on the cloud's autoscaling for a MachinePool only if the min-size and max-size " +
 				"annotations are both set to integers with 0 <= min <= max. Otherwise the pool keeps a fixed size. The mistake is easy to miss, " +

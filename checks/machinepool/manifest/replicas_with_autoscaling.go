@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 func replicasWithAutoscaling() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/replicas-with-autoscaling", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/replicas-with-autoscaling", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessWorse,
 			Title: "A Cluster's topology sets replicas for an autoscaled machine pool",
 			Why: "If a machine pool in a Cluster's spec.topology sets replicas, Cluster API's topology controller writes that value to the " +
 				"MachinePool on every reconcile. For an autoscaled pool, the Cluster API Terraform provider (CAPTF) writes the size of the " +

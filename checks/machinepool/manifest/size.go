@@ -8,7 +8,7 @@ import (
 func sizeRule() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/size", Severity: model.Warning, Assumes: model.AssumesTables,
+			ID: "machinepool/size", Severity: model.Warning, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessWorse,
 			Title: "The machine pool is too large",
 			Why: "A pool lists its instances in providerIDList, which can have at most 10000 entries. A larger pool cannot report all its " +
 				"instances to Cluster API, so that size is an error. The Cluster API Terraform provider (CAPTF) documents 2000 instances as the " +

@@ -6,7 +6,7 @@ import (
 )
 
 var rollingUpdate = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/nodepool-rolling-update", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "pin/nodepool-rolling-update", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title:  "Rolling update that can neither add nor remove a node",
 	Why:    "With maxSurge 0 and maxUnavailable 0 a rolling update can neither add a node nor remove one, so it never progresses.",
 	Fix:    "Set maxSurge or maxUnavailable above 0.",

@@ -16,6 +16,7 @@ const supportedSkew = "HyperShift versioning support: kubelets may be three mino
 func reportRelease(id string) func(*Input, *model.Sink) {
 	return eachPool(func(p *pool, out *model.Sink) {
 		if f, ok := p.releaseFinding(); ok && f.Rule == id {
+			f.NoWorseThanBase = p.isReleaseNoWorseThanBase()
 			out.Report(f)
 		}
 	})
@@ -28,19 +29,15 @@ func (p *pool) releaseFinding() (model.Finding, bool) {
 
 	switch {
 	case refusal != "":
-		severity := model.Error
-		if p.keepsRefusedRelease() {
-			severity = model.Warning
-		}
-		return p.newReleaseFinding(releaseRefused, severity, "%s, so the HyperShift operator stops reconciling the pool until the release is reverted", refusal), true
+		return p.newReleaseFinding(releaseRefused, model.Error, "%s, so the HyperShift operator stops reconciling the pool until the release is reverted", refusal), true
 	case !known:
 		return model.Finding{}, false
 	case skew.poolIsNewer:
-		return p.newReleaseFinding(aboveCluster, p.skewSeverity(skew), "the NodePool's release %s is newer than its HostedCluster's %s, which is unsupported; the HyperShift operator sets SupportedVersionSkew to False, but still creates the nodes", skew.pool, skew.clusterVersionText()), true
+		return p.newReleaseFinding(aboveCluster, model.Error, "the NodePool's release %s is newer than its HostedCluster's %s, which is unsupported; the HyperShift operator sets SupportedVersionSkew to False, but still creates the nodes", skew.pool, skew.clusterVersionText()), true
 	case p.overtakesCluster():
 		return p.overtakingFinding(), true
 	case skew.minorsBehind > version.MaxSkew:
-		return p.newReleaseFinding(tooFarBehind, p.skewSeverity(skew), "the NodePool's release %s is %d minor versions behind its HostedCluster's %s (at most %d are supported); the HyperShift operator sets SupportedVersionSkew to False, but keeps reconciling the pool", skew.pool, skew.minorsBehind, skew.clusterVersionText(), version.MaxSkew), true
+		return p.newReleaseFinding(tooFarBehind, model.Error, "the NodePool's release %s is %d minor versions behind its HostedCluster's %s (at most %d are supported); the HyperShift operator sets SupportedVersionSkew to False, but keeps reconciling the pool", skew.pool, skew.minorsBehind, skew.clusterVersionText(), version.MaxSkew), true
 	case skew.minorsBehind == version.MaxSkew:
 		return p.newReleaseFinding(littleHeadroom, model.Warning, "the NodePool's release %s is %d minor versions behind its HostedCluster's %s: the next minor upgrade of the HostedCluster makes the NodePool unsupported", skew.pool, skew.minorsBehind, skew.clusterVersionText()), true
 	case skew.minorsBehind == version.MaxSkew-1:

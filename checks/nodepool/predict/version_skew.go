@@ -2,7 +2,6 @@ package predict
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
@@ -29,21 +28,21 @@ func (p *pool) skew() (versionSkew, bool) {
 	return d, true
 }
 
-// skewSeverity is a warning if the base had an unsupported skew in the same direction, and the change does
-// not widen it. A pool that is five minors behind may then move to four.
-func (p *pool) skewSeverity(now versionSkew) model.Severity {
+// isReleaseNoWorseThanBase reports whether a refused release was refused before, or else whether the skew
+// is at most as wide as it was.
+func (p *pool) isReleaseNoWorseThanBase() bool {
+	if p.releases().Refusal() != "" {
+		return p.keepsRefusedRelease()
+	}
+	now, known := p.skew()
 	base := p.releasesInBase()
-	if p.cluster.before == nil || base.Wanted.IsZero() || base.Cluster.IsZero() {
-		return model.Error
+	switch {
+	case !known, p.cluster.before == nil, base.Wanted.IsZero(), base.Cluster.IsZero():
+		return false
+	case now.poolIsNewer:
+		return !version.Newer(now.pool, base.Wanted, version.IgnoreBuild) && !version.Older(now.cluster, base.Cluster, version.IgnoreBuild)
 	}
-	widens := now.minorsBehind > skewBetween(base.Wanted, base.Cluster).minorsBehind
-	if now.poolIsNewer {
-		widens = version.Newer(now.pool, base.Wanted, version.IgnoreBuild) || version.Older(now.cluster, base.Cluster, version.IgnoreBuild)
-	}
-	if widens {
-		return model.Error
-	}
-	return model.Warning
+	return now.minorsBehind <= skewBetween(base.Wanted, base.Cluster).minorsBehind
 }
 
 func skewBetween(pool, cluster version.Version) versionSkew {

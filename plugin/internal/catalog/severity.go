@@ -13,7 +13,7 @@ const (
 // OtherSeverities maps a rule's id to a sentence for the docs, which says when its findings differ from
 // its default severity. A test compares it with the findings of the examples and test cases.
 var OtherSeverities = map[string]string{
-	"admission/generated-refused":           warningIfPreexisting,
+	"admission/generated-refused":           warningIfStanding,
 	"admission/refused":                     warningIfPreexisting,
 	"admission/unknown-kind":                warningIfPreexisting,
 	"input/type":                            "The finding is a warning if the variable's type is missing or cannot be read. The severity is info if the type is `any`.",

@@ -11,7 +11,7 @@ import (
 )
 
 var cannotJoin = Rule{Meta: model.Meta{
-	ID: provider.CannotJoin, Severity: model.Error, Assumes: model.AssumesTables,
+	ID: provider.CannotJoin, Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "A setting keeps new machines from joining the cluster",
 	Why: "The API server accepts some settings with which new machines do not become nodes, so a rollout waits forever for its first machine. " +
 		"Some settings always fail, for example an EKSConfig on Amazon Linux 2023, a CIS profile that RKE2 no longer has, or two flags that exclude each other. " +

@@ -12,7 +12,7 @@ import (
 )
 
 var controllerTooOld = Rule{Meta: model.Meta{
-	ID: provider.ControllerTooOld, Severity: model.Error, Assumes: model.AssumesState,
+	ID: provider.ControllerTooOld, Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessRolled,
 	Title: "This Kubernetes version needs a newer release of Cluster API",
 	Why: "An upgrade to Kubernetes v1.33.12, v1.34.8, v1.35.5, v1.36.1 or later hangs at the first new control plane machine, unless Cluster API is at least v1.11.11, v1.12.8 or v1.13.2. " +
 		"A control plane that already runs such a Kubernetes version is not affected. In addition, Cluster API before v1.12.2 cannot create a cluster with Kubernetes v1.36. " +

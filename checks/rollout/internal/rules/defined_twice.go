@@ -7,7 +7,7 @@ import (
 )
 
 var definedTwice = Rule{Meta: model.Meta{
-	ID: "rollout/defined-twice", Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: "rollout/defined-twice", Severity: model.Error, Assumes: model.AssumesNothing, IfStanding: model.WarnsUnlessCopied,
 	Title:  "An object is defined twice",
 	Why:    "Two manifests define the same object with different content. The manifest that is applied last wins, and the order depends on your deployment tool, so the effect on the machines is unknown.",
 	Fix:    "Remove one of the two manifests, and check that change too, because Flux or Argo CD may then prune the object. If they belong to different environments, check one environment at a time.",

@@ -7,7 +7,7 @@ import (
 )
 
 var healthyRemediated = Rule{Meta: model.Meta{
-	ID: "rollout/healthy-remediated", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "rollout/healthy-remediated", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "A MachineHealthCheck would replace healthy machines",
 	Why: "Two mistakes make a MachineHealthCheck treat every machine as unhealthy. " +
 		"The first is to list a condition with the status that a healthy node has, such as DiskPressure with the status False. " +

@@ -7,7 +7,7 @@ import (
 )
 
 var kubernetesTooOld = Rule{Meta: model.Meta{
-	ID: provider.KubernetesTooOld, Severity: model.Error, Assumes: model.AssumesState,
+	ID: provider.KubernetesTooOld, Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessRolled,
 	Title: "This release of Cluster API cannot create machines with such an old Kubernetes version",
 	Why: "From Cluster API v1.15, the kubeadm bootstrap provider fails for Kubernetes versions older than v1.31. The existing machines keep running, but the pool cannot scale up or replace any machine. " +
 		"The finding is an error if your change introduces the problem. It is a warning if the problem existed before, or if the state before the change is unknown. " +

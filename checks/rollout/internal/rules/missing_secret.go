@@ -15,7 +15,7 @@ import (
 )
 
 var missingSecret = Rule{Meta: model.Meta{
-	ID: "rollout/missing-secret", Severity: model.Error, Assumes: model.AssumesState,
+	ID: "rollout/missing-secret", Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessRolled,
 	Title: "The bootstrap configuration reads a Secret, ConfigMap or key that is missing",
 	Why: "The bootstrap provider reads the referenced Secrets and ConfigMaps each time it prepares a new machine. " +
 		"If one of them is deleted or lacks the referenced key, the existing machines keep running, but the pool cannot scale up or replace any machine. " +

@@ -13,7 +13,7 @@ import (
 )
 
 var noImageForVersion = Rule{Meta: model.Meta{
-	ID: provider.NoImageForVersion, Severity: model.Error, Assumes: model.AssumesTables,
+	ID: provider.NoImageForVersion, Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "The selected operating system has no image for this Kubernetes version",
 	Why: "EKS publishes no Amazon Linux 2 image for Kubernetes v1.33 and later, so the pool cannot create machines. Amazon Linux 2 is the default amiType of Cluster API's AWS provider. " +
 		"For a launch template or an AWSMachineTemplate without ami.id, the provider also looks for Amazon Linux 2 by default, regardless of amiType. " +

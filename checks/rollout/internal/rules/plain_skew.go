@@ -12,7 +12,7 @@ import (
 
 // plainSkew checks the version skew of standalone pools, which no ClusterClass topology generates.
 var plainSkew = Rule{Meta: model.Meta{
-	ID: "rollout/plain-skew", Severity: model.Error, Assumes: model.AssumesState, ChecksSkew: true,
+	ID: "rollout/plain-skew", Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessRolled, ChecksSkew: true,
 	Title: "A pool and its control plane violate the version skew policy",
 	Why: "A kubelet must not be newer than the API server, or more than three minor versions older. " +
 		"For a Cluster without a ClusterClass, Cluster API's webhooks accept such versions, but the preflight checks of the MachineSet then block every new Machine. " +

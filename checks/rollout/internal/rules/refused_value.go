@@ -8,7 +8,7 @@ import (
 )
 
 var refusedValue = Rule{Meta: model.Meta{
-	ID: kubeflags.RefusedValueRule, Severity: model.Error, Assumes: model.AssumesTables,
+	ID: kubeflags.RefusedValueRule, Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "New machines get a value that a Kubernetes component refuses",
 	Why: "A Kubernetes component exits at startup if one of its arguments has a value that it refuses, so new machines do not start. " +
 		"The kubelet refuses most node labels in the domains kubernetes.io and k8s.io, such as node-role.kubernetes.io/worker. " +

@@ -11,7 +11,7 @@ import (
 )
 
 var removedFlag = Rule{Meta: model.Meta{
-	ID: kubeflags.RemovedFlagRule, Severity: model.Error, Assumes: model.AssumesTables,
+	ID: kubeflags.RemovedFlagRule, Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "New machines get a flag or feature gate that their Kubernetes version refuses",
 	Why: "kube-apiserver, kube-controller-manager, kube-scheduler and the kubelet exit at startup if they get a flag or feature gate that their version no longer has. " +
 		"They also exit if you try to change a feature gate that is locked to one value. The rollout then stops at the first new machine. " +

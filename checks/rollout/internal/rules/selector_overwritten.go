@@ -10,7 +10,7 @@ import (
 )
 
 var selectorOverwritten = Rule{Meta: model.Meta{
-	ID: "rollout/selector-overwritten", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "rollout/selector-overwritten", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessRolled,
 	Title: "A pool selects a label value that its machines never get",
 	Why: "Cluster API's controllers set the labels " + wellknown.MachineDeploymentNameLabel + " and " + wellknown.MachineSetNameLabel + " of each Machine to the names of the Machine's owners, whatever the template says. " +
 		"If a MachineDeployment's selector has another value for one of these labels, the MachineDeployment never finds its Machines, and creates new ones without end. This typically happens when you copy a MachineDeployment and change only its name.",

@@ -3,7 +3,11 @@ package rules
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/size"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -106,4 +110,29 @@ func withDefinition(state *model.Snapshot, index, count int) *model.Snapshot {
 		}
 	}
 	return state.Choose(chosen...)
+}
+
+// downgradeAmbiguous lowers the errors of an invalid object that may have been compared with the wrong one
+// of its old definitions. It also returns these objects, for Output.Ambiguous.
+func downgradeAmbiguous(mgmt management.Cluster, findings []model.Finding) ([]model.Finding, []*apply.Outcome) {
+	var ambiguous []*apply.Outcome
+	for i, f := range findings {
+		if !isErrorOfObject(f) || !reportsInvalidManifest(f.Rule) || !mgmt.Change.ComparesRevisions() {
+			continue
+		}
+		if o := mgmt.SyncPlan.Outcome(f.Object.Reference()); o != nil && hasAmbiguousBase(o) {
+			findings[i].Severity = model.Warning
+			ambiguous = append(ambiguous, o)
+		}
+	}
+	return findings, ambiguous
+}
+
+// hasAmbiguousBase reports whether the base defines a HyperShift object in several ways. The rules of
+// Cluster API detect that themselves.
+func hasAmbiguousBase(o *apply.Outcome) bool {
+	if o.Group != wellknown.HyperShiftGroup || len(o.RenderedInHead) == 0 {
+		return false
+	}
+	return syncplan.DefinedDifferently(o.Old)
 }

@@ -2,8 +2,10 @@ package rules
 
 import (
 	"slices"
+	"sync"
 
 	poolmanifest "github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
@@ -21,6 +23,27 @@ type groupResults struct {
 	nodePools []predict.Change
 	model.Result
 }
+
+// groupedRule is a rule with the group that runs it. The rules about YAML syntax have no group.
+type groupedRule struct {
+	model.Meta
+	group string
+}
+
+var rulesByID = sync.OnceValue(func() map[string]groupedRule {
+	byID := map[string]groupedRule{}
+	for group, rules := range map[string][]model.Meta{
+		"topology":    slices.Concat(model.Metas(topology.Rules()), model.Metas(rollout.Rules())),
+		"machinepool": model.Metas(poolmanifest.Rules()),
+		"nodepool":    slices.Concat(model.Metas(predict.Rules()), model.Metas(hazards.ManifestRules())),
+		"":            model.ConfigRules(),
+	} {
+		for _, rule := range rules {
+			byID[rule.ID] = groupedRule{rule, group}
+		}
+	}
+	return byID
+})
 
 // runGroups runs the selected groups of rules on the base and desired state of one management cluster.
 func runGroups(in Input) groupResults {

@@ -91,8 +91,7 @@ func Run(in Input) Output {
 
 	// An error refuses its Cluster, so the severities must be final before the verdicts are.
 	findings := model.WithoutPlaceholders(result.Findings, mgmt.Desired.All())
-	findings, ambiguous := downgradePreexisting(mgmt, findings)
-	findings = downgradeStanding(in, groups, findings)
+	findings, ambiguous := downgradeAmbiguous(mgmt, downgradeStanding(in, groups, findings))
 	result.Findings = downgradeUncertainSecrets(mgmt, findings)
 
 	// Combine each Cluster's upgrade plan with its template changes, so that a pool has one verdict.
