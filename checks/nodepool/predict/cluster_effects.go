@@ -64,7 +64,9 @@ var tlsProfilePath = []string{"configuration", "apiServer", "tlsSecurityProfile"
 
 func (c *cluster) tlsProfileEffects() []effect {
 	before, now := c.before.Get("spec").Get(tlsProfilePath...), c.after.Get("spec").Get(tlsProfilePath...)
-	if equalValues(before, now) {
+	// The operator hashes the profile as JSON, in which even an empty member such as `modern: {}` shows.
+	isAddedOrRemoved := func(key string) bool { return before.Find(key).Exists() != now.Find(key).Exists() }
+	if equalValues(before, now) && !slices.ContainsFunc(sortedKeyUnion(before, now), isAddedOrRemoved) {
 		return nil
 	}
 	return []effect{c.fieldEffect(nodepool.Yes, before, now)}

@@ -17,7 +17,7 @@ func (p *pool) scalesToZeroByOmission() bool {
 		return false
 	}
 
-	dropsSize := !hasSize(p.after) && hasSize(p.before)
+	dropsSize := p.dropsAllOf(sizeFields) || p.after.Version() != "v1alpha1" && p.dropsAllOf(sizeFieldsSinceV1beta1)
 	if !dropsSize || !p.applyRemovesSize() {
 		return false
 	}
@@ -35,13 +35,21 @@ func (p *pool) scaleToZeroEffect() effect {
 	return effect{rolls: nodepool.Yes, field: "spec.replicas", edits: editAt(p.after, p.after.Get("spec", "replicas")), reason: sizeDropped}
 }
 
-var sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
+var (
+	sizeFields = []string{"replicas", "nodeCount", "autoScaling"}
+	// The API server prunes nodeCount from these versions, unless it validates fields strictly.
+	sizeFieldsSinceV1beta1 = []string{"replicas", "autoScaling"}
+)
 
-func hasSize(o *model.Object) bool {
+func (p *pool) dropsAllOf(fields []string) bool {
+	return hasSize(p.before, fields) && !hasSize(p.after, fields)
+}
+
+func hasSize(o *model.Object, fields []string) bool {
 	if slices.ContainsFunc(o.Placeholders, func(v model.Placeholder) bool { return v.Use == model.FieldDropped }) {
 		return true // it may be a variable without a value
 	}
-	return slices.ContainsFunc(sizeFields, func(field string) bool { return o.Get("spec", field).Exists() })
+	return slices.ContainsFunc(fields, func(field string) bool { return o.Get("spec", field).Exists() })
 }
 
 // applyRemovesSize reports whether applying the manifest removes the size. It does not if another manager

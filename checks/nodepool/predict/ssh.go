@@ -25,7 +25,7 @@ func (r *poolPairer) sshEffects(c *cluster) []effect {
 	oldKey, newKey := sshKeyIn(oldSecret), sshKeyIn(newSecret)
 	// Without the old Secret, use the control plane's copy of the key. That is plain text, so it cannot be
 	// compared with a new key that is encrypted or masked.
-	if oldKey == "" && hosted.HasReadableSSHKey(newSecret) {
+	if oldKey == "" && (hosted.HasReadableSSHKey(newSecret) || hasEmptySSHKey(applied)) {
 		oldKey = r.deployedSSHKey(c.before)
 	}
 
@@ -38,7 +38,7 @@ func (r *poolPairer) sshEffects(c *cluster) []effect {
 
 	edits := r.snapshots.editOfData(nodepool.SecretKind, c.before.Namespace, newName, hosted.SSHKeyEntry)
 	switch {
-	case newKey == "", newKey == oldKey:
+	case newKey == "" && !hasEmptySSHKey(applied), newKey == oldKey:
 		return nil
 	case oldKey == "":
 		return []effect{{rolls: nodepool.Unknown, edits: edits, reason: sshKeyNotInBase.With(c.after.Name, newName)}}
@@ -52,6 +52,14 @@ func sshKeyIn(secret *model.Object) string {
 		return ""
 	}
 	return dataValue(secret, hosted.SSHKeyEntry)
+}
+
+// hasEmptySSHKey tells an empty entry, which HyperShift deploys, from a missing one, at which it stops.
+func hasEmptySSHKey(secret *model.Object) bool {
+	if secret == nil || sshKeyIn(secret) != "" {
+		return false
+	}
+	return secret.Find("stringData", hosted.SSHKeyEntry).Present() || secret.Find("data", hosted.SSHKeyEntry).Present()
 }
 
 // deployedSSHKey is the control plane's copy of the public key in base64, or "". HyperShift keeps it in

@@ -19,6 +19,9 @@ const maxVariableLength = 16 << 10
 // name is in the one group that matched.
 var variableReference = regexp.MustCompile(`\$\((\w+)\)|\$\{(\w+)(?::?[-=?][^}]*)?\}|\$(\w+)`)
 
+// referenceWithDefault matches ${NAME:-default} and ${NAME:=default}, which also replace an empty value.
+var referenceWithDefault = regexp.MustCompile(`\$\{(\w+):[-=]([^}]*)\}`)
+
 // expansionStart also matches the forms that are not substituted here, such as ${NAME%suffix}.
 var expansionStart = regexp.MustCompile(`\$[{(]*(\w+)`)
 
@@ -122,6 +125,13 @@ func (v shellVariables) assign(name, written string, uses variableTest) {
 }
 
 func (v shellVariables) expand(text string) string {
+	text = referenceWithDefault.ReplaceAllStringFunc(text, func(reference string) string {
+		match := referenceWithDefault.FindStringSubmatch(reference)
+		if value, defined := v[match[1]]; defined && value == "" {
+			return match[2]
+		}
+		return reference
+	})
 	return variableReference.ReplaceAllStringFunc(text, func(reference string) string {
 		name := strings.Join(variableReference.FindStringSubmatch(reference)[1:], "")
 		if value, defined := v[name]; defined {

@@ -5,6 +5,8 @@ package patchvars
 import (
 	"strings"
 	"text/template/parse"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Read is one use of a variable.
@@ -127,4 +129,29 @@ func (f *readCollector) visitBranch(n *parse.BranchNode, outer, inner dot) {
 	if n.ElseList != nil {
 		f.visit(n.ElseList, outer)
 	}
+}
+
+// OfPatches lists the variables that a list of patches, or any part of one, reads.
+func OfPatches(v model.Value) []Read {
+	var out []Read
+	for key, field := range v.Fields() {
+		switch key {
+		case "value": // a literal, even if it looks like a template
+		case "variable":
+			out = append(out, OfVariable(field.Text()))
+		case "template":
+			out = append(out, OfTemplate(field.Text())...)
+		case "enabledIf":
+			// A condition never just copies a variable, so Copied stays false.
+			for _, r := range OfTemplate(field.Text()) {
+				out = append(out, Read{Path: r.Path})
+			}
+		default:
+			out = append(out, OfPatches(field)...)
+		}
+	}
+	for _, item := range v.Items() {
+		out = append(out, OfPatches(item)...)
+	}
+	return out
 }

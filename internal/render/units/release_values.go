@@ -47,9 +47,17 @@ func planValuesFiles(r *render.Recipe, rel *chart.Release, entry render.Release)
 
 	rel.HasUnknownValues = true
 	// An unreadable file may set any value, so only the files that are merged after it are certain.
-	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) { return chart.MergeFiles(files[firstAfterUnreadable:]) }
+	rel.ReadOverrides = func(*helm.Chart) (chart.Values, error) {
+		return chart.MergeFiles(lists.Map(files[firstAfterUnreadable:], onlyFirstDocument))
+	}
 	limitHiddenKeys(r, rel, entry, unreadable)
 	return unreadableFingerprint
+}
+
+// onlyFirstDocument returns the part of a values file that every version of Helm reads.
+func onlyFirstDocument(file render.File) render.File {
+	file.Text, _ = helm.FirstDocument(file.Text)
+	return file
 }
 
 // limitHiddenKeys tells rel that the unreadable files can set only the keys that the setting

@@ -63,7 +63,7 @@ func (u builtinUsage) union(other builtinUsage) builtinUsage {
 // of builtin.cluster touches builtin.cluster.name.
 func builtinUsageOf(patches model.Value) builtinUsage {
 	var out builtinUsage
-	for _, r := range variableReads(patches) {
+	for _, r := range patchvars.OfPatches(patches) {
 		out.readsReplicas = out.readsReplicas || slices.ContainsFunc(replicaBuiltins, r.Touches)
 		out.readsNamespace = out.readsNamespace || r.Touches("builtin.cluster.namespace")
 		switch {
@@ -86,35 +86,10 @@ func readsOnlyTopology(r patchvars.Read) bool {
 	return slices.ContainsFunc(topologyBuiltins, r.Within) || slices.ContainsFunc(replicaBuiltins, r.Within)
 }
 
-// variableReads lists the variables that a list of patches, or any part of one, reads.
-func variableReads(v model.Value) []patchvars.Read {
-	var out []patchvars.Read
-	for key, field := range v.Fields() {
-		switch key {
-		case "value": // a literal, even if it looks like a template
-		case "variable":
-			out = append(out, patchvars.OfVariable(field.Text()))
-		case "template":
-			out = append(out, patchvars.OfTemplate(field.Text())...)
-		case "enabledIf":
-			// A condition never just copies a variable, so Copied stays false.
-			for _, r := range patchvars.OfTemplate(field.Text()) {
-				out = append(out, patchvars.Read{Path: r.Path})
-			}
-		default:
-			out = append(out, variableReads(field)...)
-		}
-	}
-	for _, item := range v.Items() {
-		out = append(out, variableReads(item)...)
-	}
-	return out
-}
-
 // variesByCluster is the stricter test for new Clusters, whose generated objects must pass admission. It
 // reports whether a patch reads anything beyond spec.topology, or a naming template does more than copy a variable.
 func variesByCluster(spec model.Value) bool {
-	for _, r := range variableReads(spec.Get("patches")) {
+	for _, r := range patchvars.OfPatches(spec.Get("patches")) {
 		if !readsOnlyTopology(r) {
 			return true
 		}

@@ -5,11 +5,15 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/patchvars"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // isHarmlessClassField reports whether an edit of a ClusterClass replaces no machine in any of its Clusters.
 func (c *objectChange) isHarmlessClassField(f field) bool {
+	if c.patchMayReadMetadata(f) {
+		return false
+	}
 	if f.within(harmlessInClass) || documentsVariable(f) {
 		return true
 	}
@@ -21,6 +25,26 @@ var harmlessInClass = slices.Concat(
 	patternsBelow("spec.controlPlane.", inPlaceFields),
 	patternsBelow("spec.workers.*.*.", inPlaceFields),
 )
+
+// metadataBuiltins maps a builtin variable to the labels and annotations of a class that are merged into it.
+var metadataBuiltins = map[string][]pattern{
+	"builtin.controlPlane.metadata":      patterns("spec.controlPlane.metadata"),
+	"builtin.machineDeployment.metadata": patternsBelow("spec.workers.machineDeployments.*.", []string{"metadata", "template.metadata"}),
+	"builtin.machinePool.metadata":       patternsBelow("spec.workers.machinePools.*.", []string{"metadata", "template.metadata"}),
+}
+
+// patchMayReadMetadata reports whether a field is a label or annotation that a patch may copy into a template.
+func (c *objectChange) patchMayReadMetadata(f field) bool {
+	for builtin, fields := range metadataBuiltins {
+		if f.within(fields) {
+			patches := c.new.Find("spec", "patches")
+			isExternal := func(patch model.Value) bool { return patch.Find("external").Exists() }
+			readsIt := func(r patchvars.Read) bool { return r.Touches(builtin) }
+			return slices.ContainsFunc(patches.Items(), isExternal) || slices.ContainsFunc(patchvars.OfPatches(patches), readsIt)
+		}
+	}
+	return false
+}
 
 // addsUnusedVariables reports whether an edit only adds class variables that affect no existing
 // Cluster: they are optional, have no default, and no patch reads them.

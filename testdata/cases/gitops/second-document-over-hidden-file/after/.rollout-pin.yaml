@@ -1,0 +1,5 @@
+releases:
+- name: fern
+  namespace: meadow
+  chart: chart
+  values: [fern/private.yaml, fern/values.yaml]

@@ -1,0 +1,2 @@
+kubernetesVersion: v1.34.1
+gpu: false

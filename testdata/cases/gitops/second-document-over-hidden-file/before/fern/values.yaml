@@ -1,0 +1,3 @@
+kubernetesVersion: v1.34.1
+---
+gpu: false
