@@ -3,6 +3,7 @@ package suppress
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -44,7 +45,10 @@ func (s Suppressor) quotasToUse(entries entriesByFingerprint, uses quotaUses, f 
 	var quotas []quota
 	for _, former := range f.Former {
 		candidates := lists.Map(s.formerEntries(entries, *f, former), func(e *BaselineEntry) quota {
-			return quota{entry: e, forCluster: former.Object.Compare(f.Object) != 0 || former.Subject != f.Subject}
+			if former.Object.Compare(f.Object) == 0 && former.Subject == f.Subject {
+				return quota{entry: e}
+			}
+			return quota{entry: e, lentTo: path.Join(f.Object.Kind, f.Object.Name, f.Subject)}
 		})
 		i := slices.IndexFunc(candidates, uses.hasRoom)
 		if i < 0 {
@@ -65,8 +69,9 @@ func (s Suppressor) formerEntries(entries entriesByFingerprint, f model.Finding,
 type quota struct {
 	entry  *BaselineEntry
 	folder string
-	// forCluster is true if the entry of a pool stands for its deleted cluster. The pool needs that entry too.
-	forCluster bool
+	// lentTo names the deleted cluster or the pinned pool for which the entry of another pool stands. That
+	// other pool needs the entry too.
+	lentTo string
 }
 
 type quotaUses map[quota]int

@@ -61,6 +61,8 @@ type Input struct {
 type Change struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
+	// FormerCluster names the HostedCluster of a removed pool, which has no manifest to read that from.
+	FormerCluster string `json:"-"`
 	// Folder distinguishes NodePools with the same name in different folders.
 	Folder string `json:"folder,omitempty"`
 	// Change is "create", "update", "unchanged" or "removed" and is about the

@@ -25,7 +25,7 @@ func (in *Input) removed(gk model.GroupKind) []*model.Object {
 
 func removedPool(o *model.Object) Change {
 	return Change{
-		Namespace: o.Namespace, Name: o.Name, Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
+		Namespace: o.Namespace, Name: o.Name, FormerCluster: clusterName(o), Change: Removed, Rolls: nodepool.Unknown, How: howDeleted,
 		Reasons: []string{poolRemoved.String()}, CauseKey: poolRemoved.Key(),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -21,7 +22,8 @@ type approver struct {
 	gate    *gatekeeper
 	former  formerVerdicts
 	// removedObject returns the old manifest of an object that the change may delete, or nil.
-	removedObject func(model.Reference) *model.Object
+	removedObject    func(model.Reference) *model.Object
+	poolsInClusterOf func(rollout.Rollout) []rollout.Rollout
 }
 
 // isApproved reports whether a lookup found a valid approval. Only that has a reason.
@@ -72,20 +74,25 @@ func (a approver) Pool(r rollout.Rollout) gate.Approval {
 // unmarkedApprovalOfUpgrade keeps the approvals of v0.12.0 and earlier valid. Those releases wrote no entry
 // for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it.
 func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approval {
-	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
-	if !pinned.MayIgnorePin || hasOtherRisk {
-		return gate.Approval{}
-	}
-	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }
-	for _, pool := range a.matcher.Change.Rollouts {
-		if !pool.Replaces() || !a.isPoolOf(pool, pinned) || !slices.ContainsFunc(pool.Because, isUpgrade) {
-			continue
-		}
+	for _, pool := range a.upgradesBesidePin(pinned) {
 		if answer := a.matcher.Unmarked().Pool(pool); isApprovedNowOrLater(answer) {
 			return answer
 		}
 	}
 	return gate.Approval{}
+}
+
+// upgradesBesidePin returns the pools that a Cluster's upgrade rolls, if that upgrade is the only risk to a
+// pinned pool.
+func (a approver) upgradesBesidePin(pinned rollout.Rollout) []rollout.Rollout {
+	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
+	if !pinned.MayIgnorePin || hasOtherRisk {
+		return nil
+	}
+	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }
+	return lists.Filter(a.poolsInClusterOf(pinned), func(pool rollout.Rollout) bool {
+		return pool.Replaces() && slices.ContainsFunc(pool.Because, isUpgrade)
+	})
 }
 
 // Unit implements gate.Approver. It looks up a release, object or file whose effect is unknown.

@@ -1,6 +1,8 @@
 package evaluate
 
 import (
+	"sync"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -47,10 +49,7 @@ func (a approver) unmarkedApprovalOfPools(cluster rollout.Rollout) gate.Approval
 	unmarked.matcher = a.matcher.Unmarked()
 
 	var opensLast gate.Approval
-	for _, pool := range a.matcher.Change.Rollouts {
-		if !a.isPoolOf(pool, cluster) {
-			continue
-		}
+	for _, pool := range a.poolsInClusterOf(cluster) {
 		switch answer := unmarked.Pool(pool); {
 		case isApprovedNowOrLater(answer):
 			if !answer.Opens.Before(opensLast.Opens) {
@@ -63,16 +62,19 @@ func (a approver) unmarkedApprovalOfPools(cluster rollout.Rollout) gate.Approval
 	return opensLast
 }
 
-func (a approver) isPoolOf(pool, cluster rollout.Rollout) bool {
-	if pool.IsCluster() || pool.Namespace != cluster.Namespace {
-		return false
-	}
-	if pool.Cluster == "" { // The verdict of a removed NodePool does not name its cluster.
-		if old := a.removedObject(verdict.DefinitionOf(&pool)); old != nil {
-			pool.Cluster = old.Find("spec", "clusterName").Text()
+// indexByCluster returns a function that lists the pools in the cluster of a verdict. Few changes need the
+// index, so it is built on the first call.
+func indexByCluster(verdicts []rollout.Rollout) func(rollout.Rollout) []rollout.Rollout {
+	index := sync.OnceValue(func() map[model.Reference][]rollout.Rollout {
+		pools := map[model.Reference][]rollout.Rollout{}
+		for _, r := range verdicts {
+			if cluster := verdict.ClusterOf(&r); !r.IsCluster() {
+				pools[cluster] = append(pools[cluster], r)
+			}
 		}
-	}
-	return verdict.ClusterOf(&pool) == verdict.ClusterOf(&cluster)
+		return pools
+	})
+	return func(r rollout.Rollout) []rollout.Rollout { return index()[verdict.ClusterOf(&r)] }
 }
 
 // indexByReference returns a function that finds one of the objects, or returns nil.

@@ -20,7 +20,7 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	if baseIsClusterOrDump := in.Base != nil && in.Base.Proves(); baseIsClusterOrDump {
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
-	lookup := approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed)}
+	lookup := approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed), poolsInClusterOf: indexByCluster(in.Rollouts)}
 	in.Approver, in.Former = lookup, lookup.formerlyReported
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.

@@ -16,12 +16,14 @@ import (
 //	A cluster is deleted.                          Its pools are deleted.
 //	A pool may be deleted in a partial sync.       It rolls.
 //	A pool rolls, and its maximum is lowered.      It rolls.
+//	A pinned pool may follow an upgrade.           Only the other pools roll.
 func (a approver) formerlyReported(r rollout.Rollout) []rollout.Rollout {
+	failsGate := func(pool rollout.Rollout) bool { return gate.NeedsApproval(pool) && !a.matcher.Change.Permits(pool) }
 	if verdict.IsClusterWithoutMachines(r) {
-		in := a.matcher.Change
-		return lists.Filter(in.Rollouts, func(pool rollout.Rollout) bool {
-			return a.isPoolOf(pool, r) && gate.NeedsApproval(pool) && !in.Permits(pool)
-		})
+		return lists.Filter(a.poolsInClusterOf(r), failsGate)
+	}
+	if upgraded := a.upgradesBesidePin(r); len(upgraded) > 0 {
+		return lists.Filter(upgraded, failsGate)
 	}
 	if former, found := a.former[verdict.KeyOf(&r)]; found {
 		r = former.rollout

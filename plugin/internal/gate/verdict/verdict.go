@@ -34,7 +34,7 @@ func Of(r *rollout.Rollout) Pool { return Pool{Rollout: r} }
 func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 	n.Effects = effectsOf(n)
 	r := &rollout.Rollout{
-		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Folder: n.Folder, Because: decidingEdits(n.Effects),
+		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Cluster: n.FormerCluster, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
 	}

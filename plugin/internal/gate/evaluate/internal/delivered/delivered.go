@@ -41,9 +41,7 @@ func Amend(in Input) Result {
 func verdictsToRevise(in Input) []verdict.Pool {
 	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(in.Mgmt))
 	pools = append(pools, verdictsForDeletedClusters(in, pools)...)
-	pools = in.WithoutOutput.withoutPools(in.Mgmt.SyncPlan, pools)
-	setClusterOfRemovedNodePools(in.Mgmt.SyncPlan, pools)
-	return pools
+	return in.WithoutOutput.withoutPools(in.Mgmt.SyncPlan, pools)
 }
 
 // Input is what the rules said about one management cluster.

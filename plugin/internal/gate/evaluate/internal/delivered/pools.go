@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
@@ -44,6 +43,7 @@ func isReported(mgmt management.Cluster, outcome *apply.Outcome) bool {
 func removedNodePool(outcome *apply.Outcome) predict.Change {
 	removed := predict.Change{Namespace: outcome.Namespace, Name: outcome.Name, Change: predict.Removed}
 	object := syncplan.LastManifest(outcome)
+	removed.FormerCluster = object.Find("spec", "clusterName").Text()
 	// If Flux or Argo CD lets the replicas drift, a manifest does not show the size, which then stays unknown.
 	if management.CameFromAPIServer(object) || !outcome.IgnoresSize() {
 		removed.Machines = cmp.Or(poolspec.SizeOf(object).Replicas.Count(), object.Find("status", "replicas").Count())
@@ -59,16 +59,4 @@ func newVerdict(outcome *apply.Outcome) verdict.Pool {
 		r.Machines, r.Most = size.OfMachineOrSet(object, outcome) // the exact number, or else an upper bound
 	}
 	return verdict.Of(r)
-}
-
-// setClusterOfRemovedNodePools fills in the cluster of removed NodePools, which neither snapshot has.
-func setClusterOfRemovedNodePools(plan *pipeline.Scope, pools []verdict.Pool) {
-	for _, p := range pools {
-		if !p.IsNodePool() || p.Cluster != "" {
-			continue
-		}
-		if own := plan.Outcome(verdict.DefinitionOf(p.Rollout)); own != nil {
-			p.Cluster = syncplan.LastManifest(own).Find("spec", "clusterName").Text()
-		}
-	}
 }
