@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
@@ -23,7 +24,7 @@ func JSONView(d *Check) any {
 		Profile:    d.Profile,
 		ClusterAPI: rollout.ClusterAPI,
 		Clusters:   document.NonNil(lists.Map(d.reportedClusters(), newClusterJSON)),
-		Rollouts:   document.NonNil(d.Rollouts),
+		Rollouts:   document.NonNil(lists.Map(d.Rollouts, newRolloutJSON)),
 		NodePools:  d.NodePools,
 		Units:      d.Units,
 		Changes:    d.Changes,
@@ -40,7 +41,7 @@ type checkJSON struct {
 	Profile    string            `json:"profile"`
 	ClusterAPI string            `json:"clusterAPI"`
 	Clusters   []clusterJSON     `json:"clusters"`
-	Rollouts   []rollout.Rollout `json:"rollouts"`
+	Rollouts   []rolloutJSON     `json:"rollouts"`
 	NodePools  []predict.Change  `json:"nodePools,omitempty"`
 	Units      []Unit            `json:"units,omitempty"`
 	Changes    []evaluate.Change `json:"changes,omitempty"`
@@ -48,6 +49,21 @@ type checkJSON struct {
 	Notes      []string          `json:"notes,omitempty"`
 	Approve    []string          `json:"approve,omitempty"`
 	document.Tail
+}
+
+// rolloutJSON is a verdict with the explanation that its edits do not give.
+type rolloutJSON struct {
+	rollout.Rollout
+	UnderWay bool   `json:"underWay,omitempty"`
+	Reason   string `json:"reason,omitempty"`
+}
+
+func newRolloutJSON(r rollout.Rollout) rolloutJSON {
+	out := rolloutJSON{Rollout: r, UnderWay: r.UnderWay}
+	if r.Rolls == rollout.Yes && len(r.Because) == 0 {
+		out.Reason = cmp.Or(r.Why, "the change lets the controller apply an earlier edit")
+	}
+	return out
 }
 
 // clusterJSON is a Cluster with its upgrade plan. topology.Outcome describes the fields.
