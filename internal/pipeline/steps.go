@@ -52,8 +52,8 @@ type RenderedStep struct {
 
 // UnrenderedStep says why a step that the unit's controller may be able to render was not rendered here.
 type UnrenderedStep struct {
-	Unit   *target.Unit
-	Reason string
+	Unit *target.Unit
+	Gap  render.Gap
 }
 
 // renderSteps renders the steps of a unit of the head.
@@ -68,17 +68,22 @@ func renderSteps(order apply.SyncOrder, head *target.Unit) (steps []RenderedStep
 
 	candidates, complete := renderCandidates(order, head)
 	if !complete {
-		unrendered = append(unrendered, UnrenderedStep{head, "its edited inputs can arrive in too many orders"})
+		unrendered = append(unrendered, UnrenderedStep{head, render.Gap{Reason: "its edited inputs can arrive in too many orders"}})
 	}
 	for _, c := range candidates {
+		var gaps []render.Gap
 		switch {
 		case c.output == nil, c.output == base.Unit:
 		case c.output.Rendered(), !base.Rendered() && wouldBuild(c.output):
-			steps = append(steps, c.distinctSteps(head)...)
-		case c.order != NewChartFirstIfBumped:
+			distinct, gapsBelow := c.distinctSteps(head)
+			steps, gaps = append(steps, distinct...), gapsBelow
+		default:
+			gaps = c.output.Gaps
+		}
+		for _, gap := range gaps {
 			// If Helm or kustomize itself fails, the controller applies nothing.
-			if i := slices.IndexFunc(c.output.Gaps, failsOnlyHere); i >= 0 {
-				unrendered = append(unrendered, UnrenderedStep{head, c.output.Gaps[i].Reason})
+			if failsOnlyHere(gap) && c.order != NewChartFirstIfBumped {
+				unrendered = append(unrendered, UnrenderedStep{head, gap})
 			}
 		}
 	}
@@ -141,7 +146,7 @@ func renderCandidates(order apply.SyncOrder, head *target.Unit) (candidates []ca
 }
 
 // distinctSteps returns nothing if the comparison of base and head already shows what the candidate does.
-func (c candidate) distinctSteps(head *target.Unit) []RenderedStep {
+func (c candidate) distinctSteps(head *target.Unit) (_ []RenderedStep, gapsBelow []render.Gap) {
 	base := head.OtherSide
 	convertObjects(c.output, model.AsManifest) // drops any status, as was done for base and head
 	direct := RenderedStep{Step: c.step, Unit: head, class: StepClass{Order: c.order}, outputs: mixedOutputs{head.Unit: c.output}}
@@ -150,33 +155,41 @@ func (c candidate) distinctSteps(head *target.Unit) []RenderedStep {
 		// The objects are known, but the old spec may lack a protection, such as an ignore rule.
 		changesSomething := !isLikeBase || c.output.Chart != base.Chart
 		if !changesSomething || c.order == NewChartFirstIfBumped || appliesAlike(c.output, head.Unit) {
-			return nil
+			return nil, nil
 		}
 		direct.class.Order = OtherOrder
-		return []RenderedStep{direct}
+		return []RenderedStep{direct}, nil
 	}
 
 	indirect := direct
-	indirect.class.Indirect, indirect.outputs = true, withDescendants(head, c.output)
+	indirect.class.Indirect = true
+	indirect.outputs, gapsBelow = withDescendants(head, c.output)
 	if len(indirect.outputs) == 1 {
-		return []RenderedStep{direct}
+		return []RenderedStep{direct}, gapsBelow
 	}
-	return []RenderedStep{direct, indirect}
+	return []RenderedStep{direct, indirect}, gapsBelow
 }
 
 // withDescendants returns the output of a unit, and that of the units below it which it defines differently.
-func withDescendants(head *target.Unit, output *render.Unit) mixedOutputs {
-	outputs := mixedOutputs{head.Unit: output}
+// The gaps are of those units that render in the base, but not with that definition.
+func withDescendants(head *target.Unit, output *render.Unit) (outputs mixedOutputs, gaps []render.Gap) {
+	outputs = mixedOutputs{head.Unit: output}
 	for _, child := range head.Children {
 		if !hasMixableRevisions(child) || apply.SyncsOnlyOnRequest(child) || apply.IsSuspended(child) || !mayDeliverMachines(child) {
 			continue
 		}
-		if mixed := render.MixedChild(output, child.OtherSide.Unit, child.Unit); mixed != nil && mixed.Rendered() {
+		switch mixed := render.MixedChild(output, child.OtherSide.Unit, child.Unit); {
+		case mixed == nil:
+		case mixed.Rendered():
 			convertObjects(mixed, model.AsManifest)
-			maps.Copy(outputs, withDescendants(child, mixed))
+			below, gapsBelow := withDescendants(child, mixed)
+			maps.Copy(outputs, below)
+			gaps = append(gaps, gapsBelow...)
+		case child.OtherSide.Rendered() && child.Rendered():
+			gaps = append(gaps, mixed.Gaps...)
 		}
 	}
-	return outputs
+	return outputs, gaps
 }
 
 func sameObjects(a, b *render.Unit) bool {

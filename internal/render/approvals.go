@@ -78,6 +78,13 @@ func (r *Recipe) RecordField(v model.Value, except ...string) {
 	}
 }
 
+// ApprovalDigestOfSpec returns the approval digest of a unit whose only input is its spec, such as a
+// ManifestWork with a pool. It serves a caller that has the object, but renders no units.
+func ApprovalDigestOfSpec(def *Object) string {
+	id := ID{Kind: def.Kind, Namespace: def.Namespace, Name: def.Name}
+	return manifest.Hash(id.Key(), DestinationOf(def.Object), def.Public(def.Find("spec"), FluxSchedulingFields...))
+}
+
 // FluxSchedulingFields are the fields of Flux objects that say when and how to apply, and not what.
 var FluxSchedulingFields = []string{
 	"interval", "retryInterval", "refreshInterval", "timeout", "suspend", "dependsOn", "wait", "healthChecks", "healthCheckExprs", "serviceAccountName",

@@ -31,6 +31,10 @@ func (options Options) markIdleReleases(outcomes []*Outcome) {
 	}
 
 	mayBeEdited := func(ref model.Reference) bool {
+		// The edit of such a source upgrades a release only through the chart's version, which is compared anyway.
+		if ref.Kind == "GitRepository" || ref.Kind == "HelmRepository" {
+			return false
+		}
 		input, isInChange := byReference[ref]
 		return isInChange && !options.UneditedInputs[ref] && !input.keepsSpecAndData()
 	}

@@ -98,16 +98,31 @@ func TestOnlyAnUpgradeResetsAnAutoscaledPool(t *testing.T) {
 }
 
 func TestALiveClusterShowsWhetherAReleaseIsUpgraded(t *testing.T) {
-	const valuesFrom = "  valuesFrom: [{kind: ConfigMap, name: defaults}]\n" // --base live does not read these values.
-	for team, wantCode := range map[string]int{"sales": 0, "shop": 1} {
-		t.Run(team, func(t *testing.T) {
-			files, dir := textedit.All(releaseAndChart, valuesFrom, "", "sales", team), t.TempDir()
-			fixture.Unpack(t, dir, "-- pools/web.yaml --\n"+files)
+	const source = `{apiVersion: source.toolkit.fluxcd.io/v1, kind: GitRepository, metadata: {name: fleet, namespace: flux-system},
+  spec: {url: "https://git.example.com/fleet.git", ref: {branch: main}}}
+`
+	for _, row := range []struct {
+		name     string
+		edits    []string
+		wantCode int
+	}{
+		{name: "an unchanged release"},
+		{name: "a new value", edits: []string{"sales", "shop"}, wantCode: 1},
+		{name: "a new value in the ConfigMap", edits: []string{"east", "west"}, wantCode: 1},
+		{name: "a new chart", edits: []string{"1.0.0", "1.1.0"}, wantCode: 1},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			files, dir := textedit.All(releaseAndChart, row.edits...), t.TempDir()
+			fixture.Unpack(t, dir, "-- pools/source.yaml --\n"+source+"-- pools/web.yaml --\n"+files)
 			fixture.CommitOnMain(t, dir)
 			t.Chdir(dir)
-			kubeconfig := clusterWithGrownPool(t, textedit.All(poolRelease, valuesFrom, ""), files)
+			kubeconfig := clusterWithGrownPool(t, poolRelease, files)
 			got := program.RunLive(t, kubeconfig, "check", "-f", ".", "--base", "live", "--require-approval", "--gate-scale-down")
-			assert.Equal(t, wantCode, got.Code, got.Stdout+got.Stderr)
+			assert.Equal(t, row.wantCode, got.Code, got.Stdout+got.Stderr)
+			if row.wantCode == 1 {
+				assert.Contains(t, got.Stdout, "rollout/replicas-reset")
+			}
+			assert.NotContains(t, got.Stdout, "rollout/scale-down", "one warning is enough")
 		})
 	}
 }

@@ -145,8 +145,11 @@ func (s *parityServer) prepare(t *testing.T, row parityRow) parityCommit {
 			fixture.Unpack(t, c.repository, "-- "+name+" --\n"+text)
 		}
 	}
-	fixture.CommitOnMain(t, c.repository)
 	t.Chdir(c.repository)
+	if row.holderWasApproved {
+		approveAdditionOf(t, c.repository, holder[0])
+	}
+	fixture.CommitOnMain(t, c.repository)
 	c.commands = s.commandsFor(t, row)
 
 	for name, edits := range row.change {
@@ -156,6 +159,17 @@ func (s *parityServer) prepare(t *testing.T, row parityRow) parityCommit {
 		require.NoError(t, os.Remove(name))
 	}
 	return c
+}
+
+// approveAdditionOf writes the approval for adding a file, and leaves the current folder without any history.
+func approveAdditionOf(t *testing.T, repository, file string) {
+	text := fixture.Read(t, file)
+	require.NoError(t, os.Remove(file))
+	fixture.CommitOnMain(t, repository)
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+	approved := run(t, "approve", "--base-ref", "main", "--reason", "a new pool")
+	require.Zero(t, approved.code, approved.out+approved.errOut)
+	require.NoError(t, os.RemoveAll(filepath.Join(repository, ".git")))
 }
 
 func (s *parityServer) commandsFor(t *testing.T, row parityRow) map[gatePath][]string {

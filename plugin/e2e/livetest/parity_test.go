@@ -39,6 +39,8 @@ type parityRow struct {
 	remove         []string
 	// readsInstallers adds get on ManifestWorks and the like to the shipped roles.
 	readsInstallers bool
+	// holderWasApproved gives the last commit the approval with which clusters/holder.yaml was added.
+	holderWasApproved bool
 	// mountsSettings gives the Jobs the settings of the last commit, as preflight init advises.
 	mountsSettings bool
 	// pausedByScript pauses the Cluster of the part "topology" by a server-side apply of another manager.
@@ -75,8 +77,9 @@ var (
 	unknown    = answer{blockedBy: notKnown}
 	unreadable = answer{notKnown, exception{paths: clusterPaths, notEvaluated: "pruned-object", because: "the shipped roles cannot read the kind"}}
 
-	newVersion = fileEdits{"clusters/web.yaml": {"v1.33.1", "v1.33.2"}}
-	holder     = []string{"clusters/holder.yaml"}
+	newVersion      = fileEdits{"clusters/web.yaml": {"v1.33.1", "v1.33.2"}}
+	withoutHeldPool = fileEdits{"clusters/holder.yaml": {"cluster.x-k8s.io", "example.com", "MachineDeployment", "Dashboard", "DockerMachineTemplate", "Panel"}}
+	holder          = []string{"clusters/holder.yaml"}
 )
 
 func withSetting(line string) fileEdits {
@@ -95,14 +98,10 @@ var editRows = []parityRow{
 	{
 		name: "a new version in a readable ManifestWork", part: "manifest-work", readsInstallers: true,
 		change: fileEdits{"clusters/holder.yaml": {"v1.33.1", "v1.33.2"}}, want: unknown,
-		wantApproved: answer{except: exception{
-			paths: []gatePath{viaArgoCD}, blockedBy: notKnown, says: "approve ManifestWork/shop/holder@",
-			because: "a known false block: git approves a unit, and this Job has only the digest of the object",
-		}},
 	},
 	{
 		name: "a readable ManifestWork that loses its pool", part: "manifest-work", readsInstallers: true,
-		change: fileEdits{"clusters/holder.yaml": {"cluster.x-k8s.io", "example.com", "MachineDeployment", "Dashboard", "DockerMachineTemplate", "Panel"}}, want: unknown,
+		change: withoutHeldPool, want: unknown,
 	},
 	{name: "a scale-up", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 5"}}},
 	{name: "a scale to zero", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls},
@@ -178,6 +177,8 @@ var removalRows = []parityRow{
 	{name: "the same child if its folder stays", part: "child", remove: []string{"clusters/child.yaml"}, want: rolls},
 	{name: "a removed ConfigMap with a pool", part: "config-map", remove: holder, want: unknown},
 	{name: "a removed ManifestWork with a pool", part: "manifest-work", remove: holder, want: unreadable},
+	{name: "a removed ManifestWork that was approved", part: "manifest-work", holderWasApproved: true, remove: holder, want: unknown},
+	{name: "an approved ManifestWork that loses its pool", part: "manifest-work", holderWasApproved: true, change: withoutHeldPool, want: unknown},
 	{name: "a removed ResourceSet with a pool", part: "resource-set", remove: holder, want: unreadable},
 	{name: "a removed Giant Swarm App", part: "app", remove: holder, want: unreadable},
 	{name: "a removed and readable ManifestWork", part: "manifest-work", readsInstallers: true, remove: holder, want: unknown},

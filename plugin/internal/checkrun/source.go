@@ -36,6 +36,8 @@ type comparison struct {
 	notEvaluated []model.NotEvaluated
 	// unexamined are the removed objects of a live cluster whose content is needed and unknown.
 	unexamined []model.Reference
+	// unreadWrappers is live.State.UnreadWrappers.
+	unreadWrappers []model.Reference
 	// baseUnknown is true if no base was given. That differs from an empty base.
 	baseUnknown bool
 	// poolsElsewhere is true if the input affects pools that the comparison leaves out as unchanged.

@@ -44,7 +44,7 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	}
 
 	mode := r.compareOptions()
-	mode.Live = true
+	mode.Live, mode.UneditedInputs = true, state.UneditedInputs
 	change, err := pipeline.Compare(head, &pipeline.Side{Plain: state.Snapshot}, mode)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (s Cluster) compareHead(ctx context.Context, r reader, w *workTree, head *p
 	c := r.newComparison(w, change)
 	// A chart that is downloaded later may render further objects, whose live state is needed too.
 	c.compareWithCluster = func(other *pipeline.Side) (*comparison, error) { return s.compareHead(ctx, r, w, other) }
-	c.notEvaluated, c.unexamined = state.NotEvaluated, state.Unexamined
+	c.notEvaluated, c.unexamined, c.unreadWrappers = state.NotEvaluated, state.Unexamined, state.UnreadWrappers
 	c.missingInput = slices.Concat(state.Missing, c.missingInput, r.poolsInWrongNamespace(ctx, head.Snapshot(), state.Snapshot))
 	return c, nil
 }

@@ -66,9 +66,10 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	s.recordSecret = rendering.options.Conceal
 
 	var ofCluster []model.NotEvaluated
+	var unreadWrappers []model.Reference
 	change, unexamined, err := plan.Compare(ctx, cluster, func(ctx context.Context, desired *model.Snapshot) (*model.Snapshot, error) {
 		state, err := r.Cluster.Base(ctx, desired, r.machineKinds())
-		ofCluster = state.NotEvaluated
+		ofCluster, unreadWrappers = state.NotEvaluated, state.UnreadWrappers
 		return state.Snapshot, err
 	}, r.pruningSettings())
 	if err != nil {
@@ -79,12 +80,13 @@ func (s *Sync) compare(ctx context.Context, r reader) (*comparison, error) {
 	approvals.enforceWindows = true
 	skipsUnchangedReleases := plan.IdleReleases > 0
 	c := &comparison{
-		change:       change,
-		approvals:    approvals,
-		downloads:    rendering.downloads,
-		notEvaluated: slices.Concat(ofCluster, plan.NotEvaluated, s.next.NotEvaluated),
-		unexamined:   unexamined,
-		rereading:    readOnce, // the hook's RBAC role permits no second read with more kinds
+		change:         change,
+		approvals:      approvals,
+		downloads:      rendering.downloads,
+		notEvaluated:   slices.Concat(ofCluster, plan.NotEvaluated, s.next.NotEvaluated),
+		unexamined:     unexamined,
+		unreadWrappers: unreadWrappers,
+		rereading:      readOnce, // the hook's RBAC role permits no second read with more kinds
 		// In these cases, a sync without pools is no sign that the hook is in the wrong place.
 		poolsElsewhere: skipsUnchangedReleases || slices.ContainsFunc(change.Scopes, r.hasPoolDependencies),
 	}

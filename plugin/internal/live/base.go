@@ -29,7 +29,7 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	needs := listNeedsOf(desired)
 	named := comparedByName(desired, machineKinds)
 	installers := lists.Filter(desired.All(), install.InstallsController)
-	if len(needs.listings())+len(named)+len(installers) == 0 && !slices.ContainsFunc(desired.All(), inventory.IsOpaqueWrapper) {
+	if len(needs.listings())+len(named)+len(installers) == 0 && !slices.ContainsFunc(desired.Kinds(), manifest.IsWrapper) {
 		return State{Snapshot: model.NewBuilder().Snapshot()}, nil
 	}
 
@@ -93,14 +93,17 @@ func (conn *Connection) Base(ctx context.Context, desired *model.Snapshot, machi
 	reading.Add(controllers) // This adds the forbidden reads, which the report mentions.
 	return State{
 		Snapshot:     WithAbsent(reading.Snapshot().With(slices.Concat(running, deployed, configMaps.All())...), wrappers),
-		NotEvaluated: append(lists.Map(reading.Absent(), absentAPINote), unread...),
+		NotEvaluated: append(lists.Map(reading.Absent(), absentAPINote), lists.Map(unread, unreadWrapperNote)...),
+		UnreadWrappers: lists.FlatMap(unread, func(gk model.GroupKind) []model.Reference {
+			return lists.FilterMap(desired.List(gk, ""), func(o *model.Object) (model.Reference, bool) { return o.Reference(), !manifest.IsUnit(o) })
+		}),
 	}, nil
 }
 
 // readWrappers returns the live ManifestWorks and the like that hold a pool, and that stay as they are or
 // lose their last pool. Any other that holds a pool counts as new, as stored approvals expect.
 // Our roles cannot read these kinds, which may embed Secrets.
-func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.NotEvaluated, err error) {
+func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapshot) (stored []*model.Object, unread []model.GroupKind, err error) {
 	for _, gk := range lists.Filter(desired.Kinds(), manifest.IsWrapper) {
 		wrappers := desired.List(gk, "")
 		reading, err := c.FollowAll(ctx, lists.Map(wrappers, (*model.Object).Reference), "")
@@ -116,14 +119,18 @@ func readWrappers(ctx context.Context, c *source.Cluster, desired *model.Snapsho
 			}
 		}
 		if wasRefused(found, gk) {
-			unread = append(unread, model.NotEvaluated{
-				ID:      evidence.EmbeddedPools,
-				Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
-				How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with --api-group " + gk.Group,
-			})
+			unread = append(unread, gk)
 		}
 	}
 	return stored, unread, nil
+}
+
+func unreadWrapperNote(gk model.GroupKind) model.NotEvaluated {
+	return model.NotEvaluated{
+		ID:      evidence.EmbeddedPools,
+		Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
+		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with --api-group " + gk.Group,
+	}
 }
 
 // apiVersionsOf returns the API version in which each kind is written. Live objects are read in the same

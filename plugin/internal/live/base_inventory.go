@@ -7,6 +7,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -21,6 +23,11 @@ type State struct {
 	Missing []model.Problem
 	// Unexamined are the removed objects whose content is needed and unknown.
 	Unexamined []model.Reference
+	// UnreadWrappers are the desired ManifestWorks and the like that embed no pool or release, and that the
+	// role cannot read.
+	UnreadWrappers []model.Reference
+	// UneditedInputs marks the values and sources of HelmReleases that the cluster already has.
+	UneditedInputs map[model.Reference]bool
 	// NotEvaluated has notes that fail no check, such as that the cluster lacks Cluster API.
 	NotEvaluated []model.NotEvaluated
 }
@@ -35,7 +42,8 @@ type Units func(cluster *model.Snapshot) []*render.Unit
 func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, units Units, settings inventory.Settings) (State, error) {
 	var pruning pruneInventory
 	var err error
-	if listings := inventoryListings(desired, units(nil)); len(listings) > 0 {
+	inManifests := units(nil)
+	if listings := inventoryListings(desired, inManifests); len(listings) > 0 {
 		if pruning, err = conn.readPruneInventory(ctx, listings, desired, units, settings); err != nil {
 			return State{}, err
 		}
@@ -47,7 +55,45 @@ func (conn *Connection) State(ctx context.Context, desired *model.Snapshot, unit
 	// Prefer the objects from Base, which has read them in the manifests' API version.
 	live.Snapshot = WithAbsent(live.Snapshot, pruning.gitOpsObjects, pruning.pruned.Objects, pruning.pruned.OnlyNamed)
 	live.Missing, live.Unexamined = pruning.forbiddenReads, pruning.pruned.Unexamined
-	return live, nil
+	live.UneditedInputs, err = conn.uneditedInputs(ctx, desired, inManifests)
+	return live, err
+}
+
+// uneditedInputs compares the values and OCI sources of HelmReleases with the cluster. It reads only those of
+// releases with an autoscaled pool, which keeps its size unless the release is upgraded.
+func (conn *Connection) uneditedInputs(ctx context.Context, desired *model.Snapshot, units []*render.Unit) (map[model.Reference]bool, error) {
+	mayBeReset := func(o *render.Object) bool {
+		size := poolspec.SizeOf(o.Object)
+		return kinds.HasVerdict(o.GroupKind()) && size.Replicas.Exists() && (size.Autoscaled() || o.Kind == "MachinePool")
+	}
+	isComparable := func(ref model.Reference) bool {
+		_, isDesired := desired.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return isDesired && (ref.GroupKind == manifest.ConfigMap || ref.Kind == "OCIRepository")
+	}
+	var inputs []model.Reference
+	for _, u := range units {
+		if u.Kind == manifest.HelmRelease.Kind && slices.ContainsFunc(u.Objects, mayBeReset) {
+			inputs = append(inputs, lists.Filter(u.LookedUpObjects, isComparable)...)
+		}
+	}
+	if len(inputs) == 0 {
+		return nil, nil
+	}
+
+	c, err := conn.Open()
+	if err != nil {
+		return nil, err
+	}
+	found, _, err := getOrListAll(ctx, c, lists.Distinct(inputs)) // What the role cannot read counts as edited.
+	if err != nil {
+		return nil, err
+	}
+	unedited := map[model.Reference]bool{}
+	for _, stored := range found.All() {
+		next, isDesired := desired.Get(stored.GroupKind(), stored.Namespace, stored.Name)
+		unedited[stored.Reference()] = isDesired && apply.SameFluxInput(stored, next)
+	}
+	return unedited, nil
 }
 
 // pruneInventory is what the cluster shows about pruning.

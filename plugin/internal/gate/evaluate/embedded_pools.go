@@ -4,9 +4,15 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -97,3 +103,34 @@ func (r *Result) keepsEveryMachine() bool {
 }
 
 const scaleDownRule = "rollout/scale-down"
+
+// accountForUnreadWrappers finds the ManifestWorks and the like that lose a pool, although the role cannot
+// read them. Blocking them all would stop the removal of every add-on. But while such a wrapper holds a pool,
+// no sync passes without its approval, so the approvals show which of them held one.
+func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Change, error) {
+	const reason = "it cannot be read from the cluster, and its last approval is for content that this change removes, which may be a pool"
+	ledger := options.Approvals.Ledger
+	if len(options.PrunedOrEmptiedUnread) == 0 || ledger == nil || !options.Limits.Active() {
+		return nil, nil
+	}
+	if err := options.Approvals.load(&gate.Input{New: mgmt.Written}); err != nil {
+		return nil, err
+	}
+	return lists.FilterMap(options.PrunedOrEmptiedUnread, func(ref model.Reference) (Change, bool) {
+		if !manifest.IsWrapper(ref.GroupKind) {
+			return Change{}, false
+		}
+		entry := Change{Type: Object, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Disposition: Unaccounted, Reason: reason}
+		entry.object = inventory.ObjectWithOnlyName(ref)
+		request := approvalRequest{
+			Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name, Object: entry.object,
+			Message: entry.Title() + ": " + reason, Note: reason, How: reviewAdvice,
+			Digest: removalDigest(render.ID{Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}),
+		}
+		entry.needed = &neededApproval{request: request}
+
+		removal := approval.UnitSubject(request).Entry()
+		approvesContent := func(e approval.Entry) bool { return e.Digest != removal.Digest }
+		return entry, slices.ContainsFunc(ledger.Entries(removal.Subject, ""), approvesContent)
+	}), nil
+}

@@ -55,8 +55,12 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	objects := accountForObjects(change, mgmtResults, gaps, digests, kapp, options)
 	units := accountForUnits(change, gaps)
 	files, counts := accountForFiles(change, gaps, options.MachineKinds)
-	skipped := skippedEdits(mgmtResults, options.MachineKinds) // those that Flux or Argo CD is told not to apply
-	changes := sortChanges(slices.Concat(objects, skipped, units, files))
+	skipped := skippedEdits(mgmtResults, options.MachineKinds)              // those that Flux or Argo CD is told not to apply
+	wrappers, err := accountForUnreadWrappers(mgmtResults[0].mgmt, options) // A live base is one management cluster.
+	if err != nil {
+		return nil, err
+	}
+	changes := sortChanges(slices.Concat(objects, skipped, units, files, wrappers))
 
 	// Each management cluster has its own approvals, so its errors are looked up before they are joined.
 	var predictions []Prediction
@@ -102,7 +106,6 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Merge(describeChanges(changes))
 	result.Merge(describeAssumptions(gaps))
-	result.Merge(describeUnrenderedSteps(change))
 	result.Merge(warnOfIgnoredChartEdits(change, mgmtResults))
 	result.Merge(model.Result{NotEvaluated: result.MissingEvidence})
 	return result, nil

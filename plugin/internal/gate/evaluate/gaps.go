@@ -37,6 +37,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 
 	f.collectFromHead()
 	f.collectFromBase()
+	f.collectFromPartialSyncs()
 	return f.found, f.buildErr
 }
 
@@ -94,6 +95,27 @@ func (f *gapFinder) collectFromBase() {
 		alreadyBlocked := blocked[inHead] || blocked[unbuiltParent]
 		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)
+		}
+	}
+}
+
+// collectFromPartialSyncs adds the states between base and head that could not be rendered. It runs last, so
+// that a unit which fails the gate anyway keeps its one approval.
+func (f *gapFinder) collectFromPartialSyncs() {
+	for _, step := range pipeline.UnrenderedSteps(f.change) {
+		u := step.Unit
+		gap := render.Gap{
+			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: step.Gap.Bounds, Excluded: u.Excluded || step.Gap.Excluded,
+			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + step.Gap.Reason,
+			Advice:  render.FinalAdvice(stepsAdvice),
+			Digests: render.GapDigests{Inputs: partialSyncID},
+		}
+		coversIt := func(g Gap) bool {
+			isRepetition := g.Reason == gap.Reason && g.Extent == gap.Extent
+			return isVersionOf(g.Unit, u) && (g.Blocks() || isRepetition)
+		}
+		if u.SelectedOnEitherSide() && !slices.ContainsFunc(f.found, coversIt) {
+			f.addHeadGap(u, gap)
 		}
 	}
 }

@@ -113,7 +113,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	result.NotEvaluated = notes
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
-	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, options)
+	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, result.Findings, options)
 	result.Merge(warnings)
 	pools, warnings = withPartialSyncScaleDowns(mgmt, partialScaleDowns, pools)
 	result.Merge(warnings)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -18,10 +19,7 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 	if c.action == deleted {
 		return manifest.Hash("removed", ref.Group, ref.Kind, ref.Namespace, ref.Name)
 	}
-	written := &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), c.new)}
-	if o := mgmt.SyncPlan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
-		written = o.RenderedInHead[0].Object
-	}
+	written := asWritten(mgmt, c.new)
 	parts := []string{ref.Group, ref.Kind, ref.Namespace, ref.Name, written.PublicContent()}
 	var metadata []string
 	for _, section := range []string{"labels", "annotations"} {
@@ -37,4 +35,13 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 		parts = append(parts, path, inputDigests[path])
 	}
 	return manifest.Hash(lists.Map(parts, r.mask)...)
+}
+
+// asWritten returns a desired object without what the API server adds to it.
+func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
+	ref := desired.Reference()
+	if o := mgmt.SyncPlan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+		return o.RenderedInHead[0].Object
+	}
+	return &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), desired)}
 }

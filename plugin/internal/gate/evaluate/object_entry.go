@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -60,6 +61,10 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
 		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
+	}
+	// Argo CD hands its Job a ManifestWork as a mere object, but an approval from git is for the unit.
+	if c.base == clusterBase && c.action != deleted && c.new != nil && inventory.IsInstaller(o.GroupKind()) {
+		needed.formerDigests = append(needed.formerDigests, render.ApprovalDigestOfSpec(asWritten(mgmt, c.new)))
 	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
 	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {

@@ -34,6 +34,8 @@ type Options struct {
 	BaseUnknown bool
 	// MissingEvidence is what the caller could not get, without which a gate must not pass.
 	MissingEvidence []model.Problem
+	// PrunedOrEmptiedUnread are objects whose content in the cluster is unknown, and that hold no pool after the change.
+	PrunedOrEmptiedUnread []model.Reference
 	// Store returns the change of one management cluster as its API server would store it.
 	Store func(apiserver.Change) (apiserver.Outcome, error)
 }

@@ -44,7 +44,7 @@ func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locato
 
 	rollouts, scaleDowns := worseThanHead(in, sizes, pools)
 	pools, _ = withPartialSyncRollouts(in, rollouts, pools, remarks, nil)
-	pools, _ = withSizeChanges(in.mgmt, sizes, locator, pools, options)
+	pools, _ = withSizeChanges(in.mgmt, sizes, locator, pools, nil, options)
 	pools, _ = withPartialSyncScaleDowns(in.mgmt, scaleDowns, pools)
 
 	former := formerVerdicts{}

@@ -136,16 +136,6 @@ func describeInput(in apply.Input) wording.Reason {
 	return editOf.With(in.Object.Kind, in.Object.Name)
 }
 
-// describeUnrenderedSteps names the partial syncs that were not examined.
-func describeUnrenderedSteps(change *pipeline.Change) model.Result {
-	return model.Result{NotEvaluated: lists.Map(lists.Distinct(pipeline.UnrenderedSteps(change)), func(step pipeline.UnrenderedStep) model.NotEvaluated {
-		return model.NotEvaluated{
-			ID: partialSyncID, Object: step.Unit.Definition.Ref(), How: stepsAdvice,
-			Because: step.Unit.String() + " can sync with only some of its edits, and that state could not be rendered: " + step.Reason,
-		}
-	})}
-}
-
 // warnOfIgnoredChartEdits warns once of each chart of pools that is edited without a new version. It omits a
 // chart whose old version harms a pool now, since the advice for that pool knows whether a new version is safe.
 func warnOfIgnoredChartEdits(change *pipeline.Change, mgmtResults []mgmtResult) model.Result {

@@ -22,8 +22,8 @@ import (
 const ungatedScaleDownHint = "The gate stops this scale-down only with the setting gateScaleDown or with --gate-scale-down."
 
 // withSizeChanges marks the pools that are created, and counts the machines that a lower size removes.
-// The result has the warnings about risky scale-downs.
-func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, options Options) ([]verdict.Pool, model.Result) {
+// The result has the warnings about risky scale-downs, but a reported finding that says the same only gets their advice.
+func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, reported []model.Finding, options Options) ([]verdict.Pool, model.Result) {
 	if sets := shrinkingMachineSets(mgmt, sizes); len(sets) > 0 {
 		pools = append(pools, sets...)
 		verdict.Sort(pools)
@@ -48,7 +48,11 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		if !options.GateScaleDown {
 			risk.Warning.Fix.Description = strings.TrimSuffix(risk.Warning.Fix.Description, ".") + ". " + ungatedScaleDownHint
 		}
-		warnings.Findings = append(warnings.Findings, risk.Warning)
+		if i := indexOfResetWarning(risk, reported); i >= 0 {
+			reported[i].Fix = risk.Warning.Fix
+		} else {
+			warnings.Findings = append(warnings.Findings, risk.Warning)
+		}
 		if isGated {
 			risk.ScaleDown.Position = locator.FindingPosition(&risk.Warning)
 			gateScaleDown(p, risk.ScaleDown)
@@ -58,6 +62,17 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		pools = withGatedHiddenSizes(mgmt, sizes, pools)
 	}
 	return pools, warnings
+}
+
+// indexOfResetWarning finds the warning rollout/replicas-reset that already says that replicas overrides the
+// autoscaler. A warning that v0.12.0 gave too, as for a scale to zero, says more, and baselines record it.
+func indexOfResetWarning(risk *size.Risk, reported []model.Finding) int {
+	if former := risk.ScaleDown.Former; former == nil || former.Reported {
+		return -1
+	}
+	return slices.IndexFunc(reported, func(f model.Finding) bool {
+		return f.Rule == "rollout/replicas-reset" && f.Field == risk.Warning.Field && f.Object.Compare(risk.Warning.Object) == 0
+	})
 }
 
 // gateScaleDown makes a scale-down count at the gate, and notes whether the pool needs an approval anyway.

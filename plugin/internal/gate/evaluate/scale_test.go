@@ -78,9 +78,12 @@ func TestAnAutoscaledPoolHasAnUnknownSize(t *testing.T) {
 		return sides{file("dump.yaml", stored(with(pool, "replicas: 3", "replicas: 6"))), file("pool.yaml", with(pool, pairs...))}
 	}
 	testScenarios(t, partialFolders, map[string]scenario{
-		"a cluster has more than replicas": shrinksTo("4", withSix("replicas: 3", "replicas: 4")),
-		"a cluster has fewer":              passes(withSix("replicas: 3", "replicas: 7")),
-		"a cluster fits the maximum":       passes(withSix("replicas: 3", "replicas: 6", "'9'", "'6'")),
+		"a cluster has more than replicas": {
+			change: withSix("replicas: 3", "replicas: 4"), option: gatingScaleDown,
+			blocked: "scaled down from 6 to 4", says: "warning rollout/replicas-reset", omits: "warning rollout/scale-down",
+		},
+		"a cluster has fewer":        passes(withSix("replicas: 3", "replicas: 7")),
+		"a cluster fits the maximum": passes(withSix("replicas: 3", "replicas: 6", "'9'", "'6'")),
 	})
 }
 

@@ -1,0 +1,13 @@
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: fern, namespace: meadow}
+spec:
+  interval: 10m
+  chart:
+    spec:
+      chart: ./chart
+      sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}
+  values: {kube: {version: v1.34.1}}
+  valuesFrom:
+  - {kind: Secret, name: private}
+  - {kind: ConfigMap, name: shared}
