@@ -103,6 +103,16 @@ var editRows = []parityRow{
 		name: "a readable ManifestWork that loses its pool", part: "manifest-work", readsInstallers: true,
 		change: withoutHeldPool, want: unknown,
 	},
+	{
+		name: "a readable ManifestWork that keeps only a ConfigMap", part: "manifest-work", readsInstallers: true,
+		before: fileEdits{"clusters/holder.yaml": {"manifests:", "manifests:\n    - {apiVersion: v1, kind: ConfigMap, metadata: {name: motd, namespace: shop}}"}},
+		change: withoutHeldPool, want: unknown,
+	},
+	{
+		name: "a ManifestWork without a pool that loses a Namespace", part: "namespace-work",
+		change: fileEdits{"clusters/holder.yaml": {"{name: shop}", "{name: tools}"}},
+		want:   answer{notKnown, exception{paths: clusterPaths, notEvaluated: "embedded-pools", because: "the shipped roles cannot read the kind"}},
+	},
 	{name: "a scale-up", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 5"}}},
 	{name: "a scale to zero", change: fileEdits{"clusters/web.yaml": {"replicas: 3", "replicas: 0"}}, want: rolls},
 	{name: "a new version", change: newVersion, want: rolls},

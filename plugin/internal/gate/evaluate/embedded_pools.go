@@ -109,8 +109,7 @@ const scaleDownRule = "rollout/scale-down"
 // no sync passes without its approval, so the approvals show which of them held one.
 func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Change, error) {
 	const reason = "it cannot be read from the cluster, and its last approval is for content that this change removes, which may be a pool"
-	ledger := options.Approvals.Ledger
-	if len(options.PrunedOrEmptiedUnread) == 0 || ledger == nil || !options.Limits.Active() {
+	if len(options.PrunedOrEmptiedUnread) == 0 || options.Approvals.Ledger == nil || !options.Limits.Active() {
 		return nil, nil
 	}
 	if err := options.Approvals.load(&gate.Input{New: mgmt.Written}); err != nil {
@@ -129,8 +128,21 @@ func accountForUnreadWrappers(mgmt management.Cluster, options Options) ([]Chang
 		}
 		entry.needed = &neededApproval{request: request}
 
-		removal := approval.UnitSubject(request).Entry()
-		approvesContent := func(e approval.Entry) bool { return e.Digest != removal.Digest }
-		return entry, slices.ContainsFunc(ledger.Entries(removal.Subject, ""), approvesContent)
+		return entry, hasApprovalOfOtherContent(mgmt, request, options)
 	}), nil
+}
+
+// hasApprovalOfOtherContent reports whether a wrapper has an approval that is neither for its removal nor for
+// its desired manifest. The latter exists without a pool if, for example, an embedded Namespace was removed.
+func hasApprovalOfOtherContent(mgmt management.Cluster, removal approvalRequest, options Options) bool {
+	subject := approval.UnitSubject(removal)
+	upToDate := []string{subject.Entry().Digest}
+	if desired := mgmt.FindInDesired(removal.Object.Reference()); desired != nil {
+		edit := removal
+		edit.Digest = objectReporter{mask: options.Approvals.mask}.digest(mgmt, &objectChange{action: created, new: desired})
+		upToDate = append(upToDate, approval.UnitSubject(edit).Entry().Digest)
+	}
+	return slices.ContainsFunc(options.Approvals.Ledger.Entries(subject.ID, ""), func(e approval.Entry) bool {
+		return !slices.Contains(upToDate, e.Digest)
+	})
 }

@@ -37,6 +37,18 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 	return manifest.Hash(lists.Map(parts, r.mask)...)
 }
 
+// digestAsUnit returns the digest under which git approves the edit of a ManifestWork or the like. There it is
+// a unit, whereas a cluster, and Argo CD in a Job, give only the object.
+func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
+	if !c.losesLastPool() {
+		return render.ApprovalDigestOfSpec(asWritten(mgmt, c.new))
+	}
+	// This is baseApprovalDigest. The digest of a wrapper without pools has only its identity.
+	id := render.ID{Kind: c.new.Kind, Namespace: c.new.Namespace, Name: c.new.Name}
+	withoutPools := manifest.Hash(id.Key(), render.DestinationOf(c.new))
+	return manifest.Hash(render.ApprovalDigestOfSpec(&render.Object{Object: c.old}), withoutPools)
+}
+
 // asWritten returns a desired object without what the API server adds to it.
 func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	ref := desired.Reference()

@@ -62,9 +62,8 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
 	}
-	// Argo CD hands its Job a ManifestWork as a mere object, but an approval from git is for the unit.
 	if c.base == clusterBase && c.action != deleted && c.new != nil && inventory.IsInstaller(o.GroupKind()) {
-		needed.formerDigests = append(needed.formerDigests, render.ApprovalDigestOfSpec(asWritten(mgmt, c.new)))
+		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
 	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
 	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {

@@ -91,11 +91,17 @@ func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *rela
 	}
 
 	// An object that delivers others, such as a HelmRelease, is left to accountForUnits. The exception is
-	// a wrapper, such as a ManifestWork, whose change endangers an embedded Namespace with pools.
-	if manifest.IsWrapper(o.GroupKind) {
-		if c := changeOf(mgmt, o); c != nil && namespaceHazard(c, relations.poolNamespaces) != "" {
-			return c
-		}
+	// a wrapper, such as a ManifestWork, whose change endangers an embedded pool or its Namespace.
+	if !manifest.IsWrapper(o.GroupKind) {
+		return nil
+	}
+	c := changeOf(mgmt, o)
+	if c == nil {
+		return nil
+	}
+	isBaseRendered := !relations.baseIsPlain && !mgmt.Change.Live // If so, the gap of the old unit reports the loss.
+	if c.losesLastPool() && !isBaseRendered || namespaceHazard(c, relations.poolNamespaces) != "" {
+		return c
 	}
 	return nil
 }

@@ -138,8 +138,12 @@ func (c *objectChange) isPrunedInstaller() bool {
 	if !manifest.IsWrapper(c.old.GroupKind()) {
 		return c.action == deleted
 	}
-	isEmptied := c.action == updated && !manifest.IsUnit(c.new) // It stays, but loses its last pool.
-	return inventory.IsOpaqueWrapper(c.old) && (c.action == deleted || isEmptied)
+	return c.action == deleted && inventory.IsOpaqueWrapper(c.old) || c.losesLastPool()
+}
+
+// losesLastPool reports whether a wrapper such as a ManifestWork stays, but no longer embeds a pool.
+func (c *objectChange) losesLastPool() bool {
+	return c.action == updated && inventory.IsOpaqueWrapper(c.old) && !inventory.IsOpaqueWrapper(c.new)
 }
 
 func (c *objectChange) isWrapper() bool {
