@@ -122,6 +122,15 @@ func (c *Change) mayUpgradeFluxOrArgoCD() bool {
 			return true
 		}
 	}
+	for _, u := range c.Units.Head {
+		if u.OtherSide == nil {
+			continue
+		}
+		hasOtherInputs := u.Changed() || u.PossibleInputsDigest != u.OtherSide.PossibleInputsDigest
+		if hasOtherInputs && render.MaySetToolImage(u.OtherSide.Unit, u.Unit) {
+			return true
+		}
+	}
 	return slices.ContainsFunc(c.outcomes, func(o *apply.Outcome) bool {
 		return o.Changes() && slices.ContainsFunc(o.Desired, render.ShowsToolVersion)
 	})

@@ -104,6 +104,44 @@ func NamesToolImage(text []byte) bool {
 	return hasKeyword && toolImage.Match(text)
 }
 
+// MaySetToolImage reports whether a unit may install Argo CD or helm-controller, and the change edits one of
+// its parameters. For example, a kustomize replacement may take the image's tag from versions.env.
+func MaySetToolImage(base, head *Unit) bool {
+	if base.node == nil || head.node == nil || !parametersDiffer(base.node, head.node) {
+		return false
+	}
+	// Only the head is read, because a partial clone may lack old files, such as large pictures.
+	g := head.node.Graph
+	return slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
+		return OncePerGraph(g, namesToolKey(name), func() bool {
+			text, _ := g.Tree.ReadFile(name) // A file that cannot be read installs nothing.
+			isNamed := func(workload string) bool { return bytes.Contains(text, []byte(workload)) }
+			return NamesToolImage(text) || isNamed(helmController.keyword) || slices.ContainsFunc(argoCDComponents, isNamed)
+		})
+	})
+}
+
+type namesToolKey string
+
+// parametersDiffer compares the inputs of a unit that can alter the objects of its other files. Ordinary
+// manifests do not count, since flux-system often applies both Flux and every Cluster.
+func parametersDiffer(base, head *node) bool {
+	if base.isDefined() && head.isDefined() && !manifest.Equal(base.definition.Object, head.definition.Object) {
+		return true
+	}
+	findSameObjects := func(a, b lookup) bool { return slices.EqualFunc(a.found, b.found, haveSameContent) }
+	if !slices.EqualFunc(base.lookups, head.lookups, findSameObjects) {
+		return true
+	}
+	return slices.ContainsFunc(slices.Concat(base.inputFiles, head.inputFiles), func(name string) bool {
+		if base.Graph.Tree.ID(name) == head.Graph.Tree.ID(name) {
+			return false
+		}
+		file := head.Graph.Manifests(name)
+		return file == nil || file.Err != nil || file.Stats.Documents == 0 || len(file.Other) > 0 || file.Content.Has(manifest.ConfigMapsAndSecrets)
+	})
+}
+
 // ShowsToolVersion reports whether an object shows the version of Argo CD or helm-controller.
 func ShowsToolVersion(o *model.Object) bool {
 	return !argoCD.versionOf(o).IsZero() || !helmController.versionOf(o).IsZero()

@@ -89,3 +89,50 @@ spec:
 		})
 	}
 }
+
+func TestAnUpgradeOfFluxInAFileThatDoesNotNameItsImage(t *testing.T) {
+	const (
+		release = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop, namespace: default}
+spec:
+  chart: {spec: {chart: ./shop, sourceRef: {kind: GitRepository, name: fleet}}}
+`
+		replacement = `replacements:
+- source: {kind: ConfigMap, name: versions, fieldPath: data.tag}
+  targets:
+  - select: {kind: Deployment}
+    fieldPaths: [spec.template.spec.containers.0.image]
+    options: {delimiter: ":", index: 1}
+`
+		image = "ghcr.io/fluxcd/helm-controller:"
+	)
+	installer := listing("helm-controller.yaml")
+
+	for name, c := range map[string]struct{ kustomization, file, textBeforeTag string }{
+		"an env file": {
+			installer + replacement + "configMapGenerator: [{name: versions, envs: [versions.env]}]\n",
+			"install/versions.env", "tag=",
+		},
+		"a ConfigMap": {
+			listing("helm-controller.yaml", "versions.yaml") + replacement,
+			"install/versions.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: versions}\ndata:\n  tag: ",
+		},
+		"a JSON patch": {
+			installer + "patches: [{path: image.txt, target: {kind: Deployment}}]\n",
+			"install/image.txt", "- op: replace\n  path: /spec/template/spec/containers/0/image\n  value: " + image,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, chartWith("shop", hashedPool).and(installed("helm-controller", image+"latest")).and(edits{
+				"shop.yaml":                  release,
+				"shop/values.yaml":           "machine: {size: large, disk: null}\ndeletion: {}\n",
+				"install/kustomization.yaml": c.kustomization,
+				c.file:                       c.textBeforeTag + "v1.4.5\n",
+			}))
+			edits{c.file: c.textBeforeTag + "v1.6.0\n"}.write(t)
+
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls), "switches between Helm 3 and Helm 4")
+		})
+	}
+}
