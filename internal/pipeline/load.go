@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -26,8 +27,13 @@ import (
 //	-f pools          A folder of plain manifests is used as it is, unless a Flux or Argo CD object
 //	                  elsewhere in the repository applies it, and so may patch it.
 func Load(ctx context.Context, o Options, in Input) (*Side, error) {
+	return LoadChecked(ctx, o, in, func(*Side) error { return nil })
+}
+
+// LoadChecked is Load with a check that runs once the units are found. Its error spares rendering them.
+func LoadChecked(ctx context.Context, o Options, in Input, check func(*Side) error) (*Side, error) {
 	if in.Kustomize != "" {
-		return loadKustomization(ctx, o, in)
+		return loadKustomization(ctx, o, in, check)
 	}
 
 	streamed, err := in.Stream(ctx)
@@ -56,15 +62,21 @@ func Load(ctx context.Context, o Options, in Input) (*Side, error) {
 		return nil, err
 	}
 	if mustRender || slices.ContainsFunc(side.Selected(), needsBuild) {
+		if err := check(side); err != nil {
+			return nil, err
+		}
 		return side, side.renderWithPipes(ctx, o, streamed, sources.streams)
 	}
 	return newPlainSide(ctx, o, in, streamed, sources), nil
 }
 
 // loadKustomization builds the folder that --kustomize names.
-func loadKustomization(ctx context.Context, o Options, in Input) (*Side, error) {
+func loadKustomization(ctx context.Context, o Options, in Input, check func(*Side) error) (*Side, error) {
 	side, err := discoverUnits(ctx, o, in, sourcesByForm{paths: []string{in.Kustomize}})
 	if err != nil {
+		return nil, err
+	}
+	if err := check(side); err != nil {
 		return nil, err
 	}
 	return side, side.Render(isSelected)
@@ -219,6 +231,7 @@ func (l *location) treeOnDisk(ctx context.Context, in Input) *revision.Tree {
 	}
 	if in.readsWholeRepository() && in.Kustomize == "" {
 		if t, err := revision.WorkTree(ctx, l.root, l.paths()...); err == nil {
+			gctune.ExpectGarbage()
 			return t
 		}
 	}

@@ -86,6 +86,10 @@ func Run(ctx context.Context, req Request) (Result, error) {
 }
 
 func (req *Request) run(ctx context.Context) (Result, error) {
+	if err := req.checkNamedFiles(ctx); err != nil {
+		return Result{}, err
+	}
+
 	// Render the states before and after the change, and find what is created, updated and deleted.
 	compared, inputReader, err := compare(ctx, req)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 )
 
 // Cluster is the Source for `check -f clusters --base live`. It compares the proposed manifests, the head,
@@ -20,7 +21,13 @@ func (s Cluster) compare(ctx context.Context, r reader) (*comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	head, err := w.load(ctx)
+	head, err := w.loadChecked(ctx, func(found *pipeline.Side) error {
+		// What Flux or Argo CD has applied is always read. Other input may turn out to need no cluster.
+		if err := r.Cluster.Validate(); err != nil && slices.ContainsFunc(found.Selected(), inventory.TracksItsObjects) {
+			return s.Hint(err)
+		}
+		return nil
+	})
 	if err != nil {
 		return nil, err
 	}

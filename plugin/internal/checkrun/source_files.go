@@ -1,7 +1,6 @@
 package checkrun
 
 import (
-	"cmp"
 	"context"
 	"path/filepath"
 	"slices"
@@ -35,17 +34,9 @@ func (s Files) compare(ctx context.Context, r reader) (*comparison, error) {
 		return nil, err
 	}
 
-	// Load the base first: its URLs decide which hosts the input may contact.
-	base, baseErr := s.loadBase(ctx, w.renderer.options, baseInput)
-	head, err := w.load(ctx)
-	if err := cmp.Or(err, baseErr); err != nil {
+	head, base, err := s.loadSides(ctx, r, w, baseInput)
+	if err != nil {
 		return nil, err
-	}
-
-	if base != nil && !r.leavesEmptyBaseToSecondRead(head) {
-		if err := RequireBase(s.Base, base.Snapshot()); err != nil {
-			return nil, err
-		}
 	}
 
 	// A HelmRelease that was saved with `kubectl get` is rendered only if the user has edited it, which
@@ -97,24 +88,35 @@ func (s Files) baseInput(ctx context.Context, r reader, fileContents *coverage.I
 	return in, err
 }
 
-// loadBase returns nil if there is no base.
-func (s Files) loadBase(ctx context.Context, options pipeline.Options, in pipeline.Input) (*pipeline.Side, error) {
+// loadSides renders both sides, and stops at the first mistake. The base is nil if there is none.
+func (s Files) loadSides(ctx context.Context, r reader, w *workTree, baseInput pipeline.Input) (head, base *pipeline.Side, err error) {
 	if len(s.Base) == 0 {
-		return nil, nil
+		head, err = w.load(ctx)
+		return head, nil, err
 	}
-	side, err := pipeline.Load(ctx, options, in)
-	if err != nil {
-		return nil, s.Hint(err)
+	if err := r.checkInputExists(ctx); err != nil {
+		return nil, nil, err
 	}
-	return side, nil
-}
 
-// leavesEmptyBaseToSecondRead reports whether it is too early to refuse a base without objects. The first read
-// skips the kinds that cannot affect machines, so files with only such kinds look empty. With --checks render,
-// a second read keeps them.
-func (r reader) leavesEmptyBaseToSecondRead(head *pipeline.Side) bool {
+	// Load the base first: its URLs decide which hosts the input may contact.
+	if base, err = pipeline.Load(ctx, w.renderer.options, baseInput); err != nil {
+		return nil, nil, s.Hint(err)
+	}
+	// The first read skips the kinds that cannot affect machines, so files with only such kinds look empty.
+	// With --checks render, a second read keeps them, and decides about two sides that both look empty.
 	readsAgain := r.runsGroup(RenderGroup) && !r.readsEveryKind
-	return readsAgain && isEmpty(head.Snapshot())
+	emptyBaseErr := RequireBase(s.Base, base.Snapshot())
+	if emptyBaseErr != nil && !readsAgain {
+		return nil, nil, emptyBaseErr
+	}
+
+	if head, err = w.load(ctx); err != nil {
+		return nil, nil, err
+	}
+	if emptyBaseErr != nil && !isEmpty(head.Snapshot()) {
+		return nil, nil, emptyBaseErr
+	}
+	return head, base, nil
 }
 
 // BaseFileArgument prefixes "./" to a file name that would have a special meaning as a value of --base.

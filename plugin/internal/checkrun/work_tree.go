@@ -42,7 +42,12 @@ func (r reader) openWorkTree(ctx context.Context, files source.Options, cluster 
 
 // load renders the manifests, and records the rollout approvals that are among them.
 func (w *workTree) load(ctx context.Context) (*pipeline.Side, error) {
-	side, err := pipeline.Load(ctx, w.renderer.options, w.input)
+	return w.loadChecked(ctx, func(*pipeline.Side) error { return nil })
+}
+
+// loadChecked is load with a check of the units before they are rendered.
+func (w *workTree) loadChecked(ctx context.Context, check func(*pipeline.Side) error) (*pipeline.Side, error) {
+	side, err := pipeline.LoadChecked(ctx, w.renderer.options, w.input, check)
 	if err != nil {
 		return nil, err
 	}

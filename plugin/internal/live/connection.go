@@ -34,6 +34,9 @@ func NewConnection(flags *genericclioptions.ConfigFlags, log io.Writer) *Connect
 // Open returns a reader of the cluster.
 func (conn *Connection) Open() (*source.Cluster, error) { return Open(conn.flags) }
 
+// Validate returns an error if the flags select no cluster. It contacts nothing.
+func (conn *Connection) Validate() error { return ValidateContext(conn.flags, ContextName(conn.flags)) }
+
 // ErrNoCluster says that neither the flags nor the environment name a cluster.
 var ErrNoCluster = errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig, or name files with --filename")
 

@@ -34,6 +34,16 @@ type Options struct {
 	Log io.Writer
 }
 
+// CheckFiles returns the error that Apply would for a baseline that is invalid, missing or in no folder.
+func (o Options) CheckFiles() error {
+	if workdir.IsRegularFile(o.Baseline) || workdir.IsMissing(o.Baseline) { // A pipe can be read only once.
+		if _, err := o.readBaseline(); err != nil {
+			return err
+		}
+	}
+	return workdir.CheckFolderOf(o.WriteBaseline)
+}
+
 // RunInputs describes what a run evaluated. Apply needs it in addition to the report.
 type RunInputs struct {
 	// Clock is the time that expiry dates are compared with (--now).

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -86,6 +87,23 @@ func ReadAtMost(in io.Reader, maxBytes int64) ([]byte, error) {
 func IsRegularFile(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.Mode().IsRegular()
+}
+
+// IsMissing reports whether an argument is a path that does not exist. It is false for "-" and for a glob.
+func IsMissing(name string) bool {
+	if name == "" || name == "-" || strings.ContainsAny(name, "*?[{") {
+		return false
+	}
+	_, err := os.Stat(name)
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// CheckFolderOf returns the error that WriteFile would, if the folder of a file does not exist.
+func CheckFolderOf(name string) error {
+	if _, err := os.Stat(filepath.Dir(name)); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("write %s: %w", name, errors.Unwrap(err))
+	}
+	return nil
 }
 
 // RelativePath returns name relative to the working directory, so that different spellings of a path

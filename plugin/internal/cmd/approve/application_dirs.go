@@ -62,7 +62,7 @@ func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
 			}
 			inRepository := filepath.Join(source.Get("path").Text(), hooks.SharedApprovalsDir, app.Name)
 			dir := workdir.RelativePath(filepath.Join(repository, inRepository))
-			if filepath.IsLocal(inRepository) && isApplicationDir(dir) && acceptsApprovalsIn(run, dir) {
+			if filepath.IsLocal(inRepository) && isApplicationDir(dir) && acceptsApprovalsIn(run.Policy, dir) {
 				dirs[app.Key()] = dir
 			}
 		}
@@ -90,7 +90,7 @@ func deliveredDir(run *gateRun, desired *model.Snapshot, application, fileName s
 	}
 	for _, dir := range slices.Sorted(maps.Keys(readersByDir)) {
 		isOwnDir := slices.Equal(lists.Distinct(readersByDir[dir]), []string{application})
-		if isOwnDir && acceptsApprovalsIn(run, dir) && workdir.IsRegularFile(filepath.Join(dir, fileName)) {
+		if isOwnDir && acceptsApprovalsIn(run.Policy, dir) && workdir.IsRegularFile(filepath.Join(dir, fileName)) {
 			return dir
 		}
 	}

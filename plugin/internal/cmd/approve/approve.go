@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -155,10 +156,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 		return err
 	}
 
-	store, err := o.openStore(ctx, run, plan)
-	if err != nil {
-		return err
-	}
+	store := o.openStore(ctx, run, plan)
 
 	for i := range plan.toWrite {
 		r := &plan.toWrite[i]
@@ -197,19 +195,16 @@ func (o *approveOptions) Run(ctx context.Context) error {
 }
 
 // openStore reads the approval files that the run may edit.
-func (o *approveOptions) openStore(ctx context.Context, run *gateRun, plan approvalPlan) (*approvalStore, error) {
+func (o *approveOptions) openStore(ctx context.Context, run *gateRun, plan approvalPlan) *approvalStore {
 	var extraFiles []string
 	if o.removeExpired {
 		extraFiles = run.Policy.ApprovalFiles(run.Policy.Repository())
 	}
-	store, err := openApprovalStore(run, o.dir, extraFiles)
-	if err != nil {
-		return nil, err
-	}
+	store := openApprovalStore(run, o.dir, extraFiles)
 	// A new approval is numbered above the earlier ones of its pool, even those that only git still has.
 	dirs := append(lists.Map(plan.toWrite, store.dirFor), store.dir)
 	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, dirs...)
-	return store, nil
+	return store
 }
 
 // gateRun is the result of running `check` on the change. ledger indexes the existing approvals.
@@ -242,6 +237,9 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 		return nil, err
 	}
 	req.Policy = req.Policy.ForApproving(o.dir)
+	if dir := workdir.RelativePath(cmp.Or(o.dir, req.Policy.ApprovalsDir())); !acceptsApprovalsIn(req.Policy, dir) {
+		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", o.dir, req.Policy.OnlyApprovalsDir())
+	}
 
 	if !needsChange {
 		approvals, err := checkrun.ReadApprovals(ctx, &req)

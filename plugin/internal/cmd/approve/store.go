@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
@@ -58,13 +59,10 @@ type approvalStore struct {
 type subjectInTarget struct{ subject, target string }
 
 // openApprovalStore reads the ledger's files, the approval files in dir, and extraFiles.
-func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approvalStore, error) {
+func openApprovalStore(run *gateRun, dir string, extraFiles []string) *approvalStore {
 	s := &approvalStore{
 		ledger: run.ledger, now: run.Now, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
 		files: map[string]*approvalFile{}, filesBySubject: map[string]map[string][]*approvalFile{}, fileByName: map[string]*approvalFile{},
-	}
-	if !acceptsApprovalsIn(run, s.dir) {
-		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", dir, run.Policy.OnlyApprovalsDir())
 	}
 	s.needsApproval = neededSubjects(run.managementClusters)
 	for _, p := range run.predictions {
@@ -81,7 +79,7 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) (*approval
 			s.index(filepath.Base(name), f)
 		}
 	}
-	return s, nil
+	return s
 }
 
 func (s *approvalStore) index(baseName string, f *approvalFile) {
@@ -108,8 +106,8 @@ func (s *approvalStore) filesOf(subject, target string) []*approvalFile {
 }
 
 // acceptsApprovalsIn reports whether the setting approvalsDir, if there is one, includes dir.
-func acceptsApprovalsIn(run *gateRun, dir string) bool {
-	required := run.Policy.OnlyApprovalsDir()
+func acceptsApprovalsIn(policy checkrun.Policy, dir string) bool {
+	required := policy.OnlyApprovalsDir()
 	return required == "" || isInside(required, dir)
 }
 

@@ -64,6 +64,9 @@ func run(ctx context.Context, flags *checkflags.Flags) error {
 	if err := errors.Join(flags.Complete(), flags.Validate()); err != nil {
 		return err
 	}
+	if err := flags.Output.CheckReportFolders(); err != nil {
+		return err
+	}
 	if err := flags.ResolveRef(ctx); err != nil {
 		return err
 	}

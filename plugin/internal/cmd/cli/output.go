@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -88,6 +89,16 @@ func (o *OutputOptions) Validate() error {
 		return fmt.Errorf("--limit %d: give 0 or more", o.Limit)
 	}
 	return o.chooseDestinations()
+}
+
+// CheckReportFolders finds a mistyped folder in --report before the work for the report is done.
+func (o *OutputOptions) CheckReportFolders() error {
+	for _, destination := range o.Destinations {
+		if err := workdir.CheckFolderOf(destination.File); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ApplySettings takes from the settings each value whose flag was not given.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -68,13 +69,8 @@ func (o *renderCheckOptions) readBaseCheckout(ctx context.Context, currentPin *r
 // readBaseRevision reads the output at a git revision. Generated output is often not committed, so its
 // absence is no error: the digests in the pin file of that revision then stand in for it.
 func (o *renderCheckOptions) readBaseRevision(ctx context.Context, currentPin *render.Pin) (previousOutput, error) {
-	ref, err := source.MergeBase(ctx, o.pinFile, o.baseRef)
+	file, basePin, err := o.pinAtBaseRevision(ctx)
 	if err != nil {
-		return previousOutput{}, fmt.Errorf("--base-ref: %w", err)
-	}
-	file := o.paths.pinFile(o.pinFile, ref)
-	basePin, err := file.Reader.Pin(ctx, file.Name)
-	if err != nil && !errors.Is(err, source.ErrAbsent) {
 		return previousOutput{}, err
 	}
 
@@ -86,6 +82,31 @@ func (o *renderCheckOptions) readBaseRevision(ctx context.Context, currentPin *r
 		return previousOutput{side: side}, err
 	}
 	return previousOutput{side: base.Side, whyIncomplete: o.whyIncomplete(base)}, ctx.Err()
+}
+
+// pinAtBaseRevision reads the pin file at --base-ref. The pin is nil if that revision has none.
+func (o *renderCheckOptions) pinAtBaseRevision(ctx context.Context) (rendercheck.PinFile, *render.Pin, error) {
+	ref, err := source.MergeBase(ctx, o.pinFile, o.baseRef)
+	if err != nil {
+		return rendercheck.PinFile{}, nil, fmt.Errorf("--base-ref: %w", err)
+	}
+	file := o.paths.pinFile(o.pinFile, ref)
+	pin, err := file.Reader.Pin(ctx, file.Name)
+	if errors.Is(err, source.ErrAbsent) {
+		return file, nil, nil
+	}
+	return file, pin, err
+}
+
+// checkBaseExists finds a mistyped --base or --base-ref without rendering anything.
+func (o *renderCheckOptions) checkBaseExists(ctx context.Context) (err error) {
+	switch {
+	case o.baseRef != "":
+		_, _, err = o.pinAtBaseRevision(ctx)
+	case len(o.bases) > 0 && o.bases[0] != "none" && workdir.IsMissing(o.bases[0]):
+		_, err = o.paths.reader(workTree).Pin(ctx, o.bases[0])
+	}
+	return err
 }
 
 func (o *renderCheckOptions) whyIncomplete(base rendercheck.Base) string {

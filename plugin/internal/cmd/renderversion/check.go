@@ -1,6 +1,7 @@
 package renderversion
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -116,6 +117,9 @@ func (o *renderCheckOptions) compareWithPin(ctx context.Context) (*render.Pin, *
 	reader := o.paths.reader(workTree)
 	pin, err := reader.Pin(ctx, o.pinFile)
 	if err != nil {
+		return nil, nil, err
+	}
+	if err := cmp.Or(o.checkBaseExists(ctx), o.Suppressions().CheckFiles(), o.CheckReportFolders()); err != nil {
 		return nil, nil, err
 	}
 	head, err := reader.PinnedSide(ctx, o.pinFile, pin)

@@ -1,6 +1,7 @@
 package renderversion
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,9 +13,11 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -126,6 +129,16 @@ func (o *renderDiffOptions) Validate() error {
 
 // Run compares the old output, base, with the new one, head.
 func (o *renderDiffOptions) Run(ctx context.Context) error {
+	// Report a mistyped path before any chart is rendered.
+	for _, name := range lists.Filter([]string{o.base, o.head}, workdir.IsMissing) {
+		if _, err := o.readOperand(ctx, name); err != nil {
+			return err
+		}
+	}
+	if err := cmp.Or(o.Suppressions().CheckFiles(), o.CheckReportFolders()); err != nil {
+		return err
+	}
+
 	base, err := o.readOperand(ctx, o.base)
 	if err != nil {
 		return err

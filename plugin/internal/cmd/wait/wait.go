@@ -136,6 +136,12 @@ func (o *Options) Run(ctx context.Context) error {
 	out.clusterFlags = clusterFlagsOf(o.Config)
 	var clusters []model.Reference
 	if o.change.hasChange() {
+		// Only a change since --base-ref may turn out to need no cluster.
+		if o.change.Base.Ref == "" {
+			if err := o.checkConnection(); err != nil {
+				return err
+			}
+		}
 		plan, err := o.change.plan(ctx)
 		if err != nil {
 			return err
@@ -158,15 +164,19 @@ func (o *Options) Run(ctx context.Context) error {
 	if o.commit != "" {
 		r.revision = newRevisionTracker(ctx, o.commit)
 	}
-	_, err := live.Open(o.Config)
-	if errors.Is(err, live.ErrNoCluster) {
-		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
-	}
-	if err != nil {
+	if err := o.checkConnection(); err != nil {
 		return err
 	}
 	defer o.observer.Close()
 	return o.pollUntilDecided(ctx, r, out, deadline)
+}
+
+func (o *Options) checkConnection() error {
+	_, err := live.Open(o.Config)
+	if errors.Is(err, live.ErrNoCluster) {
+		return errors.New("no cluster is configured: set KUBECONFIG or --kubeconfig")
+	}
+	return err
 }
 
 func (o *Options) pollUntilDecided(ctx context.Context, r *poller, out *printer, deadline time.Time) error {
