@@ -40,7 +40,9 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 		// An unchanged unit may define an edited Cluster a second time. Its two revisions have the same text.
 		mayRedefine := map[*target.Unit]bool{}
 		for _, u := range c.Units.Head {
-			mayRedefine[u] = u.Pending && hasOnlyClusters(u) && u.MayName(edited)
+			if u.Pending && hasOnlyClusters(u) && u.MayName(edited) {
+				mayRedefine[u] = true
+			}
 		}
 		units = lists.Filter(units, func(u *target.Unit) bool { return !hasOnlyClusters(u) || mayRedefine[u] || mayRedefine[u.OtherSide] })
 	}

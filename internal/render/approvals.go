@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -62,7 +63,7 @@ func (r *Recipe) addIdentityToApproval() {
 // approval digest gets it with secret values left out, while the digest that detects changes sees those too.
 func (r *Recipe) RecordField(v model.Value, except ...string) {
 	def := r.node.definition
-	withoutSecrets := def.Public(v, except...)
+	withoutSecrets := r.Graph.publicText(def, v, except)
 
 	// The field may hold Helm values as text, like an Application's helm.values. Reformatting that text is
 	// no change, but stored approvals cover it as it is written.
@@ -83,6 +84,20 @@ func (r *Recipe) RecordField(v model.Value, except ...string) {
 func ApprovalDigestOfSpec(def *Object) string {
 	id := ID{Kind: def.Kind, Namespace: def.Namespace, Name: def.Name}
 	return manifest.Hash(id.Key(), DestinationOf(def.Object), def.Public(def.Find("spec"), FluxSchedulingFields...))
+}
+
+type publicTextKey struct {
+	value  model.Value
+	except string
+}
+
+// publicText is Object.Public. It serializes the values of a HelmRelease once if both revisions share them.
+func (g *Graph) publicText(def *Object, v model.Value, except []string) string {
+	serialize := func() string { return def.Public(v, except...) }
+	if def.Kind != manifest.HelmRelease.Kind || len(def.Placeholders) > 0 {
+		return serialize()
+	}
+	return OncePerRenderer(g, publicTextKey{v, strings.Join(except, ",")}, serialize)
 }
 
 // FluxSchedulingFields are the fields of Flux objects that say when and how to apply, and not what.
@@ -156,6 +171,9 @@ func (u *Unit) Supplements() map[string]string {
 // an approval would change the digest that it approves.
 func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 	if !strings.Contains(name, "approval") {
+		return false
+	}
+	if !discover.IsManifest(name) && g.lacksApprovalLabel(t, name) {
 		return false
 	}
 	objects := g.store.File(t, name).Objects

@@ -2,6 +2,7 @@ package render
 
 import (
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -137,17 +138,19 @@ func (g *Graph) exportOutput(out *Output, u *Unit) {
 		u.Objects = append(u.Objects, g.withOriginIn(u, o))
 	}
 	g.exportStops(out, u)
+	var ownedByGap [][]string
 	for _, gap := range out.Gaps {
 		g.setGapExclusion(u, &gap)
 		// A gap has no output to compare, so it must count as changed if anything that it may read does.
 		g.addLostInputs(u, &gap)
-		g.setOwnedDigests(u, &gap)
+		ownedByGap = append(ownedByGap, g.setOwnedDigests(u, &gap))
 		gap.File = g.positionFile(gap.File)
 		if gap.File == "" {
 			gap.Position = u.Position()
 		}
 		u.Gaps = append(u.Gaps, gap)
 	}
+	u.InputFiles = append(u.InputFiles, slices.Concat(ownedByGap...)...)
 }
 
 // withOriginIn returns o with the file names that the user sees, and with the unit that applies it.

@@ -43,6 +43,9 @@ type Graph struct {
 	exported map[*node]*Unit
 	// cachedFileUsage is nil until it is needed.
 	cachedFileUsage *usedFiles
+	// These depend on the other units too, so they are cleared when the graph changes.
+	lostByBuild manifest.Memo[buildKey, lostPools]
+	ownedByGaps manifest.Memo[ownedFilesKey, ownedFiles]
 	// looseValuesFiles are the files outside of charts that may hold values.
 	looseValuesFiles []string
 	// parsedFiles are the files that discovery read as manifests.
@@ -145,6 +148,8 @@ func (n *node) rendersEagerly() bool {
 // expandUntilStable repeats expand until the top units and the looked-up objects stay the same.
 func (g *Graph) expandUntilStable() error {
 	g.exported, g.cachedFileUsage = nil, nil
+	g.lostByBuild = manifest.Memo[buildKey, lostPools]{}
+	g.ownedByGaps = manifest.Memo[ownedFilesKey, ownedFiles]{}
 	for range maxRounds {
 		if err := g.expand(); err != nil {
 			return err

@@ -54,6 +54,16 @@ func (n *node) findLostPools() lostPools {
 		return lostPools{}
 	}
 
+	return n.Graph.lostByBuild.Get(buildKey{n.UnitInfo, n.output}, n.followLostDefinitions)
+}
+
+// buildKey identifies one plan of a unit, before or after it is rendered.
+type buildKey struct {
+	plan   *UnitInfo
+	output *Output
+}
+
+func (n *node) followLostDefinitions() lostPools {
 	lost := lostPools{unreadable: n.hasUnreadableDefinitions()}
 	seen := map[*Object]bool{}
 	for _, def := range n.definitionsOnlyInFiles() {

@@ -3,10 +3,12 @@ package render
 import (
 	"bytes"
 	"slices"
+	"unicode/utf8"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -59,6 +61,17 @@ func (g *Graph) Approvals() []*model.Object {
 		}
 		withDisplayPaths := o.Relabel(g.positionFile)
 		return withDisplayPaths.Object, true
+	})
+}
+
+type approvalLabelKey string
+
+// lacksApprovalLabel spares parsing a file such as approval.go. It is false for an archive or another encoding.
+func (g *Graph) lacksApprovalLabel(t *revision.Tree, name string) bool {
+	return OncePerRenderer(g, approvalLabelKey(t.ID(name)), func() bool {
+		text, _ := t.ReadFile(name) // A file that cannot be read approves nothing.
+		isPlainText := utf8.Valid(text) && bytes.IndexByte(text, 0) < 0
+		return isPlainText && !bytes.Contains(text, []byte(manifest.ApprovalLabel))
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // findNearest returns the objects that a unit may mean by a name.
@@ -28,12 +29,26 @@ func (g *Graph) findNearest(requester *node, ref model.Reference) []providedObje
 		if score > bestScore {
 			best, bestScore = nil, score
 		}
-		isDuplicate := slices.ContainsFunc(best, func(b providedObject) bool { return b.Name == p.Name && haveSameContent(b, p) })
-		if !isDuplicate {
-			best = append(best, p)
-		}
+		best = append(best, p)
 	}
-	return best
+	return g.withoutDuplicates(best)
+}
+
+type contentKey struct{ model.Value }
+
+// withoutDuplicates keeps the first of the objects that have the same name and content.
+func (g *Graph) withoutDuplicates(objects []providedObject) []providedObject {
+	if len(objects) < 2 {
+		return objects
+	}
+	type identity struct{ name, content string }
+	seen := map[identity]bool{}
+	return lists.Filter(objects, func(p providedObject) bool {
+		id := identity{p.Name, OncePerGraph(g, contentKey{p.Value}, func() string { return manifest.Canonical(p.Value) })}
+		isFirst := !seen[id]
+		seen[id] = true
+		return isFirst
+	})
 }
 
 func haveSameContent(a, b providedObject) bool {

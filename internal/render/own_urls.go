@@ -36,7 +36,7 @@ func (g *Graph) findOwnURLs() {
 	var named []namedPath
 	for _, o := range lists.FlatMap(g.discovered, (*node).objects) {
 		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
-			for _, p := range paths(g, o) {
+			for _, p := range lists.Distinct(paths(g, o)) { // Many clusters may repeat one source.
 				named = append(named, namedPath{url: fetch.NormalizeURL(p.URL), path: p.Path, isGit: isGitURL(p.URL), definition: o})
 			}
 		}

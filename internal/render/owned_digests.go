@@ -16,31 +16,76 @@ import (
 // ../shared/sizes.yaml, the gap owns that file. The digest ownedFiles lets a comparison see an edit of the
 // file. The digest unreadFiles invalidates an approval after such an edit. It omits the unit's inputs, which
 // the approval already covers.
-func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) {
+//
+// It returns the files as the user would name them.
+func (g *Graph) setOwnedDigests(u *Unit, gap *Gap) []string {
 	// A gap in a unit that was rendered reads no further files, unless it says so. Neither does a gap that
 	// is only a document without a name.
 	unitWasRendered := gap.Cause == MattersIfChanged
 	hasKnownInputs := unitWasRendered && !gap.MayRead.FilesAlwaysCount
 	if hasKnownInputs || gap.Cause == NamelessObject {
-		return
+		return nil
 	}
 
 	n := u.node
-	owned := g.withoutApprovals(g.filesOwnedBy(n, *gap))
-	compared := lists.SortedUnique(slices.Concat(owned, g.withoutApprovals(g.unchangedNearbyFiles(n))))
-	unread := lists.Filter(owned, func(name string) bool { return !slices.Contains(n.inputFiles, name) })
+	isAppliedByController := n.isDefined()
+	key := ownedFilesKey{
+		plan:          n.UnitInfo,
+		namedByGap:    strings.Join(gap.MayRead.Files, "\x00"),
+		lacksResource: isAppliedByController && n.isMissingFileGap(*gap),
+		fails:         gap.Cause.Fails(),
+	}
+	owned := g.ownedByGaps.Get(key, func() ownedFiles {
+		return g.describeOwned(n, g.filesOwnedBy(n, gap.MayRead.Files, key.lacksResource), key.fails)
+	})
 
-	gap.Digests.ownedFiles = n.owned.digest(g.Tree, n.owned.unitName, compared)
-	gap.Digests.unreadFiles = n.owned.digest(g.Tree, n.owned.unitName, unread)
-	// Approvals that earlier releases wrote hold the digest of another list of files.
-	gap.Digests.formerUnreadFiles = n.owned.digest(g.Tree, "", g.withoutApprovals(n.owned.legacyNamed))
+	gap.Digests.ownedFiles = owned.digest
+	gap.Digests.unreadFiles = owned.unreadDigest
+	gap.Digests.formerUnreadFiles = owned.formerUnreadDigest
+	u.Content |= owned.content
+	return owned.displayNames
+}
 
-	for _, name := range owned {
-		u.InputFiles = append(u.InputFiles, g.Display(name))
-		if file := g.Manifests(name); file != nil && gap.Cause.Fails() { // a repaired build may output these objects
-			u.Content |= file.Content // a bit for each relevant group of kinds
+// ownedFilesKey is equal for gaps that own the same files. A Kustomization of a large folder has a gap for
+// each broken file, and each of those owns the whole folder.
+type ownedFilesKey struct {
+	plan                 *UnitInfo
+	namedByGap           string
+	lacksResource, fails bool
+}
+
+// ownedFiles describes the files that a gap owns.
+type ownedFiles struct {
+	displayNames                             []string
+	digest, unreadDigest, formerUnreadDigest string
+	// content is what a failed build may output once it is repaired.
+	content manifest.Content
+}
+
+func (g *Graph) describeOwned(n *node, files []string, buildFails bool) ownedFiles {
+	files = g.withoutApprovals(files)
+	compared := lists.SortedUnique(slices.Concat(files, g.withoutApprovals(g.unchangedNearbyFiles(n))))
+	isInput := make(map[string]bool, len(n.inputFiles))
+	for _, name := range n.inputFiles {
+		isInput[name] = true
+	}
+	unread := lists.Filter(files, func(name string) bool { return !isInput[name] })
+
+	owned := ownedFiles{
+		displayNames: lists.Map(files, g.Display),
+		digest:       n.owned.digest(g.Tree, n.owned.unitName, compared),
+		unreadDigest: n.owned.digest(g.Tree, n.owned.unitName, unread),
+		// Approvals that earlier releases wrote hold the digest of another list of files.
+		formerUnreadDigest: n.owned.digest(g.Tree, "", g.withoutApprovals(n.owned.legacyNamed)),
+	}
+	if buildFails {
+		for _, name := range files {
+			if file := g.Manifests(name); file != nil {
+				owned.content |= file.Content
+			}
 		}
 	}
+	return owned
 }
 
 func (g *Graph) withoutApprovals(names []string) []string {
@@ -73,16 +118,15 @@ func (o ownership) relativeName(name string) string {
 
 // filesOwnedBy lists the files that a gap depends on, beside the inputs of its unit: those that its
 // configuration names, and those near the unit that no unit uses.
-func (g *Graph) filesOwnedBy(n *node, gap Gap) []string {
+func (g *Graph) filesOwnedBy(n *node, namedByGap []string, lacksResource bool) []string {
 	nearby := lists.FlatMap(n.owned.searchPaths, g.Tree.Files)
 	// If Flux or Argo CD fails because a listed resource is missing, a nearby file matters only if it
 	// may be that manifest under another name.
-	isAppliedByController := n.isDefined()
-	if isAppliedByController && n.isMissingFileGap(gap) {
+	if lacksResource {
 		nearby = lists.Filter(nearby, g.holdsRelevantManifests)
 	}
 
-	files := slices.Concat(gap.MayRead.Files, n.owned.named)
+	files := slices.Concat(namedByGap, n.owned.named)
 	for _, name := range nearby {
 		used := g.fileUsage().read[name] || g.fileUsage().named[name]
 		if !used && MayAffectOutput(name) && !g.Ignored(name) {

@@ -63,10 +63,10 @@ type definedIn struct {
 
 func newSideIndex(units []*Unit) sideIndex {
 	s := sideIndex{
-		plainFiles:  map[string]bool{},
+		plainFiles:  make(map[string]bool, len(units)/2),
 		unitCount:   make(map[render.ID]int, len(units)),
 		nestedCount: map[render.ID]int{},
-		topLevel:    map[definedIn]bool{},
+		topLevel:    make(map[definedIn]bool, len(units)/2),
 	}
 	for _, u := range units {
 		s.unitCount[u.ID]++

@@ -121,24 +121,59 @@ func addUnusedValuesGaps(r *render.Recipe, c *Chart, dir string) {
 	}
 	testValuesDir := path.Join(dir, "ci") // the convention of Helm's chart-testing tool
 	inside := lists.Filter(c.files, func(name string) bool { return isValuesFile(dir, name) && !revision.Within(name, testValuesDir) })
-	known := c.topLevelKeys()
-	outside := lists.Filter(g.LooseValues(), func(name string) bool { return hasMostlyKnownKeys(g, name, known) })
+	outside := looseValuesOf(g).withMostKeysIn(c.topLevelKeys())
 	for _, name := range lists.SortedUnique(append(inside, outside...)) {
-		values := manifest.Canonical(g.Store().File(g.Tree, name).Document())
-		digest := manifest.Hash(path.Base(name), values, path.Base(path.Dir(name)))
+		digest := valuesFileDigest(g, name)
 		r.RecordPossibleInput(digest) // An edit of the file alone must get the chart rendered, or the gap would not show.
 		r.RecordInCacheKey(name)
 		r.AddGap(unusedValuesGap(name, digest))
 	}
 }
 
-func hasMostlyKnownKeys(g *render.Graph, name string, known map[string]bool) bool {
-	if path.Ext(name) == ".json" || len(g.KeysIn(g.Tree, name)) == 0 {
-		return false // the gate treats it like any other file that nothing reads
+type (
+	looseValuesKey      struct{}
+	valuesFileDigestKey string
+)
+
+func valuesFileDigest(g *render.Graph, name string) string {
+	return render.OncePerGraph(g, valuesFileDigestKey(name), func() string {
+		values := manifest.Canonical(g.Store().File(g.Tree, name).Document())
+		return manifest.Hash(path.Base(name), values, path.Base(path.Dir(name)))
+	})
+}
+
+// looseValues indexes the values files outside of charts by their top-level keys.
+type looseValues struct {
+	filesByKey     map[string][]string
+	keyCountByFile map[string]int
+}
+
+func looseValuesOf(g *render.Graph) looseValues {
+	return render.OncePerGraph(g, looseValuesKey{}, func() looseValues {
+		index := looseValues{filesByKey: map[string][]string{}, keyCountByFile: map[string]int{}}
+		for _, name := range lists.Distinct(g.LooseValues()) {
+			if path.Ext(name) == ".json" || len(g.KeysIn(g.Tree, name)) == 0 {
+				continue // The gate treats it like any other file that nothing reads.
+			}
+			for key := range maps.Collect(g.Store().File(g.Tree, name).Document().Fields()) {
+				index.filesByKey[key] = append(index.filesByKey[key], name)
+				index.keyCountByFile[name]++
+			}
+		}
+		return index
+	})
+}
+
+// withMostKeysIn lists the files of whose keys more than half are known.
+func (index looseValues) withMostKeysIn(known map[string]bool) []string {
+	knownCount := map[string]int{}
+	for key := range known {
+		for _, name := range index.filesByKey[key] {
+			knownCount[name]++
+		}
 	}
-	keys := slices.Collect(maps.Keys(maps.Collect(g.Store().File(g.Tree, name).Document().Fields())))
-	knownKeys := lists.Filter(keys, func(key string) bool { return known[key] })
-	return 2*len(knownKeys) > len(keys)
+	maps.DeleteFunc(knownCount, func(name string, count int) bool { return 2*count <= index.keyCountByFile[name] })
+	return slices.Sorted(maps.Keys(knownCount))
 }
 
 func unusedValuesGap(file, digest string) render.Gap {

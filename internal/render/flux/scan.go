@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // folderScan finds the resources of a folder that has no kustomization, as Flux does.
@@ -62,11 +63,26 @@ func (s folderScan) mayHoldObjects(name string) bool {
 
 // isEmpty reports whether the decoder that Flux uses finds no document in a file.
 func (s folderScan) isEmpty(name string) (empty bool) {
+	if shortcut.Allowed() && isPlainValues(s.r.Graph.Store().File(s.source.Tree, name).Document()) {
+		return false // The decoder, which is slow, would refuse it for its missing kind.
+	}
 	defer func() { _ = recover() }() // Flux, too, takes a panic for invalid input
 
 	text, _ := s.source.Tree.ReadFile(name) // it has been parsed
 	objects, err := provider.NewDefaultDepProvider().GetResourceFactory().SliceFromBytes(text)
 	return err == nil && len(objects) == 0
+}
+
+// isPlainValues reports whether a document has keys, and none to which kustomize's decoder gives a meaning.
+func isPlainValues(document model.Value) bool {
+	hasKeys := false
+	for key := range document.Fields() {
+		if key == "kind" || key == "metadata" || key == "items" || key == "<<" {
+			return false
+		}
+		hasKeys = true
+	}
+	return hasKeys
 }
 
 func (s folderScan) notAnObjectStop(name string) render.Stop {

@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // sandbox is a file system that shows kustomize only the files that a Plan has found, with the
@@ -110,12 +111,22 @@ func (s *sandbox) ReadFile(name string) ([]byte, error) {
 	case !s.plan.isInput[name]:
 		return nil, fs.ErrNotExist
 	}
-	text, err := s.plan.tree.ReadFile(name)
+	text, err := s.plan.readInput(name)
 	const largeFile = 8 << 10
 	if s.mode == trimmedInput && len(text) > largeFile && slices.Contains(s.plan.resources, name) {
 		text = s.trimCRDs(text)
 	}
 	return text, err
+}
+
+// readInput prefers the text that was kept when the file was parsed, since many overlays share one base.
+func (p *Plan) readInput(name string) ([]byte, error) {
+	if path.Ext(name) == ".yaml" {
+		if text := manifest.Text(p.store, p.tree, name); text != "" {
+			return []byte(text), nil
+		}
+	}
+	return p.tree.ReadFile(name)
 }
 
 func (s *sandbox) readKustomization(l *layer) ([]byte, error) {

@@ -38,6 +38,8 @@ type File struct {
 	SkipRendering bool
 
 	skipped []Skipped
+	// text is kept only for the files that Text is usually asked for.
+	text string
 }
 
 // YttMarker starts the comments that hold the code of Carvel's ytt.
@@ -66,8 +68,24 @@ func (s *Store) File(t *revision.Tree, name string) *File {
 		if err != nil {
 			return &File{Err: Errorf(model.Position{File: name}, "%v", errors.Unwrap(err)), Relevant: true}
 		}
-		return s.Parse(name, text, 1)
+		file := s.Parse(name, text, 1)
+		if len(text) <= maxKeptText && (file.Content.Has(Clusters) || len(file.Other) > 0) {
+			file.text = string(text)
+		}
+		return file
 	})
+}
+
+const maxKeptText = 4 << 10
+
+// Text returns the text of a YAML file, or "" if it cannot be read. Small files with a Cluster or a
+// kustomization are not read again, because an edit of one Cluster makes --changed-only search them all.
+func Text(s *Store, t *revision.Tree, name string) string {
+	if kept := s.File(t, name).text; kept != "" {
+		return kept
+	}
+	text, _ := t.ReadFile(name)
+	return string(text)
 }
 
 // Document returns the first document of a file that is not a Kubernetes object.
