@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -173,7 +173,7 @@ func (g *Graph) IsApproval(t *revision.Tree, name string) bool {
 	if !strings.Contains(name, "approval") {
 		return false
 	}
-	if !discover.IsManifest(name) && g.lacksApprovalLabel(t, name) {
+	if path.Ext(name) != ".yaml" && g.lacksApprovalLabel(t, name) {
 		return false
 	}
 	objects := g.store.File(t, name).Objects

@@ -71,7 +71,8 @@ func (g *Graph) lacksApprovalLabel(t *revision.Tree, name string) bool {
 	return OncePerRenderer(g, approvalLabelKey(t.ID(name)), func() bool {
 		text, _ := t.ReadFile(name) // A file that cannot be read approves nothing.
 		isPlainText := utf8.Valid(text) && bytes.IndexByte(text, 0) < 0
-		return isPlainText && !bytes.Contains(text, []byte(manifest.ApprovalLabel))
+		mayEscapeLabel := bytes.Contains(text, []byte(`\/`)) || bytes.Contains(text, []byte(`\u`))
+		return isPlainText && !mayEscapeLabel && !bytes.Contains(text, []byte(manifest.ApprovalLabel))
 	})
 }
 

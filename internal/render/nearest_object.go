@@ -2,6 +2,7 @@ package render
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -93,12 +94,21 @@ func (g *Graph) rankProvider(requester *node, p providedObject) int {
 	if provider.isDefined() {
 		score += appliedByController
 	}
-	for dir := range revision.Ancestors(requester.rootFile()) {
-		if revision.Within(provider.rootFile(), dir) {
-			score++
+	return score + sharedAncestors(requester.rootFile(), provider.rootFile())
+}
+
+// sharedAncestors counts the paths at or above a that contain b. For eu/a.yaml and eu/b.yaml, those are eu and the root.
+func sharedAncestors(a, b string) int {
+	count := 1 // the root
+	if a == "." {
+		return count
+	}
+	for end := len(a); end >= 0; end = strings.LastIndexByte(a[:end], '/') {
+		if revision.Within(b, a[:end]) {
+			count++
 		}
 	}
-	return score
+	return count
 }
 
 // areSeparateInstallations reports whether two distinct units each bootstrap Flux under the same name,

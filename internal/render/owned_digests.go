@@ -74,9 +74,12 @@ func (g *Graph) describeOwned(n *node, files []string, buildFails bool) ownedFil
 	owned := ownedFiles{
 		displayNames: lists.Map(files, g.Display),
 		digest:       n.owned.digest(g.Tree, n.owned.unitName, compared),
-		unreadDigest: n.owned.digest(g.Tree, n.owned.unitName, unread),
 		// Approvals that earlier releases wrote hold the digest of another list of files.
 		formerUnreadDigest: n.owned.digest(g.Tree, "", g.withoutApprovals(n.owned.legacyNamed)),
+	}
+	owned.unreadDigest = owned.digest
+	if !slices.Equal(unread, compared) {
+		owned.unreadDigest = n.owned.digest(g.Tree, n.owned.unitName, unread)
 	}
 	if buildFails {
 		for _, name := range files {
