@@ -53,28 +53,35 @@ func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) re
 	if err != nil {
 		return renderResult{err: err}
 	}
+	var limit string
 	if options.OtherAPIs == helm.ProbablyNotServed && countMachinesNeedingAPIs(rendered) > 0 {
 		served := options
 		served.OtherAPIs = helm.ProbablyServed
-		if other, err := c.Render(g.Context(), served); err == nil && countMachinesNeedingAPIs(other) < countMachinesNeedingAPIs(rendered) {
+		if other, err := c.Render(g.Context(), served); isLimit(err) {
+			limit = err.Error()
+		} else if err == nil && countMachinesNeedingAPIs(other) < countMachinesNeedingAPIs(rendered) {
 			options, rendered = served, other
 		}
 	}
 	dropUnparsed(g, rendered) // a stand-in for an unknown value may have made a document invalid YAML
-	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs}
+	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs, limitWithAllAPIs: limit}
 }
 
 // countMachinesNeedingAPIs counts the machine-related objects that only further APIs would render.
 func countMachinesNeedingAPIs(rendered *helm.Output) (count int) {
 	for _, m := range rendered.Manifests {
 		for _, d := range m.Documents {
-			isInsideCapabilityTest := d.Guard.Causes.Has(partial.Capability)
-			if isInsideCapabilityTest && !isRendered(d) && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines) {
+			if isMachineNeedingAPIs(d) {
 				count++
 			}
 		}
 	}
 	return count
+}
+
+func isMachineNeedingAPIs(d partial.Document) bool {
+	isInsideCapabilityTest := d.Guard.Causes.Has(partial.Capability)
+	return isInsideCapabilityTest && !isRendered(d) && slices.ContainsFunc(kindsOf(d), kinds.DescribesMachines)
 }
 
 func clusterOf(g *render.Graph) render.Cluster {

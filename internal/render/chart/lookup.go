@@ -46,6 +46,13 @@ func (a *lookupAnswers) lookupFunction(out *render.Output) func(partial.Call) pa
 	}
 }
 
+// exceedsLookupLimit reports whether maxLookups kept one of the calls from getting an answer.
+func exceedsLookupLimit(out *render.Output, calls []partial.Call) bool {
+	return len(out.Asked) == maxLookups && slices.ContainsFunc(calls, func(call partial.Call) bool {
+		return !call.Indirect && !isSecret(call) && !slices.Contains(out.Asked, call)
+	})
+}
+
 func (a *lookupAnswers) get(call partial.Call) partial.Answer {
 	found, asked := a.found[call]
 	if !asked {

@@ -57,13 +57,14 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 		return err
 	}
 	markRandomFields(r, rel, rendered, out)
-	if err := markVersion(r, rel, c, options, out); err != nil {
+	failures := extraRenderFailures{withAllAPIs: result.limitWithAllAPIs}
+	if failures.withVersionSuffix, err = markVersion(r, rel, c, options, out); err != nil {
 		return err
 	}
 	if rel.afterRender != nil {
 		rel.afterRender(c, rendered, out)
 	}
-	markUnknown(r, rel, c, options, rendered, out)
+	markUnknown(r, rel, c, options, rendered, failures, out)
 	return nil
 }
 

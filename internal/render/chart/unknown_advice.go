@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,7 +20,12 @@ import (
 func (u *unknownMarker) reason(causes partial.Causes) wording.Reason {
 	switch {
 	case causes.Has(partial.Lookup):
-		return dependsOnLookup.With(describeCalls(causes.CallsIn(u.rendered.Unanswered)))
+		calls := causes.CallsIn(u.rendered.Unanswered)
+		reason := dependsOnLookup.With(describeCalls(calls))
+		if exceedsLookupLimit(u.out, calls) {
+			return wording.New(reason.Key(), fmt.Sprintf("%s (the release exceeds the plugin's limit of %d different `lookup` calls)", reason, maxLookups))
+		}
+		return reason
 	case causes.Has(partial.Encrypted):
 		return dependsOnHiddenValue
 	case causes.Has(partial.Assumed):
@@ -32,8 +38,11 @@ func (u *unknownMarker) reason(causes partial.Causes) wording.Reason {
 
 // advice says how the user can supply the unknown inputs, or else asks for a review.
 func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
-	commands := lists.Distinct(lists.FilterMap(causes.CallsIn(u.rendered.Unanswered), kubectlCommandFor))
+	calls := causes.CallsIn(u.rendered.Unanswered)
+	commands := lists.Distinct(lists.FilterMap(calls, kubectlCommandFor))
 	switch {
+	case exceedsLookupLimit(u.out, calls): // --lookup would not answer them either.
+		return render.Advice{Remedy: render.ReviewIt + ", or let the chart look up one list instead of each object"}
 	case len(commands) > 0:
 		return render.Advice{Remedy: "save the output of `" + strings.Join(commands, "` and `") + "` to a file, and pass that file with --lookup"}
 	case causes.Sources == partial.Capability:

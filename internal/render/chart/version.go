@@ -1,7 +1,6 @@
 package chart
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -13,31 +12,31 @@ import (
 )
 
 // markVersion marks the fields that depend on the suffix that Flux adds to a chart's version. It finds
-// them by rendering again with another suffix.
-func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, out *render.Output) error {
+// them by rendering again with another suffix. undetermined is helm.Output.Undetermined of that render.
+func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, out *render.Output) (undetermined string, err error) {
 	if rel.VersionSuffix == nil {
-		return nil
+		return "", nil
 	}
 	mark, changes := rel.VersionSuffix(c)
 	if !changes || !surveyOf(r.Graph, c).usesVersion {
-		return nil
+		return "", nil
 	}
 	options.Version, _, _ = strings.Cut(c.Version(), "+")
 	options.Version += "+0123456789ab"
 	// Only the text is compared. The runs that TextOnly saves can add just two things: answers of `lookup`,
 	// which are inputs of the release, and a reason to drop a document that does not parse.
 	options.TextOnly = shortcut.Allowed() && !rel.answers.hasKnown()
-	others, err := renderObjects(r, rel, c, options)
-	if options.TextOnly && !errors.Is(err, helm.ErrLimit) && (err != nil || rel.answers.hasKnown()) {
+	others, undetermined, err := renderObjects(r, rel, c, options)
+	if options.TextOnly && !isLimit(err) && (err != nil || rel.answers.hasKnown()) {
 		options.TextOnly = false
-		others, err = renderObjects(r, rel, c, options)
+		others, undetermined, err = renderObjects(r, rel, c, options)
 	}
 	if err != nil {
-		return err
+		return "", err
 	}
 	out.MarkDifferences(others, mark)
 	if mark.Random {
-		return nil
+		return undetermined, nil
 	}
 	// A field that differs without the suffix also differs with it, so the rules may still compare it.
 	for _, o := range out.Objects {
@@ -48,14 +47,15 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 			o.Opaque[i].Masked = o.Opaque[i].Masked && o.Opaque[i].Token != mark.Token
 		}
 	}
-	return nil
+	return undetermined, nil
 }
 
-func renderObjects(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) ([]*model.Object, error) {
+func renderObjects(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) (objects []*model.Object, undetermined string, err error) {
 	rendered, err := c.Render(r.Graph.Context(), options)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	dropUnparsed(r.Graph, rendered)
-	return parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
+	objects, err = parseRelease(r, rel, rendered, func(m helm.Manifest) []byte { return m.Text })
+	return objects, rendered.Undetermined, err
 }
