@@ -48,11 +48,17 @@ func (u *Unit) ObjectsOfHelm3() (objects []*Object, ok bool) {
 // LimitOfHelm3 returns the gap of a unit that reaches a limit of the plugin only when it is rendered as
 // Helm 3 would. Unlike another failure, that does not show that Helm 3 cannot be in use.
 func (u *Unit) LimitOfHelm3() (Gap, bool) {
-	if _, renders := u.ObjectsOfHelm3(); renders {
+	if !u.MayDifferInHelm3() {
 		return Gap{}, false
 	}
-	for _, gap := range u.node.outputNode().helm3Output.Gaps {
-		if gap.Kind == LimitReached {
+	n := u.node.outputNode()
+	isLimit := func(gap Gap) bool { return gap.Kind == LimitReached && gap.Extent == AnyObjects }
+	isUnknownInHelm4 := slices.ContainsFunc(n.output.Gaps, func(gap Gap) bool { return isLimit(gap) || gap.StopsBuild() })
+	if _, renders := u.ObjectsOfHelm3(); renders && isUnknownInHelm4 {
+		return Gap{}, false
+	}
+	for _, gap := range n.helm3Output.Gaps {
+		if isLimit(gap) {
 			return gap, true
 		}
 	}

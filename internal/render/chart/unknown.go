@@ -135,6 +135,7 @@ func (u *unknownMarker) encryptedValuesGap(values Values) render.Gap {
 // failedEvaluationGap is for a chart that Helm renders, but in which package partial cannot trace the inputs.
 func (u *unknownMarker) failedEvaluationGap(options helm.Release, failure string) render.Gap {
 	gap := render.ReviewGap("it is unknown which fields depend on the inputs that cannot be read: " + failure)
+	gap.Kind = render.LimitReached
 	if u.rel.hasUnreadableSource() {
 		gap.Advice = u.rel.untracedAdvice()
 	}
