@@ -34,14 +34,14 @@ type Options struct {
 	Log io.Writer
 }
 
-// CheckFiles returns the error that Apply would for a baseline that is invalid, missing or in no folder.
+// CheckFiles returns the error that Apply would for a baseline that is invalid or missing.
 func (o Options) CheckFiles() error {
 	if workdir.IsRegularFile(o.Baseline) || workdir.IsMissing(o.Baseline) { // A pipe can be read only once.
 		if _, err := o.readBaseline(); err != nil {
 			return err
 		}
 	}
-	return workdir.CheckFolderOf(o.WriteBaseline)
+	return nil
 }
 
 // RunInputs describes what a run evaluated. Apply needs it in addition to the report.

@@ -2,6 +2,8 @@ package cli
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -91,14 +93,28 @@ func (o *OutputOptions) Validate() error {
 	return o.chooseDestinations()
 }
 
-// CheckReportFolders finds a mistyped folder in --report before the work for the report is done.
+// CheckReportFolders finds a mistyped folder in --report or --write-baseline before the work is done.
 func (o *OutputOptions) CheckReportFolders() error {
-	for _, destination := range o.Destinations {
-		if err := workdir.CheckFolderOf(destination.File); err != nil {
+	reports := lists.Map(o.Destinations, func(d Destination) string { return d.File })
+	for _, file := range append(reports, o.WriteBaseline) {
+		if err := workdir.CheckFolderOf(file); err != nil && !o.holdsCache(filepath.Dir(file)) {
 			return err
 		}
 	}
 	return nil
+}
+
+// holdsCache reports whether the run may create a folder for a cache, as --cache-dir out/cache creates out.
+func (o *OutputOptions) holdsCache(dir string) bool {
+	userCache, _ := os.UserCacheDir() // It is empty if there is none.
+	caches := []string{userCache, os.Getenv("ROLLOUT_PIN_CACHE")}
+	if o.Config.CacheDir != nil {
+		caches = append(caches, *o.Config.CacheDir)
+	}
+	return slices.ContainsFunc(caches, func(cache string) bool {
+		_, isWithin := workdir.PathWithin(dir, cache)
+		return cache != "" && isWithin
+	})
 }
 
 // ApplySettings takes from the settings each value whose flag was not given.
