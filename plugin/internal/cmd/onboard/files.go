@@ -193,10 +193,11 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	} else if len(s.Proposals) > 0 {
 		steps = append(steps, "In "+settings.Path+", init proposed some charts or folders as comments under `unrelated:`. If you know that one of them creates no machines, uncomment its line, so that its changes pass the gate without an approval.")
 	}
+	cannotRun := lacksPlugin(root, job)
 	if job.Written {
 		steps = append(steps, s.Plugin.installNote(s.CI, job.Path))
-	} else if lacksPlugin(root, job) {
-		return append(steps, "The existing job cannot run, because it lacks the repository or version of this plugin. "+
+	} else if cannotRun {
+		steps = append(steps, "The existing job cannot run, because it lacks the repository or version of this plugin. "+
 			"Delete "+job.Path+" and run init --write again with --plugin-repository URL --plugin-version TAG_OR_COMMIT.")
 	}
 	if !job.Written && len(s.Checks) > 0 {
@@ -204,7 +205,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	}
 	switch s.CI {
 	case GitHub:
-		steps = append(steps, s.finalStep(job, "make the job \"rollouts\" a required check of the default branch"))
+		steps = append(steps, s.finalStep(cannotRun, "make the job \"rollouts\" a required check of the default branch"))
 	case GitLab:
 		if job.Written {
 			steps = append(steps, pipeline.placementNote())
@@ -212,7 +213,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 		if text, _ := root.ReadFile(gitlabPipeline); !strings.Contains(string(text), gitlabJob) {
 			steps = append(steps, "Add `- local: "+gitlabJob+"` to the list `include` in "+gitlabPipeline+".")
 		}
-		steps = append(steps, s.finalStep(job, "switch on \"Pipelines must succeed\" for merge requests"))
+		steps = append(steps, s.finalStep(cannotRun, "switch on \"Pipelines must succeed\" for merge requests"))
 	}
 	return steps
 }
@@ -220,17 +221,17 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 // emptyPluginField matches the line that either job has for an unknown field of Plugin.
 var emptyPluginField = regexp.MustCompile(`(?m)^ +(repository|version|ROLLOUT_PIN_REPOSITORY|ROLLOUT_PIN_VERSION): ""\r?$`)
 
-// lacksPlugin reports whether an earlier run wrote the job without knowing where CI gets the plugin.
+// lacksPlugin reports whether this run or an earlier one wrote the job without knowing where CI gets the plugin.
 func lacksPlugin(root *os.Root, job File) bool {
 	text, err := root.ReadFile(job.Path)
 	return err == nil && emptyPluginField.Match(text)
 }
 
-func (s Setup) finalStep(job File, enforce string) string {
+func (s Setup) finalStep(jobCannotRun bool, enforce string) string {
 	if s.NoPoolsFound {
 		return "The job protects no pool yet. Do not rely on the job until init finds your pools."
 	}
-	if job.Written && !s.Plugin.isKnown() {
+	if jobCannotRun {
 		return "Do not commit or require the job until it can run: it would block every change."
 	}
 	return "Commit the files, and " + enforce + "."

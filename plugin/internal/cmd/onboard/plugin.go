@@ -64,9 +64,6 @@ func (p Plugin) actionRevision() string {
 // FromSource reports whether the job builds the plugin.
 func (p Plugin) FromSource() bool { return p.Version != "" && !project.IsReleaseTag(p.Version) }
 
-// isKnown reports whether a job can install the plugin.
-func (p Plugin) isKnown() bool { return p.Repository != "" && p.Version != "" }
-
 // installNote says what the job installs, or which flags are missing for that.
 func (p Plugin) installNote(system, job string) string {
 	var flags []string
