@@ -303,7 +303,7 @@ func TestApprovalOfABrokenRootCoversNoLaterEditOfAChild(t *testing.T) {
 	gateSince(t, "HEAD", 0, "-f", ".")
 }
 
-func TestTooManyOrdersOfArrivalAreNamed(t *testing.T) {
+func TestTooManyOrdersOfArrivalAreUnknown(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))
 	t.Chdir(dir)
@@ -319,11 +319,11 @@ func TestTooManyOrdersOfArrivalAreNamed(t *testing.T) {
 	fixture.CommitOnMain(t, dir)
 
 	after.write(t)
-	assert.Contains(t, gateSince(t, "HEAD", 0, "-f", ".", "--source", "oci://registry.example.com/charts=.copies"), "too many orders")
+	assert.Contains(t, gateSince(t, "HEAD", 1, "-f", ".", "--source", "oci://registry.example.com/charts=.copies"), "too many orders")
 }
 
-func TestStepThatOnlyHelmMayRenderIsNamed(t *testing.T) {
-	for valuesFrom, isNamed := range map[string]bool{"": false, "  valuesFrom: [{kind: Secret, name: outside}]\n": true} {
+func TestStepThatOnlyHelmMayRenderIsUnknown(t *testing.T) {
+	for valuesFrom, wantCode := range map[string]int{"": 0, "  valuesFrom: [{kind: Secret, name: outside}]\n": 1} {
 		t.Run(valuesFrom, func(t *testing.T) {
 			dir := t.TempDir()
 			require.NoError(t, os.CopyFS(dir, os.DirFS("../../../testdata/cases/gitops/flux-values-before-chart-a/before")))
@@ -337,8 +337,8 @@ func TestStepThatOnlyHelmMayRenderIsNamed(t *testing.T) {
 			fixture.CommitOnMain(t, dir)
 
 			edits{"hub/quay.yaml": strings.NewReplacer("1.0.0", "2.0.0", "zone: b", "zone: c").Replace(release)}.write(t)
-			report := gateSince(t, "HEAD", 0, "-f", ".", "--source", "oci://registry.example.com/charts=.copies")
-			assert.Equal(t, isNamed, strings.Contains(report, "that state could not be rendered"), report)
+			report := gateSince(t, "HEAD", wantCode, "-f", ".", "--source", "oci://registry.example.com/charts=.copies")
+			assert.Equal(t, wantCode == 1, strings.Contains(report, "that state could not be rendered"), report)
 		})
 	}
 }

@@ -93,7 +93,7 @@ func bomb(w io.Writer) {
 
 func tarOfLinks(w io.Writer) {
 	t := tar.NewWriter(w)
-	defer t.Close()
+	defer func() { _ = t.Close() }()
 	for _, h := range []tar.Header{
 		{Name: "passwd.yaml", Linkname: "/etc/passwd", Typeflag: tar.TypeSymlink},
 		{Name: "../../../../etc/cron.d/x.yaml", Typeflag: tar.TypeReg},
@@ -118,7 +118,7 @@ func tarOfChart(template string) func(io.Writer) {
 
 func zipOfMany(w io.Writer) {
 	z := zip.NewWriter(w)
-	defer z.Close()
+	defer func() { _ = z.Close() }()
 	for i := range 100_000 {
 		_, _ = z.CreateHeader(&zip.FileHeader{Name: strconv.Itoa(i) + ".yaml"})
 	}
