@@ -35,6 +35,8 @@ func TestApprovals(t *testing.T) {
 			}
 			enterCase(t, dir)
 			expect(t, 0, "check -f . --base-ref HEAD --require-approval")
+			expect(t, 0, "approve -f . --base-ref HEAD --reason again")
+			expect(t, 0, "check -f . --base-ref HEAD --require-approval")
 		})
 	}
 }

@@ -63,6 +63,8 @@ type approvalFile struct {
 	exists   bool
 	// edited is true once an entry was added or dropped.
 	edited bool
+	// hasRepeats is true for a file that v0.13.0 has let grow. Writing it again shrinks it.
+	hasRepeats bool
 }
 
 func (f *approvalFile) read(name string) (err error) {
@@ -75,7 +77,7 @@ func (f *approvalFile) read(name string) (err error) {
 	}
 	if len(docs) == 1 {
 		if o := model.ObjectOf(docs[0].Value, model.Origin{File: name}); approval.IsManifest(o) {
-			f.exists = true
+			f.exists, f.hasRepeats = true, approval.HasRepeats(o)
 			f.entries, err = approval.Decode(o)
 			return err
 		}

@@ -50,6 +50,8 @@ type approvalStore struct {
 	fileByName     map[string]*approvalFile
 	// dropped are the entries that were replaced or removed.
 	dropped []approval.Entry
+	// written are the pools and units that have got a new entry.
+	written map[subjectInTarget]bool
 	// updated are the merged entries that got new digests.
 	updated       []approval.Entry
 	needsApproval map[subjectInTarget]approval.Subject
@@ -63,6 +65,7 @@ func openApprovalStore(run *gateRun, dir string, extraFiles []string) *approvalS
 	s := &approvalStore{
 		ledger: run.ledger, now: run.Now, dir: workdir.RelativePath(cmp.Or(dir, run.Policy.ApprovalsDir())), dirIsExplicit: dir != "",
 		files: map[string]*approvalFile{}, filesBySubject: map[string]map[string][]*approvalFile{}, fileByName: map[string]*approvalFile{},
+		written: map[subjectInTarget]bool{},
 	}
 	s.needsApproval = neededSubjects(run.managementClusters)
 	for _, p := range run.predictions {
@@ -133,7 +136,7 @@ func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 	return func(e approval.Entry) bool {
 		needed, isNeeded := s.needsApproval[subjectInTarget{e.Subject, e.Target}]
 		switch {
-		case !r.Overlaps(e):
+		case !r.Overlaps(e), s.servesOtherTarget(e, r):
 			return false
 		case !isNeeded:
 			return true
@@ -143,6 +146,17 @@ func (s *approvalStore) replacedBy(r approvalRecord) func(approval.Entry) bool {
 		stays := needed.Complements(e) && !e.Expired(s.now) && s.ledger.IsUsedUp(e)
 		return !stays
 	}
+}
+
+// servesOtherTarget reports whether another management cluster than that of r may still need an entry.
+func (s *approvalStore) servesOtherTarget(e approval.Entry, r approvalRecord) bool {
+	// `approve POOL@DIGEST` compares no change, and does not know which cluster's pool is meant.
+	if comparesNoChange := len(s.needsApproval) == 0; comparesNoChange {
+		return e.Target != "" && !e.Expired(s.now)
+	}
+	return slices.ContainsFunc(s.ledger.NeededIn(e), func(target string) bool {
+		return target != r.Target && !s.written[subjectInTarget{e.Subject, target}]
+	})
 }
 
 // open returns the file at a path, which is empty if it does not exist yet. It reads each file once.
@@ -221,11 +235,13 @@ func (s *approvalStore) put(r approvalRecord) error {
 	for _, holder := range append(withoutOtherApplications(s.filesOf(r.Subject, r.Target), f), f) {
 		replaced = append(replaced, s.drop(holder, s.replacedBy(r))...)
 	}
+	r.Position.File = r.fileName()
 	entry := s.ledger.Renew(r.Entry, replaced)
 	if r.staysUnmarked {
 		entry = entry.WithoutMarker()
 	}
 	f.entries = append(f.entries, entry)
+	s.written[subjectInTarget{r.Subject, r.Target}] = true
 	f.edited = true
 	return nil
 }
@@ -264,7 +280,9 @@ func (s *approvalStore) dropObsolete(managementClusters []*approval.Matcher) {
 		for _, r := range management.Change.Rollouts {
 			pool := management.PoolSubject(r)
 			for _, f := range s.filesOf(pool.ID, pool.Target) {
-				s.drop(f, func(e approval.Entry) bool { return s.isWorthDropping(f, e) && isObsoleteFor(pool, e) })
+				s.drop(f, func(e approval.Entry) bool {
+					return isEntryOf(pool, e) && s.isWorthDropping(f, e) && s.isObsolete(e, pool)
+				})
 			}
 		}
 	}
@@ -281,13 +299,14 @@ func (s *approvalStore) isWorthDropping(f *approvalFile, e approval.Entry) bool 
 	return e.Action == approval.Delete && !isTiedToManifests
 }
 
-func isObsoleteFor(pool approval.Subject, e approval.Entry) bool {
-	if e.Subject != pool.ID || e.Target != pool.Target {
-		return false
-	}
+func isEntryOf(pool approval.Subject, e approval.Entry) bool {
+	return e.Subject == pool.ID && e.Target == pool.Target
+}
+
+func (s *approvalStore) isObsolete(e approval.Entry, pool approval.Subject) bool {
 	// `approve POOL@DIGEST` records no action. Only the preflight Job that printed the digest can verify it.
 	hasDigestOfJob := e.Action == ""
-	return !hasDigestOfJob && approval.IsObsolete(e, pool)
+	return !hasDigestOfJob && len(s.ledger.NeededIn(e)) == 0 && approval.IsObsolete(e, pool)
 }
 
 // edits returns the changes to approval files, and to the kustomizations that list them.
@@ -296,7 +315,7 @@ func (s *approvalStore) edits() ([]fileEdit, error) {
 	for _, name := range slices.Sorted(maps.Keys(s.files)) {
 		f := s.files[name]
 		switch {
-		case !f.edited:
+		case !f.edited && !f.hasRepeats:
 		case len(f.entries) == 0:
 			edits = append(edits, fileEdit{name: name}) // An edit without content deletes the file.
 		default:

@@ -221,7 +221,7 @@ func TestOrderOfEntries(t *testing.T) {
 	} {
 		l := NewLedger()
 		l.AddBase(stored(c.base))
-		l.History = func() []*model.Object { return stored(c.removed) }
+		l.History = historyOf([][]Entry{c.removed})
 		assert.Equal(t, c.spent, l.IsUsedUp(c.entry), name)
 		assert.False(t, l.IsUsedUp(l.Renew(c.entry, nil)), name)
 	}

@@ -35,7 +35,7 @@
 // # Reuse
 //
 // To prevent reuse, an approval's generation must be higher than that of the pool's entry in the base
-// revision. If that entry was removed, it is read from git history, which a shallow clone may lack. An
+// revision. Removed and reverted entries are read from git (history.go), which a shallow clone may lack. An
 // approval in the old format, without a generation, is valid only in the change that adds it.
 // A later change can update the digests of a used-up entry (update.go), which does not make it new.
 package approval

@@ -7,7 +7,9 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
@@ -28,6 +30,13 @@ func restoreAdvice(file string) string {
 // CheckFile reports why the approvals in a file cannot be read. Manifest parsers silently skip a
 // damaged file, and the gate would then ask for an approval that the user can see is there.
 func CheckFile(name string, text []byte, parse manifest.Parser) error {
+	if checkText(name, []byte(withoutRepeats(string(text))), parse) == nil {
+		return nil
+	}
+	return checkText(name, text, parse) // Only the whole text gives the right line.
+}
+
+func checkText(name string, text []byte, parse manifest.Parser) error {
 	fail := func(offset int, problem, remedy string) error {
 		line := 1 + bytes.Count(text[:offset], []byte("\n"))
 		return fmt.Errorf("%s:%d: the approval file %s: %s", name, line, problem, remedy)
@@ -48,4 +57,13 @@ func CheckFile(name string, text []byte, parse manifest.Parser) error {
 		return fail(0, "contains no ConfigMap with the label "+Label, restoreAdvice(name))
 	}
 	return nil
+}
+
+// ReadableEntries returns the entries in the text of a file. It skips damaged manifests, which approve nothing.
+func ReadableEntries(text []byte, parse manifest.Parser) []Entry {
+	file := parse("approval.yaml", []byte(withoutRepeats(string(text))), 0)
+	return lists.FlatMap(lists.Filter(file.Objects, IsManifest), func(o *model.Object) []Entry {
+		entries, _ := Decode(o)
+		return entries
+	})
 }

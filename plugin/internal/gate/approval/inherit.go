@@ -1,11 +1,13 @@
 package approval
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A pool's new entry replaces its merged one, which may have allowed more than a rollout:
@@ -40,7 +42,22 @@ func (m *Matcher) InheritedSources(r rollout.Rollout) []Source {
 			out = append(out, e.sourcesFor(after)...)
 		}
 	}
-	return out
+	return latestOfEach(out)
+}
+
+// latestOfEach keeps one inherited upgrade and one inherited deletion, so that an entry cannot grow.
+func latestOfEach(inherited []Source) []Source {
+	byName := lists.GroupBy(inherited, func(s Source) string {
+		name, _, _ := s.inheritedFrom()
+		return name
+	})
+	return lists.Map(byName, func(sources []Source) Source {
+		return slices.MaxFunc(sources, func(a, b Source) int {
+			_, generationA, _ := a.inheritedFrom()
+			_, generationB, _ := b.inheritedFrom()
+			return cmp.Compare(generationA, generationB)
+		})
+	})
 }
 
 // sourcesFor returns the upgrade and the deletion that an entry allows, unless the next subject has its own.
@@ -76,7 +93,7 @@ func (m *Matcher) withInherited(e Entry, s Subject) Entry {
 		earlier := e
 		earlier.Generation = generation
 		switch {
-		case !isInherited || m.Ledger.IsUsedUp(earlier):
+		case !isInherited || m.Ledger.isGenerationUsed(earlier):
 		case name == upgradeName:
 			e.Sources = append(slices.Clip(e.Sources), Source{Object: name, Digest: source.Digest})
 		case name == deletionName && e.Action == Replace && s.Action == Delete && !m.Live:

@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -15,16 +16,14 @@ import (
 type Ledger struct {
 	current, base *entryIndex
 
-	// History searches git for the approvals that were deleted before the base, which stay used up. It is
-	// called at most once, when a pool has no approval in the base. It may be nil.
-	History func() []*model.Object
-	// removed are the entries of History, nil until they are needed.
-	removed *entryIndex
+	History History
+	// neededIn has, for each entry that has approved something in this run, the management clusters concerned.
+	neededIn map[entryID]map[string]bool
 }
 
 // NewLedger returns an empty ledger.
 func NewLedger() *Ledger {
-	return &Ledger{current: newEntryIndex(), base: newEntryIndex()}
+	return &Ledger{current: newEntryIndex(), base: newEntryIndex(), neededIn: map[entryID]map[string]bool{}}
 }
 
 // Add records the approvals among the objects.
@@ -57,15 +56,20 @@ func (l *Ledger) Entries(subject, target string) []Entry {
 }
 
 // Files lists the files that the approvals were read from.
-func (l *Ledger) Files() []string {
-	var files []string
-	for _, entries := range l.current.bySubject {
-		for _, e := range entries {
-			files = append(files, e.Position.File)
-		}
+func (l *Ledger) Files() []string { return slices.Sorted(maps.Keys(l.current.files)) }
+
+// BaseFiles lists the files that the approvals of the base were read from.
+func (l *Ledger) BaseFiles() []string { return slices.Sorted(maps.Keys(l.base.files)) }
+
+// NeededIn lists the management clusters in which the gate has matched an entry with the change. There are many
+// ways to match, so the approve command asks this before it removes an entry, instead of repeating them.
+func (l *Ledger) NeededIn(e Entry) []string { return slices.Sorted(maps.Keys(l.neededIn[e.id()])) }
+
+func (l *Ledger) recordMatch(e Entry, managementCluster string) {
+	if l.neededIn[e.id()] == nil {
+		l.neededIn[e.id()] = map[string]bool{}
 	}
-	slices.Sort(files)
-	return slices.Compact(files)
+	l.neededIn[e.id()][managementCluster] = true
 }
 
 // IsUsedUp reports whether an entry was given for an earlier change: the base has, or once had, this
@@ -73,7 +77,7 @@ func (l *Ledger) Files() []string {
 // new secret, and `git revert` brings back an old state together with its entry.
 func (l *Ledger) IsUsedUp(e Entry) bool {
 	if e.Generation > 0 {
-		return e.Generation <= lastGeneration(l.usedEntries(e), e)
+		return e.Generation <= l.generationInBase(e) || l.wasUsedBeforeBase(e)
 	}
 	// Earlier releases did not number their entries, so these cannot be put in order.
 	_, isMerged := l.inBase(e)
@@ -91,29 +95,16 @@ func (l *Ledger) inBase(e Entry) (_ Entry, found bool) {
 }
 
 // Renew gives e a generation higher than those of the used entries for its subject, and of the entries
-// that it replaces. That makes it a new entry, so it also gets the marker.
+// that it replaces. That makes it a new entry, so it also gets the marker. The Position of e names the file
+// that will hold it.
 func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
 	e = e.withMarker()
-	e.Generation = 1 + lastGeneration(slices.Concat(l.usedEntries(e), replaced), e)
+	e.Generation = 1 + max(l.generationInBase(e), lastGeneration(slices.Concat(l.pastEntries(e), replaced), e))
 	return e
 }
 
-// usedEntries lists the entries of the base for the subject of e, and if needed those that it once had.
-func (l *Ledger) usedEntries(e Entry) []Entry {
-	inBase := l.base.find(e.Subject, e.Target)
-	// The entries for a rollout and for a scale-down are removed separately, so one says nothing about the
-	// other. Before the marker, a pool had only one entry.
-	showsLastGeneration := func(old Entry) bool { return !e.HasMarker() || (old.Action == ScaleDown) == (e.Action == ScaleDown) }
-	if l.History == nil || slices.ContainsFunc(inBase, showsLastGeneration) {
-		return inBase
-	}
-	if l.removed == nil {
-		l.removed = newEntryIndex()
-		for _, o := range l.History() {
-			_ = l.removed.addManifest(o) // a damaged manifest approved nothing
-		}
-	}
-	return append(inBase, l.removed.find(e.Subject, e.Target)...)
+func (l *Ledger) generationInBase(e Entry) int {
+	return lastGeneration(l.base.find(e.Subject, e.Target), e)
 }
 
 func lastGeneration(entries []Entry, of Entry) int {
@@ -124,53 +115,4 @@ func lastGeneration(entries []Entry, of Entry) int {
 		}
 	}
 	return last
-}
-
-// entryIndex has the entries of one revision. Hundreds of management clusters (targets) may have pools of
-// the same names, and each of them sees all approval manifests.
-type entryIndex struct {
-	bySubject map[string][]Entry
-	byTarget  map[subjectInTarget][]Entry
-	decoded   map[*model.Object]bool
-	// accepted are the entries with the action Accept.
-	accepted []Entry
-}
-
-type subjectInTarget struct{ subject, target string }
-
-func newEntryIndex() *entryIndex {
-	return &entryIndex{bySubject: map[string][]Entry{}, byTarget: map[subjectInTarget][]Entry{}, decoded: map[*model.Object]bool{}}
-}
-
-// addManifest adds the entries of an object, unless it holds no approvals or was added before.
-func (x *entryIndex) addManifest(o *model.Object) error {
-	if x.decoded[o] || !IsManifest(o) {
-		return nil
-	}
-	entries, err := Decode(o)
-	if err != nil {
-		return err
-	}
-	x.decoded[o] = true
-	for _, e := range entries {
-		x.add(e)
-	}
-	return nil
-}
-
-func (x *entryIndex) add(e Entry) {
-	key := subjectInTarget{e.Subject, e.Target}
-	x.bySubject[e.Subject] = append(x.bySubject[e.Subject], e)
-	x.byTarget[key] = append(x.byTarget[key], e)
-	if e.Action == Accept {
-		x.accepted = append(x.accepted, e)
-	}
-}
-
-// find returns a new list of the entries that may be about a pool. An empty target matches all others.
-func (x *entryIndex) find(subject, target string) []Entry {
-	if target == "" {
-		return slices.Clone(x.bySubject[subject])
-	}
-	return slices.Concat(x.byTarget[subjectInTarget{subject, target}], x.byTarget[subjectInTarget{subject, ""}])
 }

@@ -48,7 +48,7 @@ func Decode(o *model.Object) ([]Entry, error) {
 	}
 	remedy := "correct it, or " + restoreAdvice("FILE")
 	var entries []Entry
-	decoder := yaml.NewDecoder(strings.NewReader(data.Text()))
+	decoder := yaml.NewDecoder(strings.NewReader(withoutRepeats(data.Text())))
 	decoder.KnownFields(true)
 	if err := decoder.Decode(&entries); err != nil {
 		return fail(fmt.Errorf("data.%s is not a list of approvals (%s): %s", dataKey, strings.Join(strings.Fields(err.Error()), " "), remedy))
@@ -95,7 +95,7 @@ func Encode(manifest []byte, entries []Entry) ([]byte, error) {
 	sorted := slices.SortedFunc(slices.Values(entries), func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Subject, b.Subject), cmp.Compare(a.Target, b.Target))
 	})
-	if err := errors.Join(yaml.Unmarshal(manifest, &document), list.Encode(sorted)); err != nil {
+	if err := errors.Join(yaml.Unmarshal([]byte(withoutRepeats(string(manifest))), &document), list.Encode(sorted)); err != nil {
 		return nil, err
 	}
 	quoteExpandable(&list)

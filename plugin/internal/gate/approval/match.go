@@ -138,6 +138,7 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 		}
 		answer, matched = m.checkWindow(e), true
 		if isValidNow := answer.Reason != ""; isValidNow {
+			m.Ledger.recordMatch(e, s.Target)
 			break
 		}
 	}

@@ -122,6 +122,7 @@ func (m *Matcher) Accepts(p Prediction) gate.Approval {
 			answer.Problem = cmp.Or(answer.Problem, "the recorded approval does not count, because it was made without the cluster's current state")
 		default:
 			if answer = m.checkWindow(e); answer.Reason != "" {
+				m.Ledger.recordMatch(e, p.object.Target)
 				return answer
 			}
 		}
