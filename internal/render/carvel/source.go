@@ -79,20 +79,29 @@ func splitLines(text string) []line {
 		if content == "" || isComment {
 			continue
 		}
-		l := line{text: strings.TrimRight(raw, " \t")}
-		if match := codeComment.FindStringSubmatch(raw); match != nil {
-			l.code = strings.TrimSpace(match[1])
-		}
-		lines = append(lines, l)
+		lines = append(lines, line{text: strings.TrimRight(raw, " \t"), code: codeOfLine(raw)})
 
 		blockIndent, inBlockScalar = startsBlockScalar(raw)
 	}
 	return lines
 }
 
+func codeOfLine(text string) string {
+	if !strings.Contains(text, manifest.YttMarker) {
+		return "" // The pattern is slow, and a ConfigMap can have very many lines.
+	}
+	if match := codeComment.FindStringSubmatch(text); match != nil {
+		return strings.TrimSpace(match[1])
+	}
+	return ""
+}
+
 // startsBlockScalar reports whether a block scalar follows a line, and which indentation its lines exceed:
 // that of the key in "- key: |", and that of the dash in "- |".
 func startsBlockScalar(text string) (indent int, starts bool) {
+	if !strings.ContainsAny(text, "|>") {
+		return 0, false
+	}
 	match := blockScalar.FindStringSubmatch(text)
 	if match == nil {
 		return 0, false
