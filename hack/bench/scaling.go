@@ -13,13 +13,15 @@ const (
 	valuesPerChart     = 3
 )
 
-// scalingWorks compare an input with a tenth of it, where work could be repeated for each pair of its parts.
+// scalingWorks compare an input with a smaller one, where work could be repeated for each pair of its parts.
 func (s suite) scalingWorks() []work {
 	return []work{
 		{
 			id: "approvals/scale", name: fmt.Sprintf("approved upgrade in %d management clusters; a tenth of them", managementClusters),
 			ours: s.approvedUpgrade(managementClusters), peer: s.approvedUpgrade(managementClusters / 10), ratio: 10,
 		},
+		s.approvalHistoryWork(commitPerWeek),
+		s.approvalHistoryWork(commitPerApproval),
 		{
 			id: "values/scale", name: fmt.Sprintf("one folder beside %d pool charts and %d values files; a tenth of them", poolCharts, poolCharts*valuesPerChart),
 			ours: s.folderBesideCharts(poolCharts), peer: s.folderBesideCharts(poolCharts / 10), ratio: 10,
@@ -45,14 +47,21 @@ func (s suite) approvedUpgrade(clusters int) command {
 				return err
 			}
 		}
-		approve := exec.Command(s.binary, "approve", "--base-ref", "main", "--reason", "patch release")
-		approve.Dir = dir
-		if out, err := approve.CombinedOutput(); err != nil {
-			return fmt.Errorf("%s: %w: %s", approve, err, out)
+		if err := s.approveWorkTree(dir); err != nil {
+			return err
 		}
 		return git(dir, "switch -c upgrade", "add -A", "commit -m upgrade")
 	}
 	return s.passingCheck(fmt.Sprint("approvals-", clusters), generate, "--base-ref", "main", "--require-approval")
+}
+
+func (s suite) approveWorkTree(dir string) error {
+	approve := exec.Command(s.binary, "approve", "--base-ref", "main", "--reason", "patch release")
+	approve.Dir = dir
+	if out, err := approve.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w: %s", approve, err, out)
+	}
+	return nil
 }
 
 // managementClusterFiles gives each management cluster a folder, from which it has bootstrapped Flux.
