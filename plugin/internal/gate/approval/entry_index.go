@@ -16,6 +16,8 @@ type entryIndex struct {
 	decoded   map[*model.Object]bool
 	// accepted are the entries with the action Accept.
 	accepted []Entry
+	// hasUnmarked is true if any entry lacks the marker.
+	hasUnmarked bool
 
 	// files are those that the entries were read from.
 	files map[string]bool
@@ -73,6 +75,7 @@ func (x *entryIndex) add(e Entry) {
 	}
 	x.bySubject[e.Subject] = append(x.bySubject[e.Subject], e)
 	x.byTarget[key] = append(x.byTarget[key], e)
+	x.hasUnmarked = x.hasUnmarked || !e.HasMarker()
 	if e.Action == Accept {
 		x.accepted = append(x.accepted, e)
 	}

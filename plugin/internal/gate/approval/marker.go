@@ -41,3 +41,6 @@ func (m *Matcher) Unmarked() *Matcher {
 	unmarked.skipsMarked = true
 	return &unmarked
 }
+
+// HasUnmarked reports whether the change has any entry without the marker.
+func (l *Ledger) HasUnmarked() bool { return l.current.hasUnmarked }

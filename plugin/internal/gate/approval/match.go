@@ -60,39 +60,38 @@ type Written struct {
 }
 
 // Pool implements gate.Approver. It looks for an approval of the pool, and then of a unit that delivers it.
-func (m *Matcher) Pool(r rollout.Rollout) gate.Approval {
+func (m *Matcher) Pool(r rollout.Rollout) gate.Approval { return m.findPool(r, m.match) }
+
+// matchFunc has the results of Matcher.match.
+type matchFunc func(Subject) (answer gate.Approval, matched bool)
+
+func (m *Matcher) findPool(r rollout.Rollout, match matchFunc) gate.Approval {
 	if m.Ledger.IsEmpty() {
 		return gate.Approval{}
 	}
 	subject := m.PoolSubject(r)
-	poolApproval, matched := m.matchPool(subject)
+	poolApproval, matched := matchWholeOrParts(subject, match)
 	rollsByControllerUpgrade := r.Upgrade != "" // The approval of a unit does not cover that.
 	if matched || rollsByControllerUpgrade {
 		return poolApproval
 	}
-	if unitApproval, matched := m.matchDeliveringUnit(r, subject); matched {
+	if unitApproval, matched := m.matchDeliveringUnit(r, subject, match); matched {
 		return unitApproval
 	}
 	return poolApproval
 }
 
-// matchPool is like match, but also accepts the other forms in which a pool's approval may be stored.
-func (m *Matcher) matchPool(s Subject) (gate.Approval, bool) {
-	answer, matched := m.match(s)
+// matchWholeOrParts also accepts separate entries for a pool's rollout and its scale-down.
+func matchWholeOrParts(s Subject, match matchFunc) (gate.Approval, bool) {
+	answer, matched := match(s)
 	if matched {
 		return answer, true
 	}
 
 	if rolling, shrinking, hasBoth := s.parts(); hasBoth {
-		ofRollout, rolloutMatched := m.matchPool(rolling)
-		if ofSize, sizeMatched := m.match(shrinking); rolloutMatched && sizeMatched {
+		ofRollout, rolloutMatched := match(rolling)
+		if ofSize, sizeMatched := match(shrinking); rolloutMatched && sizeMatched {
 			return jointApproval(ofRollout, ofSize), true
-		}
-	}
-	if s.upgrade != "" && m.FormerUpgrade != nil {
-		s.upgrade = m.FormerUpgrade(s.upgrade)
-		if former, matched := m.Unmarked().match(s); matched {
-			return former, true
 		}
 	}
 	return answer, false
@@ -182,6 +181,11 @@ func (m *Matcher) ValidEntry(s Subject) (Entry, bool) {
 func (m *Matcher) ValidEntries(s Subject) []Entry {
 	if e, found := m.ValidEntry(s); found {
 		return []Entry{e}
+	}
+	for _, former := range m.formerSubjects(s) {
+		if e, found := m.Unmarked().ValidEntry(former); found {
+			return []Entry{e}
+		}
 	}
 	if rolling, shrinking, hasBoth := s.parts(); hasBoth {
 		return slices.Concat(m.ValidEntries(rolling), m.ValidEntries(shrinking))

@@ -17,9 +17,9 @@ import (
 //
 // Units are named as "Kind/namespace/name". subject is what an approval of the pool itself would cover. Its
 // excerpts are the relevant fields of each manifest that shapes the pool's machines.
-func (m *Matcher) matchDeliveringUnit(r rollout.Rollout, subject Subject) (gate.Approval, bool) {
+func (m *Matcher) matchDeliveringUnit(r rollout.Rollout, subject Subject, match matchFunc) (gate.Approval, bool) {
 	for _, unit := range m.deliveringUnits(r, subject) {
-		if answer, matched := m.matchCoveringUnit(unit, r); matched && !m.causedOutsideUnit(unit, r, subject) {
+		if answer, matched := m.matchCoveringUnit(unit, match); matched && !m.causedOutsideUnit(unit, r, subject) {
 			return answer, true
 		}
 	}
@@ -27,7 +27,7 @@ func (m *Matcher) matchDeliveringUnit(r rollout.Rollout, subject Subject) (gate.
 }
 
 // matchCoveringUnit looks for an approval of the current state of a unit, or of the ApplicationSet that generates it.
-func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate.Approval, matched bool) {
+func (m *Matcher) matchCoveringUnit(unit string, match matchFunc) (answer gate.Approval, matched bool) {
 	if m.Change.UnitDigest == nil {
 		return answer, false
 	}
@@ -40,18 +40,10 @@ func (m *Matcher) matchCoveringUnit(unit string, r rollout.Rollout) (answer gate
 		if approvals := m.Ledger.current.bySubject[id]; len(approvals) == 0 {
 			continue
 		}
-		// An approval stores a digest of the unit's inputs. A chart with several values files has further ones.
-		digests := []string{m.Change.UnitDigest(id)}
-		if m.ChartDigests != nil {
-			digests = append(digests, m.ChartDigests(definitionOf(r))...)
-		}
-
-		for _, digest := range digests {
-			covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, unitDigest: digest, excerpts: noExcerpts}
-			covering = m.withSupplements(covering) // adds the inputs that are stored apart from the digest
-			if answer, matched = m.match(covering); matched {
-				return answer, true
-			}
+		covering := Subject{ID: id, Target: m.Change.Target, Action: Apply, unitDigest: m.Change.UnitDigest(id), excerpts: noExcerpts}
+		covering = m.withSupplements(covering) // adds the inputs that are stored apart from the digest
+		if answer, matched = match(covering); matched {
+			return answer, true
 		}
 	}
 	return answer, false

@@ -12,9 +12,6 @@ func (s Subject) Mismatch(stored Entry, insideCluster bool) string {
 	if stored.Digest == s.Entry().Digest {
 		return s.mismatchDespiteSameDigest(stored, insideCluster)
 	}
-	if former, differs := s.withFormerScaleDown(); differs && !stored.HasMarker() && former.Mismatch(stored, insideCluster) == "" {
-		return ""
-	}
 	return s.mismatchOfSources(stored, insideCluster)
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
 // The digests of manifests omit sizes, so that scaling a pool does not end the approval of its rollout.
@@ -33,22 +32,6 @@ func (s Subject) withScaleDown(e Entry) Entry {
 	e.Sources = append(e.Sources, source)
 	e.Digest = hash(e.Digest, source.Digest)
 	return e
-}
-
-// withFormerScaleDown returns the subject that releases up to v0.12.0 asked the user to approve, if that was
-// another. For a pool that rolls and gets a lower autoscaling maximum, they reported only the rollout.
-func (s Subject) withFormerScaleDown() (former Subject, differs bool) {
-	switch {
-	case s.scaleDown == nil || s.scaleDown.Former == nil:
-		return s, false
-	case s.scaleDown.Former.Reported:
-		s.scaleDown = &poolspec.ScaleDown{To: &s.scaleDown.Former.To}
-	case s.Action == ScaleDown:
-		return s, false // They asked for no approval, so any entry of theirs is for another change.
-	default:
-		s.scaleDown = nil
-	}
-	return s, true
 }
 
 // lowerSize returns the size to which the pool shrinks, if it does and the size can be read.

@@ -107,7 +107,7 @@ func (d *unitDigests) filesThatMayBeRead(u *target.Unit) []approval.Supplement {
 	changed := d.change.ComparesRevisions() && u.OwnedDigest() != base.OwnedDigest()
 	if patchesMissingRemoteBase(base) && !patchesMissingRemoteBase(u) {
 		// Earlier versions of this program could not build such a base, and may have taken the unit for new.
-		// Their approvals then lack this supplement, so it must not be required; see former_approvals.go.
+		// Their approvals then lack this supplement, so it must not be required; see former_whole_units.go.
 		changed = false
 	}
 	return []approval.Supplement{{Name: "the other files that it may read", Digest: u.OwnedDigest(), LegacyDigest: u.FormerOwnedDigest(), Changed: changed}}

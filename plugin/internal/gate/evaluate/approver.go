@@ -1,13 +1,12 @@
 package evaluate
 
 import (
-	"slices"
+	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -29,114 +28,116 @@ type approver struct {
 // isApproved reports whether a lookup found a valid approval. Only that has a reason.
 func isApproved(answer gate.Approval) bool { return answer.Reason != "" }
 
-// approvalOfAll is approved only if there are items, and lookUp finds an approval for each.
-func approvalOfAll[T any](items []T, lookUp func(T) gate.Approval) gate.Approval {
-	var answer gate.Approval
-	for _, item := range items {
-		answer = lookUp(item)
-		if !isApproved(answer) {
-			break
+// isApprovedNowOrLater also accepts an approval that a preflight holds back until its window opens.
+func isApprovedNowOrLater(answer gate.Approval) bool {
+	return isApproved(answer) || !answer.Opens.IsZero()
+}
+
+// firstApproval tries the ways in which something can be approved, from the narrowest to the widest. The first
+// approval decides even if its window has not opened, so that a wider one cannot start a rollout early.
+// Without any, it returns the answer of the first way, which may say why a stored entry does not count.
+func firstApproval[T any](subject T, ways ...func(T) gate.Approval) gate.Approval {
+	var first gate.Approval
+	for i, lookUp := range ways {
+		switch answer := lookUp(subject); {
+		case isApprovedNowOrLater(answer):
+			return answer
+		case i == 0:
+			first = answer
 		}
 	}
-	return answer
+	return first
+}
+
+// approvalOfAll returns the approval whose window opens last, if lookUp finds one for each item.
+func approvalOfAll[T any](items []T, lookUp func(T) gate.Approval) gate.Approval {
+	var opensLast gate.Approval
+	for _, item := range items {
+		answer := lookUp(item)
+		if !isApprovedNowOrLater(answer) {
+			return gate.Approval{}
+		}
+		if !answer.Opens.Before(opensLast.Opens) {
+			opensLast = answer
+		}
+	}
+	return opensLast
 }
 
 // Pool implements gate.Approver.
 func (a approver) Pool(r rollout.Rollout) gate.Approval {
-	direct := a.matcher.Pool(r)
-	if former := a.approvalOfFormerVerdict(r); !isApproved(direct) && isApprovedNowOrLater(former) {
-		return former
+	if a.matcher.Ledger.IsEmpty() {
+		return gate.Approval{}
 	}
-	rollsForControllerUpgrade := r.Upgrade != "" // no approval of a release covers that
-	if isApproved(direct) || rollsForControllerUpgrade {
-		return direct
+	current := firstApproval(r,
+		a.matcher.Pool, // the pool's own entries, then that of its release, then that of the release's ApplicationSet
+		unlessUpgraded(a.approvalOfUnseenControlPlane),
+		unlessUpgraded(a.forPool(a.repairApproval)),
+	)
+	if isApprovedNowOrLater(current) {
+		return current
 	}
-
-	if covering := a.approvalOfParts(r); isApprovedNowOrLater(covering) && direct.Opens.IsZero() {
-		return covering
-	}
-	if covering := a.unmarkedApprovalOfUpgrade(r); isApprovedNowOrLater(covering) && direct.Opens.IsZero() {
-		return covering
-	}
-
-	// The user may have approved the pool's kustomization as a whole: either the change repairs it, or an
-	// earlier version of this program could not build it.
-	folder, pool := a.matcher.Change.Target, verdict.DefinitionOf(&r)
-	if covering := a.repairApproval(folder, pool); isApproved(covering) {
-		return covering
-	}
-	if covering := a.wholeUnitApprovalOfObject(folder, pool); isApproved(covering) {
-		return covering
-	}
-	return direct
-}
-
-// unmarkedApprovalOfUpgrade keeps the approvals of v0.12.0 and earlier valid. Those releases wrote no entry
-// for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it.
-func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approval {
-	for _, pool := range a.upgradesBesidePin(pinned) {
-		if answer := a.matcher.Unmarked().Pool(pool); isApprovedNowOrLater(answer) {
-			return answer
-		}
-	}
-	return gate.Approval{}
-}
-
-// upgradesBesidePin returns the pools that a Cluster's upgrade rolls, if that upgrade is the only risk to a
-// pinned pool.
-func (a approver) upgradesBesidePin(pinned rollout.Rollout) []rollout.Rollout {
-	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
-	if !pinned.MayIgnorePin || hasOtherRisk {
-		return nil
-	}
-	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }
-	return lists.Filter(a.poolsInClusterOf(pinned), func(pool rollout.Rollout) bool {
-		return pool.Replaces() && slices.ContainsFunc(pool.Because, isUpgrade)
-	})
+	return cmp.Or(a.formerPoolApproval(r), current)
 }
 
 // Unit implements gate.Approver. It looks up a release, object or file whose effect is unknown.
 func (a approver) Unit(request approvalRequest) gate.Approval {
-	direct := a.matcher.Unit(request)
 	needed := a.gate.neededByRequest[request]
-	if isApproved(direct) || needed == nil {
-		return direct
+	if needed == nil {
+		return a.matcher.Unit(request)
 	}
 
-	for _, digest := range needed.formerDigests { // as earlier versions of this program stored them
-		former := request
-		former.Digest = digest
-		if answer := a.matcher.Unit(former); isApproved(answer) {
-			return answer
-		}
-	}
-	if covering := a.coveringApproval(request, needed.coveredBy); isApproved(covering) {
-		return covering
-	}
-	hasAllowAnnotation := needed.annotation != ""
-	if hasAllowAnnotation && !a.matcher.Change.RequireApproval {
+	answer := firstApproval(request,
+		a.matcher.Unit,
+		a.approvalOfCoveringUnits,
+		a.approvalOfGeneratingSets,
+		forRequest(a.repairApproval),
+		a.formerUnitApproval,
+	)
+	isAllowedByAnnotation := needed.annotation != "" && !a.matcher.Change.RequireApproval
+	if isAllowedByAnnotation && !isApproved(answer) {
 		return gate.Approval{Reason: needed.annotation}
 	}
-	return direct // It may say why a recorded approval does not count.
+	return answer
 }
 
-// coveringApproval looks for a wider approval that includes the request. It tries, in order:
-//
-//   - the releases in coveredBy, such as the HelmRelease that renders the changed object;
-//   - the ApplicationSets that generate those;
-//   - the repair of a broken kustomization that delivers the object;
-//   - a kustomization that earlier versions of this program could not build.
-func (a approver) coveringApproval(request approvalRequest, coveredBy []approvalRequest) gate.Approval {
-	if answer := approvalOfAll(coveredBy, a.matcher.Unit); isApproved(answer) {
-		return answer
-	}
-	if answer := approvalOfAll(a.gate.generatingSets(coveredBy), a.matcher.Unit); isApproved(answer) {
-		return answer
-	}
-	if request.Object != nil && !manifest.IsUnit(request.Object) {
-		if answer := a.repairApproval(request.Target, request.Object.Reference()); isApproved(answer) {
-			return answer
+// approvalOfCoveringUnits looks up, for example, the HelmRelease that renders a changed object.
+func (a approver) approvalOfCoveringUnits(request approvalRequest) gate.Approval {
+	return approvalOfAll(a.gate.neededByRequest[request].coveredBy, a.matcher.Unit)
+}
+
+func (a approver) approvalOfGeneratingSets(request approvalRequest) gate.Approval {
+	return approvalOfAll(a.gate.generatingSets(a.gate.neededByRequest[request].coveredBy), a.matcher.Unit)
+}
+
+type (
+	poolLookup   func(rollout.Rollout) gate.Approval
+	objectLookup func(mgmtFolder string, ref model.Reference) gate.Approval
+)
+
+// unlessUpgraded skips a lookup for a pool that a controller upgrade rolls. Only its own entry covers that.
+func unlessUpgraded(lookUp poolLookup) poolLookup {
+	return func(r rollout.Rollout) gate.Approval {
+		if r.Upgrade != "" {
+			return gate.Approval{}
 		}
+		return lookUp(r)
 	}
-	return a.wholeUnitApprovalOfRequest(request)
+}
+
+// forPool applies a lookup to the object that defines a pool.
+func (a approver) forPool(lookUp objectLookup) poolLookup {
+	return func(r rollout.Rollout) gate.Approval {
+		return lookUp(a.matcher.Change.Target, verdict.DefinitionOf(&r))
+	}
+}
+
+// forRequest applies a lookup to the object of a request, unless the request is for a unit or a file.
+func forRequest(lookUp objectLookup) func(approvalRequest) gate.Approval {
+	return func(request approvalRequest) gate.Approval {
+		if request.Object == nil || manifest.IsUnit(request.Object) {
+			return gate.Approval{}
+		}
+		return lookUp(request.Target, request.Object.Reference())
+	}
 }

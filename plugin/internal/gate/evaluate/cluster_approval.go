@@ -9,27 +9,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// approvalOfParts looks for approvals that cover a deleted cluster although they name only its parts.
-func (a approver) approvalOfParts(cluster rollout.Rollout) gate.Approval {
-	if a.matcher.Ledger.IsEmpty() || !verdict.IsClusterWithoutMachines(cluster) {
-		return gate.Approval{}
-	}
-	if answer := a.approvalOfUnseenControlPlane(cluster); isApprovedNowOrLater(answer) {
-		return answer
-	}
-	return a.unmarkedApprovalOfPools(cluster)
-}
-
-// isApprovedNowOrLater also accepts an approval that a preflight holds back until its window opens.
-func isApprovedNowOrLater(answer gate.Approval) bool {
-	return isApproved(answer) || !answer.Opens.IsZero()
-}
-
 // approvalOfUnseenControlPlane is for a preflight that cannot read the control plane of a deleted Cluster.
 // CI could, and so asked for the approval of the control plane instead of the Cluster's.
 func (a approver) approvalOfUnseenControlPlane(cluster rollout.Rollout) gate.Approval {
 	old := a.removedObject(verdict.ClusterOf(&cluster))
-	if !a.matcher.Live || old == nil {
+	if !a.matcher.Live || old == nil || !verdict.IsClusterWithoutMachines(cluster) {
 		return gate.Approval{}
 	}
 	ref := old.Get("spec", "controlPlaneRef")
@@ -40,26 +24,6 @@ func (a approver) approvalOfUnseenControlPlane(cluster rollout.Rollout) gate.App
 	controlPlane := cluster
 	controlPlane.Group, controlPlane.Kind, controlPlane.Name = kind.Group, kind.Kind, ref.Get("name").Text()
 	return a.matcher.Pool(controlPlane)
-}
-
-// unmarkedApprovalOfPools keeps the approvals of v0.12.0 and earlier valid. Those releases reported only the
-// pools of a deleted cluster. Their entries cover it if there is at least one, and no pool lacks one it needs.
-func (a approver) unmarkedApprovalOfPools(cluster rollout.Rollout) gate.Approval {
-	unmarked := a
-	unmarked.matcher = a.matcher.Unmarked()
-
-	var opensLast gate.Approval
-	for _, pool := range a.poolsInClusterOf(cluster) {
-		switch answer := unmarked.Pool(pool); {
-		case isApprovedNowOrLater(answer):
-			if !answer.Opens.Before(opensLast.Opens) {
-				opensLast = answer
-			}
-		case gate.NeedsApproval(pool):
-			return gate.Approval{}
-		}
-	}
-	return opensLast
 }
 
 // indexByCluster returns a function that lists the pools in the cluster of a verdict. Few changes need the

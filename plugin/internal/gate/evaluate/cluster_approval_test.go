@@ -29,7 +29,7 @@ func TestOnlyAPreflightTakesTheApprovalOfAnUnseenControlPlane(t *testing.T) {
 	shop := parse(t, `Cluster cluster.x-k8s.io/v1beta2 metadata: {name: shop, namespace: fleet},
   spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: TalosControlPlane, name: shop}}`)
 	a := approver{matcher: matcher, poolsInClusterOf: indexByCluster(nil), removedObject: indexByReference([]*model.Object{shop})}
-	assert.Empty(t, a.approvalOfParts(deleted("cluster.x-k8s.io", "Cluster")).Reason)
+	assert.Empty(t, a.approvalOfUnseenControlPlane(deleted("cluster.x-k8s.io", "Cluster")).Reason)
 	matcher.Live = true
-	assert.Equal(t, "retired", a.approvalOfParts(deleted("cluster.x-k8s.io", "Cluster")).Reason)
+	assert.Equal(t, "retired", a.approvalOfUnseenControlPlane(deleted("cluster.x-k8s.io", "Cluster")).Reason)
 }

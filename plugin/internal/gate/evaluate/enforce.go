@@ -21,7 +21,10 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 		matcher.Live = true // Approvals are made from git, but must also match where secrets are resolved.
 	}
 	lookup := approver{matcher: matcher, gate: g, former: former, removedObject: indexByReference(in.Removed), poolsInClusterOf: indexByCluster(in.Rollouts)}
-	in.Approver, in.Former = lookup, lookup.formerlyReported
+	in.Approver = lookup
+	if !g.approvals.WithoutBaseline {
+		in.Former = lookup.formerlyReported
+	}
 
 	result := GateResult{Targets: []*approval.Matcher{matcher}} // Each management cluster has one matcher.
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))

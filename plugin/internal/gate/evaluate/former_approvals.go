@@ -3,138 +3,131 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// This file keeps one kind of stored approval valid. It concerns a kustomization that patches a remote
-// base which was not downloaded:
-//
-//	Earlier releases  did not build it at all, and asked for one approval of the whole
-//	                  kustomization: a whole-unit approval.
-//	This release      builds it without the base and its patches. It sees the
-//	                  local pools and the HelmReleases that the kustomization defines, and gates each.
-//
-// A user who upgrades while such a change is open has only the whole-unit approval. It must therefore count
-// for every pool and HelmRelease that the build now shows.
+// The files named former_*.go keep the approvals and baselines of v0.12.0 and earlier valid. The approver
+// enters them only through the next two functions, after every current way has failed. Their lists must not
+// grow: a harm that a release reports for the first time needs a new approval.
 
-// mayHaveWholeUnitApprovals reports whether any changed unit may have a whole-unit approval.
-func mayHaveWholeUnitApprovals(change *pipeline.Change) bool {
-	if change.Units == nil {
-		return false
-	}
-	return slices.ContainsFunc(headAndBaseUnits(change), func(u *target.Unit) bool {
-		return u.Changed() && patchesMissingRemoteBase(u)
-	})
+func (a approver) formerPoolApproval(r rollout.Rollout) gate.Approval {
+	return firstApproval(r,
+		a.matcher.PoolInFormerForms,
+		a.approvalOfFormerVerdict,
+		unlessUpgraded(a.unmarkedApprovalOfPools),
+		unlessUpgraded(a.unmarkedApprovalOfUpgrade),
+		unlessUpgraded(a.forPool(a.unbuiltParentApproval)),
+		unlessUpgraded(a.forPool(a.wholeUnitApprovalOfObject)),
+	)
 }
 
-// wholeUnitApprovalOfObject approves an object if every unit that changes it, or one of its
-// dependencies, has a whole-unit approval.
-func (a approver) wholeUnitApprovalOfObject(mgmtFolder string, ref model.Reference) gate.Approval {
-	if !a.gate.mayHaveWholeUnitApprovals {
-		return gate.Approval{}
-	}
-	return approvalOfAll(unitsCausingChanges(a.gate.change, mgmtFolder, ref), func(u *target.Unit) gate.Approval {
-		return a.wholeUnitApproval(u, unitSet{})
-	})
+func (a approver) formerUnitApproval(request approvalRequest) gate.Approval {
+	return firstApproval(request,
+		a.approvalOfFormerDigests,
+		forRequest(a.unbuiltParentApproval),
+		a.wholeUnitApprovalOfRequest,
+	)
 }
 
-// wholeUnitApprovalOfRequest finds a whole-unit approval for a unit or an object with an unknown effect.
-func (a approver) wholeUnitApprovalOfRequest(request approvalRequest) gate.Approval {
-	if !a.gate.mayHaveWholeUnitApprovals {
-		return gate.Approval{}
-	}
-
-	units := a.gate.change.Units
-	for _, u := range slices.Concat(units.Head, units.Base) {
-		if isRequestFor(request, u) {
-			return a.wholeUnitApproval(u, unitSet{})
-		}
-	}
-	if request.Object == nil {
-		return gate.Approval{}
-	}
-	return a.wholeUnitApprovalOfObject(request.Target, request.Object.Reference())
-}
-
-// wholeUnitApproval finds the whole-unit approval of u, a unit of either revision. If the files of u are
-// unchanged, it changes only through the units that define it or supply its values, so their approvals
-// count too. visiting breaks cycles among those units.
-func (a approver) wholeUnitApproval(u *target.Unit, visiting unitSet) gate.Approval {
-	if u == nil || visiting[u] {
-		return gate.Approval{}
-	}
-	visiting[u] = true
-	defer delete(visiting, u)
-
-	for _, request := range a.formerRequests(u) {
-		if answer := a.matcher.Unit(request); isApproved(answer) {
+func (a approver) approvalOfFormerDigests(request approvalRequest) gate.Approval {
+	for _, digest := range a.gate.neededByRequest[request].formerDigests {
+		request.Digest = digest
+		if answer := a.matcher.Unit(request); isApprovedNowOrLater(answer) {
 			return answer
 		}
 	}
-	// The approval of a Kustomization covers a HelmRelease in it, but not an edit of that release's chart.
-	if ownFilesAreEdited := hasEditsBeyondRepair(a.gate.change, u); ownFilesAreEdited {
+	return gate.Approval{}
+}
+
+func poolInAnyForm(matcher *approval.Matcher, r rollout.Rollout) gate.Approval {
+	return firstApproval(r, matcher.Pool, matcher.PoolInFormerForms)
+}
+
+// unmarkedApprovalOfPools keeps the approvals of v0.12.0 and earlier valid. Those releases reported only the
+// pools of a deleted cluster. Their entries cover it if there is at least one, and no pool lacks one it needs.
+func (a approver) unmarkedApprovalOfPools(cluster rollout.Rollout) gate.Approval {
+	if !verdict.IsClusterWithoutMachines(cluster) {
 		return gate.Approval{}
 	}
-	return approvalOfAll(a.changedSuppliers(u), func(supplier *target.Unit) gate.Approval {
-		return a.wholeUnitApproval(supplier, visiting)
+	unmarked := a
+	unmarked.matcher = a.matcher.Unmarked()
+
+	var opensLast gate.Approval
+	for _, pool := range a.poolsInClusterOf(cluster) {
+		switch answer := unmarked.Pool(pool); {
+		case isApprovedNowOrLater(answer):
+			if !answer.Opens.Before(opensLast.Opens) {
+				opensLast = answer
+			}
+		case gate.NeedsApproval(pool):
+			return gate.Approval{}
+		}
+	}
+	return opensLast
+}
+
+// unmarkedApprovalOfUpgrade keeps the approvals of v0.12.0 and earlier valid. Those releases wrote no entry
+// for a pinned pool, even with the feature gate for pins off. Their entry for the Cluster's upgrade covers it.
+func (a approver) unmarkedApprovalOfUpgrade(pinned rollout.Rollout) gate.Approval {
+	for _, pool := range a.upgradesBesidePin(pinned) {
+		if answer := poolInAnyForm(a.matcher.Unmarked(), pool); isApprovedNowOrLater(answer) {
+			return answer
+		}
+	}
+	return gate.Approval{}
+}
+
+// upgradesBesidePin returns the pools that a Cluster's upgrade rolls, if that upgrade is the only risk to a
+// pinned pool.
+func (a approver) upgradesBesidePin(pinned rollout.Rollout) []rollout.Rollout {
+	hasOtherRisk := pinned.Replaces() || pinned.How != "" || pinned.Why != "" || pinned.GatedScaleDown != nil
+	if !pinned.MayIgnorePin || hasOtherRisk {
+		return nil
+	}
+	isUpgrade := func(c rollout.Cause) bool { return c.Path == "spec.topology.version" }
+	return lists.Filter(a.poolsInClusterOf(pinned), func(pool rollout.Rollout) bool {
+		return pool.Replaces() && slices.ContainsFunc(pool.Because, isUpgrade)
 	})
 }
 
-// changedSuppliers lists the changed units that deliver the definition, the values or the source of u.
-// Parent delivers the first, and Providers the others. OtherSide is u in the other revision.
-func (a approver) changedSuppliers(u *target.Unit) []*target.Unit {
-	suppliers := append([]*render.Unit{u.Parent}, u.Providers...)
-	if inBothRevisions(u) {
-		suppliers = append(suppliers, u.OtherSide.Parent)
-		suppliers = append(suppliers, u.OtherSide.Providers...)
-	}
+// unbuiltParentApproval handles a broken unit that defines another, as a Kustomization defines a
+// HelmRelease. The base then lacks the child's objects, so they look new although they may exist. Earlier
+// releases took them for new, and asked only for an approval of the parent. A newer entry for the parent
+// covers no pool: its digest may be that of the base alone, so it would outlast any further edit.
+func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) gate.Approval {
+	for _, s := range a.gate.change.Scopes {
+		o := s.Outcome(ref)
+		if s.Folder != mgmtFolder || o == nil || o.Action != apply.Create {
+			continue
+		}
 
-	var changed []*target.Unit
-	units := a.gate.change.Units
-	for _, other := range slices.Concat(units.Head, units.Base) {
-		if !isVersionOf(other, u) && other.Changed() && slices.Contains(suppliers, other.Unit) {
-			changed = append(changed, other)
+		child := o.RenderedInHead[0].Unit
+		brokenParentInBase := target.UnbuiltParentInOtherRevision(child)
+		if brokenParentInBase == nil {
+			continue
+		}
+		if slices.ContainsFunc(child.InputFiles, a.fileChanged) {
+			continue // the parent's approval covers only the child's definition, not its files
+		}
+
+		parentInHead := target.Counterpart(brokenParentInBase)
+		for _, request := range a.gate.unaccounted { // the changes that need approval because their effect is unknown
+			if isRequestFor(request, brokenParentInBase) || isRequestFor(request, parentInHead) {
+				return a.matcher.Unmarked().Unit(request)
+			}
 		}
 	}
+	return gate.Approval{}
+}
+
+func (a approver) fileChanged(name string) bool {
+	_, changed := a.gate.change.Files[name]
 	return changed
 }
-
-// formerRequests reconstructs the names and digests that an earlier release asked the user to approve
-// for u. There are none for a unit that it built.
-func (a approver) formerRequests(u *target.Unit) []approvalRequest {
-	head, base := u, u.OtherSide
-	if !slices.Contains(a.gate.change.Units.Head, u) {
-		head, base = base, head
-	}
-
-	var requests []approvalRequest
-	add := func(id render.ID, digest string) {
-		requests = append(requests, approvalRequest{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Target: u.Environment, Digest: digest})
-	}
-	if base != nil && patchesMissingRemoteBase(base) {
-		add(base.ID, baseApprovalDigest(base))
-	}
-	if head == nil || !patchesMissingRemoteBase(head) {
-		return requests
-	}
-
-	if isControllerManaged(head) { // A Flux or Argo CD object defines it, and the approval names that.
-		add(head.ID, head.ApprovalDigest)
-	}
-	// A Kustomization such as flux-system is defined in its own folder. Without building that folder,
-	// earlier releases did not see the Kustomization, and so named the folder in the approval.
-	if folder, found := head.UnbuiltFolder(); found {
-		// The approval was for one of the folder's missing parts, or for its failed build.
-		for _, gapDigest := range folder.GapDigests {
-			add(folder.ID, manifest.Hash(folder.Approval, gapDigest))
-		}
-	}
-	return requests
-}
-
-func patchesMissingRemoteBase(u *target.Unit) bool { return u.LeavesOutEdits() }

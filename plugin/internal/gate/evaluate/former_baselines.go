@@ -25,7 +25,7 @@ func (a approver) formerlyReported(r rollout.Rollout) []rollout.Rollout {
 	if upgraded := a.upgradesBesidePin(r); len(upgraded) > 0 {
 		return lists.Filter(upgraded, failsGate)
 	}
-	if former, found := a.former[verdict.KeyOf(&r)]; found {
+	if former, found := a.former.find(r); found {
 		r = former.rollout
 		if !hasNewScaleDown(r) {
 			return []rollout.Rollout{r}

@@ -39,7 +39,7 @@ type gatekeeper struct {
 	// applicationSets maps the key of an Application to the ApplicationSet whose approval covers it.
 	applicationSets func() map[string]*render.Unit
 	// mayHaveWholeUnitApprovals is true if a changed unit patches a remote base that is not downloaded. An
-	// earlier release may have had it approved as a whole; see former_approvals.go.
+	// earlier release may have had it approved as a whole; see former_whole_units.go.
 	mayHaveWholeUnitApprovals bool
 }
 

@@ -16,6 +16,8 @@ type Approvals struct {
 	EnforceWindows bool
 	// CountOnly leaves GateResult.Pending empty, which is large for a fleet.
 	CountOnly bool
+	// WithoutBaseline saves the work of naming each finding as the baselines of earlier releases did.
+	WithoutBaseline bool
 	// Mask replaces the values that came from Secrets. It may be nil.
 	Mask func(string) string
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 )
@@ -25,48 +24,10 @@ import (
 // one of them must be part of an approved repair.
 func (a approver) repairApproval(mgmtFolder string, ref model.Reference) gate.Approval {
 	change := a.gate.change
-	if covering := a.unbuiltParentApproval(mgmtFolder, ref); isApproved(covering) {
-		return covering
-	}
 	if len(change.Repairs) == 0 {
 		return gate.Approval{}
 	}
 	return approvalOfAll(unitsDeliveringChanges(change, mgmtFolder, ref), a.approvalOfRepairedAncestor)
-}
-
-// unbuiltParentApproval handles a broken unit that defines another, as a Kustomization defines a
-// HelmRelease. The base then lacks the child's objects, so they look new although they may exist. Earlier
-// releases took them for new, and asked only for an approval of the parent. A newer entry for the parent
-// covers no pool: its digest may be that of the base alone, so it would outlast any further edit.
-func (a approver) unbuiltParentApproval(mgmtFolder string, ref model.Reference) gate.Approval {
-	for _, s := range a.gate.change.Scopes {
-		o := s.Outcome(ref)
-		if s.Folder != mgmtFolder || o == nil || o.Action != apply.Create {
-			continue
-		}
-
-		child := o.RenderedInHead[0].Unit
-		brokenParentInBase := target.UnbuiltParentInOtherRevision(child)
-		if brokenParentInBase == nil {
-			continue
-		}
-		if slices.ContainsFunc(child.InputFiles, a.fileChanged) {
-			continue // the parent's approval covers only the child's definition, not its files
-		}
-
-		parentInHead := target.Counterpart(brokenParentInBase)
-		for _, request := range a.gate.unaccounted { // the changes that need approval because their effect is unknown
-			if isRequestFor(request, brokenParentInBase) || isRequestFor(request, parentInHead) {
-				return a.matcher.Unmarked().Unit(request)
-			}
-		}
-	}
-	return gate.Approval{}
-}
-
-func (a approver) fileChanged(name string) bool {
-	_, changed := a.gate.change.Files[name]
-	return changed
 }
 
 func isRequestFor(request approvalRequest, u *target.Unit) bool {
@@ -90,7 +51,7 @@ func (a approver) approvalOfRepairedAncestor(u *target.Unit) gate.Approval {
 
 		// This is what a run in a shallow clone asks the user to approve.
 		request := approvalRequest{Kind: broken.Kind, Namespace: broken.Namespace, Name: broken.Name, Target: broken.Environment, Digest: baseApprovalDigest(broken)}
-		if answer := a.matcher.Unit(request); isApproved(answer) {
+		if answer := a.matcher.Unit(request); isApprovedNowOrLater(answer) {
 			return answer
 		}
 	}

@@ -3,6 +3,8 @@ package evaluate
 import (
 	"cmp"
 	"maps"
+	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -25,7 +27,18 @@ type formerVerdict struct {
 	mayBeDeleted bool
 }
 
-type formerVerdicts map[verdict.Key]formerVerdict
+// formerVerdicts are computed when an approval or a baseline first asks for one. The zero value has none.
+type formerVerdicts struct {
+	compute func() map[verdict.Key]formerVerdict
+}
+
+func (v formerVerdicts) find(r rollout.Rollout) (_ formerVerdict, found bool) {
+	if v.compute == nil {
+		return formerVerdict{}, false
+	}
+	former, found := v.compute()[verdict.KeyOf(&r)]
+	return former, found
+}
 
 func (partial partialSyncVerdict) wasFormerlyKnown() bool {
 	return partial.Order != pipeline.OtherOrder && !partial.Indirect
@@ -36,18 +49,30 @@ func (partial partialSyncVerdict) wasFormerlyKnown() bool {
 func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator, head []verdict.Pool, remarks delivered.Remarks, options Options) formerVerdicts {
 	known := lists.Filter(in.partialSyncs, partialSyncVerdict.wasFormerlyKnown)
 	if len(known) == len(in.partialSyncs) {
-		return nil
+		return formerVerdicts{}
 	}
 	in.partialSyncs = known
-	remarks.MayBeDeleted, remarks.DeletionRemedies = maps.Clone(remarks.MayBeDeleted), maps.Clone(remarks.DeletionRemedies)
-	pools := lists.Map(head, func(p verdict.Pool) verdict.Pool { return verdict.Of(new(*p.Rollout)) })
 
+	// The later stages edit the verdicts and remarks, so they are copied now.
+	remarks.MayBeDeleted, remarks.DeletionRemedies = maps.Clone(remarks.MayBeDeleted), maps.Clone(remarks.DeletionRemedies)
+	pools := lists.Map(head, func(p verdict.Pool) verdict.Pool {
+		r := *p.Rollout
+		r.Because = slices.Clone(r.Because)
+		return verdict.Of(&r)
+	})
+	return formerVerdicts{compute: sync.OnceValue(func() map[verdict.Key]formerVerdict {
+		return completeVerdicts(in, sizes, locator, pools, remarks, options)
+	})}
+}
+
+// completeVerdicts repeats the last stages of judgePools, and returns the verdicts that need an approval.
+func completeVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, remarks delivered.Remarks, options Options) map[verdict.Key]formerVerdict {
 	rollouts, scaleDowns := worseThanHead(in, sizes, pools)
 	pools, _ = withPartialSyncRollouts(in, rollouts, pools, remarks, nil)
 	pools, _ = withSizeChanges(in.mgmt, sizes, locator, pools, nil, options)
 	pools, _ = withPartialSyncScaleDowns(in.mgmt, scaleDowns, pools)
 
-	former := formerVerdicts{}
+	former := map[verdict.Key]formerVerdict{}
 	for _, r := range withScaleDownsAsDeletions(lists.Map(pools, func(p verdict.Pool) rollout.Rollout { return *p.Rollout })) {
 		if key := verdict.KeyOf(&r); gate.NeedsApproval(r) {
 			former[key] = formerVerdict{rollout: r, mayBeDeleted: remarks.MayBeDeleted[key]}
@@ -71,11 +96,14 @@ func withFormerOfBoth(smaller poolspec.ScaleDown, milder *poolspec.ScaleDown) po
 
 // approvalOfFormerVerdict looks for an entry without the marker that approves what v0.12.0 said of a pool.
 func (a approver) approvalOfFormerVerdict(r rollout.Rollout) gate.Approval {
-	former, found := a.former[verdict.KeyOf(&r)]
+	if !a.matcher.Ledger.HasUnmarked() {
+		return gate.Approval{}
+	}
+	former, found := a.former.find(r)
 	if !found {
 		return gate.Approval{}
 	}
 	matcher := a.matcher.Unmarked()
 	matcher.MayDelete = func(rollout.Rollout) bool { return former.mayBeDeleted }
-	return matcher.Pool(former.rollout)
+	return poolInAnyForm(matcher, former.rollout)
 }
