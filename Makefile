@@ -74,8 +74,11 @@ test-argocd:
 test-helm-controller: build
 	@hack/gitops/helm-controller.sh '$(abspath $(BIN))' -run '$(value RUN)'
 
-# Reverts, exceptions and split commits, derived from every case that compares two revisions.
+# Reverts, exceptions and split commits, derived from every case that compares two revisions,
+# and random histories of 100 pull requests each.
+HISTORIES ?= 6
 laws:
+	go test ./plugin/e2e/check -run '^TestHistory' -timeout 120m -args -history-seed $(SEED) -histories $(HISTORIES) -pull-requests 100
 	go test ./plugin/e2e/cases -run '^TestLaw' -timeout 120m -args -seed $(SEED) -law-cases 0
 
 # Clusters that are like others get the answer that each gets alone, from any seed:
