@@ -80,6 +80,10 @@ func (f *flux) ready(t *testing.T, name, commit string) metav1.Condition {
 	if ready == nil || ready.ObservedGeneration != k.Metadata.Generation || !strings.HasSuffix(k.Status.LastAttemptedRevision, commit) {
 		return metav1.Condition{}
 	}
+	// With a stale cache, the controller leaves the previous commit's result in place while it attempts this one.
+	if progress := meta.FindStatusCondition(k.Status.Conditions, "Reconciling"); progress != nil && progress.Reason == "Progressing" {
+		return metav1.Condition{}
+	}
 	return *ready
 }
 

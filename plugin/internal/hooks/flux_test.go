@@ -103,6 +103,8 @@ func TestNextReconciliation(t *testing.T) {
 	for _, c := range []struct{ title, from, to, err, warning string }{
 		{title: "ready"},
 		{title: "unhealthy parent", from: `status: "True"`, to: "reason: HealthCheckFailed"},
+		{title: "parent with the failure of its previous attempt", from: `status: "True"`, to: "reason: HealthCheckFailed}, {type: Reconciling, reason: Progressing", err: "ns/root must apply"},
+		{title: "parent with the success of its previous attempt", from: `"True"`, to: `"True"}, {type: Reconciling, reason: Progressing`, err: "ns/root must apply"},
 		{title: "parent in its health checks", from: `"True"`, to: "Unknown}, {type: Reconciling, message: Running health checks for revision new"},
 		{title: "parent in older health checks", from: `"True"`, to: "Unknown}, {type: Reconciling, message: Running health checks for revision old", err: "ns/root must apply"},
 		{title: "readyExpr", from: "{name: preflight}", to: "{name: preflight, readyExpr: x}", warning: "does not wait"},

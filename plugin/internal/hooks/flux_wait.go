@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
@@ -125,7 +124,7 @@ func hasApplied(kustomization *model.Object, revision string) bool {
 		return false
 	}
 	generation, _ := kustomization.Get("metadata", "generation").Int()
-	if ready := conditions.Of(kustomization).Get("Ready"); ready.True() && ready.ObservedGeneration == generation {
+	if ready := synced.ResultOfLastAttempt(kustomization); ready.True() && ready.ObservedGeneration == generation {
 		return true
 	}
 	condition, reached := synced.ReachedHealthChecks(kustomization)

@@ -173,10 +173,20 @@ func succeededRevisions(status model.Value) []string {
 	return revisions
 }
 
+// ResultOfLastAttempt returns the Ready condition of a Flux Kustomization, or an empty condition while an
+// attempt is under way. kustomize-controller patches only the conditions that differ from its cache. If two
+// attempts follow closely, the result of the first can therefore stand beside the revision of the second.
+func ResultOfLastAttempt(o *model.Object) conditions.Condition {
+	if conditions.Of(o).Get("Reconciling").Reason == "Progressing" {
+		return conditions.Condition{}
+	}
+	return conditions.Of(o).Get("Ready")
+}
+
 // ReachedHealthChecks reports whether the last attempt of a Flux Kustomization got as far as its health
 // checks, and so has applied its objects. It also returns the condition that shows this.
 func ReachedHealthChecks(o *model.Object) (conditions.Condition, bool) {
-	if ready := conditions.Of(o).Get("Ready"); ready.Reason == "HealthCheckFailed" {
+	if ready := ResultOfLastAttempt(o); ready.Reason == "HealthCheckFailed" {
 		return ready, true
 	}
 	progress := conditions.Of(o).Get("Reconciling")
