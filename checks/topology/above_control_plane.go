@@ -8,7 +8,7 @@ import (
 )
 
 var pinAboveControlPlane = Rule{Meta: model.Meta{
-	ID: "pin/above-control-plane", Severity: model.Error, Assumes: model.AssumesState, ChecksSkew: true,
+	ID: "pin/above-control-plane", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, ChecksSkew: true,
 	Title: "A pool is pinned to a newer version than its control plane",
 	Why: aboutPins +
 		"A kubelet must never be newer than the API server, so Cluster API refuses a pin that is newer than the control plane, even by a patch version. " +

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var topologyAdded = Rule{Meta: model.Meta{
-	ID: "topology/added-to-existing", Severity: model.Error, Assumes: model.AssumesState, NeedsBase: true,
+	ID: "topology/added-to-existing", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, NeedsBase: true,
 	Title: "spec.topology is added to an existing Cluster",
 	Why: "Cluster API's webhook refuses to add spec.topology to a Cluster that was created without a ClusterClass. " +
 		"If the Cluster has the annotation " + skipClassAnnotation + ", the webhook accepts the update, but does not check the Kubernetes version in the new topology.",

@@ -7,7 +7,7 @@ import (
 )
 
 var afterClusterUpgradePending = Rule{Meta: model.Meta{
-	ID: hookPendingID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: hookPendingID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The Cluster's version changes while a lifecycle hook of the previous upgrade is pending",
 	Why: "After an upgrade, Cluster API calls the lifecycle hook " + afterClusterUpgrade + " of your runtime extensions. " +
 		"Until that hook has completed, Cluster API's webhook refuses a new spec.topology.version. " +

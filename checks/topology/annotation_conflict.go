@@ -6,7 +6,7 @@ import (
 )
 
 var annotationConflict = Rule{Meta: model.Meta{
-	ID: "pin/annotation-conflict", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "pin/annotation-conflict", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title: "A pinned pool also has an annotation that defers its upgrade",
 	Why: aboutPins +
 		"The annotations defer-upgrade and hold-upgrade-sequence are meant for pools without a pin. The draft implementation of pins refuses a Cluster in which a pinned pool has one of these annotations. " +

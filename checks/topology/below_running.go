@@ -6,7 +6,7 @@ import (
 )
 
 var pinBelowRunning = Rule{Meta: model.Meta{
-	ID: belowRunningID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: belowRunningID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool is pinned to an older version than it runs",
 	Why: aboutPins +
 		"Cluster API refuses a pin that would downgrade the pool. " +

@@ -8,7 +8,7 @@ func (c *Change) isClassMissing() bool {
 }
 
 var classMissing = Rule{Meta: model.Meta{
-	ID: "topology/class-missing", Severity: model.Error, Assumes: model.AssumesState,
+	ID: "topology/class-missing", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The Cluster's ClusterClass does not exist",
 	Why: "Cluster API refuses an update of a Cluster whose ClusterClass it cannot find. It accepts a new Cluster with a warning, and waits for the ClusterClass before it creates machines. " +
 		"Manifests may be incomplete, so this rule reports a missing ClusterClass only with --base live, or if the base has a saved list of all ClusterClasses.",

@@ -6,7 +6,7 @@ import (
 )
 
 var classVersionRemoved = Rule{Meta: model.Meta{
-	ID: "pin/class-version-removed", Severity: model.Error, Assumes: model.AssumesState, NeedsBase: true,
+	ID: "pin/class-version-removed", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, NeedsBase: true,
 	Title: "A ClusterClass no longer lists a version to which a pool is pinned",
 	Why: aboutPins +
 		"The draft implementation of pins refuses to remove a version from kubernetesVersions of a ClusterClass while a Cluster of that class uses the version. " +

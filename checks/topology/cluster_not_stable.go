@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var clusterNotStable = Rule{Meta: model.Meta{
-	ID: notStableID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: notStableID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's pinned version is edited while the Cluster is upgrading",
 	Why: aboutPins +
 		"Under the proposal, Cluster API refuses to set, raise or remove a pin until the control plane, the pools without a pin and the edited pool have finished upgrading, and no lifecycle hook is pending. " +

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var controlPlaneNotSettled = Rule{Meta: model.Meta{
-	ID: controlPlaneNotSettledID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: controlPlaneNotSettledID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The control plane has not finished the previous upgrade",
 	Why: "Cluster API's webhook refuses a new spec.topology.version while the control plane is still being created, or has not reached the Cluster's current version. " +
 		"Both the spec of the control plane and all its machines must have the current version.",

@@ -6,7 +6,7 @@ import (
 )
 
 var pinDowngrade = Rule{Meta: model.Meta{
-	ID: pinDowngradeID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: pinDowngradeID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's pinned version is lowered",
 	Why: aboutPins +
 		"Cluster API refuses to lower a pin, because that would downgrade the pool's nodes. " +

@@ -3,6 +3,7 @@ package topology
 import (
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -117,8 +118,21 @@ func (o *Outcome) Judge(findings []model.Finding) {
 func Refused(findings []model.Finding) bool { return slices.ContainsFunc(findings, isRefusal) }
 
 func isRefusal(f model.Finding) bool {
-	if f.Severity != model.Error || f.Rule == fieldNotServedID {
+	if f.Severity != model.Error {
 		return false
 	}
+	if refuser, isOwnRule := refusersByRule()[f.Rule]; isOwnRule {
+		return refuser != model.RefusedByNobody
+	}
+	// Programs also pass the findings of rules that this package cannot import. A test of the catalog keeps
+	// this answer equal to what those rules declare.
 	return !strings.HasPrefix(f.Rule, "machinepool/") && !strings.HasPrefix(f.Rule, "rollout/")
 }
+
+var refusersByRule = sync.OnceValue(func() map[string]model.Refuser {
+	refusers := map[string]model.Refuser{}
+	for _, rule := range Rules() {
+		refusers[rule.ID] = rule.RefusedBy
+	}
+	return refusers
+})

@@ -6,7 +6,7 @@ import (
 )
 
 var featureGate = Rule{Meta: model.Meta{
-	ID: "pin/feature-gate", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "pin/feature-gate", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's pinned version is edited while the feature gate for pins is off",
 	Why: aboutPins +
 		"They need the feature gate " + PinningGate + ", which is off by default. " +

@@ -6,7 +6,7 @@ import (
 )
 
 var pinFirstSet = Rule{Meta: model.Meta{
-	ID: firstSetID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: firstSetID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's first pin differs from the version that the pool runs",
 	Why: aboutPins +
 		"Adding a pin must not replace any machines; it only excludes the pool from later upgrades of the Cluster. " +

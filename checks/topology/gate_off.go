@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var gateOff = Rule{Meta: model.Meta{
-	ID: "topology/gate-off", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "topology/gate-off", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title:  "The ClusterTopology feature gate is disabled",
 	Why:    "Cluster API's webhook refuses every Cluster that has spec.topology while the feature gate ClusterTopology is off. The feature gate is off by default.",
 	Fix:    "Enable ClusterTopology in the Cluster API controllers, or do not use spec.topology.",

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var machineDeploymentNotSettled = Rule{Meta: model.Meta{
-	ID: machineDeploymentNotSettledID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: machineDeploymentNotSettledID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A MachineDeployment has not finished the previous upgrade",
 	Why: "Cluster API's webhook refuses a new spec.topology.version until every MachineDeployment of the Cluster, with all its Machines, has reached the Cluster's current version. " +
 		"This includes pools whose upgrade is deferred by the annotation defer-upgrade or hold-upgrade-sequence.",

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var machinePoolNotSettled = Rule{Meta: model.Meta{
-	ID: machinePoolNotSettledID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: machinePoolNotSettledID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A MachinePool has not finished the previous upgrade",
 	Why: "Cluster API's webhook refuses a new spec.topology.version until every MachinePool of the Cluster, and the kubelets of its Nodes, have reached the Cluster's current version. " +
 		"The webhook reads the Nodes from the workload cluster. This rule sees the Nodes only if you include them in --base.",

@@ -7,7 +7,7 @@ import (
 )
 
 var maxMinorSkew = Rule{Meta: model.Meta{
-	ID: "pin/max-minor-skew", Severity: model.Error, Assumes: model.AssumesNothing, ChecksSkew: true,
+	ID: "pin/max-minor-skew", Severity: model.Error, Assumes: model.AssumesNothing, RefusedBy: model.RefusedByTopology, ChecksSkew: true,
 	Title: "A pinned or deferred pool is further behind than --max-minor-skew allows",
 	Why: "A worker pool stays behind its control plane if the pool is pinned to its own version, or if an annotation defers its upgrade. " +
 		"Kubernetes allows a difference of three minor versions, and --max-minor-skew lets you set a stricter limit. With --max-minor-skew 0, only the patch version may differ.",

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var pinNotInClass = Rule{Meta: model.Meta{
-	ID: "pin/not-in-class-versions", Severity: model.Error, Assumes: model.AssumesState,
+	ID: "pin/not-in-class-versions", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool is pinned to a version that the ClusterClass does not list",
 	Why: aboutPins +
 		"If a ClusterClass has spec.kubernetesVersions, Cluster API refuses a pin that is not exactly one of the listed versions.",

@@ -7,7 +7,7 @@ import (
 )
 
 var poolNameInvalid = Rule{Meta: model.Meta{
-	ID: "topology/pool-name-invalid", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "topology/pool-name-invalid", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title:  "A pool name is missing or duplicated",
 	Why:    "Cluster API identifies each pool in spec.topology.workers by its name. The API server refuses a Cluster in which a pool has no name, or in which two pools of the same list have the same name.",
 	Fix:    "Give every entry of machineDeployments, and every entry of machinePools, a name that is unique in its list.",

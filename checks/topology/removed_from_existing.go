@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var topologyRemoved = Rule{Meta: model.Meta{
-	ID: "topology/removed-from-existing", Severity: model.Error, Assumes: model.AssumesState, NeedsBase: true,
+	ID: "topology/removed-from-existing", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, NeedsBase: true,
 	Title:  "spec.topology is removed from an existing Cluster",
 	Why:    "Cluster API's webhook refuses to remove spec.topology, so a Cluster that uses a ClusterClass cannot be turned into a Cluster without one.",
 	Fix:    "Keep spec.topology in the Cluster's manifest.",

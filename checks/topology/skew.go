@@ -8,7 +8,7 @@ import (
 )
 
 var pinSkew = Rule{Meta: model.Meta{
-	ID: "pin/skew", Severity: model.Error, Assumes: model.AssumesState, ChecksSkew: true,
+	ID: "pin/skew", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, ChecksSkew: true,
 	Title: "A pinned pool violates the Kubernetes version skew policy",
 	Why: aboutPins +
 		"A kubelet may be at most three minor versions older than the API server. It must have the same major version, and must never be newer. " +

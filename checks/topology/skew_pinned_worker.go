@@ -9,7 +9,7 @@ import (
 )
 
 var skewPinnedWorker = Rule{Meta: model.Meta{
-	ID: "topology/skew-pinned-worker", Severity: model.Error, Assumes: model.AssumesState, ChecksSkew: true,
+	ID: "topology/skew-pinned-worker", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, ChecksSkew: true,
 	Title: "An upgrade of the Cluster leaves a pinned pool too far behind",
 	Why: aboutPins +
 		"An upgrade of the Cluster skips pinned pools, and a kubelet may be at most three minor versions older than the API server. " +

@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var pinSyntax = Rule{Meta: model.Meta{
-	ID: "pin/syntax", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "pin/syntax", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's pinned version is not a valid version",
 	Why: aboutPins +
 		"Cluster API refuses a pin that is not a complete semantic version with the prefix \"v\", such as v1.32.1. The prefix is not added automatically. " +

@@ -6,7 +6,7 @@ import (
 )
 
 var unpinMismatch = Rule{Meta: model.Meta{
-	ID: unpinMismatchID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: unpinMismatchID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "A pool's pin is removed before the pool has reached the Cluster's version",
 	Why: aboutPins +
 		"Removing a pin must not replace any machines. Cluster API therefore refuses the removal unless the pin equals spec.topology.version, and the pool already runs that version. " +

@@ -8,7 +8,7 @@ import (
 )
 
 var concurrencyInvalid = Rule{Meta: model.Meta{
-	ID: "topology/upgrade-concurrency-invalid", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "topology/upgrade-concurrency-invalid", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title:  "The annotation upgrade-concurrency is not a positive integer",
 	Why:    "The annotation " + wellknown.UpgradeConcurrencyAnnotation + " sets how many worker pools Cluster API upgrades at a time. Cluster API's webhook refuses the Cluster unless the value is a whole number of at least 1.",
 	Fix:    "Set the annotation to a number in quotes, such as \"2\", or remove the annotation.",

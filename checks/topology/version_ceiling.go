@@ -9,7 +9,7 @@ import (
 )
 
 var versionCeiling = Rule{Meta: model.Meta{
-	ID: ceilingID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: ceilingID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The Cluster's new version skips a minor version",
 	Why: "A control plane can only be upgraded by one minor version at a time, so Cluster API normally refuses a change from v1.31 to v1.33. A pre-release such as v1.33.0-rc.1 counts as v1.33. " +
 		"From v1.12, Cluster API can go through the intermediate versions by itself, which is called a chained upgrade. " +

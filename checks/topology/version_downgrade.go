@@ -8,7 +8,7 @@ import (
 )
 
 var versionDowngrade = Rule{Meta: model.Meta{
-	ID: downgradeID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: downgradeID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The Cluster's Kubernetes version is downgraded",
 	Why: "Cluster API's webhook refuses a spec.topology.version that is lower than the current one. The webhook compares only the major, minor and patch numbers. " +
 		"It accepts other downgrades, such as from v1.31.4 to v1.31.4-rc.1, which then fail in the controller. The rule " + unplannableID + " reports those downgrades.",

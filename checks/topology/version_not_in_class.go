@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var versionNotInClass = Rule{Meta: model.Meta{
-	ID: notInClassID, Severity: model.Error, Assumes: model.AssumesState,
+	ID: notInClassID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology,
 	Title: "The ClusterClass does not list the Cluster's Kubernetes version",
 	Why: "If a ClusterClass has spec.kubernetesVersions, Cluster API refuses a Cluster whose spec.topology.version is not exactly one of the listed versions. " +
 		"Cluster API checks this on every update. If you remove a Cluster's version from the list, all edits of that Cluster are refused until it has a listed version.",

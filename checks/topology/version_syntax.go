@@ -3,7 +3,7 @@ package topology
 import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 var versionSyntax = Rule{Meta: model.Meta{
-	ID: versionSyntaxID, Severity: model.Error, Assumes: model.AssumesTables,
+	ID: versionSyntaxID, Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByTopology,
 	Title: "The Cluster's Kubernetes version is not a valid version",
 	Why: "Cluster API's webhook refuses a spec.topology.version that is not a complete semantic version: three numbers without leading zeros, as in v1.32.1. " +
 		"Note that YAML reads an unquoted 1.30 as the number 1.3.",

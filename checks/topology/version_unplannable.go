@@ -10,7 +10,7 @@ import (
 )
 
 var versionUnplannable = Rule{Meta: model.Meta{
-	ID: unplannableID, Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessWorse,
+	ID: unplannableID, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByTopology, IfStanding: model.WarnsUnlessWorse,
 	Title: "Cluster API accepts the new version, but cannot carry out the upgrade",
 	Why: "Cluster API's webhook accepts some version changes for which its topology controller cannot plan an upgrade, such as from v1.31.4 to v1.31.4-rc.1. " +
 		"The controller then stops reconciling the Cluster. You cannot simply revert the change, because the webhook refuses another version until the control plane has reached the new one. " +

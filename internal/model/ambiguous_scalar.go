@@ -8,7 +8,7 @@ import (
 
 func ambiguousScalarRule() Meta {
 	return Meta{
-		ID: "config/ambiguous-scalar", Severity: Error, Assumes: AssumesNothing, IfStanding: WarnsUnlessAffected,
+		ID: "config/ambiguous-scalar", Severity: Error, Assumes: AssumesNothing, RefusedBy: RefusedByTopology, IfStanding: WarnsUnlessAffected,
 		Title:  "Kubernetes does not read an unquoted value as a string",
 		Why:    "Kubernetes reads YAML 1.1, in which an unquoted y, no or on is a boolean, ~ is null, and 1.30 is a number. If the field expects a string, the API server refuses the object, or the value changes: for example, 1.30 becomes 1.3.",
 		Fix:    "put the value in quotes",

@@ -9,7 +9,7 @@ import (
 
 func duplicateKeyRule() Meta {
 	return Meta{
-		ID: "config/duplicate-key", Severity: Error, Assumes: AssumesNothing, IfStanding: WarnsUnlessAffected,
+		ID: "config/duplicate-key", Severity: Error, Assumes: AssumesNothing, RefusedBy: RefusedByTopology, IfStanding: WarnsUnlessAffected,
 		Title:  "A YAML mapping has the same key twice",
 		Why:    "YAML forbids duplicate keys, but many parsers accept them: some use the first value, most the last. A second `version:` far below the first is easy to miss in review, and which one applies depends on the client.",
 		Fix:    "remove one of the two keys",

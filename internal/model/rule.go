@@ -16,6 +16,9 @@ type Meta struct {
 	Assumes Assumption
 	// IfStanding says what becomes of an error that the unchanged manifests get too.
 	IfStanding StandingPolicy
+	// RefusedBy says who keeps an edit with such an error from reaching the machines. If the user accepts the
+	// error, the gate judges the pools again.
+	RefusedBy Refuser
 	// NeedsBase is true if the rule compares with the previous state, and reports nothing without it.
 	NeedsBase bool
 	// ChecksSkew is true if the rule compares the version of a pool with that of its control plane.
@@ -67,6 +70,22 @@ const (
 	// WarnsUnlessCopied is for an object with several manifests. It is lowered only between git revisions, if
 	// the change adds no further one.
 	WarnsUnlessCopied
+)
+
+// Refuser is who rejects an edit.
+type Refuser int
+
+const (
+	// RefusedByNobody is the default. The edit takes effect, although it may break a pool.
+	RefusedByNobody Refuser = iota
+	// RefusedByAdmission is for an object that the API server or a webhook rejects as invalid.
+	RefusedByAdmission
+	// RefusedByController is for an object that a controller cannot apply or reconcile. A forced apply does
+	// not delete it.
+	RefusedByController
+	// RefusedByTopology is for an error that stops the whole change of a Cluster with a managed topology, as
+	// a downgrade does. On an object of another kind, the error refuses nothing.
+	RefusedByTopology
 )
 
 // IsPrediction reports whether the errors of a rule can be approved by its name.

@@ -6,7 +6,7 @@ import (
 )
 
 var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/hosted-release-refused", Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessWorse, NeedsBase: true,
+	ID: "pin/hosted-release-refused", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByController, IfStanding: model.WarnsUnlessWorse, NeedsBase: true,
 	Title: "The HyperShift operator refuses the HostedCluster's release",
 	Why: "The API server accepts the change, but the HyperShift operator sets the condition ValidReleaseImage to False and keeps the control plane at its current release. " +
 		"The operator refuses a downgrade to an older minor version. If the network type is OpenShiftSDN, it also refuses an upgrade to a newer minor version.",

@@ -9,7 +9,7 @@ import (
 )
 
 var immutable = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/nodepool-immutable", Severity: model.Error, Assumes: model.AssumesState, NeedsBase: true,
+	ID: "pin/nodepool-immutable", Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByAdmission, NeedsBase: true,
 	Title:  "Immutable field of a NodePool changes",
 	Why:    "The API server rejects changes to a NodePool's spec.clusterName, platform type, architecture and upgrade type.",
 	Fix:    "Create a NodePool with the new values. Remove the old one only when the new nodes are ready, because that deletes all its nodes at once.",

@@ -12,7 +12,7 @@ import (
 )
 
 var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
-	ID: "pin/nodepool-invalid-config", Severity: model.Error, Assumes: model.AssumesTables,
+	ID: "pin/nodepool-invalid-config", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByController,
 	Title:  "The HyperShift operator rejects the NodePool's configuration",
 	Why:    "The API server accepts the change, but the HyperShift operator stops reconciling a pool whose configuration is invalid. Rollouts and scaling wait until you correct the configuration.",
 	Fix:    "Correct the field or ConfigMap that the message names.",

@@ -8,7 +8,7 @@ import (
 const releaseRefused = "pin/nodepool-release-refused"
 
 var releaseRefusedRule = model.Rule[*Input]{Meta: model.Meta{
-	ID: releaseRefused, Severity: model.Error, Assumes: model.AssumesState, IfStanding: model.WarnsUnlessWorse,
+	ID: releaseRefused, Severity: model.Error, Assumes: model.AssumesState, RefusedBy: model.RefusedByController, IfStanding: model.WarnsUnlessWorse,
 	Title: "The HyperShift operator refuses the NodePool's release",
 	Why: "The HyperShift operator validates a NodePool's release before it applies any other change. If the release is invalid, the operator stops reconciling the pool, including its configuration and replicas. " +
 		"The operator rejects a downgrade to an older minor version, a newer minor version than the HostedCluster's, and versions that it does not support.",

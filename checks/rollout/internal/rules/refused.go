@@ -14,7 +14,7 @@ import (
 const RefusedID = "admission/refused"
 
 var refused = Rule{Meta: model.Meta{
-	ID: RefusedID, Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessAffected,
+	ID: RefusedID, Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission, IfStanding: model.WarnsUnlessAffected,
 	Title: "The API server would refuse the object",
 	Why: "The schema of the CRD or an admission webhook rejects the object, so its change is not applied. " +
 		"Without --server-dry-run, `check` validates only the objects that your change adds or edits, and may report a required field that a provider's webhook would fill in. " +

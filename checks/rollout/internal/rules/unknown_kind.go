@@ -13,7 +13,7 @@ import (
 )
 
 var unknownKind = Rule{Meta: model.Meta{
-	ID: "admission/unknown-kind", Severity: model.Error, Assumes: model.AssumesTables, IfStanding: model.WarnsUnlessAffected,
+	ID: "admission/unknown-kind", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByController, IfStanding: model.WarnsUnlessAffected,
 	Title:  "The object's kind or apiVersion is misspelled",
 	Why:    "The API server does not know this combination of apiVersion and kind, so applying or syncing the object fails. The plugin cannot check what the object would do to your machines.",
 	Fix:    "Correct apiVersion or kind in the manifest.",

@@ -88,7 +88,7 @@ func (a *acceptor) isPrediction(f *model.Finding) bool {
 }
 
 func (a *acceptor) isRejectionBy(validator apiserver.Validator, f *model.Finding) bool {
-	return isAdmissionRefusal(f) && a.rejectedBy[f.Object.Reference()] == validator
+	return refuserOf(f) == model.RefusedByAdmission && a.rejectedBy[f.Object.Reference()] == validator
 }
 
 // predictedErrors is a prediction with its findings.

@@ -4,44 +4,42 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// admissionRefusalRules report that the API server or a webhook refuses an object.
-var admissionRefusalRules = []string{"admission/refused", "pin/nodepool-immutable"}
-
-var otherRefusalRules = []string{
-	"admission/generated-refused", "admission/unknown-kind",
-	"pin/hosted-release-refused", "pin/nodepool-invalid-config", "pin/nodepool-release-refused",
+// refuserOf returns who rejects the object of a finding. A refusal by admission may have been joined to the
+// error of another rule about the same field.
+func refuserOf(f *model.Finding) model.Refuser {
+	isFromAdmission := func(r model.Related) bool { return rules.RefuserOf(r.Rule) == model.RefusedByAdmission }
+	switch declared := rules.RefuserOf(f.Rule); {
+	case f.Severity != model.Error, f.Object == nil:
+		return model.RefusedByNobody
+	case slices.ContainsFunc(f.Related, isFromAdmission):
+		return model.RefusedByAdmission
+	case declared == model.RefusedByTopology && f.Object.Reference().GroupKind != manifest.Cluster:
+		return model.RefusedByNobody
+	default:
+		return declared
+	}
 }
+
+func refusesObject(f *model.Finding) bool { return refuserOf(f) != model.RefusedByNobody }
 
 // IsRefusal reports whether a finding says that the API server, a webhook or a controller rejects its object.
+// It leaves out the refusal of a topology, which the verdict of its Cluster shows.
 func IsRefusal(f *model.Finding) bool {
-	return isAdmissionRefusal(f) || f.Severity == model.Error && f.Object != nil && slices.Contains(otherRefusalRules, f.Rule)
-}
-
-// isAdmissionRefusal includes the error of another rule to which a refusal of the same field was joined.
-func isAdmissionRefusal(f *model.Finding) bool {
-	if f.Severity != model.Error || f.Object == nil {
-		return false
-	}
-	if slices.Contains(admissionRefusalRules, f.Rule) {
-		return true
-	}
-	return slices.ContainsFunc(f.Related, func(r model.Related) bool { return slices.Contains(admissionRefusalRules, r.Rule) })
+	refuser := refuserOf(f)
+	return refuser == model.RefusedByAdmission || refuser == model.RefusedByController
 }
 
 // refusedObjects returns the objects whose update the API server refuses.
 func refusedObjects(findings []model.Finding) map[model.Reference]bool {
 	out := map[model.Reference]bool{}
 	for _, f := range findings {
-		if f.Severity != model.Error || f.Object == nil {
-			continue
-		}
-		if slices.Contains(admissionRefusalRules, f.Rule) {
+		if refuserOf(&f) == model.RefusedByAdmission {
 			out[f.Object.Reference()] = true
 		}
 	}
@@ -57,12 +55,6 @@ func definitionsOfRefusedPools(pools []verdict.Pool) map[model.Reference]bool {
 		}
 	}
 	return out
-}
-
-// refusesObject is IsRefusal, but includes the errors that refuse a Cluster's topology, such as a downgrade.
-func refusesObject(f *model.Finding) bool {
-	isAboutCluster := f.Object != nil && f.Object.Reference().GroupKind == manifest.Cluster
-	return IsRefusal(f) || isAboutCluster && topology.Refused([]model.Finding{*f})
 }
 
 // isAboutEdit reports whether a finding is about what the change does to an object.

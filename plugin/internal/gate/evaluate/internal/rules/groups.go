@@ -45,6 +45,9 @@ var rulesByID = sync.OnceValue(func() map[string]groupedRule {
 	return byID
 })
 
+// RefuserOf returns who rejects an edit for which a rule reports an error.
+func RefuserOf(rule string) model.Refuser { return rulesByID()[rule].RefusedBy }
+
 // runGroups runs the selected groups of rules on the base and desired state of one management cluster.
 func runGroups(in Input) groupResults {
 	mgmt := in.Mgmt
