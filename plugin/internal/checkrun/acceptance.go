@@ -4,9 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -24,7 +22,8 @@ var rulesByID = sync.OnceValue(func() map[string]model.Meta {
 
 // acceptance tells the evaluation which findings the user has accepted, since no verdict may rely on those.
 func (req *Request) acceptance(ctx context.Context, c *comparison) evaluate.Acceptance {
-	acceptance := evaluate.Acceptance{Rules: rulesByID(), Suppress: req.earlySuppressor(c.change), Approves: req.Approves}
+	suppressions := req.newSuppressions(c.change, extraChecks{})
+	acceptance := evaluate.Acceptance{Rules: rulesByID(), Suppress: suppressions.mark, Approves: req.Approves}
 	if req.Policy.IsGated() || req.Policy.baseRef != "" { // Otherwise, no pull request or sync is blocked.
 		acceptance.Command = func(predictions []evaluate.Prediction) string { return req.acceptCommand(c.approvals, predictions) }
 	}
@@ -51,27 +50,6 @@ func (req *Request) ungatedApprovals(ctx context.Context, amongManifests Approva
 		return none
 	}
 	return approvals
-}
-
-// earlySuppressor returns a function that marks errors as applySuppressions will mark them in the report.
-// If the baseline cannot be read, that function fails the run.
-func (req *Request) earlySuppressor(change *pipeline.Change) func([]*model.Finding) {
-	suppressors := sync.OnceValues(func() (all, trusted suppress.Suppressor) {
-		inputs := req.allSuppressions(change, extraChecks{})
-		all, _ = req.Suppressions.Suppressor("check", inputs)
-		trusted, _ = req.trustedSuppressor(baseSuppressions(change, inputs))
-		return all, trusted
-	})
-	return func(findings []*model.Finding) {
-		all, trusted := suppressors()
-		all.Apply(findings)
-		if !req.Policy.baseOverridesChange() {
-			return
-		}
-		for _, f := range suppressedOnlyByChange(req.findingsToAudit(findings), trusted) {
-			f.Suppressed = nil
-		}
-	}
 }
 
 // acceptCommand returns the command that approves predictions of one rule. It gives their digests if

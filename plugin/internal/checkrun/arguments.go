@@ -9,7 +9,7 @@ import (
 )
 
 // checkNamedFiles finds mistakes in the files that are needed only after rendering, which can take long.
-// It returns the errors that the later stages would.
+// It returns the errors that the later stages would, and keeps the parsed baseline for them.
 func (req *Request) checkNamedFiles(ctx context.Context) error {
 	for _, path := range lists.Filter(req.Schemas.CRDs, workdir.IsMissing) {
 		if _, err := (crdSource{origin: "--crds", path: path}).read(ctx); err != nil {
@@ -19,7 +19,9 @@ func (req *Request) checkNamedFiles(ctx context.Context) error {
 	if req.VerdictsOnly {
 		return nil
 	}
-	return req.Suppressions.CheckFiles()
+	var err error
+	req.Suppressions, err = req.Suppressions.Load()
+	return err
 }
 
 // checkInputExists returns the error of reading a mistyped --filename or --kustomize.

@@ -2,7 +2,9 @@ package checkrun
 
 import (
 	"slices"
+	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/identity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -10,24 +12,46 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
+// suppressions decides which findings about a change are suppressed. The evaluation and the report must
+// agree on that, or a suppressed refusal could hide a rollout. Most evaluations have no error, so the
+// suppressors are built on first use.
+type suppressions struct {
+	policy         Policy
+	writesBaseline bool
+	inputs         func() suppression.RunInputs
+	// all has every suppression, and trusted only those that the change cannot have added.
+	all, trusted func() suppress.Suppressor
+}
+
+func (req *Request) newSuppressions(change *pipeline.Change, extra extraChecks) suppressions {
+	inputs := sync.OnceValue(func() suppression.RunInputs { return req.allSuppressions(change, extra) })
+	return suppressions{
+		policy:         req.Policy,
+		writesBaseline: req.Suppressions.WriteBaseline != "",
+		inputs:         inputs,
+		all:            sync.OnceValue(func() suppress.Suppressor { return req.Suppressions.LoadedSuppressor("check", inputs()) }),
+		trusted: sync.OnceValue(func() suppress.Suppressor {
+			return req.trustedSuppressor(baseSuppressions(change, inputs()).With(extra.baseSuppressions))
+		}),
+	}
+}
+
+// mark marks the suppressed findings during the evaluation, before there is a report for the warnings.
+func (s suppressions) mark(findings []*model.Finding) {
+	s.all().Apply(findings)
+	s.audit(findings)
+}
+
 // applySuppressions marks the findings that an annotation, comment, setting or baseline suppresses, and
 // masks secrets.
-//
-// A pull request could roll a pool, and also add the annotation that suppresses the finding about it. So the
-// suppressed findings are judged a second time, with only the suppressions of the base, the state before the
-// change. Each that the base would not suppress gets a warning.
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, extra extraChecks) error {
 	pipeline.AssignFindings(doc.Findings(), change.Scopes...) // those that were added after the gate, as for drains
-	suppressible := req.allSuppressions(change, extra)
-	if err := req.Suppressions.Apply(doc, suppressible); err != nil {
+	s := req.newSuppressions(change, extra)
+	if err := req.Suppressions.Apply(doc, s.inputs()); err != nil {
 		return err
 	}
 
-	// Check the suppressed findings again, with only the suppressions that existed before the change.
-	warnings, err := req.auditSuppressions(doc, baseSuppressions(change, suppressible).With(extra.baseSuppressions))
-	if err != nil {
-		return err
-	}
+	warnings := s.audit(doc.Findings())
 	if trust := req.Policy.baseTrust; trust != nil {
 		warnings = slices.Concat(trust.warnings, warnings) // those are about relaxed settings
 	}

@@ -9,24 +9,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// auditSuppressions catches a pull request that suppresses its own failing findings. It clears the marks of
-// the suppressed findings on copies, and applies only the suppressions that existed before the change, inBase.
+// audit catches a pull request that suppresses its own failing findings. It clears the marks of
+// the suppressed findings on copies, and applies only the suppressions that existed before the change.
 // Each finding that is left gets a warning. If the base forbids rollouts, or approvals are required, it also
 // loses its suppression, and fails the check.
-func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunInputs) ([]model.Finding, error) {
-	suppressed := req.findingsToAudit(doc.Findings())
-	if len(suppressed) == 0 {
-		return nil, nil
+func (s suppressions) audit(findings []*model.Finding) []model.Finding {
+	suppressed := lists.Filter(findings, s.policy.needsAudit)
+	if len(suppressed) == 0 || s.writesBaseline {
+		return nil
 	}
 
-	trusted, err := req.trustedSuppressor(inBase)
-	if err != nil {
-		return nil, err
-	}
-
-	onlyBaseCounts := req.Policy.baseOverridesChange()
+	onlyBaseCounts := s.policy.baseOverridesChange()
 	var warnings []model.Finding
-	for _, f := range suppressedOnlyByChange(suppressed, trusted) {
+	for _, f := range suppressedOnlyByChange(suppressed, s.trusted()) {
 		warning := weakenedGateFinding("the change suppresses "+f.Rule+" by "+f.Suppressed.By, f.Subject, f.Position, onlyBaseCounts)
 		warning.Object = f.Object
 		warning.Folder, warning.ManagementCluster = f.Folder, f.ManagementCluster
@@ -35,14 +30,7 @@ func (req *Request) auditSuppressions(doc *report.Check, inBase suppression.RunI
 			f.Suppressed = nil
 		}
 	}
-	return warnings, nil
-}
-
-func (req *Request) findingsToAudit(findings []*model.Finding) []*model.Finding {
-	if req.Suppressions.WriteBaseline != "" {
-		return nil
-	}
-	return lists.Filter(findings, req.Policy.needsAudit)
+	return warnings
 }
 
 // suppressedOnlyByChange returns the suppressed findings that the trusted suppressions do not cover.
@@ -78,8 +66,8 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 }
 
 // trustedSuppressor returns a suppressor with only the suppressions that the change cannot have added.
-func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Suppressor, error) {
-	s, err := req.Suppressions.Suppressor("check", inBase)
+func (req *Request) trustedSuppressor(inBase suppression.RunInputs) suppress.Suppressor {
+	s := req.Suppressions.LoadedSuppressor("check", inBase)
 	s.Identities = s.Identities.BeforeChange()
 
 	// The setting ignore and the baseline file come from the base revision, unless --baseline names the file.
@@ -89,5 +77,5 @@ func (req *Request) trustedSuppressor(inBase suppression.RunInputs) (suppress.Su
 			s.Baseline = trust.baseline
 		}
 	}
-	return s, err
+	return s
 }

@@ -32,6 +32,20 @@ type Options struct {
 	Variables *source.Variables
 	// Log receives a message when a baseline is written.
 	Log io.Writer
+
+	// entries are those of the file Baseline, once isLoaded is true.
+	entries  []suppress.BaselineEntry
+	isLoaded bool
+}
+
+// Load returns options that hold the parsed baseline, and never read its file again. That file may be a pipe.
+func (o Options) Load() (Options, error) {
+	if o.isLoaded {
+		return o, nil
+	}
+	entries, err := o.readBaseline()
+	o.entries, o.isLoaded = entries, err == nil
+	return o, err
 }
 
 // CheckFiles returns the error that Apply would for a baseline that is invalid or missing.
@@ -119,16 +133,19 @@ func (o Options) addUnexplainedSymptoms(doc report.Document, suppressor suppress
 
 // Suppressor returns a suppressor with all suppressions that apply to a run of command.
 func (o Options) Suppressor(command string, in RunInputs) (suppress.Suppressor, error) {
+	loaded, err := o.Load()
+	return loaded.LoadedSuppressor(command, in), err
+}
+
+// LoadedSuppressor is Suppressor for options that Load has returned.
+func (o Options) LoadedSuppressor(command string, in RunInputs) suppress.Suppressor {
 	if in.Clock.IsZero() {
 		in.Clock = time.Now()
 	}
-	suppressor := suppress.Suppressor{
+	return suppress.Suppressor{
 		Rules: catalog.Rules(), Groups: fullyEvaluatedGroups(command), Snapshots: in.Snapshots, Identities: identity.NewIndex(in.Identities), Covers: in.Covers,
-		Ignores: o.Ignores, Comments: in.Comments, Clock: in.Clock, BaselineOnly: o.BaselineOnly,
+		Ignores: o.Ignores, Comments: in.Comments, Clock: in.Clock, Baseline: o.entries, BaselineOnly: o.BaselineOnly,
 	}
-	var err error
-	suppressor.Baseline, err = o.readBaseline()
-	return suppressor, err
 }
 
 // writeBaseline writes the findings of doc to the baseline file, and suppresses them in this run too.
