@@ -28,6 +28,8 @@ const (
 	RemedyCaveat
 	// RemedyCommand is a command line in backticks, which ends the advice.
 	RemedyCommand
+	// RemedyConsequence says what happens to machines if the user accepts an error.
+	RemedyConsequence
 )
 
 // NewFix joins remedies into advice, as in "revert the change, or record an approval".
@@ -46,7 +48,7 @@ func (k RemedyKind) conjunction() string {
 	switch k {
 	case RemedyStep:
 		return "; then "
-	case RemedyCaveat:
+	case RemedyCaveat, RemedyConsequence:
 		return "; "
 	case RemedyCommand:
 		return ": "

@@ -16,22 +16,29 @@ import (
 func (s *Scope) markAffected() {
 	objects := s.objectsWithReferences()
 	s.deps = manifest.NewDependencies(objects)
-	changed := s.refsWhere((*apply.Outcome).Changes)
-	s.affected = s.deps.Users(changed...) // these objects, and all that refer to them, even indirectly
+	s.affected = s.reachedFrom(s.refsWhere((*apply.Outcome).Changes), objects)
+	if forced := s.refsWhere(apply.IsNewlyForced); len(forced) > 0 {
+		s.newlyForced = s.reachedFrom(forced, objects)
+	}
+}
+
+func (s *Scope) reachedFrom(start []model.Reference, objects []*model.Object) map[model.Reference]bool {
+	reached := s.deps.Users(start...) // these objects, and all that refer to them, even indirectly
 
 	// Rules compare the pools of a Cluster with its control plane, so they are affected together. A pool
 	// names its Cluster, while a control plane is named by it.
 	for _, o := range objects {
-		if s.affected[clusterOf(o)] {
-			s.affected[o.Reference()] = true
+		if reached[clusterOf(o)] {
+			reached[o.Reference()] = true
 		}
 	}
-	affectedClusters := s.refsWhere(func(o *apply.Outcome) bool { return s.affected[o.Reference] && o.GroupKind == manifest.Cluster })
-	for ref := range s.deps.Used(affectedClusters...) {
+	clusters := s.refsWhere(func(o *apply.Outcome) bool { return reached[o.Reference] && o.GroupKind == manifest.Cluster })
+	for ref := range s.deps.Used(clusters...) {
 		if kinds.OwnsMachines(ref.GroupKind) {
-			s.affected[ref] = true
+			reached[ref] = true
 		}
 	}
+	return reached
 }
 
 // objectsWithReferences lists the objects through which a change can spread. A cluster or dump adds the
@@ -75,7 +82,7 @@ func (s *Scope) markUnreported() {
 		reported := isInSelectedUnit(o) || isWantedUser || isChangedDependency
 		if s.change.ChangedOnly {
 			mayReadLostData := losesSharedData[o.Namespace] && isPoolOrCluster(o)
-			reported = reported && (mayReadLostData || s.isAffectedDuringOrAfterSync(o.Reference))
+			reported = reported && (mayReadLostData || s.newlyForced[o.Reference] || s.isAffectedDuringOrAfterSync(o.Reference))
 		}
 		if !reported {
 			s.unreported[o.Reference] = true

@@ -30,7 +30,9 @@ func (c *Change) unchangedUnitsToRender(units []*target.Unit) []*render.Unit {
 	}
 
 	readByUnits := sourcesAndValuesOfUnits(units)
-	farReaching := lists.Filter(c.outcomes, func(o *apply.Outcome) bool { return o.Changes() && mayAffectUnchangedUnits(o, readByUnits) })
+	farReaching := lists.Filter(c.outcomes, func(o *apply.Outcome) bool {
+		return o.Changes() && mayAffectUnchangedUnits(o, readByUnits) || apply.IsNewlyForced(o)
+	})
 	if len(farReaching) == 0 {
 		return nil
 	}

@@ -31,6 +31,8 @@ type Scope struct {
 	deps            *manifest.Dependencies
 	// affected are the objects that change, or that depend on one that does.
 	affected map[model.Reference]bool
+	// newlyForced are the objects for which the change turns on force, and those that depend on one.
+	newlyForced map[model.Reference]bool
 	// unreported are the objects that the rules may read, but that get no verdict or finding here.
 	unreported map[model.Reference]bool
 	// isDuplicated has the names that several scopes define, like workers above.

@@ -147,6 +147,7 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 		roots = append(roots, explain.Assessments(d), explain.RowLines(d))
 		quotesValues = explain.QuotesControllers(d)
 	case *Check:
+		roots = append(roots, check.Parts(d))
 		quotesValues = len(d.Result.Findings) > 0
 	}
 	texts := conceal.Find(roots...)
@@ -155,8 +156,10 @@ func Conceal(doc Document, secrets func() *mask.Secrets) {
 		texts.Redact(secrets())
 	}
 	if d, isCheck := doc.(*Check); isCheck {
-		for i := range d.NodePools {
-			verdict.RewriteReasons(&d.NodePools[i])
+		for _, part := range check.Parts(d) {
+			for i := range part.NodePools {
+				verdict.RewriteReasons(&part.NodePools[i])
+			}
 		}
 	}
 }

@@ -73,6 +73,9 @@ type Outcome struct {
 	WhyDeletedIfRefused wording.Reason
 	// WhyUninstalledIfRefused, if set, says why it is deleted if any object of its HelmRelease is refused.
 	WhyUninstalledIfRefused wording.Reason
+	// NewForce is a setting that the change turns on, and that deletes the object if the cluster still refuses
+	// an edit of an earlier commit.
+	NewForce Force
 	// UnstableField, if set, is a field that changes on every sync.
 	UnstableField *render.Opaque
 

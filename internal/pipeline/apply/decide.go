@@ -104,6 +104,7 @@ func (options Options) decideUpdate(o *Outcome) {
 		// Unlike a cluster, git does not show whether the edits of earlier commits were applied.
 		if !options.Live && !base.Unit.FromCluster {
 			o.WhyMayChange = cmp.Or(o.WhyMayChange, whyEarlierEditsApply(base, head))
+			o.NewForce = cmp.Or(o.NewForce, forceTurnedOn(base, head))
 		}
 		// If the object moves to another bundle, Kustomization or release, the old one may delete it.
 		o.escalate(effectOfLeavingBundle(base, o.RenderedInHead))

@@ -1,6 +1,8 @@
 package checkrun
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -49,6 +51,23 @@ func suppressedOnlyByChange(suppressed []*model.Finding, trusted suppress.Suppre
 		}
 	}
 	return out
+}
+
+// namedInBase selects the findings whose rule and object a trusted suppression names. They stand for the errors
+// of earlier changes, whose subjects, values and dates are unknown.
+func (s suppressions) namedInBase(findings []*model.Finding) []*model.Finding {
+	trusted := s.trusted()
+	trusted.Ignores = lists.Map(trusted.Ignores, func(entry suppress.Ignore) suppress.Ignore {
+		entry.Subject, entry.Until = "", ""
+		return entry
+	})
+	trusted.Apply(findings)
+
+	return lists.Filter(findings, func(f *model.Finding) bool {
+		return f.Suppressed != nil || slices.ContainsFunc(trusted.Baseline, func(entry suppress.BaselineEntry) bool {
+			return entry.Rule == f.Rule && entry.Object != nil && entry.Object.Reference() == f.Object.Reference()
+		})
+	})
 }
 
 // needsAudit reports whether a finding is suppressed, and would otherwise fail a gated check.

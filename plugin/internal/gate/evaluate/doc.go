@@ -34,6 +34,7 @@
 //	partial_sync*.go                                  a commit that reaches the cluster in steps
 //	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
 //	acceptance.go, refusals.go, predictions.go        predicted errors, and the user's exceptions
+//	acceptance_*.go                                   what follows from accepting a refusal
 //	scale_down*.go, machine_sets.go, namespaces.go    machines that are lost without a rollout
 //	controller*.go, definitions.go                    changed controllers and CRDs
 //	object*.go, coverage.go, field*.go, harmless*.go  the dispositions of objects

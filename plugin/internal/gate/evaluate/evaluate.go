@@ -69,6 +69,12 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		predictions = append(predictions, evaluated.acceptor.settle(pointersTo(findings))...)
 	}
 
+	// The command that accepts a refusal also approves what the edit then does, so the report must show that.
+	ifAccepted, err := previewAcceptance(change, mgmtResults, objects, gaps, options)
+	if err != nil {
+		return nil, err
+	}
+
 	// The gate comes last, because an approval is for a final verdict or an unaccounted change.
 	first := change.Scopes[0]
 	missing := slices.Concat(options.MissingEvidence, blockingReadFailures(first.Desired, first.Base, options.MachineKinds))
@@ -84,6 +90,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		Gaps:               gaps,
 		MissingEvidence:    rules.NotEvaluated(missing),
 		predictions:        predictions,
+		ifAccepted:         ifAccepted,
 		Files:              counts,
 		refusedReads:       refusedReads(first.Base, options.MissingEvidence),
 		DeletionsUnchecked: change.DeletionsUnchecked,

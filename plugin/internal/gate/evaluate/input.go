@@ -70,7 +70,9 @@ type mgmtInput struct {
 	rejectedBy map[model.Reference]apiserver.Validator
 	// accepted is empty until the findings of the rules are known.
 	accepted acceptedRefusals
-	missing  missingInput
+	// mayBeStuck are objects whose manifest the cluster may keep refusing, although the user has accepted that error.
+	mayBeStuck map[model.Reference]bool
+	missing    missingInput
 	// isPartialSync is true if the desired state is a step on the way to the head.
 	isPartialSync bool
 	// partialSyncs are the pools, of any management cluster, that suffer if the commit arrives in steps.

@@ -26,6 +26,8 @@ type mgmtResult struct {
 	controllers advisory.Assessment
 	// refusedPools are the definitions of the pools that the rules call refused, before any later stage.
 	refusedPools map[model.Reference]bool
+	// input is what the pools were last judged with.
+	input mgmtInput
 	// admitted are the objects whose refusals are all accepted.
 	admitted map[model.Reference]bool
 	acceptor *acceptor
@@ -45,13 +47,15 @@ type mgmtResult struct {
 // bring the next refusal to light: once a ClusterClass is admitted, what it generates may be refused.
 func evaluateManagementCluster(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrendered references.Unrendered, kapp *kapp, options Options) mgmtResult {
 	acceptor := newAcceptor(in, options)
+	acceptedEarlier := acceptor.newlyForcedAfterRefusal()
 	for {
+		in.mayBeStuck = union(acceptedEarlier, in.accepted.rejectedObjects())
 		result := judgePools(in, withoutOutput, unrendered, kapp, options)
 		result.Findings = in.accepted.restoreFindings(result.Findings)
 
 		admitted := acceptor.newlyAdmitted(result, in.accepted)
 		if len(admitted) == 0 {
-			result.admitted, result.acceptor = in.accepted.objects, acceptor
+			result.input, result.admitted, result.acceptor = in, in.accepted.objects, acceptor
 			return result
 		}
 		in.accepted = in.accepted.with(admitted, result)
@@ -93,6 +97,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 		Pools:         ruleResult.Pools,
 		RuleResult:    ruleResult.Result,
 		Refused:       union(refusedObjects(ruleResult.Findings), in.accepted.mayStillFail),
+		MayBeStuck:    in.mayBeStuck,
 		WithoutOutput: withoutOutput,
 	})
 	result := amended.RuleResult

@@ -27,6 +27,7 @@ type Result struct {
 	schemaNotes  []string
 	refusedReads []model.Problem
 	predictions  []Prediction
+	ifAccepted   *Result
 	acceptors    []*acceptor
 }
 

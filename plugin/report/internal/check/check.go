@@ -67,6 +67,8 @@ type Check struct {
 	nothingDiffers bool
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
+	// ifAccepted has the further verdicts and changes that follow if the user accepts the errors. It may be nil.
+	ifAccepted *Check
 
 	// decided is true once every pool has its final answer, which is from the start in a report from Of.
 	decided bool
@@ -88,6 +90,9 @@ func Of(profile string, r *evaluate.Result) *Check {
 		decided:            true,
 	}
 	d.setVerdicts(&r.Verdicts)
+	if further := evaluate.IfAccepted(r); further != nil {
+		d.setIfAccepted(further)
+	}
 	d.AddNotes(r.Notes)
 	d.addSchemaNotes(evaluate.SchemaNotes(r))
 
@@ -161,7 +166,7 @@ func (d *Check) Names() []string {
 // Mask passes the texts that may quote a value through hide. It runs before a format
 // escapes or wraps them, after which a secret would no longer be found.
 func (d *Check) Mask(hide func(string) string) {
-	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Units, &d.Changes, &d.Notes).Replace(hide)
+	conceal.Find(&d.Result, &d.Rollouts, &d.NodePools, &d.Units, &d.Changes, &d.Notes, d.ifAccepted).Replace(hide)
 	if d.cachedVerdict != nil {
 		d.cachedVerdict = sync.OnceValue(d.computeVerdict) // the cached verdict has unmasked copies of the texts
 	}

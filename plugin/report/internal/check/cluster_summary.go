@@ -20,6 +20,8 @@ type ClusterSummary struct {
 	Rollouts []rollout.Rollout
 	// Proviso qualifies "nothing rolls", as in " as far as is known". It is usually empty.
 	Proviso string
+	// rollsIfAccepted is true if only a refusal that the user can accept keeps the machines as they are.
+	rollsIfAccepted bool
 }
 
 // ClusterSummaries groups the changes and verdicts by Cluster, sorted by namespace and name.
@@ -35,11 +37,15 @@ func ClusterSummaries(d *Check) []ClusterSummary {
 		return cmp.Or(cmp.Compare(a.namespace, b.namespace), cmp.Compare(a.name, b.name), cmp.Compare(a.folder, b.folder))
 	})
 
+	var ifAccepted map[clusterKey][]rollout.Rollout
+	if d.ifAccepted != nil {
+		ifAccepted = splitByCluster(d.ifAccepted.Rollouts)
+	}
 	proviso := VerdictOf(d).Proviso()
 	return lists.Map(slices.Compact(keys), func(key clusterKey) ClusterSummary {
 		return ClusterSummary{
 			namespace: key.namespace, name: key.name, folder: key.folder,
-			Change: changes[key], Rollouts: pools[key], Proviso: proviso,
+			Change: changes[key], Rollouts: pools[key], Proviso: proviso, rollsIfAccepted: len(ifAccepted[key]) > 0,
 		}
 	})
 }
@@ -118,6 +124,9 @@ func (s ClusterSummary) anyPoolRolls() bool {
 // WhyNotPlanned says why the Cluster's change has no upgrade plan, or returns "". Pools can roll
 // although that change is refused, for example through a changed ClusterClass. s.Change must not be nil.
 func (s ClusterSummary) WhyNotPlanned() string {
+	if s.Change.isRefusedByAdmission() && s.rollsIfAccepted {
+		return "refused, unless the error is mistaken"
+	}
 	if s.Change.isRefusedByAdmission() && s.anyPoolRolls() {
 		return "refused: this change of the Cluster rolls nothing"
 	}

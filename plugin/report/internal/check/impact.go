@@ -35,7 +35,11 @@ func impactOf(all []verdict.Pool) Impact {
 // holds the pools with one outcome and one cause. It returns the limit largest of each outcome, and
 // sentences that count the others. Limit 0 returns all.
 func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
-	for _, same := range lists.GroupBy(m.sections(), func(s Section) string { return s.heading }) {
+	return largestSections(m.sections(), limit)
+}
+
+func largestSections(all []Section, limit int) (shown []Section, omitted []string) {
+	for _, same := range lists.GroupBy(all, func(s Section) string { return s.heading }) {
 		if limit > 0 && len(same) > limit+1 {
 			pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
 			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+MachinesAndPoolsText(pools)+" (--limit 0 lists all).")

@@ -98,6 +98,10 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 		writeParagraph(p, l.unaffectedLine)
 	}
 
+	sections, remarks := VerdictOf(d).SectionsIfAccepted(p.Limit)
+	writeEachSection(p, sections)
+	writeParagraph(p, remarks...)
+
 	if l.findingsByRule {
 		writeBriefFindings(p, d)
 	} else {
@@ -181,6 +185,11 @@ func (d *Check) ownerCountText(n int) string {
 // writeSections writes one paragraph for each cause.
 func writeSections(p *display.Page, d *Check) {
 	sections, omitted := VerdictOf(d).Impact.LargestSections(p.Limit)
+	writeEachSection(p, sections)
+	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
+}
+
+func writeEachSection(p *display.Page, sections []Section) {
 	for _, s := range sections {
 		p.BlankLine()
 		p.Line(p.Yellow(p.Wrap(s.Title(), "", "  ")))
@@ -188,7 +197,6 @@ func writeSections(p *display.Page, d *Check) {
 			p.Labelled(f.Label, f.Text)
 		}
 	}
-	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
 }
 
 // CreatedLines names the new Clusters that are accepted, and the new pools of existing Clusters.

@@ -22,7 +22,7 @@ func (d *Check) shortenedFindings() []*model.Finding {
 
 	return lists.Map(findings, func(f *model.Finding) *model.Finding {
 		if !gate.Approvable(f.Rule) {
-			return f
+			return withoutConsequence(f)
 		}
 
 		short := *f

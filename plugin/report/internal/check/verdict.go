@@ -27,6 +27,8 @@ type Verdict struct {
 	refused admissionRefusals
 	unknown unknowns
 	risks   risks
+	// ifAccepted is what the refusals keep from happening.
+	ifAccepted consequences
 	// coverage says what each requested check could and could not examine.
 	coverage coverage.Record
 
@@ -79,6 +81,7 @@ func (d *Check) computeVerdict() *Verdict {
 		risks:    risksOf(findings),
 		coverage: examined,
 
+		ifAccepted:        d.consequences(),
 		totalReplacements: d.countRepeatedReplacements(impact[rollout.Yes]),
 
 		noRolloutReason: d.noRolloutReason(len(pools)),

@@ -15,7 +15,7 @@ func (v *Verdict) nothingRollsText() string {
 	case v.unreadParts > 0:
 		return "nothing rolls in what could be read; " + display.Count(v.unreadParts, "part") + " of the input could not be read"
 	case len(v.changedControllers) > 0:
-		return "nothing rolls" + asFarAsKnown
+		return nothingRolls + asFarAsKnown
 	case v.onlyInBase > 0:
 		return "nothing rolls in the input, which lacks " + display.Count(v.onlyInBase, "pool") + " of the base"
 	case v.noRolloutReason == nothingExists:
@@ -23,10 +23,13 @@ func (v *Verdict) nothingRollsText() string {
 	case v.noRolloutReason == nothingDiffers:
 		return "nothing rolls, since nothing differs from the base revision"
 	}
-	return "nothing rolls"
+	return nothingRolls
 }
 
-const asFarAsKnown = " as far as is known"
+const (
+	nothingRolls = "nothing rolls"
+	asFarAsKnown = " as far as is known"
+)
 
 // Proviso returns the suffix for each statement that a Cluster or NodePool does not roll: " as far as
 // is known", or "".

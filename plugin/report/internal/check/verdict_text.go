@@ -95,6 +95,7 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	if v.risks.cannotDrain {
 		parts = append(parts, "a drain cannot finish")
 	}
+	parts = append(parts, v.ifAccepted.clause(describePools))
 	return display.JoinNonEmpty("; ", parts...)
 }
 
@@ -126,6 +127,9 @@ func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []
 		return []string{refusalOrFailure, "nothing rolls now", later, unreadFiles}
 	case headlineNothingRolls:
 		text := v.nothingRollsText()
+		if text == nothingRolls && v.ifAccepted.clause(describePools) != "" { // That would read as if accepting were harmless.
+			return []string{refusalOrFailure, unreadFiles}
+		}
 		if slices.ContainsFunc(v.Impact[rollout.Yes], isUnderWay) {
 			text = "with this change alone, " + text
 		}

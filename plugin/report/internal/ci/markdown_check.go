@@ -33,9 +33,12 @@ func (m *markdown) writeCheck(d *check.Check) {
 	m.writeVerdict(v)
 
 	causes, omittedCauses := v.Impact.LargestSections(m.Style.Limit)
+	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
 	m.writeWithinBudget(causesBudget, slices.Concat(
 		lists.Map(causes, m.sectionText),
 		paragraphs(omittedCauses),
+		lists.Map(ifAccepted, m.sectionText),
+		paragraphs(remarksIfAccepted),
 		paragraphs(check.CreatedLines(d)),
 	))
 

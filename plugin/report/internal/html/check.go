@@ -68,6 +68,8 @@ type nodePoolEntry struct {
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	v := check.VerdictOf(d)
 	sections, omitted := v.Impact.LargestSections(c.Style.Limit)
+	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(c.Style.Limit)
+	sections = append(sections, ifAccepted...)
 	p := &checkPage{
 		Check:       d,
 		Version:     c.Version,
@@ -77,7 +79,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 		Guide:       v.Guide(),
 		Causes:      lists.Map(sections, func(s check.Section) checkCause { return checkCause{Title: s.Title(), Facts: s.Facts(c)} }),
 		Affected:    affectedRows(v.Impact),
-		Remarks:     append(omitted, check.OmissionTexts(d, c.Style)...),
+		Remarks:     slices.Concat(omitted, remarksIfAccepted, check.OmissionTexts(d, c.Style)),
 		Missing:     check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {

@@ -20,7 +20,7 @@ func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
 		hasVerdict[verdict.DefinitionOf(p.Rollout)] = true // For the pools of a topology, that is the Cluster.
 	}
 
-	deletions := newDeletions(plan, pools, in.Refused)
+	deletions := newDeletions(in, pools)
 	var out []verdict.Pool
 	for _, o := range plan.Outcomes() {
 		isCluster := o.GroupKind == manifest.Cluster || o.GroupKind == manifest.HostedCluster

@@ -40,9 +40,12 @@ type deletions struct {
 	refused map[model.Reference]bool
 	// failingUnits are the releases and Kustomizations that deliver a refused object or pool.
 	failingUnits map[*target.Unit]bool
+	// byNewForce are the possible deletions that follow from the refusal of an earlier commit.
+	byNewForce map[model.Reference]deletion
 }
 
-func newDeletions(plan *pipeline.Scope, pools []verdict.Pool, refused map[model.Reference]bool) deletions {
+func newDeletions(in Input, pools []verdict.Pool) deletions {
+	plan, refused := in.Mgmt.SyncPlan, in.Refused
 	refs := slices.Collect(maps.Keys(refused))
 	for _, p := range pools {
 		if p.Rolls == rollout.Refused {
@@ -56,7 +59,7 @@ func newDeletions(plan *pipeline.Scope, pools []verdict.Pool, refused map[model.
 			failingUnits[o.RenderedInHead[0].Unit] = true
 		}
 	}
-	return deletions{plan: plan, refused: refused, failingUnits: failingUnits}
+	return deletions{plan: plan, refused: refused, failingUnits: failingUnits, byNewForce: deletionsByNewForce(plan, in.MayBeStuck)}
 }
 
 // deletionOfMachines finds the most certain deletion that deletes the machines of a pool: that of the pool
@@ -102,7 +105,7 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 	case o.Action == apply.MayDelete:
 		return deletion{o, o.Action, o.Why}
 	}
-	return deletion{}
+	return d.byNewForce[o.Reference]
 }
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.

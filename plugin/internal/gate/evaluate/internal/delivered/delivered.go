@@ -28,7 +28,7 @@ func Amend(in Input) Result {
 	result.Findings = append(result.Findings, lists.Map(unreadableReplicaCounts, HiddenSize.Warning)...)
 
 	pools := verdictsToRevise(in)
-	remarks, notEvaluated := reviseVerdicts(mgmt, pools, in.Refused)
+	remarks, notEvaluated := reviseVerdicts(in, pools)
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
 	remarks.Notes = keptPoolNotes(mgmt, pools)
 
@@ -52,6 +52,8 @@ type Input struct {
 	RuleResult model.Result
 	// Refused are the objects whose update the API server refuses.
 	Refused map[model.Reference]bool
+	// MayBeStuck are the objects of which it may still refuse the edit of an earlier commit.
+	MayBeStuck map[model.Reference]bool
 	// WithoutOutput are the releases that no longer render. Their pools only look deleted.
 	WithoutOutput UnitsWithoutOutput
 }

@@ -7,15 +7,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // reviseVerdicts corrects, in place, the verdicts that the rules derived from manifests alone. A pool whose
 // manifest looks unchanged still loses its machines if a sync deletes its Cluster, and may roll if an encrypted
 // value changes. Deletion takes precedence. Each new doubt is returned as a NotEvaluated.
-func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[model.Reference]bool) (Remarks, []model.NotEvaluated) {
-	deletions := newDeletions(mgmt.SyncPlan, pools, refused)
+func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluated) {
+	mgmt := in.Mgmt
+	deletions := newDeletions(in, pools)
+	recreatedParts := recreatedPartsByUser(mgmt.SyncPlan, deletions.byNewForce)
 	hiddenChanges := hiddenChangesByDependent(mgmt.SyncPlan)
 	pruneAdvice := sync.OnceValue(func() map[model.Reference]string { return pruneAdviceByCluster(mgmt.SyncPlan, pools) })
 
@@ -38,12 +39,17 @@ func reviseVerdicts(mgmt management.Cluster, pools []verdict.Pool, refused map[m
 		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			remarks.DeletionRemedies[ref] = cmp.Or(deletion.object.DeletionRemedy, pruneAdvice()[verdict.ClusterOf(p.Rollout)])
+			remarks.DeletionRemedies[ref] = cmp.Or(deletions.newForceRemedy(deletion), deletion.object.DeletionRemedy, pruneAdvice()[verdict.ClusterOf(p.Rollout)])
 			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion, remarks.DeletionRemedies[ref]))
 		case hiddenChange != nil && claimsMachinesStay(p, outcome): // An encrypted value changes, for example.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
 			remarks.Remedies[ref] = hiddenChange.Remedy
 			notEvaluated = append(notEvaluated, hiddenValueNote(hiddenChange))
+		case recreatedParts[ref].isOnlyPossible() && claimsMachinesStay(p, outcome): // A stuck edit of a template may arrive.
+			part := recreatedParts[ref]
+			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: part.why})
+			remarks.Remedies[ref] = newForceAdvice
+			notEvaluated = append(notEvaluated, model.NotEvaluated{ID: removedID, Object: part.object.Old[0].Ref(), Because: part.why.String(), How: newForceAdvice})
 		case conditional != nil: // The rollout depends on an unknown fact, such as the version of Helm.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: conditional.Condition.Reason})
 			remarks.Remedies[ref] = conditional.Condition.Remedy
