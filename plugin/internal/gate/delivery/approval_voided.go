@@ -11,10 +11,9 @@ const (
 	pausedPoolDigest  = "8c6b7cceb53bb848c6932dde5ee28b62"
 )
 
-// pausedPoolExample pauses a pool whose approved rollout is merged, and waits for 2 March.
-func pausedPoolExample(newDigest string) model.Example {
-	approvals := func(digest string) string {
-		return "---\n" + model.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
+// waitingApproval is a document with an approval whose window opens on 2 March.
+func waitingApproval(digest string) string {
+	return "---\n" + model.ExampleObject("v1", "ConfigMap", "approval-default-prod", `  labels:
     rollout-pin.dev/approval: v1
 data:
   approvals: |
@@ -23,11 +22,14 @@ data:
       notBefore: 2030-03-02T00:00:00Z
       generation: 1
       digest: `+digest+"\n")
-	}
+}
+
+// pausedPoolExample pauses a pool whose approved rollout is merged, and waits for 2 March.
+func pausedPoolExample(newDigest string) model.Example {
 	pool := examplePool("prod-md-0", "prod")
 	return model.Example{
 		Args:  "check -f new.yaml --base base.yaml --require-approval --now 2030-03-01T00:00:00Z",
-		Files: "-- new.yaml --\n" + pool + "  paused: true\n" + approvals(newDigest) + "-- base.yaml --\n" + pool + approvals(runningPoolDigest),
+		Files: "-- new.yaml --\n" + pool + "  paused: true\n" + waitingApproval(newDigest) + "-- base.yaml --\n" + pool + waitingApproval(runningPoolDigest),
 	}
 }
 

@@ -32,9 +32,9 @@ data:
 
 var disjointWindows = model.Meta{
 	ID: "rollout/disjoint-windows", Severity: model.Warning,
-	Title:  "The time windows of a change's approvals never overlap",
-	Why:    "An approval can be limited to a time window. If you run the gate as a preflight Job before each Flux or Argo CD sync, the Job blocks the whole sync until the windows of all approvals are open at the same time. If one window closes before another opens, the change passes in CI but is never applied, and it also blocks every later commit.",
-	Fix:    "Approve all pools for the same time window, or split the change into one pull request for each window.",
+	Title:  "The time windows of the approvals in one sync never overlap",
+	Why:    "An approval can be limited to a time window. If you run the gate as a preflight Job before each Flux or Argo CD sync, the Job blocks the whole sync until the windows of all approvals are open at the same time. If one window closes before another opens, the change passes in CI but is never applied, and it also blocks every later commit. A merged change whose window has not opened yet belongs to the same sync.",
+	Fix:    "Approve all pools for the same time window, or split the change into one pull request for each window, and merge each after the previous one has synced.",
 	Source: "our own: Flux and Argo CD apply a revision as a whole",
 	Fails:  twoWindowsExample("2030-03-09T00:00:00Z"),
 	Passes: twoWindowsExample("2030-03-02T00:00:00Z"),
@@ -47,4 +47,12 @@ func DisjointWindows(earlier, later approval.Entry) model.Finding {
 		earlier.Subject, earlier.Until.UTC().Format(time.RFC3339), later.Subject, later.NotBefore.UTC().Format(time.RFC3339)))
 	f.Subject, f.Position = later.Subject, later.Position
 	return *f
+}
+
+// DisjointFromMerged is DisjointWindows for two approvals of which at least one is merged and still waits.
+func DisjointFromMerged(earlier, later approval.Entry) model.Finding {
+	f := DisjointWindows(earlier, later)
+	f.Message = "a merged change still waits in the same sync: " + f.Message
+	f.Fix = &model.Fix{Description: "edit notBefore and until in the approval files so that the windows overlap, or merge this change after the waiting one has synced"}
+	return f
 }

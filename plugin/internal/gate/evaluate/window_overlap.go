@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
@@ -27,22 +26,31 @@ type window struct {
 func disjointWindows(windows []window) []model.Finding {
 	var out []model.Finding
 	for _, together := range lists.GroupBy(windows, func(w window) *target.Unit { return w.syncUnit }) {
-		var closesFirst, opensLast approval.Entry
-		for _, w := range together {
-			closesEarlier := closesFirst.Until.IsZero() || w.Until.Before(closesFirst.Until)
-			if !w.Until.IsZero() && closesEarlier {
-				closesFirst = w.Entry
-			}
-			if w.NotBefore.After(opensLast.NotBefore) {
-				opensLast = w.Entry
-			}
-		}
-		if closesFirst.Expired(opensLast.NotBefore) {
-			out = append(out, delivery.DisjointWindows(closesFirst, opensLast))
+		if common := overlapOf(lists.Map(together, func(w window) approval.Entry { return w.Entry })); common.isEmpty() {
+			out = append(out, delivery.DisjointWindows(common.closesFirst, common.opensLast))
 		}
 	}
 	return out
 }
+
+// overlap is the time in which several windows are all open. A zero entry leaves that end unlimited.
+type overlap struct{ opensLast, closesFirst approval.Entry }
+
+func overlapOf(entries []approval.Entry) overlap {
+	var o overlap
+	for _, e := range entries {
+		closesEarlier := o.closesFirst.Until.IsZero() || e.Until.Before(o.closesFirst.Until)
+		if !e.Until.IsZero() && closesEarlier {
+			o.closesFirst = e
+		}
+		if e.NotBefore.After(o.opensLast.NotBefore) {
+			o.opensLast = e
+		}
+	}
+	return o
+}
+
+func (o overlap) isEmpty() bool { return o.closesFirst.Expired(o.opensLast.NotBefore) }
 
 // windowsOf lists the approvals that let the pools and unevaluated changes of a management cluster pass.
 func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
@@ -66,37 +74,17 @@ func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) 
 	return out
 }
 
-// syncUnitOf returns the Kustomization or Application that applies an object, or nil. A HelmRelease is
-// checked with the unit that delivers it.
+// syncUnitOf returns the Kustomization or Application that applies an object, or nil.
 func syncUnitOf(plan *pipeline.Scope, ref model.Reference) *target.Unit {
-	o := plan.Outcome(ref)
-	if o == nil {
-		return nil
+	if o := plan.Outcome(ref); o != nil {
+		return syncOfOutcome(o).unit
 	}
-	var u *target.Unit
-	switch {
-	case len(o.RenderedInHead) > 0:
-		u = o.RenderedInHead[0].Unit
-	case len(o.RenderedInBase) > 0:
-		// The object is pruned by the nearest unit that the head still has.
-		u = o.RenderedInBase[0].Unit
-		for isRemovedUnit(u) && u.ParentUnit != nil {
-			u = u.ParentUnit
-		}
-		u = headVersionOf(u)
-	}
-	for u != nil && u.Kind == manifest.HelmRelease.Kind {
-		u = u.ParentUnit
-	}
-	if u == nil || !isControllerManaged(u) {
-		return nil
-	}
-	return u
+	return nil
 }
 
 // voidedApprovals warns of the merged approvals that the change voids while their window lies ahead or is open.
 func voidedApprovals(matcher *approval.Matcher) []model.Finding {
-	mayStillWait := func(e approval.Entry) bool { return e.Until.After(matcher.Now) || e.NotBefore.After(matcher.Now) }
+	mayStillWait := func(e approval.Entry) bool { return approval.HasWindowAfter(e, matcher.Now) }
 	return lists.FilterMap(matcher.Updates(mayStillWait), func(u approval.Update) (model.Finding, bool) {
 		return delivery.ApprovalVoided(u.Old), u.Voided
 	})
