@@ -53,6 +53,10 @@ approve writes an approval for that edit too, because the edit might replace mac
 To approve only some pools, name them as the report of check does, for example md/shop-web or
 shop/shop-web. POOL can also be a glob, a Cluster, or the name of something that cannot be rendered.
 
+If you can download a chart that CI cannot, name its release, for example HelmRelease/tools/agent.
+approve then writes the approval that CI asks for, and prints what the change does with that chart.
+Add '*' to approve the rest of the change too.
+
 If you know that an error of check is mistaken, name its rule, for example admission/refused. approve
 then accepts this change's errors of that rule, and approves the rollouts that follow if the cluster
 takes the change. Without the name of a rule, approve accepts no error.
@@ -147,12 +151,16 @@ func (o *approveOptions) Validate() error {
 
 // Run evaluates the change and records the approvals.
 func (o *approveOptions) Run(ctx context.Context) error {
+	writtenRef := o.flags.Base.Ref // runGate replaces a range by its merge base.
 	run, err := o.runGate(ctx)
 	if err != nil {
 		return err
 	}
 	plan, err := o.plan(run)
 	if err != nil {
+		if advice := adviceIfBehind(ctx, run, writtenRef); advice != "" {
+			return fmt.Errorf("%w\n%s", err, advice)
+		}
 		return err
 	}
 
@@ -174,7 +182,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	}
 	if o.removeExpired {
 		store.dropExpired(o.flags.Input.Clock)
-	} else if o.flags.Base.Ref != "" {
+	} else if seesSameAsCI := len(run.releases.withoutDownloads) == 0; seesSameAsCI && o.flags.Base.Ref != "" {
 		store.dropObsolete(run.managementClusters)
 	}
 
@@ -189,7 +197,10 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	if len(plan.toWrite) > 0 {
 		o.warnOfSharedChart(run, store.dir)
 		o.warnIfNotDelivered(store.dir)
+	} else if advice := adviceIfBehind(ctx, run, writtenRef); advice != "" {
+		fmt.Fprintln(o.Out, advice)
 	}
+	o.printRenderedReleases(run)
 	o.printFindings(run, plan)
 	return nil
 }
@@ -200,7 +211,10 @@ func (o *approveOptions) openStore(ctx context.Context, run *gateRun, plan appro
 	if o.removeExpired {
 		extraFiles = run.Policy.ApprovalFiles(run.Policy.Repository())
 	}
-	store := openApprovalStore(run, o.dir, extraFiles)
+	// The store must keep the entries that only CI needs.
+	withCI := *run
+	withCI.managementClusters = slices.Concat(run.releases.withoutDownloads, run.managementClusters)
+	store := openApprovalStore(&withCI, o.dir, extraFiles)
 	// A new approval is numbered above the earlier ones of its pool, even those that only git still has.
 	dirs := append(lists.Map(plan.toWrite, store.dirFor), store.dir)
 	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, dirs...)
@@ -219,6 +233,7 @@ type gateRun struct {
 	// predictions are the errors that can be accepted, and namedRules the arguments that name their rules.
 	predictions []evaluate.Prediction
 	namedRules  map[string]bool
+	releases    namedReleases
 }
 
 // runGate runs `check`. If the arguments need no change, it only reads the existing approvals.
@@ -237,6 +252,10 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 		return nil, err
 	}
 	req.Policy = req.Policy.ForApproving(o.dir)
+	if required := req.Policy.OnlyApprovalsDir(); o.dir != "" && required != "" && isInside(o.dir, required) {
+		// An Argo CD preflight cannot read the settings, so its command names the Application's whole folder.
+		o.dir = workdir.RelativePath(required)
+	}
 	if dir := workdir.RelativePath(cmp.Or(o.dir, req.Policy.ApprovalsDir())); !acceptsApprovalsIn(req.Policy, dir) {
 		return nil, fmt.Errorf("--dir %s: the setting approvalsDir accepts approvals only in %s", o.dir, req.Policy.OnlyApprovalsDir())
 	}
@@ -259,5 +278,6 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 	run := &gateRun{Request: req, ledger: result.Ledger, report: result.Report, managementClusters: result.Evaluation.Gate.Targets}
 	run.predictions, run.namedRules = evaluate.Predictions(result.Evaluation), namedRules
 	run.applicationDirs = applicationDirs(run, result.Change)
-	return run, nil
+	run.releases, err = findNamedReleases(ctx, req, result, o.subjectNames(run))
+	return run, err
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -39,18 +40,22 @@ func (o *approveOptions) plan(run *gateRun) (approvalPlan, error) {
 // planFromChange plans every approval that the change needs, or only those that the arguments name. A
 // valid approval is kept, unless the user names its pool or gives a maintenance window.
 func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
-	neededByCluster := lists.Map(run.managementClusters, neededApprovals)
-	allNeeded := slices.Concat(neededByCluster...)
-	poolNames := lists.Filter(o.pools, func(arg string) bool { return !run.namedRules[arg] })
-	selectors := selectorsOf(poolNames, allNeeded)
+	allNeeded := run.releases.addNeededInCI(lists.FlatMap(run.managementClusters, neededApprovals))
+	selectors := lists.Map(selectorsOf(o.subjectNames(run), allNeeded), run.releases.widen)
+
+	// The command of a report names releases only to say that CI could not download them.
+	narrowing := lists.Filter(selectors, func(by selector) bool { return !run.releases.isNamedBy(by) })
+	if len(selectors) > 1 && len(narrowing) == 1 && narrowing[0].text == checkrun.EverythingElse {
+		selectors = nil
+	}
 
 	plan := o.planPredictions(run)
-	for i, management := range run.managementClusters {
-		desired := management.Change.New
+	for _, inCluster := range lists.GroupBy(allNeeded, func(n neededApproval) *model.Snapshot { return n.desired }) {
+		desired := inCluster[0].desired
 		namespaces := namespacesInUse(desired)
-		for _, needed := range neededByCluster[i] {
+		for _, needed := range inCluster {
 			isNamed := slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(needed) })
-			if len(poolNames) > 0 && !isNamed {
+			if len(selectors) > 0 && !isNamed {
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
@@ -67,6 +72,8 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 				plan.toWrite = append(plan.toWrite, record)
 			}
 		}
+	}
+	for _, management := range run.managementClusters {
 		for _, unreadable := range management.Change.Unseen {
 			fmt.Fprintln(o.ErrOut, "Cannot be approved: "+report.Clean(run.Mask(unreadable.Message)))
 		}
@@ -78,12 +85,21 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 	return plan, nil
 }
 
+// subjectNames returns the arguments that do not name a rule.
+func (o *approveOptions) subjectNames(run *gateRun) []string {
+	return lists.Filter(o.pools, func(arg string) bool { return !run.namedRules[arg] })
+}
+
 // neededApproval is a pool that the change may roll or delete. It can also be a HelmRelease or the like
 // that the change edits and that cannot be rendered; pool and deliveredBy are then empty.
 type neededApproval struct {
 	approval.Subject
 	existing gate.Approval
 	pool     poolname.Pool
+	// desired has the objects of its management cluster after the change.
+	desired *model.Snapshot
+	// followsFromRelease is true for an object whose effect is unknown only without the named releases.
+	followsFromRelease bool
 	// deliveredBy names what applies the pool, such as an Argo CD Application: first after the change,
 	// then before it.
 	deliveredBy []string
@@ -101,13 +117,16 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 		out = append(out, neededApproval{
 			Subject:     management.PoolSubject(r),
 			existing:    management.Change.Approval(r),
+			desired:     management.Change.New,
 			pool:        poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool},
 			deliveredBy: management.DefiningUnits(r),
 			inherited:   management.InheritedSources(r),
 		})
 	}
 	for _, unrendered := range management.Change.Units {
-		out = append(out, neededApproval{Subject: management.UnitSubject(unrendered), existing: management.Change.UnitApproval(unrendered)})
+		out = append(out, neededApproval{
+			Subject: management.UnitSubject(unrendered), existing: management.Change.UnitApproval(unrendered), desired: management.Change.New,
+		})
 	}
 	return out
 }

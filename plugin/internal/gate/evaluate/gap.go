@@ -27,6 +27,8 @@ type Gap struct {
 	// machine-related.
 	passesOnlyByOutput bool
 	approvalDigest     string
+	// digestWithoutDownloads, if set, is that of another approval which covers the gap.
+	digestWithoutDownloads string
 	// classEdits are the edits of ClusterClasses whose Clusters the part may contain.
 	classEdits []pipeline.ClassEdit
 }

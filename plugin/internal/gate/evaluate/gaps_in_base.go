@@ -29,7 +29,9 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 			gap.Advice.SetText(u.ReviewAdvice())
 			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
 		}
-		f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
+		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
+		g.digestWithoutDownloads = f.digestWithoutDownloads(g)
+		f.add(g, describe)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // addHeadGap records something that could not be rendered in the new revision of u, such as the remote chart
@@ -31,18 +32,24 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
 	}
 
-	for _, edit := range f.classEdits {
-		if mayBeSameTarget(edit.Target, u.Target) {
-			g.classEdits = append(g.classEdits, edit)
-		}
-	}
-	if len(g.classEdits) > 0 { // another edit of the class needs another approval
-		g.approvalDigest = manifest.Hash(append(classDigests(g.classEdits), g.approvalDigest)...)
-	}
+	g.classEdits = f.classEditsReaching(u)
+	g.approvalDigest = digestWithClassEdits(g.approvalDigest, g.classEdits)
 	if len(g.classEdits) > 0 && !g.Changed {
 		whyItMatters = "; its output may contain Clusters that use a ClusterClass which this change edits"
 	}
 	f.add(g, func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) + whyItMatters })
+}
+
+func (f *gapFinder) classEditsReaching(u *target.Unit) []pipeline.ClassEdit {
+	return lists.Filter(f.classEdits, func(edit pipeline.ClassEdit) bool { return mayBeSameTarget(edit.Target, u.Target) })
+}
+
+// digestWithClassEdits makes another edit of a class need another approval.
+func digestWithClassEdits(digest string, edits []pipeline.ClassEdit) string {
+	if len(edits) == 0 {
+		return digest
+	}
+	return manifest.Hash(append(classDigests(edits), digest)...)
 }
 
 func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {

@@ -80,6 +80,11 @@ func unitEntryForGap(g Gap) Change {
 		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
 	}}
 	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
+	if g.digestWithoutDownloads != "" {
+		covering := c.needed.request
+		covering.Digest = g.digestWithoutDownloads
+		c.needed.coveredBy = []approvalRequest{covering}
+	}
 	if isControllerManaged(u) {
 		c.needed.request.Object = u.Definition.Object
 		c.needed.request.Folder = pipeline.ClusterOfDefinition(u).Name()

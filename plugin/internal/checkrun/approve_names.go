@@ -1,0 +1,56 @@
+package checkrun
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+)
+
+// EverythingElse is the argument that keeps the other names of an approve command from narrowing it.
+const EverythingElse = "*"
+
+const (
+	// maxNamesBytes keeps an approve command short enough for a pull request comment.
+	maxNamesBytes = 3000
+	// maxUnchangedNames keeps a run without --fetch from naming every add-on of the repository.
+	maxUnchangedNames = 3
+)
+
+// namesForApprove returns the arguments that tell approve which releases this run could not download. The
+// author may have their charts, and approve would then not see what this run asks for:
+//
+//	kubectl rollout-pin approve --base-ref main --fetch HelmRelease/tools/agent '*' --reason 'WHY'
+func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
+	unknown := lists.Filter(evaluation.Findings, func(f model.Finding) bool { return f.Rule == "rollout/not-known" })
+	if len(unknown) == 0 || !req.CanRunAgain() {
+		return nil
+	}
+
+	missing := lists.Filter(evaluation.Gaps, func(g evaluate.Gap) bool { return evaluate.LacksDownload(g) && !g.Excluded })
+	names := req.quotedUnitNames(lists.Filter(missing, evaluate.Gap.Blocks))
+
+	// An unchanged release can be the cause too, as when it has the NodePools of an edited HostedCluster.
+	hasOtherCause := slices.ContainsFunc(unknown, func(f model.Finding) bool {
+		return !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
+	})
+	if all := req.quotedUnitNames(missing); hasOtherCause && (req.Policy.options.Fetch || len(all)-len(names) <= maxUnchangedNames) {
+		names = all
+	}
+
+	if len(names) == 0 || len(strings.Join(names, " ")) > maxNamesBytes {
+		return nil
+	}
+	return append(names, workdir.ShellQuote(EverythingElse))
+}
+
+// quotedUnitNames leaves out a name that has a secret, or that approve would take for POOL@DIGEST.
+func (req *Request) quotedUnitNames(gaps []evaluate.Gap) []string {
+	return lists.SortedUnique(lists.FilterMap(gaps, func(g evaluate.Gap) (string, bool) {
+		name := g.Unit.Key()
+		return workdir.ShellQuote(name), req.Mask(name) == name && !strings.Contains(name, "@")
+	}))
+}
