@@ -63,7 +63,8 @@ func (req *Request) runsFromCommandLine() bool { return req.ApproveArgs != nil }
 
 // addGateNotes adds notes about what the gate allowed or deferred, and the commands that approve what
 // it refused.
-func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult evaluate.GateResult) {
+func (req *Request) addGateNotes(doc *report.Check, a Approvals, evaluation *evaluate.Result) {
+	gateResult := evaluation.Gate
 	for _, setting := range req.Policy.deferred {
 		doc.Notes = append(doc.Notes, "The edit of the setting "+setting.name+" takes effect after the merge. Until then, use --"+setting.flag+".")
 	}
@@ -77,7 +78,7 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 
 	approvable := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }
 	if gateResult.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approvable) {
-		doc.Approve = req.approveCommands(a, gateResult.Pending)
+		doc.Approve = req.approveCommands(a, evaluation)
 	}
 }
 
@@ -87,11 +88,11 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, gateResult eval
 //
 //	kubectl rollout-pin approve -f . --base-ref HEAD~1 --reason 'WHY'
 //	kubectl rollout-pin approve POOL@DIGEST --reason 'WHY'
-func (req *Request) approveCommands(a Approvals, pending []approval.Subject) []string {
+func (req *Request) approveCommands(a Approvals, evaluation *evaluate.Result) []string {
 	if req.runsFromCommandLine() {
-		return []string{a.approveCommand(req.ApproveArgs()...)}
+		return []string{a.approveCommand(slices.Concat(req.ApproveArgs(), req.namesForApprove(evaluation))...)}
 	}
-	digests := lists.Map(pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })
+	digests := lists.Map(evaluation.Gate.Pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })
 	lastCommit := []string{"-f", ".", "--base-ref", "HEAD~1"}
 	if a.NeedsFetch {
 		lastCommit = append(lastCommit, "--fetch")

@@ -137,7 +137,7 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	if err := req.applySuppressions(doc, compared.change, extra); err != nil {
 		return Result{}, err
 	}
-	req.addGateNotes(doc, compared.approvals, evaluation.Gate)
+	req.addGateNotes(doc, compared.approvals, evaluation)
 	req.Source.finish(req, doc, compared, evaluation)
 
 	result.Report = doc

@@ -83,6 +83,12 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 
+	waiting, err := warnOfWaitingChanges(change, gateOutput.approvals, options)
+	if err != nil {
+		return nil, err
+	}
+	gateOutput.Merge(model.Result{Findings: waiting})
+
 	result := &Result{
 		Verdicts:           gateOutput.Verdicts,
 		Gate:               gateOutput.approvals,
