@@ -4,6 +4,9 @@ updates:
 - package-ecosystem: gomod
   directory: /
   schedule: {interval: weekly}
+  ignore:
+  # kustomize must stay at the version of Flux and kubectl, so raise it by hand.
+  - dependency-name: sigs.k8s.io/kustomize/api
   groups:
     # These modules compile only with matching versions of each other.
     kubernetes:
@@ -18,8 +21,11 @@ updates:
   - {dependency-name: "github.com/fluxcd/*-controller", dependency-type: all}
   - {dependency-name: k8s.io/kubernetes, dependency-type: all}
 - package-ecosystem: github-actions
-  directory: /
+  # The group updates both in one pull request. `init` takes its pin from gitops/ci/rollouts.yml.
+  directories: [/, /gitops/ci]
   schedule: {interval: weekly}
+  ignore:
+  - dependency-name: "OWNER/*" # the placeholder in rollouts.yml
   groups:
     actions:
       patterns: ["*"]

@@ -10,7 +10,7 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
 jobs:
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: debian:12 # its MkDocs and theme are the tested ones
     timeout-minutes: 20
     steps:
@@ -27,7 +27,7 @@ jobs:
   publish:
     needs: build
     if: github.event_name == 'push'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write
@@ -35,5 +35,19 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
+    - name: Find out whether GitHub Pages is enabled
+      id: pages
+      env:
+        GH_TOKEN: ${{ github.token }}
+      run: |
+        if ! answer=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type 2>&1) && [[ $answer != *"HTTP 404"* ]]; then
+          echo "$answer" >&2
+          exit 1
+        elif [ "$answer" = workflow ]; then
+          echo enabled=true >>"$GITHUB_OUTPUT"
+        else
+          echo "::notice::The manual is not published. In the repository's settings, set the source of Pages to GitHub Actions."
+        fi
     - id: deploy
+      if: steps.pages.outputs.enabled == 'true'
       uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0

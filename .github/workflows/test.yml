@@ -1,4 +1,5 @@
 # Runs the steps of .ci/run side by side, one check on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
+# Ubuntu is pinned, because the job integration needs conda and `sudo -E`, which the image 26.04 lacks.
 name: test
 on:
   pull_request:
@@ -11,7 +12,7 @@ concurrency:
   cancel-in-progress: true
 jobs:
   lint:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -26,7 +27,7 @@ jobs:
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
     - run: .ci/run lint
   go:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -54,7 +55,7 @@ jobs:
     - run: . hack/env.sh && go build -o bin/ ./cmd/kubectl-rollout_pin
     - run: hack/smoke.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
   integration:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -71,7 +72,7 @@ jobs:
       run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: .ci/run programs test-compile test-integration
   argocd:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -91,7 +92,7 @@ jobs:
         sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
     - run: make test-argocd
   helm-controller:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

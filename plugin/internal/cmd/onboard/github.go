@@ -6,6 +6,7 @@ import (
 	_ "embed" // for the template
 	"fmt"
 	"path"
+	"regexp"
 	"strconv"
 	"strings"
 	"text/template"
@@ -34,8 +35,8 @@ func (s Setup) githubFiles() ([]File, error) {
 	}
 	job := struct {
 		Plugin
-		Manifests, Branches, Action, Args string
-	}{s.Plugin, s.Manifests, cmp.Or(s.DefaultBranch, everyBranch), "./" + copiedAction, s.gateFlags()}
+		Manifests, Branches, Action, Args, Checkout string
+	}{s.Plugin, s.Manifests, cmp.Or(s.DefaultBranch, everyBranch), "./" + copiedAction, s.gateFlags(), checkoutAction()}
 	name, onGitHub := strings.CutPrefix(s.Plugin.Repository, "https://github.com/")
 	published := onGitHub && s.Plugin.Version != ""
 	if published {
@@ -58,6 +59,11 @@ func (s Setup) githubFiles() ([]File, error) {
 		files = append(files, File{Path: path.Join(copiedAction, name), text: embedded.Text(string(text))})
 	}
 	return files, nil
+}
+
+// checkoutAction returns the pinned action of the example workflow, since Dependabot cannot update a template.
+func checkoutAction() string {
+	return regexp.MustCompile(`actions/checkout@.*`).FindString(ci.GitHubWorkflow("."))
 }
 
 // defaultBranch returns the branch of origin/HEAD, or "". It does not guess, because a workflow with
