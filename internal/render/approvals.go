@@ -161,6 +161,9 @@ func (u *Unit) Supplements() map[string]string {
 	if n == nil || n.isDiscovered() { // Only Flux and Argo CD objects have more.
 		return out
 	}
+	if len(n.ownSubmoduleCommits) > 0 {
+		out["the submodules of its source"] = manifest.Hash(n.ownSubmoduleCommits...)
+	}
 	if supplement := n.Graph.Planner.Kind(n.definition.GroupKind()).Supplement; supplement != nil {
 		supplement(n.UnitInfo, out)
 	}

@@ -26,6 +26,8 @@ type Recipe struct {
 
 	inputs inputRecorder
 	steps  []Step
+	// submodules has an item for each opened source that lacks some.
+	submodules []*missingSubmodules
 }
 
 // Step adds objects or gaps to an output, or edits those of the steps before it.
@@ -67,6 +69,7 @@ func (r *Recipe) UseChart(c Chart) { r.charts = append(r.charts, c) }
 // Seal ends the planning. It moves the inputs and steps into a job, which becomes that of the unit.
 // Inputs that are recorded later have no effect on the job.
 func (r *Recipe) Seal() *Job {
+	r.addSubmoduleGaps()
 	r.StepState.planned = r.inputs.digests()
 	job := &Job{
 		UnitInfo:       r.UnitInfo,

@@ -20,6 +20,9 @@ type Source struct {
 	Own bool
 	// Partial is true if the real source has more files.
 	Partial bool
+
+	// submodules is nil unless the source is another revision or repository, and lacks submodules.
+	submodules *missingSubmodules
 }
 
 // WorkTree is the revision itself as a source.
@@ -52,6 +55,8 @@ type GitSource struct {
 	TagPrefix string
 	// Branch is true if Ref is known to be a branch.
 	Branch bool
+	// SkipsSubmodules is true if the controller does not check out submodules, as in Flux by default.
+	SkipsSubmodules bool
 	// Layer applies to an OCIRepository.
 	Layer LayerSelection
 }
@@ -103,6 +108,7 @@ func (r *Recipe) Folder(s *Source, name string) (dir string, ok bool) {
 	}
 	if hasKustomization := kustomize.File(s.Tree, dir) != ""; !hasKustomization {
 		s.Tree.NeedAll(dir) // Helm or the controller reads the whole folder, so every submodule in it is needed.
+		s.noteSubmodulesIn(dir)
 	}
 	if s.Tree.Exists(dir) {
 		return dir, true

@@ -36,6 +36,9 @@ func (r *Recipe) Open(src GitSource, neededPath string) (*Source, error) {
 			Given: isBranchOfOtherRepository,
 		})
 		r.RecordInCacheKey(s.Label) // The label, such as "v1.0.0:", precedes the file names in the output.
+		if !src.SkipsSubmodules {
+			r.watchSubmodules(s)
+		}
 	}
 	return s, err
 }

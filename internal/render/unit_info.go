@@ -59,6 +59,9 @@ type expectedContent struct {
 	patchesPools bool
 	// hasMachineValues is true if a kustomization gives a chart values such as machineDeployments.
 	hasMachineValues bool
+	// ownSubmoduleCommits are those of the missing submodules in a tag of this repository. The approval
+	// digest has the files of such a tag, but not its name.
+	ownSubmoduleCommits []string
 }
 
 // unitFiles are the paths of the revision that belong to a unit.

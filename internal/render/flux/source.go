@@ -85,6 +85,7 @@ func lookUpSource(r *render.Recipe, ref model.Reference) sourceObject {
 		s.spec = s.object.Find("spec")
 		s.location.URL = cmp.Or(s.spec.Find("url").Text(), s.spec.Find("bucketName").Text())
 		s.location.Ref, s.location.Branch = revisionOf(s.spec)
+		s.location.SkipsSubmodules = !manifest.IsTrue(s.spec.Find("recurseSubmodules"))
 		s.location.Layer = layerSelectionOf(s.spec)
 	}
 	return s

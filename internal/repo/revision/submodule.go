@@ -46,11 +46,26 @@ func (e *entry) markNeeded() {
 	}
 }
 
+// WatchSubmodules returns a view that calls onRead whenever a caller looks into one of Submodules. Unlike
+// Needed, that tells the users of a shared tree apart.
+func (t *Tree) WatchSubmodules(onRead func(name string)) *Tree {
+	view := *t
+	view.onSubmoduleRead = onRead
+	return &view
+}
+
+func (t *Tree) noteRead(folder *entry) {
+	folder.markNeeded()
+	if folder.mode == Submodule && t.onSubmoduleRead != nil {
+		t.onSubmoduleRead(folder.path)
+	}
+}
+
 // findFolder is like find, but also marks an unavailable submodule as needed.
 func (t *Tree) findFolder(name string) (*entry, error) {
 	e, err := t.find(name, 0)
 	if err == nil {
-		e.markNeeded()
+		t.noteRead(e)
 	}
 	return e, err
 }

@@ -22,6 +22,8 @@ type Tree struct {
 	root *entry
 	// submodules are the submodules whose content is not available.
 	submodules []*entry
+	// onSubmoduleRead is set by WatchSubmodules.
+	onSubmoduleRead func(name string)
 	// hide, if set, removes files from this view.
 	hide func(name string, mode fs.FileMode) bool
 	// confine, if set, lists the folders that links may lead to.
@@ -78,7 +80,7 @@ func (t *Tree) find(name string, linksFollowed int) (*entry, error) {
 	for rest := name; rest != "" && rest != "."; {
 		var part string
 		part, rest, _ = strings.Cut(rest, "/")
-		at.markNeeded()
+		t.noteRead(at)
 		at = at.child(part)
 		if at == nil || t.hidden(at) {
 			return nil, fs.ErrNotExist
