@@ -98,7 +98,11 @@ runs:
       set -f # globs in ARGS are meant for the plugin
       # Comparing the commit with itself renders every unit. Its findings do not matter here.
       status=0
-      kubectl-rollout_pin check -f "$MANIFESTS" --base-ref HEAD --fetch $ARGS >/dev/null || status=$?
+      report=$(kubectl-rollout_pin check -f "$MANIFESTS" --base-ref HEAD --fetch $ARGS) || status=$?
+      if [[ $report == *"A download failed"* ]]; then
+        echo "$report"
+        echo "::warning::A download failed; the log of this step has the error. A private chart or repository needs a login step."
+      fi
       if [ "$status" = 2 ]; then echo "::warning::Some charts may not be cached. Pull requests will download them."; fi
   - name: Check
     if: inputs.install-only != 'true'

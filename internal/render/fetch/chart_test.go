@@ -149,13 +149,13 @@ func testChartHost(t *testing.T, h chartHost) {
 		assertChart(t, c, h.url(s)+"/", "1.x", "1.0.0")
 		assert.Equal(t, "Fetching "+h.url(s)+"/pool 1.x\n", progress.String())
 		assertChart(t, c, h.url(s), "2.0.0+build", "2.0.0+build")
-		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.0.0", false}}, c.Resolved())
+		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.0.0", false, ""}}, c.Resolved())
 
 		assertChart(t, online(s), h.url(s), "1.x", "1.1.0")
 		offline := New(Options{})
 		assertChart(t, offline, h.url(s), "1.x", "1.1.0")
 		assertChart(t, offline, h.url(s), "1.1.0", "1.1.0")
-		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.1.0", true}}, offline.Resolved())
+		assert.Equal(t, []Resolution{{h.url(s) + "/pool", "1.x", "1.1.0", true, ""}}, offline.Resolved())
 	})
 	run("runs share a cache", func(t *testing.T) {
 		s := serve(t, h.handler)

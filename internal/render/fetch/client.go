@@ -42,6 +42,12 @@ type Options struct {
 	Local map[string]string
 	// Progress, if set, gets a line when a download starts.
 	Progress io.Writer
+	// OnSlowDownload, if set, is given the URL and version of each download that takes several seconds.
+	OnSlowDownload func(source string)
+	// Outages may be shared with other clients. By default, the client has its own.
+	Outages *Outages
+	// UseCacheInOutage answers a version range or a branch from the cache after a timeout, a 429 or a 5xx.
+	UseCacheInOutage bool
 }
 
 // Resolution records what a version range, a branch or a movable tag stood for.
@@ -49,6 +55,8 @@ type Resolution struct {
 	Source, Requested, Resolved string
 	// Cached is set if an earlier run resolved it, so that it may be out of date.
 	Cached bool
+	// Outage is the server's error, if that is why the cache was used.
+	Outage string
 }
 
 // Client fetches remote sources. It returns the same result for the same request for as long as it
@@ -76,6 +84,9 @@ type Client struct {
 	mu           sync.Mutex
 	resolved     []Resolution
 	refusedHosts []string
+	failures     []*Failure
+	// availableFiles are the URLs for which File has succeeded.
+	availableFiles []string
 }
 
 // request identifies a version of a source. It contains no credentials.
@@ -90,6 +101,7 @@ func (r request) String() string { return strings.TrimSpace(r.source + " " + r.v
 // New returns a client. It opens no file and no connection.
 func New(options Options) *Client {
 	c := &Client{options: options, localCopies: map[string]string{}, cache: newCache(options.CacheDir), downloadSlots: make(chan struct{}, ParallelDownloads)}
+	c.options.Outages = cmp.Or(options.Outages, new(Outages))
 	c.network = systemNetwork()
 	c.offline = sync.OnceValue(c.newOffline)
 	for url, path := range options.Local {
@@ -123,12 +135,20 @@ func (c *Client) noteRefusal(err error) {
 }
 
 func (c *Client) recordResolution(r request, e cacheEntry, cached bool) {
+	c.addResolution(r, e, Resolution{Cached: cached})
+}
+
+// addResolution completes a resolution with its request and result, and records it.
+func (c *Client) addResolution(r request, e cacheEntry, resolution Resolution) {
 	if !e.isMutable() {
 		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.resolved = append(c.resolved, Resolution{Source: r.source, Requested: cmp.Or(r.version, "(unversioned)"), Resolved: e.Resolved, Cached: cached})
+	resolution.Source = r.source
+	resolution.Requested = cmp.Or(r.version, "(unversioned)")
+	resolution.Resolved = e.Resolved
+	c.resolved = append(c.resolved, resolution)
 }
 
 func (c *Client) allows(host string) bool {

@@ -1,7 +1,7 @@
 // Package fetch provides remote charts, artifacts, files and git revisions: from a local
 // copy, from the cache or, if that is enabled, from the hosts that are allowed.
 //
-// Up to eight downloads run at a time.
+// Up to eight downloads run at a time. A server that sends nothing for 30 seconds is not contacted again.
 //
 // An OCIRepository follows Flux's rules: a range also matches tags that begin with v, and semverFilter
 // and layerSelector.mediaType apply. Without a selector, the chart layer or else the first layer is

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 )
 
 // cachedOrDownloaded makes sure that the cache has the content of a request, and returns its digest.
@@ -25,25 +26,72 @@ func (c *Client) cachedOrDownloaded(ctx context.Context, r request, intact func(
 		return "", err
 	}
 
+	e, err := c.runDownload(ctx, r, download)
+	if err == nil {
+		c.recordResolution(r, e, false)
+		return e.Digest, nil
+	}
+	if errors.Is(err, ErrHostNotAllowed) {
+		return "", err
+	}
+
+	if outage, isOutage := asOutage(err); isOutage && isCached && intact(cached.Digest) {
+		c.options.Outages.hasCachedAnswer.Store(true)
+		if c.options.UseCacheInOutage {
+			c.addResolution(r, cached, Resolution{Cached: true, Outage: printable(outage.message)})
+			return cached.Digest, nil
+		}
+	}
+	return "", c.recordFailure(r, err)
+}
+
+// runDownload calls download within the limits on time and concurrency, and caches its result.
+func (c *Client) runDownload(ctx context.Context, r request, download func(context.Context) (cacheEntry, error)) (cacheEntry, error) {
+	if err := c.options.Outages.requests.errorOf(r); err != nil {
+		return cacheEntry{}, err
+	}
+
 	c.downloadSlots <- struct{}{}
 	defer func() { <-c.downloadSlots }()
+	finish := c.announce(ctx, r)
+	defer finish()
+
+	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
+	defer cancel()
+	e, err := download(ctx)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
+		err = &outageError{fmt.Sprintf("the download did not finish in time (the limit is %s)", downloadTimeout)}
+	}
+	if outage, isOutage := asOutage(err); isOutage {
+		c.options.Outages.requests.add(r, outage)
+		return cacheEntry{}, outage
+	}
+	if err != nil {
+		return cacheEntry{}, err
+	}
+	return e, c.cache.storeEntry(r, e)
+}
+
+// announce says that a download starts, and later that it is slow. Nothing is said after finish returns.
+func (c *Client) announce(ctx context.Context, r request) (finish func()) {
 	if c.options.Progress != nil {
 		c.mu.Lock()
 		fmt.Fprintln(c.options.Progress, printable("Fetching "+r.String()))
 		c.mu.Unlock()
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
-	defer cancel()
-	e, err := download(ctx)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
-		return "", fmt.Errorf("the download did not finish in time (the limit is %s): %w", downloadTimeout, ctx.Err())
+	announced := make(chan struct{})
+	timer := time.AfterFunc(timeoutsOf(ctx).Notice, func() {
+		defer close(announced)
+		if c.options.OnSlowDownload != nil {
+			c.options.OnSlowDownload(printable(r.String()))
+		}
+	})
+	return func() {
+		if !timer.Stop() {
+			<-announced
+		}
 	}
-	if err != nil {
-		return "", err
-	}
-	c.recordResolution(r, e, false)
-	return e.Digest, c.cache.storeEntry(r, e)
 }
 
 // cachedOrDownloadedContent is cachedOrDownloaded for content that is one file. For a mutable

@@ -41,6 +41,9 @@ func (c *Client) File(ctx context.Context, url string) ([]byte, error) {
 			return data, "sha256:" + digestOf(data), nil
 		})
 	})
+	if err == nil {
+		c.recordAvailableFile(r)
+	}
 	return data, r.wrap(err)
 }
 

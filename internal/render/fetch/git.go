@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
@@ -113,7 +114,8 @@ func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (s
 	if _, err := git.RunIn(ctx, gitDir, "init", "--bare", "--template=", "--object-format="+format); err != nil {
 		return "", err
 	}
-	fetch := []string{"fetch", "--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--no-recurse-submodules"}
+	// Without --keep, git reports no progress while it receives a pack of few objects.
+	fetch := []string{"fetch", "--progress", "--keep", "--no-tags", "--no-write-fetch-head", "--no-auto-gc", "--no-recurse-submodules"}
 	// The ref keeps refs/ from being empty; some CI caches drop empty folders, and git needs this one.
 	if _, err := c.gitRemote(ctx, gitDir, append(fetch, "--depth=1"), url, commit+":refs/fetched"); err != nil {
 		// The commit is abbreviated, or the server hands out only whole branches.
@@ -122,6 +124,31 @@ func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (s
 		}
 	}
 	return findCommit(ctx, gitDir, commit)
+}
+
+// gitOutage matches git's messages for a 429, a 5xx and a timeout. Its exit code is the same for all errors.
+var gitOutage = regexp.MustCompile(`(returned error:|RPC failed; HTTP) (429|5\d\d)\b|(Connection|Operation) timed out`)
+
+// runGitWithTimeout runs a git command that contacts url, and recognizes an outage of that server.
+func (c *Client) runGitWithTimeout(ctx context.Context, gitDir, url string, args []string) (string, error) {
+	server, ok := parse(url)
+	if !ok {
+		return "", errNoHost
+	}
+	w, err := c.options.Outages.startWatchdog(ctx, server)
+	if err != nil {
+		return "", err
+	}
+	defer w.stop()
+
+	out, err := git.RunRemote(w.ctx, gitDir, w.reset, args...)
+	switch {
+	case err == nil:
+		return out, nil
+	case gitOutage.MatchString(err.Error()):
+		return "", &outageError{err.Error()}
+	}
+	return "", w.recordIfTimeout(err)
 }
 
 func findCommit(ctx context.Context, gitDir, id string) (string, error) {

@@ -7,15 +7,13 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 )
 
 // gitRemote runs a command that contacts url. git cannot limit redirects to allowed hosts, so
 // it follows none, and is run again with the URL to which the server points.
 func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string, url string, refspecs ...string) (string, error) {
 	run := func(url string) (string, error) {
-		return git.RunIn(ctx, gitDir, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs)...)
+		return c.runGitWithTimeout(ctx, gitDir, url, slices.Concat([]string{"-c", "http.followRedirects=false"}, command, []string{"--", url}, refspecs))
 	}
 	out, err := run(url)
 	// git reports a redirect as an error with the HTTP status 30x.
@@ -24,8 +22,9 @@ func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string,
 	}
 	// GitLab's usual redirect is tried directly: git may have a CA or a proxy that this program lacks.
 	if suffixed := strings.TrimRight(url, "/") + ".git"; Host(suffixed) == Host(url) {
-		if out, err := run(suffixed); err == nil {
-			return out, nil
+		out, err := run(suffixed)
+		if _, isOutage := asOutage(err); isOutage || err == nil {
+			return out, err
 		}
 	}
 	moved, err := c.movedRepository(ctx, url)
@@ -49,7 +48,7 @@ func (c *Client) movedRepository(ctx context.Context, url string) (string, error
 		return "", errGitRedirect
 	}
 	resp, err := (&http.Client{Transport: hostCheckingTransport}).Do(req)
-	if errors.Is(err, ErrHostNotAllowed) {
+	if _, isOutage := asOutage(err); isOutage || errors.Is(err, ErrHostNotAllowed) {
 		return "", err
 	} else if err != nil {
 		return "", cmp.Or(ctx.Err(), errGitRedirect)

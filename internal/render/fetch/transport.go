@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"time"
 
 	"oras.land/oras-go/v2/registry/remote/retry"
 )
@@ -39,7 +38,7 @@ func (c *Client) newTransport(ctx context.Context, host string, config *tls.Conf
 	anyAddress.TLSClientConfig = &tls.Config{RootCAs: c.network.roots}
 	// Some servers label an archive as gzip-encoded, and decoding it would change its digest.
 	anyAddress.DisableCompression = true
-	anyAddress.ResponseHeaderTimeout = 30 * time.Second
+	anyAddress.TLSHandshakeTimeout = 0 // idleTimeoutTransport limits every phase of a request.
 
 	sourceHost := anyAddress.Clone()
 	publicOnly := anyAddress.Clone()
@@ -100,9 +99,14 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	resp, err := (&retry.Transport{Base: base, Policy: retryPolicy}).RoundTrip(req)
+	withTimeout := idleTimeoutTransport{base: base, outages: t.client.options.Outages}
+	resp, err := (&retry.Transport{Base: withTimeout, Policy: t.retryPolicy}).RoundTrip(req)
 	if err != nil {
 		return nil, err
+	}
+	if isOutageStatus(resp.StatusCode) { // Helm would report the status only as text.
+		resp.Body.Close()
+		return nil, &outageError{fmt.Sprintf("the server answered %d %s", resp.StatusCode, http.StatusText(resp.StatusCode))}
 	}
 	if resp.ContentLength > maxDownloadBytes {
 		resp.Body.Close()
@@ -147,9 +151,10 @@ func wasRedirectedAcrossHosts(req *http.Request) bool {
 	return false
 }
 
-// retryPolicy repeats a request after 429, 5xx or a timeout, and honours Retry-After.
-func retryPolicy() retry.Policy {
-	return &retry.GenericPolicy{Retryable: retry.DefaultPredicate, Backoff: retry.DefaultBackoff, MaxWait: 10 * time.Second, MaxRetry: 3}
+// retryPolicy repeats a request after a 429 or a 5xx, and honours Retry-After. A timeout is not repeated,
+// since it has become an outageError.
+func (t *transport) retryPolicy() retry.Policy {
+	return &retry.GenericPolicy{Retryable: retry.DefaultPredicate, Backoff: retry.DefaultBackoff, MaxWait: timeoutsOf(t.ctx).Retry, MaxRetry: 3}
 }
 
 type limitedBody struct {

@@ -7,8 +7,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -39,12 +41,34 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 // RunIn is like Run, for a git directory that is not the user's, such as one in the cache. It may
 // connect to the URLs in args, and runs no hooks.
 func RunIn(ctx context.Context, gitDir string, args ...string) (string, error) {
+	return output(ctx, commandIn(ctx, gitDir, args))
+}
+
+// RunRemote is RunIn for a command that contacts a server. It calls onProgress whenever git exchanges a
+// packet or reports progress. git's own timeout covers neither SSH nor a TLS handshake.
+func RunRemote(ctx context.Context, gitDir string, onProgress func(), args ...string) (string, error) {
+	cmd := commandIn(ctx, gitDir, args)
+	// ls-remote has no --progress. This trace has refs and commits, but no HTTP headers.
+	cmd.Env = append(cmd.Env, "GIT_TRACE_PACKET=2", "GIT_TRACE_BARE=1")
+	cmd.Stderr = progressWriter(onProgress)
+	return output(ctx, cmd)
+}
+
+// progressWriter is called for each write, and discards the data.
+type progressWriter func()
+
+func (onProgress progressWriter) Write(data []byte) (int, error) {
+	onProgress()
+	return len(data), nil
+}
+
+func commandIn(ctx context.Context, gitDir string, args []string) *exec.Cmd {
 	args = append([]string{"--git-dir=" + gitDir, "-c", "core.hooksPath=" + os.DevNull}, args...)
 	cmd := command(ctx, slices.Concat(locationVariables, storageVariables), args)
 	cmd.Env = append(cmd.Env, "GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_HTTP_LOW_SPEED_LIMIT=1", "GIT_HTTP_LOW_SPEED_TIME=60")
 	// An SSH control master would keep the pipes open after git exits.
 	cmd.WaitDelay = time.Second
-	return output(ctx, cmd)
+	return cmd
 }
 
 func command(ctx context.Context, unset, args []string) *exec.Cmd {
@@ -63,7 +87,8 @@ func command(ctx context.Context, unset, args []string) *exec.Cmd {
 
 func output(ctx context.Context, cmd *exec.Cmd) (string, error) {
 	var out, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &stderr
+	cmd.Stdout = &out
+	cmd.Stderr = io.MultiWriter(&stderr, cmp.Or(cmd.Stderr, io.Discard))
 	if err := cmd.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
 		return "", cmp.Or(ctx.Err(), safeError(err, stderr.String()))
 	}
@@ -72,6 +97,9 @@ func output(ctx context.Context, cmd *exec.Cmd) (string, error) {
 
 // ErrNotInstalled means that there is no git program.
 var ErrNotInstalled = errors.New("a git revision needs the git program, which is not in PATH")
+
+// progressMeter matches what --progress adds to the output of git fetch.
+var progressMeter = regexp.MustCompile(`(?m)(Receiving objects:|Resolving deltas:|Checking connectivity:|^From )[^\r\n]*`)
 
 // safeError makes an error from git's output. It omits what the server wrote, which may echo the
 // request's credentials.
@@ -82,9 +110,9 @@ func safeError(err error, stderr string) error {
 	if strings.Contains(stderr, "terminal prompts disabled") || strings.Contains(stderr, "Authentication failed") {
 		return errors.New("the server denied access; check the URL, and give git a credential helper for this host")
 	}
-	for line := range strings.Lines(stderr) {
+	for line := range strings.Lines(progressMeter.ReplaceAllString(stderr, "")) {
 		line = strings.TrimSpace(line)
-		if label, _, _ := strings.Cut(strings.ToLower(line), ":"); !slices.Contains([]string{"", "remote", "warning", "hint"}, label) {
+		if label, _, _ := strings.Cut(strings.ToLower(line), ":"); !slices.Contains([]string{"", "remote", "packet", "warning", "hint"}, label) {
 			return errors.New(strings.TrimPrefix(line, "fatal: "))
 		}
 	}

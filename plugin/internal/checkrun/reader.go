@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -54,10 +55,13 @@ type reader struct {
 	offline bool
 	// baseHosts are the hosts from which the base downloads. The change may use them too.
 	baseHosts *sync.Map
+	// outages are shared by all reads, and usesCacheInOutage is set by retryWithCache.
+	outages           *fetch.Outages
+	usesCacheInOutage bool
 }
 
 func newReader(req *Request) reader {
-	r := reader{Request: req, baseHosts: new(sync.Map)}
+	r := reader{Request: req, baseHosts: new(sync.Map), outages: new(fetch.Outages)}
 	if _, inMemory := req.Source.(Items); !inMemory {
 		r.hasPipe = slices.ContainsFunc(r.filenames(), isPipe)
 	}

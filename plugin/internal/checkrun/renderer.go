@@ -39,7 +39,13 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	if err != nil {
 		return renderer{}, err
 	}
-	fetching := fetch.Options{Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: sourcesAsWritten}
+	fetching := fetch.Options{
+		Enabled: r.Policy.options.Fetch && !r.offline, Strict: r.Input.FetchStrict, Allowed: r.mayContact, Local: sourcesAsWritten,
+		Outages: r.outages, UseCacheInOutage: r.usesCacheInOutage,
+	}
+	log := &downloadLog{request: r.Request}
+	fetching.OnSlowDownload = log.printWaiting
+	options.Conceal = log.synchronized(options.Conceal)
 	if file, ok := r.Log.(interface{ Fd() uintptr }); ok && term.IsTerminal(int(file.Fd())) {
 		fetching.Progress = r.Log
 	}

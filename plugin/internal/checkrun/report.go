@@ -1,14 +1,12 @@
 package checkrun
 
 import (
-	"fmt"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -37,7 +35,7 @@ func (req *Request) newReport(c *comparison, evaluation *evaluate.Result) *repor
 
 	doc.Units = reportedUnits(c.change, evaluation.Gaps)
 	doc.AddNotes(repairNotes(c.change.Repairs, evaluation.Gaps))
-	noteDownloads(doc, c.downloads)
+	noteDownloads(doc, c.downloads, evaluation.Gaps)
 	return doc
 }
 
@@ -77,18 +75,4 @@ func UnreadFileNotes(problems []model.Problem) []model.NotEvaluated {
 		out = append(out, n)
 	}
 	return out
-}
-
-// noteDownloads notes what version ranges and branches were resolved to, and which hosts were refused.
-func noteDownloads(doc *report.Check, client *fetch.Client) {
-	doc.AddNotes(lists.Map(client.Resolved(), func(r fetch.Resolution) string {
-		note := fmt.Sprintf("%s %s was resolved to %s for both the base and the change", r.Source, r.Requested, r.Resolved)
-		if r.Cached {
-			note += " (cached from an earlier run)"
-		}
-		return note + "."
-	}))
-	if hosts := client.Refused(); len(hosts) > 0 {
-		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
-	}
 }

@@ -101,6 +101,11 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+
+	// If a download failed because its server is down, the cache may have an earlier answer.
+	if cached, ok := inputReader.retryWithCache(ctx, compared, evaluation); ok {
+		compared, evaluation, inputReader = cached.comparison, cached.evaluation, cached.reader
+	}
 	result := Result{Change: compared.change, Evaluation: evaluation, Series: Series{reader: inputReader}}
 
 	input := newWholeInput(ctx, inputReader, compared)

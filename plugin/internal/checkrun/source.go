@@ -67,7 +67,11 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 	if err != nil {
 		return nil, r, err
 	}
-	first, err := req.Source.compare(ctx, r)
+	return r.compareWithReferencedKinds(ctx)
+}
+
+func (r reader) compareWithReferencedKinds(ctx context.Context) (*comparison, reader, error) {
+	first, err := r.Source.compare(ctx, r)
 	if err != nil {
 		return nil, r, err
 	}
@@ -84,7 +88,7 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 		return first, r, nil
 	}
 
-	second, err := req.Source.compare(ctx, r)
+	second, err := r.Source.compare(ctx, r)
 	return second, r, err
 }
 

@@ -24,6 +24,10 @@ type relations struct {
 	nodeContent map[model.Reference]bool
 	// mayHidePools is true if something that could not be rendered may contain pools.
 	mayHidePools bool
+	// units are those of both revisions, and unitsWithHiddenReaders those among them whose missing
+	// sources may read any ConfigMap or Secret.
+	units                  []*target.Unit
+	unitsWithHiddenReaders func() []*target.Unit
 	// unitKeys have "Kind/namespace/name" of each HelmRelease, Kustomization, Application or the like.
 	unitKeys map[string]bool
 	// unrenderedInputs are the objects that unrendered parts of units read, and renderedInputs those
@@ -70,6 +74,8 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 		}
 	}
 
+	r.units = units
+	r.unitsWithHiddenReaders = sync.OnceValue(func() []*target.Unit { return lists.Filter(units, mayHideReaders) })
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })

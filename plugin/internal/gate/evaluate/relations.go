@@ -26,6 +26,8 @@ const (
 	hostsMachines
 	// indirectInput is read by a product such as Rancher, by an operator, or by a release that is not rendered.
 	indirectInput
+	// possibleInput has values for machines, and may be read from a source that was not downloaded.
+	possibleInput
 	// embedsManifests is for a wrapper, an object with manifests inside; see wrappers.go.
 	embedsManifests
 	// definesParts is for the CRD of a part: an object that a pool or Cluster refers to, such as a machine template.
@@ -89,6 +91,9 @@ func (r *relations) classifyByConsumers(c *objectChange) {
 	} else if c.isPrunedInstaller() {
 		c.relation = makesMachines
 		c.whyRelated = "the objects that it installed are unknown"
+	} else if u, found := r.findHiddenReader(c); found {
+		c.relation = possibleInput
+		c.whyRelated = "its keys suggest machines, and its reader may be in " + u.String() + ", which was not rendered"
 	}
 }
 

@@ -1,0 +1,85 @@
+package render
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// MayHideValueReaders reports whether a unit lacks remote content that may have a HelmRelease or
+// Kustomization, and so may read any ConfigMap or Secret.
+//
+// Few charts have those, and without --fetch every add-on lacks its chart. So a chart counts only if its
+// download failed, or if its values suggest machines.
+func (u *Unit) MayHideValueReaders() bool {
+	return slices.ContainsFunc(u.Gaps, func(gap Gap) bool {
+		switch {
+		case u.NotApplied, gap.Excluded, gap.Extent != AnyObjects, gap.Cause != Unavailable:
+			return false
+		case u.Kind == string(discover.Submodule), errors.Is(gap.Err, errMissingSubmodule), gap.Kind.IsDownloadableEntry():
+			return true
+		case !fetch.IsUnavailable(gap.Err):
+			return false
+		}
+		isChart := u.Remote() || u.Kind == manifest.HelmRelease.Kind
+		return !isChart || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
+	})
+}
+
+var kindsWithPodSpec = []model.GroupKind{
+	{Group: "apps", Kind: "Deployment"},
+	{Group: "apps", Kind: "StatefulSet"},
+	{Group: "apps", Kind: "DaemonSet"},
+	{Group: "batch", Kind: "Job"},
+	{Group: "batch", Kind: "CronJob"},
+	{Kind: "Pod"},
+}
+
+// HasWorkloadThatReads reports whether a Deployment or the like in the unit's files mounts a ConfigMap or
+// Secret, or takes variables from it. It parses those files again, because Objects omits workloads.
+func (u *Unit) HasWorkloadThatReads(ref model.Reference) bool {
+	g := u.Graph()
+	if g == nil || g.Remote == nil || g.Remote.Cluster.ParserFor == nil {
+		return false
+	}
+	reads := func(o *model.Object) bool {
+		mayShareNamespace := o.Namespace == "" || o.Namespace == ref.Namespace
+		return slices.Contains(kindsWithPodSpec, o.GroupKind()) && mayShareNamespace && podSpecReads(o.Find("spec"), ref)
+	}
+	for _, name := range u.node.inputFiles {
+		text, err := g.Tree.ReadFile(name)
+		if err != nil || !bytes.Contains(text, []byte(ref.Name)) {
+			continue
+		}
+		for _, kind := range kindsWithPodSpec {
+			const withoutPositions = 0
+			parse := g.Remote.Cluster.ParserFor(kind)
+			if slices.ContainsFunc(parse(name, text, withoutPositions).Objects, reads) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// podReferenceFields are the fields with which a pod names an object of each kind.
+var podReferenceFields = map[model.GroupKind][]string{
+	manifest.ConfigMap: {"configMap", "configMapRef", "configMapKeyRef"},
+	manifest.Secret:    {"secret", "secretRef", "secretKeyRef"},
+}
+
+// podSpecReads searches v, which contains the spec of a pod at any depth.
+func podSpecReads(v model.Value, ref model.Reference) bool {
+	for key, field := range v.Fields() {
+		hasName := field.Find("name").Text() == ref.Name || field.Find("secretName").Text() == ref.Name
+		if hasName && slices.Contains(podReferenceFields[ref.GroupKind], key) || podSpecReads(field, ref) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(v.Items(), func(item model.Value) bool { return podSpecReads(item, ref) })
+}

@@ -1,0 +1,75 @@
+package checkrun
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
+)
+
+// noteDownloads notes which downloads failed, what version ranges and branches were resolved to, and which
+// hosts were refused.
+func noteDownloads(doc *report.Check, client *fetch.Client, gaps []evaluate.Gap) {
+	doc.AddNotes(failedDownloadNotes(client.Failures(), gaps))
+
+	// A report shortens a long series of notes, which must not hide an outage among ordinary resolutions.
+	for _, series := range lists.GroupBy(client.Resolved(), func(r fetch.Resolution) bool { return r.Outage != "" }) {
+		doc.AddNotes(lists.Map(series, resolutionNote))
+	}
+	if hosts := client.Refused(); len(hosts) > 0 {
+		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
+	}
+}
+
+// failedDownloadNotes leaves out the failures that block the change, since the report has those already.
+// gitops/ci/action.yml searches for the first words of the note.
+func failedDownloadNotes(failures []*fetch.Failure, gaps []evaluate.Gap) []string {
+	return lists.Distinct(lists.FilterMap(failures, func(failure *fetch.Failure) (string, bool) {
+		isReported := slices.ContainsFunc(gaps, func(g evaluate.Gap) bool { return g.Blocks() && errors.Is(g.Err, failure) })
+		return "A download failed, so its content was not checked: " + strings.TrimSuffix(failure.Description(), ".") + ".", !isReported
+	}))
+}
+
+func resolutionNote(r fetch.Resolution) string {
+	note := fmt.Sprintf("%s %s was resolved to %s for both the base and the change", r.Source, r.Requested, r.Resolved)
+	if r.Cached {
+		note += " (cached from an earlier run)"
+	}
+	if r.Outage != "" {
+		note += ", because the download failed: " + r.Outage
+	}
+	return note + "."
+}
+
+// downloadLog says what a run is waiting for. A URL may contain a variable from a Secret, and rendering
+// finds more of those while downloads run, so mu guards them as well as the log.
+type downloadLog struct {
+	mu      sync.Mutex
+	request *Request
+}
+
+func (l *downloadLog) printWaiting(source string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.request.Log != nil {
+		fmt.Fprintln(l.request.Log, "Waiting for the download of "+l.request.Mask(source))
+	}
+}
+
+// synchronized wraps the function with which rendering records a secret value.
+func (l *downloadLog) synchronized(conceal func(name, value string)) func(name, value string) {
+	if conceal == nil {
+		return nil
+	}
+	return func(name, value string) {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		conceal(name, value)
+	}
+}

@@ -1,0 +1,101 @@
+package checkrun
+
+import (
+	"context"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+)
+
+// Suppose that a HelmRelease asks for version 1.x, the cache has 1.4.0, and the chart's server answers 503.
+// The cluster may get 1.5.0. That hardly matters for an add-on, so 1.4.0 is used. But an edit of a release
+// with pools could be harmless in 1.4.0 and roll them in 1.5.0, so that edit stays unknown.
+//
+// Only the rendered chart tells these cases apart, so the change is evaluated a second time.
+
+// cachedEvaluation is an evaluation in which the cache stood in for the servers that are down.
+type cachedEvaluation struct {
+	reader     reader
+	comparison *comparison
+	evaluation *evaluate.Result
+}
+
+// retryWithCache returns the evaluation that replaces the first one, or false if the first one stands.
+func (r reader) retryWithCache(ctx context.Context, first *comparison, firstResult *evaluate.Result) (cachedEvaluation, bool) {
+	hasPipedFile := slices.ContainsFunc(slices.Concat(r.Input.Values, r.Input.Lookup), isPipe)
+	if !r.outages.HaveCachedAnswer() || first.rereading != rereadable || hasPipedFile {
+		return cachedEvaluation{}, false
+	}
+
+	// An error may come from the outdated content, so it is no reason to fail the run.
+	r.usesCacheInOutage = true
+	r.referencedKinds = nil
+	second, secondReader, err := r.compareWithReferencedKinds(ctx)
+	if err != nil {
+		return cachedEvaluation{}, false
+	}
+	second, secondResult, err := r.evaluateTryingUnrelated(ctx, second)
+	if err != nil {
+		return cachedEvaluation{}, false
+	}
+
+	// If nothing was unknown, the cache excuses nothing. It can only reveal pools that were hidden.
+	if hasUnknownEffect(firstResult) && suppliesChangedPools(second.change, completedUnits(first.change, second.change)) {
+		return cachedEvaluation{}, false
+	}
+	return cachedEvaluation{reader: secondReader, comparison: second, evaluation: secondResult}, true
+}
+
+func hasUnknownEffect(result *evaluate.Result) bool {
+	isUnknown := func(c evaluate.Change) bool { return c.Disposition == evaluate.Unaccounted }
+	return slices.ContainsFunc(result.Gaps, evaluate.Gap.Blocks) || slices.ContainsFunc(result.Changes, isUnknown)
+}
+
+// completedUnits has the HelmReleases and other units to which the cache has supplied a missing part.
+func completedUnits(withoutCache, withCache *pipeline.Change) map[render.ID]bool {
+	stillMissing := missingParts(withCache)
+	completed := map[render.ID]bool{}
+	for part := range missingParts(withoutCache) {
+		if !stillMissing[part] {
+			completed[part.unit] = true
+		}
+	}
+	return completed
+}
+
+type missingPart struct {
+	unit   render.ID
+	reason string
+}
+
+func missingParts(change *pipeline.Change) map[missingPart]bool {
+	parts := map[missingPart]bool{}
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		for _, gap := range u.Gaps {
+			parts[missingPart{unit: u.ID, reason: gap.Reason}] = true
+		}
+	}
+	return parts
+}
+
+// suppliesChangedPools reports whether a changed unit with pools is one of the suppliers, or gets its
+// definition or its values from one.
+func suppliesChangedPools(change *pipeline.Change, suppliers map[render.ID]bool) bool {
+	isSupplied := func(u *render.Unit) bool {
+		for ; u != nil; u = u.Parent {
+			if suppliers[u.ID] {
+				return true
+			}
+		}
+		return false
+	}
+	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+		dependsOnSupplier := isSupplied(u.Unit) || slices.ContainsFunc(u.Providers, isSupplied)
+		if dependsOnSupplier && u.Changed() && u.LeadsToPools() {
+			return true
+		}
+	}
+	return false
+}

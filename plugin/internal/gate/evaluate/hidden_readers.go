@@ -1,0 +1,60 @@
+package evaluate
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// findHiddenReader handles a ConfigMap or Secret that no rendered release reads. Suppose that a Kustomization
+// applies a second repository, which was not downloaded. A HelmRelease there may take its machineDeployments
+// from a ConfigMap here. If such keys change, findHiddenReader returns that Kustomization.
+func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
+	if !r.mayHidePools || !r.isKnownChangeOfData(c) {
+		return nil, false
+	}
+	candidates := r.unitsWithHiddenReaders()
+	if len(candidates) == 0 || !render.EditsMachineValues(candidates[0].Graph().Parse, c.old, c.new) {
+		return nil, false
+	}
+
+	o := c.object()
+	deliverers := lists.Filter(r.units, func(u *target.Unit) bool {
+		return slices.ContainsFunc(u.Objects, func(delivered *render.Object) bool { return delivered.Reference() == o.Reference() })
+	})
+	sharesCluster := func(u *target.Unit) bool {
+		return len(deliverers) == 0 || slices.ContainsFunc(deliverers, func(d *target.Unit) bool { return mayBeSameTarget(d.Target, u.Target) })
+	}
+	isVisibleReader := func(u *target.Unit) bool {
+		return !u.NotApplied && sharesCluster(u) && u.HasWorkloadThatReads(manifest.SecretOf(o))
+	}
+
+	i := slices.IndexFunc(candidates, sharesCluster)
+	if i < 0 || slices.ContainsFunc(r.units, isVisibleReader) {
+		return nil, false
+	}
+	return candidates[i], true
+}
+
+// generatedName matches the hash that kustomize appends to a name. No other repository can refer to that.
+var generatedName = regexp.MustCompile(`-[245-9bcdfghkmt]{10}$`)
+
+// isKnownChangeOfData is true for a ConfigMap or Secret, unless it may only seem to change. A cluster or a
+// dump lacks the values of Secrets, and the objects that no pool needs.
+func (r *relations) isKnownChangeOfData(c *objectChange) bool {
+	ref := manifest.SecretOf(c.object())
+	switch {
+	case ref.GroupKind != manifest.ConfigMap && ref.GroupKind != manifest.Secret:
+		return false
+	case c.action == updated:
+		return c.base != clusterBase || ref.GroupKind == manifest.ConfigMap
+	}
+	return c.base == completeBase && !r.baseIsPlain && !generatedName.MatchString(ref.Name)
+}
+
+// mayHideReaders is false for a new or removed unit, which fails the gate itself.
+func mayHideReaders(u *target.Unit) bool { return inBothRevisions(u) && u.MayHideValueReaders() }
