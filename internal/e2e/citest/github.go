@@ -83,6 +83,11 @@ func (r Runner) GitHub(t *testing.T, workflowFile string) (string, error) {
 	for name, input := range a.Inputs {
 		run.context["inputs."+name] = cmp.Or(r.Inputs[name], run.with(call, name), input.Default)
 	}
+	for _, s := range job.Steps {
+		if s.Run != "" { // such as a login before the action
+			run.step(s)
+		}
+	}
 	for _, s := range a.Runs.Steps {
 		run.step(s)
 	}

@@ -3,13 +3,15 @@ package citest
 import (
 	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 )
 
 type gitlabJob struct {
-	Variables values
-	Script    []string
+	Variables    values
+	Script       []string
+	BeforeScript []string `json:"before_script"`
 }
 
 // GitLab runs the job rollout-pin of a file, or only its template, and returns the log.
@@ -25,5 +27,5 @@ func (r Runner) GitLab(t *testing.T, file string, variables map[string]string) (
 	for name, value := range all {
 		env = append(env, name+"="+os.Expand(value, func(name string) string { return all[name] }))
 	}
-	return r.bash(strings.Join(jobs[".rollout-pin"].Script, "\n"), env)
+	return r.bash(strings.Join(slices.Concat(jobs["rollout-pin"].BeforeScript, jobs[".rollout-pin"].Script), "\n"), env)
 }

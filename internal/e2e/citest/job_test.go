@@ -1,9 +1,6 @@
 package citest
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -18,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
@@ -45,22 +43,11 @@ func release(t *testing.T) fstest.MapFS {
 
 func releaseOf(t *testing.T, content []byte) fstest.MapFS {
 	t.Helper()
-	archive := pack(t, fstest.MapFS{"kubectl-rollout_pin": {Data: content, Mode: 0o755}})
+	archive := sourcetest.Pack(t, fstest.MapFS{"kubectl-rollout_pin": {Data: content, Mode: 0o755}})
 	return fstest.MapFS{
 		archiveName:     {Data: archive},
 		"checksums.txt": {Data: fmt.Appendf(nil, "%x  %s\n", sha256.Sum256(archive), archiveName)},
 	}
-}
-
-func pack(t *testing.T, files fstest.MapFS) []byte {
-	t.Helper()
-	var archive bytes.Buffer
-	zipped := gzip.NewWriter(&archive)
-	packed := tar.NewWriter(zipped)
-	require.NoError(t, packed.AddFS(files))
-	require.NoError(t, packed.Close())
-	require.NoError(t, zipped.Close())
-	return archive.Bytes()
 }
 
 func serve(t *testing.T, handler http.Handler) string {

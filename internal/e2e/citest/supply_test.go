@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
 )
 
 // An organisation that requires commits applies that to the steps inside an action too.
@@ -57,7 +59,7 @@ spec:
 // serveChart returns the URL of a Helm repository with one chart, and counts its requests.
 func serveChart(t *testing.T, requests *atomic.Int32) string {
 	t.Helper()
-	chart := pack(t, fstest.MapFS{
+	chart := sourcetest.Pack(t, fstest.MapFS{
 		"addon/Chart.yaml":       {Data: []byte("{apiVersion: v2, name: addon, version: 1.0.0}")},
 		"addon/templates/a.yaml": {Data: []byte("{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {size: {{ .Values.size }} }}")},
 	})

@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"regexp"
 	"slices"
@@ -25,6 +26,8 @@ import (
 	"oras.land/oras-go/v2/registry/remote/auth"
 	"oras.land/oras-go/v2/registry/remote/credentials"
 	"oras.land/oras-go/v2/registry/remote/errcode"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // pull downloads a chart or artifact from an OCI registry. Like Docker, it accepts plain HTTP only on
@@ -60,7 +63,9 @@ func speaksPlainHTTP(err error) bool {
 	return notTLS || errors.Is(err, http.ErrSchemeMismatch)
 }
 
-func isLoopback(host string) bool { return host == "localhost" || net.ParseIP(host).IsLoopback() }
+func isLoopback(host string) bool {
+	return strings.EqualFold(host, "localhost") || net.ParseIP(host).IsLoopback()
+}
 
 // registryLogins reads what `helm registry login` and `docker login` have stored.
 func registryLogins() (auth.CredentialFunc, error) {
@@ -73,9 +78,22 @@ func registryLogins() (auth.CredentialFunc, error) {
 	}
 	dockerStore, err := credentials.NewStoreFromDocker(options)
 	if err != nil {
-		return credentials.Credential(helmStore), nil //nolint:nilerr // there is no home directory
+		return loginsByHost(helmStore), nil //nolint:nilerr // there is no home directory
 	}
-	return credentials.Credential(credentials.NewStoreWithFallbacks(helmStore, dockerStore)), nil
+	return loginsByHost(credentials.NewStoreWithFallbacks(helmStore, dockerStore)), nil
+}
+
+// loginsByHost finds a login whether or not the URL or the login names the default port.
+func loginsByHost(store credentials.Store) auth.CredentialFunc {
+	return func(ctx context.Context, asWritten string) (auth.Credential, error) {
+		u := &url.URL{Scheme: "oci", Host: asWritten}
+		for _, spelling := range lists.Distinct([]string{asWritten, hostOf(u), serverAddress(u)}) {
+			if login, err := credentials.Credential(store)(ctx, spelling); err != nil || login != auth.EmptyCredential {
+				return login, err
+			}
+		}
+		return auth.EmptyCredential, nil
+	}
 }
 
 var validTag = regexp.MustCompile(`^\w[\w.+-]*$`)

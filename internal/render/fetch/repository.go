@@ -121,7 +121,11 @@ func (c *Client) downloadURL(ctx context.Context, settings repo.Entry, location 
 	adapter := &http.Transport{TLSNextProto: map[string]func(string, *tls.Conn) http.RoundTripper{}}
 	adapter.RegisterProtocol("http", guarded)
 	adapter.RegisterProtocol("https", guarded)
-	client, err := getter.NewHTTPGetter(getter.WithTransport(adapter), getter.WithURL(settings.URL), getter.WithBasicAuth(settings.Username, settings.Password))
+	client, err := getter.NewHTTPGetter(
+		getter.WithTransport(adapter), getter.WithURL(settings.URL), getter.WithBasicAuth(settings.Username, settings.Password),
+		// Helm compares hosts as text, but Artifactory can list the charts of HOST under HOST:443.
+		getter.WithPassCredentialsAll(isSameOrigin(settings.URL, location)),
+	)
 	if err != nil {
 		return nil, err
 	}

@@ -54,6 +54,13 @@ func hostOf(u *url.URL) string {
 	return strings.TrimSuffix(strings.ToLower(u.Host), ":"+defaultPorts[u.Scheme])
 }
 
+// isSameOrigin reports whether two URLs have the same scheme, host and port, however those are spelled.
+func isSameOrigin(a, b string) bool {
+	first, firstIsValid := parse(a)
+	second, secondIsValid := parse(b)
+	return firstIsValid && secondIsValid && first.Scheme == second.Scheme && hostOf(first) == hostOf(second)
+}
+
 // NormalizeURL returns a key under which the spellings of one repository are equal:
 // host and path in lower case, without scheme, credentials and ".git".
 func NormalizeURL(rawURL string) string {

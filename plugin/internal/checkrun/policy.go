@@ -113,6 +113,8 @@ func (p Policy) allowsHost(host string) bool {
 	for glob := range strings.SplitSeq(strings.Join(p.options.FetchAllow, ","), ",") {
 		if strings.Contains(glob, "://") {
 			glob = fetch.Host(glob)
+		} else {
+			glob = strings.TrimSuffix(glob, ":443") // as fetch.Host does, which cannot parse a glob
 		}
 		if glob == host || doublestar.MatchUnvalidated(strings.ToLower(glob), host) {
 			return true

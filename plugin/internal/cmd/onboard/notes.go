@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -61,6 +62,10 @@ func (o *setupOptions) jobNotes(survey Survey, input checkrun.Input, hideSecrets
 	}
 	if o.write && len(input.Sources) > 0 {
 		notes = append(notes, hideSecrets(sourcesNote(input.Sources)))
+	}
+	if o.write && o.flags.Options().Fetch {
+		notes = append(notes, "init downloads with your Helm, Docker and git logins, which the CI job does not have. "+
+			"If a chart or repository is private, add a login to the job: "+project.FileURL("docs/ci.md")+"#private-charts-and-repositories")
 	}
 	if o.write && input.FetchStrict {
 		notes = append(notes, "The CI job does not use --fetch-strict yet. Add that flag to the job's arguments.")
