@@ -48,6 +48,8 @@ func (req *Request) gateApprovals(a Approvals) (evaluate.Approvals, error) {
 		Mask:      req.Mask,
 		CountOnly: req.runsFromCommandLine(), // Only other runs print each unapproved rollout; see approveCommands.
 	}
+	trust := req.Policy.baseTrust
+	out.WithoutBaseline = req.Suppressions.Baseline == "" && (trust == nil || len(trust.baseline) == 0)
 	if !req.Policy.IsGated() { // Without a limit such as --no-rollout, nothing needs an approval.
 		return out, nil
 	}
