@@ -75,7 +75,7 @@ type downloadFilterKey struct{}
 type filteredError struct{ download download }
 
 func (filteredError) Error() string { return fetch.ErrDisabled.Error() }
-func (filteredError) Unwrap() error { return fetch.ErrDisabled }
+func (filteredError) Unwrap() error { return errors.Join(fetch.ErrDisabled, fetch.ErrFailed) }
 
 // request records that a download is needed, and fails unless it is allowed.
 func (f *downloadFilter) request(d download) error {
