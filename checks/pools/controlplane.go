@@ -80,7 +80,7 @@ func (p *Pool) recordControlPlaneMachines(compared []comparedMachine) {
 	sortHistory(p.History)
 	p.comparison.totalMachines = len(compared)
 	p.Versions.Running = sortedVersionCounts(correctedByKubelets(running, p.machines))
-	p.Rollout.Available = availableCount(p.Object, p.machines, p.comparison.totalMachines)
+	p.Rollout.Available = cmp.Or(p.availableWithoutNodes(), availableCount(p.Object, p.machines, p.comparison.totalMachines))
 }
 
 func newestOutdatedMachine(compared []comparedMachine) *comparedMachine {

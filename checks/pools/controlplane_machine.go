@@ -22,7 +22,7 @@ type comparedMachine struct {
 // Machine's own UpToDate condition can still decide.
 func (p *Pool) compareControlPlaneMachine(machine *model.Object) comparedMachine {
 	differences, related := p.differencesFromControlPlane(machine)
-	condition := conditions.Of(machine).Get("UpToDate")
+	condition := upToDateCondition(machine)
 	m := comparedMachine{object: machine, differences: differences, reportedUpToDate: answerOfCondition(condition)}
 	switch {
 	case len(differences) > 0, isUpdatingInPlace(machine):

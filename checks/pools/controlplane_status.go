@@ -59,7 +59,7 @@ func (p *Pool) acceptIgnoredConfigDifferences(compared []comparedMachine, counte
 
 // upToDateInStatus returns status.upToDateReplicas, if the status is about the given number of Machines.
 func (p *Pool) upToDateInStatus(machines int) (int, bool) {
-	n := statusCounter(p.Object, "upToDateReplicas")
+	n := p.reportedUpToDateCount()
 	if n == nil || *n < 0 || valueOrZero(statusCounter(p.Object, "replicas")) != machines {
 		return 0, false
 	}

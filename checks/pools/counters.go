@@ -8,7 +8,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -28,6 +29,20 @@ func statusCounter(o *model.Object, name string) *int {
 		return new(capAtReadyNodes(o, *n))
 	}
 	return n
+}
+
+// reportedUpToDateCount returns the pool's status.upToDateReplicas, corrected where Cluster API miscounts.
+func (p *Pool) reportedUpToDateCount() *int {
+	upToDate, total := statusCounter(p.Object, "upToDateReplicas"), statusCounter(p.Object, "replicas")
+	if upToDate == nil || total == nil || *upToDate == *total {
+		return upToDate
+	}
+	// For a MachinePool without Machines, the counter is only a copy of spec.replicas.
+	isStaleCopy := *upToDate == valueOrZero(poolspec.SizeOf(p.Object).Replicas.Count()) && *upToDate != valueOrZero(p.desiredSize())
+	if isStaleCopy || p.reportsFalseMismatch() {
+		return total
+	}
+	return upToDate
 }
 
 // reportedCounter returns a counter without corrections. It also looks below status.v1beta2.
@@ -139,9 +154,9 @@ func correctedByKubelets(bySpec map[string]int, machines []*model.Object) map[st
 	running := maps.Clone(bySpec)
 	for _, m := range machines {
 		wanted := m.Find("spec", "version").Text()
-		if kubelet, differs := health.UnexpectedKubelet(m); differs && running[wanted] > 0 {
+		if actual, skew := kubelet.OfMachine(m); skew != kubelet.AsRequested && running[wanted] > 0 {
 			running[wanted]--
-			running[kubelet]++
+			running[actual]++
 		}
 	}
 	return running

@@ -65,7 +65,7 @@ func (p *Pool) initExplanation() {
 	p.Engine = "cluster-api " + engine.Version
 	p.Controllers = p.input.detectControllers(p.Object.GroupKind())
 	p.Versions = Versions{Wanted: p.wantedVersion(), Running: []Running{}}
-	p.Rollout = Progress{How: p.rolloutStrategy(), Desired: poolspec.SizeOf(p.Object).Replicas.Count()}
+	p.Rollout = Progress{How: p.rolloutStrategy(), Desired: p.desiredSize()}
 	p.Applied = p.appliedFrom()
 	p.Why = []Cause{}
 	p.WaitingFor = []string{}
@@ -97,6 +97,7 @@ func (p *Pool) assessHealth() {
 	in := p.healthInput()
 	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
+	p.health.Assessment.Notes = append(p.health.Assessment.Notes, p.kubeletNotes()...)
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}

@@ -96,7 +96,9 @@ func (p *Pool) guessUpToDateByVersion() {
 		return
 	}
 	for _, m := range p.machines {
-		if sameCoreVersion(runningVersionOf(m), p.wantedVersion()) {
+		specVersion := m.Find("spec", "version").Text()
+		hasOtherSpec := p.Object.GroupKind() != MachinePoolKind && !sameCoreVersion(cmp.Or(specVersion, runningVersionOf(m)), p.wantedVersion())
+		if !hasOtherSpec && !p.isOutdatedKubelet(runningVersionOf(m)) {
 			p.markUpToDate(m)
 		}
 	}
@@ -134,8 +136,8 @@ func (p *Pool) pendingWork() health.Work {
 func (p *Pool) machineCounts() health.Counts {
 	c := health.Counts{
 		Total:     statusCounter(p.Object, "replicas"),
-		UpToDate:  cmp.Or(p.Rollout.UpToDate, statusCounter(p.Object, "upToDateReplicas")),
-		Available: cmp.Or(p.Rollout.Available, statusCounter(p.Object, "availableReplicas")),
+		UpToDate:  cmp.Or(p.Rollout.UpToDate, p.reportedUpToDateCount()),
+		Available: cmp.Or(p.Rollout.Available, p.availableWithoutNodes(), statusCounter(p.Object, "availableReplicas")),
 	}
 	if p.comparison.countedAllOutdated {
 		c.Total = &p.comparison.totalMachines

@@ -5,7 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 )
 
 // compareMachinePool counts a MachinePool's outdated machines by their Kubernetes version, and records
@@ -17,7 +17,8 @@ func (p *Pool) compareMachinePool() {
 		total += n
 	}
 
-	if reportedTotal := statusCounter(p.Object, "replicas"); reportedTotal == nil || total < *reportedTotal {
+	lacksVersions := running[""] > 0 && p.Versions.Wanted != ""
+	if reportedTotal := statusCounter(p.Object, "replicas"); reportedTotal == nil || total < *reportedTotal || lacksVersions {
 		p.noteUnknownMachineVersions()
 		return
 	}
@@ -30,7 +31,7 @@ func (p *Pool) compareMachinePool() {
 
 	upToDate := 0
 	for v, n := range running {
-		if sameCoreVersion(v, p.Versions.Wanted) {
+		if !p.isOutdatedKubelet(v) {
 			upToDate += n
 		}
 	}
@@ -43,10 +44,10 @@ func (p *Pool) compareMachinePool() {
 	p.Rollout.Old = &old
 	p.Rollout.Available = availableCount(p.Object, p.machines, total)
 
-	// If even the newest Machine joined with another version, the rollout may never end.
+	// If even the newest Machine joined with an older version, the rollout may never end.
 	newest := newestObject(p.machines)
 	joined := newest != nil && hasNode(newest)
-	if joined && !sameCoreVersion(runningVersionOf(newest), p.Versions.Wanted) {
+	if joined && kubelet.Compare(runningVersionOf(newest), p.Versions.Wanted) == kubelet.Older {
 		p.comparison.outdatedNewestObject = newest
 	}
 	p.Versions.Running = sortedVersionCounts(running)
@@ -63,10 +64,10 @@ func (p *Pool) noteUnknownMachineVersions() {
 	p.noteMissingInput("pool-machines", because, "add the Machines of namespace "+p.Namespace+" or, if the provider creates none, the Nodes of Cluster "+p.Cluster+": kubectl get nodes -o yaml with its kubeconfig")
 }
 
-// addOldestVersionAsCause explains the rollout by the oldest running version that is not the wanted one.
+// addOldestVersionAsCause explains the rollout by the oldest running version that is outdated.
 func (p *Pool) addOldestVersionAsCause() {
 	for _, v := range p.Versions.Running {
-		if !sameCoreVersion(v.Version, p.Versions.Wanted) {
+		if p.isOutdatedKubelet(v.Version) {
 			p.addCauses(engine.Differences("spec.template.spec.version", v.Version, p.Versions.Wanted))
 			break
 		}
@@ -103,20 +104,6 @@ func (p *Pool) countMachinesByVersion() map[string]int {
 		}
 	}
 	return out
-}
-
-// sameCoreVersion compares major, minor and patch. Kubelets may report a suffix of the provider.
-func sameCoreVersion(a, b string) bool {
-	if a == b {
-		return true
-	}
-
-	x, errX := version.ParseTolerant(a)
-	y, errY := version.ParseTolerant(b)
-	if errX != nil || errY != nil {
-		return false
-	}
-	return version.Compare(x, y, version.CoreOnly) == version.Equal
 }
 
 // runningVersionOf prefers the kubelet's version, because a Machine's spec may lack the version or be

@@ -69,3 +69,17 @@ func (p *Pool) providerVersionText() string {
 	}
 	return "The provider runs " + p.comparison.managedPlaneVersion + " and the spec requests " + p.Versions.Wanted + "."
 }
+
+// sameCoreVersion compares major, minor and patch. A provider may add a suffix.
+func sameCoreVersion(a, b string) bool {
+	if a == b {
+		return true
+	}
+
+	x, errX := version.ParseTolerant(a)
+	y, errY := version.ParseTolerant(b)
+	if errX != nil || errY != nil {
+		return false
+	}
+	return version.Compare(x, y, version.CoreOnly) == version.Equal
+}

@@ -27,7 +27,7 @@ func isStatusCurrent(o *model.Object) bool {
 func isDeleting(o *model.Object) bool { return conditions.IsDeleting(o) }
 
 func isUpdatingInPlace(m *model.Object) bool {
-	c := conditions.Of(m).Get("UpToDate")
+	c := upToDateCondition(m)
 	inPlace := c.False() && c.Reason == "Updating"
 	return inPlace && !isDeleting(m)
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -57,10 +56,10 @@ func differenceOf(c provider.Change) engine.Difference {
 // reportedUpToDate reports whether the controller has seen the current spec and found a
 // Machine up to date.
 func (p *Pool) reportedUpToDate(m *model.Object) bool {
-	if c := conditions.Of(m).Get("UpToDate"); c.Type != "" {
+	if c := upToDateCondition(m); c.Type != "" {
 		return isStatusCurrent(p.Object) && c.True()
 	}
-	return isStatusCurrent(p.Object) && valueOrZero(statusCounter(p.Object, "upToDateReplicas")) == len(p.machines)
+	return isStatusCurrent(p.Object) && valueOrZero(p.reportedUpToDateCount()) == len(p.machines)
 }
 
 // providerInfo returns this tool's rules for the control plane's kind: which edits replace its

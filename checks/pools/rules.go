@@ -33,7 +33,7 @@ func (p *Pool) hasPendingChange() bool {
 		return true
 	}
 
-	upToDate := statusCounter(p.Object, "upToDateReplicas")
+	upToDate := p.reportedUpToDateCount()
 	total := statusCounter(p.Object, "replicas")
 	if upToDate == nil || total == nil {
 		return false

@@ -104,9 +104,10 @@ type Fault struct {
 // ControlPlaneUpgrade has the times of a HostedCluster's upgrade.
 type ControlPlaneUpgrade = steps.ControlPlaneUpgrade
 
-// UnexpectedKubelet returns the version of a Machine's kubelet, if that is not the version in its spec.
-func UnexpectedKubelet(machine *model.Object) (kubelet string, found bool) {
-	return steps.UnexpectedKubelet(machine)
+// MayBeRollingBack reports whether kubelets that are newer than the pool's version count as outdated. It
+// needs no Machines in the input. The timer learns when the answer can change.
+func MayBeRollingBack(in Input, timer clock.Timer) bool {
+	return steps.MayBeRollingBack(in.forSteps(tree.Build(in.forTree(nil)), timer, &otherPools{}))
 }
 
 // Deleting reports whether the pool or its parent is being deleted.

@@ -42,7 +42,10 @@ func TestFinishedFailedAndWaitingUpgrades(t *testing.T) {
 	}{
 		"the wanted kubelet":                       {withKubelet(hour, "v1.34.2"), health.Healthy, ""},
 		"a kubelet with a suffix":                  {withKubelet(hour, "v1.34.2-eks-1234"), health.Healthy, ""},
-		"a later patch":                            {withKubelet(hour, "v1.34.5"), stuck, "machine image"},
+		"a later patch":                            {withKubelet(hour, "v1.34.5"), health.Healthy, ""},
+		"a later patch that Cluster API rejects":   {withKubelet(hour, "v1.34.5", cond(hour, "UpToDate False Updating * Node.status.nodeInfo.kubeletVersion v1.34.5, v1.34.2 required")), stuck, "machine image"},
+		"an earlier patch on EKS":                  {withKubelet(hour, "v1.34.1-eks-1234"), health.Healthy, ""},
+		"an earlier minor version on EKS":          {withKubelet(hour, "v1.33.9-eks-1234"), stuck, "machine image"},
 		"a later patch on EKS":                     {withKubelet(hour, "v1.34.5-eks-1234"), health.Healthy, ""},
 		"an earlier patch":                         {withKubelet(hour, "v1.34.1"), stuck, "machine image"},
 		"an old kubelet that has just joined":      {withKubelet(1, "v1.33.4"), health.Progressing, ""},

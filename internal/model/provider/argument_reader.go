@@ -38,6 +38,17 @@ func ReadArguments(kind string, read func(path ...string) any, poolVersion versi
 	return Arguments{Processes: processes, Unreadable: lists.Distinct(r.unreadable)}
 }
 
+// RunsKubelet reports whether the machines of a kind of pool run a kubelet. They do, unless the
+// provider's description gives the kubelet a condition that the object does not meet.
+func RunsKubelet(kind string, read Reader) bool {
+	config := builtinCatalog().configurations[kind]
+	if config == nil {
+		return true
+	}
+	i := slices.IndexFunc(config.Components, func(c Component) bool { return c.Name == kubeflags.Kubelet })
+	return i < 0 || newArgumentReader(config, kind, read).isEnabled(&config.Components[i])
+}
+
 // argumentReader reads the arguments of one object.
 type argumentReader struct {
 	// config says which fields of the object's kind hold arguments.

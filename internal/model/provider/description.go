@@ -98,6 +98,9 @@ type Kind struct {
 	// IgnoresReplicasManagedBy is true if the provider applies a MachinePool's replicas even if the
 	// annotation cluster.x-k8s.io/replicas-managed-by hands them to an autoscaler.
 	IgnoresReplicasManagedBy bool `json:"ignoresReplicasManagedBy"`
+	// CopiesDesiredSize is true if the provider writes the size that an autoscaler asks for to the
+	// MachinePool's replicas. Fewer instances than replicas then mean that some do not start.
+	CopiesDesiredSize bool `json:"copiesDesiredSize"`
 
 	// Harmless are the fields of a cluster or hosted control plane whose edit replaces no machine, such as
 	// an AWSCluster's bastion. Immutable fields count too. An unlisted field has the effect Unknown.

@@ -46,3 +46,11 @@ func (k *Kind) FollowsBootstrapConfig(pool Object) bool {
 	imaginedEdit := difference{path: path{{name: "BootstrapConfig"}}}
 	return k.ruleFor(imaginedEdit, variables{self: spec, oldSelf: spec}).Effect == Replace
 }
+
+// MayLowerVersion reports whether a lower version of a MachinePool may replace its instances. The node
+// pools of EKS and AKS ignore such an edit.
+func (k *Kind) MayLowerVersion() bool {
+	specAt := func(version string) Object { return Object{"MachinePool": Object{"version": version}} }
+	imaginedEdit := difference{path: path{{name: "MachinePool"}, {name: "version"}}}
+	return k.ruleFor(imaginedEdit, variables{self: specAt("v1.1.0"), oldSelf: specAt("v1.2.0")}).Effect != None
+}

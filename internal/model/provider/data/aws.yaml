@@ -20,6 +20,7 @@ kinds:
 - kind: AWSMachinePool
   group: infrastructure
   role: machinePool
+  copiesDesiredSize: true
   versions: [v1beta1, v1beta2]
   scaling: [{min: minSize, max: maxSize, autoscales: never}]
   note: AWS replaces the instances with an instance refresh of the Auto Scaling group.
@@ -117,6 +118,7 @@ kinds:
 - kind: AWSManagedMachinePool
   group: infrastructure
   role: machinePool
+  copiesDesiredSize: true
   versions: [v1beta1, v1beta2]
   scaling: [{section: scaling, min: minSize, max: maxSize, autoscales: never}]
   image: awsLaunchTemplate.ami.id

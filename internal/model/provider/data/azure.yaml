@@ -16,6 +16,7 @@ kinds:
 - kind: AzureMachinePool
   group: infrastructure
   role: machinePool
+  copiesDesiredSize: true
   versions: [v1beta1]
   image: template.image
   effects:

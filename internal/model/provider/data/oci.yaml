@@ -15,6 +15,7 @@ kinds:
 - kind: OCIMachinePool
   group: infrastructure
   role: machinePool
+  copiesDesiredSize: true
   versions: [v1beta1, v1beta2]
   effects:
   - effect: none

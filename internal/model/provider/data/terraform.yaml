@@ -7,6 +7,7 @@ kinds:
 - kind: TerraformMachinePool
   group: infrastructure
   role: machinePool
+  copiesDesiredSize: true
   versions: [v1alpha1]
   note: >-
     The table assumes that the pool's Terraform module follows the provider's module contract, which [lint](guides/lint-a-module.md)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -69,7 +70,7 @@ func clusterPoolRolloutText(p *pools.Pool) string {
 }
 
 // ClusterVersion returns the desired Kubernetes version of a pool, or "v1.30.0 to v1.31.0" if machines
-// still run another.
+// still run another. A Healthy pool is not on its way to any version, so it shows what its machines run.
 func ClusterVersion(p *pools.Pool) string {
 	var otherVersions []string
 	for _, v := range p.Versions.Running {
@@ -79,6 +80,9 @@ func ClusterVersion(p *pools.Pool) string {
 	}
 	if len(otherVersions) == 0 {
 		return cmp.Or(p.Versions.Wanted, "?")
+	}
+	if p.Health().Assessment.Health == health.Healthy || p.Versions.Wanted == "" {
+		return strings.Join(lists.Map(p.Versions.Running, func(v pools.Running) string { return v.Version }), ", ")
 	}
 	return strings.Join(otherVersions, ", ") + " to " + p.Versions.Wanted
 }

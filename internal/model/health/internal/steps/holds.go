@@ -67,13 +67,13 @@ func pauseOfObject(in *Input, o *tree.Object) (found []observation, skipOtherSte
 	}
 
 	poolHasWork := in.Tree.Work != tree.NoWork
-	awaitsNode := o.IsMachine() && !o.HasNode()
+	awaitsNode := o.IsMachine() && o.LacksNode()
 	switch {
 	case o.Deleting: // the pause blocks its deletion
 		unmet.PoolEffect = BlocksWork
 		unmet.Since = o.DeletedAt
 		return observePause(unmet, after(limits.Blocked.Duration())), true
-	case o.UpToDate && o.HasNode():
+	case o.UpToDate && o.IsMachine() && !o.LacksNode():
 		unmet.PoolEffect = BlocksNothing // nothing has to happen to it yet
 		return observePause(unmet, noLimit), false
 	case poolHasWork, awaitsNode: // the pool is then Suspended

@@ -1,31 +1,10 @@
 package steps
 
 import (
-	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 )
-
-// UnexpectedKubelet returns the version of a Machine's kubelet, if that is not the version in the
-// Machine's spec. Suffixes such as +rke2r1 do not count.
-func UnexpectedKubelet(machine *model.Object) (kubelet string, found bool) {
-	kubelet = machine.Find("status", "nodeInfo", "kubeletVersion").Text()
-	running, wanted := version.ParseOrZero(kubelet), version.ParseOrZero(machine.Find("spec", "version").Text())
-	switch {
-	case running.IsZero(), wanted.IsZero():
-		return "", false
-	case running.Major() != wanted.Major():
-		return "", false // HyperShift's Machines have the version of OpenShift.
-	case version.Compare(running, wanted, version.CoreOnly) == version.Equal:
-		return "", false
-	case strings.Contains(kubelet, "-eks-") && running.Minor() == wanted.Minor() && version.Older(wanted, running, version.CoreOnly):
-		return "", false // An image of EKS is looked up by minor version, so it has the newest patch.
-	}
-	return kubelet, true
-}
 
 // wrongKubelets returns a step for each Machine that no controller will replace, although it runs
 // another Kubernetes version than it should:
@@ -41,8 +20,8 @@ func wrongKubelets(in *Input) []observation {
 
 	var found []observation
 	for _, m := range in.Tree.Machines {
-		kubelet, isWrong := UnexpectedKubelet(m.Object)
-		if !isWrong || awaitsReplacementOrUpdate(in, m) {
+		running, skew := kubelet.OfMachine(m.Object)
+		if skew == kubelet.AsRequested || awaitsReplacementOrUpdate(in, m) {
 			continue
 		}
 
@@ -51,7 +30,7 @@ func wrongKubelets(in *Input) []observation {
 			Object: m,
 			Condition: tree.Condition{
 				Reason:  "KubeletVersionMismatch",
-				Message: "its kubelet is " + kubelet + " instead of " + m.Find("spec", "version").Text(),
+				Message: "its kubelet is " + running + " instead of " + m.Find("spec", "version").Text(),
 				Value:   m.Get("status", "nodeInfo", "kubeletVersion"),
 			},
 			Since:       tree.LastActivity(m),
@@ -59,6 +38,14 @@ func wrongKubelets(in *Input) []observation {
 			PoolEffect:  ProvesPendingWork,
 			SpecialCase: WrongKubelet,
 		}
+		if skew == kubelet.Newer && !m.Condition("UpToDate").KubeletDiffers() {
+			// No controller objects to this kubelet, so it only delays the end of a rollback.
+			if MayBeRollingBack(in) {
+				found = append(found, observation{unmet: unmet, limit: noLimit})
+			}
+			continue
+		}
+
 		limit := limits.MachineCondition
 		// Some control planes, such as that of k0s, upgrade existing machines without a condition.
 		if edited := in.Tree.Pool.EditedAt(); in.Tree.IsControlPlane() && edited.After(unmet.Since) {

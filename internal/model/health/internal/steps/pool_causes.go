@@ -164,7 +164,6 @@ func isReady(m *tree.Object) bool {
 }
 
 // kubeletVersionMismatch finds a new machine that stays outdated, because its image has another kubelet.
-// Cluster API v1.14 minds even the differences that wrongKubelets accepts, such as a suffix.
 func kubeletVersionMismatch(in *Input) []chain.Link {
 	for _, m := range in.Tree.Machines {
 		if c := m.Condition("UpToDate"); c.KubeletDiffers() {

@@ -90,7 +90,7 @@ func oldestBooting(in *Input) *tree.Object {
 
 // isBooting reports whether a machine has no Node, or is new and has one that was never healthy.
 func isBooting(m *tree.Object) bool {
-	if !m.HasNode() {
+	if m.LacksNode() {
 		return true
 	}
 	return m.UpToDate && m.NeverHealthy()

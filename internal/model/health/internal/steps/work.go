@@ -90,5 +90,5 @@ func blocksChange(unmet Unmet) bool {
 	if unmet.PoolEffect == ProvesPendingWork || unmet.IsTerminalFailure {
 		return true
 	}
-	return unmet.Object.IsMachine() && !unmet.Object.HasNode()
+	return unmet.Object.IsMachine() && unmet.Object.LacksNode()
 }

@@ -3,6 +3,7 @@ package tree
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 )
@@ -69,8 +70,12 @@ func (b builder) addPool() {
 }
 
 func (b builder) addMachines() {
+	needsNoNodes := b.in.Manager == ManagedByControlPlane && kubelet.ServesWithoutNodes(b.in.Pool)
 	for _, source := range b.in.Machines {
 		m := b.add(source)
+		if needsNoNodes && kubelet.LacksOnlyNode(source) {
+			m.acceptMissingNode()
+		}
 
 		// Most machines are provisioned, and the provider's objects of those cannot explain a problem.
 		if b.in.IncludeAll || !m.isProvisioned() {

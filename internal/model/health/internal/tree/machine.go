@@ -1,6 +1,7 @@
 package tree
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
@@ -16,8 +17,11 @@ func (o *Object) Phase() string { return o.Find("status", "phase").Text() }
 // HasNode reports whether a Machine names its Node.
 func (o *Object) HasNode() bool { return o.Find("status", "nodeRef", "name").Exists() }
 
-// HasJoined reports whether a Machine has had a Node. Some dumps show that only in the phase.
-func (o *Object) HasJoined() bool { return o.HasNode() || o.Phase() == "Running" }
+// LacksNode reports whether a Machine needs a Node, and names none.
+func (o *Object) LacksNode() bool { return !o.HasNode() && !o.needsNoNode }
+
+// HasJoined reports whether a Machine has had the Node that it needs. Some dumps show that only in the phase.
+func (o *Object) HasJoined() bool { return !o.LacksNode() || o.Phase() == "Running" }
 
 // LacksInstance reports whether a Machine's instance is known not to be provisioned, whatever its
 // conditions say. Metal3 reports Ready while its host is still being imaged.
@@ -51,7 +55,7 @@ func (o *Object) NeverHealthy() bool {
 
 // isProvisioned reports whether a Machine has its bootstrap data, its instance and a healthy Node.
 func (o *Object) isProvisioned() bool {
-	if o.Deleting || !o.HasNode() {
+	if o.Deleting || o.LacksNode() {
 		return false
 	}
 	if _, failed := conditions.TerminalFailure(o.Object); failed {
@@ -65,4 +69,12 @@ const initialConditionsPeriod = 10 * time.Minute
 
 func (o *Object) unchangedSinceCreation(c Condition) bool {
 	return !c.Changed.IsZero() && c.Changed.Sub(o.CreatedAt) < initialConditionsPeriod
+}
+
+// acceptMissingNode drops the conditions that stay abnormal on a Machine that runs no kubelet.
+func (o *Object) acceptMissingNode() {
+	o.needsNoNode = true
+	o.setConditions(slices.DeleteFunc(o.conditions, func(c Condition) bool {
+		return slices.Contains([]string{"NodeHealthy", "NodeReady", "Ready", "Available"}, c.Type)
+	}))
 }

@@ -44,8 +44,10 @@ type Object struct {
 	// unresolved are its references to objects that the input lacks.
 	unresolved    []model.Reference
 	childrenAdded bool
-	editedAt      time.Time
-	editedOnce    sync.Once
+	// needsNoNode is true for a provisioned Machine that runs no kubelet.
+	needsNoNode bool
+	editedAt    time.Time
+	editedOnce  sync.Once
 }
 
 // Conditions lists all conditions of an object, which may be nil.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 )
 
 // read parses one object without following its references.
@@ -45,7 +46,7 @@ func (in *Input) isFalseAlarm(o *model.Object, c Condition) bool {
 	if c.Type == "EtcdClusterHealthy" && c.Status == "Unknown" {
 		return o.Find("spec", "kubeadmConfigSpec", "clusterConfiguration", "etcd", "external").Exists()
 	}
-	return false
+	return kubelet.IsFalseMismatch(c)
 }
 
 // abnormalConditions returns the abnormal conditions, each type once. An object can have a type in both

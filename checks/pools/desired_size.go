@@ -1,0 +1,51 @@
+package pools
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+)
+
+// desiredSize returns how many machines the pool should have, or nil if that is unknown. That is
+// spec.replicas, unless an autoscaler sizes a MachinePool without updating the field. For example, GKE
+// may run six nodes for months while the MachinePool asks for three.
+func (p *Pool) desiredSize() *int {
+	written := poolspec.SizeOf(p.Object).Replicas.Count()
+	if written == nil || p.Object.GroupKind() != MachinePoolKind {
+		return written
+	}
+	scaling := poolspec.ScalingOf(p.Object, func(ref model.Reference) *model.Object {
+		o, _ := p.input.Get(ref.GroupKind, ref.Namespace, ref.Name)
+		return o
+	})
+	actual := statusCounter(p.Object, "replicas")
+	if actual == nil || !scaling.IgnoresReplicas() || !p.isInfrastructureProvisioned() {
+		return written
+	}
+
+	if p.mayAwaitInstances() {
+		return new(max(*actual, *written))
+	}
+	// An autoscaler does not shrink a pool below its minimum, but need not grow one that began smaller.
+	least := min(*written, valueOrZero(poolspec.Number(scaling.Limits().Min)))
+	return new(max(*actual, least))
+}
+
+// mayAwaitInstances reports whether an autoscaled pool that is below spec.replicas may be trying to grow.
+func (p *Pool) mayAwaitInstances() bool {
+	gk := model.RefKind(p.infrastructureRef())
+	if kind := provider.MachinePool(gk.Group, gk.Kind); kind.CopiesDesiredSize || !kind.Described() {
+		return true // Cluster API's contract tells unknown providers to copy the size too.
+	}
+	infrastructure := p.infrastructurePool()
+	return infrastructure != nil && slices.ContainsFunc(conditions.Of(infrastructure), conditions.IsAbnormal)
+}
+
+// isInfrastructureProvisioned reads the status of a MachinePool, in either API version.
+func (p *Pool) isInfrastructureProvisioned() bool {
+	status := p.Object.Find("status")
+	return poolspec.IsTrue(status.Find("initialization", "infrastructureProvisioned")) || poolspec.IsTrue(status.Find("infrastructureReady"))
+}

@@ -1,0 +1,161 @@
+package explain
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+const ninetyDays = 90 * 24 * time.Hour
+
+// describedPoolKinds lists the control planes and machine pools of the providers' descriptions.
+func describedPoolKinds(t *testing.T) []string {
+	t.Helper()
+	files, err := filepath.Glob("../../../internal/model/provider/data/*.yaml")
+	require.NoError(t, err)
+	var kinds []string
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var description struct{ Kinds []struct{ Kind, Role string } }
+		require.NoError(t, yaml.Unmarshal(text, &description))
+		for _, k := range description.Kinds {
+			if slices.Contains([]string{"controlPlane", "hostedControlPlane", "machinePool"}, k.Role) {
+				kinds = append(kinds, k.Kind)
+			}
+		}
+	}
+	require.NotEmpty(t, kinds)
+	return kinds
+}
+
+// healthAfter explains the pool at an age. A warning makes the command fail.
+func (p settledPool) healthAfter(t *testing.T, age time.Duration) (string, program.Result) {
+	t.Helper()
+	got := program.RunWithInput(t, p.dump(t), "explain", "-f", "-", "-A", "--now", settledAt.Add(age).Format(time.RFC3339), "--fail-on", "warning", "-o", "json")
+	var report struct{ Overview []struct{ Health string } }
+	require.NoError(t, json.Unmarshal([]byte(got.Stdout), &report), got.Stderr)
+	require.Len(t, report.Overview, 1)
+	return report.Overview[0].Health, got
+}
+
+func TestSettledPoolOfEachProviderIsHealthy(t *testing.T) {
+	pools := settledPoolsByKind(t)
+	for _, kind := range describedPoolKinds(t) {
+		pool, found := pools[kind]
+		require.True(t, found, "add %s to testdata/settled.yaml", kind)
+		for _, hasVersions := range []bool{false, true} {
+			for _, age := range []time.Duration{time.Hour, ninetyDays} {
+				t.Run(fmt.Sprintf("%s/versions=%t/%s", kind, hasVersions, age), func(t *testing.T) {
+					pool.hasStatusVersions = hasVersions
+					health, got := pool.healthAfter(t, age)
+					assert.Equal(t, "Healthy", health, got.Stdout)
+					assert.Equal(t, program.ExitOK, got.Code, got.Stdout)
+				})
+			}
+		}
+	}
+}
+
+func TestSettledPoolWithAnOldKubeletIsStuck(t *testing.T) {
+	for kind, pool := range settledPoolsByKind(t) {
+		if pool.Version == "" || pool.Kubelet == "" {
+			continue
+		}
+		t.Run(kind, func(t *testing.T) {
+			pool.hasStatusVersions = true
+			pool.Kubelet = strings.Replace(pool.Kubelet, "v1.33", "v1.31", 1)
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, "Stuck", health, got.Stdout)
+		})
+	}
+}
+
+func TestSettledPoolThatLacksMachinesIsStuck(t *testing.T) {
+	pools := settledPoolsByKind(t)
+
+	belowMinimum := pools["GCPManagedMachinePool"]
+	belowMinimum.StaleReplicas = 5
+	belowMinimum.Spec = jsonObject{"scaling": jsonObject{"minCount": 4, "maxCount": 9}}
+
+	lacksCapacity := pools["AWSManagedMachinePool"]
+	lacksCapacity.StaleReplicas = 5
+	lacksCapacity.Annotations = map[string]string{"cluster.x-k8s.io/replicas-managed-by": "external-autoscaler"}
+
+	silent := pools["K0sControlPlane"]
+	silent.Conditions = []string{"Available=NotAvailable"}
+
+	for name, pool := range map[string]settledPool{
+		"GKE is below its minimum":                 belowMinimum,
+		"AWS does not reach the autoscaler's size": lacksCapacity,
+		"k0s does not answer":                      silent,
+	} {
+		t.Run(name, func(t *testing.T) {
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, "Stuck", health, got.Stdout)
+		})
+	}
+}
+
+func TestRollbackInPlaceIsProgressing(t *testing.T) {
+	pool := settledPoolsByKind(t)["K0sControlPlane"]
+	pool.Kubelet = "v1.33.9+k0s"
+	pool.Spec["k0sConfigSpec"] = jsonObject{"args": []string{"--enable-worker"}}
+	pool.Status["availableReplicas"] = 3
+	pool.editedAt = settledAt.Add(ninetyDays)
+
+	health, got := pool.healthAfter(t, ninetyDays+time.Minute)
+	assert.Equal(t, "Progressing", health, got.Stdout)
+}
+
+func TestWaitHoldsOnARollback(t *testing.T) {
+	const timedOut = 3
+	for name, test := range map[string]struct {
+		kind       string
+		sinceEdit  time.Duration
+		conditions []string
+		wantCode   int
+	}{
+		"GKE reports the rollback":   {kind: "GCPManagedMachinePool", sinceEdit: time.Hour, conditions: []string{"Ready", "GKEMachinePoolUpdating"}, wantCode: timedOut},
+		"GKE has not reacted yet":    {kind: "GCPManagedMachinePool", sinceEdit: time.Minute, wantCode: timedOut},
+		"AWS reports nothing":        {kind: "AWSMachinePool", sinceEdit: 5 * time.Minute, wantCode: timedOut},
+		"Azure reports an old model": {kind: "AzureMachinePool", sinceEdit: 20 * time.Minute, conditions: []string{"ScaleSetModelUpdated=ScaleSetModelOutOfDate"}, wantCode: timedOut},
+		"GKE has upgraded by itself": {kind: "GCPManagedMachinePool", sinceEdit: time.Hour, wantCode: program.ExitOK},
+		"AKS never lowers a version": {kind: "AzureManagedMachinePool", sinceEdit: 12 * time.Minute, wantCode: program.ExitOK},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pool := settledPoolsByKind(t)[test.kind]
+			pool.Version, pool.Kubelet = "v1.32.3", "v1.33.5"
+			pool.hasStatusVersions = true
+			pool.editedAt = time.Now().UTC().Add(-test.sinceEdit).Truncate(time.Second)
+			if test.conditions != nil {
+				pool.Conditions = test.conditions
+			}
+
+			s := fakekube.New(t)
+			s.Kinds = append(fixture.ClusterAPIServer(t).Kinds, fakekube.Kind{Group: pool.group(), Version: pool.APIVersion, Resource: strings.ToLower(pool.Kind) + "s", Kind: pool.Kind})
+			s.Add(t, pool.dump(t))
+
+			timeout, wantText := "1ms", "Progressing (0 up to date" // One poll is enough, except to confirm a success.
+			if test.wantCode == program.ExitOK {
+				timeout, wantText = "1m", "Healthy"
+			}
+			got := program.RunLive(t, s.Kubeconfig(t, "", "east"), "wait", "mp/prod/web", "--timeout", timeout)
+			assert.Equal(t, test.wantCode, got.Code, got.Stdout+got.Stderr)
+			assert.Contains(t, got.Stdout, wantText)
+		})
+	}
+}
