@@ -143,6 +143,7 @@ var edits = map[string][]string{
 	},
 	"OpenStackMachineTemplate": {"refused <|rootVolume: {sizeGiB: 50}>", "accepted identityRef: {name: a, <|type: Secret>}"},
 	"OpenStackCluster": {
+		"refused <disableAPIServerFloatingIP: false|>", "refused <|disablePortSecurity: false>", "accepted <tags: []|>",
 		"refused tags: <[a]|[a, b]>", "accepted apiServerLoadBalancer: {allowedCIDRs: [<a|b>]}", "refused managedSubnets: [{cidr: a}<|, {cidr: b}>]",
 		"accepted managedSubnets: [{cidr: a, dnsNameservers: [<a|b>]}]", "accepted <controlPlaneEndpoint: {host: filled}|>", "refused <bastion: {spec: {}}|>",
 	},

@@ -134,6 +134,7 @@ kinds:
     enablePreviewFeatures, extensions, fleetsMember, identity, loadBalancerProfile, oidcIssuerProfile,
     securityProfile, sku, virtualNetwork]
   defaults: {networkPlugin: azure, loadBalancerSKU: Standard}
+  nullable: [apiServerAccessProfile.enablePrivateCluster, apiServerAccessProfile.enablePrivateClusterPublicFQDN]
   immutable:
     always: [subscriptionID, location, dnsServiceIP, networkPlugin, networkPolicy, networkDataplane, loadBalancerSKU,
       httpProxyConfig, outboundType, azureEnvironment, apiServerAccessProfile.enablePrivateCluster,

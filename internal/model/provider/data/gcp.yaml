@@ -34,7 +34,8 @@ kinds:
   scaling: [{section: scaling, min: minCount, max: maxCount, autoscales: unlessDisabled, switch: enableAutoscaling, defaultMax: 1}]
   ignoresReplicasManagedBy: true
   formats: {MachinePool.version: release, imageType: caseless}
-  nullable: [linuxNodeConfig, kubernetesLabels.*, additionalLabels.*, management, preemptible, spot, localSsdCount]
+  nullable: [linuxNodeConfig, kubernetesLabels.*, additionalLabels.*, management, preemptible, spot, localSsdCount,
+    nodeNetwork.createPodRange, nodeSecurity.enableSecureBoot, nodeSecurity.enableIntegrityMonitoring]
   effects:
   - effect: replace
     fields: [MachinePool.version]

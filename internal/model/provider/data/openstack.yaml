@@ -18,6 +18,8 @@ kinds:
     apiServer.managedLoadBalancer?.enabled: true
     bastion?.enabled: true
     identityRef?.type: Secret
+  nullable: [disableAPIServerFloatingIP, disableExternalNetwork, disablePortSecurity, enableExternalNetwork,
+    apiServer.enableFloatingIP, managedNetwork.enablePortSecurity]
   immutable:
     always: [tags, router, managedRouter, managedNetwork, networkMTU, externalNetwork, externalRouterIPs,
       disableExternalNetwork, enableExternalNetwork, disablePortSecurity, disableAPIServerFloatingIP, identityRef.region,
