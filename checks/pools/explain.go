@@ -98,6 +98,9 @@ func (p *Pool) assessHealth() {
 	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
 	p.health.Assessment.Notes = append(p.health.Assessment.Notes, p.kubeletNotes()...)
+	if health.NewMachineFailsSilently(p.health) {
+		health.AddSpecFindings(p.health, p.checkNewMachines(), p.missingTemplates())
+	}
 	for _, b := range p.health.Blockers {
 		p.BlockedBy = append(p.BlockedBy, Block{Reason: b.Reason, Object: b.Subject(), Message: b.Message})
 	}

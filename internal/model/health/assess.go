@@ -94,6 +94,7 @@ func newReport(in Input, analysis cause.Analysis, diagnosis cause.Diagnosis) *Re
 	for _, unmet := range analysis.Steps.OverdueOrBlocking {
 		r.reported = append(r.reported, newReportedStep(unmet))
 	}
+	r.newMachineFailsSilently = cause.NewMachineFailsSilently(analysis, diagnosis)
 	r.Blockers, r.Latent = findBlockers(analysis) // Latent ones would block only the next rollout.
 	r.fillDeprecated(analysis)
 	return r

@@ -115,6 +115,11 @@ type Report struct {
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
 	chain       []chain.Link
 	hasWorkLeft bool
+	// newMachineFailsSilently is true if a new machine is overdue, and no object reports an error.
+	// specFindings are then what check finds about the pool's new machines.
+	newMachineFailsSilently bool
+	specFindings            []model.Finding
+
 	// missingObjects would explain the cause, but are not in the input.
 	missingObjects []model.Reference
 	// missingForObserve would complete Assessment.observations, but are not in the input.

@@ -75,7 +75,11 @@ func (r *Report) reassessWith(w *WorkloadCluster, find EvidenceFinder) *Report {
 		// The pool may wait for another one of its Cluster, such as the control plane. Reassess that too.
 		in.ReportOf = func(o *model.Object) *Report { return r.ReportOf(o).reassessWith(w, find) }
 	}
-	return assess(in, r.plan, w, find)
+	refined := assess(in, r.plan, w, find)
+	if refined.newMachineFailsSilently {
+		AddSpecFindings(refined, r.specFindings, nil)
+	}
+	return refined
 }
 
 // addWorkloadEvidence is the step of an assessment that consults the workload cluster. diagnosis explains
@@ -115,6 +119,7 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 
 	a := &r.Assessment
 	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
+	r.newMachineFailsSilently = false
 	stuckStep := *diagnosis.Blamed
 	a.Advice = []string{text.DrainFix(t, stuckStep, evidence.Fix)} // for a drain, this adds a hint about its timeout
 	if evidence.Report != nil {

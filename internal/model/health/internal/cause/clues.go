@@ -65,6 +65,16 @@ func lacksExplanation(analysis Analysis, diagnosis Diagnosis) bool {
 	})
 }
 
+// NewMachineFailsSilently reports whether a new machine is overdue, and no object reports an error.
+func NewMachineFailsSilently(analysis Analysis, diagnosis Diagnosis) bool {
+	if diagnosis.Health != Stuck || !lacksExplanation(analysis, diagnosis) || diagnosis.LikelyReason != nil {
+		return false
+	}
+	unmet := diagnosis.Blamed
+	hasRegistered := unmet.Object.IsMachine() && (unmet.Object.HasJoined() || unmet.Object.Node != nil)
+	return !hasRegistered && slices.Contains([]steps.Step{steps.BootstrapData, steps.CreateInstance, steps.JoinNode}, unmet.Step)
+}
+
 // findClues lists the evidence that adds to a diagnosis, the best first.
 func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 	var clues []clue

@@ -35,12 +35,12 @@ func clusterFailures(analysis Analysis) [][]chain.Link {
 func infrastructureFailure(analysis Analysis) []chain.Link {
 	reader := analysis.Input.ChainReader()
 	ignoreEventsBefore := reader.Now()
-	links := reader.CauseChainOf(analysis.Tree.ClusterInfrastructure, ignoreEventsBefore)
 	if c := analysis.Tree.Cluster.Condition("InfrastructureReady"); c.False() && analysis.Input.HasLasted(c, limits.ClusterFailure) {
-		return append(links, conditionLink(analysis.Tree.Cluster, c))
+		return analysis.Input.UnreadyInfrastructureChain(ignoreEventsBefore)
 	}
 
 	// Even if the Cluster does not show it, a lasting error of its infrastructure counts.
+	links := reader.CauseChainOf(analysis.Tree.ClusterInfrastructure, ignoreEventsBefore)
 	if chain.RootCauseIsAtLeast(links, chain.ReportsError) && analysis.Input.Clock.IsOverdue(links[0].Since, limits.ClusterFailure.Duration()) {
 		return links
 	}

@@ -113,6 +113,9 @@ func (r Reader) NoReasonLink(o *tree.Object) Link {
 	if state := cmp.Or(o.Find("status", "printableStatus").Text(), o.Find("status", "instanceState").Text(), tree.HostState(o.Object)); state != "" {
 		link.appendFact("its state is " + Sanitize(state))
 	}
+	if o.IsExternallyManaged() {
+		link.appendFact("its provider ignores it because of the annotation " + tree.ManagedByAnnotation)
+	}
 	if pool := o.Find("spec", "poolRef"); pool.Exists() {
 		link.appendFact("it asks " + pool.Find("kind").Text() + " " + pool.Find("name").Text() + " for an address")
 	}

@@ -63,9 +63,16 @@ func clusterInfrastructureStep(in *Input) (observation, bool) {
 		return observation{}, false
 	}
 
-	causes := in.ChainReader().CauseChainOrNoReason(infrastructure, c, times.lastSuccessAt)
-	unmet := Unmet{Step: ClusterInfrastructure, Causes: append(causes, chain.ConditionLink(in.Tree.Cluster.Object, c))}
+	unmet := Unmet{Step: ClusterInfrastructure, Causes: in.UnreadyInfrastructureChain(times.lastSuccessAt)}
 	return observation{unmet: unmet, limit: times.limit(limits.ClusterInfrastructure.Duration(), limits.InfrastructureFault)}, true
+}
+
+// UnreadyInfrastructureChain explains a Cluster whose InfrastructureReady is not True. It names the
+// infrastructure object even if that reports nothing. Events before start are ignored.
+func (in *Input) UnreadyInfrastructureChain(start time.Time) []chain.Link {
+	c := in.Tree.Cluster.Condition("InfrastructureReady")
+	causes := in.ChainReader().CauseChainOrNoReason(in.Tree.ClusterInfrastructure, c, start)
+	return append(causes, chain.ConditionLink(in.Tree.Cluster.Object, c))
 }
 
 // infrastructureAwaitsControlPlane reports whether the infrastructure cannot be ready before the
@@ -88,8 +95,7 @@ func infrastructureAwaitsControlPlane(in *Input) bool {
 		return true
 	}
 
-	_, managed := in.Tree.ClusterInfrastructure.Annotation("cluster.x-k8s.io/managed-by")
-	return managed
+	return in.Tree.ClusterInfrastructure.IsExternallyManaged()
 }
 
 // controlPlaneStep evaluates a wait for the control plane. If that is failing, the pool inherits its cause.

@@ -52,14 +52,21 @@ func remediationLoop(in *Input, earlier UnmetList) []observation {
 		return nil
 	}
 
+	// The predecessors probably failed where the present machine waits now.
+	own := presentStep(in, booting, earlier)
 	unmet := Unmet{
-		Step:        JoinNode,
+		Step:        own.Step,
 		Object:      booting,
 		Condition:   tree.Condition{Reason: "RemediationLoop", Message: loop.message, Value: booting.Get("metadata", "creationTimestamp")},
-		Causes:      loopCauses(in, booting, earlier),
+		Causes:      loopCauses(in, own),
 		Since:       loop.since,
 		ReportAs:    Looping,
-		SpecialCase: RemediationLoop,
+		SpecialCase: own.SpecialCase,
+	}
+	// The advice for a loop is about the boot, or about an error that each replacement repeats.
+	failsToBoot := own.Step == JoinNode && own.SpecialCase != NodeLacksProviderID && own.SpecialCase != NodeHasOtherProviderID
+	if failsToBoot || chain.RootCauseIsAtLeast(unmet.Causes, chain.ReportsError) {
+		unmet.SpecialCase = RemediationLoop
 	}
 	return []observation{{unmet: unmet, limit: alreadyOverdue}}
 }
@@ -152,10 +159,20 @@ func sameReplacementCycle(earlier, later tree.Event) bool {
 	return earlier.Name == later.Name || later.LastSeen.Sub(earlier.LastSeen) < shortestReplacementCycle
 }
 
-// loopCauses returns what the booting machine reports, as its predecessors probably failed the same way.
-// It prefers an error of the machine's infrastructure, then what the pool's infrastructure reports, and then
-// the cause of a step that the machine has not finished.
-func loopCauses(in *Input, booting *tree.Object, earlier UnmetList) []chain.Link {
+// presentStep returns the step of its creation at which a booting machine waits, with its causes.
+func presentStep(in *Input, booting *tree.Object, earlier UnmetList) Unmet {
+	for _, unmet := range earlier {
+		if unmet.Object == booting && IsCreation(unmet.Step) {
+			return WithCauses(in, unmet)
+		}
+	}
+	return Unmet{Step: JoinNode, Object: booting}
+}
+
+// loopCauses prefers an error of the booting machine's infrastructure, then what the pool's infrastructure
+// reports, and then the cause of the machine's own step.
+func loopCauses(in *Input, own Unmet) []chain.Link {
+	booting := own.Object
 	links := in.ChainReader().CauseChainOf(booting.Infrastructure, booting.CreatedAt)
 	if failures := lists.Filter(links, func(l chain.Link) bool { return l.Significance == chain.ReportsError }); len(failures) > 0 {
 		return failures
@@ -164,19 +181,11 @@ func loopCauses(in *Input, booting *tree.Object, earlier UnmetList) []chain.Link
 		return ofScalingGroup
 	}
 
-	for _, unmet := range earlier {
-		comesAfterJoining := Precedes(JoinNode, unmet.Step)
-		if unmet.Object != booting || comesAfterJoining {
-			continue
-		}
-
-		// That the Node is missing explains nothing, unless an object says what it waits for or why it fails.
-		unmet = WithCauses(in, unmet)
-		if booting.HasNode() || chain.RootCauseIsAtLeast(unmet.Causes, chain.ReportsWait) {
-			return []chain.Link{unmet.RootCause()}
-		}
+	// That the Node is missing explains nothing, but any other condition of the Machine may.
+	if len(own.Causes) == 0 && own.HasRealCondition() && (booting.HasNode() || own.Step != JoinNode) {
+		return []chain.Link{own.RootCause()}
 	}
-	return nil
+	return own.Causes
 }
 
 // remediationRetries reads the count that control planes keep on a replacement.

@@ -43,11 +43,19 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	if rootCause.Reason == chain.PoolExhausted {
 		return []string{fix} // an IP pool is full, and no log tells more
 	}
+	if rootCause.Significance == chain.ReportsNothing && isExternallyManagedInfrastructure(t, rootCause.Object) {
+		return []string{"check the controller that manages " + kindAndName(rootCause.Object) + ", which must mark it as ready; " +
+			"if the provider should create the infrastructure, the object must not have the annotation " + tree.ManagedByAnnotation}
+	}
 	if diagnosis.ExternalCause != nil { // something outside the machines fails, such as the control plane
 		return []string{cmp.Or(fix, adviceForExternalCause(t, rootCause))}
 	}
 
 	advice := adviceForStep(t, diagnosis)
+	// Imaging a physical host can take longer than the health check allows.
+	if failing.ReportAs == steps.Looping && failing.Step == steps.CreateInstance && failing.SpecialCase == steps.NoSpecialCase && t.IsBareMetal() {
+		advice = append(advice, expandPlaceholders(t, failing, "if the hosts are merely slow, "+raiseStartupPlaceholder))
+	}
 	// The step's advice normally names a missing network plugin. But if a health check keeps replacing the
 	// machines, that advice is about the loop.
 	if failing.SpecialCase == steps.RemediationLoop && lacksNetwork(failing) {
@@ -65,6 +73,11 @@ func adviceForFailure(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 		return append(advice, fix) // a pod or budget is more specific than the kind of error
 	}
 	return slices.Insert(advice, 0, fix)
+}
+
+func isExternallyManagedInfrastructure(t *tree.Tree, o *model.Object) bool {
+	infrastructure := t.ClusterInfrastructure
+	return infrastructure != nil && infrastructure.Object == o && infrastructure.IsExternallyManaged()
 }
 
 func adviceForHealthCheck(t *tree.Tree, diagnosis cause.Diagnosis) []string {

@@ -46,7 +46,7 @@ func SummarizeCause(t *tree.Tree, diagnosis cause.Diagnosis) CauseSummary {
 		summary.Sentence += ", and the cause lies in " + kindAndName(diagnosis.ExternalCause)
 	}
 
-	if diagnosis.Blamed.SpecialCase == steps.RemediationLoop {
+	if diagnosis.Blamed.ReportAs == steps.Looping {
 		summary.Sentence = "replacements keep failing; " + summary.Sentence
 	}
 	return summary

@@ -94,6 +94,15 @@ func (o *Object) HasStatus() bool { return conditions.HasStatus(o.Object) }
 // PauseAnnotation returns the annotation that stops the object's controller, which may be absent.
 func (o *Object) PauseAnnotation() model.Value { return poolspec.PauseAnnotation(o.Value) }
 
+// ManagedByAnnotation tells a provider to leave an infrastructure object to another controller.
+const ManagedByAnnotation = "cluster.x-k8s.io/managed-by"
+
+// IsExternallyManaged reports whether the object has ManagedByAnnotation.
+func (o *Object) IsExternallyManaged() bool {
+	_, found := o.Annotation(ManagedByAnnotation)
+	return found
+}
+
 // Generation returns metadata.generation.
 func (o *Object) Generation() int {
 	generation, _ := o.Find("metadata", "generation").Int()
