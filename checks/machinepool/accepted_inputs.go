@@ -53,8 +53,8 @@ func (in *Input) findAcceptedChoice() bootstrapChoice {
 	preferred := bootstrapChoice{format: cloudConfigFormat, release: in.preferredRelease()}
 	// The zones of the module's cloud are not known yet, because the data-flow analysis that finds the
 	// cloud needs this result.
-	samples := sampleValues{bootstrapChoice: preferred, zones: numberedZones}
-	cloud := *runningCloud(typicalReplicas, typicalReplicas, samples.zones[:2])
+	samples := sampleValues{bootstrapChoice: preferred, zones: numberedZones, poolZoneCount: typicalZoneCount}
+	cloud := *runningCloud(typicalReplicas, typicalReplicas, samples.poolZones())
 	base := trial.New(in.Module, in.Contract).Start(samples.typicalInputs(in.Module), cloud)
 
 	best := preferred
@@ -100,4 +100,20 @@ func choiceRejections(run *trial.Run) []trial.Failure {
 		}
 		return run.DependsOn(f, contract.Version)
 	})
+}
+
+// acceptedZoneCount returns how many failure domains the typical pool gets. That is two, unless the module
+// rejects two and accepts one or three. A module for a zonal group may have:
+//
+//	condition = length(var.failure_domains) <= 1
+func (set *scenarioSet) acceptedZoneCount() int {
+	for _, count := range []int{typicalZoneCount, 1, len(set.zones)} {
+		zones := set.zones[:count]
+		run := set.baseRun.With(inputs{failureDomains: trial.StringList(zones...)}, *runningCloud(typicalReplicas, typicalReplicas, zones))
+		rejectsZones := func(f trial.Failure) bool { return f.Cause == trial.ConditionFalse && run.DependsOn(f, failureDomains) }
+		if !slices.ContainsFunc(run.Failures(), rejectsZones) {
+			return count
+		}
+	}
+	return typicalZoneCount
 }

@@ -52,6 +52,9 @@ func TestModulesThatRejectFormatsOrReleases(t *testing.T) {
 		},
 		{name: "a list of RKE2 builds", blocks: guardResource(precondition(`var.kubernetes_version == null ? true : contains(["v1.33.2+rke2r1", "v1.34.1+rke2r3"], var.kubernetes_version)`))},
 		{name: "one K3s build", blocks: guardResource(precondition(`var.kubernetes_version == null || var.kubernetes_version == "v1.33.2+k3s2"`))},
+		{name: "at most one zone", blocks: guardResource(precondition(`length(var.failure_domains) <= 1`))},
+		{name: "one zone and only Ignition", blocks: guardResource(precondition(`length(var.failure_domains) < 2`) + precondition(ignitionOnly))},
+		{name: "three zones or none", blocks: guardResource(precondition(`contains([0, 3], length(var.failure_domains))`))},
 	}
 	faults := []struct {
 		want  string

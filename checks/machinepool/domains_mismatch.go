@@ -62,7 +62,7 @@ func checkPlacement(in *Input, s *scenario) *violation {
 
 	// A zone may have several subnets, so too many entries are wrong only if their number stays the
 	// same with fewer zones.
-	if withTwoZones := scenarios.typicalPool.placementOf(pool); withTwoZones != nil && len(wanted) == 1 {
+	if withTwoZones := scenarios.typicalPool.placementOf(pool); withTwoZones != nil && len(wanted) == 1 && scenarios.poolZoneCount == typicalZoneCount {
 		clusterZones := len(scenarios.zones)
 		if len(placement.entries) == clusterZones && len(withTwoZones.entries) == clusterZones {
 			return wrong("still has 3 entries, one for each zone of the cluster")

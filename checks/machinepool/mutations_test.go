@@ -392,7 +392,7 @@ func TestMutationsOfGoogle(t *testing.T) {
 		},
 		{
 			name: "no policy", old: "  update_policy {\n    type                           = \"PROACTIVE\"\n    minimal_action                 = \"REFRESH\"\n    most_disruptive_allowed_action = \"REPLACE\"\n  }\n",
-			new: "", want: nil, missed: "the policy that holds without a block is the cloud's, so that nothing is proved",
+			new: "", want: []string{"error pool/version-no-roll"},
 		},
 		{name: "no trigger, version in the image", old: "    replace_triggered_by  = [terraform_data.roll]\n", new: "", want: []string{"info pool/version-suffix-lost"}},
 		{

@@ -53,6 +53,10 @@ func (in *Input) scenarios() *scenarioSet {
 	set.violationCache = map[*[]scenarioCheck]*violation{}
 	set.evaluator = trial.New(in.Module, in.Contract)
 	set.baseRun = set.evaluator.Start(set.typicalInputs(in.Module), trial.Cloud{})
+	if count := set.acceptedZoneCount(); count != set.poolZoneCount {
+		set.poolZoneCount = count
+		set.baseRun = set.evaluator.Start(set.typicalInputs(in.Module), trial.Cloud{})
+	}
 	set.stores = lists.Filter(in.managedResources(), func(n *flow.Node) bool { return n.Kind() == provider.Store })
 	set.hardcodedZones = in.hardcodedZones(set)
 	set.all = set.newScenarios()

@@ -17,7 +17,7 @@ var scenarioTableCache sync.Map
 
 // newScenarios returns fresh copies of all scenarios, not yet started. The typical pool comes first.
 func (s sampleValues) newScenarios() []*scenario {
-	key := fmt.Sprint(s.zones, s.release, s.release.isListed)
+	key := fmt.Sprint(s.zones, s.poolZones(), s.release, s.release.isListed)
 	shared, _ := scenarioTableCache.LoadOrStore(key, sync.OnceValue(s.buildScenarioTable))
 
 	var out []*scenario
@@ -82,10 +82,10 @@ func (s sampleValues) buildScenarioTable() []*scenario {
 		s.oneInstanceScenario("an instance from an earlier launch template", trial.Member{Outdated: true}),
 		s.oneInstanceScenario("an instance in a zone that failure_domains no longer lists", trial.Member{Zone: s.zones[2]}),
 		{topic: cloudChangedTopic, description: "replicas = 0 and 2 instances " +
-			"that are still running", changes: inputs{contract.Replicas: cty.Zero}, cloud: runningCloud(0, 2, s.zones[:2])},
+			"that are still running", changes: inputs{contract.Replicas: cty.Zero}, cloud: runningCloud(0, 2, s.poolZones())},
 		{topic: cloudChangedTopic, description: "a scaling group that was autoscaled " +
-			"from 3 to 5 instances", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(5, 5, s.zones[:2])},
-		{topic: cloudChangedTopic, description: "a desired capacity of 9 and autoscaling.max = 7", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(9, 9, s.zones[:2])},
+			"from 3 to 5 instances", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(5, 5, s.poolZones())},
+		{topic: cloudChangedTopic, description: "a desired capacity of 9 and autoscaling.max = 7", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(9, 9, s.poolZones())},
 		{topic: cloudChangedTopic, description: "a desired capacity of 0 and autoscaling.min = 2", changes: inputs{contract.Autoscaling: scaling}, cloud: runningCloud(0, 0, nil)},
 	}...)
 	for _, key := range restrictedLabels {
@@ -140,7 +140,7 @@ func versionScenario(t topic, r release) *scenario {
 }
 
 func (s sampleValues) instanceCountScenario(description string, n int) *scenario {
-	return &scenario{topic: cloudChangedTopic, description: description, cloud: runningCloud(typicalReplicas, n, s.zones[:2])}
+	return &scenario{topic: cloudChangedTopic, description: description, cloud: runningCloud(typicalReplicas, n, s.poolZones())}
 }
 
 // oneInstanceScenario replaces the middle instance by m, so that a module which reads only the first or
@@ -148,7 +148,7 @@ func (s sampleValues) instanceCountScenario(description string, n int) *scenario
 func (s sampleValues) oneInstanceScenario(description string, m trial.Member) *scenario {
 	out := s.instanceCountScenario(description, typicalReplicas)
 	m.Number = 1
-	m.Zone = cmp.Or(m.Zone, s.zones[1])
+	m.Zone = cmp.Or(m.Zone, s.poolZones()[min(1, s.poolZoneCount-1)])
 	out.cloud.Members[1] = m
 	return out
 }
@@ -162,7 +162,7 @@ func (s sampleValues) fillDefaults(row *scenario) {
 		return
 	}
 
-	zones := s.zones[:2]
+	zones := s.poolZones()
 	if changed, found := row.changes[failureDomains]; found {
 		zones = knownStrings(changed)
 	}

@@ -66,17 +66,23 @@ type scenario struct {
 	userData map[*flow.Node]*userData
 }
 
-const typicalReplicas = 3
+const (
+	typicalReplicas  = 3
+	typicalZoneCount = 2
+)
 
 // sampleValues are the zones, the bootstrap format and the Kubernetes release that suit a module.
 type sampleValues struct {
 	bootstrapChoice
-	// zones are those of the cluster. The pool usually has the first two.
-	zones  []string
-	region string
+	// zones are those of the cluster. The typical pool has the first poolZoneCount of them.
+	zones         []string
+	poolZoneCount int
+	region        string
 	// hardcodedZones are set for a module that ignores failure_domains and uses fixed zones.
 	hardcodedZones []string
 }
+
+func (s sampleValues) poolZones() []string { return s.zones[:s.poolZoneCount] }
 
 var sampleZones = map[string][]string{
 	"aws":    {"ap-south-1a", "ap-south-1b", "ap-south-1c"},
@@ -89,7 +95,7 @@ var sampleRegions = map[string]string{"aws": "ap-south-1", "google": "asia-south
 var numberedZones = []string{"1", "2", "3"}
 
 func (in *Input) chooseSampleValues() sampleValues {
-	s := sampleValues{bootstrapChoice: in.acceptedChoice(), zones: numberedZones}
+	s := sampleValues{bootstrapChoice: in.acceptedChoice(), zones: numberedZones, poolZoneCount: typicalZoneCount}
 	for _, pool := range in.poolResources() {
 		if zones := sampleZones[terraformProviderOf(pool)]; zones != nil {
 			s.zones = zones
@@ -112,7 +118,7 @@ func (s sampleValues) typicalInputs(m *module.Module) inputs {
 		contract.Replicas:       numberValue(typicalReplicas),
 		contract.Autoscaling:    autoscalingValue(false, cty.Zero, cty.Zero),
 		contract.NodeLabels:     cty.MapValEmpty(cty.String),
-		failureDomains:          trial.StringList(s.zones[:2]...),
+		failureDomains:          trial.StringList(s.poolZones()...),
 		clusterFailureDomains:   trial.StringList(s.zones...),
 	}
 	maps.Copy(values, s.inputs())

@@ -40,7 +40,7 @@ func TestUndecided(t *testing.T) {
 		{"members that a command makes", "-- module/main.tf --\nvariable \"machinepool_name\" {}\nresource \"null_resource\" \"a\" {\n  provisioner \"local-exec\" {\n    command = \"make-pool\"\n  }\n}\n", "pool/bootstrap-rolls", "command"},
 		{"an image of a source that nobody knows", singleMachinesPool("data.aws_ami.node.id", "data.acme_image.a.id") +
 			"-- module/act.tf --\ndata \"acme_image\" \"a\" {\n  name = var.kubernetes_version\n}\n", "pool/version-no-roll", "unknown-resource"},
-		{"a policy of the cloud, beside something that has nothing to do with it", googlePool("type                           = \"PROACTIVE\"\n", "") + "-- module/act.tf --\nresource \"acme_rule\" \"r\" {}\n", "pool/version-no-roll", "unknown-value"},
+		{"a policy that is known after the apply, beside something that has nothing to do with it", googlePool(`"PROACTIVE"`, "terraform_data.policy.id") + "-- module/act.tf --\nresource \"terraform_data\" \"policy\" {}\nresource \"acme_rule\" \"r\" {}\n", "pool/version-no-roll", "unknown-value"},
 		{"a default", googlePool(`"REFRESH"`, "var.act") + chosen, "", ""},
 		{"a constant through a named value", googlePool(`"REFRESH"`, "local.act") + "-- module/act.tf --\nlocals { act = upper(\"refresh\") }\n", "", ""},
 		{"a variable that decides nothing", googlePool(`machine_type = "e2-standard-4"`, "machine_type = var.act") + act, "", ""},

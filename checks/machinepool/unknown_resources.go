@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -65,4 +66,17 @@ func unverifiedTypeNote(n *flow.Node) model.NotEvaluated {
 	_, source, _ := n.Requirement()
 	u.Because = strings.TrimSpace("lint's built-in description of " + typ + " has not been verified for provider " + cmp.Or(source, described.Provider) + " " + required.Constraint)
 	return u
+}
+
+// noteUnknownImages adds a note if lint does not know where the pool's cloud selects a machine image. The
+// rules about versions would otherwise pass a fixed image, or a lookup by v1.31.4+rke2r1, in silence.
+func noteUnknownImages(pool *flow.Node, out *model.Sink) {
+	selectsImage := func(row *provider.Row) bool { return len(row.Images) > 0 }
+	if isManagedNodePool(pool) || slices.ContainsFunc(pool.File().Resources, selectsImage) {
+		return
+	}
+	out.Skip(model.NotEvaluated{
+		ID: "unknown-resource", Because: "lint does not know how the " + terraformProviderOf(pool) + " provider selects a machine image",
+		How: "check that the image or the user data follows var.kubernetes_version, and that no image lookup gets a suffix such as +rke2r1",
+	})
 }

@@ -33,6 +33,7 @@ func poolVersionNotDelivered() Rule {
 var readsTags = regexp.MustCompile(`instance_metadata_tags\W+enabled|describe-tags|meta-data/tags|compute/tags`)
 
 func checkVersionDelivered(in *Input, pool *flow.Node, out *model.Sink) {
+	noteUnknownImages(pool, out)
 	if isManagedNodePool(pool) || in.versionReplacesInstances(in.versionChangeView(pool), pool) != flow.Yes {
 		return
 	}

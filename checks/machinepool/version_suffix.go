@@ -33,6 +33,10 @@ func poolVersionSuffix() Rule {
 // checkVersionSuffix reports expressions that fail for a version such as v1.31.4+rke2r1, and image
 // lookups that get the suffix. Only if there are none, it looks for values that are silently wrong.
 func checkVersionSuffix(in *Input, out *model.Sink) {
+	for _, pool := range in.poolResources() {
+		noteUnknownImages(pool, out)
+	}
+
 	findings := in.suffixFailureFindings()
 	if len(in.poolResources()) > 0 {
 		// The view follows the suffix only while it keeps its "+". A name such as v1-31-4-rke2r1 is intended.

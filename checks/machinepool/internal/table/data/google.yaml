@@ -34,7 +34,7 @@ resources:
     at: update_policy
     rule: module/mig-policy
     needs:
-    - {argument: update_policy.type, in: [PROACTIVE]}
+    - {argument: update_policy.type, in: [PROACTIVE], default: OPPORTUNISTIC}
     - {argument: update_policy.most_disruptive_allowed_action, in: [REPLACE], default: REPLACE}
     # Compute Engine compares a member with the new template, and does no more than it must.
     spares:
@@ -49,12 +49,12 @@ resources:
     at: update_policy
     unverified: true
     needs:
-    - {argument: update_policy.type, in: [PROACTIVE]}
+    - {argument: update_policy.type, in: [PROACTIVE], default: OPPORTUNISTIC}
   - arguments: [all_instances_config]
     name: proactive replacement of the instances
     at: update_policy
     needs:
-    - {argument: update_policy.type, in: [PROACTIVE]}
+    - {argument: update_policy.type, in: [PROACTIVE], default: OPPORTUNISTIC}
     - {argument: update_policy.minimal_action, in: [REPLACE]}
     - {argument: update_policy.most_disruptive_allowed_action, in: [REPLACE], default: REPLACE}
   - arguments: [all_instances_config]
@@ -62,7 +62,7 @@ resources:
     restart: true
     at: update_policy
     needs:
-    - {argument: update_policy.type, in: [PROACTIVE]}
+    - {argument: update_policy.type, in: [PROACTIVE], default: OPPORTUNISTIC}
     - {argument: update_policy.minimal_action, in: [RESTART]}
   launched:
   - what: instance

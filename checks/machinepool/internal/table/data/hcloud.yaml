@@ -11,6 +11,7 @@ resources:
   - arguments: [image, location, user_data, ssh_keys]
   payloads:
   - {argument: user_data, encoding: either}
+  images: [image]
   tags: [labels]
 
 data:

@@ -21,5 +21,5 @@ resources:
   kind: launch
   payloads:
   - {argument: user_data, encoding: base64}
-  images: [image_family]
+  images: [image_family, image_id]
   tags: [tags]

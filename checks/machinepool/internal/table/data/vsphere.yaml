@@ -22,6 +22,7 @@ resources:
   payloads:
   - {argument: extra_config}
   - {argument: vapp.properties}
+  images: [clone.template_uuid]
   tags: [tags]
 
 data:
