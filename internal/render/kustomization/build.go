@@ -103,6 +103,7 @@ func (b *folderBuild) run(out *render.Output) {
 			folderOutput.Gaps = append(folderOutput.Gaps, gap)
 		}
 	}
+	folderOutput.Gaps = withInvalidValuesAsBroken(folderOutput.Gaps)
 
 	built, err := b.plan.Build(b.controllerPatches())
 	folderOutput.Add(built.Objects)

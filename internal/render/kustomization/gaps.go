@@ -3,10 +3,12 @@ package kustomization
 import (
 	"errors"
 	"path"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // supplyOmittedPart downloads a remote base, or renders a chart, that a kustomization lists. If it cannot,
@@ -23,10 +25,34 @@ func (b *folderBuild) supplyOmittedPart(part omittedPart) (gap render.Gap, missi
 	case errors.Is(err, errUnrelated): // the user said with --unrelated that it has no machines
 		gap = unsupportedGap(part.omission)
 		gap.Advice.Remedy = render.DownloadIt
+	case b.isInvalidValuesFile(part.omission, err):
+		gap = render.NewGap(err.Error(), "repair the file")
+		gap.Err = kustomize.ErrUnreadableFile
 	default:
 		gap = render.UnavailableGap(err)
 	}
 	return b.describePart(gap, part), true
+}
+
+// isInvalidValuesFile reports whether an entry of helmCharts failed at a values file, as the real build would.
+func (b *folderBuild) isInvalidValuesFile(o kustomize.Omission, err error) bool {
+	invalid, hasPosition := errors.AsType[*manifest.Error](err)
+	if !hasPosition || invalid.File == "" || o.Chart == nil {
+		return false
+	}
+	return slices.Contains(valuesFiles(o.Chart), invalid.File) && !b.mayBeTemplate(invalid.File)
+}
+
+// withInvalidValuesAsBroken marks the gaps of invalid values files, so that their repair is compared with the last
+// build. If another part is missing too, the repair needs an approval anyway, whose digest must not change.
+func withInvalidValuesAsBroken(omitted []render.Gap) []render.Gap {
+	if slices.ContainsFunc(omitted, func(gap render.Gap) bool { return !errors.Is(gap.Err, kustomize.ErrUnreadableFile) }) {
+		return omitted
+	}
+	return lists.Map(omitted, func(gap render.Gap) render.Gap {
+		gap.Cause = render.Broken
+		return gap
+	})
 }
 
 func unsupportedGap(o kustomize.Omission) render.Gap {
@@ -90,9 +116,9 @@ func (b *folderBuild) isMissingForRealBuild(o kustomize.Omission) bool {
 // isBuiltByController reports whether a Flux or Argo CD object builds the folder, straight from its source.
 func (b *folderBuild) isBuiltByController() bool { return b.recipe.Definition() != nil }
 
-// hasTemplateSyntax reports whether a file has the delimiters of a Go or Jinja template.
-func (b *folderBuild) hasTemplateSyntax(file string) bool {
-	return b.recipe.Graph.Store().File(b.source.Tree, file).Template
+// mayBeTemplate reports whether a script may expand a file as a Go or Jinja template before the build.
+func (b *folderBuild) mayBeTemplate(file string) bool {
+	return !b.isBuiltByController() && b.recipe.Graph.Store().File(b.source.Tree, file).Template
 }
 
 // failureGap describes a build that failed. Its cause is Broken if the real build would fail too, and
@@ -101,11 +127,13 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 	gap := render.BrokenGap(err).AsFailedBuild()
 	gap.Advice.Remedy = "repair the file"
 	kustomizeRan := b.plan.Err == nil
+	// A chart that was supplied may have other objects in the real build, but that makes no file readable.
+	onlyAFileIsUnreadable := len(omitted) == 0 && errors.Is(err, kustomize.ErrUnreadableFile)
 	lacksRemotePatch := b.plan.Remote
 	switch {
-	case kustomizeRan && len(b.plan.Omitted) > 0, lacksRemotePatch:
+	case kustomizeRan && len(b.plan.Omitted) > 0 && !onlyAFileIsUnreadable, lacksRemotePatch:
 		gap.Cause = render.Unavailable // it may build together with what was omitted
-	case !b.isBuiltByController() && b.hasTemplateSyntax(err.File):
+	case b.mayBeTemplate(err.File):
 		gap.Cause = render.Unavailable // it may build after a templating step
 	}
 

@@ -1,6 +1,7 @@
 package kustomize
 
 import (
+	"errors"
 	"path"
 	"regexp"
 	"strings"
@@ -35,13 +36,24 @@ var knownErrors = []struct{ text, explanation string }{
 // errorSubject matches the object or the field that an error is about, which cannot be a secret value.
 var errorSubject = regexp.MustCompile(`(?:registered id:|matches for Id) (\w+)\.[\w.\[\]-]+/([\w.-]+)|(?:missing (?:key|path):|unknown field) "?([\w/.~-]+)`)
 
+// ErrUnreadableFile marks a build that stops at a file which is missing or is not valid YAML. Unlike a patch
+// without a target, that cannot be the consequence of an omitted part.
+var ErrUnreadableFile = errors.New("kustomize cannot read a file")
+
+// parserError matches the errors of kustomize's YAML parsers, which it passes on only as text.
+var parserError = regexp.MustCompile(`(^|\s)yaml: |MalformedYAMLError|unable to parse SM or JSON patch`)
+
 func (p *Plan) explainError(err error) *manifest.Error {
 	if syntax := p.syntaxError(); syntax != nil {
+		// Kustomize accepts some text that does not parse here, so it may have stopped for another reason.
+		if parserError.MatchString(err.Error()) {
+			return &manifest.Error{Position: syntax.Position, Err: errors.Join(syntax.Err, ErrUnreadableFile), Problem: syntax.Problem}
+		}
 		return syntax
 	}
 	for _, file := range p.absentFiles {
 		if strings.Contains(err.Error(), "file does not exist") && strings.Contains(err.Error(), path.Base(file.name)) {
-			return &manifest.Error{Position: file.Position, Err: err, Problem: "it names a file that does not exist: " + file.name}
+			return &manifest.Error{Position: file.Position, Err: errors.Join(err, ErrUnreadableFile), Problem: "it names a file that does not exist: " + file.name}
 		}
 	}
 
