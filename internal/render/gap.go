@@ -37,6 +37,8 @@ type Gap struct {
 	IfReached Bounds
 	MayRead   GapInputs
 	Digests   GapDigests
+	// Items, if set, divide the gap of an ApplicationSet, so that a comparison can tell what has changed.
+	Items []GapItem
 	// Excluded is true if --ignore or --unrelated leaves the part out.
 	Excluded bool
 
@@ -51,6 +53,17 @@ func (gap Gap) Equal(other Gap) bool {
 	}
 	hasSameEffect := a.Effect != "" && a.Effect == b.Effect
 	return hasSameEffect || a.Inputs == b.Inputs
+}
+
+// GapItem is something that the ungenerated Applications of an ApplicationSet may apply: one object of a
+// folder that builds exactly, or else a whole chart or folder.
+type GapItem struct {
+	// Digest changes with the item, its folder, and the set's generators and template. It is never stored.
+	Digest string
+	// Folder is the path of the Application's source.
+	Folder string
+	// Object is nil for a whole chart or folder.
+	Object *Object
 }
 
 // Bounds say what a missing part may contain. The zero value allows anything.

@@ -70,10 +70,10 @@ func (g *Graph) filesMatching(pattern string) []string {
 	})
 }
 
-// FoldersOf lists the local folders that a path or glob in the git repository at url names. There are
+// FoldersOf lists the local folders that a path or glob of def names in the git repository at url. There are
 // none for another repository. An empty url, as when a template computes it, may be this one.
-func (g *Graph) FoldersOf(url, pattern string) []string {
-	root, found := g.RootOf(pattern)
+func (g *Graph) FoldersOf(def *model.Object, url, pattern string) []string {
+	root, found := g.rootOf(def.Origin.File, pattern)
 	url = fetch.NormalizeURL(url)
 	if !found || url != "" && g.isForeign(url) {
 		return nil

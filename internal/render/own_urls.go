@@ -29,26 +29,34 @@ type namedPath struct {
 	// isGit is false for an OCI artifact or a bucket, which may be built from this repository.
 	isGit      bool
 	definition *Object
+	// rootFile is the manifest, kustomization or Chart.yaml that gives the definition.
+	rootFile string
 }
 
 // findOwnURLs collects the URLs that certainly, and those that probably, mean this repository.
 func (g *Graph) findOwnURLs() {
-	var named []namedPath
-	for _, o := range lists.FlatMap(g.discovered, (*node).objects) {
-		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
-			for _, p := range lists.Distinct(paths(g, o)) { // Many clusters may repeat one source.
-				named = append(named, namedPath{url: fetch.NormalizeURL(p.URL), path: p.Path, isGit: isGitURL(p.URL), definition: o})
-			}
-		}
-	}
+	named := lists.FlatMap(g.discovered, g.pathsNamedBy)
 	g.certainOwnURLs = g.findCertainOwnURLs(lists.Filter(named, func(p namedPath) bool { return p.isGit }))
 	g.probableOwnURLs = slices.Clone(g.RemoteURLs)
 	for _, p := range named {
 		foreign := p.isGit && g.isForeign(p.url)
-		if !foreign && !slices.Contains(g.probableOwnURLs, p.url) && g.suggestsOwnRepository(p.url, p.path) {
+		if !foreign && !slices.Contains(g.probableOwnURLs, p.url) && g.suggestsOwnRepository(p) {
 			g.probableOwnURLs = append(g.probableOwnURLs, p.url)
 		}
 	}
+}
+
+// pathsNamedBy lists the paths of the definitions in the output of a discovered unit.
+func (g *Graph) pathsNamedBy(n *node) []namedPath {
+	var named []namedPath
+	for _, o := range n.objects() {
+		if paths := g.Planner.Kind(o.GroupKind()).Paths; paths != nil {
+			for _, p := range lists.Distinct(paths(g, o)) { // Many clusters may repeat one source.
+				named = append(named, namedPath{url: fetch.NormalizeURL(p.URL), path: p.Path, isGit: isGitURL(p.URL), definition: o, rootFile: n.rootFile()})
+			}
+		}
+	}
+	return named
 }
 
 // findCertainOwnURLs lists the URLs that certainly mean this repository: those of its git remotes or
@@ -67,7 +75,7 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 	// An object such as the Kustomization of `flux bootstrap` applies the folder that holds its own manifest.
 	var bootstrap, selfDelivered []string
 	for _, p := range named {
-		root, pathExistsHere := g.RootOf(p.path)
+		root, pathExistsHere := g.rootOf(p.rootFile, p.path)
 		dir := path.Join(root, path.Join("/", p.path))
 		appliesOwnFile := pathExistsHere && revision.Within(p.definition.Origin.File, dir)
 		if !appliesOwnFile {
@@ -121,12 +129,12 @@ func (g *Graph) isFork(url string) bool {
 }
 
 // suggestsOwnRepository reports whether a URL is a fork's, or its path exists here and is not the root.
-func (g *Graph) suggestsOwnRepository(url, sourcePath string) bool {
-	if g.isFork(url) {
+func (g *Graph) suggestsOwnRepository(p namedPath) bool {
+	if g.isFork(p.url) {
 		return true
 	}
-	_, found := g.RootOf(sourcePath)
-	return found && path.Join("/", sourcePath) != "/"
+	_, found := g.rootOf(p.rootFile, p.path)
+	return found && path.Join("/", p.path) != "/"
 }
 
 // mayBeOwnRepository reports whether a source may be this repository, judging by its name and URL alone.

@@ -88,8 +88,8 @@ func (set *applicationSet) env(reader *render.Recipe, assumed globMode) appset.E
 	return appset.Env{
 		Clusters: set.clusters,
 		Repository: func(url, ref string) (appset.Repository, error) {
-			neededPath := probePath(g, set.globs)
-			if _, found := g.RootOf(neededPath); !found && g.IsOwnURL(url) {
+			neededPath := set.probePath()
+			if _, found := set.RootOf(neededPath); !found && g.IsOwnURL(url) {
 				neededPath = "." // the URL is this repository's, which does not have the folder yet
 			}
 			s, err := reader.Open(render.GitSource{URL: url, Ref: ref}, neededPath)
@@ -169,11 +169,11 @@ func usesClusters(v model.Value) bool {
 
 // probePath picks a folder whose existence shows whether an ApplicationSet reads this repository. For
 // clusters/*/config.json, that is "clusters". It prefers a folder that exists.
-func probePath(g *render.Graph, globs []string) string {
+func (set *applicationSet) probePath() string {
 	fallback := "."
-	for _, pattern := range globs {
+	for _, pattern := range set.globs {
 		if top, _, _ := strings.Cut(pattern, "/"); !strings.ContainsAny(top, "*?[{") {
-			if _, found := g.RootOf(top); found {
+			if _, found := set.RootOf(top); found {
 				return top
 			}
 			fallback = top

@@ -27,6 +27,8 @@ type candidate struct {
 	// build has the chart and values of the source, and job renders it.
 	build *sourceBuild
 	job   *render.Job
+	// folder is the path of the source. It is "" for a published chart.
+	folder string
 	// application is the text of the expanded Application and of its generator's parameters.
 	application string
 	// hasUnknownOption is true if a placeholder or a build variable remains in the source, for example
@@ -96,6 +98,7 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 	return candidate{
 		build:            build,
 		job:              job,
+		folder:           source.Find("path").Text(),
 		application:      application,
 		hasUnknownOption: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_"),
 	}

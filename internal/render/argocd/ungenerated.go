@@ -114,12 +114,14 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 
 	var gaps, missingDownloads []render.Gap
 	var machineDigests []string
+	var machineItems []render.GapItem
 	for _, c := range candidates {
 		output := c.output()
 		digest := manifest.Hash(output.digest, c.application, spec)
 		switch {
 		case output.mayMakeMachines():
 			machineDigests = append(machineDigests, digest)
+			machineItems = append(machineItems, c.items(output, spec)...)
 			if missing, found := c.missingDownload(output); found {
 				missingDownloads = append(missingDownloads, missing)
 			}
@@ -128,6 +130,9 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 			addOn.Cause = render.MattersIfChanged
 			addOn.Bounds = output.bounds
 			addOn.Digests.Inputs = digest
+			if c.buildsExactly(output) {
+				addOn.Items = c.items(output, spec)
+			}
 			gaps = append(gaps, addOn)
 		}
 	}
@@ -137,6 +142,7 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 
 	machines := ungenerated
 	machines.Digests.Inputs = manifest.Hash(lists.SortedUnique(machineDigests)...)
+	machines.Items = machineItems
 	hasOwnError := machines.Err != nil
 	if len(missingDownloads) > 0 && !hasOwnError {
 		machines = withDownloadAdvice(machines, missingDownloads[0])
@@ -158,8 +164,7 @@ func withDownloadAdvice(gap, missing render.Gap) render.Gap {
 // such as clusters/*/config.json. isOtherRepository is true if a generator failed on a repository that we lack.
 func (set *applicationSet) readGlobs(isOtherRepository bool) {
 	repo := set.Graph.WorkTree()
-	// The input may have several root folders. Take the one that has the patterns' first folder.
-	repo.Root, _ = set.Graph.RootOf(probePath(set.Graph, set.globs))
+	repo.Root, _ = set.RootOf(set.probePath())
 	repo.Own = false // the set does not deliver these files, so they are still checked by themselves
 	for _, pattern := range set.globs {
 		pattern = repo.Path(pattern)

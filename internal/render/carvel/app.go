@@ -109,7 +109,7 @@ func fetchedPaths(g *render.Graph, app *model.Object, source model.Value) []stri
 
 	var found []string
 	for _, name := range templatedPaths(app, source) {
-		found = append(found, g.FoldersOf(git.Find("url").Text(), path.Join(git.Find("subPath").Text(), name))...)
+		found = append(found, g.FoldersOf(app, git.Find("url").Text(), path.Join(git.Find("subPath").Text(), name))...)
 	}
 	return found
 }

@@ -35,7 +35,7 @@ func planInstance(r *render.Recipe) {
 
 	// The synced folder, such as clusters/prod, tells this management cluster from the repository's others.
 	syncPath := syncSpec.Find("path").Text()
-	if root, found := r.Graph.RootOf(syncPath); found {
+	if root, found := r.RootOf(syncPath); found {
 		thisRepository := &render.Source{Root: root, Own: true}
 		r.ClaimFolder(thisRepository, thisRepository.Path(syncPath))
 	}

@@ -53,7 +53,7 @@ var gitRepoSchedulingFields = []string{
 func planGitRepoPath(r *render.Recipe, entry model.Value, sharedSettings string) {
 	g := r.Graph
 	name := cmp.Or(entry.Find("base").Text(), entry.Text(), ".") // a bundle is {base, options}, and a path is a string
-	folders := g.FoldersOf(r.Definition().Find("spec", "repo").Text(), name)
+	folders := g.FoldersOf(r.Definition().Object, r.Definition().Find("spec", "repo").Text(), name)
 
 	var optionFiles []string
 	for _, dir := range folders {

@@ -98,7 +98,7 @@ func valuesFilesOfApp(g *render.Graph, app *model.Object) []string {
 		git := source.Find("git")
 		for _, name := range names {
 			if name != "" && git.Exists() {
-				files = append(files, g.FoldersOf(git.Find("url").Text(), path.Join(git.Find("subPath").Text(), name))...)
+				files = append(files, g.FoldersOf(app, git.Find("url").Text(), path.Join(git.Find("subPath").Text(), name))...)
 			}
 		}
 	}

@@ -30,6 +30,8 @@ const (
 	noMachineOutput
 	// noMachineFiles is a broken unit whose files are all available and contain nothing machine-related.
 	noMachineFiles
+	// unusedEdits is the gap of an ApplicationSet in whose folders only objects change that no pool uses.
+	unusedEdits
 )
 
 // gapChange has the facts that decide the disposition of a gap.
@@ -71,6 +73,8 @@ func (c gapChange) disposition() (Disposition, string) {
 		return NoEffect, "it can produce nothing machine-related"
 	case c.content == noMachineFiles:
 		return NoEffect, "none of its files is machine-related"
+	case c.content == unusedEdits:
+		return NoEffect, "no pool uses the objects that change in its folders"
 	}
 	return Unaccounted, c.reason
 }
@@ -119,6 +123,8 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 		return noMachineOutput
 	case f.isBrokenWithoutMachines(g), f.losesAddOnFolder(g):
 		return noMachineFiles
+	case len(g.Items) > 0 && f.changesOnlyUnusedObjects(g):
+		return unusedEdits
 	}
 	return anyContent
 }

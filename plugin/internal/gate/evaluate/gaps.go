@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // This file finds the gaps: the parts of a Kustomization, HelmRelease or other unit that could not be
@@ -54,7 +55,9 @@ type gapFinder struct {
 	// hostKinds are kinds such as BareMetalHost, if a pool uses their provider.
 	hostKinds       func() []model.GroupKind
 	copiesOfRemoved func() map[string][]string
-	found           []Gap
+	// hasOnlyUnusedEdits caches the comparison of an ApplicationSet, which may have a gap for each folder.
+	hasOnlyUnusedEdits manifest.Memo[*target.Unit, bool]
+	found              []Gap
 	// buildErr is the error for the first unit that the change breaks.
 	buildErr error
 }

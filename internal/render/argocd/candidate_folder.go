@@ -1,0 +1,54 @@
+package argocd
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// buildsExactly reports whether every Application with this source gets the objects that were rendered here.
+func (c candidate) buildsExactly(output candidateOutput) bool {
+	return c.helmChart() == nil && len(output.gaps) == 0 && !c.hasUnknownOption
+}
+
+// items returns one item for each object of a folder that may matter to pools, so that the edit of a
+// ConfigMap can be told from that of the pool beside it. spec is the text of the ApplicationSet's spec.
+func (c candidate) items(output candidateOutput, spec string) []render.GapItem {
+	source := manifest.Hash(c.folder, c.application, spec)
+	if !c.buildsExactly(output) {
+		return []render.GapItem{{Digest: manifest.Hash(source, output.digest), Folder: c.folder}}
+	}
+
+	var items []render.GapItem
+	// Argo CD applies the last definition of an object, so the order of namesakes counts.
+	namesakes := map[kinds.Link]int{}
+	for _, o := range c.job.Render().Objects {
+		if objectMayMakeMachines(o) || mayBeUsedByPool(o) {
+			namesakes[o.Link()]++
+			digest := manifest.Hash(source, strconv.Itoa(namesakes[o.Link()]), comparedText(o))
+			items = append(items, render.GapItem{Digest: digest, Folder: c.folder, Object: o})
+		}
+	}
+	return items
+}
+
+// comparedText returns the part of an object that can affect machines. A Namespace does that only by being
+// deleted, which a hook or a sync option can cause too.
+func comparedText(o *render.Object) string {
+	if !manifest.IsNamespace(o.GroupKind()) {
+		return manifest.Canonical(o.Value)
+	}
+	var syncSettings []string
+	for key, value := range o.Find("metadata", "annotations").Fields() {
+		isReadByArgoCD := strings.HasPrefix(key, "argocd.argoproj.io/") || strings.HasPrefix(key, "helm.sh/")
+		if isReadByArgoCD && key != "argocd.argoproj.io/sync-wave" {
+			syncSettings = append(syncSettings, key+"="+value.Text())
+		}
+	}
+	slices.Sort(syncSettings)
+	return strings.Join(append(syncSettings, o.Kind, o.Name), "\n")
+}

@@ -1,0 +1,148 @@
+package render
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// The path of a Flux or Argo CD object starts at the root of its repository. That is usually the top of the
+// git work tree, but a folder that the user names may hold a copy of a repository:
+//
+//	-f clusters        clusters/flux.yaml has the path ./clusters/prod   the root is the top
+//	-f examples/fleet  examples/fleet/flux.yaml has the path ./prod      the root is examples/fleet
+//
+// If each path could choose among Input.Roots, the mistake ./prod would be valid in the first example too. So
+// all objects of a folder get one root, in both revisions, and pass it on to the objects that they apply.
+
+// RootOf returns the folder at which the unit's paths start, and whether a path exists there in either revision.
+func (r *Recipe) RootOf(neededPath string) (root string, found bool) {
+	return r.Graph.rootOf(r.node.rootFile(), neededPath)
+}
+
+// SourceRoots lists the folders at which the paths of the unit's Flux or Argo CD object may start.
+func (u *Unit) SourceRoots() []string {
+	if u.node == nil {
+		return nil
+	}
+	return u.node.Graph.rootsFor(u.node.rootFile())
+}
+
+// rootOf is Recipe.RootOf for the objects of a file.
+func (g *Graph) rootOf(file, neededPath string) (root string, found bool) {
+	roots := g.rootsFor(file)
+	for _, root := range roots {
+		if g.hasPath(root, neededPath) {
+			return root, true
+		}
+	}
+	if len(roots) == 1 {
+		return roots[0], false
+	}
+	return ".", false
+}
+
+// rootInSource is RootOf for the repository at a normalized URL. The URL of a git remote leaves no doubt that
+// paths start at the top, even if a mistaken path is the only one in its folder.
+func (r *Recipe) rootInSource(url, neededPath string) (root string, found bool) {
+	g := r.Graph
+	root, found = r.RootOf(neededPath)
+	if root == "." || !slices.Contains(g.RemoteURLs, url) {
+		return root, found
+	}
+	if isWorkTree := g.Roots[0] == "."; isWorkTree && !g.rootEvidenceOf(g.Tree, root).copiesTop {
+		return ".", g.hasPath(".", neededPath)
+	}
+	return root, found
+}
+
+func (g *Graph) hasPath(root, neededPath string) bool {
+	neededPath, _, _ = strings.Cut(neededPath, "*") // Of a glob, only the fixed start is looked up.
+	name := path.Join(root, path.Join("/", neededPath))
+	return g.Tree.Exists(name) || g.otherRevisionHas(name)
+}
+
+type rootOfFolderKey string
+
+// rootsFor returns the root for the objects of a file. It returns several only if no manifest in the file's
+// folder has a path that exists in or above that folder, as with `-f applications -f checkout`.
+func (g *Graph) rootsFor(file string) []string {
+	possible, around := g.possibleRoots(file), g.rootsAround(file)
+	if len(possible) < 2 || len(around) == 0 || g.isPiped(file) {
+		return possible
+	}
+
+	folder := innermost(around)
+	if chosen := OncePerGraph(g, rootOfFolderKey(folder), func() string { return g.chooseRoot(folder) }); chosen != "" {
+		return []string{chosen}
+	}
+	return possible
+}
+
+// possibleRoots lists the roots around a file, and then the others if the user has named the file too. So with
+// `-f eu`, the objects of a second copy in the folder us do not apply the files of eu.
+func (g *Graph) possibleRoots(file string) []string {
+	switch {
+	case len(g.Roots) < 2, g.isPiped(file):
+		return g.Roots
+	case g.Selected(file):
+		return lists.Distinct(slices.Concat(g.rootsAround(file), g.Roots))
+	}
+	return g.rootsAround(file)
+}
+
+func (g *Graph) rootsAround(name string) []string {
+	return lists.Filter(g.Roots, func(root string) bool { return revision.Within(name, root) })
+}
+
+// isPiped is true for the file name of objects that are not from the revision, and so are in no folder.
+func (g *Graph) isPiped(file string) bool { return file == "" || !g.Tree.Exists(file) }
+
+// innermost returns the deepest of some nested folders.
+func innermost(folders []string) string {
+	deepest := folders[0]
+	for _, folder := range folders {
+		if revision.Within(folder, deepest) {
+			deepest = folder
+		}
+	}
+	return deepest
+}
+
+// chooseRoot returns the root for the objects of a folder, or "" if their paths show none. If the revisions
+// disagree, the outer root wins: the change then makes or corrects a mistake such as ./prod.
+func (g *Graph) chooseRoot(folder string) string {
+	root := g.chooseRootIn(g.Tree, folder)
+	if !g.isComparison() {
+		return root
+	}
+	other := g.chooseRootIn(g.Other, folder)
+	if root == "" || other != "" && revision.Within(root, other) {
+		return other
+	}
+	return root
+}
+
+// chooseRootIn is chooseRoot for one revision. An inner root must have all the paths that an outer one has.
+// Of two roots with the same paths, the first in Input.Roots wins.
+func (g *Graph) chooseRootIn(t *revision.Tree, folder string) string {
+	evidence := g.rootEvidenceOf(t, folder)
+	if evidence.copiesTop {
+		return folder
+	}
+
+	var best string
+	var pathsOfBest []string
+	for _, root := range g.rootsAround(folder) {
+		paths := lists.Filter(evidence.paths, func(name string) bool { return g.hasPath(root, name) })
+		inEither := len(lists.Distinct(slices.Concat(paths, pathsOfBest)))
+		findsMore, findsAll := inEither > len(pathsOfBest), inEither == len(paths)
+		if isOuter := revision.Within(best, root); findsMore && (findsAll || isOuter) {
+			best, pathsOfBest = root, paths
+		}
+	}
+	return best
+}

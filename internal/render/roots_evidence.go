@@ -1,0 +1,93 @@
+package render
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// rootEvidence is what the Flux and Argo CD objects of a folder say about the root of their repository.
+// They are read as they are written, since rendering them needs that root.
+type rootEvidence struct {
+	// paths are what the objects read from their sources.
+	paths []string
+	// copiesTop is true for a copy of the repository inside itself, such as an export of another commit. Its
+	// objects are also in the same files at the top, and it has every path of theirs that the top has.
+	copiesTop bool
+}
+
+type rootEvidenceKey struct {
+	tree   *revision.Tree
+	folder string
+}
+
+// rootEvidenceOf reads the manifests below one of Input.Roots, except those below a further one.
+func (g *Graph) rootEvidenceOf(t *revision.Tree, folder string) rootEvidence {
+	return OncePerGraph(g, rootEvidenceKey{t, folder}, func() rootEvidence {
+		if !t.IsDir(folder) {
+			return rootEvidence{}
+		}
+		var paths []string
+		repeatsTop := false
+		for _, file := range discover.Find(t, g.store, discover.Options{Paths: []string{folder}, Skip: g.Ignored}).Parsed {
+			for _, o := range g.store.File(t, file).Objects {
+				if !manifest.DefinesUnit(o.GroupKind()) || innermost(append(g.rootsAround(file), folder)) != folder {
+					continue
+				}
+				written := writtenPaths(o.Find("spec"))
+				paths = append(paths, written...)
+				repeatsTop = repeatsTop || len(written) > 0 && g.isAlsoAtTop(t, o, folder, file)
+			}
+		}
+		paths = lists.SortedUnique(paths)
+		isOnlyAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
+		return rootEvidence{paths: paths, copiesTop: repeatsTop && !slices.ContainsFunc(paths, isOnlyAtTop)}
+	})
+}
+
+// isAlsoAtTop reports whether an object of copy/flux/sync.yaml, for example, is also in flux/sync.yaml.
+func (g *Graph) isAlsoAtTop(t *revision.Tree, o *model.Object, folder, file string) bool {
+	atTop, isBelowTop := strings.CutPrefix(file, folder+"/")
+	if !isBelowTop || !slices.Contains(g.Roots, ".") || !t.IsFile(atTop) {
+		return false
+	}
+	return slices.ContainsFunc(g.store.File(t, atTop).Objects, func(other *model.Object) bool {
+		return other.Reference() == o.Reference() && slices.Equal(writtenPaths(other.Find("spec")), writtenPaths(o.Find("spec")))
+	})
+}
+
+// fieldsAbovePaths lead from the spec of a definition to the paths in its source. Helm values and patches
+// have keys named path too, so not every field is searched.
+var fieldsAbovePaths = []string{
+	"chart", "directories", "elements", "fetch", "files", "generators", "git", "list", "matrix", "merge",
+	"source", "sources", "spec", "sync", "template",
+}
+
+// writtenPaths lists the paths below the spec of a Kustomization, Application or other definition.
+func writtenPaths(v model.Value) []string {
+	paths := lists.FlatMap(v.Items(), writtenPaths)
+	for key, field := range v.Fields() {
+		isChartInGit := key == "chart" && v.Find("sourceRef", "kind").Text() == "GitRepository"
+		switch {
+		case key == "path", key == "subPath", key == "paths", isChartInGit:
+			paths = append(paths, lists.FilterMap(append(field.Items(), field), fixedStart)...)
+		case slices.Contains(fieldsAbovePaths, key):
+			paths = append(paths, writtenPaths(field)...)
+		}
+	}
+	return paths
+}
+
+// fixedStart returns a path up to its first computed element: "sites/" for sites/eu-{{name}}/pools.
+func fixedStart(v model.Value) (start string, found bool) {
+	start = v.Text()
+	if computed := strings.IndexAny(start, "{$*?["); computed >= 0 {
+		start = strings.TrimPrefix(start[:strings.LastIndexByte(start[:computed], '/')+1], "./")
+	}
+	return start, start != ""
+}

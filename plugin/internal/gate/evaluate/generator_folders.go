@@ -1,0 +1,193 @@
+package evaluate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// An ApplicationSet with the path sites/{{name}} has a gap, because only Argo CD knows its clusters. But the
+// folders that it may apply can be built, and this file compares their objects:
+//
+//	sites/hub/pool.yaml     a NodePool                       an edit needs an approval
+//	sites/hub/kubelet.yaml  the ConfigMap of that NodePool   an edit needs an approval
+//	sites/hub/alerts.yaml   another ConfigMap                an edit passes
+
+// changesOnlyUnusedObjects reports whether the ApplicationSet of a gap changes nothing but ConfigMaps, Secrets
+// and Namespaces that no pool needs.
+//
+// It judges the whole set, because the first gap that fails decides the digest of the set's approval. If only
+// some gaps passed, stored approvals would stop matching.
+func (f *gapFinder) changesOnlyUnusedObjects(g Gap) bool {
+	if !g.Changed || !inBothRevisions(g.Unit) {
+		return false
+	}
+	head, base := g.Unit, g.Unit.OtherSide
+	if g.InBase {
+		head, base = base, head
+	}
+	return f.hasOnlyUnusedEdits.Get(head, func() bool { return f.itemsShowWholeChange(base, head) && f.changedItemsAreUnused(base, head) })
+}
+
+// itemsShowWholeChange reports whether a set can affect machines only through the items of its gaps.
+func (f *gapFinder) itemsShowWholeChange(base, head *target.Unit) bool {
+	editsUnreadFiles := head.OwnedDigest() != base.OwnedDigest()
+	switch {
+	case base.FromCluster, editsUnreadFiles:
+		return false
+	case len(apply.TransitionGaps(head)) > 0: // For example, pruning is switched on.
+		return false
+	case slices.ContainsFunc(f.classEdits, classEditMayRoll): // Its unchanged Clusters may roll.
+		return false
+	}
+	return !f.otherGapMayReachMachines(head, base) && !f.otherGapMayReachMachines(base, head)
+}
+
+func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
+	before, after := gapItems(base), gapItems(head)
+	added := slices.DeleteFunc(itemsOnlyIn(after, before), isPlainNamespace)
+	changed := append(itemsOnlyIn(before, after), added...)
+	if slices.ContainsFunc(changed, func(item render.GapItem) bool { return !isOrdinaryConfiguration(item) }) {
+		return false
+	}
+	users := f.findObjectUsers()
+	for _, item := range changed {
+		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || users.mayNeed(item.Object) {
+			return false
+		}
+	}
+	folders := lists.Distinct(lists.Map(changed, func(item render.GapItem) string { return item.Folder }))
+	return !slices.ContainsFunc(after, func(item render.GapItem) bool {
+		return slices.Contains(folders, item.Folder) && f.definesUnexaminedUnit(item)
+	})
+}
+
+// otherGapMayReachMachines examines the changed gaps without items, such as that of an add-on's chart.
+func (f *gapFinder) otherGapMayReachMachines(set, otherRevision *target.Unit) bool {
+	return slices.ContainsFunc(set.Gaps, func(gap render.Gap) bool {
+		if len(gap.Items) > 0 || hasEqualGap(otherRevision, gap) {
+			return false
+		}
+		return gap.Extent != render.OnlyListed || f.mayContainDependency(set, gap.Listed)
+	})
+}
+
+// folderLosesItems finds a change that leaves the digest of a gap of the head as it was. That digest omits the
+// names of folders, so that copying one for a new cluster passes. But if a pool moves from sites/east to
+// sites/west, or leaves one of two equal folders, Argo CD prunes it.
+func folderLosesItems(base *target.Unit, gap render.Gap) bool {
+	if base == nil || len(gap.Items) == 0 || gap.Extent == render.OnlyListed {
+		return false
+	}
+	return slices.ContainsFunc(base.Gaps, func(old render.Gap) bool { return old.Equal(gap) && len(itemsOnlyIn(old.Items, gap.Items)) > 0 })
+}
+
+func gapItems(u *target.Unit) []render.GapItem {
+	return lists.FlatMap(u.Gaps, func(gap render.Gap) []render.GapItem { return gap.Items })
+}
+
+func itemsOnlyIn(items, others []render.GapItem) []render.GapItem {
+	isInOthers := make(map[string]bool, len(others))
+	for _, other := range others {
+		isInOthers[other.Digest] = true
+	}
+	return lists.Filter(items, func(item render.GapItem) bool { return !isInOthers[item.Digest] })
+}
+
+// isPlainNamespace reports whether an item is a Namespace that is safe to add. With the annotation of a hook,
+// for example, Argo CD would first delete the existing Namespace.
+func isPlainNamespace(item render.GapItem) bool {
+	o := item.Object
+	return o != nil && manifest.IsNamespace(o.GroupKind()) && o.Find("metadata", "annotations").Blank()
+}
+
+// isOrdinaryConfiguration reports whether an item can affect machines only if something refers to it.
+func isOrdinaryConfiguration(item render.GapItem) bool {
+	switch o := item.Object; {
+	case o == nil, kinds.MachineRelated(o.Object), kinds.IsNodeConfig(o.Object), render.IsClusterSecret(o.Object):
+		return false
+	default:
+		return manifest.IsNamespace(o.GroupKind()) || manifest.ContentOf(o.GroupKind()) == manifest.ConfigMapsAndSecrets
+	}
+}
+
+// definesUnexaminedUnit reports whether an item is an Application or the like whose pools were not looked for.
+// A generator's folder is normally also rendered by itself, but not if it is in another repository.
+func (f *gapFinder) definesUnexaminedUnit(item render.GapItem) bool {
+	o := item.Object
+	if o == nil || !manifest.IsUnit(o.Object) {
+		return false
+	}
+	spec := manifest.Canonical(o.Find("spec"))
+	return !slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool {
+		return isControllerManaged(u) && u.Kind == o.Kind && u.Name == o.Name && manifest.Canonical(u.Definition.Find("spec")) == spec
+	})
+}
+
+// objectUsers are the objects through which a ConfigMap, Secret or Namespace can affect machines.
+type objectUsers struct {
+	// machines are pools, their templates and hosts, including those in the folders of generators.
+	machines []*model.Object
+	// definitions are the Flux and Argo CD objects that may deliver pools.
+	definitions []*model.Object
+}
+
+func (f *gapFinder) findObjectUsers() objectUsers {
+	var users objectUsers
+	shapesMachines := target.ShapesMachines(f.machineKinds)
+	for _, u := range headAndBaseUnits(f.change) {
+		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
+		for _, o := range slices.Concat(u.Objects, inFolders) {
+			if shapesMachines(o.Object) || kinds.IsHost(o.GroupKind()) {
+				users.machines = append(users.machines, o.Object)
+			}
+		}
+		if isControllerManaged(u) && target.MayDeliverPools(u, shapesMachines) {
+			users.definitions = append(users.definitions, u.Definition.Object)
+		}
+	}
+	return users
+}
+
+// mayNeed goes by names alone, because an Application that was not generated may set any namespace.
+func (users objectUsers) mayNeed(o *render.Object) bool {
+	name := o.Link().Name
+	if !manifest.IsNamespace(o.GroupKind()) {
+		return slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })
+	}
+	return manifest.CanDeleteNamespace(name) && slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
+		return user.Namespace == name || hasValue(user, name) || hasComputedDestination(user)
+	})
+}
+
+// hasValue reports whether an object has a name as a value outside its metadata, or in an embedded document.
+func hasValue(o *model.Object, name string) bool {
+	if !o.Mentions(name) {
+		return false
+	}
+	found := false
+	for key, field := range o.Fields() {
+		if key == "metadata" {
+			continue
+		}
+		manifest.VisitScalars(field, func(v model.Value) {
+			isDocument := strings.ContainsAny(v.Text(), "\n{")
+			found = found || v.Text() == name || isDocument && strings.Contains(v.Text(), name)
+		})
+	}
+	return found
+}
+
+// hasComputedDestination reports whether the generators of an ApplicationSet may choose its pools' namespace.
+func hasComputedDestination(set *model.Object) bool {
+	spec := set.Find("spec")
+	namespace := spec.Find("template", "spec", "destination", "namespace").Text()
+	return strings.Contains(namespace, "{{") || strings.Contains(spec.Find("templatePatch").Text(), "namespace")
+}
