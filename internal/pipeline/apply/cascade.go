@@ -113,7 +113,7 @@ func (d deletions) addNamespaceOrCRD(o *Outcome) {
 	}
 
 	switch {
-	case manifest.IsNamespace(o.GroupKind) && o.Name != "default": // Kubernetes refuses to delete that one
+	case manifest.IsDeletableNamespace(o.Reference):
 		d.namespaces[o.Name] = append(d.namespaces[o.Name], o)
 	case manifest.DefinesKinds(o.GroupKind):
 		group := manifest.DefinedGroup(o.Old[0])

@@ -68,7 +68,7 @@ func (options Options) affectsOrphans(o *Outcome, u *target.Unit) bool {
 	if !o.Changes() {
 		return false
 	}
-	if manifest.IsNamespace(o.GroupKind) || manifest.DefinesKinds(o.GroupKind) {
+	if manifest.IsDeletableNamespace(o.Reference) || manifest.DefinesKinds(o.GroupKind) {
 		return o.Action.mayDelete()
 	}
 	isStillRead := slices.Contains(u.LookedUpObjects, o.Reference) && options.keepsRunning(u)

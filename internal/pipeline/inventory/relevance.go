@@ -114,7 +114,7 @@ func EmbedsRelease(o *model.Object) bool {
 
 func (c *Classifier) deletesMachines(ref model.Reference) bool {
 	switch gk := ref.GroupKind; {
-	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsNamespace(gk), kinds.AnyHasKind(c.settings.MachineKinds, gk):
+	case kinds.OwnsMachines(gk), kinds.IsHost(gk), manifest.IsDeletableNamespace(ref), kinds.AnyHasKind(c.settings.MachineKinds, gk):
 		return true
 	case gk == manifest.CRD:
 		group := definedGroup(ref)
@@ -168,7 +168,7 @@ func CascadeDeleted(pruned []model.Reference, pools []*model.Object) []*model.Ob
 			if container.GroupKind == manifest.CRD {
 				return definedGroup(container) == pool.Group()
 			}
-			return container.Name == pool.Namespace
+			return manifest.IsDeletableNamespace(container) && container.Name == pool.Namespace
 		})
 	})
 }

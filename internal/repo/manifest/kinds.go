@@ -72,6 +72,17 @@ func IsUnit(o *model.Object) bool {
 // IsNamespace reports whether deleting an object of the kind deletes the namespace of its name.
 func IsNamespace(gk model.GroupKind) bool { return gk == Namespace || gk == Project }
 
+// CanDeleteNamespace is false for the namespaces whose deletion the API server's admission plugin
+// NamespaceLifecycle refuses. The built-in kube-node-lease is not among them.
+func CanDeleteNamespace(name string) bool {
+	return name != "default" && name != "kube-system" && name != "kube-public"
+}
+
+// IsDeletableNamespace reports whether deleting an object deletes a namespace with all its content.
+func IsDeletableNamespace(ref model.Reference) bool {
+	return IsNamespace(ref.GroupKind) && CanDeleteNamespace(ref.Name)
+}
+
 // MakesSecret reports whether a controller turns objects of the kind into a Secret.
 func MakesSecret(gk model.GroupKind) bool { return kinds.MakesSecret(gk) }
 

@@ -37,7 +37,7 @@ func DeletedNamespaces(old, changed *model.Object) []string {
 			names = append(names, name)
 		}
 	}
-	return names
+	return slices.DeleteFunc(names, func(name string) bool { return !CanDeleteNamespace(name) })
 }
 
 // IsComputed reports whether a name is a template, a pattern, encrypted or missing.

@@ -69,13 +69,13 @@ func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
 	return slices.Min(names), true
 }
 
-// findPoolDependencies lists the Namespaces of pools, and the ConfigMaps and Secrets that configure nodes.
+// findPoolDependencies lists the deletable Namespaces of pools, and the ConfigMaps and Secrets that configure nodes.
 func (f *gapFinder) findPoolDependencies() []model.Reference {
 	var out []model.Reference
 	for _, s := range f.change.Scopes {
 		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
 		for _, o := range s.Desired.All() {
-			if kinds.OwnsMachines(o.GroupKind()) {
+			if kinds.OwnsMachines(o.GroupKind()) && manifest.CanDeleteNamespace(o.Namespace) {
 				out = append(out, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
 			}
 		}

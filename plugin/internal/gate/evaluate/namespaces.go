@@ -40,7 +40,7 @@ func computedNamespaceHazard(c *objectChange, poolNamespaces func() []string) st
 	return ""
 }
 
-// findPoolNamespaces lists the namespaces that have pools, or objects from which a product such as Rancher
+// findPoolNamespaces lists the deletable namespaces that have pools, or objects from which a product such as Rancher
 // makes pools, in any management cluster.
 func findPoolNamespaces(mgmtResults []mgmtResult) []string {
 	var names []string
@@ -49,7 +49,7 @@ func findPoolNamespaces(mgmtResults []mgmtResult) []string {
 			names = append(names, o.Namespace)
 		}
 	}
-	return lists.SortedUnique(names)
+	return lists.Filter(lists.SortedUnique(names), manifest.CanDeleteNamespace)
 }
 
 func hasComputedName(o *model.Object) bool {

@@ -32,7 +32,10 @@ func pruneAdviceByCluster(plan *pipeline.Scope, pools []verdict.Pool) map[model.
 	advice := map[model.Reference]string{}
 	for _, group := range lists.GroupBy(pools, func(p verdict.Pool) model.Reference { return verdict.ClusterOf(p.Rollout) }) {
 		cluster := verdict.ClusterOf(group[0].Rollout)
-		shared := append([]model.Reference{cluster, {GroupKind: manifest.Namespace, Name: cluster.Namespace}}, dependencies[cluster]...)
+		shared := append([]model.Reference{cluster}, dependencies[cluster]...)
+		if manifest.CanDeleteNamespace(cluster.Namespace) {
+			shared = append(shared, model.Reference{GroupKind: manifest.Namespace, Name: cluster.Namespace})
+		}
 		var definitions, inputs []model.Reference
 		for _, p := range group {
 			definition := verdict.DefinitionOf(p.Rollout)
