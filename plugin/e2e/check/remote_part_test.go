@@ -327,7 +327,14 @@ func TestWhatUnrelatedExcusesInAKustomization(t *testing.T) {
 			blocked:       "it may change a CustomResourceDefinition",
 		},
 		{name: "a patch that drops other kinds of Cluster API", kustomization: listing("values.yaml", core) + "# more\n", replace: deleting("{kind: (Job|Service)}")},
-		{name: "a patch that drops all Namespaces", kustomization: withAddOn + "# more\n", replace: deleting("{kind: Namespace}"), blocked: "it may change a Namespace"},
+		{
+			name:          "a patch that drops all Namespaces",
+			kustomization: withAddOn + "# more\n",
+			files:         edits{"pools/pool.yaml": inNamespaceShop(poolAt("${VERSION}"))},
+			replace:       deleting("{kind: Namespace}"),
+			blocked:       "it may change a Namespace",
+		},
+		{name: "the same patch, with all pools in the Namespace default", kustomization: withAddOn + "# more\n", replace: deleting("{kind: Namespace}")},
 		{name: "a label for all Namespaces", kustomization: withAddOn + selecting("{kind: Namespace}", "/metadata/labels/a"), replace: newAddOn},
 		{name: "a selector of ConfigMaps beside local values", kustomization: withAddOn + selecting("{kind: ConfigMap}", "/data/a"), replace: newAddOn},
 		{
