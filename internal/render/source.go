@@ -81,18 +81,6 @@ func (src GitSource) withFullTag() GitSource {
 // Revisions lists the git sources that the unit has opened.
 func (r *Recipe) Revisions() []Revision { return r.revisions }
 
-// RootOf finds the root folder under which a path exists, in either of the compared revisions.
-func (g *Graph) RootOf(neededPath string) (root string, found bool) {
-	neededPath, _, _ = strings.Cut(neededPath, "*") // Of a glob, only the fixed start is looked up.
-	for _, root := range g.Roots {
-		name := path.Join(root, path.Join("/", neededPath))
-		if g.Tree.Exists(name) || g.otherRevisionHas(name) {
-			return root, true
-		}
-	}
-	return ".", false
-}
-
 func (g *Graph) otherRevisionHas(name string) bool { return g.Other != nil && g.Other.Exists(name) }
 
 // Folder resolves the path of a Flux or Argo CD object, and records that the unit is built from there. If

@@ -52,7 +52,7 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 		return g.openLocalCopy(localCopy, src), nil
 	}
 
-	root, pathExists := g.RootOf(neededPath)
+	root, pathExists := r.rootInSource(url, neededPath)
 	isCertainlyOwn := hasLocalCopy || slices.Contains(g.RemoteURLs, url)
 	isProbablyOwn := pathExists && g.pathIsEvidence(src, url, neededPath)
 	if isCertainlyOwn || isProbablyOwn {

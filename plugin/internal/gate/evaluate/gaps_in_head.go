@@ -59,6 +59,9 @@ func (f *gapFinder) gapChanged(u *target.Unit, gap render.Gap) bool {
 	if f.isAppliedWrapper(u) {
 		return false
 	}
+	if folderLosesItems(baseVersionOf(u), gap) {
+		return true
+	}
 	return !hasEqualGap(baseVersionOf(u), gap) && !isUnchangedBrokenFolder(u, gap)
 }
 
