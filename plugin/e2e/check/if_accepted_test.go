@@ -16,15 +16,10 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-// replacement is an edit of one file of an example repository.
-type replacement struct{ file, from, to string }
-
 func writeReplacements(t *testing.T, list ...replacement) {
 	t.Helper()
 	for _, r := range list {
-		text := fixture.Read(t, r.file)
-		require.Contains(t, text, r.from)
-		edits{r.file: strings.Replace(text, r.from, r.to, 1)}.write(t)
+		r.write(t)
 	}
 }
 

@@ -14,9 +14,7 @@ import (
 
 const topologyManifests = "../../../testdata/cases/check-topology/c01-variable-in-worker-patch/base/all.yaml"
 
-// replacement edits a file of the work tree. If from is empty, it writes the whole file.
-type replacement struct{ file, from, to string }
-
+// applyReplacements replaces every occurrence. If from is empty, it writes the whole file.
 func applyReplacements(t *testing.T, all ...replacement) {
 	t.Helper()
 	for _, r := range all {
