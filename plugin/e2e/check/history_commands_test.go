@@ -55,6 +55,16 @@ func (files approvalFiles) entries(t *testing.T) []storedApproval {
 	return all
 }
 
+func (files approvalFiles) generationOf(t *testing.T, pool string) int {
+	highest := 0
+	for _, entry := range files.entries(t) {
+		if !entry.acceptsError() && entry.pool() == pool {
+			highest = max(highest, entry.Generation)
+		}
+	}
+	return highest
+}
+
 var managementClusterInPath = regexp.MustCompile(strings.Join(managementClusterNames[:], "|"))
 
 // poolInFleet turns "fleet/east/0/all.yaml" and "NodePool/prod/web" into "east/web".
@@ -107,7 +117,8 @@ func readGateAnswer(t *testing.T, got program.Result) gateAnswer {
 		}
 	}
 	if len(commands) > 0 {
-		words, err := fixture.SplitArgs(strings.ReplaceAll(commands[0], "WHY", "planned"))
+		// A preflight's last command has the digests of what it saw.
+		words, err := fixture.SplitArgs(strings.ReplaceAll(commands[len(commands)-1], "WHY", "planned"))
 		require.NoError(t, err)
 		answer.command = words[2:]
 	}
@@ -193,7 +204,12 @@ func (f fleet) appliedObjects(t *testing.T, c int) string {
 		// The HelmRelease is the last manifest, so this status is its own.
 		objects += "status:\n  history: [{chartName: pools, chartVersion: 1.0.0, status: deployed}]\n" + inventoryOf(t, released) + released
 	}
-	return objects
+	if f.form != withClusterClass {
+		return objects
+	}
+	// Cluster API refuses a new version until the control plane exists.
+	const controlPlaneRef = "  controlPlaneRef: {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane, name: shop}\n"
+	return strings.Replace(objects, "  topology:", controlPlaneRef+"  topology:", 1) + fmt.Sprintf(historyControlPlane, f.clusters[c].patchVersion)
 }
 
 func inventoryOf(t *testing.T, manifests string) string {

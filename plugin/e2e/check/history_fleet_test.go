@@ -77,13 +77,16 @@ type expectedAnswer struct {
 	mustBlock, mayBlock sets.Set[string]
 	// isRefused is true for the downgrade of a topology.
 	isRefused bool
+	// movesPool is true if a pool changes its Kustomization.
+	movesPool bool
 }
 
 func expectedAnswerFor(base, head fleet) expectedAnswer {
 	want := expectedAnswer{mustBlock: sets.New[string](), mayBlock: sets.New[string]()}
 	inHead := head.machines()
 	for name, before := range base.machines() {
-		after := inHead[name]
+		after, exists := inHead[name]
+		want.movesPool = want.movesPool || exists && before.spec.kustomization != after.spec.kustomization
 		if before.spec == after.spec && (before.count == 0 || after.count > 0) {
 			continue
 		}

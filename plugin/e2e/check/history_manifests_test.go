@@ -162,6 +162,19 @@ spec:
         args: [run, --registry-overrides=registry.example.com=mirror-%d.example.com]
 `
 
+// historyControlPlane exists only in the cluster.
+const historyControlPlane = `---
+apiVersion: controlplane.cluster.x-k8s.io/v1beta1
+kind: KubeadmControlPlane
+metadata: {name: shop, namespace: prod, labels: {cluster.x-k8s.io/cluster-name: shop, topology.cluster.x-k8s.io/owned: ""}}
+spec:
+  replicas: 3
+  version: v1.34.%[1]d
+  kubeadmConfigSpec: {format: cloud-config}
+  machineTemplate: {infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DockerMachineTemplate, name: standard}}
+status: {version: v1.34.%[1]d, initialized: true, ready: true, replicas: 3, updatedReplicas: 3, readyReplicas: 3}
+`
+
 const historyTopology = `---
 apiVersion: cluster.x-k8s.io/v1beta1
 kind: Cluster

@@ -185,10 +185,9 @@ func (h *history) merge(pr pullRequest) {
 		require.Equal(t, approved, h.approve(nil), "stable: a second approve edits the files")
 	}
 	h.checkEntries(pr.approvals, approved, named)
-	if want.isRefused {
-		// A preflight accepts a downgrade only with an approval of the cluster's state, whose command it prints.
+	if want.isRefused || want.movesPool {
+		// A preflight sees more than CI reported: the version that runs, or that its Kustomization does prune the pool.
 		for _, blocked := range h.preflights(base.fleet, pr.fleet, approved, max(h.today(), pr.window.opens)) {
-			require.True(t, blocked.hasOtherError, "preflight:\n%s", blocked.errors)
 			approved = h.approve(blocked.command, pr.window.flags()...)
 		}
 	}
@@ -274,15 +273,18 @@ func (h *history) checkTogether(count int) {
 func (h *history) passesTogether(commits []pullRequest, pool string) bool {
 	promised := path.Base(pool) != operatorName
 	for i, commit := range commits[1:] {
-		if !expectedAnswerFor(commits[i].fleet, commit.fleet).mayBlock.Has(pool) && commits[i].fleet.machines()[pool].spec == commit.fleet.machines()[pool].spec {
-			continue
-		}
-		if commit.window.closes > 0 && commit.window.closes <= h.today() {
+		previous := commits[i]
+		before := previous.fleet.machines()[pool]
+		after, exists := commit.fleet.machines()[pool]
+		hasExpired := commit.window.closes > 0 && commit.window.closes <= h.today()
+		switch {
+		case hasExpired && expectedAnswerFor(previous.fleet, commit.fleet).mayBlock.Has(pool):
 			return false
-		}
-		// An edit of an empty or absent pool has no approval that could cover the machines of the first commit.
-		before := commits[i].fleet.machines()[pool]
-		if after, exists := commit.fleet.machines()[pool]; before.spec != after.spec {
+		case commit.approvals.generationOf(h.t, pool) < previous.approvals.generationOf(h.t, pool):
+			// A revert has revoked the pool's approval.
+			promised = false
+		case before.spec != after.spec:
+			// An edit of an empty or absent pool has no approval that could cover the machines of the first commit.
 			promised = before.count > 0 && (after.count > 0 || !exists)
 		}
 	}
