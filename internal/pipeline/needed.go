@@ -61,6 +61,7 @@ func (c *Change) unitsToRenderNext() []*render.Unit {
 		c.possibleControllerUnits,
 		c.unchangedUnitsToRender,
 		c.possibleUsersOfSkippedObjects,
+		c.possibleUsersOfAddOns,
 	}
 
 	units := slices.Concat(c.Units.Head, c.Units.Base)

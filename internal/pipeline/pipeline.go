@@ -51,11 +51,18 @@ type Options struct {
 	// Summaries caches what earlier runs found in units. It must be nil unless revisions are compared
 	// with ChangedOnly.
 	Summaries *render.Summaries
+
+	// allowsUntracedAddOns is set by WithUntracedAddOns.
+	allowsUntracedAddOns bool
 }
 
 // Renderer makes a renderer for one repository.
 func (o Options) Renderer() *render.Renderer {
-	return &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
+	r := &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
+	if o.allowsUntracedAddOns {
+		render.AllowUntracedAddOns(r)
+	}
+	return r
 }
 
 // Side is the base or the head of a change. A dump or a live cluster is a Plain list of objects. A

@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -14,8 +13,8 @@ import (
 
 // With --unrelated, a user claims that a remote chart or source has no pools, so the first comparison does
 // not download it. If the change edits such a unit, as by raising the chart version of a HelmRelease, the
-// caller can test the claim: ChangedSkippedUnits finds those units, and CompareWithDownloads compares
-// again with their charts. They are not methods, because those would become part of the public API.
+// caller can test the claim: ChangedSkippedUnits finds those units, and CompareAgain with Downloading
+// uses their charts. They are not methods, because those would become part of the public API.
 
 // ChangedSkippedUnits lists the units of head and base that were not downloaded, and whose output may change.
 func ChangedSkippedUnits(c *Change) []*render.Unit {
@@ -76,55 +75,7 @@ func contentWithoutDefaults(o *model.Object) string {
 	return manifest.Hash(spec, manifest.Canonical(o.Find("spec", "values")), fmt.Sprintf("%q", manifest.DecodedData(o)))
 }
 
-// CompareWithDownloads repeats a comparison with the remote content of some units. It leaves c as it is.
-func CompareWithDownloads(c *Change, units []*render.Unit) (*Change, error) {
-	base, err := c.base.withDownloads(units) // its URLs decide which hosts the head may contact
-	if err != nil {
-		return nil, err
-	}
-	head, err := c.head.withDownloads(units)
-	if err != nil {
-		return nil, err
-	}
-
-	if c.comparesRevisions {
-		files := map[string]ChangedFile{}
-		for name, file := range c.Files {
-			repository := slices.Index(c.head.Graphs, file.head) // every side has its graphs in the same order
-			files[name] = ChangedFile{name: file.name, head: head.Graphs[repository], base: base.Graphs[repository]}
-		}
-		return (&Revisions{Head: head, Base: base, Files: files, ref: c.baseRef}).Compare(c.Mode)
-	}
-
-	if err := cmp.Or(base.Render(isSelected), head.Render(isSelected)); err != nil {
-		return nil, err
-	}
-	second, err := Compare(head, base, c.Mode)
-	if err != nil {
-		return nil, err
-	}
-	second.Files = c.Files
-	return second, nil
-}
-
-// HeadWithDownloads renders only the head again, for a caller that must then read more of a live cluster.
-func HeadWithDownloads(c *Change, units []*render.Unit) (*Side, error) {
-	head, err := c.head.withDownloads(units)
-	if err != nil {
-		return nil, err
-	}
-	return head, head.Render(isSelected)
-}
-
-func (s *Side) withDownloads(units []*render.Unit) (*Side, error) {
-	second := *s
-	second.Graphs = nil
-	for _, g := range s.Graphs {
-		graph, err := g.WithDownloads(units)
-		if err != nil {
-			return nil, err
-		}
-		second.Graphs = append(second.Graphs, graph)
-	}
-	return &second, nil
+// Downloading rebuilds a graph with the remote content of some units.
+func Downloading(units []*render.Unit) Rebuild {
+	return func(g *render.Graph) (*render.Graph, error) { return g.WithDownloads(units) }
 }

@@ -43,7 +43,7 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 
 func (r *Recipe) hiddenValuesMayReachMachines(out *Output) bool {
 	content := out.Content()
-	if isLocal := !r.Remote; isLocal {
+	if isLocal := !r.Remote; isLocal && !r.rendersOnlyAnAddOn(out) {
 		content |= r.Content // The files also show the kinds that other values may switch on.
 	}
 	const fluxOrArgoObjects = manifest.Definitions
@@ -90,6 +90,9 @@ func (out *Output) linksToTemplatedObjects() []kinds.Link {
 		}
 	}
 	for _, unrendered := range out.Gaps {
+		if IsUntracedAddOn(unrendered) {
+			continue // That gap changes with the hidden values too.
+		}
 		for _, link := range unrendered.Listed {
 			if isCustomKind := link.Group != ""; isCustomKind || link.Name == ComputedName {
 				links = append(links, link)

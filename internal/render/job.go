@@ -77,6 +77,9 @@ func (j *Job) cacheKey() string {
 	if j.downloadsUnrelated() { // the parts that --unrelated names are usually left out
 		parts = append(parts, "with unrelated parts")
 	}
+	if MaySkipTracing(j.UnitInfo) {
+		parts = append(parts, "untraced add-ons")
+	}
 	return manifest.Hash(parts...)
 }
 

@@ -37,6 +37,9 @@ type Renderer struct {
 	GitDir     string
 	RemoteURLs []string
 
+	// allowsUntracedAddOns is set by AllowUntracedAddOns.
+	allowsUntracedAddOns bool
+
 	store        *manifest.Store
 	builds       manifest.Memo[string, *Output]
 	commits      manifest.Memo[[2]string, *revision.Tree]
@@ -105,6 +108,8 @@ type Input struct {
 
 	// unrelatedToDownload are the units that were passed to Graph.WithDownloads.
 	unrelatedToDownload map[ID]bool
+	// addOnsToTrace are the units that were passed to WithTracing.
+	addOnsToTrace map[ID]bool
 }
 
 // File is a named text.

@@ -162,6 +162,9 @@ func (out *Output) summary() *summary {
 		if isOutputIncomplete := gap.Cause != MattersIfChanged; isOutputIncomplete {
 			return nil
 		}
+		if IsUntracedAddOn(gap) {
+			continue // Its list matters only if the unit changes, and may have secret values as names.
+		}
 		for _, link := range gap.Listed { // further objects that the real output may have
 			objects = append(objects, newSummaryEntry(link.Kind, link.Name))
 		}

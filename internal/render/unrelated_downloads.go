@@ -1,9 +1,6 @@
 package render
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // At first, a graph downloads nothing that --unrelated names, so that an unchanged add-on costs no
 // request. If such a unit turns out to be changed, WithDownloads gives a second graph that renders it.
@@ -32,16 +29,6 @@ func (u *Unit) SkippedDownload() bool {
 // their remote content although --unrelated names them. All other output comes from the cache.
 func (g *Graph) WithDownloads(units []*Unit) (*Graph, error) {
 	in := g.Input
-	in.unrelatedToDownload = map[ID]bool{}
-	maps.Copy(in.unrelatedToDownload, g.unrelatedToDownload)
-	for _, u := range units {
-		in.unrelatedToDownload[u.node.id] = true
-	}
-
-	second, err := g.Graph(g.ctx, in)
-	if err != nil {
-		return nil, err
-	}
-	second.Stats = g.Stats
-	return second, nil
+	in.unrelatedToDownload = withIDsOf(units, g.unrelatedToDownload)
+	return g.withInput(in)
 }

@@ -37,6 +37,10 @@ func (c candidate) output() candidateOutput {
 
 	isChart := c.helmChart() != nil
 	if isChart {
+		if bounds, isAddOn := c.boundsAsAddOn(digestOfAllInputs); isAddOn {
+			result.bounds = bounds
+			return result
+		}
 		result.bounds = c.boundsOfChartText()
 		if textRulesOutMachines := !result.mayMakeMachines(); textRulesOutMachines {
 			return result

@@ -51,7 +51,7 @@ func setReleaseOptions(rel *chart.Release, app *render.Object, options model.Val
 
 // noteChartAndValues keeps what is needed to tell, without rendering, which kinds the Application may output.
 func (r *sourceBuild) noteChartAndValues(rel *chart.Release, options model.Value, files []helmFile) {
-	r.lastChart = rel.Chart
+	r.lastChart, r.lastRelease = rel.Chart, rel
 	r.charts = append(r.charts, rel.Chart)
 	r.helmOptions += manifest.Canonical(options)
 	for _, f := range files {

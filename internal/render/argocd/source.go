@@ -34,6 +34,8 @@ type sourceBuild struct {
 	// charts are the charts of all Helm sources, and lastChart is the one that was planned last.
 	charts    []*chart.Chart
 	lastChart *chart.Chart
+	// lastRelease has the options and values of lastChart.
+	lastRelease *chart.Release
 	// env holds the build variables of the current source.
 	env buildEnv
 	// These say whether revision and repeatsValuesFiles can affect the output.

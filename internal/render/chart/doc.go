@@ -11,5 +11,7 @@
 //   - An object that may exist, but was not rendered, becomes a render.Gap. So does a chart that fails.
 //   - The bounds of a gap list what it can contain at most, so that an add-on need not stop the gate.
 //
+// An add-on with hidden values is spared that work, unless a pool may use its objects; see add_on.go.
+//
 // Users' approvals store several of these digests, so their formulas must not change.
 package chart

@@ -33,6 +33,10 @@ type lookupAnswers struct {
 	found  map[partial.Call]partial.Answer
 }
 
+func newLookupAnswers(r *render.Recipe) *lookupAnswers {
+	return &lookupAnswers{recipe: r, found: map[partial.Call]partial.Answer{}}
+}
+
 // lookupFunction returns the function that answers calls. It records them in out.
 func (a *lookupAnswers) lookupFunction(out *render.Output) func(partial.Call) partial.Answer {
 	return func(call partial.Call) partial.Answer {

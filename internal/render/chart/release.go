@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -68,7 +67,7 @@ func Plan(r *render.Recipe, rel *Release) {
 	rel.Sensitive = append(rel.Sensitive, rel.Substituted...)
 
 	if rel.CanLookUp { // another result of `lookup` is a change of the release
-		rel.answers = &lookupAnswers{recipe: r, found: map[partial.Call]partial.Answer{}}
+		rel.answers = newLookupAnswers(r)
 		r.LookupResults = rel.answers.record
 		if rel.Chart.facts.usesLookup { // any file may hold the object that it looks up
 			r.RecordPossibleInput(r.Graph.EveryManifest())

@@ -21,12 +21,13 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 		return errors.New("it is a library chart, and no chart in the repository uses it")
 	}
 
-	options := rel.Release
-	options.Helm3 = r.UsesHelm3()
-	if options, err = withValues(r, rel, c, options); err != nil {
+	options, err := renderOptions(r, rel, c)
+	if err != nil {
 		return err
 	}
-	setCapabilities(r, rel, &options, surveyOf(r.Graph, c))
+	if renderAsAddOn(r, rel, c, options, out) {
+		return nil
+	}
 	if rel.CanLookUp {
 		options.Lookup = rel.answers.lookupFunction(out)
 	}
@@ -39,13 +40,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	// Rendering had to assume whether the cluster serves the APIs that it is not known to serve. markVersion
 	// renders again, and must assume the same.
 	options.OtherAPIs = result.otherAPIs
-	if rendered.MayDifferInHelm3 {
-		r.StepState.NoteHelmDifference()
-	}
-	for _, value := range rendered.Credentials { // keep passwords and the like out of reports
-		r.Graph.ConcealValue("", value)
-	}
-	out.Chart, out.ChartVersion = c.Name(), c.Version()
+	noteRendered(r, c, rendered, out)
 	if rel.CanLookUp {
 		// The marks below use the digest of the release's inputs, so the answers must be in it by now.
 		rel.answers.record(out.Asked)
@@ -66,6 +61,28 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	}
 	markUnknown(r, rel, c, options, rendered, failures, out)
 	return nil
+}
+
+// renderOptions returns the options of a release with its values, and with the capabilities of its cluster.
+func renderOptions(r *render.Recipe, rel *Release, c *helm.Chart) (helm.Release, error) {
+	options, err := withValues(r, rel, c, rel.Release)
+	if err != nil {
+		return helm.Release{}, err
+	}
+	options.Helm3 = r.UsesHelm3()
+	setCapabilities(r, rel, &options, surveyOf(r.Graph, c))
+	return options, nil
+}
+
+// noteRendered records what a render has shown besides its objects.
+func noteRendered(r *render.Recipe, c *helm.Chart, rendered *helm.Output, out *render.Output) {
+	if rendered.MayDifferInHelm3 {
+		r.StepState.NoteHelmDifference()
+	}
+	for _, value := range rendered.Credentials { // keep passwords and the like out of reports
+		r.Graph.ConcealValue("", value)
+	}
+	out.Chart, out.ChartVersion = c.Name(), c.Version()
 }
 
 func (rel *Release) loadChart() (*helm.Chart, error) {

@@ -123,6 +123,9 @@ func (r *rendering) functions(b *sandbox.Budget, release Release, options runOpt
 	random := &fixedRandom{budget: b, alternate: options.otherRandom, calls: r.randomCalls}
 	maps.Copy(functions, random.functions())
 	functions["lookup"] = r.lookupFunc(b, release.Lookup)
+	if options.skipsValueChecks {
+		maps.Copy(functions, skippedValueChecks)
+	}
 	return functions
 }
 

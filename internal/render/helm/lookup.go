@@ -8,14 +8,16 @@ import (
 )
 
 // lookupFunc returns the `lookup` function for Helm's engine. If an answer is incomplete, the function
-// returns what is known and sets r.lacksAnswer.
+// returns what is known and adds the template to r.lacksLookups.
 func (r *rendering) lookupFunc(b *sandbox.Budget, answer func(partial.Call) partial.Answer) func(apiVersion, kind, namespace, name string) map[string]any {
 	return func(apiVersion, kind, namespace, name string) map[string]any {
 		if answer == nil {
 			return map[string]any{}
 		}
 		found := answer(partial.Call{APIVersion: apiVersion, Kind: kind, Namespace: namespace, Name: name})
-		r.lacksAnswer = r.lacksAnswer || !found.Known || len(found.Unknown) > 0
+		if !found.Known || len(found.Unknown) > 0 {
+			r.lacksLookups[b.OutermostFile()] = true
+		}
 		if found.Object == nil {
 			return map[string]any{}
 		}

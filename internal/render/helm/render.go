@@ -123,6 +123,8 @@ type runOptions struct {
 	otherRandom bool
 	// maySkipEngine ends a run after the validation of the values, if the evaluator can replace it.
 	maySkipEngine bool
+	// skipsValueChecks lets the engine go on after `required` and `fail`.
+	skipsValueChecks bool
 }
 
 // rendering is the result of one run of the templates, by Helm's engine or by the evaluator.
@@ -141,8 +143,8 @@ type rendering struct {
 	failedToExecute bool
 	// skippedEngine is true if the values are valid, and no template has been run.
 	skippedEngine bool
-	// lacksAnswer is true if a `lookup` had no complete answer.
-	lacksAnswer bool
+	// lacksLookups has the paths of the templates in which a `lookup` had no complete answer.
+	lacksLookups map[string]bool
 
 	// Only the evaluator sets these.
 
@@ -155,7 +157,7 @@ type rendering struct {
 }
 
 func (c *Chart) newRendering() *rendering {
-	return &rendering{chart: cloneChart(c.root), templates: map[string]*sourceFile{}, randomCalls: map[string]int{}}
+	return &rendering{chart: cloneChart(c.root), templates: map[string]*sourceFile{}, randomCalls: map[string]int{}, lacksLookups: map[string]bool{}}
 }
 
 func (c *Chart) withoutSecrets(e *manifest.Error, release Release) *manifest.Error {
@@ -176,7 +178,7 @@ func (r *rendering) needsEvaluation(release Release, err error) bool {
 	if failedBeforeExecution := err != nil && !r.failedToExecute; failedBeforeExecution {
 		return false // as for a syntax error
 	}
-	if r.lacksAnswer || release.hidesValues() {
+	if len(r.lacksLookups) > 0 || release.hidesValues() {
 		return true
 	}
 	mayServeUnlistedAPIs := release.OtherAPIs != NotServed

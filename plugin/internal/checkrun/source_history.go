@@ -27,7 +27,7 @@ type History struct {
 
 // OpenHistory opens the history of the one folder that the input names, until ctx ends.
 func OpenHistory(ctx context.Context, req Request) (*History, error) {
-	h := &History{ctx: ctx, reader: newReader(&req)}
+	h := &History{ctx: ctx, reader: newReader(&req).withUntracedAddOns()}
 
 	var err error
 	if h.renderer, err = h.reader.newRenderer(ctx, nil); err != nil {

@@ -144,24 +144,27 @@ func (req *Request) tryUnits(ctx context.Context, withNone attempt, ids []render
 		}
 
 		var err error
-		if next.comparison, err = next.comparison.withDownloads(units); err != nil {
+		if next.comparison, err = next.comparison.repeat(pipeline.Downloading(units)); err != nil {
+			return attempt{}, err
+		}
+		if next.comparison, err = req.traceUsedAddOns(next.comparison); err != nil {
 			return attempt{}, err
 		}
 	}
 }
 
-// withDownloads renders and compares again, with the remote charts and sources of some units. If the base
+// repeat renders and compares again, for example with the remote charts of some units. If the base
 // is the live cluster, that is read again too, for the objects that the units add.
-func (c *comparison) withDownloads(units []*render.Unit) (*comparison, error) {
+func (c *comparison) repeat(rebuild pipeline.Rebuild) (*comparison, error) {
 	if c.compareWithCluster != nil {
-		head, err := pipeline.HeadWithDownloads(c.change, units)
+		head, err := pipeline.RenderHeadAgain(c.change, rebuild)
 		if err != nil {
 			return nil, err
 		}
 		return c.compareWithCluster(head)
 	}
 
-	change, err := pipeline.CompareWithDownloads(c.change, units)
+	change, err := pipeline.CompareAgain(c.change, rebuild)
 	second := *c
 	second.change = change
 	return &second, err

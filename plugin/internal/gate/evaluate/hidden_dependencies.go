@@ -1,0 +1,77 @@
+package evaluate
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+)
+
+// A traced add-on can render a pool's Namespace or ConfigMap in a form that hides the effect of a change:
+//
+//	name: {{ .Values.team }}-pools    If team is hidden, no pool seems to use the object.
+//	{{ if .Values.create }}           If create is hidden, the object seems to stay.
+
+// addHiddenDependency adds a gap if u, a release of the base, may lose or change such an object.
+func (f *gapFinder) addHiddenDependency(u *target.Unit) {
+	if !isControllerManaged(u) || !u.Changed() || u.Chart == "" {
+		return
+	}
+	i := slices.IndexFunc(u.Objects, func(o *render.Object) bool { return f.mayChangeHiddenDependency(u, o) })
+	if i < 0 || f.isKnownToDeliverPools(u) { // A release with pools is no add-on, and its pools get verdicts.
+		return
+	}
+	gap := render.ReviewGap("hidden values decide the name or the existence of a " + u.Objects[i].Kind + " in its chart")
+	gap.Position, gap.Extent, gap.Excluded = u.Position(), render.OnlyFields, u.Excluded
+	describe := func(gap render.Gap) string {
+		return u.String() + " may change or delete an object that a pool uses: " + gap.Reason
+	}
+	f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
+}
+
+func (f *gapFinder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) bool {
+	if gk := o.GroupKind(); gk != manifest.Namespace && gk != manifest.ConfigMap || identityDigest(o) == "" {
+		return false
+	}
+	var after *render.Object
+	if head := headVersionOf(u); head != nil {
+		for _, other := range head.Objects {
+			if other.Reference() != o.Reference() {
+				continue
+			}
+			if identityDigest(other) == identityDigest(o) && dataDigest(other) == dataDigest(o) {
+				return false
+			}
+			after = other
+		}
+	}
+
+	if f.neededObjects().has(o) {
+		// The rules see the removal of the object and the edits of a ConfigMap, but not a Namespace that may go.
+		return o.GroupKind() == manifest.Namespace && after != nil && identityDigest(after) != ""
+	}
+	return slices.ContainsFunc(o.Opaque, isComputedName) && f.neededObjects().mayBeUndelivered(o, u.Target)
+}
+
+func isComputedName(field render.Opaque) bool {
+	return field.Computed && field.Field == "metadata.name"
+}
+
+// identityDigest covers the hidden inputs of an object's name and existence. It is "" if there are none.
+func identityDigest(o *render.Object) (digest string) {
+	for _, field := range o.Opaque {
+		if field.Guard || isComputedName(field) {
+			digest += field.Token + field.Layout
+		}
+	}
+	return digest
+}
+
+// dataDigest covers the data of a ConfigMap, with its hidden inputs. It is "" for a Namespace.
+func dataDigest(o *render.Object) string {
+	if o.GroupKind() != manifest.ConfigMap {
+		return ""
+	}
+	return manifest.Hash(manifest.Canonical(o.Find("data")), o.Tokens())
+}
