@@ -93,7 +93,7 @@ func changesUnrenderedPart(u *target.Unit) bool {
 		}
 		// --ignore and --unrelated excuse a part, unless it is known to contain or patch objects.
 		isExcused := gap.Excluded && len(u.ObjectsAtStake(gap)) == 0
-		if !isExcused {
+		if !isExcused && !render.IsUntracedAddOn(gap) { // possibleUsersOfAddOns needs fewer units
 			return true
 		}
 	}

@@ -74,6 +74,9 @@ type Bounds struct {
 	Listed []kinds.Link
 	// Assumption, if set, is what must be true for the extent to hold. The report states it.
 	Assumption string
+
+	// isUntracedAddOn is true for the bounds from UntracedAddOnBounds.
+	isUntracedAddOn bool
 }
 
 // GapInputs are what a missing part may read in addition to the recorded inputs of its unit. An edit

@@ -31,6 +31,8 @@ type candidate struct {
 	folder string
 	// application is the text of the expanded Application and of its generator's parameters.
 	application string
+	// setSpec is the spec of the ApplicationSet, before its template is expanded.
+	setSpec model.Value
 	// hasUnknownOption is true if a placeholder or a build variable remains in the source, for example
 	// in a Helm parameter.
 	hasUnknownOption bool
@@ -100,6 +102,7 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 		job:              job,
 		folder:           source.Find("path").Text(),
 		application:      application,
+		setSpec:          set.Definition().Find("spec"),
 		hasUnknownOption: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_"),
 	}
 }

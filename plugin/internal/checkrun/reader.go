@@ -51,6 +51,8 @@ type reader struct {
 	// rendersEveryUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
 	// Kustomization.
 	rendersEveryUnit bool
+	// allowsUntracedAddOns is set only for a comparison whose add-ons compareSource then checks.
+	allowsUntracedAddOns bool
 	// offline forbids downloads, also with --fetch.
 	offline bool
 	// baseHosts are the hosts from which the base downloads. The change may use them too.

@@ -34,6 +34,9 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	}
 	options, _ := r.sourceOptions().Pipeline() // The second result describes the files to read.
 	options.Unrelated = r.Policy.options.Unrelated
+	if r.allowsUntracedAddOns {
+		options = pipeline.WithUntracedAddOns(options)
+	}
 
 	sourcesAsWritten, resolvedSources, err := localSources(r.Input.Sources)
 	if err != nil {

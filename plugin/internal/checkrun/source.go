@@ -71,7 +71,7 @@ func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
 }
 
 func (r reader) compareWithReferencedKinds(ctx context.Context) (*comparison, reader, error) {
-	first, err := r.Source.compare(ctx, r)
+	first, err := r.compareSource(ctx)
 	if err != nil {
 		return nil, r, err
 	}
@@ -88,7 +88,7 @@ func (r reader) compareWithReferencedKinds(ctx context.Context) (*comparison, re
 		return first, r, nil
 	}
 
-	second, err := r.Source.compare(ctx, r)
+	second, err := r.compareSource(ctx)
 	return second, r, err
 }
 

@@ -35,6 +35,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
 	f.valueSources = sync.OnceValue(f.findValueSources)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
+	f.neededObjects = sync.OnceValue(func() neededObjects { return findNeededObjects(change, machineKinds) })
 
 	f.collectFromHead()
 	f.collectFromBase()
@@ -50,6 +51,8 @@ type gapFinder struct {
 	machineKinds []kinds.Link
 	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
 	poolDependencies func() []model.Reference
+	// neededObjects also says which ConfigMaps and Namespaces of pools git does not deliver.
+	neededObjects func() neededObjects
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
 	valueSources func() []valueSource
 	// hostKinds are kinds such as BareMetalHost, if a pool uses their provider.
@@ -98,6 +101,7 @@ func (f *gapFinder) collectFromBase() {
 		alreadyBlocked := blocked[inHead] || blocked[unbuiltParent]
 		if u.SelectedOnEitherSide() && !f.isAssumedToStay(u) && !alreadyBlocked {
 			f.addBaseGaps(u)
+			f.addHiddenDependency(u)
 		}
 	}
 }
