@@ -123,7 +123,7 @@ func withOnlyDefinition(in render.Input, u *target.Unit) render.Input {
 	in.Paths, in.Kustomization, in.Releases = nil, "", nil
 	in.Objects = append(objectsReadBy(u), u.Definition.Object)
 	// The definition is now in no folder, so it must keep its root, unless only the base has that folder.
-	if roots := u.SourceRoots(); len(roots) == 1 && slices.Contains(in.Roots, roots[0]) {
+	if roots := u.SourceRoots(); len(roots) > 0 && slices.Contains(in.Roots, roots[0]) {
 		in.Roots = roots
 	}
 	// The renderer tolerates missing files unless it has an Other revision to compare with. Here they

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -33,16 +34,12 @@ func (u *Unit) SourceRoots() []string {
 
 // rootOf is Recipe.RootOf for the objects of a file.
 func (g *Graph) rootOf(file, neededPath string) (root string, found bool) {
-	roots := g.rootsFor(file)
-	for _, root := range roots {
+	for _, root := range g.rootsFor(file) {
 		if g.hasPath(root, neededPath) {
 			return root, true
 		}
 	}
-	if len(roots) == 1 {
-		return roots[0], false
-	}
-	return ".", false
+	return cmp.Or(g.chosenRoot(file), "."), false
 }
 
 // rootInSource is RootOf for the repository at a normalized URL. The URL of a git remote leaves no doubt that
@@ -65,21 +62,34 @@ func (g *Graph) hasPath(root, neededPath string) bool {
 	return g.Tree.Exists(name) || g.otherRevisionHas(name)
 }
 
+// rootsFor lists the roots to try for the objects of a file. The chosen root rules out those inside and beside it.
+// Those around it remain, since the choice does not see the paths that a patch or a chart sets.
+func (g *Graph) rootsFor(file string) []string {
+	chosen := g.chosenRoot(file)
+	if chosen == "" {
+		return g.possibleRoots(file)
+	}
+	roots := lists.Distinct(append([]string{chosen}, g.rootsAround(chosen)...))
+	if len(roots) > 1 && g.rootEvidenceOf(g.Tree, chosen).copiesTop {
+		return []string{chosen} // An export of one commit must not read the files of another.
+	}
+	return roots
+}
+
 type rootOfFolderKey string
 
-// rootsFor returns the root for the objects of a file. It returns several only if no manifest in the file's
-// folder has a path that exists in or above that folder, as with `-f applications -f checkout`.
-func (g *Graph) rootsFor(file string) []string {
+// chosenRoot returns the root for the objects of a file. It is "" if no manifest in the file's folder has a
+// path that exists in or above that folder, as with `-f applications -f checkout`.
+func (g *Graph) chosenRoot(file string) string {
 	possible, around := g.possibleRoots(file), g.rootsAround(file)
-	if len(possible) < 2 || len(around) == 0 || g.isPiped(file) {
-		return possible
+	switch {
+	case len(possible) == 1:
+		return possible[0]
+	case len(around) == 0, g.isPiped(file):
+		return ""
 	}
-
 	folder := innermost(around)
-	if chosen := OncePerGraph(g, rootOfFolderKey(folder), func() string { return g.chooseRoot(folder) }); chosen != "" {
-		return []string{chosen}
-	}
-	return possible
+	return OncePerGraph(g, rootOfFolderKey(folder), func() string { return g.chooseRoot(folder) })
 }
 
 // possibleRoots lists the roots around a file, and then the others if the user has named the file too. So with
@@ -143,6 +153,9 @@ func (g *Graph) chooseRootIn(t *revision.Tree, folder string) string {
 		if isOuter := revision.Within(best, root); findsMore && (findsAll || isOuter) {
 			best, pathsOfBest = root, paths
 		}
+	}
+	if best == "" && g.hasValueFromTop(t, folder) {
+		return "."
 	}
 	return best
 }

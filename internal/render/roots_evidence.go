@@ -1,6 +1,8 @@
 package render
 
 import (
+	"bytes"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -90,4 +92,32 @@ func fixedStart(v model.Value) (start string, found bool) {
 		start = strings.TrimPrefix(start[:strings.LastIndexByte(start[:computed], '/')+1], "./")
 	}
 	return start, start != ""
+}
+
+// pathValue matches a YAML value with a slash, outside comments. Its group ends before any computed element.
+var pathValue = regexp.MustCompile(`(?m)^[^#\n]*:[ \t]+["']?(?:\./)?([\w.-]+/[\w./-]*)`)
+
+// hasValueFromTop finds the paths that Helm values and patches set, whose keys can have any name. With
+// `-f clusters`, the value clusters/prod in a file of the folder shows that its paths start at the top.
+func (g *Graph) hasValueFromTop(t *revision.Tree, folder string) bool {
+	if !slices.Contains(g.Roots, ".") || folder == "." {
+		return false
+	}
+	for _, file := range t.Files(folder) {
+		if !discover.IsManifest(file) || g.Ignored(file) {
+			continue
+		}
+		text, _ := t.ReadFile(file) // The unit that needs an unreadable file reports it.
+		if !slices.ContainsFunc(g.Roots, func(root string) bool { return root != "." && bytes.Contains(text, []byte(root+"/")) }) {
+			continue
+		}
+		for _, match := range pathValue.FindAllSubmatch(text, -1) {
+			name := string(match[1])
+			isInNamedFolder := len(g.rootsAround(name)) > 1
+			if isInNamedFolder && g.hasPath(".", name) && !g.hasPath(folder, name) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -19,6 +19,24 @@ func (e edits) below(folder string) edits {
 	return out
 }
 
+var chartOfApplications = edits{
+	"clusters/apps/Chart.yaml":           "{apiVersion: v2, name: apps, version: 1.0.0}\n",
+	"clusters/apps/templates/pools.yaml": textedit.First(argoApplication, "path: pools", `path: "{{ .Values.folder }}"`),
+}
+
+func TestAPathOfAnotherRepositoryDoesNotHideTheTop(t *testing.T) {
+	enterHistory(t, plainFleet.and(chartOfApplications).and(edits{
+		"clusters/apps/values.yaml":   "folder: pools\n",
+		"clusters/guestbook/app.yaml": textedit.First(argoApplication, "name: pools", "name: guestbook", "fleet.git", "examples.git", "path: pools", "path: guestbook"),
+	}))
+	runGit(t, "remote", "add", "origin", "https://example.com/fork/fleet.git")
+	raised.write(t)
+
+	got := program.Run(t, "check", "-f", "clusters", "--base-ref", "HEAD", "--no-rollout")
+	assert.Equal(t, 1, got.Code)
+	assert.Contains(t, got.Stdout, poolRolls)
+}
+
 func TestANamedFolderDoesNotMakeAWrongPathValid(t *testing.T) {
 	const path = "clusters/prod"
 	kustomization := fluxUnit("pools", "./"+path, "")
@@ -36,6 +54,12 @@ func TestANamedFolderDoesNotMakeAWrongPathValid(t *testing.T) {
 		"an Application":                       {file: "clusters/pools.yaml", text: application},
 		"an ApplicationSet":                    {file: "clusters/pools.yaml", text: set},
 		"a child of a Kustomization outside":   {file: "clusters/hub/pools.yaml", text: kustomization, others: edits{"root.yaml": fluxUnit("root", "./clusters/hub", "")}},
+		"a value of a chart of Applications":   {file: "clusters/apps/values.yaml", text: "folder: " + path + "\n", others: chartOfApplications},
+		"a patch": {
+			file:   "clusters/hub/kustomization.yaml",
+			text:   listing("pools.yaml") + "patches:\n- target: {kind: Kustomization}\n  patch: '- {op: replace, path: /spec/path, value: ./" + path + "}'\n",
+			others: edits{"clusters/hub/pools.yaml": fluxUnit("pools", "./patched", "")},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			check := func(more ...string) program.Result {
