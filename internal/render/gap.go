@@ -64,6 +64,12 @@ type GapItem struct {
 	Folder string
 	// Object is nil for a whole chart or folder.
 	Object *Object
+	// IsSafeToAdd is true for a Namespace without sync settings. For a hook, by contrast, Argo CD would first
+	// delete the existing Namespace.
+	IsSafeToAdd bool
+	// MayUse is set for a whole chart or folder. It reports whether the pools in there may need a ConfigMap,
+	// Secret or Namespace. Its first call renders the chart.
+	MayUse func(*Object) bool
 }
 
 // Bounds say what a missing part may contain. The zero value allows anything.

@@ -47,3 +47,6 @@ func MayName(pattern, name string, known []Cluster) bool {
 		return match(strings.ReplaceAll(pattern, otherCluster, c.Name)) || match(strings.ReplaceAll(pattern, otherCluster, normalize(c.Name)))
 	})
 }
+
+// HasFixedText reports whether a name has more than placeholders and separators, as {{name}}-ca has.
+func HasFixedText(name string) bool { return strings.Trim(wildcards.Replace(name), "*{,/}-.") != "" }

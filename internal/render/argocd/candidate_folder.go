@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -20,7 +21,9 @@ func (c candidate) buildsExactly(output candidateOutput) bool {
 func (c candidate) items(output candidateOutput, spec string) []render.GapItem {
 	source := manifest.Hash(c.folder, c.application, spec)
 	if !c.buildsExactly(output) {
-		return []render.GapItem{{Digest: manifest.Hash(source, output.digest), Folder: c.folder}}
+		used := sync.OnceValue(c.namesUsedByPools)
+		mayUse := func(o *render.Object) bool { return used().mayInclude(o) }
+		return []render.GapItem{{Digest: manifest.Hash(source, output.digest), Folder: c.folder, MayUse: mayUse}}
 	}
 
 	var items []render.GapItem
@@ -30,7 +33,8 @@ func (c candidate) items(output candidateOutput, spec string) []render.GapItem {
 		if objectMayMakeMachines(o) || mayBeUsedByPool(o) {
 			namesakes[o.Link()]++
 			digest := manifest.Hash(source, strconv.Itoa(namesakes[o.Link()]), comparedText(o))
-			items = append(items, render.GapItem{Digest: digest, Folder: c.folder, Object: o})
+			isSafeToAdd := manifest.IsNamespace(o.GroupKind()) && len(syncAnnotations(o)) == 0
+			items = append(items, render.GapItem{Digest: digest, Folder: c.folder, Object: o, IsSafeToAdd: isSafeToAdd})
 		}
 	}
 	return items
@@ -42,6 +46,11 @@ func comparedText(o *render.Object) string {
 	if !manifest.IsNamespace(o.GroupKind()) {
 		return manifest.Canonical(o.Value)
 	}
+	return strings.Join(append(syncAnnotations(o), o.Kind, o.Name), "\n")
+}
+
+// syncAnnotations lists the annotations that decide whether Argo CD deletes an object, as key=value.
+func syncAnnotations(o *render.Object) []string {
 	var syncSettings []string
 	for key, value := range o.Find("metadata", "annotations").Fields() {
 		isReadByArgoCD := strings.HasPrefix(key, "argocd.argoproj.io/") || strings.HasPrefix(key, "helm.sh/")
@@ -50,5 +59,5 @@ func comparedText(o *render.Object) string {
 		}
 	}
 	slices.Sort(syncSettings)
-	return strings.Join(append(syncSettings, o.Kind, o.Name), "\n")
+	return syncSettings
 }

@@ -62,6 +62,18 @@ func TestAGeneratorsFolderIsComparedObjectByObject(t *testing.T) {
 	setWith := func(oldAndNew ...string) edits {
 		return edits{"argocd/sites.yaml": textedit.First(siteSet, oldAndNew...)}
 	}
+	// A second set installs a chart with a pool, whose values name its ConfigMap and its Namespace.
+	poolInChart := func(helm string) edits {
+		return edits{
+			"argocd/hosted.yaml":        textedit.First(siteSet, "name: sites", "name: hosted", `path: "sites/{{name}}"`, "path: chart, helm: "+helm),
+			"chart/Chart.yaml":          "{apiVersion: v2, name: hosted, version: 1.0.0}\n",
+			"chart/values.yaml":         "{config: none, namespace: hosted}\n",
+			"chart/sites/east.yaml":     "{config: alerts, namespace: monitoring}\n",
+			"chart/sites/west.yaml":     "{config: other}\n",
+			"chart/templates/pool.yaml": textedit.First(sitePool, "kubelet", `"{{ .Values.config }}"`, "namespace: clusters", `namespace: "{{ .Values.namespace }}"`),
+		}
+	}
+	const controllerSettings = "{apiVersion: v1, kind: ConfigMap, metadata: {name: argocd-cmd-params-cm, namespace: argocd}, data: {applicationsetcontroller.policy: sync}}\n"
 	var (
 		poolInChild       = edits{"sites/hub/pool.yaml": argoApplication, "pools/pool.yaml": sitePool}
 		poolInOtherFolder = edits{"sites/hub/pool.yaml": "", "sites/edge/pool.yaml": sitePool}
@@ -86,6 +98,24 @@ func TestAGeneratorsFolderIsComparedObjectByObject(t *testing.T) {
 		"an edit beside the ConfigMap of another folder's pool": {base: poolInOtherFolder, change: editsAlerts},
 		"a folder is copied for a new cluster":                  {base: plainFleet.and(edits{"sites/edge/app.yaml": argoApplication}), change: edits{"sites/lab/app.yaml": argoApplication}},
 
+		"an edit that another set's chart does not use": {base: poolInChart(`{valuesObject: {config: "{{name}}-ca", cluster: "{{name}}"}}`), change: editsAlerts},
+		"the target Namespace is added in a sync wave": {
+			change: edits{"sites/hub/tenants.yaml": namespaceWith("name: tenants, annotations: {argocd.argoproj.io/sync-wave: '-1'}")},
+		},
+		"a pool has the name as a part of a word": {base: edits{"sites/hub/pool.yaml": sitePool + "  nodeLabels: {a: '{no-alerts}'}\n"}, change: editsAlerts},
+
+		"another set's chart uses the ConfigMap":  {base: poolInChart("{valueFiles: [sites/east.yaml]}"), change: editsAlerts, wantBlocked: true},
+		"another set's chart uses the Namespace":  {base: poolInChart("{valueFiles: [sites/east.yaml]}"), change: removesMonitoring, wantBlocked: true},
+		"one cluster's values name the ConfigMap": {base: poolInChart(`{valueFiles: ["sites/{{name}}.yaml"]}`), change: editsAlerts, wantBlocked: true},
+		"a cluster's name is a part of the ConfigMap's": {
+			base: poolInChart(`{valuesObject: {config: "{{name}}-ca"}}`), change: edits{"sites/hub/ca.yaml": siteConfigMap("hub-ca", "small")}, wantBlocked: true,
+		},
+		"the ConfigMap of a generator is edited": {base: setWith("clusters: {}", "plugin: {configMapRef: {name: alerts}}"), change: editsAlerts, wantBlocked: true},
+		"the controller's policy is edited": {
+			base: setWith("  template:", "  syncPolicy: {applicationsSync: create-only}\n  template:").
+				and(edits{"sites/hub/params.yaml": textedit.First(controllerSettings, "sync", "create-only")}),
+			change: edits{"sites/hub/params.yaml": controllerSettings}, wantBlocked: true,
+		},
 		"a pool leaves one of two equal folders": {
 			base: poolInOtherFolder.and(edits{"sites/lab/pool.yaml": sitePool}), change: edits{"sites/lab/pool.yaml": account}, wantBlocked: true,
 		},

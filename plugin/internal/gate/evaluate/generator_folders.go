@@ -2,9 +2,7 @@ package evaluate
 
 import (
 	"slices"
-	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -52,7 +50,7 @@ func (f *gapFinder) itemsShowWholeChange(base, head *target.Unit) bool {
 
 func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
 	before, after := gapItems(base), gapItems(head)
-	added := slices.DeleteFunc(itemsOnlyIn(after, before), isPlainNamespace)
+	added := slices.DeleteFunc(itemsOnlyIn(after, before), func(item render.GapItem) bool { return item.IsSafeToAdd })
 	changed := append(itemsOnlyIn(before, after), added...)
 	if slices.ContainsFunc(changed, func(item render.GapItem) bool { return !isOrdinaryConfiguration(item) }) {
 		return false
@@ -101,13 +99,6 @@ func itemsOnlyIn(items, others []render.GapItem) []render.GapItem {
 	return lists.Filter(items, func(item render.GapItem) bool { return !isInOthers[item.Digest] })
 }
 
-// isPlainNamespace reports whether an item is a Namespace that is safe to add. With the annotation of a hook,
-// for example, Argo CD would first delete the existing Namespace.
-func isPlainNamespace(item render.GapItem) bool {
-	o := item.Object
-	return o != nil && manifest.IsNamespace(o.GroupKind()) && o.Find("metadata", "annotations").Blank()
-}
-
 // isOrdinaryConfiguration reports whether an item can affect machines only if something refers to it.
 func isOrdinaryConfiguration(item render.GapItem) bool {
 	switch o := item.Object; {
@@ -129,65 +120,4 @@ func (f *gapFinder) definesUnexaminedUnit(item render.GapItem) bool {
 	return !slices.ContainsFunc(f.change.Units.Head, func(u *target.Unit) bool {
 		return isControllerManaged(u) && u.Kind == o.Kind && u.Name == o.Name && manifest.Canonical(u.Definition.Find("spec")) == spec
 	})
-}
-
-// objectUsers are the objects through which a ConfigMap, Secret or Namespace can affect machines.
-type objectUsers struct {
-	// machines are pools, their templates and hosts, including those in the folders of generators.
-	machines []*model.Object
-	// definitions are the Flux and Argo CD objects that may deliver pools.
-	definitions []*model.Object
-}
-
-func (f *gapFinder) findObjectUsers() objectUsers {
-	var users objectUsers
-	shapesMachines := target.ShapesMachines(f.machineKinds)
-	for _, u := range headAndBaseUnits(f.change) {
-		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
-		for _, o := range slices.Concat(u.Objects, inFolders) {
-			if shapesMachines(o.Object) || kinds.IsHost(o.GroupKind()) {
-				users.machines = append(users.machines, o.Object)
-			}
-		}
-		if isControllerManaged(u) && target.MayDeliverPools(u, shapesMachines) {
-			users.definitions = append(users.definitions, u.Definition.Object)
-		}
-	}
-	return users
-}
-
-// mayNeed goes by names alone, because an Application that was not generated may set any namespace.
-func (users objectUsers) mayNeed(o *render.Object) bool {
-	name := o.Link().Name
-	if !manifest.IsNamespace(o.GroupKind()) {
-		return slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })
-	}
-	return manifest.CanDeleteNamespace(name) && slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
-		return user.Namespace == name || hasValue(user, name) || hasComputedDestination(user)
-	})
-}
-
-// hasValue reports whether an object has a name as a value outside its metadata, or in an embedded document.
-func hasValue(o *model.Object, name string) bool {
-	if !o.Mentions(name) {
-		return false
-	}
-	found := false
-	for key, field := range o.Fields() {
-		if key == "metadata" {
-			continue
-		}
-		manifest.VisitScalars(field, func(v model.Value) {
-			isDocument := strings.ContainsAny(v.Text(), "\n{")
-			found = found || v.Text() == name || isDocument && strings.Contains(v.Text(), name)
-		})
-	}
-	return found
-}
-
-// hasComputedDestination reports whether the generators of an ApplicationSet may choose its pools' namespace.
-func hasComputedDestination(set *model.Object) bool {
-	spec := set.Find("spec")
-	namespace := spec.Find("template", "spec", "destination", "namespace").Text()
-	return strings.Contains(namespace, "{{") || strings.Contains(spec.Find("templatePatch").Text(), "namespace")
 }

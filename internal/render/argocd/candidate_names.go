@@ -1,0 +1,47 @@
+package argocd
+
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// usedNames are the names that the pools of a candidate may refer to. They may have placeholders. If one set
+// installs a HostedCluster with the trust bundle {{name}}-ca, the ConfigMap east-ca in another's folder is in use.
+type usedNames struct {
+	namespaces, values []string
+}
+
+// namesUsedByPools renders a candidate that does not build exactly, with placeholders for what is unknown.
+func (c candidate) namesUsedByPools() usedNames {
+	rendered := c.job.Render()
+	machines := lists.Filter(rendered.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
+
+	var used usedNames
+	for _, o := range machines {
+		used.namespaces = append(used.namespaces, o.Namespace)
+		manifest.VisitScalars(o.Find("spec"), func(v model.Value) { used.values = append(used.values, v.Text()) })
+	}
+	// With the values file values/{{name}}.yaml, for example, one render does not show every cluster's names.
+	mayMissNames := c.hasUnknownOption || len(rendered.Gaps) > 0
+	hasPools := len(machines) > 0 || c.job.Content.Has(manifest.Clusters|manifest.Machines)
+	if hasPools && mayMissNames {
+		used.values = slices.Concat(used.values, render.NamesInText(c.build.helmOptions), lists.FlatMap(c.build.valuesFiles, render.NamesInText))
+	}
+	// A value such as clusterName: {{name}} would match every object.
+	used.values = lists.Filter(lists.Distinct(used.values), appset.HasFixedText)
+	return used
+}
+
+func (used usedNames) mayInclude(o *render.Object) bool {
+	name := o.Link().Name
+	matches := func(value string) bool {
+		return value == name || appset.IsOpaque(value) && appset.MayName(value, name, nil)
+	}
+	return slices.ContainsFunc(used.values, matches) || manifest.IsNamespace(o.GroupKind()) && slices.ContainsFunc(used.namespaces, matches)
+}

@@ -1,0 +1,111 @@
+package evaluate
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// objectUsers are the objects through which a ConfigMap, Secret or Namespace can affect machines.
+type objectUsers struct {
+	// machines are pools, their templates and hosts, including those in the folders of generators.
+	machines []*model.Object
+	// definitions are the Flux and Argo CD objects that may deliver pools.
+	definitions []*model.Object
+	// inexactSources are the charts of generators, and their folders that do not build exactly.
+	inexactSources []render.GapItem
+	// generatorInputs configure the ApplicationSets that may deliver pools.
+	generatorInputs []kinds.Link
+}
+
+func (f *gapFinder) findObjectUsers() objectUsers {
+	var users objectUsers
+	shapesMachines := target.ShapesMachines(f.machineKinds)
+	for _, u := range headAndBaseUnits(f.change) {
+		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
+		for _, o := range slices.Concat(u.Objects, inFolders) {
+			if shapesMachines(o.Object) || kinds.IsHost(o.GroupKind()) {
+				users.machines = append(users.machines, o.Object)
+			}
+		}
+		for _, gap := range u.Gaps {
+			if !gap.Excluded {
+				users.inexactSources = append(users.inexactSources, lists.Filter(gap.Items, func(item render.GapItem) bool { return item.Object == nil })...)
+			}
+		}
+		if isControllerManaged(u) && target.MayDeliverPools(u, shapesMachines) {
+			users.definitions = append(users.definitions, u.Definition.Object)
+			if u.Kind == manifest.ApplicationSet.Kind {
+				users.generatorInputs = append(users.generatorInputs, generatorInputs(u)...)
+			}
+		}
+	}
+	return users
+}
+
+// mayNeed goes by names alone, because an Application that was not generated may set any namespace.
+func (users objectUsers) mayNeed(o *render.Object) bool {
+	name := o.Link().Name
+	isNamespace := manifest.IsNamespace(o.GroupKind())
+	switch {
+	case isNamespace && !manifest.CanDeleteNamespace(name):
+		return false
+	case slices.ContainsFunc(users.inexactSources, func(source render.GapItem) bool { return source.MayUse(o) }):
+		return true
+	case isNamespace:
+		return slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
+			return user.Namespace == name || hasValue(user, name) || hasComputedDestination(user)
+		})
+	}
+	return slices.Contains(users.generatorInputs, o.Link()) || slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })
+}
+
+// generatorInputs lists the objects that decide which Applications a set has: the controller's settings, and
+// the ConfigMaps of its generators.
+func generatorInputs(set *target.Unit) []kinds.Link {
+	lookedUp := lists.Map(set.LookedUpObjects, func(ref model.Reference) kinds.Link { return kinds.Link{Kind: ref.Kind, Name: ref.Name} })
+	return append(lookedUp, generatorConfigMaps(set.Definition.Find("spec"))...)
+}
+
+// generatorConfigMaps searches the spec of an ApplicationSet, or of a matrix or merge generator.
+func generatorConfigMaps(spec model.Value) []kinds.Link {
+	return lists.FlatMap(spec.Find("generators").Items(), func(generator model.Value) []kinds.Link {
+		name := cmp.Or(generator.Find("plugin", "configMapRef", "name").Text(), generator.Find("clusterDecisionResource", "configMapRef").Text())
+		if name != "" {
+			return []kinds.Link{{Kind: manifest.ConfigMap.Kind, Name: name}}
+		}
+		return append(generatorConfigMaps(generator.Find("matrix")), generatorConfigMaps(generator.Find("merge"))...)
+	})
+}
+
+// hasValue reports whether an object has a name as a value outside its metadata, or in an embedded document.
+func hasValue(o *model.Object, name string) bool {
+	if !o.Mentions(name) {
+		return false
+	}
+	found := false
+	for key, field := range o.Fields() {
+		if key == "metadata" {
+			continue
+		}
+		manifest.VisitScalars(field, func(v model.Value) {
+			isDocument := strings.ContainsAny(v.Text(), "\n{")
+			found = found || v.Text() == name || isDocument && slices.Contains(render.NamesInText(v.Text()), name)
+		})
+	}
+	return found
+}
+
+// hasComputedDestination reports whether the generators of an ApplicationSet may choose its pools' namespace.
+func hasComputedDestination(set *model.Object) bool {
+	spec := set.Find("spec")
+	namespace := spec.Find("template", "spec", "destination", "namespace").Text()
+	return strings.Contains(namespace, "{{") || strings.Contains(spec.Find("templatePatch").Text(), "namespace")
+}
