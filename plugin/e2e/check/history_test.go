@@ -185,13 +185,9 @@ func (h *history) merge(pr pullRequest) {
 		require.Equal(t, approved, h.approve(nil), "stable: a second approve edits the files")
 	}
 	h.checkEntries(pr.approvals, approved, named)
-	if want.isRefused || want.movesPool {
-		// A preflight sees more than CI reported: the version that runs, or that its Kustomization does prune the pool.
-		for _, blocked := range h.preflights(base.fleet, pr.fleet, approved, max(h.today(), pr.window.opens)) {
-			approved = h.approve(blocked.command, pr.window.flags()...)
-		}
+	for c := range base.fleet.clusters {
+		approved = h.sync(c, pr, approved)
 	}
-	h.checkPreflights(pr, approved, want)
 
 	h.git("add", "-A")
 	h.git("commit", "-q", "--allow-empty", "-m", pr.title)
@@ -224,13 +220,27 @@ func (h *history) checkEntries(before, after approvalFiles, named sets.Set[strin
 	}
 }
 
-func (h *history) checkPreflights(pr pullRequest, approved approvalFiles, want expectedAnswer) {
-	live := h.main().fleet
-	require.Empty(h.t, h.preflights(live, pr.fleet, approved, max(h.today(), pr.window.opens)), "preflight: an approved sync is blocked")
+// sync takes management cluster c through its preflights, and returns the approvals with any that they asked for.
+func (h *history) sync(c int, pr pullRequest, approved approvalFiles) approvalFiles {
+	live := pr.fleet
+	live.clusters[c] = h.main().fleet.clusters[c]
+	want, dayOfSync := expectedAnswerFor(live, pr.fleet), max(h.today(), pr.window.opens)
 
-	if !slices.ContainsFunc(sets.List(want.mustBlock), func(pool string) bool { return h.getsUnseenMachines(pool, pr.fleet) }) {
-		return
+	if want.isRefused || want.movesPool {
+		// A preflight sees more than CI reported: the version that runs, or that its Kustomization does prune the pool.
+		for _, blocked := range h.preflights(live, pr.fleet, approved, dayOfSync) {
+			approved = h.approve(blocked.command, pr.window.flags()...)
+		}
 	}
+	require.Empty(h.t, h.preflights(live, pr.fleet, approved, dayOfSync), "preflight: an approved sync is blocked")
+
+	if slices.ContainsFunc(sets.List(want.mustBlock), func(pool string) bool { return h.getsUnseenMachines(pool, pr.fleet) }) {
+		h.checkBlockedSyncs(live, pr, approved)
+	}
+	return approved
+}
+
+func (h *history) checkBlockedSyncs(live fleet, pr pullRequest, approved approvalFiles) {
 	require.NotEmpty(h.t, h.preflights(live, pr.fleet, pr.approvals, h.today()), "preflight: an unapproved sync passes")
 	if pr.window.opens > 0 {
 		require.NotEmpty(h.t, h.preflights(live, pr.fleet, approved, h.today()), "preflight: a sync passes before its window")
