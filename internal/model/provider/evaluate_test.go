@@ -144,6 +144,7 @@ var edits = map[string][]string{
 	"OpenStackMachineTemplate": {"refused <|rootVolume: {sizeGiB: 50}>", "accepted identityRef: {name: a, <|type: Secret>}"},
 	"OpenStackCluster": {
 		"refused <disableAPIServerFloatingIP: false|>", "refused <|disablePortSecurity: false>", "accepted <tags: []|>",
+		"refused <apiServerLoadBalancer: {enabled: false}|>", "accepted apiServerLoadBalancer: {<enabled: true|>}", "refused <networkMTU: 0|>",
 		"refused tags: <[a]|[a, b]>", "accepted apiServerLoadBalancer: {allowedCIDRs: [<a|b>]}", "refused managedSubnets: [{cidr: a}<|, {cidr: b}>]",
 		"accepted managedSubnets: [{cidr: a, dnsNameservers: [<a|b>]}]", "accepted <controlPlaneEndpoint: {host: filled}|>", "refused <bastion: {spec: {}}|>",
 	},

@@ -19,7 +19,8 @@ kinds:
     bastion?.enabled: true
     identityRef?.type: Secret
   nullable: [disableAPIServerFloatingIP, disableExternalNetwork, disablePortSecurity, enableExternalNetwork,
-    apiServer.enableFloatingIP, managedNetwork.enablePortSecurity]
+    apiServer.enableFloatingIP, managedNetwork.enablePortSecurity, apiServerLoadBalancer.enabled,
+    apiServer.managedLoadBalancer.enabled, networkMTU, managedNetwork.mtu]
   immutable:
     always: [tags, router, managedRouter, managedNetwork, networkMTU, externalNetwork, externalRouterIPs,
       disableExternalNetwork, enableExternalNetwork, disablePortSecurity, disableAPIServerFloatingIP, identityRef.region,
