@@ -95,10 +95,11 @@ func (p *Pool) guessUpToDateByVersion() {
 	if p.comparison.countedAllOutdated {
 		return
 	}
+	outdated := p.outdatedKubelets(lists.Map(p.machines, runningVersionOf))
 	for _, m := range p.machines {
 		specVersion := m.Find("spec", "version").Text()
 		hasOtherSpec := p.Object.GroupKind() != MachinePoolKind && !sameCoreVersion(cmp.Or(specVersion, runningVersionOf(m)), p.wantedVersion())
-		if !hasOtherSpec && !p.isOutdatedKubelet(runningVersionOf(m)) {
+		if !hasOtherSpec && !slices.Contains(outdated, runningVersionOf(m)) {
 			p.markUpToDate(m)
 		}
 	}

@@ -7,15 +7,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// isOutdatedKubelet reports whether a machine with this kubelet has yet to get the pool's version.
-func (p *Pool) isOutdatedKubelet(running string) bool {
-	skew := kubelet.Compare(running, p.wantedVersion())
-	return skew == kubelet.Older || skew == kubelet.Newer && p.mayBeRollingBack()
+// outdatedKubelets returns those of the running versions whose machines have yet to get the pool's version.
+func (p *Pool) outdatedKubelets(running []string) []string {
+	withSkew := func(skew kubelet.Skew) []string {
+		return lists.Filter(lists.Distinct(running), func(v string) bool { return kubelet.Compare(v, p.wantedVersion()) == skew })
+	}
+	older, newer := withSkew(kubelet.Older), withSkew(kubelet.Newer)
+	if len(newer) > 0 && p.mayBeRollingBack(running) {
+		return slices.Concat(older, newer)
+	}
+	return older
 }
 
-func (p *Pool) mayBeRollingBack() bool {
+func (p *Pool) mayBeRollingBack(running []string) bool {
 	return health.MayBeRollingBack(health.Input{
 		Snapshot:       p.input.Snapshot,
 		Relations:      &p.input.relations,
@@ -24,7 +31,7 @@ func (p *Pool) mayBeRollingBack() bool {
 		Infrastructure: p.infrastructurePool(),
 		Manager:        p.machineManager(),
 		Counts:         p.machineCounts(),
-	}, p.timer)
+	}, running, p.timer)
 }
 
 // upToDateCondition returns a Machine's condition UpToDate. That counts as True if Cluster API objects

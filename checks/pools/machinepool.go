@@ -2,6 +2,8 @@ package pools
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -29,9 +31,10 @@ func (p *Pool) compareMachinePool() {
 	p.comparison.sawAllMachineObjects = true
 	p.markUpToDate(p.machines...)
 
+	outdated := p.outdatedKubelets(slices.Sorted(maps.Keys(running)))
 	upToDate := 0
 	for v, n := range running {
-		if !p.isOutdatedKubelet(v) {
+		if !slices.Contains(outdated, v) {
 			upToDate += n
 		}
 	}
@@ -51,7 +54,7 @@ func (p *Pool) compareMachinePool() {
 		p.comparison.outdatedNewestObject = newest
 	}
 	p.Versions.Running = sortedVersionCounts(running)
-	p.addOldestVersionAsCause()
+	p.addOldestVersionAsCause(outdated)
 }
 
 func (p *Pool) noteUnknownMachineVersions() {
@@ -65,9 +68,9 @@ func (p *Pool) noteUnknownMachineVersions() {
 }
 
 // addOldestVersionAsCause explains the rollout by the oldest running version that is outdated.
-func (p *Pool) addOldestVersionAsCause() {
+func (p *Pool) addOldestVersionAsCause(outdated []string) {
 	for _, v := range p.Versions.Running {
-		if p.isOutdatedKubelet(v.Version) {
+		if slices.Contains(outdated, v.Version) {
 			p.addCauses(engine.Differences("spec.template.spec.version", v.Version, p.Versions.Wanted))
 			break
 		}

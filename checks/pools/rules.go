@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 )
 
 // Rules lists the rules over explained pools.
@@ -35,10 +37,13 @@ func (p *Pool) hasPendingChange() bool {
 
 	upToDate := p.reportedUpToDateCount()
 	total := statusCounter(p.Object, "replicas")
-	if upToDate == nil || total == nil {
-		return false
+	countsOutdated := upToDate != nil && total != nil && *upToDate < *total
+
+	// k0s never writes status.observedGeneration, and may omit a counter of zero.
+	if status := p.Object.Find("status"); p.machineManager() == health.ControlPlane && !status.Find("observedGeneration").Exists() {
+		return countsOutdated || kubelet.Compare(status.Find("version").Text(), p.wantedVersion()) == kubelet.Older
 	}
-	return isStatusCurrent(p.Object) && *upToDate < *total
+	return countsOutdated && isStatusCurrent(p.Object)
 }
 
 func (p *Pool) isInState(states ...State) bool { return slices.Contains(states, p.State) }

@@ -105,9 +105,9 @@ type Fault struct {
 type ControlPlaneUpgrade = steps.ControlPlaneUpgrade
 
 // MayBeRollingBack reports whether kubelets that are newer than the pool's version count as outdated. It
-// needs no Machines in the input. The timer learns when the answer can change.
-func MayBeRollingBack(in Input, timer clock.Timer) bool {
-	return steps.MayBeRollingBack(in.forSteps(tree.Build(in.forTree(nil)), timer, &otherPools{}))
+// needs only their versions, and no Machines. The timer learns when the answer can change.
+func MayBeRollingBack(in Input, running []string, timer clock.Timer) bool {
+	return steps.MayBeRollingBack(in.forSteps(tree.Build(in.forTree(nil)), timer, &otherPools{}), running)
 }
 
 // Deleting reports whether the pool or its parent is being deleted.

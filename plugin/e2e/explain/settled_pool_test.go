@@ -33,6 +33,10 @@ type settledPool struct {
 	hasStatusVersions bool
 	// editedAt is the last edit of the pool, or zero if it was only created.
 	editedAt time.Time
+	// instancesChangedAt is when Cluster API last updated spec.providerIDList, or zero.
+	instancesChangedAt time.Time
+	// oneIsRolledBack makes status.versions list one machine at Version.
+	oneIsRolledBack bool
 }
 
 type jsonObject = map[string]any
@@ -81,9 +85,15 @@ func (p settledPool) dump(t *testing.T) string {
 	}
 	pool["metadata"].(jsonObject)["managedFields"] = []jsonObject{{
 		"manager": "kustomize-controller", "operation": "Apply", "time": cmp.Or(p.editedAt, settledAt), "fieldsV1": jsonObject{"f:spec": owned},
+	}, {
+		"manager": "manager", "operation": "Update", "time": cmp.Or(p.instancesChangedAt, settledAt),
+		"fieldsV1": jsonObject{"f:spec": jsonObject{"f:providerIDList": jsonObject{}}},
 	}}
 	if running := cmp.Or(p.Kubelet, p.Version); p.hasStatusVersions && running != "" {
 		pool["status"].(jsonObject)["versions"] = []jsonObject{{"version": running, "replicas": 3}}
+	}
+	if p.oneIsRolledBack {
+		pool["status"].(jsonObject)["versions"] = []jsonObject{{"version": p.Version, "replicas": 1}, {"version": p.Kubelet, "replicas": 2}}
 	}
 	if p.HasMachines {
 		objects = append(objects, lists.Map(settledMachines, func(name string) jsonObject { return p.machine(name, pool) })...)

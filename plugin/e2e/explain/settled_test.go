@@ -3,6 +3,7 @@ package explain
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -121,6 +122,53 @@ func TestRollbackInPlaceIsProgressing(t *testing.T) {
 	assert.Equal(t, "Progressing", health, got.Stdout)
 }
 
+func TestSilentRollbackDiffersFromScaling(t *testing.T) {
+	const day = 24 * time.Hour
+	for name, test := range map[string]struct {
+		requested                   string
+		oneIsRolledBack             bool
+		sinceEdit, sinceNewInstance time.Duration
+		want                        string
+	}{
+		"an autoscaler works hours after an edit":   {requested: "v1.32.3", sinceEdit: 9 * time.Hour, sinceNewInstance: 5 * time.Minute, want: "Healthy"},
+		"a drain is slow":                           {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: time.Hour, sinceNewInstance: 50 * time.Minute, want: "Progressing"},
+		"a rollback has stopped halfway":            {requested: "v1.32.3", oneIsRolledBack: true, sinceEdit: 3 * day, sinceNewInstance: 2 * day, want: "Stuck"},
+		"a new instance has not patched itself yet": {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: 3 * day, sinceNewInstance: 5 * time.Minute, want: "Healthy"},
+		"the same after scaling by hand":            {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: 3 * time.Hour, sinceNewInstance: 3 * time.Hour, want: "Healthy"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pool := settledPoolsByKind(t)["AWSMachinePool"]
+			pool.Version, pool.Kubelet = test.requested, "v1.33.5"
+			pool.HasMachines, pool.hasStatusVersions, pool.oneIsRolledBack = false, true, test.oneIsRolledBack
+			pool.editedAt = settledAt.Add(ninetyDays - test.sinceEdit)
+			pool.instancesChangedAt = settledAt.Add(ninetyDays - test.sinceNewInstance)
+
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, test.want, health, got.Stdout)
+		})
+	}
+}
+
+func TestK0sUpgradeWithoutMachinesInTheInput(t *testing.T) {
+	for name, test := range map[string]struct {
+		status jsonObject
+		want   string
+	}{
+		"it is complete":            {nil, "Healthy"},
+		"two machines are outdated": {jsonObject{"upToDateReplicas": 1}, "Stuck"},
+		"only the version shows it": {jsonObject{"upToDateReplicas": nil, "version": "v1.32.1+k0s.0"}, "Stuck"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pool := settledPoolsByKind(t)["K0sControlPlane"]
+			pool.HasMachines = false
+			maps.Copy(pool.Status, test.status)
+
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, test.want, health, got.Stdout)
+		})
+	}
+}
+
 func TestWaitHoldsOnARollback(t *testing.T) {
 	const timedOut = 3
 	for name, test := range map[string]struct {
@@ -151,7 +199,7 @@ func TestWaitHoldsOnARollback(t *testing.T) {
 
 			timeout, wantText := "1ms", "Progressing (0 up to date" // One poll is enough, except to confirm a success.
 			if test.wantCode == program.ExitOK {
-				timeout, wantText = "1m", "Healthy"
+				timeout, wantText = "1m", "kubelet v1.33.5 is newer than the requested v1.32.3"
 			}
 			got := program.RunLive(t, s.Kubeconfig(t, "", "east"), "wait", "mp/prod/web", "--timeout", timeout)
 			assert.Equal(t, test.wantCode, got.Code, got.Stdout+got.Stderr)

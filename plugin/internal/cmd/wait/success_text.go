@@ -49,10 +49,33 @@ func (p *progress) successText(r *pollResult) (result string, lines []string) {
 			lines = append(lines, "was Healthy after the edit: "+s.ID.String()+" "+s.String())
 		}
 	}
+	lines = append(lines, noteLines(r.poolsIn(healthy))...)
 	if r.revisionCaveat != "" {
 		lines = append(lines, r.revisionCaveat)
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no pool is left to wait for"), append(lines, p.successRemarks...)
+}
+
+// noteLines gives each of the pools' notes once. For example, EKS ignores a lower version, so that the
+// pool is Healthy with newer kubelets than it asks for.
+func noteLines(pools []poolStatus) []string {
+	namesByNote := map[string][]string{}
+	for _, s := range pools {
+		for _, note := range s.Notes {
+			namesByNote[note] = append(namesByNote[note], s.ID.String())
+		}
+	}
+
+	var lines []string
+	for note, names := range namesByNote {
+		subject := names[0]
+		if len(names) > 1 {
+			subject += fmt.Sprintf(" and %d more", len(names)-1)
+		}
+		lines = append(lines, subject+": "+note)
+	}
+	slices.Sort(lines)
+	return lines
 }
 
 // rememberForSuccessText records what the last poll will no longer show: the pools that are gone by

@@ -1,9 +1,12 @@
 package steps
 
 import (
+	"sync"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/limits"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // wrongKubelets returns a step for each Machine that no controller will replace, although it runs
@@ -18,6 +21,7 @@ func wrongKubelets(in *Input) []observation {
 		return nil // A MachinePool's outdated machines are already counted by their kubelets.
 	}
 
+	mayBeRollingBack := sync.OnceValue(func() bool { return MayBeRollingBack(in, lists.Map(in.Tree.Machines, kubeletVersionOf)) })
 	var found []observation
 	for _, m := range in.Tree.Machines {
 		running, skew := kubelet.OfMachine(m.Object)
@@ -40,7 +44,7 @@ func wrongKubelets(in *Input) []observation {
 		}
 		if skew == kubelet.Newer && !m.Condition("UpToDate").KubeletDiffers() {
 			// No controller objects to this kubelet, so it only delays the end of a rollback.
-			if MayBeRollingBack(in) {
+			if mayBeRollingBack() {
 				found = append(found, observation{unmet: unmet, limit: noLimit})
 			}
 			continue
@@ -54,6 +58,11 @@ func wrongKubelets(in *Input) []observation {
 		found = append(found, observation{unmet: unmet, limit: after(limit.Duration()), listedAtOnce: true})
 	}
 	return found
+}
+
+func kubeletVersionOf(m *tree.Object) string {
+	running, _ := kubelet.OfMachine(m.Object)
+	return running
 }
 
 // awaitsReplacementOrUpdate reports whether a controller is still going to change what a Machine runs.

@@ -7,23 +7,28 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/chain"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
 const (
-	// silentRollbackStep is how long a provider may take to replace one instance without reporting it.
-	silentRollbackStep = 15 * time.Minute
-	// longestSilentRollback keeps an autoscaler, which also changes the instances, from extending that for ever.
-	longestSilentRollback = 24 * time.Hour
+	// silentRollbackStart is how long a provider may take to give the first machine a lower version.
+	silentRollbackStart = 15 * time.Minute
+	// silentRollbackStep is how long it may take for each further machine, including a slow drain.
+	silentRollbackStep = time.Hour
+	// longestPatchRollback keeps an autoscaler, which also changes the instances, from extending that for ever.
+	longestPatchRollback = 24 * time.Hour
 )
 
 // MayBeRollingBack reports whether kubelets that are newer than the pool's version may be about to be
 // replaced. Otherwise the cloud or the operating system has upgraded them, and the pool is settled.
-func MayBeRollingBack(in *Input) bool {
+// running are the versions of all the pool's kubelets.
+func MayBeRollingBack(in *Input, running []string) bool {
 	isRollout := func(work chain.Link) bool {
 		return !slices.Contains([]string{"ScalingUp", "ScalingDown", "Remediating"}, work.Type)
 	}
-	return slices.ContainsFunc(in.RunningWork(), isRollout) || mayRollBackSilently(in)
+	return slices.ContainsFunc(in.RunningWork(), isRollout) || mayRollBackSilently(in, running)
 }
 
 // mayRollBackSilently covers the providers that report a rollout late or never:
@@ -32,17 +37,29 @@ func MayBeRollingBack(in *Input) bool {
 //	09:08  The first instance is replaced, and Cluster API updates spec.providerIDList.
 //
 // managedFields do not show which field an edit changed, so any edit by the version's manager counts.
-func mayRollBackSilently(in *Input) bool {
-	pool := in.Tree.Pool
-	versionWritten := tree.Latest(
-		conditions.FieldEditedAt(pool.Object, "spec", "template", "spec", "version"),
-		conditions.FieldEditedAt(pool.Object, "spec", "version"),
-	)
+// It may have been mere scaling, so a machine with the requested version must soon confirm the rollback.
+func mayRollBackSilently(in *Input, running []string) bool {
+	pool, timer := in.Tree.Pool, in.Clock.Timer
+	versionField := []string{"spec", "template", "spec", "version"}
+	if in.Tree.IsControlPlane() {
+		versionField = []string{"spec", "version"}
+	}
+	versionWritten := conditions.FieldEditedAt(pool.Object, versionField...)
 	if !versionWritten.After(pool.CreatedAt.Add(clockSkew)) || !providerLowersVersion(in.Tree) {
 		return false
 	}
-	timer := in.Clock.Timer
-	return !timer.Reached(versionWritten.Add(longestSilentRollback)) && !timer.Reached(pool.EditedAt().Add(silentRollbackStep))
+
+	requested := pool.Find(versionField...).Text()
+	isRequested := func(v string) bool { return v != "" && kubelet.Compare(v, requested) == kubelet.AsRequested }
+	isNewerMinor := func(v string) bool { return version.ParseOrZero(v).Minor() > version.ParseOrZero(requested).Minor() }
+	switch {
+	case !slices.ContainsFunc(running, isRequested):
+		return !timer.Reached(versionWritten.Add(silentRollbackStart))
+	case slices.ContainsFunc(running, isNewerMinor):
+		return true // The rollback is half done, however long ago it stopped.
+	}
+	// Patches also differ in a settled pool, because Flatcar upgrades a kubelet some time after its boot.
+	return !timer.Reached(versionWritten.Add(longestPatchRollback)) && !timer.Reached(pool.EditedAt().Add(silentRollbackStep))
 }
 
 // providerLowersVersion reports whether a provider may apply a lower version without outdated Machines
