@@ -19,32 +19,30 @@ type FileVersion struct {
 var rawDiff = []string{"--raw", "-z", "--no-abbrev", "--no-renames", "--no-color", "--no-relative"}
 
 // FileVersions lists the versions of some files up to a revision, newest first, including those on merged
-// branches. It stops after maxCommits commits that edit the files.
-func (r Repository) FileVersions(ctx context.Context, ref string, pathspecs []string, maxCommits int) (_ []FileVersion, isComplete bool, _ error) {
+// branches. A path may name a folder.
+func (r Repository) FileVersions(ctx context.Context, ref string, paths []string) ([]FileVersion, error) {
 	// The second -c shows the versions that a merge commit itself has written.
-	log := []string{"-c", "log.follow=false", "log", "--full-history", "-c", "--root", "--format=%H", "--no-show-signature", "--max-count=" + strconv.Itoa(maxCommits)}
-	out, err := Run(ctx, r.Dir, slices.Concat(log, rawDiff, []string{"--end-of-options", ref, "--"}, pathspecs)...)
-	versions, commits := parseRawDiff(out)
-	return versions, commits < maxCommits, err
+	log := []string{"--literal-pathspecs", "-c", "log.follow=false", "log", "--full-history", "-c", "--root", "--format=%H", "--no-show-signature"}
+	out, err := Run(ctx, r.Dir, slices.Concat(log, rawDiff, []string{"--end-of-options", ref, "--"}, paths)...)
+	return parseRawDiff(out), err
 }
 
 // RemovedFiles lists the last versions of the files that a commit deletes or moves away.
 func (r Repository) RemovedFiles(ctx context.Context, commit string) ([]FileVersion, error) {
 	// In the reversed diff, those files are added.
 	out, err := Run(ctx, r.Dir, slices.Concat([]string{"diff-tree", "-r", "-m", "-R", "--diff-filter=A"}, rawDiff, []string{commit})...)
-	versions, _ := parseRawDiff(out)
-	return versions, err
+	return parseRawDiff(out), err
 }
 
 // parseRawDiff reads commit ids, each followed by pairs of ":MODE... BLOB... STATUS" and a path.
-func parseRawDiff(out string) (versions []FileVersion, commits int) {
+func parseRawDiff(out string) []FileVersion {
+	var versions []FileVersion
 	var commit string
 	records := strings.Split(out, "\x00")
 	for i := 0; i < len(records); i++ {
 		switch fields := strings.Fields(records[i]); {
 		case len(fields) == 1:
 			commit = fields[0]
-			commits++
 		case len(fields) > 1 && i+1 < len(records):
 			i++
 			blob, status := fields[len(fields)-2], fields[len(fields)-1]
@@ -53,7 +51,7 @@ func parseRawDiff(out string) (versions []FileVersion, commits int) {
 			}
 		}
 	}
-	return versions, commits
+	return versions
 }
 
 // Blobs returns the content of blobs by their ids. It leaves out those that a partial clone lacks.

@@ -92,6 +92,18 @@ func TestRevertedDeletionNeedsANewApproval(t *testing.T) {
 	assert.Contains(t, gateSince(t, "HEAD~1", 1), "for an earlier change")
 }
 
+func TestApprovalStaysUsedUpWhenManyCommitsAreRepeated(t *testing.T) {
+	start := enterManifests(t, orchardWithKey)
+	moreCores.merge(t)
+	for i := range 10 {
+		textEdit{fmt.Sprint("cores: ", 8+i), fmt.Sprint("cores: ", 9+i)}.merge(t)
+	}
+	approved := start + ".." + runGit(t, "rev-parse", "HEAD")
+	runGit(t, "revert", "--no-edit", approved)
+	runGit(t, "cherry-pick", approved)
+	assert.Contains(t, gateSince(t, "HEAD~1", 1), "for an earlier change")
+}
+
 func TestApprovalAfterARevert(t *testing.T) {
 	enter := func(t *testing.T) {
 		enterManifests(t, orchardWithKey)

@@ -1,9 +1,9 @@
 package checkrun
 
 import (
+	"bytes"
 	"cmp"
 	"context"
-	"iter"
 	"maps"
 	"path"
 	"path/filepath"
@@ -13,15 +13,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
-)
-
-const (
-	// firstCommitLimit is how many commits are listed at first. Most searches end among those.
-	firstCommitLimit = 512
-	// versionsPerRead is how many versions of a file one git process reads.
-	versionsPerRead = 16
 )
 
 // ApprovalHistory returns the value for Ledger.History. It searches dirs and the folders that hold approvals
@@ -35,12 +29,12 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 	// The ledger gets the approvals among the manifests only after they are rendered.
 	open := sync.OnceValue(func() *approvalLog {
 		log := &approvalLog{
-			clone: git.Repository{Dir: root}, ref: cmp.Or(p.baseRef, "HEAD"), maxCommits: firstCommitLimit,
-			pathspecs: map[string]bool{}, entriesByBlob: map[string][]approval.Entry{}, removedByCommit: map[string][]git.FileVersion{},
+			clone: git.Repository{Dir: root}, ref: cmp.Or(p.baseRef, "HEAD"),
+			paths: map[string]bool{}, blobs: map[string]approvalBlob{}, removedByCommit: map[string][]git.FileVersion{},
 		}
 		for _, dir := range slices.Concat(dirs, []string{p.ApprovalsDir()}) {
 			if inside, ok := workdir.PathWithin(root, dir); ok {
-				log.pathspecs[approvalsBelow(inside)] = true
+				log.paths[path.Clean(inside)] = true
 			}
 		}
 		for _, file := range slices.Concat(ledger.Files(), ledger.BaseFiles()) {
@@ -53,33 +47,36 @@ func (p Policy) ApprovalHistory(ctx context.Context, ledger *approval.Ledger, di
 	})
 	return approval.History{
 		EndsAtBase: p.baseRef != "",
-		Versions:   func(files []string) iter.Seq[[]approval.Entry] { return open().versionsOf(ctx, files) },
+		Entries:    func(files []string, wanted string) []approval.Entry { return open().entriesOf(ctx, files, wanted) },
 	}
 }
 
-// approvalLog reads the past versions of approval files from git. All pools share one list of versions, and a
-// version is read only when a pool's search reaches it.
+// approvalLog reads the past versions of approval files from git. All pools share one list of versions. A
+// revert can restore a version of any age, so that list covers the whole history.
 type approvalLog struct {
 	clone git.Repository
 	ref   string
 
-	// pathspecs and maxCommits say what to list. Both grow when a search needs more.
-	pathspecs  map[string]bool
-	maxCommits int
+	// paths are the folders to search, and the files that hold approvals under a name of the user's choice.
+	paths map[string]bool
+	// versionsByName has the versions below those paths, by the base name of their file.
+	versionsByName map[string][]git.FileVersion
 
-	// listed has the newest version first. indexesByName finds its items by the base name of their file.
-	listed        []git.FileVersion
-	indexesByName map[string][]int
-	isComplete    bool
-
-	entriesByBlob   map[string][]approval.Entry
+	blobs           map[string]approvalBlob
 	removedByCommit map[string][]git.FileVersion
 }
 
-var escapeGlob = strings.NewReplacer(`\`, `\\`, "[", `\[`, "*", `\*`, "?", `\?`)
+// approvalBlob is one version of a file. Parsing costs far more than reading, so it waits until it is needed.
+type approvalBlob struct {
+	text    []byte
+	entries func() []approval.Entry
+}
 
-func approvalsBelow(dir string) string {
-	return ":(glob)" + path.Join(escapeGlob.Replace(dir), "**/approval-*.yaml")
+// mayHaveValue is false only if no YAML value in the blob equals value. YAML can fold a space and double a
+// single quote. All other spellings need a backslash, or the zero bytes of UTF-16.
+func (b approvalBlob) mayHaveValue(value string) bool {
+	mayBeSpelledOtherwise := strings.ContainsAny(value, " '") || bytes.ContainsAny(b.text, "\\\x00")
+	return mayBeSpelledOtherwise || bytes.Contains(b.text, []byte(value))
 }
 
 // withoutRevision turns a position in the base, such as "main:a.yaml", into a path.
@@ -89,77 +86,74 @@ func (l *approvalLog) withoutRevision(file string) string { return strings.TrimP
 func (l *approvalLog) include(file string) {
 	dir := path.Dir(file)
 	if !approval.IsFileName(file) {
-		l.pathspecs[":(literal)"+file] = true
+		l.paths[file] = true
 		if path.Base(dir) == "templates" { // A template can output the approval files of its chart.
 			dir = path.Dir(dir)
 		}
 	}
-	l.pathspecs[approvalsBelow(dir)] = true
+	l.paths[dir] = true
 }
 
 func (l *approvalLog) list(ctx context.Context) {
 	// This fails in a repository without commits, and in a clone without old trees. Neither has a history.
-	l.listed, l.isComplete, _ = l.clone.FileVersions(ctx, l.ref, slices.Sorted(maps.Keys(l.pathspecs)), l.maxCommits)
-	l.indexesByName = map[string][]int{}
-	for i, version := range l.listed {
+	versions, _ := l.clone.FileVersions(ctx, l.ref, slices.Sorted(maps.Keys(l.paths)))
+
+	// Git takes twice as long if it has to match a pattern, so the names are compared here.
+	l.versionsByName = map[string][]git.FileVersion{}
+	for _, version := range versions {
 		name := path.Base(version.Path)
-		l.indexesByName[name] = append(l.indexesByName[name], i)
-	}
-}
-
-// versionsOf implements History.Versions.
-func (l *approvalLog) versionsOf(ctx context.Context, files []string) iter.Seq[[]approval.Entry] {
-	return func(yield func([]approval.Entry) bool) {
-		names := lists.Map(files, func(file string) string { return filepath.Base(l.withoutRevision(file)) })
-		seen := map[git.FileVersion]bool{}
-		for {
-			unseen := lists.Filter(l.listedWithNames(names), func(v git.FileVersion) bool { return !seen[v] })
-			for batch := range slices.Chunk(unseen, versionsPerRead) {
-				l.read(ctx, batch)
-				for _, version := range batch {
-					seen[version] = true
-					if !yield(l.entriesByBlob[version.Blob]) {
-						return
-					}
-				}
-			}
-
-			switch {
-			case len(unseen) > 0:
-				names = append(names, l.followMoves(ctx, unseen)...)
-			case l.isComplete:
-				return
-			default:
-				l.maxCommits *= 4
-				l.list(ctx)
-			}
+		if strings.HasPrefix(name, "approval-") || l.paths[version.Path] {
+			l.versionsByName[name] = append(l.versionsByName[name], version)
 		}
 	}
 }
 
-func (l *approvalLog) listedWithNames(names []string) []git.FileVersion {
-	indexes := lists.FlatMap(names, func(name string) []int { return l.indexesByName[name] })
-	return lists.Map(lists.SortedUnique(indexes), func(i int) git.FileVersion { return l.listed[i] })
+// entriesOf implements History.Entries.
+func (l *approvalLog) entriesOf(ctx context.Context, files []string, wanted string) []approval.Entry {
+	ids := lists.Distinct(lists.Map(l.versionsOf(ctx, files), func(v git.FileVersion) string { return v.Blob }))
+	l.read(ctx, ids)
+
+	var entries []approval.Entry
+	for _, id := range ids {
+		if blob := l.blobs[id]; !shortcut.Allowed() || blob.mayHaveValue(wanted) {
+			entries = append(entries, blob.entries()...)
+		}
+	}
+	return entries
 }
 
-// read adds the versions to entriesByBlob.
-func (l *approvalLog) read(ctx context.Context, versions []git.FileVersion) {
-	unread := lists.FilterMap(versions, func(v git.FileVersion) (string, bool) {
-		_, isRead := l.entriesByBlob[v.Blob]
-		return v.Blob, !isRead
+// versionsOf lists the versions of the files, including those from before they were moved or renamed.
+func (l *approvalLog) versionsOf(ctx context.Context, files []string) []git.FileVersion {
+	names := lists.Map(files, func(file string) string { return filepath.Base(l.withoutRevision(file)) })
+	var found []git.FileVersion
+	for {
+		versions := lists.FlatMap(lists.SortedUnique(names), func(name string) []git.FileVersion { return l.versionsByName[name] })
+		if len(versions) <= len(found) {
+			return found
+		}
+		found, names = versions, append(names, l.followMoves(ctx, versions)...)
+	}
+}
+
+// read adds the blobs that have not been read yet.
+func (l *approvalLog) read(ctx context.Context, ids []string) {
+	unread := lists.Filter(ids, func(id string) bool {
+		_, isRead := l.blobs[id]
+		return !isRead
 	})
 	if len(unread) == 0 {
 		return
 	}
-	texts, parse := l.clone.Blobs(ctx, unread), approvalParser()
-	for _, blob := range unread {
-		l.entriesByBlob[blob] = approval.ReadableEntries(texts[blob], parse)
+	texts := l.clone.Blobs(ctx, unread)
+	for _, id := range unread {
+		parse := func() []approval.Entry { return approval.ReadableEntries(texts[id], approvalParser()) }
+		l.blobs[id] = approvalBlob{text: texts[id], entries: sync.OnceValue(parse)}
 	}
 }
 
 // followMoves extends the list to the places from which the files were moved, and returns their names there.
 func (l *approvalLog) followMoves(ctx context.Context, versions []git.FileVersion) (oldNames []string) {
-	pathspecsBefore := len(l.pathspecs)
+	pathsBefore := len(l.paths)
 	for _, added := range lists.Filter(versions, func(v git.FileVersion) bool { return v.IsFirst }) {
 		removed := l.removedBy(ctx, added.Commit)
 		removedApprovals := lists.Filter(removed, func(v git.FileVersion) bool { return approval.IsFileName(v.Path) })
@@ -178,7 +172,7 @@ func (l *approvalLog) followMoves(ctx context.Context, versions []git.FileVersio
 			l.include(old.Path)
 		}
 	}
-	if len(l.pathspecs) > pathspecsBefore {
+	if len(l.paths) > pathsBefore {
 		l.list(ctx)
 	}
 	return oldNames

@@ -2,12 +2,10 @@ package approval
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // History finds the entries that git has had. The base alone does not show a pool's highest generation:
@@ -19,47 +17,25 @@ import (
 //
 // The zero value is for a run without git, such as a preflight.
 type History struct {
-	// Versions yields the entries in each version of some files, newest first. It knows a file by its base
-	// name, and follows renames.
-	Versions func(files []string) iter.Seq[[]Entry]
+	// Entries returns the entries in all versions of some files. It knows a file by its base name, and follows
+	// renames. To save time, it may skip the versions in which no value is equal to wanted.
+	Entries func(files []string, wanted string) []Entry
 	// EndsAtBase is false if the run has no base revision, as with `approve POOL@DIGEST`. The history may then
 	// include the change itself, so it numbers new entries but uses none up.
 	EndsAtBase bool
 }
 
-// conclusiveRises ends the search of the history, so that its cost does not grow over the years.
-//
-// The approve command numbers an entry above all earlier ones, so nothing older can have a higher generation.
-// A revert of a revert raises the generation too, and so does an approve that has not seen the history. The
-// search is therefore exact unless a generation fell by more than this number, and then rose this many times
-// in a row by those means alone.
-const conclusiveRises = 8
-
-// pastEntries lists the entries for the subject of e that the history has, as far as they can decide its
-// highest generation.
-func (l *Ledger) pastEntries(e Entry) []Entry {
-	if l.History.Versions == nil {
+// pastEntries lists the entries that the history has for the subject of e. It includes at least those with the
+// wanted value, which is a subject or a digest.
+func (l *Ledger) pastEntries(e Entry, wanted string) []Entry {
+	if l.History.Entries == nil {
 		return nil
 	}
+	return lists.Filter(l.History.Entries(l.possibleFiles(e), wanted), e.Overlaps)
+}
 
-	var past []Entry
-	var newer, risesInARow int
-	for version := range l.History.Versions(l.possibleFiles(e)) {
-		generation := lastGeneration(version, e)
-		switch {
-		case generation == 0:
-			continue
-		case generation < newer:
-			risesInARow++
-		case generation > newer:
-			risesInARow = 0
-		}
-		past, newer = append(past, lists.Filter(version, e.Overlaps)...), generation
-		if risesInARow == conclusiveRises && shortcut.Allowed() {
-			break
-		}
-	}
-	return past
+func (l *Ledger) generationInHistory(e Entry) int {
+	return lastGeneration(l.pastEntries(e, e.Subject), e)
 }
 
 // possibleFiles lists the files that may have held entries for the subject of e.
@@ -76,23 +52,18 @@ func (l *Ledger) possibleFiles(e Entry) []string {
 
 // wasUsedBeforeBase reports whether the history has used up an entry whose generation is above the base's.
 func (l *Ledger) wasUsedBeforeBase(e Entry) bool {
-	if !l.isGenerationUsed(e) {
+	if !l.History.EndsAtBase {
 		return false
 	}
 	if len(l.base.find(e.Subject, e.Target)) == 0 {
-		return true
+		return l.isGenerationUsed(e)
 	}
 	// In a shallow clone, and up to v0.13.0, approve counts on from the base's entry. After a revert, it thus
-	// gives a used generation to an approval that is new. Only the whole history tells that from a restored one.
-	for version := range l.History.Versions(l.possibleFiles(e)) {
-		if slices.ContainsFunc(version, func(old Entry) bool { return e.IsVersionOf(old) && e.Digest == old.Digest }) {
-			return true
-		}
-	}
-	return false
+	// gives a used generation to an approval that is new. Only the digest tells that from a restored one.
+	return slices.ContainsFunc(l.pastEntries(e, e.Digest), func(old Entry) bool { return e.IsVersionOf(old) && e.Digest == old.Digest })
 }
 
 // isGenerationUsed reports whether the base has, or once had, the generation of e or a higher one.
 func (l *Ledger) isGenerationUsed(e Entry) bool {
-	return e.Generation <= l.generationInBase(e) || l.History.EndsAtBase && e.Generation <= lastGeneration(l.pastEntries(e), e)
+	return e.Generation <= l.generationInBase(e) || l.History.EndsAtBase && e.Generation <= l.generationInHistory(e)
 }

@@ -1,7 +1,6 @@
 package approval
 
 import (
-	"iter"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -11,14 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
 // historyOf takes the versions of a file, oldest first.
 func historyOf(versions [][]Entry) History {
-	newestFirst := slices.Clone(versions)
-	slices.Reverse(newestFirst)
-	return History{EndsAtBase: true, Versions: func([]string) iter.Seq[[]Entry] { return slices.Values(newestFirst) }}
+	return History{EndsAtBase: true, Entries: func([]string, string) []Entry { return slices.Concat(versions...) }}
 }
 
 func ledgerAfter(versions [][]Entry) *Ledger {
@@ -46,20 +42,14 @@ func TestGenerationAfterARevert(t *testing.T) {
 	assert.Equal(t, 3, l.Renew(deletion, nil).Generation)
 }
 
-func TestShortSearchAgreesWithTheWholeHistory(t *testing.T) {
-	shortened := 0
+func TestEveryRestoredEntryIsUsedUp(t *testing.T) {
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		versions := [][]Entry{nil}
 		for step := range 100 {
 			l, next := ledgerAfter(versions), numbered(0, strconv.Itoa(step))
-			renewed, found := l.Renew(next, nil), len(l.pastEntries(next))
-			shortcut.Without(func() {
-				require.Equal(t, l.Renew(next, nil), renewed, "seed %d, step %d", seed, step)
-				if found < len(l.pastEntries(next)) {
-					shortened++
-				}
-			})
+			renewed := l.Renew(next, nil)
+			require.Greater(t, renewed.Generation, lastGeneration(slices.Concat(versions...), next), "seed %d, step %d", seed, step)
 
 			restored := versions[random.IntN(len(versions))]
 			for _, e := range restored {
@@ -72,7 +62,6 @@ func TestShortSearchAgreesWithTheWholeHistory(t *testing.T) {
 			}
 		}
 	}
-	assert.Positive(t, shortened)
 }
 
 func TestRepeatedSourcesAreReadOnce(t *testing.T) {

@@ -99,7 +99,7 @@ func (l *Ledger) inBase(e Entry) (_ Entry, found bool) {
 // that will hold it.
 func (l *Ledger) Renew(e Entry, replaced []Entry) Entry {
 	e = e.withMarker()
-	e.Generation = 1 + max(l.generationInBase(e), lastGeneration(slices.Concat(l.pastEntries(e), replaced), e))
+	e.Generation = 1 + max(l.generationInBase(e), l.generationInHistory(e), lastGeneration(replaced, e))
 	return e
 }
 
