@@ -20,8 +20,11 @@ func (req *Request) checkNamedFiles(ctx context.Context) error {
 		return nil
 	}
 	var err error
-	req.Suppressions, err = req.Suppressions.Load()
-	return err
+	if req.Suppressions, err = req.Suppressions.Load(); err != nil {
+		return err
+	}
+	req.Policy = req.Policy.withBaselineOfFlag(ctx, req.Suppressions)
+	return nil
 }
 
 // checkInputExists returns the error of reading a mistyped --filename or --kustomize.

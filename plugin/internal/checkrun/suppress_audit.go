@@ -88,13 +88,8 @@ func (p Policy) needsAudit(f *model.Finding) bool {
 func (req *Request) trustedSuppressor(inBase suppression.RunInputs) suppress.Suppressor {
 	s := req.Suppressions.LoadedSuppressor("check", inBase)
 	s.Identities = s.Identities.BeforeChange()
-
-	// The setting ignore and the baseline file come from the base revision, unless --baseline names the file.
 	if trust := req.Policy.baseTrust; trust != nil {
-		s.Ignores = trust.ignores
-		if !req.Policy.options.Given["baseline"] {
-			s.Baseline = trust.baseline
-		}
+		s.Ignores, s.Baseline = trust.ignores, trust.baseline
 	}
 	return s
 }

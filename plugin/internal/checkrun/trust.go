@@ -103,6 +103,23 @@ func baselineAt(ctx context.Context, ref string, s *config.Loaded) []suppress.Ba
 	return entries
 }
 
+// withBaselineOfFlag trusts the file that --baseline names, instead of that of the setting. If the base has
+// that file, the change may have added entries, so only the base's version is trusted. Any other file, such
+// as a pipe or a download, comes from the CI job.
+func (p Policy) withBaselineOfFlag(ctx context.Context, loaded suppression.Options) Policy {
+	if p.baseTrust == nil || !p.options.Given["baseline"] {
+		return p
+	}
+	trust := *p.baseTrust
+	if data, err := source.ReadFile(ctx, p.baseRef, loaded.Baseline); err == nil {
+		trust.baseline, _ = suppression.ParseBaseline(data, loaded.Baseline) // An invalid one accepts nothing.
+	} else {
+		trust.baseline = loaded.BaselineEntries()
+	}
+	p.baseTrust = &trust
+	return p
+}
+
 // baseOverridesChange reports whether edits that weaken the gate apply only after the merge.
 func (p Policy) baseOverridesChange() bool {
 	if p.baseTrust != nil {

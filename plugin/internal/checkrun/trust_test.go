@@ -17,7 +17,7 @@ func TestNoSettingWeakensTheGateUnnoticed(t *testing.T) {
 		"it is read from the base":          {"approvalsDir", "fetch", "fetchAllow", "lookup", "unrelated"},
 		"it holds the entries of each side": {"machineKinds", "modules"},
 		"it is an input of its side":        {"releases", "set", "setFrom"},
-		"auditSuppressions lifts it":        {"baseline", "ignore"},
+		"suppressions.audit lifts it":       {"baseline", "ignore"},
 		"--base-ref overrides it":           {"base"},
 		"check does not read it":            {"checks", "emit", "prune", "renderPin", "stamp", "stuckAfter"},
 	} {

@@ -48,6 +48,9 @@ func (o Options) Load() (Options, error) {
 	return o, err
 }
 
+// BaselineEntries returns what Load has read.
+func (o Options) BaselineEntries() []suppress.BaselineEntry { return o.entries }
+
 // CheckFiles returns the error that Apply would for a baseline that is invalid or missing.
 func (o Options) CheckFiles() error {
 	if workdir.IsRegularFile(o.Baseline) || workdir.IsMissing(o.Baseline) { // A pipe can be read only once.
