@@ -10,7 +10,7 @@ import (
 func driftInterval() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/drift-interval", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/drift-interval", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission,
 			Title: "The drift interval of a TerraformMachinePool is less than one second",
 			Why: "In the Cluster API Terraform provider (CAPTF), a drift interval of 0 turns off drift detection for machines and clusters, but " +
 				"not for pools. The interval of a TerraformMachinePool must be at least 1 second. If a pool inherits 0 from the defaults of its " +

@@ -9,7 +9,7 @@ import (
 func failureDomainsRule() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/failure-domains", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/failure-domains", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission,
 			Title: "A machine pool has too many failure domains, or an invalid or duplicate one",
 			Why: "Cluster API accepts at most 100 entries in the failureDomains of a machine pool, each with 1 to 256 characters, and rejects " +
 				"the object otherwise. A duplicate entry is accepted but has no effect, so it is reported as a warning.",

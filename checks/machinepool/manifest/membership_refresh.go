@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 func membershipRefresh() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/membership-refresh", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/membership-refresh", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission,
 			Title: "The membership refresh interval of a TerraformMachinePool is out of range",
 			Why: "The Cluster API Terraform provider (CAPTF) refreshes the list of a pool's instances at the interval in " +
 				"spec.membershipRefreshIntervalSeconds. A new Node stays unschedulable until a refresh adds its provider ID to that list. The " +

@@ -9,7 +9,7 @@ import (
 func providerIDRule() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/provider-id", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/provider-id", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission,
 			Title: "A TerraformMachinePool has an empty or overlong provider ID, or too many provider IDs",
 			Why: "The Cluster API Terraform provider (CAPTF) copies the provider IDs from the outputs of the pool's Terraform module to " +
 				"spec.providerID and spec.providerIDList. The API server accepts only IDs of 1 to 512 characters, and at most 10000 entries in " +

@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 func taints() model.Rule[*Input] {
 	return model.Rule[*Input]{
 		Meta: model.Meta{
-			ID: "machinepool/taints", Severity: model.Error, Assumes: model.AssumesTables,
+			ID: "machinepool/taints", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByAdmission,
 			Title: "A machine pool has taints, which Cluster API rejects",
 			Why: "The webhook of Cluster API v1.14 rejects every MachinePool that has taints, and the feature gate MachineTaintPropagation is off " +
 				"by default. The Cluster API Terraform provider (CAPTF) does not pass taints to the pool's Terraform module either.",

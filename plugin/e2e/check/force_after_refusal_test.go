@@ -155,3 +155,32 @@ func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 		})
 	}
 }
+
+// The report shows these refusals under the names of their own rules, and not as admission/refused.
+func TestForceAfterAnInvalidMachinePool(t *testing.T) {
+	pool := strings.NewReplacer("MachineDeployment", "MachinePool", "  selector: {}\n", "").Replace(meadowPool)
+	force := textEdit{"metadata: {", "metadata: {annotations: {argocd.argoproj.io/sync-options: Force=true}, "}
+
+	t.Run("a warning is no refusal", func(t *testing.T) {
+		enterManifests(t, strings.Replace(pool, "  replicas:", "  failureDomains: [a, a]\n  replicas:", 1))
+		force.write(t)
+		assert.Contains(t, gateSince(t, "HEAD", 0), "listed twice")
+	})
+	for rule, invalid := range map[string]textEdit{
+		"machinepool/taints":          {"      version:", "      taints: [{key: a, effect: NoSchedule, propagation: Always}]\n      version:"},
+		"machinepool/failure-domains": {"  replicas:", "  failureDomains: ['']\n  replicas:"},
+	} {
+		t.Run(rule, func(t *testing.T) {
+			enterManifests(t, pool)
+			invalid.write(t)
+			approveWorkTree(t, rule)
+			gateSince(t, "HEAD", 0)
+			commitEdits(t, nil)
+
+			force.write(t)
+			assert.Contains(t, gateSince(t, "HEAD", 1), "deletes 3 machines")
+			assert.Contains(t, approveWorkTree(t, rule), "delete MachinePool/farm/apps")
+			gateSince(t, "HEAD", 0)
+		})
+	}
+}

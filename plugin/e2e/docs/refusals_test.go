@@ -41,7 +41,9 @@ func TestTopologyAgreesWithTheDeclaredRefusals(t *testing.T) {
 			continue
 		}
 		t.Run(rule.ID, func(t *testing.T) {
-			assert.Equal(t, rule.RefusedBy != model.RefusedByNobody, topology.Refused([]model.Finding{*rule.Finding("")}))
+			// The released function leaves out these rules, which are about a machine pool and not its Cluster.
+			isAboutMachinePool := strings.HasPrefix(rule.ID, "machinepool/")
+			assert.Equal(t, rule.RefusedBy != model.RefusedByNobody && !isAboutMachinePool, topology.Refused([]model.Finding{*rule.Finding("")}))
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 )
 
 // This file decides which refusals the user has accepted, by an approval, an annotation, the setting ignore
@@ -85,7 +86,7 @@ func (a *acceptor) newlyAdmitted(result mgmtResult, earlier acceptedRefusals) ma
 
 // isDowngradedRefusal reports whether a warning was a refusal when the rules gave their verdicts.
 func (a *acceptor) isDowngradedRefusal(f model.Finding, result mgmtResult) bool {
-	f.Severity = model.Error
+	f = rules.BeforeDowngrade(f)
 	if IsRefusal(&f) {
 		return true
 	}
@@ -120,7 +121,7 @@ type acceptedRefusals struct {
 func (r acceptedRefusals) with(admitted map[model.Reference]bool, result mgmtResult) acceptedRefusals {
 	refusing := map[ruleAndObject]bool{}
 	for _, f := range result.Findings {
-		f.Severity = model.Error // A downgraded refusal stays in the report too.
+		f = rules.BeforeDowngrade(f) // A downgraded refusal stays in the report too.
 		if refusesObject(&f) && admitted[f.Object.Reference()] {
 			refusing[ruleAndObjectOf(&f)] = true
 		}

@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/rules"
 )
 
 // Whoever accepts a refusal can be wrong, and git never shows that:
@@ -54,7 +55,7 @@ func (a *acceptor) possibleRejections(o *apply.Outcome) []*model.Finding {
 func (r acceptedRefusals) rejectedObjects() map[model.Reference]bool {
 	objects := map[model.Reference]bool{}
 	for _, f := range r.findings {
-		if f.Severity = model.Error; failsUpdate(f) {
+		if failsUpdate(rules.BeforeDowngrade(f)) {
 			objects[f.Object.Reference()] = true
 		}
 	}

@@ -48,6 +48,17 @@ var rulesByID = sync.OnceValue(func() map[string]groupedRule {
 // RefuserOf returns who rejects an edit for which a rule reports an error.
 func RefuserOf(rule string) model.Refuser { return rulesByID()[rule].RefusedBy }
 
+// BeforeDowngrade returns a finding as an error, if it may be a refusal that was lowered because the base had it.
+// If a rule never lowers a refusal by admission, its warnings are about something else, such as a failure
+// domain that is listed twice.
+func BeforeDowngrade(f model.Finding) model.Finding {
+	rule := rulesByID()[f.Rule]
+	if isNeverLowered := rule.RefusedBy == model.RefusedByAdmission && rule.IfStanding == model.StaysError; !isNeverLowered {
+		f.Severity = model.Error
+	}
+	return f
+}
+
 // runGroups runs the selected groups of rules on the base and desired state of one management cluster.
 func runGroups(in Input) groupResults {
 	mgmt := in.Mgmt
