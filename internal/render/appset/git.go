@@ -32,6 +32,7 @@ func (e *expansion) git(g generator) ([]paramSet, error) {
 	if err := e.charge(0); err != nil { // checks only the time limit
 		return nil, err
 	}
+	needSubmodules(repo, slices.Concat(g.Directories, g.Files))
 	if len(g.Directories) > 0 {
 		return e.gitDirectories(g, repo)
 	}

@@ -37,6 +37,21 @@ spec:
   source: {repoURL: "HOST/platform.git", targetRevision: v1.0.0, path: ` + path + "}\n"
 }
 
+func generatorAtTag(patterns string) string {
+	return `apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: platform, namespace: argocd}
+spec:
+  generators:
+  - git: {repoURL: "HOST/platform.git", revision: v1.0.0, ` + patterns + `}
+  template:
+    metadata: {name: "{{path.basename}}"}
+    spec:
+      destination: {server: "https://kubernetes.default.svc", namespace: fleet}
+      source: {repoURL: "HOST/platform.git", targetRevision: v1.0.0, path: "{{path}}"}
+`
+}
+
 func TestSubmoduleOfADownloadedRepository(t *testing.T) {
 	host := newGitHost(t, "-- deploy/blog.yaml --\n"+sourceDeployment+"-- other/blog.yaml --\n"+sourceDeployment+
 		"-- overlay/kustomization.yaml --\nresources: [../deploy/pools]\n")
@@ -63,6 +78,11 @@ spec: {path: ./deploy, sourceRef: {kind: GitRepository, name: platform}, postBui
 		{"a path in the submodule", applicationAtTag("deploy/pools/east"), "v1.0.0", "v2.0.0", program.ExitFindings},
 		{"a kustomization that lists it", applicationAtTag("overlay"), "v1.0.0", "v2.0.0", program.ExitFindings},
 		{"a folder that does not need it", applicationAtTag("other"), "v1.0.0", "v2.0.0", program.ExitOK},
+		{"a generator of its folders", generatorAtTag("directories: [{path: deploy/pools/*}]"), "v1.0.0", "v2.0.0", program.ExitFindings},
+		{"a generator that selects it", generatorAtTag("directories: [{path: deploy/*}]"), "v1.0.0", "v2.0.0", program.ExitFindings},
+		{"a generator of its files", generatorAtTag("files: [{path: deploy/**/config.json}]"), "v1.0.0", "v2.0.0", program.ExitFindings},
+		{"a generator that excludes it", generatorAtTag("directories: [{path: deploy/*}, {path: deploy/pools, exclude: true}]"), "v1.0.0", "v2.0.0", program.ExitOK},
+		{"a generator of other folders", generatorAtTag("directories: [{path: other}]"), "v1.0.0", "v2.0.0", program.ExitOK},
 		{"Flux", flux("recurseSubmodules: true"), "v1.0.0", "v2.0.0", program.ExitFindings},
 		{"Flux with the same commit", flux("recurseSubmodules: true"), "v1.0.0", "v1.0.1", program.ExitOK},
 		{"Flux with another variable", flux("recurseSubmodules: true"), "small", "large", program.ExitFindings},
