@@ -49,7 +49,7 @@ var (
 	}}
 )
 
-// faultyHost publishes the chart workers with a pool, and the chart agent without one. The chart umbrella and the
+// faultyHost publishes the charts workers and nodes with a pool, and agent without one. The chart umbrella and the
 // manifests platform have a HelmRelease that installs the checked repository's chart with the ConfigMap web.
 type faultyHost struct {
 	address  string
@@ -71,6 +71,10 @@ func newFaultyHost(t *testing.T) *faultyHost {
 		"agent": {
 			"agent/Chart.yaml":           "{apiVersion: v2, name: agent, version: 1.0.0}",
 			"agent/templates/agent.yaml": sourceDeployment,
+		},
+		"nodes": {
+			"nodes/Chart.yaml":          "{apiVersion: v2, name: nodes, version: 1.0.0}",
+			"nodes/templates/pool.yaml": orchardPool,
 		},
 		"umbrella": {
 			"umbrella/Chart.yaml":             "{apiVersion: v2, name: umbrella, version: 1.0.0}",
@@ -287,6 +291,21 @@ spec:
 
 	assert.NotContains(t, got.Stdout, blockedByAddOn)
 	assert.Contains(t, got.Stdout, "cached from an earlier run")
+}
+
+func TestHostedClusterWhoseNodePoolsFailToDownload(t *testing.T) {
+	edit := fileEdit{"flux/cluster.yaml", "name: login", "name: second"}
+	host := newFaultyHost(t)
+	host.enterRepository(t, releaseInRange("nodes", httpRepository, "interval: 1h")+"-- flux/cluster.yaml --\n"+orchardCluster)
+
+	cold := host.check(t, answers503, edit)
+	require.Contains(t, host.check(t, noFault, edit).Stdout, "NodePool")
+	warm := host.check(t, answers503, edit)
+
+	for _, got := range []program.Result{cold, warm} {
+		assert.Equal(t, program.ExitFindings, got.Code, got)
+		assert.Regexp(t, "/nodes.*answered 503", got.Stdout)
+	}
 }
 
 func TestEditOfOrdinaryKeysDuringAnOutage(t *testing.T) {

@@ -25,7 +25,7 @@ const (
 //
 //	kubectl rollout-pin approve --base-ref main --fetch HelmRelease/tools/agent '*' --reason 'WHY'
 func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
-	unknown := lists.Filter(evaluation.Findings, func(f model.Finding) bool { return f.Rule == "rollout/not-known" })
+	unknown := lists.Filter(evaluation.Findings, evaluate.ReportsUnknownEffect)
 	if len(unknown) == 0 || !req.CanRunAgain() {
 		return nil
 	}
@@ -39,6 +39,9 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 	})
 	if all := req.quotedUnitNames(missing); hasOtherCause && (req.Policy.options.Fetch || len(all)-len(names) <= maxUnchangedNames) {
 		names = all
+	} else if hasOtherCause {
+		// Among many add-ons, name only the sources that may read an edited ConfigMap or Secret.
+		names = req.quotedUnitNames(lists.Filter(missing, func(g evaluate.Gap) bool { return g.Blocks() || g.Unit.MayHideValueReaders() }))
 	}
 
 	if len(names) == 0 || len(strings.Join(names, " ")) > maxNamesBytes {

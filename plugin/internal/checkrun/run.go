@@ -57,6 +57,9 @@ type Request struct {
 	Workloads *workload.Reader
 	// Log takes warnings and progress.
 	Log io.Writer
+
+	// downloadFilter is set only by RunWithoutDownloadsOf.
+	downloadFilter *downloadFilter
 }
 
 // Result is the outcome of Run.

@@ -24,7 +24,7 @@ func RunWithoutDownloadsOf(ctx context.Context, req Request, units []string) (Re
 	defer done()
 
 	filter := &downloadFilter{repository: req.Policy.Repository(), states: map[download]downloadState{}}
-	ctx = context.WithValue(ctx, downloadFilterKey{}, filter)
+	req.downloadFilter = filter
 	req.Log = io.Discard
 	for {
 		compared, _, err := compare(ctx, &req)
@@ -67,9 +67,6 @@ type downloadFilter struct {
 	mutex  sync.Mutex
 	states map[download]downloadState
 }
-
-// downloadFilterKey finds the filter in the context of a run.
-type downloadFilterKey struct{}
 
 // filteredError carries a refused download into the gap that it causes.
 type filteredError struct{ download download }

@@ -36,8 +36,8 @@ func (r reader) openWorkTree(ctx context.Context, files source.Options, cluster 
 	if w.renderer, err = r.newRenderer(ctx, cluster); err != nil {
 		return nil, err
 	}
-	if filter, isFiltered := ctx.Value(downloadFilterKey{}).(*downloadFilter); isFiltered {
-		w.renderer.options.Remote = filter.wrap(*w.renderer.options.Remote)
+	if r.downloadFilter != nil {
+		w.renderer.options.Remote = r.downloadFilter.wrap(*w.renderer.options.Remote)
 	}
 	w.input, err = r.inputAt(ctx, files, "")
 	return w, err

@@ -3,9 +3,13 @@ package evaluate
 import (
 	"errors"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
+
+// ReportsUnknownEffect is true for the finding with which the gate blocks what it could not evaluate.
+func ReportsUnknownEffect(f model.Finding) bool { return f.Rule == notKnownRule }
 
 // LacksDownload reports whether a gap is a remote chart or source, which somebody else may be able to get.
 func LacksDownload(g Gap) bool {
