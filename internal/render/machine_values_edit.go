@@ -12,7 +12,8 @@ import (
 )
 
 var (
-	containsMachineKey = regexp.MustCompile(machineKeys)
+	// The templates of clusterctl take the size of a pool from WORKER_MACHINE_COUNT.
+	containsMachineKey = regexp.MustCompile(machineKeys + `|(?i:machineCount)`)
 	isMachineKey       = regexp.MustCompile(`^` + machineKeys + `$`)
 	wordSeparators     = strings.NewReplacer("_", "", "-", "")
 )

@@ -343,3 +343,18 @@ spec:
 	assert.Contains(t, got.Stderr, "Waiting for the download")
 	assert.NotContains(t, got.Stdout+got.Stderr, "correct-horse")
 }
+
+func TestScaleToZeroThroughAVariableOfClusterctl(t *testing.T) {
+	host := newFaultyHost(t)
+	host.enterRepository(t, platformInGit+`-- flux/variables.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: variables, namespace: fleet}
+data: {WORKER_MACHINE_COUNT: "5"}
+`)
+
+	got := host.check(t, answers503, fileEdit{"flux/variables.yaml", "5", "0"})
+
+	assert.Equal(t, program.ExitFindings, got.Code, got)
+	assert.Contains(t, got.Stdout, "its keys suggest machines")
+}
