@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -66,7 +64,7 @@ func readableNamespaces(c *helm.Chart, options helm.Release, otherValues []strin
 		names = append(names, namesBelowNamespaceKeys(defaults)...)
 	}
 	return lists.FilterMap(names, func(name string) (kinds.Link, bool) {
-		return kinds.Link{Kind: manifest.Namespace.Kind, Name: name}, namespaceName.MatchString(name) && name != metav1.NamespaceDefault
+		return kinds.Link{Kind: manifest.Namespace.Kind, Name: name}, namespaceName.MatchString(name) && manifest.CanDeleteNamespace(name)
 	})
 }
 

@@ -3,8 +3,6 @@ package evaluate
 import (
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -92,7 +90,7 @@ func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs 
 		refs = lists.Filter(kinds.NodeContent(o), func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap })
 	}
 	hasMachines := kinds.OwnsMachines(gk) || kinds.RoleOf(gk) == kinds.Product || kinds.AnyHasKind(machineKinds, gk)
-	if canBeDeleted := o.Namespace != metav1.NamespaceDefault; hasMachines && canBeDeleted {
+	if hasMachines && manifest.CanDeleteNamespace(o.Namespace) {
 		refs = append(refs, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
 	}
 	return refs
