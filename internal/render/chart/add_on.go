@@ -52,6 +52,8 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 	assumption := ""
 	if rel.hasUnreadableSource() && (text.emitsValuesAsDocuments || text.computesType) {
 		assumption = noPoolInValues
+		// The hidden values may also have a NodePool's ConfigMap that git lacks.
+		listed = append(listed, kinds.Link{Kind: manifest.ConfigMap.Kind, Name: render.ComputedName})
 	}
 	return addOn{rendered: rendered, objects: objects, bounds: render.UntracedAddOnBounds(sortedLinks(listed), assumption)}, true
 }

@@ -117,9 +117,11 @@ func TestUpgradeOfAnAddOnWithHiddenInputs(t *testing.T) {
 		configMap = "{{- if .Values.dashboard }}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {{ .Values.dashboard }}\n{{- end }}\n"
 		namespace = "{{- if .Values.create }}\n---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: {{ .Values.tenant }}\n{{- end }}\n"
 		extra     = "{{- range .Values.extra }}\n---\n{{ toYaml . }}\n{{- end }}\n"
+		failure   = `{{ fail "tracing cannot get past this" }}`
 		role      = "kind: ClusterRole\napiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: agent}\nrules:\n- apiGroups:\n  - operators.coreos.com\n  verbs: [get]\n"
 	)
 	withSecret := addOnRelease(valuesSecret)
+	withSecretAndVariable := addOnRelease(valuesSecret, "values: {site: '${SITE}'}")
 	// Each upgrade drops the template.
 	for name, tc := range map[string]struct {
 		fleet, template, release string
@@ -137,6 +139,8 @@ func TestUpgradeOfAnAddOnWithHiddenInputs(t *testing.T) {
 		"an API group in a role":              {fleet: inGit, template: role + configMap, release: withSecret},
 		"a test for an API":                   {fleet: inGit, template: `{{ $_ := .Capabilities.APIVersions.Has "argoproj.io/v1alpha1" }}` + configMap, release: withSecret},
 		"optional node configuration":         {fleet: inGit, template: configMap, release: addOnRelease(valuesSecret, "values: {a: 'apiVersion: tuned.openshift.io/v1'}"), wantBlocked: true},
+		"further objects in a Secret":         {fleet: inGit, template: failure + extra, release: withSecretAndVariable},
+		"which may have what git lacks":       {fleet: poolNamespaceInGit, template: failure + extra, release: withSecretAndVariable, wantBlocked: true},
 		"a parameter beside further objects":  {fleet: inGit, template: extra, release: addOnSet("site: '{{.name}}'")},
 		"a parameter as a whole object":       {fleet: inGit, template: extra, release: addOnSet("extra: ['{{.metadata.annotations.a}}']"), wantBlocked: true},
 		"a parameter as a kind":               {fleet: inGit, template: extra, release: addOnSet("extra: [{apiVersion: v1, kind: '{{.name}}'}]"), wantBlocked: true},
