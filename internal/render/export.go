@@ -134,6 +134,7 @@ func (u *Unit) notDownloadedGap() Gap {
 // exportOutput copies the rendered objects and the gaps into a Unit.
 func (g *Graph) exportOutput(out *Output, u *Unit) {
 	u.Complete, u.Chart, u.ChartVersion = out.Complete, out.Chart, out.ChartVersion
+	u.hiddenInputsDigest = out.hiddenInputsDigest
 	for _, o := range out.Objects {
 		u.Objects = append(u.Objects, g.withOriginIn(u, o))
 	}

@@ -20,6 +20,7 @@ import (
 // fingerprint changes.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
 	r.AddStep(func(out *Output) {
+		out.hiddenInputsDigest = manifest.Hash(out.hiddenInputsDigest, fingerprint)
 		gap := ReviewGap(reason)
 		gap.Detail = r.Unreadable()
 		gap.Digests.Inputs = manifest.Hash(fingerprint)
@@ -39,6 +40,12 @@ func (r *Recipe) HiddenInput(reason, fingerprint string) {
 			out.Gaps = append(out.Gaps, gap)
 		}
 	})
+}
+
+// HiddenInputsDiffer reports whether a change adds, edits or removes an input of a rendered unit that was
+// given to HiddenInput, such as a wholly encrypted values file.
+func HiddenInputsDiffer(base, head *Unit) bool {
+	return base.hiddenInputsDigest != head.hiddenInputsDigest
 }
 
 func (r *Recipe) hiddenValuesMayReachMachines(out *Output) bool {

@@ -28,6 +28,8 @@ type Output struct {
 	Unbounded bool
 
 	stops []Stop
+	// hiddenInputsDigest covers the fingerprints given to Recipe.HiddenInput.
+	hiddenInputsDigest string
 	// mayDifferInHelm3 is true if the objects may depend on the version of Helm.
 	mayDifferInHelm3 bool
 	// skipsPossibleParts backs Unit.SkipsPossibleParts.

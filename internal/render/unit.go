@@ -100,6 +100,8 @@ type Unit struct {
 
 	// node is the unit's place in its Graph. It is nil for a unit from Plain, as are the two functions.
 	node *node
+	// hiddenInputsDigest backs HiddenInputsDiffer.
+	hiddenInputsDigest string
 	// stops are faults at which Flux or Argo CD would stop, although the unit renders here.
 	stops     []Stop
 	exclusion exclusion

@@ -3,9 +3,11 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // A traced add-on can render a pool's Namespace or ConfigMap in a form that hides the effect of a change:
@@ -18,16 +20,45 @@ func (f *gapFinder) addHiddenDependency(u *target.Unit) {
 	if !isControllerManaged(u) || !u.Changed() || u.Chart == "" {
 		return
 	}
-	i := slices.IndexFunc(u.Objects, func(o *render.Object) bool { return f.mayChangeHiddenDependency(u, o) })
-	if i < 0 || f.isKnownToDeliverPools(u) { // A release with pools is no add-on, and its pools get verdicts.
+	atRisk := f.dependenciesOfEditedHiddenValues(u)
+	for _, o := range u.Objects {
+		if f.mayChangeHiddenDependency(u, o) {
+			atRisk = append(atRisk, o.Link())
+		}
+	}
+	if len(atRisk) == 0 || f.isKnownToDeliverPools(u) { // A release with pools is no add-on, and its pools get verdicts.
 		return
 	}
-	gap := render.ReviewGap("hidden values decide the name or the existence of a " + u.Objects[i].Kind + " in its chart")
+	gap := render.ReviewGap("hidden values decide the name or the existence of a " + atRisk[0].Kind + " in its chart")
 	gap.Position, gap.Extent, gap.Excluded = u.Position(), render.OnlyFields, u.Excluded
 	describe := func(gap render.Gap) string {
 		return u.String() + " may change or delete an object that a pool uses: " + gap.Reason
 	}
 	f.add(Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}, describe)
+}
+
+// dependenciesOfEditedHiddenValues lists the objects of pools that an edit of a wholly encrypted values file may
+// switch off or rename. Both revisions are rendered without that file, so their objects and marks are equal.
+func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.Link {
+	head := headVersionOf(base)
+	if head == nil || base.FromCluster || !render.HiddenInputsDiffer(base.Unit, head.Unit) {
+		return nil
+	}
+
+	var optional []kinds.Link
+	for _, o := range slices.Concat(base.Objects, head.Objects) {
+		// The gap of the file itself lists the rendered ConfigMaps.
+		if manifest.IsNamespace(o.GroupKind()) && identityDigest(o) != "" {
+			optional = append(optional, kinds.Link{Kind: manifest.Namespace.Kind, Name: o.Name})
+		}
+	}
+	for _, gap := range base.Gaps {
+		// A gap that changes is judged by itself.
+		if hasEqualGap(head, gap) {
+			optional = append(optional, gap.Listed...)
+		}
+	}
+	return lists.Filter(optional, func(link kinds.Link) bool { return link.Name != "" && f.neededObjects().names[link] })
 }
 
 func (f *gapFinder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) bool {
