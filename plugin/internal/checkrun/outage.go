@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -42,7 +43,7 @@ func (r reader) retryWithCache(ctx context.Context, first *comparison, firstResu
 	}
 
 	// If nothing was unknown, the cache excuses nothing. It can only reveal pools that were hidden.
-	if hasUnknownEffect(firstResult) && suppliesChangedPools(second.change, completedUnits(first.change, second.change)) {
+	if hasUnknownEffect(firstResult) && r.suppliesChangedPools(first.change, second.change) {
 		return cachedEvaluation{}, false
 	}
 	return cachedEvaluation{reader: secondReader, comparison: second, evaluation: secondResult}, true
@@ -80,9 +81,10 @@ func missingParts(change *pipeline.Change) map[missingPart]bool {
 	return parts
 }
 
-// suppliesChangedPools reports whether a changed unit with pools is one of the suppliers, or gets its
-// definition or its values from one.
-func suppliesChangedPools(change *pipeline.Change, suppliers map[render.ID]bool) bool {
+// suppliesChangedPools reports whether a changed unit with pools, or with their Namespace or ConfigMap, was
+// completed from the cache, or gets its definition or its values from a unit that was.
+func (r reader) suppliesChangedPools(withoutCache, withCache *pipeline.Change) bool {
+	suppliers := completedUnits(withoutCache, withCache)
 	isSupplied := func(u *render.Unit) bool {
 		for ; u != nil; u = u.Parent {
 			if suppliers[u.ID] {
@@ -91,11 +93,15 @@ func suppliesChangedPools(change *pipeline.Change, suppliers map[render.ID]bool)
 		}
 		return false
 	}
-	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
+	var changed []*target.Unit
+	for _, u := range slices.Concat(withCache.Units.Head, withCache.Units.Base) {
 		dependsOnSupplier := isSupplied(u.Unit) || slices.ContainsFunc(u.Providers, isSupplied)
-		if dependsOnSupplier && u.Changed() && u.LeadsToPools() {
-			return true
+		if dependsOnSupplier && u.Changed() {
+			changed = append(changed, u)
 		}
 	}
-	return false
+	// With the cache, --changed-only may have had no reason to render the unchanged pools.
+	return slices.ContainsFunc(changed, (*target.Unit).LeadsToPools) ||
+		evaluate.AnyDeliversPoolDependency(withoutCache, changed, r.Policy.machineKinds) ||
+		evaluate.AnyDeliversPoolDependency(withCache, changed, r.Policy.machineKinds)
 }

@@ -57,6 +57,12 @@ func (n neededObjects) mayChangeWith(addOn *target.Unit) bool {
 	})
 }
 
+// AnyDeliversPoolDependency reports whether one of the units renders the Namespace or a ConfigMap of a pool.
+func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, machineKinds []kinds.Link) bool {
+	needed := findNeededObjects(change, machineKinds)
+	return slices.ContainsFunc(units, func(u *target.Unit) bool { return slices.ContainsFunc(u.Objects, needed.has) })
+}
+
 func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neededObjects {
 	needed := neededObjects{names: map[kinds.Link]bool{}, undelivered: map[string][]neededObject{}}
 	inHead := findDeliveries(change.Units.Head)
