@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
 
@@ -27,6 +28,7 @@ func Tracing(units []*render.Unit) Rebuild {
 func (c *Change) possibleUsersOfAddOns(units []*target.Unit) []*render.Unit {
 	var listed []kinds.Link
 	for _, u := range units {
+		listed = append(listed, objectsOfEditedHiddenValues(u)...)
 		for _, gap := range u.Gaps {
 			if render.IsUntracedAddOn(gap) && !gap.Excluded && (u.OtherSide == nil || !slices.ContainsFunc(u.OtherSide.Gaps, gap.Equal)) {
 				listed = append(listed, gap.Listed...)
@@ -43,4 +45,14 @@ func (c *Change) possibleUsersOfAddOns(units []*target.Unit) []*render.Unit {
 		candidates = c.withoutUnrelatedByText(candidates)
 	}
 	return c.withoutUnusedAddOns(candidates)
+}
+
+// objectsOfEditedHiddenValues lists what a release may have, if the change edits its hidden values. Those may switch
+// off a Namespace while the rendered objects and the gaps stay the same.
+func objectsOfEditedHiddenValues(u *target.Unit) []kinds.Link {
+	if u.OtherSide == nil || !render.HiddenInputsDiffer(u.OtherSide.Unit, u.Unit) {
+		return nil
+	}
+	unrendered := lists.FlatMap(u.Gaps, func(gap render.Gap) []kinds.Link { return gap.Listed })
+	return append(lists.Map(u.Objects, (*render.Object).Link), unrendered...)
 }

@@ -60,3 +60,33 @@ func TestEditOfAnAddOnsEncryptedValuesFile(t *testing.T) {
 		})
 	}
 }
+
+// No Secret and no rendered object changes here, so nothing else makes --changed-only render the pool.
+func TestChangedOnlyFindsThePoolsInAnOptionalNamespace(t *testing.T) {
+	const application = `-- addons/agent.yaml --
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: agent, namespace: argocd}
+spec:
+  source: {repoURL: "https://git.example.com/fleet", path: .copies/agent-1.0.0, helm: {valueFiles: ["secrets://secret.yaml"]}}
+  destination: {server: "https://kubernetes.default.svc", namespace: addons}
+  syncPolicy: {automated: {prune: true}}
+-- .copies/agent-1.0.0/secret.yaml --
+data: ENC[AES256_GCM,data:%s,iv:AAAA,tag:AAAA,type:str]
+sops: {version: 3.9.0}
+`
+	chart := addOnChart("1.0.0", "{{ if not .Values.skip }}\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop-pools\n{{ end }}")
+	for name, tc := range map[string]struct{ before, after string }{
+		"another values Secret": {before: addOnRelease(valuesSecret), after: addOnRelease("valuesFrom: [{kind: Secret, name: other}]")},
+		"an encrypted file":     {before: fmt.Sprintf(application, "AAAA"), after: fmt.Sprintf(application, "BBBB")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			editAddOn(t, chart, tc.before, tc.after)
+			for _, mode := range []string{"--changed-only=false", "--changed-only"} {
+				got := gateAddOn(t, mode)
+				assert.Equal(t, 1, got.Code, mode)
+				assert.Regexp(t, `existence\s+of\s+a\s+Namespace`, got.Stdout, mode)
+			}
+		})
+	}
+}
