@@ -194,7 +194,8 @@ func TestWaitHoldsOnARollback(t *testing.T) {
 			}
 
 			s := fakekube.New(t)
-			s.Kinds = append(fixture.ClusterAPIServer(t).Kinds, fakekube.Kind{Group: pool.group(), Version: pool.APIVersion, Resource: strings.ToLower(pool.Kind) + "s", Kind: pool.Kind})
+			s.Kinds = fixture.ClusterAPIServer(t).Kinds
+			s.Kinds = append(s.Kinds, fakekube.Kind{Group: pool.group(), Version: pool.APIVersion, Resource: strings.ToLower(pool.Kind) + "s", Kind: pool.Kind})
 			s.Add(t, pool.dump(t))
 
 			timeout, wantText := "1ms", "Progressing (0 up to date" // One poll is enough, except to confirm a success.

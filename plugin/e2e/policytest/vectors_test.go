@@ -198,6 +198,7 @@ func (p *plane) hold(t *testing.T, v vector) string {
 	wanted.SetNamespace("default")
 	wanted.SetFinalizers(nil)
 	wanted.SetUID("")
+	wanted.SetResourceVersion("")
 	write := func() error {
 		_, err := p.user.Resource(clusters).Namespace("default").Create(t.Context(), wanted, metav1.CreateOptions{})
 		return err
