@@ -336,7 +336,7 @@ func wantedVerdict(before, after argoState, name string) string {
 	changed := !assert.ObjectsAreEqual(old.Machine, now.Machine)
 	switch {
 	case !exists:
-		return "deleted"
+		return "unknown" // Argo CD prunes it only if it has no owner, as TestArgoCDOwners shows.
 	case after.roles[name] == skipped:
 		return "no"
 	case after.roles[name] == recreated && (changed || outOfSync(before, after, after.applications[name])):

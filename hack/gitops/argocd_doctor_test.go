@@ -228,6 +228,7 @@ func (s *doctorTrial) testStoppedSelfHeal(t *testing.T) {
 	s.drift(t, upgraded)
 	s.awaitFailure(t)
 	s.mergePatch(t, s.poolPath(), `{"spec": {"template": {"spec": {"version": "`+approvedVersion+`"}}}}`)
+	s.refresh(t)
 	s.settle(t)
 	warning := s.doctor(t).require(t, "warning", "self-heal", "argocd app sync")
 

@@ -13,14 +13,16 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/hack/gitops/internal/poolcontroller"
 )
 
 // engine is Argo CD's sync engine behind a mock of the two API calls of the hook.
 type engine struct {
-	repo             *repo
-	app              *application
-	answers          sync.Map
-	targets, applied []*unstructured.Unstructured
+	repo    *repo
+	app     *application
+	answers sync.Map
+	targets []*unstructured.Unstructured
 }
 
 func (e *engine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -42,7 +44,7 @@ func (e *engine) notify(t *testing.T, commit string) {
 		manifests = append(manifests, encode(o))
 	}
 	var resources []map[string]string
-	for _, o := range e.applied {
+	for _, o := range e.app.liveObjects(t, e.targets) {
 		resources = append(resources, map[string]string{"group": o.GroupVersionKind().Group, "kind": o.GetKind(), "namespace": o.GetNamespace(), "name": o.GetName()})
 	}
 	e.answers.Store("/api/v1/applications/clusters/manifests", `{"manifests": `+encode(manifests)+`}`)
@@ -53,17 +55,14 @@ func (e *engine) notify(t *testing.T, commit string) {
 }
 
 func (e *engine) await(t *testing.T, _ string) bool {
-	if !e.app.sync(t, e.targets).phase.Successful() {
-		return false
-	}
-	e.applied = e.targets
-	return true
+	return e.app.sync(t, e.targets).phase.Successful()
 }
 
 // TestSyncEngine covers the generated hook where Argo CD itself is not built.
 func TestSyncEngine(t *testing.T) {
 	t.Parallel()
 	r := newRepo(t, startPlane(t))
+	poolcontroller.Start(t, r.cfg)
 	e := &engine{repo: r, app: newApplication(t, r.plane)}
 	server := httptest.NewTLSServer(e)
 	defer server.Close()
@@ -72,7 +71,7 @@ func TestSyncEngine(t *testing.T) {
 	r.shell(t, `kubectl rollout-pin preflight init argocd --application clusters -n clusters --image rollout-pin --write --argocd-server `+server.URL+`
 		kubectl apply -k rollout-pin/clusters
 		kubectl create secret generic rollout-pin-clusters -n clusters --from-literal=token=read-only --from-file=ca.crt`)
-	gated{r, e}.testScenarios(t, "--dir clusters")
+	gated{r, e}.testScenarios(t, "--dir clusters", gated.requireLeftRunning)
 	step(t, "a stale Job does not let a rollout through", e.testStaleJob)
 }
 

@@ -113,7 +113,7 @@ type applicationSet struct {
 func (s *applicationSet) app(site string) argoCD { return argoCD{s.repo, s.name + "-" + site} }
 
 func (s *applicationSet) writePool(t *testing.T, site, version, replicas string) {
-	s.write(t, "sites/"+site+"/pool.yaml", pool(site, version, replicas))
+	s.write(t, "sites/"+site+"/pool.yaml", cluster(site)+inCluster(site, pool(site, version, replicas)))
 }
 
 // deliver applies the set, and waits until it has generated its Applications.
@@ -224,10 +224,10 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 		s.shell(t, login+guideCommands(t, "In an emergency", s.app(longSite).name))
 		require.Equal(t, unapprovedVersion+" 2", s.livePool(t, longSite))
 	})
-	step(t, "removing an element deletes its pool, unless the set has doctor's fix", func(t *testing.T) {
+	step(t, "removing an element deletes its cluster and pool, unless the set has doctor's fix", func(t *testing.T) {
 		s.sites = []string{"a", "b"}
 		s.deliver(t)
-		require.Empty(t, s.livePool(t, longSite))
+		eventually(t, "the deletion", func() bool { return s.livePool(t, longSite) == "" })
 
 		s.preserve = true
 		s.deliver(t)

@@ -26,6 +26,8 @@ type situation struct {
 	sources int
 	// delays is true if it holds back the traffic of all Applications.
 	delays bool
+	// deletesCluster is true if the Application must also deliver the pool's Cluster.
+	deletesCluster bool
 	// reverts is true if a revert must arrive by itself after the change was held.
 	reverts bool
 	run     func(*trial, *testing.T) outcome
@@ -40,8 +42,8 @@ var situations = []situation{
 	{name: "dry-run", reverts: true, run: (*trial).dryRunOfBlocked, want: [3]outcome{unchecked, refused, blocked}},
 	{name: "selective", reverts: true, run: (*trial).harmlessPartOfBlocked, want: [3]outcome{unchecked, refused, blocked}},
 	{name: "retry-refresh", patch: withRetryRefresh, reverts: true, run: (*trial).failedSelfHeal, want: [3]outcome{unchecked, blocked, blocked}},
-	{name: "no-prune", run: (*trial).deletionWithoutPrune, want: [3]outcome{unchecked, refused, blocked}},
-	{name: "destination", run: (*trial).editedDestination, want: [3]outcome{unchecked, refused, blocked}},
+	{name: "no-prune", deletesCluster: true, run: (*trial).deletionWithoutPrune, want: [3]outcome{unchecked, refused, blocked}},
+	{name: "destination", deletesCluster: true, run: (*trial).editedDestination, want: [3]outcome{unchecked, refused, blocked}},
 	{name: "ignore-rule", patch: withIgnoredField, run: (*trial).removedIgnoreRule, want: [3]outcome{unchecked, unchecked, blocked}},
 	{name: "version-drift", run: (*trial).versionDrift, want: [3]outcome{unchecked, unchecked, blocked}},
 	{name: "late-version-drift", run: afterUnrelated((*trial).versionDrift), want: [3]outcome{unchecked, blocked, blocked}},
@@ -87,7 +89,7 @@ func TestArgoCDPolicies(t *testing.T) {
 				if !c.delays {
 					t.Parallel()
 				}
-				s := &trial{argoCD: argoCD{newRepo(t, p), policies + "-" + c.name}, env: env, policies: policies}
+				s := &trial{argoCD: argoCD{newRepo(t, p), policies + "-" + c.name}, env: env, policies: policies, hasCluster: c.deletesCluster}
 				s.start(t, filepath.Join(hooks.dir, "rollout-pin", policies+"-all", "hook"), max(c.sources, 1), c.patch)
 				if *record && policies == noPolicy {
 					defer s.recordLastSync(t, c.name)()
@@ -106,7 +108,7 @@ func TestArgoCDPolicies(t *testing.T) {
 func (s *trial) duringSync(t *testing.T, version string) outcome {
 	// The second sync can fail at a barrier of the first.
 	s.mergePatch(t, s.path(), `{"spec": {"syncPolicy": {"retry": {"limit": 1, "backoff": {"duration": "3s"}}}}}`)
-	s.commitDuringSync(t, s.name,
+	s.commitDuringSync(t,
 		func() string { return s.pushPool(t, approvedVersion, 2) },
 		func() string { return s.pushPool(t, version, 3) })
 	return s.outcome(t, version, 3)

@@ -37,6 +37,7 @@ func TestArgoCDRaces(t *testing.T) {
 	r := &race{argoCD: argoCD{newRepo(t, p), "clusters"}, login: login}
 	r.install(t, login, "source: {REPO, path: clusters}")
 	r.shell(t, "kubectl delete -k rollout-pin/clusters/policies") // TestArgoCDPolicies has those
+	r.writeNote(t, r.name, "first")
 
 	step(t, "a stale Job passes for the hook of 46caf007", func(t *testing.T) {
 		released, err := os.ReadFile("testdata/hook-46caf007.yaml")
@@ -245,7 +246,7 @@ func (r *race) pushAfterTermination(t *testing.T, barrier string) (rolled bool) 
 
 // pushDuringSync lets Argo CD see an unapproved rollout while it syncs the commit before.
 func (r *race) pushDuringSync(t *testing.T) (rolled bool) {
-	commit := r.commitDuringSync(t, "web",
+	commit := r.commitDuringSync(t,
 		func() string { return r.push(t, approvedVersion) },
 		func() string { return r.push(t, unapprovedVersion) })
 	r.await(t, commit)
@@ -253,8 +254,8 @@ func (r *race) pushDuringSync(t *testing.T) (rolled bool) {
 }
 
 // commitDuringSync lets Argo CD see a second commit while it syncs the first. Its first
-// comparison after that sync is caused by the pool, and so finds no new revision.
-func (a argoCD) commitDuringSync(t *testing.T, pool string, first, second func() (commit string)) string {
+// comparison after that sync is caused by an edit of the Application's ConfigMap, and so finds no new revision.
+func (a argoCD) commitDuringSync(t *testing.T, first, second func() (commit string)) string {
 	a.shell(t, "kubectl delete job -n clusters --ignore-not-found rollout-pin-"+a.name)
 	letCacheCatchUp()
 	a.lag.jobs.hold(t)
@@ -271,7 +272,7 @@ func (a argoCD) commitDuringSync(t *testing.T, pool string, first, second func()
 	})
 
 	for i := range 5 {
-		a.shell(t, fmt.Sprintf("kubectl label --overwrite machinedeployment %s -n clusters touched=%d", pool, i))
+		a.shell(t, fmt.Sprintf("kubectl label --overwrite configmap %s -n clusters touched=%d", a.name, i))
 		letCacheCatchUp()
 	}
 	a.lag.completion.release()

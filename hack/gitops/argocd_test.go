@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/hack/gitops/internal/poolcontroller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
@@ -38,6 +39,7 @@ func startArgoCD(t *testing.T, controllerFlags ...string) (p *plane, login strin
 	p.run(t, "", p.kubectl, "apply", "-f", "testdata/argocd.yaml")
 	p.run(t, "", p.kubectl, "config", "set-context", "--current", "--namespace=argocd")
 	p.start(t, nil, realtest.Program(t, "redis-server"), "--bind", "127.0.0.1", "--save", "")
+	poolcontroller.Start(t, p.cfg)
 	p.lag = startLag(t, p)
 	traceSyncs(t, p)
 	component := func(name string, args ...string) {
@@ -152,7 +154,7 @@ func TestArgoCD(t *testing.T) {
 		a.install(t, login, "source: {REPO, path: clusters}")
 		a.shell(t, "mkdir clusters; mv rollout-pin/clusters/hook/job.yaml clusters")
 		g := gated{a.repo, a}
-		g.testScenarios(t, "--dir clusters")
+		g.testScenarios(t, "--dir clusters", gated.requireLeftRunning)
 		step(t, "rapid revisions", g.testRapidRevisions)
 	})
 	t.Run("Helm with several sources", func(t *testing.T) {

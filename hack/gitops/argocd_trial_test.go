@@ -52,6 +52,8 @@ type trial struct {
 	env      string
 	policies string
 	head     string
+	// hasCluster is true if the pool's file also has its Cluster, without which Argo CD deletes no pool.
+	hasCluster bool
 	// poolWrites has the writes to the pool that no outcome has judged yet.
 	poolWrites <-chan watch.Event
 }
@@ -103,7 +105,7 @@ func (s *trial) start(t *testing.T, hookDir string, sources int, patch string) {
 		require.NoError(t, os.CopyFS(filepath.Join(s.dir, "hook"), os.DirFS(hookDir)))
 		source = "sources: [{" + repo + ", path: clusters}, {" + repo + ", path: hook, helm: {releaseName: rollout-pin, parameters: [{name: application, value: $ARGOCD_APP_NAME}]}}]"
 	}
-	s.write(t, "clusters/notes.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: "+s.name+"}}")
+	s.writeNote(t, s.name, "first")
 	s.commitPool(t, approvedVersion, 1)
 
 	s.apply(t, fmt.Sprintf(`
@@ -121,6 +123,7 @@ spec:
 	t.Cleanup(func() { _ = s.client.CoreV1().RESTClient().Delete().AbsPath(s.path()).Do(context.Background()) })
 
 	s.settle(t)
+	s.awaitOwner(t, s.name)
 	s.poolWrites = s.watchWrites(t, machineDeployments, namespace, s.name)
 	if patch != "" {
 		s.mergePatch(t, s.path(), patch)
@@ -138,7 +141,11 @@ func (s *trial) settle(t *testing.T) {
 }
 
 func (s *trial) commitPool(t *testing.T, version string, replicas int) string {
-	s.write(t, "clusters/pool.yaml", pool(s.name, version, fmt.Sprint(replicas)))
+	manifests := pool(s.name, version, fmt.Sprint(replicas))
+	if s.hasCluster {
+		manifests = cluster(s.name) + inCluster(s.name, manifests)
+	}
+	s.write(t, "clusters/pool.yaml", manifests)
 	s.head = s.commit(t)
 	return s.head
 }
@@ -183,6 +190,7 @@ func (s *trial) drift(t *testing.T, patch string) {
 	heals := func(app liveApplication) int { return app.Status.OperationState.Operation.Sync.AutoHealAttemptsCount }
 	before := heals(s.read(t))
 	s.mergePatch(t, s.poolPath(), patch)
+	s.refresh(t) // Argo CD notices the edit of an object that has an owner only at its next poll.
 	eventually(t, "self-heal", func() bool {
 		app := s.read(t)
 		return heals(app) > before || app.isRefused()

@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/hack/gitops/internal/poolcontroller"
 )
 
 // flux is the real kustomize-controller. The test publishes artifacts in place of
@@ -27,6 +29,7 @@ type flux struct {
 func startFlux(t *testing.T, requeue string) *flux {
 	controller := tool(t, "flux", "kustomize-controller")
 	f := startSources(t)
+	poolcontroller.Start(t, f.cfg)
 	f.start(t, []string{"RUNTIME_NAMESPACE=flux-system"}, controller, "--enable-leader-election=false", "--no-remote-bases",
 		"--metrics-addr=127.0.0.1:0", "--health-addr=127.0.0.1:0", "--requeue-dependency="+requeue)
 	return f

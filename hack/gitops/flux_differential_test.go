@@ -34,6 +34,9 @@ func decodePools(t *testing.T, list string) pools {
 	require.NoError(t, decoded.UnmarshalJSON([]byte(list)))
 	out := pools{}
 	for _, o := range decoded.Items {
+		if o.GetDeletionTimestamp() != nil {
+			continue // Only its finalizer still holds the pool.
+		}
 		state := poolState{Labels: o.GetLabels(), Note: o.GetAnnotations()["cluster.x-k8s.io/note"], Spec: o.Object["spec"]}
 		state.Machine, _, _ = unstructured.NestedFieldNoCopy(o.Object, "spec", "template", "spec")
 		delete(state.Labels, fluxPrefix+"name")

@@ -43,7 +43,7 @@ func TestFlux(t *testing.T) {
 			require.Equal(t, "no\n", f.shell(t, "kubectl auth can-i -n flux-system --as system:serviceaccount:flux-system:rollout-pin-clusters "+request+" || true"), request)
 		}
 	})
-	g.testScenarios(t, "")
+	g.testScenarios(t, "", gated.requireDeletedAfterApproval)
 	step(t, "rapid revisions", g.testRapidRevisions)
 	step(t, "a patch from the parent is blocked", func(t *testing.T) {
 		f.write(t, "root/clusters.yaml", clustersKustomization(dependsOn,

@@ -181,7 +181,7 @@ func crds() []*apiextensionsv1.CustomResourceDefinition {
 		"":                "Cluster ClusterClass MachineDeployment MachineSet MachinePool Machine",
 		"bootstrap.":      "KubeadmConfigTemplate",
 		"controlplane.":   "KubeadmControlPlane KubeadmControlPlaneTemplate",
-		"infrastructure.": "DockerClusterTemplate DockerMachineTemplate Metal3MachineTemplate",
+		"infrastructure.": "DockerCluster DockerClusterTemplate DockerMachineTemplate Metal3MachineTemplate",
 	} {
 		for kind := range strings.FieldsSeq(kinds) {
 			out = append(out, schemalessCRD(prefix+"cluster.x-k8s.io", "v1beta2", kind))

@@ -97,6 +97,32 @@ spec: {template: {spec: {customImage: "node:1"}}}
 `)
 }
 
+// cluster is a Cluster without a control plane.
+func cluster(name string) string {
+	return fmt.Sprintf(`---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: %s}
+spec:
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerCluster, name: %[1]s}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DockerCluster
+metadata: {name: %[1]s}
+`, name)
+}
+
+// inCluster moves the result of pool to another Cluster.
+func inCluster(name, manifests string) string {
+	return strings.ReplaceAll(manifests, "clusterName: shop", "clusterName: "+name)
+}
+
+// writeNote writes a ConfigMap that no pool reads, and that has no owner.
+func (r *repo) writeNote(t *testing.T, name, note string) {
+	t.Helper()
+	r.write(t, "clusters/notes.yaml", "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: "+name+"}, data: {note: "+note+"}}")
+}
+
 // livePool returns a pool's version and replicas, or "" if it does not exist.
 func (p *plane) livePool(t *testing.T, name string) string {
 	t.Helper()

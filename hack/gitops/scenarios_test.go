@@ -3,6 +3,7 @@ package gitops
 import (
 	"context"
 	"math/rand/v2"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -81,8 +82,9 @@ func step(t *testing.T, name string, f func(*testing.T)) {
 	}
 }
 
-// testScenarios leaves the pool web at v1.32.2 with 4 replicas.
-func (g gated) testScenarios(t *testing.T, approveFlags string) {
+// testScenarios leaves the pool web at v1.32.2 with 4 replicas. requireRemoval says what the controller does
+// to a pool that is removed without its cluster.
+func (g gated) testScenarios(t *testing.T, approveFlags string, requireRemoval func(g gated, t *testing.T, pool string)) {
 	step(t, "new pools are applied", func(t *testing.T) {
 		g.write(t, "clusters/web.yaml", pool("web", "v1.32.1", "2"))
 		g.write(t, "clusters/batch.yaml", pool("batch", "v1.32.1", "1"))
@@ -122,15 +124,41 @@ func (g gated) testScenarios(t *testing.T, approveFlags string) {
 		g.approveAsTold(t, g.requireBlocked(t, "batch", "failureDomain"), fromGit)
 		g.requireApplied(t)
 	})
-	step(t, "a deletion is blocked until it is approved", func(t *testing.T) {
+	step(t, "a removed pool", func(t *testing.T) {
+		g.awaitOwner(t, "batch")
 		g.git(t, "rm", "-q", "clusters/batch.yaml")
-		message := g.requireDeletionBlocked(t, "clusters/batch (1)")
-		require.Equal(t, "v1.32.1 1", g.livePool(t, "batch"))
-		g.approveAsTold(t, message, fromGit)
+		requireRemoval(g, t, "batch")
+	})
+	step(t, "a removed cluster", func(t *testing.T) {
+		g.write(t, "clusters/edge.yaml", cluster("edge")+inCluster("edge", pool("edge", "v1.32.1", "1")))
 		g.requireApplied(t)
-		eventually(t, "the deletion", func() bool { return g.livePool(t, "batch") == "" })
+		g.awaitOwner(t, "edge")
+		g.git(t, "rm", "-q", "clusters/edge.yaml")
+		g.requireDeletedAfterApproval(t, "edge")
 	})
 	step(t, "new machines that cannot start are reported", g.testNewMachines)
+}
+
+// requireDeletedAfterApproval delivers the removal of a pool of one machine.
+func (g gated) requireDeletedAfterApproval(t *testing.T, pool string) {
+	message := g.requireDeletionBlocked(t, "clusters/"+pool+" (1)")
+	require.Equal(t, "v1.32.1 1", g.livePool(t, pool))
+	g.approveAsTold(t, message, fromGit)
+	g.requireApplied(t)
+	eventually(t, "the deletion", func() bool { return g.livePool(t, pool) == "" })
+}
+
+// requireLeftRunning delivers the removal of a pool, and then runs the command that the Job prints for it.
+func (g gated) requireLeftRunning(t *testing.T, pool string) {
+	original := g.poolIdentity(t, pool)
+	g.writeNote(t, "removal", pool) // The removal alone starts no sync.
+	g.requireApplied(t)
+	require.Equal(t, original, g.poolIdentity(t, pool))
+
+	command := regexp.MustCompile("kubectl delete [^`\n]+").FindString(g.kubelet.lastLog())
+	require.NotEmpty(t, command, g.kubelet.lastLog())
+	g.shell(t, command)
+	require.Empty(t, g.livePool(t, pool))
 }
 
 // watchWrites reports an object's writes from now on. After an error, the watch resumes at the

@@ -1,7 +1,9 @@
 package gitops
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"os"
 	"slices"
@@ -81,7 +83,7 @@ func (a *application) tracked(t *testing.T, manifests ...string) []*unstructured
 		if notes == nil {
 			notes = map[string]string{}
 		}
-		notes[tracking] = "clusters:" + un.GetKind() + ":" + un.GetName()
+		notes[tracking] = fmt.Sprintf("clusters:%s/%s:%s/%s", un.GroupVersionKind().Group, un.GetKind(), cmp.Or(un.GetNamespace(), namespace), un.GetName())
 		un.SetAnnotations(notes)
 	}
 	return out
@@ -117,9 +119,7 @@ func (a *application) round(t *testing.T, revision string, targets []*unstructur
 	for _, un := range targets {
 		copies = append(copies, un.DeepCopy())
 	}
-	managed := func(r *cache.Resource) bool { return r.Info != nil && r.Info != "" }
-	live, err := a.cache.GetManagedLiveObjs(copies, managed)
-	require.NoError(t, err)
+	live := a.liveObjects(t, copies)
 	kubectl := &kube.KubectlCmd{Log: logr.Discard(), Tracer: tracing.NopTracer{}}
 	s, cleanup, err := sync.NewSyncContext(revision, sync.Reconcile(copies, live, namespace, a.cache),
 		a.cfg, a.cfg, kubectl, namespace, sync.WithLogr(logr.Discard()), sync.WithPrune(true),
@@ -128,6 +128,14 @@ func (a *application) round(t *testing.T, revision string, targets []*unstructur
 	defer cleanup()
 	s.Sync()
 	op.phase, op.message, op.results = s.GetState()
+}
+
+// liveObjects are those that an Application's status lists: its targets that exist, and what it would prune.
+func (a *application) liveObjects(t *testing.T, targets []*unstructured.Unstructured) map[kube.ResourceKey]*unstructured.Unstructured {
+	t.Helper()
+	live, err := a.cache.GetManagedLiveObjs(targets, func(r *cache.Resource) bool { return r.Info != nil && r.Info != "" })
+	require.NoError(t, err)
+	return live
 }
 
 // kinds are the kinds that were applied, in their order.

@@ -1,6 +1,6 @@
 // Package helmcontroller compares the verdicts of `check` with what the real helm-controller and
-// kustomize-controller do to pools. The tests stand in for source-controller. Cluster API does not run, so a
-// pool counts as rolled when its machine template changes.
+// kustomize-controller do to pools. The tests stand in for source-controller. Pools get Cluster API's owner
+// and finalizer but no machines, so a pool counts as rolled when its machine template changes.
 package helmcontroller
 
 import (
@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/hack/gitops/internal/poolcontroller"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 )
 
@@ -75,6 +76,7 @@ func startCluster(t *testing.T) *cluster {
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
 	startController(t, filepath.Join(helmController, "helm-controller"), kubeconfig)
 	startController(t, filepath.Join(flux, "kustomize-controller"), kubeconfig)
+	poolcontroller.Start(t, config)
 	return c
 }
 

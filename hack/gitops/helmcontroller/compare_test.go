@@ -119,9 +119,14 @@ func interleavings(sequences [][]string) (orders [][]string) {
 // observe delivers a change in one order. It watches the pool, because a deleted one can be back at once.
 func (c *cluster) observe(t *testing.T, change change, order []string) (worst fate) {
 	d := c.deliver(t, change.before)
-	installed := d.list(pools)
-	require.Len(t, installed, 1)
-	original, events := installed[0], d.watch(pools)
+	var original object
+	eventually(t, func() (bool, object) {
+		installed := d.list(pools)
+		require.Len(t, installed, 1)
+		original = installed[0]
+		return len(original.Metadata.OwnerReferences) > 0, original
+	})
+	events := d.watch(pools)
 	for _, part := range order {
 		d.arrive(change.edits, part)
 	}
@@ -134,7 +139,7 @@ func (c *cluster) observe(t *testing.T, change change, order []string) (worst fa
 		case pool.Metadata.Name == last:
 			return worst
 		case pool.Metadata.UID != original.Metadata.UID:
-		case event.Type == watch.Deleted:
+		case event.Type == watch.Deleted, pool.Metadata.DeletionTimestamp != nil:
 			worst = deleted
 		case !bytes.Equal(pool.Spec.Template.Spec, original.Spec.Template.Spec):
 			worst = max(worst, rolls)
