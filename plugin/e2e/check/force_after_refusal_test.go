@@ -23,10 +23,10 @@ spec: {path: ./classes, prune: true, sourceRef: {kind: GitRepository, name: flux
 
 func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 	type step func(*testing.T)
-	merge := func(r replacement) step { return func(t *testing.T) { writeReplacements(t, r) } }
+	merge := func(r replacement) step { return func(t *testing.T) { applyReplacements(t, r) } }
 	accept := func(r replacement, rule string) step {
 		return func(t *testing.T) {
-			writeReplacements(t, r)
+			applyReplacements(t, r)
 			approveWorkTree(t, rule)
 		}
 	}
@@ -93,7 +93,7 @@ func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 		{
 			name: "a baseline accepted the refusal", example: "classes", change: forceClusters, wantApproval: deletesTopology,
 			commits: []step{func(t *testing.T) {
-				writeReplacements(t, topologyDowngrade)
+				applyReplacements(t, topologyDowngrade)
 				gateSince(t, "HEAD", 0, "--write-baseline", ".baseline.yaml")
 				edits{".rollout-pin.yaml": "baseline: .baseline.yaml\n"}.write(t)
 			}},
@@ -142,7 +142,7 @@ func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 				commitEdits(t, nil)
 			}
 
-			writeReplacements(t, c.change)
+			applyReplacements(t, c.change)
 			if c.wantApproval != "" {
 				assert.Contains(t, gateSince(t, "HEAD", 1), "whose refusal was accepted")
 				assert.Contains(t, gateSince(t, "HEAD", 1, "--changed-only"), "whose refusal was accepted")

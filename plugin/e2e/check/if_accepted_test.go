@@ -16,13 +16,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-func writeReplacements(t *testing.T, list ...replacement) {
-	t.Helper()
-	for _, r := range list {
-		r.write(t)
-	}
-}
-
 const (
 	exampleTopology = "clusters/shop-01.yaml"
 	exampleNodePool = "clusters/shop-web.yaml"
@@ -81,7 +74,7 @@ func TestReportShowsWhatAcceptingApproves(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inExampleRepository(t, c.example)
-			writeReplacements(t, c.change...)
+			applyReplacements(t, c.change...)
 			report := gateSince(t, "HEAD", 1, c.flags...)
 			assert.Contains(t, report, c.want)
 
@@ -100,7 +93,7 @@ func TestReportShowsWhatAcceptingApproves(t *testing.T) {
 func TestEveryFormatShowsWhatAcceptingApproves(t *testing.T) {
 	const section, advice = "Deleted if you accept the error", "the change deletes shop-01/web (5)"
 	inExampleRepository(t, "classes")
-	writeReplacements(t, topologyDowngrade, topologyRename)
+	applyReplacements(t, topologyDowngrade, topologyRename)
 	for format, want := range map[string]string{
 		"wide": section, "markdown": section, "html": section,
 		"json": advice, "sarif": advice, "github": advice, "junit": advice, "policyreport": advice,
@@ -123,7 +116,7 @@ func TestPipedBaselineAcceptsARefusal(t *testing.T) {
 	}
 	inExampleRepository(t, "classes")
 	commitEdits(t, edits{".rollout-pin.yaml": ""})
-	writeReplacements(t, topologyDowngrade)
+	applyReplacements(t, topologyDowngrade)
 	gateSince(t, "HEAD", 0, "--write-baseline", ".baseline.yaml")
 
 	pipe, writer, err := os.Pipe()
@@ -138,7 +131,7 @@ func TestPipedBaselineAcceptsARefusal(t *testing.T) {
 
 func TestHarmlessRefusalHasNoConsequences(t *testing.T) {
 	inExampleRepository(t, "fleet")
-	writeReplacements(t, invalidChartPools)
+	applyReplacements(t, invalidChartPools)
 	report := gateSince(t, "HEAD", 1)
 	assert.Contains(t, report, "nothing rolls")
 	assert.NotContains(t, report, "if you accept")
@@ -160,7 +153,7 @@ func TestConsequencesHideSecrets(t *testing.T) {
 	const secret = "Zx81kqTrm4Wn27"
 	inExampleRepository(t, "hypershift")
 	commitEdits(t, edits{"clusters/secret.yaml": "{apiVersion: v1, kind: Secret, metadata: {name: s, namespace: clusters}, stringData: {password: " + secret + "}}\n"})
-	writeReplacements(t, replacement{exampleNodePool, "4.19.5-multi", "4.18.5-multi"}, replacement{exampleNodePool, "openshift-release-dev", secret})
+	applyReplacements(t, replacement{exampleNodePool, "4.19.5-multi", "4.18.5-multi"}, replacement{exampleNodePool, "openshift-release-dev", secret})
 	report := gateSince(t, "HEAD", 1, "-o", "wide")
 	assert.Contains(t, report, "if you accept the error:")
 	assert.NotContains(t, report, secret)
