@@ -4,6 +4,7 @@ import (
 	"maps"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,6 +17,16 @@ var (
 	containsMachineKey = regexp.MustCompile(machineKeys + `|(?i:machineCount)`)
 	isMachineKey       = regexp.MustCompile(`^` + machineKeys + `$`)
 	wordSeparators     = strings.NewReplacer("_", "", "-", "")
+
+	// otherControlPlane matches the control planes that have no machines, as in Cilium's bgpControlPlane.
+	otherControlPlane = regexp.MustCompile(`(?i)(bgp|flux|istio|kong|kuma|linkerd|mesh)controlPlane`)
+	// controlPlaneClientKey matches what a client needs to use or watch a control plane. It leaves out hosts, ports
+	// and IP addresses, because templates write CONTROL_PLANE_ENDPOINT_IP into each machine's kube-vip manifest.
+	controlPlaneClientKey = regexp.MustCompile(`(?i)controlPlane(api|server|endpoint|base|public|internal|external|auth|access)*` +
+		`(url|uri|token|apiKey|username|password|clientId|clientSecret|dashboard(url)?|alert|monitoring)s?(enabled)?$`)
+
+	// podLabelFields have labels as their keys, as in nodeSelector: {nodepool: web}.
+	podLabelFields = []string{"nodeSelector", "podLabels", "matchLabels"}
 )
 
 // EditsMachineValues reports whether two versions of a ConfigMap or Secret differ at or below a key that
@@ -65,7 +76,7 @@ func machineValuesBelow(v model.Value, prefix string) map[string]string {
 	for key, field := range v.Fields() {
 		if keySuggestsMachines(key) {
 			values[prefix+"/"+key] = manifest.Canonical(field)
-		} else {
+		} else if !slices.Contains(podLabelFields, key) {
 			maps.Copy(values, machineValuesBelow(field, prefix+"/"+key))
 		}
 	}
@@ -73,7 +84,7 @@ func machineValuesBelow(v model.Value, prefix string) map[string]string {
 }
 
 // keySuggestsMachines is true for instanceType, WORKER_INSTANCE_TYPE and node-pools.yaml. It is false for
-// the label node-role.kubernetes.io/control-plane, and for the dashboard control-plane.json.
+// CONTROL_PLANE_URL, for the label node-role.kubernetes.io/control-plane, and for the dashboard control-plane.json.
 func keySuggestsMachines(key string) bool {
 	key = wordSeparators.Replace(key)
 	switch extension := path.Ext(key); extension {
@@ -82,5 +93,7 @@ func keySuggestsMachines(key string) bool {
 	case ".json", ".rules", ".sh", ".md", ".crt":
 		return false
 	}
+	key = controlPlaneClientKey.ReplaceAllString(key, "")
+	key = otherControlPlane.ReplaceAllString(key, "")
 	return !strings.Contains(key, "/") && containsMachineKey.MatchString(key)
 }
