@@ -25,7 +25,7 @@ func lookupPaths(s *config.Loaded) []string { return lists.Map(s.Lookup, s.Path)
 func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error) {
 	var files []render.File
 	for _, name := range r.Input.Lookup {
-		file, err := readLookupFile(ctx, ref, "--lookup", name)
+		file, err := readLookupFile(ctx, ref, "--lookup", name, r.pipedFiles)
 		if err != nil {
 			return nil, err
 		}
@@ -34,7 +34,7 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 
 	p := r.Policy
 	for _, name := range lookupPaths(p.base) {
-		file, err := readLookupFile(ctx, ref, lookupSetting, name)
+		file, err := readLookupFile(ctx, ref, lookupSetting, name, r.pipedFiles)
 		isRemoved := !slices.Contains(lookupPaths(p.revisions.Current), name)
 		switch {
 		case err == nil:
@@ -53,8 +53,8 @@ func (r reader) lookupAt(ctx context.Context, ref string) ([]render.File, error)
 
 // readLookupFile reads one file at a revision ("" for the work tree). origin is the flag or setting that
 // names it. Invalid content is an error only in the work tree, so that a change can repair it.
-func readLookupFile(ctx context.Context, ref, origin, name string) (render.File, error) {
-	files, err := filesAt(ctx, ref, origin, []string{name})
+func readLookupFile(ctx context.Context, ref, origin, name string, pipes pipedFiles) (render.File, error) {
+	files, err := filesAt(ctx, ref, origin, []string{name}, pipes)
 	if err != nil {
 		return render.File{}, err
 	}

@@ -1,8 +1,6 @@
 package checkrun
 
 import (
-	"bytes"
-	"fmt"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -12,9 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -47,7 +43,8 @@ type reader struct {
 	// readsEveryKind keeps the kinds that cannot affect machines too, as --checks needs.
 	readsEveryKind bool
 	// stdin is a copy of standard input, if that may be read again.
-	stdin []byte
+	stdin      *stdinCopy
+	pipedFiles pipedFiles
 	// rendersEveryUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
 	// Kustomization.
 	rendersEveryUnit bool
@@ -63,7 +60,7 @@ type reader struct {
 }
 
 func newReader(req *Request) reader {
-	r := reader{Request: req, baseHosts: new(sync.Map), outages: new(fetch.Outages)}
+	r := reader{Request: req, pipedFiles: newPipedFiles(req.Input), baseHosts: new(sync.Map), outages: new(fetch.Outages)}
 	if _, inMemory := req.Source.(Items); !inMemory {
 		r.hasPipe = slices.ContainsFunc(r.filenames(), isPipe)
 	}
@@ -78,37 +75,13 @@ func (r reader) filenames() []string {
 	return r.Input.Files.Filenames
 }
 
-// withBufferedStdin reads standard input into memory, if --checks or a selector may read it again.
-func (r reader) withBufferedStdin() (reader, error) {
-	readsAgain := r.runsExtraChecks() || len(r.Selectors) > 0
-	if !readsAgain || !slices.Contains(r.filenames(), "-") {
-		return r, nil
-	}
-
-	var err error
-	if r.stdin, err = workdir.ReadAtMost(r.Input.Files.Stdin, maxPipedBytes); err != nil {
-		return r, fmt.Errorf("read standard input: %w", err)
-	}
-	return r, nil
-}
-
-// canReadAgain is false if a side comes from a pipe that was not kept.
-func (r reader) canReadAgain() bool {
-	for _, name := range lists.Filter(r.filenames(), isPipe) {
-		if name != "-" || r.stdin == nil {
-			return false
-		}
-	}
-	return true
-}
-
 func (r reader) sourceOptions() source.Options {
 	files := r.Input.Files
 	files.Ignore = r.Policy.options.Ignore
 	files.Kinds = r.readsKind
 	files.Follow = true // Flux and Argo CD objects elsewhere in the repository may apply the input
 	if r.stdin != nil {
-		files.Stdin = bytes.NewReader(r.stdin)
+		files.Stdin = r.stdin.fromStart()
 	}
 	return files
 }
@@ -144,6 +117,3 @@ func (r reader) changedOnly() bool {
 func (r reader) isNamedFile(file string) bool {
 	return slices.ContainsFunc(r.Input.Files.Filenames, func(name string) bool { return name == "-" || filepath.Clean(name) == filepath.Clean(file) })
 }
-
-// maxPipedBytes bounds standard input that is kept for a second reading.
-const maxPipedBytes = 1 << 30

@@ -19,7 +19,7 @@ const workTreeRef = ""
 // --values files, the --lookup files and the setting releases as they are in the git revision ref.
 func (r reader) inputAt(ctx context.Context, files source.Options, ref string) (in pipeline.Input, err error) {
 	_, in = files.Pipeline()
-	if in.Values, err = valuesAt(ctx, ref, r.Input.Values); err != nil {
+	if in.Values, err = valuesAt(ctx, ref, r.Input.Values, r.pipedFiles); err != nil {
 		return in, err
 	}
 	if in.Lookup, err = r.lookupAt(ctx, ref); err != nil {
@@ -47,8 +47,8 @@ func (r reader) variablesAt(ctx context.Context, ref string) (*source.Variables,
 
 // valuesAt reads the --values files of a revision. It converts UTF-16 files to UTF-8, and leaves others
 // byte for byte, since stored approvals contain digests of those bytes.
-func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, error) {
-	files, err := filesAt(ctx, ref, "--values", names)
+func valuesAt(ctx context.Context, ref string, names []string, pipes pipedFiles) ([]render.File, error) {
+	files, err := filesAt(ctx, ref, "--values", names, pipes)
 	if err != nil {
 		return nil, err
 	}
@@ -69,10 +69,10 @@ func valuesAt(ctx context.Context, ref string, names []string) ([]render.File, e
 }
 
 // filesAt reads files at a revision. flag names them in errors.
-func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.File, error) {
+func filesAt(ctx context.Context, ref, flag string, names []string, pipes pipedFiles) ([]render.File, error) {
 	var files []render.File
 	for _, name := range names {
-		text, err := fileAt(ctx, ref, name)
+		text, err := fileAt(ctx, ref, name, pipes)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", flag, err)
 		}
@@ -82,15 +82,15 @@ func filesAt(ctx context.Context, ref, flag string, names []string) ([]render.Fi
 }
 
 // fileAt reads a file such as Helm values, which the base revision may lack.
-func fileAt(ctx context.Context, ref, name string) ([]byte, error) {
-	text, err := source.ReadFile(ctx, ref, name)
+func fileAt(ctx context.Context, ref, name string, pipes pipedFiles) ([]byte, error) {
+	if read, isPiped := pipes[name]; isPiped {
+		return read()
+	}
 	if ref == workTreeRef {
-		if err == nil {
-			_, err = inputfile.Text(name, text) // only validates the encoding, since the bytes must not change
-		}
-		return text, err
+		return readWorkTreeFile(name)
 	}
 
+	text, err := source.ReadFile(ctx, ref, name)
 	switch {
 	case err == nil:
 		return text, nil
@@ -98,4 +98,12 @@ func fileAt(ctx context.Context, ref, name string) ([]byte, error) {
 		return text, nil // The change adds the file, so it counts as empty in the base.
 	}
 	return workdir.ReadWorkTree(name) // An untracked file is the same for both sides.
+}
+
+func readWorkTreeFile(name string) ([]byte, error) {
+	text, err := workdir.ReadWorkTree(name)
+	if err == nil {
+		_, err = inputfile.Text(name, text) // only validates the encoding, since the bytes must not change
+	}
+	return text, err
 }

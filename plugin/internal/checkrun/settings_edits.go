@@ -46,7 +46,7 @@ func (p Policy) checkAddedLookupFiles(ctx context.Context) error {
 		}
 
 		// A missing file is accepted, as it will be after the merge, since CI may generate it.
-		_, err := readLookupFile(ctx, workTreeRef, lookupSetting, name)
+		_, err := readLookupFile(ctx, workTreeRef, lookupSetting, name, pipedFiles{})
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

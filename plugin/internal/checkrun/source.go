@@ -63,7 +63,7 @@ const (
 // compare returns the comparison and the reader that made it. The first read drops the kinds that no
 // rule needs. If the input refers to one of them, a second read keeps it.
 func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
-	r, err := newReader(req).withBufferedStdin()
+	r, err := newReader(req).withStdinCopy()
 	if err != nil {
 		return nil, r, err
 	}

@@ -32,7 +32,7 @@ type wholeInput struct {
 func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput {
 	in := &wholeInput{reported: first}
 	in.add(func() ([]*model.Object, error) { return objectsOf(first.change), nil })
-	if first.rereading == readOnce || !r.canReadAgain() {
+	if !r.canCompareAgain(first) {
 		return in
 	}
 

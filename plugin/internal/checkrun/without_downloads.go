@@ -43,9 +43,6 @@ func RunWithoutDownloadsOf(ctx context.Context, req Request, units []string) (Re
 	}
 }
 
-// CanRunAgain is false if a side of the change comes from a pipe.
-func (req *Request) CanRunAgain() bool { return newReader(req).canReadAgain() }
-
 // download identifies a version of a chart, a file, or a whole git or OCI repository.
 type download struct{ url, chart, version string }
 
