@@ -26,10 +26,18 @@ func (u *Unit) MayHideValueReaders() bool {
 		case !fetch.IsUnavailable(gap.Err):
 			return false
 		}
-		isChart := u.Remote() || u.Kind == manifest.HelmRelease.Kind
-		return !isChart || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
+		return !u.installsChart() || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
 	})
 }
+
+// MayGainValueReaders reports whether a newer version of a unit's remote content may read a ConfigMap or
+// Secret that the rendered version does not. The chart of an add-on is assumed to remain one.
+func MayGainValueReaders(u *Unit) bool {
+	definesUnit := func(o *Object) bool { return manifest.DefinesUnit(o.GroupKind()) }
+	return !u.installsChart() || u.ValuesShowMachines() || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
+}
+
+func (u *Unit) installsChart() bool { return u.Remote() || u.Kind == manifest.HelmRelease.Kind }
 
 var kindsWithPodSpec = []model.GroupKind{
 	{Group: "apps", Kind: "Deployment"},

@@ -23,6 +23,14 @@ func (f *Failure) Unwrap() []error { return []error{ErrFailed, f.cause} }
 // Description names the download and the server's error, without credentials.
 func (f *Failure) Description() string { return f.request.wrap(f.cause).Error() }
 
+// FailedDownload returns the URL and version of the Failure in an error, or "" if it has none.
+func FailedDownload(err error) string {
+	if failure, ok := errors.AsType[*Failure](err); ok {
+		return failure.request.String()
+	}
+	return ""
+}
+
 // IsUnavailable reports whether an error says that remote content is missing, for whatever reason.
 func IsUnavailable(err error) bool {
 	_, isOfClient := errors.AsType[*sourceError](err)

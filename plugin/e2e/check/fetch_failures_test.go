@@ -135,6 +135,10 @@ func (h *faultyHost) check(t *testing.T, fault serverFault, edit fileEdit) progr
 	require.NoError(t, os.WriteFile(edit.file, []byte(textedit.First(original, edit.from, edit.to)), 0o600))
 	defer func() { require.NoError(t, os.WriteFile(edit.file, []byte(original), 0o600)) }()
 
+	return h.run(t, fault, "", "-f . --base-ref main --changed-only")
+}
+
+func (h *faultyHost) run(t *testing.T, fault serverFault, stdin, inputFlags string) program.Result {
 	h.fault.Store(&fault)
 	h.requests.Store(0)
 	timeouts := fetch.Timeouts{Idle: time.Hour, Retry: time.Millisecond}
@@ -143,8 +147,8 @@ func (h *faultyHost) check(t *testing.T, fault serverFault, edit fileEdit) progr
 	}
 
 	var stdout, stderr strings.Builder
-	args := strings.Fields(program.Name + " check -f . --base-ref main --changed-only --require-approval --fetch -o markdown")
-	code := plugin.Main(fetch.WithTimeouts(t.Context(), timeouts), args, strings.NewReader(""), &stdout, &stderr)
+	args := strings.Fields(program.Name + " check --require-approval --fetch -o markdown " + inputFlags)
+	code := plugin.Main(fetch.WithTimeouts(t.Context(), timeouts), args, strings.NewReader(stdin), &stdout, &stderr)
 	return program.Result{Code: code, Stdout: strings.ReplaceAll(stdout.String(), `\`, ""), Stderr: stderr.String()}
 }
 
@@ -268,6 +272,33 @@ func TestCacheStandsInDuringAnOutage(t *testing.T) {
 				assert.LessOrEqual(t, host.requests.Load(), int32(1))
 				assert.Contains(t, got.Stderr, "Waiting for the download of http://"+host.address+"/agent 1.x")
 			}
+		})
+	}
+}
+
+func TestStandardInputDuringAnOutage(t *testing.T) {
+	for _, tc := range []struct {
+		name, chart, flags string
+		wantCache          bool
+	}{
+		{name: "an add-on", chart: "agent", flags: "-f - --base release.yaml", wantCache: true},
+		{name: "an add-on in a piped base", chart: "agent", flags: "-f release.yaml --base - --fetch-allow 127.0.0.1", wantCache: true},
+		{name: "a release with pools", chart: "workers", flags: "-f - --base release.yaml"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			host := newFaultyHost(t)
+			host.enterRepository(t, releaseInRange(tc.chart, httpRepository, "values: {owner: shop, kubernetesVersion: v1.33.1}"))
+			release := fixture.Read(t, "flux/"+tc.chart+".yaml")
+			t.Chdir(t.TempDir())
+			edits{"release.yaml": release}.write(t)
+			piped := textedit.First(release, "shop", "sales")
+			got := host.run(t, noFault, piped, tc.flags)
+			require.Equal(t, program.ExitOK, got.Code, got)
+
+			got = host.run(t, answers503, piped, tc.flags)
+
+			assert.Equal(t, tc.wantCache, got.Code == program.ExitOK, got)
+			assert.Equal(t, tc.wantCache, strings.Contains(got.Stdout, "cached from an earlier run"), got)
 		})
 	}
 }

@@ -4,9 +4,11 @@ import (
 	"context"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
 
@@ -25,8 +27,7 @@ type cachedEvaluation struct {
 
 // retryWithCache returns the evaluation that replaces the first one, or false if the first one stands.
 func (r reader) retryWithCache(ctx context.Context, first *comparison, firstResult *evaluate.Result) (cachedEvaluation, bool) {
-	hasPipedFile := slices.ContainsFunc(slices.Concat(r.Input.Values, r.Input.Lookup), isPipe)
-	if !r.outages.HaveCachedAnswer() || first.rereading != rereadable || hasPipedFile {
+	if !r.outages.HaveCachedAnswer() || !r.canCompareAgain(first) {
 		return cachedEvaluation{}, false
 	}
 
@@ -43,8 +44,10 @@ func (r reader) retryWithCache(ctx context.Context, first *comparison, firstResu
 	}
 
 	// If nothing was unknown, the cache excuses nothing. It can only reveal pools that were hidden.
-	if hasUnknownEffect(firstResult) && r.suppliesChangedPools(first.change, second.change) {
-		return cachedEvaluation{}, false
+	if hasUnknownEffect(firstResult) {
+		if r.suppliesChangedPools(first.change, second.change) || mayPredateAReader(first.change, second.change, firstResult) {
+			return cachedEvaluation{}, false
+		}
 	}
 	return cachedEvaluation{reader: secondReader, comparison: second, evaluation: secondResult}, true
 }
@@ -67,18 +70,35 @@ func completedUnits(withoutCache, withCache *pipeline.Change) map[render.ID]bool
 }
 
 type missingPart struct {
-	unit   render.ID
-	reason string
+	unit     render.ID
+	download string
+	// position identifies a gap that does not carry its failed download, such as that of a remote patch.
+	position model.Position
 }
 
 func missingParts(change *pipeline.Change) map[missingPart]bool {
 	parts := map[missingPart]bool{}
 	for _, u := range slices.Concat(change.Units.Head, change.Units.Base) {
 		for _, gap := range u.Gaps {
-			parts[missingPart{unit: u.ID, reason: gap.Reason}] = true
+			parts[missingPart{unit: u.ID, download: fetch.FailedDownload(gap.Err), position: gap.Position}] = true
 		}
 	}
 	return parts
+}
+
+// mayPredateAReader reports whether the cached content may lack the reader of an edited ConfigMap or Secret:
+//
+//	Monday     The branch main of a second repository is cached.
+//	Tuesday    That branch gains a HelmRelease with pools, which takes its values from a ConfigMap here.
+//	Wednesday  Its server is down, and the change edits kubernetesVersion in that ConfigMap.
+func mayPredateAReader(withoutCache, withCache *pipeline.Change, resultWithoutCache *evaluate.Result) bool {
+	completed := completedUnits(withoutCache, withCache)
+	for _, u := range withCache.Units.Head {
+		if completed[u.ID] && render.MayGainValueReaders(u.Unit) {
+			return evaluate.EditsDataForMachines(resultWithoutCache, u.Graph().Parse)
+		}
+	}
+	return false
 }
 
 // suppliesChangedPools reports whether a changed unit with pools, or with their Namespace or ConfigMap, was

@@ -72,6 +72,8 @@ type Change struct {
 
 	// object is nil unless an object changed.
 	object *model.Object
+	// dataChange is set if that object is a ConfigMap or Secret.
+	dataChange *objectChange
 	// managementCluster has the object: see model.Finding.
 	managementCluster string
 	// needed is nil if the change is accounted for, or if the approval of another change covers it.

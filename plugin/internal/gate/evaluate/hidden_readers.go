@@ -14,7 +14,7 @@ import (
 // applies a second repository, which was not downloaded. A HelmRelease there may take its machineDeployments
 // from a ConfigMap here. If such keys change, findHiddenReader returns that Kustomization.
 func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
-	if !r.mayHidePools || !r.isKnownChangeOfData(c) {
+	if !r.mayHidePools || !c.isKnownChangeOfData(r.baseIsPlain) {
 		return nil, false
 	}
 	candidates := r.unitsWithHiddenReaders()
@@ -40,12 +40,25 @@ func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
 	return candidates[i], true
 }
 
+// EditsDataForMachines reports whether a change edits a ConfigMap or Secret so that a reader may roll machines:
+// at keys that suggest machines, or in node configuration whose effect is unknown.
+func EditsDataForMachines(result *Result, parse manifest.Parser) bool {
+	return slices.ContainsFunc(result.Changes, func(entry Change) bool {
+		c := entry.dataChange
+		if c == nil {
+			return false
+		}
+		isUnknownNodeConfig := c.relation == configuresNodes && entry.Disposition == Unaccounted
+		return isUnknownNodeConfig || render.EditsMachineValues(parse, c.old, c.new)
+	})
+}
+
 // generatedName matches the hash that kustomize appends to a name. No other repository can refer to that.
 var generatedName = regexp.MustCompile(`-[245-9bcdfghkmt]{10}$`)
 
 // isKnownChangeOfData is true for a ConfigMap or Secret, unless it may only seem to change. A cluster or a
 // dump lacks the values of Secrets, and the objects that no pool needs.
-func (r *relations) isKnownChangeOfData(c *objectChange) bool {
+func (c *objectChange) isKnownChangeOfData(baseIsPlain bool) bool {
 	ref := manifest.SecretOf(c.object())
 	switch {
 	case ref.GroupKind != manifest.ConfigMap && ref.GroupKind != manifest.Secret:
@@ -53,7 +66,7 @@ func (r *relations) isKnownChangeOfData(c *objectChange) bool {
 	case c.action == updated:
 		return c.base != clusterBase || ref.GroupKind == manifest.ConfigMap
 	}
-	return c.base == completeBase && !r.baseIsPlain && !generatedName.MatchString(ref.Name)
+	return c.base == completeBase && !baseIsPlain && !generatedName.MatchString(ref.Name)
 }
 
 // mayHideReaders is false for a new or removed unit, which fails the gate itself.

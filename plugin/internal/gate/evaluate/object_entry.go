@@ -30,6 +30,9 @@ func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	o := c.object()
 	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Position: c.position(), object: o}
 	out.managementCluster = pipeline.ClusterName(mgmt.Change, mgmt.SyncPlan.Outcome(o.Reference()))
+	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
+		out.dataChange = c
+	}
 	out.Disposition, out.Reason = dispositionOf(c, evaluated.controllers)
 	if out.Disposition != Unaccounted {
 		return out

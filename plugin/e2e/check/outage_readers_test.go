@@ -1,0 +1,73 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+// The cache is filled while the source has only a Deployment and the row's cached manifest. The source may
+// since have gained a reader of the edited ConfigMap.
+func TestCachedSourceThatPredatesAReader(t *testing.T) {
+	const configMaps = `-- flux/settings.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: variables, namespace: fleet}
+data: {WORKER_MACHINE_COUNT: "5", OWNER: shop}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: kubelet, namespace: farm}
+data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: KubeletConfig, spec: {kubeletConfig: {maxPods: 100}}}"}
+`
+	var (
+		editOfNodes   = fileEdit{"flux/settings.yaml", "100", "200"}
+		chart         = releaseInRange("platform", httpRepository, "interval: 1h")
+		artifact      = fluxFile("platform", "OCIRepository", `url: "oci://HOST/platform", ref: {semver: 1.x}`, "Kustomization", appliesDeploy)
+		remoteBase    = "-- flux/kustomization.yaml --\nresources: [web.yaml, 'http://HOST/git/platform.git//deploy?ref=main']"
+		withVariables = strings.Replace(platformInGit, "prune: true", "postBuild: {substituteFrom: [{kind: ConfigMap, name: variables}]}", 1)
+	)
+	for _, tc := range []struct {
+		name, source, cached string
+		edit                 fileEdit
+		wantUnknown          bool
+	}{
+		{name: "a branch", source: platformInGit, edit: upgradeOfWeb, wantUnknown: true},
+		{name: "an artifact", source: artifact, edit: upgradeOfWeb, wantUnknown: true},
+		{name: "a remote base", source: remoteBase, edit: upgradeOfWeb, wantUnknown: true},
+		{name: "a chart with another HelmRelease", source: chart, cached: sourceRelease("api", "charts/local", "values: {}"), edit: upgradeOfWeb, wantUnknown: true},
+		{name: "a variable for machines", source: withVariables, edit: fileEdit{"flux/settings.yaml", "5", "0"}, wantUnknown: true},
+		{name: "node configuration and a branch", source: platformInGit, edit: editOfNodes, wantUnknown: true},
+		{name: "node configuration and a chart with a NodePool", source: chart, cached: orchardPool, edit: editOfNodes, wantUnknown: true},
+		{name: "an ordinary variable", source: withVariables, edit: fileEdit{"flux/settings.yaml", "shop", "sales"}},
+		{name: "an ordinary value", source: platformInGit, edit: fileEdit{"flux/web.yaml", "shop", "sales"}},
+		{name: "the chart of an add-on", source: chart, edit: upgradeOfWeb},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			files := map[string]string{"deploy/kustomization.yaml": "resources: [blog.yaml]", "deploy/blog.yaml": sourceDeployment}
+			if tc.source == chart {
+				files = map[string]string{
+					"platform/Chart.yaml":          "{apiVersion: v2, name: platform, version: 1.0.0}",
+					"platform/templates/blog.yaml": sourceDeployment,
+					"platform/templates/more.yaml": tc.cached,
+				}
+			}
+			earlier := serverFault{handler: sourcetest.Handler(t, map[string]map[string]string{"platform": files}).ServeHTTP}
+			host := newFaultyHost(t)
+			host.enterRepository(t, configMaps+tc.source)
+			got := host.check(t, earlier, tc.edit)
+			require.Equal(t, program.ExitOK, got.Code, got)
+
+			got = host.check(t, answers503, tc.edit)
+
+			assert.Equal(t, tc.wantUnknown, got.Code != program.ExitOK, got)
+			assert.Equal(t, tc.wantUnknown, strings.Contains(got.Stdout, "rollout/not-known"), got)
+			assert.Regexp(t, answers503.wantError, got.Stdout)
+		})
+	}
+}
