@@ -47,3 +47,14 @@ func TestBothRevisionsGetAPipedFile(t *testing.T) {
 		})
 	}
 }
+
+func TestBothRevisionsGetPipedVariables(t *testing.T) {
+	t.Chdir(t.TempDir())
+	edits{"pool.yaml": sourcePool("web", "${VERSION:=v1.33.2}")}.write(t)
+	fixture.CommitOnMain(t, ".")
+	edits{"pool.yaml": sourcePool("web", "v1.33.2")}.write(t)
+
+	got := program.RunPiped(t, "", "check -f . --base-ref main --no-rollout --set-from "+pipeWith(t, "VERSION=v1.33.1"))
+
+	assert.Contains(t, got.Stderr, "not allowed: rolls fleet/web (3)", got)
+}

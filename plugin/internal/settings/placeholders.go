@@ -15,16 +15,20 @@ import (
 // Placeholders holds --set and --set-from, which give values to variables such as ${NAME}.
 type Placeholders struct {
 	Set, SetFrom []string
+	// workTreeFiles has the files that were read, because a pipe such as <(sops -d prod.env) is empty the second time.
+	workTreeFiles map[string][]byte
 }
 
-// Values returns the variables of the work tree.
-func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) {
+// Values returns the variables of the work tree. It keeps the content of their files for ValuesAt.
+func (p *Placeholders) Values(current *config.Loaded) (*source.Variables, error) {
 	out := source.NewVariables()
+	p.workTreeFiles = map[string][]byte{}
 	return out, p.fill(out, current, func(name string) error {
 		data, err := workdir.ReadWorkTree(name)
 		if err != nil {
 			return err
 		}
+		p.workTreeFiles[name] = data
 		return out.Read(name, data)
 	})
 }
@@ -32,7 +36,7 @@ func (p Placeholders) Values(current *config.Loaded) (*source.Variables, error) 
 // ValuesAt returns the variables at a git revision. A change may edit only the value of ${NAME}, which
 // shows only if the old manifests are rendered with the old value. The result shares the list of secrets
 // to mask with current, the variables of the work tree.
-func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref string, current *source.Variables) (*source.Variables, error) {
+func (p *Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref string, current *source.Variables) (*source.Variables, error) {
 	s, err := revisions.InputAt(ctx, ref)
 	if err != nil {
 		return nil, err
@@ -41,7 +45,7 @@ func (p Placeholders) ValuesAt(ctx context.Context, revisions *Revisions, ref st
 	out := current.Other()
 	return out, p.fill(out, s, func(name string) error {
 		// A change that repairs the file, or stops naming it, must be able to pass.
-		if err := addCommittedFile(ctx, out, ref, name); err != nil {
+		if err := p.addCommittedFile(ctx, out, ref, name); err != nil {
 			revisions.WarnOfSkipped("what is invalid in a file of variables", err)
 		}
 		return nil
@@ -53,11 +57,13 @@ var assignment = regexp.MustCompile(`(?m)^[ \t]*(?:export )?(\w+)[ \t]*=[ \t]*(.
 
 // addCommittedFile adds the values that a file has at a revision. An untracked file is read from the work
 // tree, so it applies to both revisions. Despite an error, the valid lines of a file are added.
-func addCommittedFile(ctx context.Context, v *source.Variables, ref, name string) error {
+func (p *Placeholders) addCommittedFile(ctx context.Context, v *source.Variables, ref, name string) error {
 	// If the change adds the file, data stays empty, since the revision had none of its values.
 	data, err := source.ReadFile(ctx, ref, name)
 	if err != nil && !source.Tracked(ctx, name) {
-		if data, err = workdir.ReadWorkTree(name); err != nil {
+		if kept, isKept := p.workTreeFiles[name]; isKept {
+			data = kept
+		} else if data, err = workdir.ReadWorkTree(name); err != nil {
 			return err
 		}
 	}
@@ -75,7 +81,7 @@ func addCommittedFile(ctx context.Context, v *source.Variables, ref, name string
 
 // fill adds the values of the settings and the flags to v. Flags override settings, and single values
 // override files.
-func (p Placeholders) fill(v *source.Variables, s *config.Loaded, addFile func(name string) error) error {
+func (p *Placeholders) fill(v *source.Variables, s *config.Loaded, addFile func(name string) error) error {
 	for _, name := range s.SetFrom {
 		if err := addFile(s.Path(name)); err != nil {
 			return fmt.Errorf("setFrom: %w", err)
