@@ -19,7 +19,8 @@ var (
 	wordSeparators     = strings.NewReplacer("_", "", "-", "")
 
 	// otherControlPlane matches the control planes that have no machines, as in Cilium's bgpControlPlane.
-	otherControlPlane = regexp.MustCompile(`(?i)(bgp|flux|istio|kong|kuma|linkerd|mesh)controlPlane`)
+	// It must not match the end of a cluster's name, as in HONG_KONG_CONTROL_PLANE_FLAVOR.
+	otherControlPlane = regexp.MustCompile(`(?i)(bgp|istio|kuma|linkerd|mesh|^flux|^kong)controlPlane`)
 	// controlPlaneClientKey matches what a client needs to use or watch a control plane. It leaves out hosts, ports
 	// and IP addresses, because templates write CONTROL_PLANE_ENDPOINT_IP into each machine's kube-vip manifest.
 	controlPlaneClientKey = regexp.MustCompile(`(?i)controlPlane(api|server|endpoint|base|public|internal|external|auth|access)*` +
@@ -39,6 +40,17 @@ var (
 //	    owner: shop
 func EditsMachineValues(parse manifest.Parser, before, after *model.Object) bool {
 	return !maps.Equal(machineValuesOf(parse, before), machineValuesOf(parse, after))
+}
+
+// EditsMachineVariables is EditsMachineValues for the inline variables of a Flux Kustomization.
+func EditsMachineVariables(before, after *Unit) bool {
+	if before.Definition == nil || after.Definition == nil {
+		return false
+	}
+	variablesOf := func(u *Unit) map[string]string {
+		return machineValuesBelow(u.Definition.Find("spec", "postBuild", "substitute"), "")
+	}
+	return !maps.Equal(variablesOf(before), variablesOf(after))
 }
 
 // machineValuesOf returns the values of the keys that suggest machines, by their paths.

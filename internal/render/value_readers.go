@@ -31,10 +31,11 @@ func (u *Unit) MayHideValueReaders() bool {
 }
 
 // MayGainValueReaders reports whether a newer version of a unit's remote content may read a ConfigMap or
-// Secret that the rendered version does not. The chart of an add-on is assumed to remain one.
+// Secret that the rendered version does not. The chart of an add-on is assumed to remain one, even if its
+// values suggest machines, as Kuma's controlPlane does.
 func MayGainValueReaders(u *Unit) bool {
 	definesUnit := func(o *Object) bool { return manifest.DefinesUnit(o.GroupKind()) }
-	return !u.installsChart() || u.ValuesShowMachines() || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
+	return !u.installsChart() || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
 }
 
 func (u *Unit) installsChart() bool { return u.Remote() || u.Kind == manifest.HelmRelease.Kind }

@@ -49,6 +49,7 @@ spec:
 		{name: "the flavor of a control plane", object: configMap + "{OPENSTACK_CONTROLPLANE_FLAVOR: OLD}", wantUnknown: true},
 		{name: "the URL of a control plane's image", object: configMap + "{CONTROL_PLANE_IMAGE_URL: OLD}", wantUnknown: true},
 		{name: "the address of kube-vip", object: configMap + "{CONTROL_PLANE_ENDPOINT_IP: OLD}", wantUnknown: true},
+		{name: "a site whose name ends like a mesh", object: configMap + "{HONG_KONG_CONTROL_PLANE_FLAVOR: OLD}", wantUnknown: true},
 		{name: "the machines of a mesh", object: configMap + "{ISTIO_CONTROL_PLANE_INSTANCE_TYPE: OLD}", wantUnknown: true},
 		{name: "the URL of a control plane", object: configMap + "{CONTROL_PLANE_URL: OLD}"},
 		{name: "the login of an agent", object: secret + "{values.yaml: 'agent: {controlPlaneApiKey: OLD}'}"},

@@ -31,6 +31,8 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 		artifact      = fluxFile("platform", "OCIRepository", `url: "oci://HOST/platform", ref: {semver: 1.x}`, "Kustomization", appliesDeploy)
 		remoteBase    = "-- flux/kustomization.yaml --\nresources: [web.yaml, 'http://HOST/git/platform.git//deploy?ref=main']"
 		withVariables = strings.Replace(platformInGit, "prune: true", "postBuild: {substituteFrom: [{kind: ConfigMap, name: variables}]}", 1)
+
+		withInlineVariables = strings.Replace(platformInGit, "prune: true", "postBuild: {substitute: {INSTANCE_TYPE: small, OWNER: shop}}", 1)
 	)
 	for _, tc := range []struct {
 		name, source, cached string
@@ -45,6 +47,8 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 		{name: "node configuration and a branch", source: platformInGit, edit: editOfNodes, wantUnknown: true},
 		{name: "node configuration and a chart with a NodePool", source: chart, cached: orchardPool, edit: editOfNodes, wantUnknown: true},
 		{name: "an ordinary variable", source: withVariables, edit: fileEdit{"flux/settings.yaml", "shop", "sales"}},
+		{name: "an inline variable for machines", source: withInlineVariables, edit: fileEdit{"flux/platform.yaml", "small", "large"}, wantUnknown: true},
+		{name: "an ordinary inline variable", source: withInlineVariables, edit: fileEdit{"flux/platform.yaml", "shop", "sales"}},
 		{name: "an ordinary value", source: platformInGit, edit: fileEdit{"flux/web.yaml", "shop", "sales"}},
 		{name: "the chart of an add-on", source: chart, edit: upgradeOfWeb},
 	} {
@@ -70,4 +74,22 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 			assert.Regexp(t, answers503.wantError, got.Stdout)
 		})
 	}
+}
+
+// The cached chart shows that the ConfigMap's reader is an add-on, and the cached branch has no part in the edit.
+func TestAddOnWithMachineKeysDuringAnOutage(t *testing.T) {
+	edit := fileEdit{"flux/mesh.yaml", "info", "debug"}
+	host := newFaultyHost(t)
+	host.enterRepository(t, platformInGit+releaseInRange("agent", httpRepository, "valuesFrom: [{kind: ConfigMap, name: mesh}]")+`-- flux/mesh.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: mesh, namespace: fleet}
+data: {values.yaml: "controlPlane: {logLevel: info}"}
+`)
+	require.Equal(t, program.ExitOK, host.check(t, noFault, edit).Code)
+
+	got := host.check(t, answers503, edit)
+
+	assert.Equal(t, program.ExitOK, got.Code, got)
+	assert.Contains(t, got.Stdout, "cached from an earlier run")
 }

@@ -86,19 +86,20 @@ func missingParts(change *pipeline.Change) map[missingPart]bool {
 	return parts
 }
 
-// mayPredateAReader reports whether the cached content may lack the reader of an edited ConfigMap or Secret:
+// mayPredateAReader reports whether the cached content may lack the reader of an edited ConfigMap, Secret or variable:
 //
 //	Monday     The branch main of a second repository is cached.
 //	Tuesday    That branch gains a HelmRelease with pools, which takes its values from a ConfigMap here.
 //	Wednesday  Its server is down, and the change edits kubernetesVersion in that ConfigMap.
 func mayPredateAReader(withoutCache, withCache *pipeline.Change, resultWithoutCache *evaluate.Result) bool {
 	completed := completedUnits(withoutCache, withCache)
-	for _, u := range withCache.Units.Head {
-		if completed[u.ID] && render.MayGainValueReaders(u.Unit) {
-			return evaluate.EditsDataForMachines(resultWithoutCache, u.Graph().Parse)
+	return slices.ContainsFunc(withCache.Units.Head, func(u *target.Unit) bool {
+		if !completed[u.ID] || !render.MayGainValueReaders(u.Unit) {
+			return false
 		}
-	}
-	return false
+		editsVariables := u.OtherSide != nil && render.EditsMachineVariables(u.OtherSide.Unit, u.Unit)
+		return editsVariables || evaluate.EditsMachineDataOf(u, resultWithoutCache)
+	})
 }
 
 // suppliesChangedPools reports whether a changed unit with pools, or with their Namespace or ConfigMap, was

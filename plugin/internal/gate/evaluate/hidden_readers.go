@@ -40,16 +40,21 @@ func (r *relations) findHiddenReader(c *objectChange) (*target.Unit, bool) {
 	return candidates[i], true
 }
 
-// EditsDataForMachines reports whether a change edits a ConfigMap or Secret so that a reader may roll machines:
-// at keys that suggest machines, or in node configuration whose effect is unknown.
-func EditsDataForMachines(result *Result, parse manifest.Parser) bool {
+// EditsMachineDataOf reports whether a change edits a ConfigMap or Secret through which an unrendered unit
+// may roll machines. The edit must be of node configuration, or of keys that suggest machines.
+func EditsMachineDataOf(u *target.Unit, result *Result) bool {
 	return slices.ContainsFunc(result.Changes, func(entry Change) bool {
 		c := entry.dataChange
-		if c == nil {
+		isUnknown := entry.Disposition == Unaccounted
+		switch {
+		case c == nil:
 			return false
+		case isUnknown && c.relation == configuresNodes:
+			return true
 		}
-		isUnknownNodeConfig := c.relation == configuresNodes && entry.Disposition == Unaccounted
-		return isUnknownNodeConfig || render.EditsMachineValues(parse, c.old, c.new)
+		// If the unit names the object, as in substituteFrom, the unit counts as unknown in its place.
+		mayReachUnit := isUnknown || u.Changed()
+		return mayReachUnit && render.EditsMachineValues(u.Graph().Parse, c.old, c.new)
 	})
 }
 
