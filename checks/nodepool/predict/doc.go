@@ -89,6 +89,8 @@ type Change struct {
 	CauseKey string `json:"-"`
 	// Field is the edited field behind Cause, empty where no single field is.
 	Field string `json:"-"`
+	// Unpruned is true if Argo CD is expected to leave the removed pool running: see rollout.Rollout.
+	Unpruned bool `json:"-"`
 	// Allowed is the reason given in an approval of the rollout.
 	Allowed string `json:"allowed,omitempty"`
 	// Upgrade identifies the controller changes that may roll the pool: see rollout.Rollout.

@@ -46,6 +46,9 @@ func causeSentence(r rollout.Rollout) string {
 		return ". Cause of the rollout: " + cause
 	}
 
+	if r.Unpruned {
+		return ". Possible cause of a deletion: " + cause
+	}
 	if dropsReplicas(r) && len(r.Because) == 1 && r.Why == "" {
 		cause += ", so the pool shrinks to its default size"
 	}

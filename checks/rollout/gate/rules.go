@@ -57,10 +57,16 @@ func outcomeSuffix(r rollout.Rollout) string {
 		return " loses its machines"
 	case dropsReplicas(r):
 		return " loses" + machineCountSuffix(r)
-	case r.Machines == nil || *r.Machines == 0:
-		return " is deleted"
 	}
-	return " is deleted together with its" + machineCountSuffix(r)
+
+	deleted := " is deleted"
+	if r.Unpruned {
+		deleted = " may be deleted"
+	}
+	if r.Machines == nil || *r.Machines == 0 {
+		return deleted
+	}
+	return deleted + " together with its" + machineCountSuffix(r)
 }
 
 // dropsReplicas reports whether a deletion comes from removing the pool's size, so that the pool itself

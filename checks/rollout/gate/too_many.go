@@ -117,6 +117,9 @@ func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 		if in.gatesScaleDown() {
 			verb = "replaces or deletes"
 		}
+		if slices.ContainsFunc(in.Rollouts, func(pool rollout.Rollout) bool { return pool.Unpruned }) {
+			verb = "may replace or delete"
+		}
 
 		f := in.limitFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
 		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}

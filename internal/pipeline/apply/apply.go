@@ -11,6 +11,7 @@
 //     its machines, MayDelete is unknown, and Keep leaves them. Why becomes the cause.
 //
 // An object that is still delivered can be deleted too: see handover.go and remediation.go.
+// Argo CD normally leaves a removed pool running: see owned.go.
 package apply
 
 import (
@@ -80,6 +81,7 @@ type Outcome struct {
 	UnstableField *render.Opaque
 
 	inIdleRelease bool
+	unpruned      *Unpruned
 }
 
 // Condition is an unknown fact on which a change depends, and the step that makes it known.

@@ -128,15 +128,20 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 		return
 	}
 
-	ofKind := lists.Filter(d.crdsByGroup[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
-	for _, container := range slices.Concat(d.namespaces[o.Namespace], ofKind) {
-		if container.Target == o.Target && container.Action.isMoreSevereThan(o.Action) {
+	for _, container := range d.containersOf(o) {
+		if container.Action.isMoreSevereThan(o.Action) {
 			o.Action = container.Action
 			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)
 			o.Container = container
 			o.DeletionRemedy = cmp.Or(container.DeletionRemedy, "restore its "+container.Kind+" "+container.Name+", or first switch pruning off for the "+container.Kind)
 		}
 	}
+}
+
+// containersOf returns the Namespace and the definition of the kind of an object, if they may be deleted.
+func (d deletions) containersOf(o *Outcome) []*Outcome {
+	ofKind := lists.Filter(d.crdsByGroup[o.Group], func(c *Outcome) bool { return manifest.Defines(c.Old[0], o.GroupKind) })
+	return lists.Filter(slices.Concat(d.namespaces[o.Namespace], ofKind), func(c *Outcome) bool { return c.Target == o.Target })
 }
 
 // deleteWithUnit deletes an object along with the HelmRelease, Kustomization or Application that applied it.

@@ -24,6 +24,7 @@ func DecideAll(c *target.Comparison, options Options) []*Outcome {
 	// Each of these steps reads the outcomes of other objects, as the step before left them.
 	markUninstallRemediation(outcomes)           // a failed Helm upgrade may uninstall the whole release
 	cascade(outcomes, c.Base)                    // a deleted Namespace, CRD or HelmRelease takes its objects along
+	markUnpruned(outcomes)                       // Argo CD does not delete an object whose owner stays
 	options.markOrphaningUnits(outcomes, c.Base) // a removed Kustomization may leave all its objects behind
 	options.markIdleReleases(outcomes)           // a HelmRelease is upgraded if its values or its source are edited
 	if !options.Live {

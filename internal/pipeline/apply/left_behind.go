@@ -7,11 +7,15 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// Argo CD keeps tracking an object that left git, and prunes it once it may. Flux and Helm forget such an object.
+// Argo CD keeps tracking an object that left git, and prunes it once it may, unless it has an owner.
+// Flux and Helm forget such an object.
 
 // DeletedLaterBy says what would later delete an object that left git but stays in the cluster. It asks
 // the nearest unit above the object that the head still has.
 func (o *Outcome) DeletedLaterBy() string {
+	if u := o.unpruned; u != nil {
+		return "`kubectl delete`, or by removing " + u.owner.Kind + " " + u.owner.Name + " or its Namespace"
+	}
 	for _, m := range o.RenderedInBase {
 		u := m.Unit
 		for u.OtherSide == nil && hasController(u.ParentUnit) {

@@ -26,6 +26,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -135,6 +136,9 @@ func (s *parityServer) prepare(t *testing.T, row parityRow) parityCommit {
 		files[name] = textedit.All(files[name], edits...)
 	}
 	s.sync(t, files)
+	if row.ownedPool != "" {
+		s.addOwner(t, parseObjects(t, files[row.ownedPool])[0])
+	}
 	if row.pausedByScript {
 		s.applyAs(t, "backup-script", parseObjects(t, "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Cluster, metadata: {name: mill, namespace: plant}, spec: {paused: true}}"))
 	}
@@ -159,6 +163,32 @@ func (s *parityServer) prepare(t *testing.T, row parityRow) parityCommit {
 		require.NoError(t, os.Remove(name))
 	}
 	return c
+}
+
+// addOwner makes its cluster the owner of a removed pool, and drops the pool from the Application's status.
+func (s *parityServer) addOwner(t *testing.T, pool *unstructured.Unstructured) {
+	cluster, _, err := unstructured.NestedString(pool.Object, "spec", "clusterName")
+	require.NoError(t, err)
+	owner := metav1.OwnerReference{APIVersion: pool.GetAPIVersion(), Kind: "Cluster", Name: cluster, UID: "1"}
+	if pool.GetKind() == "NodePool" {
+		owner.Kind = "HostedCluster"
+	}
+	pool.SetOwnerReferences([]metav1.OwnerReference{owner})
+	id := fmt.Sprintf("clusters:%s/%s:%s/%s", pool.GroupVersionKind().Group, pool.GetKind(), pool.GetNamespace(), pool.GetName())
+	pool.SetAnnotations(map[string]string{"argocd.argoproj.io/tracking-id": id})
+	s.applyAs(t, "controller", []*unstructured.Unstructured{pool})
+
+	const path = "/api/v1/applications/clusters"
+	response, _ := s.responses.Load(path)
+	application := parseObjects(t, fmt.Sprint(response))[0]
+	resources, _, err := unstructured.NestedSlice(application.Object, "status", "resources")
+	require.NoError(t, err)
+	resources = slices.DeleteFunc(resources, func(item any) bool {
+		entry, _ := item.(map[string]any)
+		return entry["kind"] == pool.GetKind() && entry["name"] == pool.GetName()
+	})
+	require.NoError(t, unstructured.SetNestedSlice(application.Object, resources, "status", "resources"))
+	s.responses.Store(path, toJSON(t, application))
 }
 
 // approveAdditionOf writes the approval for adding a file, and leaves the current folder without any history.

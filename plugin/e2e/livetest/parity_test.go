@@ -45,6 +45,8 @@ type parityRow struct {
 	mountsSettings bool
 	// pausedByScript pauses the Cluster of the part "topology" by a server-side apply of another manager.
 	pausedByScript bool
+	// ownedPool is a removed file whose pool has its cluster as an owner, so that Argo CD no longer lists it.
+	ownedPool string
 
 	want answer
 	// If CI blocks the commit, it is approved from git with the arguments approve, and gated again.
@@ -168,6 +170,19 @@ var removalRows = []parityRow{
 	{name: "a removed Cluster with a topology", part: "topology", remove: []string{"clusters/mill.yaml"}, want: rolls},
 	{name: "a removed NodePool", part: "hypershift", remove: []string{"clusters/node-pool.yaml"}, want: rolls},
 	{name: "a removed HostedCluster", part: "hypershift", remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml", "clusters/ssh.yaml", "clusters/kubelet.yaml"}, want: rolls},
+	{
+		name: "a removed pool with an owner", part: "batch", remove: []string{"clusters/batch.yaml"}, ownedPool: "clusters/batch.yaml",
+		want: answer{notAllowed, exception{paths: []gatePath{viaArgoCD}, says: "kubectl delete machinedeployment.cluster.x-k8s.io batch -n shop", because: "Argo CD does not prune it"}},
+	},
+	{
+		name: "a NodePool that is removed with its owner", part: "hypershift", ownedPool: "clusters/node-pool.yaml",
+		remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml"}, want: rolls,
+	},
+	{
+		name: "too many machines are removed with their owner", part: "hypershift", ownedPool: "clusters/node-pool.yaml",
+		before: fileEdits{".rollout-pin.yaml": {"maxMachines: 20", "maxMachines: 2"}},
+		remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml"}, want: rolls, wantApproved: answer{blockedBy: "rollout/too-many"},
+	},
 	{
 		name: "a removed SSH key", part: "hypershift", remove: []string{"clusters/ssh.yaml"},
 		want: answer{notKnown, exception{paths: clusterPaths, notEvaluated: "pruned-object", because: "a Secret is never read, and may opt out of pruning"}},

@@ -108,6 +108,7 @@ func (r reader) hasPoolDependencies(s *pipeline.Scope) bool {
 // finish completes the report, and masks the secret values that the sync replaces. The report would
 // otherwise print them as old values.
 func (s *Sync) finish(_ *Request, doc *report.Check, c *comparison, _ *evaluate.Result) {
+	doc.AddNotes(s.plan.Notes)
 	doc.Seal() // counts the findings, and decides the verdict
 	s.plan.ConcealReplaced(c.change, s.recordSecret)
 }

@@ -86,7 +86,7 @@ func replacesMoreMachines(withoutDownloads, withDownloads *evaluate.Result) bool
 	}
 	return slices.ContainsFunc(withDownloads.Pools(), func(p verdict.Pool) bool {
 		// NeedsApproval excludes an empty pool, and a rollout that was already under way.
-		startsReplacing := p.Replaces() && gate.NeedsApproval(*p.Rollout)
+		startsReplacing := (p.Replaces() || p.Unpruned) && gate.NeedsApproval(*p.Rollout)
 		losesMachines := startsReplacing || p.ScaledDown > 0
 		return losesMachines && !known[effectOf(p)]
 	})

@@ -20,6 +20,8 @@ import (
 type Plan struct {
 	// NotEvaluated says how a change can reach machines without being checked.
 	NotEvaluated []model.NotEvaluated
+	// Notes name the pools that have left an Application and keep running. Compare sets them.
+	Notes []string
 	// IdleReleases counts the HelmReleases that are left out because they will not be upgraded.
 	IdleReleases int
 

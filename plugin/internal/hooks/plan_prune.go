@@ -37,6 +37,12 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 			removed = append(removed, pool.Reference())
 		}
 	}
+	for _, owner := range p.owners {
+		withCluster, leftRunning := owner.unlistedPools(livePools, desired, removed)
+		owner.inventory = append(owner.inventory, withCluster...)
+		removed = append(removed, withCluster...)
+		p.Notes = append(p.Notes, lists.Map(leftRunning, owner.leftRunningNote)...)
+	}
 
 	pruned, err := live.ReadPruned(ctx, cluster, removed, desired, settings)
 	if len(pruned.Refused) > 0 {

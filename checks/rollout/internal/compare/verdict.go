@@ -84,6 +84,9 @@ type Rollout struct {
 	Field string `json:"-"`
 	// UnderWay is true if the rollout had already begun, and the change neither causes nor resumes it.
 	UnderWay bool `json:"-"`
+	// Unpruned is true for a removed pool that Argo CD is expected to leave running, because it has an owner.
+	// The gate counts it as deleted, and reports call its deletion possible.
+	Unpruned bool `json:"-"`
 	// New is true for a pool that the change creates, so that it has no machine to replace.
 	New bool `json:"-"`
 	// Beside is true if the Cluster's own change is refused, and the verdict is for the change of its

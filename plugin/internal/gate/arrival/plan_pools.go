@@ -51,6 +51,9 @@ func (p *planner) addIfConcerned(predicted *rollout.Rollout, mgmt *pipeline.Scop
 	}
 
 	pool := p.newPool(predicted, mgmt, outcome)
+	if unpruned := apply.UnprunedOf(outcome); unpruned != nil && pool.Effect == Deleted {
+		p.Notes = append(p.Notes, unpruned.Advice())
+	}
 	dependencies := dependenciesOf(predicted, pool, mgmt)
 	pool.edits = p.attributeEdits(dependencies, mgmt)
 

@@ -50,6 +50,8 @@ const (
 	MayBePruned
 	// Pruned is for an object that the change deletes.
 	Pruned
+	// Unpruned is for an object that the change would delete, but that Argo CD keeps if it has an owner.
+	Unpruned
 )
 
 // Unresolved is a reference to an object that is missing after the change.
@@ -65,7 +67,7 @@ type Unresolved struct {
 // MissingTemplate returns the finding for an unresolved reference.
 func MissingTemplate(u Unresolved) model.Finding {
 	f := missingTemplate.Finding(u.message())
-	if u.Absence == Pruned || u.Absence == NotInCluster || u.Absence == NotInRepository {
+	if u.Absence == Pruned || u.Absence == Unpruned || u.Absence == NotInCluster || u.Absence == NotInRepository {
 		f.Severity = model.Error
 	}
 	f.Fix = cmp.Or(u.adviceForMove(), f.Fix)
@@ -90,7 +92,7 @@ func (u Unresolved) adviceForMove() *model.Fix {
 	switch u.Absence {
 	case NotInRepository:
 		return &model.Fix{Description: "correct the name, or add the " + u.Part.Kind + " to git and to its kustomization.yaml, if there is one, unless you now apply it from another repository"}
-	case Pruned:
+	case Pruned, Unpruned:
 		return &model.Fix{Description: "correct the reference, or restore the " + u.Part.Kind + ". " +
 			"To move it to another repository, first switch off pruning for it, and remove its manifest only after that commit has synced"}
 	default:
@@ -106,7 +108,7 @@ func (u Unresolved) message() string {
 	switch u.Absence {
 	case Pruned:
 		text = "the change deletes " + part + ", which " + from + " still refers to, so " + u.effect()
-	case MayBePruned:
+	case MayBePruned, Unpruned:
 		text = "the change removes " + part + ", which " + from + " still refers to; once the " + u.Part.Kind + " is deleted from the cluster, " + u.effect()
 	case NotInCluster:
 		text = from + " refers to " + part + ", which is in neither the input nor the cluster, so " + u.effect()

@@ -88,6 +88,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		return nil, err
 	}
 	gateOutput.Merge(model.Result{Findings: waiting})
+	gateOutput.reportUnprunedAsPossible()
 
 	result := &Result{
 		Verdicts:           gateOutput.Verdicts,

@@ -37,6 +37,7 @@ func OfNodePool(n predict.Change, snapshots ...*model.Snapshot) Pool {
 		Kind: manifest.NodePool.Kind, Namespace: n.Namespace, Name: n.Name, Cluster: n.FormerCluster, Folder: n.Folder, Because: decidingEdits(n.Effects),
 		Rolls: rollout.Answer(n.Rolls), How: n.How, Why: cmp.Or(n.Cause, strings.Join(n.Reasons, "; ")), WhyKey: n.CauseKey, Field: n.Field,
 		Machines: n.Machines, ScaledDown: n.ScaledDown, GatedScaleDown: n.GatedScaleDown, Inputs: n.Inputs, Upgrade: n.Upgrade, Allowed: n.Allowed,
+		Unpruned: n.Unpruned,
 	}
 	for _, snapshot := range snapshots {
 		if snapshot == nil {
@@ -67,6 +68,7 @@ func (p Pool) NodePool() predict.Change {
 	n.ScaledDown = p.ScaledDown
 	n.GatedScaleDown = p.GatedScaleDown
 	n.Upgrade = p.Upgrade
+	n.Unpruned = p.Unpruned
 	n.Allowed = p.Allowed
 	return n
 }

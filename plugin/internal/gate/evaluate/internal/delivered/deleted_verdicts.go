@@ -19,7 +19,11 @@ func markDeleted(pool verdict.Pool, cause deletion) {
 	isOwnerOfPool := cause.object.Kind != pool.Kind
 	goesWithNamespaceOrCRD := cause.object.DeletedWithContainer()
 	if isOwnerOfPool && !goesWithNamespaceOrCRD {
-		why = ownerDeleted.With(cause.object.Kind, cause.object.Name, why)
+		phrase := ownerDeleted
+		if pool.Unpruned {
+			phrase.Text = "%s %s is removed: %s"
+		}
+		why = phrase.With(cause.object.Kind, cause.object.Name, why)
 	}
 	pool.Because = deletionCause(cause.object, why)
 	pool.Revise(verdict.Revision{Rolls: rollout.Yes, How: rollout.Deleted, Reason: why, Edits: pool.Because})

@@ -1,6 +1,7 @@
 package delivered
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -62,13 +63,13 @@ func newDeletions(in Input, pools []verdict.Pool) deletions {
 	return deletions{plan: plan, refused: refused, failingUnits: failingUnits, byNewForce: deletionsByNewForce(plan, in.MayBeStuck)}
 }
 
-// deletionOfMachines finds the most certain deletion that deletes the machines of a pool: that of the pool
-// itself, of its Cluster, or of the infrastructure that they run on.
-func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
+// deletionsOfMachines lists what may delete the machines of a pool: the deletion of the pool itself, of its
+// Cluster, or of the infrastructure that they run on. The list is never empty, but may have zero values.
+func (d deletions) deletionsOfMachines(r *rollout.Rollout) []deletion {
 	own := d.plan.Outcome(verdict.DefinitionOf(r))
-	mostCertain := d.deletionOf(own, r.Rolls == rollout.Refused)
+	causes := []deletion{d.deletionOf(own, r.Rolls == rollout.Refused)}
 	if own != nil && own.Action == apply.Create {
-		return mostCertain // A new pool has no machines to lose with its Cluster.
+		return causes // A new pool has no machines to lose with its Cluster.
 	}
 	clusterAndInfrastructure := []model.Reference{verdict.ClusterOf(r)}
 	for _, input := range r.Inputs {
@@ -78,11 +79,28 @@ func (d deletions) deletionOfMachines(r *rollout.Rollout) deletion {
 	}
 	for _, ref := range clusterAndInfrastructure {
 		const refusedByVerdict = false
-		if other := d.deletionOf(d.plan.Outcome(ref), refusedByVerdict); other.action > mostCertain.action {
-			mostCertain = other
+		causes = append(causes, d.deletionOf(d.plan.Outcome(ref), refusedByVerdict))
+	}
+	return causes
+}
+
+// mostCertain returns the first of the most severe deletions.
+func mostCertain(causes []deletion) deletion {
+	return slices.MaxFunc(causes, func(a, b deletion) int { return cmp.Compare(a.action, b.action) })
+}
+
+// unprunedAmong returns the object of the most certain deletion if Argo CD is expected to leave it in the
+// cluster, and nothing else is as likely to delete the machines. Otherwise it returns nil.
+func unprunedAmong(causes []deletion) *apply.Unpruned {
+	deciding := mostCertain(causes)
+	for _, cause := range causes {
+		// A forced update has another action than its outcome, and deletes an object despite its owner.
+		isUnpruned := apply.UnprunedOf(cause.object) != nil && cause.action == cause.object.Action
+		if cause.action >= min(deciding.action, apply.Delete) && !isUnpruned {
+			return nil
 		}
 	}
-	return mostCertain
+	return apply.UnprunedOf(deciding.object)
 }
 
 // deletionOf returns the deletion of an object, if any. That includes a refused update which the

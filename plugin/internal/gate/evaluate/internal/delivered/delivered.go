@@ -30,7 +30,7 @@ func Amend(in Input) Result {
 	pools := verdictsToRevise(in)
 	remarks, notEvaluated := reviseVerdicts(in, pools)
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
-	remarks.Notes = keptPoolNotes(mgmt, pools)
+	remarks.Notes = append(lists.Distinct(remarks.Notes), keptPoolNotes(mgmt, pools)...)
 
 	pools = withClustersCountedOnce(mgmt.SyncPlan, pools, remarks.MayBeDeleted)
 	return Result{Pools: pools, RuleResult: result, Remarks: remarks}

@@ -29,12 +29,18 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
 		outcome := mgmt.SyncPlan.Outcome(ref)
-		deletion := deletions.deletionOfMachines(p.Rollout)
+		causes := deletions.deletionsOfMachines(p.Rollout)
+		deletion, unpruned := mostCertain(causes), unprunedAmong(causes)
+		if unpruned != nil {
+			deletion.why = unpruned.Reword(deletion.why)
+			remarks.Notes = append(remarks.Notes, unpruned.Advice())
+		}
 		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(mgmt, p.Rollout, ref)
 
 		switch {
 		case deletion.isCertain():
+			p.Unpruned = unpruned != nil
 			markDeleted(p, deletion)
 		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)

@@ -16,6 +16,7 @@ import (
 // checks one such reference, from a referrer to a part, and says how certain it is that the part is missing:
 //
 //	Pruned, MayBePruned  the change deletes it, or may
+//	Unpruned             the change removes it from an Application, and only its owner keeps it
 //	NotInCluster         the reference is new, and the cluster is known to lack the part
 //	NotInRepository      the reference is edited, and git has the old part but not the new one
 //	NotInInput           it was not found, but may be applied from elsewhere
@@ -49,6 +50,8 @@ func (c *checker) checkPruned(referrer *model.Object, part kinds.Part, outcome *
 	u := delivery.Unresolved{From: referrer, Part: part, Absence: delivery.Pruned, Removed: syncplan.First(outcome.Old), Similar: perhapsIntended}
 	if c.mayOutlivePruning(referrer, part, outcome) {
 		u.Absence = delivery.MayBePruned
+	} else if apply.UnprunedOf(outcome) != nil {
+		u.Absence = delivery.Unpruned
 	}
 	return u, true
 }

@@ -1,0 +1,23 @@
+package evaluate
+
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+)
+
+// reportUnprunedAsPossible makes the deletion of each pool that Argo CD is expected to leave running unknown.
+//
+// It must run after the gate. The user means to delete such a pool, and will do so by hand, which no gate
+// sees. So this change is where approvals, baselines, --max-machines and the drain rules apply in full.
+func (v *Verdicts) reportUnprunedAsPossible() {
+	for i := range v.Rollouts {
+		if v.Rollouts[i].Unpruned {
+			v.Rollouts[i].Rolls = rollout.Unknown
+		}
+	}
+	for i := range v.NodePools {
+		if v.NodePools[i].Unpruned {
+			v.NodePools[i].Rolls = nodepool.Unknown
+		}
+	}
+}
