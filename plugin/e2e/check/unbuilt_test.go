@@ -276,7 +276,7 @@ spec:
 
 // Neither side of the second commit is applied, so the gate answers when the root builds again.
 func TestARepairShowsWhatWasDroppedWhileARootWasBroken(t *testing.T) {
-	for _, tool := range []string{"argocd", "flux"} {
+	for tool, verdict := range map[string]string{"argocd": "may delete 3 machines", "flux": poolGoes} {
 		t.Run(tool, func(t *testing.T) {
 			tree := unitTree{Tool: tool, Root: "itself", Parents: []string{"root"}, Faulty: "root", Fault: "invalid YAML", VersionIn: "manifest"}
 			enterHistory(t,
@@ -285,7 +285,7 @@ func TestARepairShowsWhatWasDroppedWhileARootWasBroken(t *testing.T) {
 				tree.files(treeState{broken: true, version: "v1.32.0", pool: "unlisted"}),
 			)
 			tree.files(treeState{version: "v1.32.0", pool: "unlisted"}).write(t)
-			gateBothWays(t, program.ExitFindings, poolGoes, "--unrelated", "**")
+			gateBothWays(t, program.ExitFindings, verdict, "--unrelated", "**")
 		})
 	}
 }

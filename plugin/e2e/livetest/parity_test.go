@@ -179,9 +179,15 @@ var removalRows = []parityRow{
 		remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml"}, want: rolls,
 	},
 	{
-		name: "too many machines are removed with their owner", part: "hypershift", ownedPool: "clusters/node-pool.yaml",
-		before: fileEdits{".rollout-pin.yaml": {"maxMachines: 20", "maxMachines: 2"}},
-		remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml"}, want: rolls, wantApproved: answer{blockedBy: "rollout/too-many"},
+		name: "too many machines are removed with their owner", part: "batch", ownedPool: "clusters/batch.yaml",
+		before: fileEdits{
+			".rollout-pin.yaml": {"maxMachines: 20", "maxMachines: 2"},
+			"clusters/batch.yaml": {
+				"clusterName: shop", "clusterName: lab",
+				"name: small}", "name: small}\n---\napiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: lab, namespace: shop}\nspec: {paused: false}",
+			},
+		},
+		remove: []string{"clusters/batch.yaml"}, want: rolls, wantApproved: answer{blockedBy: "rollout/too-many"},
 	},
 	{
 		name: "a removed SSH key", part: "hypershift", remove: []string{"clusters/ssh.yaml"},

@@ -8,26 +8,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// unlistedPools finds the pools that have left an Application, and that its status omits because they have an
-// owner. They are deleted only if that owner, their cluster, is among the removed objects. The others must
-// not block the sync: it does not touch them, and they may have left git long ago.
-func (o *inventoryOwner) unlistedPools(livePools []*model.Object, desired *model.Snapshot, removed []model.Reference) (withCluster, leftRunning []model.Reference) {
+// poolsLeftRunning finds the pools that have left an Application, and that its status omits because they have
+// an owner. They must not block the sync: it does not touch them, and they may have left git long ago. The pools
+// of a removed cluster are not among them, since the comparison reads those with their cluster.
+func (o *inventoryOwner) poolsLeftRunning(livePools []*model.Object, desired *model.Snapshot, removed []model.Reference) []model.Reference {
 	if o.GroupKind() != manifest.Application {
-		return nil, nil
+		return nil
 	}
 	isRemoved := func(ref model.Reference) bool { return slices.Contains(removed, ref) }
-	for _, pool := range inventory.OwnedPoolsOf(o.Object, livePools) {
-		switch ref := pool.Reference(); {
-		case contains(desired, ref), isRemoved(ref): // The comparison has it already.
-		case slices.ContainsFunc(inventory.OwnerReferences(pool), isRemoved):
-			withCluster = append(withCluster, ref)
-		case kinds.OwnsMachines(ref.GroupKind):
-			leftRunning = append(leftRunning, ref)
-		}
-	}
-	return withCluster, leftRunning
+	return lists.FilterMap(inventory.OwnedPoolsOf(o.Object, livePools), func(pool *model.Object) (model.Reference, bool) {
+		ref := pool.Reference()
+		isCompared := contains(desired, ref) || isRemoved(ref) || slices.ContainsFunc(inventory.OwnerReferences(pool), isRemoved)
+		return ref, kinds.OwnsMachines(ref.GroupKind) && !isCompared
+	})
 }
 
 func (o *inventoryOwner) leftRunningNote(pool model.Reference) string {

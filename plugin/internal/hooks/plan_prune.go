@@ -38,9 +38,7 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		}
 	}
 	for _, owner := range p.owners {
-		withCluster, leftRunning := owner.unlistedPools(livePools, desired, removed)
-		owner.inventory = append(owner.inventory, withCluster...)
-		removed = append(removed, withCluster...)
+		leftRunning := owner.poolsLeftRunning(livePools, desired, removed)
 		p.Notes = append(p.Notes, lists.Map(leftRunning, owner.leftRunningNote)...)
 	}
 

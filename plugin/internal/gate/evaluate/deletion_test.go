@@ -3,7 +3,7 @@ package evaluate_test
 import "testing"
 
 func TestWhatDeletesTheMachinesOfAPool(t *testing.T) {
-	pruned := func(stays, goes string) sides { return removing(synced(service+stays, ""), goes) }
+	pruned := func(stays, goes string) sides { return removing(reconciled(service+stays, ""), goes) }
 	network := object(infrastructure, "DockerCluster", "shop", "spec: {}")
 	hosted := object(hyperShift, "HostedCluster", "hosted", "spec: {release: {image: 'release:4.19.1'}, platform: {type: Agent}}")
 	machine := object(clusterAPI, "Machine", "single", "spec: {clusterName: shop}")

@@ -56,7 +56,7 @@ func TestAUnitThatRendersOnlyInTheBase(t *testing.T) {
 	testScenarios(t, wholeFolders, map[string]scenario{
 		"fails the gate in place of its pools": {change: sides{local, remote}, blocked: "HelmRelease fleet/shop was not rendered", says: "approvals needed: 1", omits: "Deleted"},
 		"leaves the deletions of other units listed": {
-			change: sides{local + synced(service+nodePool, ""), remote + synced(service, "")}, blocked: notAllowed, says: "NodePool nodes: rolls yes Deleted",
+			change: sides{local + synced(service+nodePool, ""), remote + synced(service, "")}, blocked: notAllowed, says: "NodePool nodes: rolls unknown Deleted",
 		},
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/trim"
 )
@@ -14,7 +15,7 @@ import (
 func (c *Cluster) newObject(r Resource, v model.Value, shapes *tree.Shapes) *model.Object {
 	v = v.Alone()
 	if r.Metadata {
-		v = metadataOnly(v, shapes)
+		v = metadataOnly(r.GroupKind(), v, shapes)
 	} else if trim.KeepsManagedFields(r.Kind) {
 		v = withoutFieldsTypes(v, shapes)
 	}
@@ -40,7 +41,7 @@ func withoutFieldsTypes(v model.Value, shapes *tree.Shapes) model.Value {
 var metadataFields = []string{"name", "namespace", "resourceVersion", "creationTimestamp", "deletionTimestamp", "labels", "annotations"}
 
 // metadataOnly keeps what rules look at: there can be very many such objects.
-func metadataOnly(v model.Value, shapes *tree.Shapes) model.Value {
+func metadataOnly(gk model.GroupKind, v model.Value, shapes *tree.Shapes) model.Value {
 	var drop []model.Value
 	for key, field := range v.Fields() {
 		if key != "metadata" {
@@ -48,7 +49,8 @@ func metadataOnly(v model.Value, shapes *tree.Shapes) model.Value {
 		}
 	}
 	for key, field := range v.Get("metadata").Fields() {
-		if !slices.Contains(metadataFields, key) {
+		decidesPruning := key == "ownerReferences" && kinds.OwnsMachines(gk) // Argo CD keeps a pool that has an owner.
+		if !slices.Contains(metadataFields, key) && !decidesPruning {
 			drop = append(drop, field)
 		}
 	}
