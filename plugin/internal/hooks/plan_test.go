@@ -22,7 +22,7 @@ func TestPrunedInfrastructureIsRead(t *testing.T) {
 	cluster, err := source.NewCluster(flags, "hub")
 	require.NoError(t, err)
 
-	plan := &Plan{owners: []*inventoryOwner{{inventory: []model.Reference{group}}}}
+	plan := &Plan{owners: []*inventoryOwner{{Object: new(model.Object), inventory: []model.Reference{group}}}}
 	found, err := plan.prunableObjects(t.Context(), cluster, model.NewBuilder().Snapshot(), inventory.Settings{})
 	require.NoError(t, err)
 	require.Len(t, found.Objects, 1)

@@ -20,6 +20,8 @@ func TestArgoCDLeavesAnOwnedPool(t *testing.T) {
 		deleteWeb = "`kubectl delete machinedeployment.cluster.x-k8s.io web -n fleet`"
 	)
 	web := workers("MachineDeployment", "", "3", "Docker")
+	protected := workers("MachineDeployment", "argocd.argoproj.io/sync-options: Prune=false", "3", "Docker")
+	forced := textedit.All(protected, "Prune=false", "'Force=true,Replace=true'")
 	other := object("v1", "ConfigMap", "motd", "data: {}")
 	cluster := object(capi, "Cluster", "shop", `spec:
   controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: main}
@@ -76,6 +78,8 @@ func TestArgoCDLeavesAnOwnedPool(t *testing.T) {
 		{"a stored pool without an owner", dump(""), app("a", cluster), rollout.Yes, ""},
 		{"with its cluster", app("a", other+cluster+controlPlane+network+web), app("a", other), rollout.Yes, ""},
 		{"with its cluster in another Application", app("a", other+web) + app("b", cluster), app("a", other), rollout.Yes, ""},
+		{"with its cluster, despite Prune=false", app("a", other+cluster+protected), app("a", other), rollout.Yes, ""},
+		{"a forced replacement", app("a", forced), app("a", textedit.All(forced, "image-1", "image-2")), rollout.Yes, ""},
 		{"with its Namespace", app("a", other+namespace+web), app("a", other), rollout.Yes, ""},
 		{"with its cluster in a manual sync", manual(other + cluster + web), manual(other), rollout.Unknown, ""},
 	} {
