@@ -2,11 +2,13 @@ package approve
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
@@ -18,4 +20,16 @@ func TestFileEditsAreUndoneWhenOneFails(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "old", string(data))
 	assert.NoFileExists(t, "new.yaml")
+}
+
+func TestNothingToApproveMeansNothingToCommit(t *testing.T) {
+	printed := func(edits ...fileEdit) string {
+		var out strings.Builder
+		o := approveOptions{Shared: new(cli.Shared)}
+		o.Out = &out
+		o.print(approvalPlan{}, nil, nil, edits)
+		return out.String()
+	}
+	assert.Equal(t, "Nothing to approve.\n", printed())
+	assert.Regexp(t, "^No new approval is needed, but .*\nCommit these files", printed(fileEdit{"approval.yaml", []byte("new")}))
 }

@@ -24,6 +24,8 @@ func (o *approveOptions) print(plan approvalPlan, updated, dropped []approval.En
 	switch {
 	case o.removeExpired && len(dropped) == 0:
 		fmt.Fprintln(o.Out, "No approval has expired.")
+	case !o.removeExpired && len(plan.toWrite) == 0 && len(edits) > 0:
+		fmt.Fprintln(o.Out, "No new approval is needed, but existing approval files need an update.")
 	case !o.removeExpired && len(plan.toWrite) == 0:
 		fmt.Fprintln(o.Out, "Nothing to approve.")
 	}
