@@ -73,7 +73,7 @@ func (g *Graph) filesMatching(pattern string) []string {
 // FoldersOf lists the local folders that a path or glob of def names in the git repository at url. There are
 // none for another repository. An empty url, as when a template computes it, may be this one.
 func (g *Graph) FoldersOf(def *model.Object, url, pattern string) []string {
-	root, found := g.rootOf(def.Origin.File, pattern)
+	root, found := g.rootOf(pathUse{path: pattern, definition: def, rootFile: def.Origin.File})
 	url = fetch.NormalizeURL(url)
 	if !found || url != "" && g.isForeign(url) {
 		return nil

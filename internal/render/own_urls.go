@@ -33,6 +33,10 @@ type namedPath struct {
 	rootFile string
 }
 
+func (p namedPath) use() pathUse {
+	return pathUse{path: p.path, definition: p.definition.Object, rootFile: p.rootFile}
+}
+
 // findOwnURLs collects the URLs that certainly, and those that probably, mean this repository.
 func (g *Graph) findOwnURLs() {
 	named := lists.FlatMap(g.discovered, g.pathsNamedBy)
@@ -75,7 +79,7 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 	// An object such as the Kustomization of `flux bootstrap` applies the folder that holds its own manifest.
 	var bootstrap, selfDelivered []string
 	for _, p := range named {
-		root, pathExistsHere := g.rootOf(p.rootFile, p.path)
+		root, pathExistsHere := g.rootOf(p.use())
 		dir := path.Join(root, path.Join("/", p.path))
 		appliesOwnFile := pathExistsHere && revision.Within(p.definition.Origin.File, dir)
 		if !appliesOwnFile {
@@ -133,7 +137,7 @@ func (g *Graph) suggestsOwnRepository(p namedPath) bool {
 	if g.isFork(p.url) {
 		return true
 	}
-	_, found := g.rootOf(p.rootFile, p.path)
+	_, found := g.rootOf(p.use())
 	return found && path.Join("/", p.path) != "/"
 }
 

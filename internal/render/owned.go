@@ -120,7 +120,7 @@ func (r *Recipe) resolvePathWord(word string) []string {
 		return files
 	}
 	word = strings.TrimPrefix(word, "*/") // $values stands for the root
-	for _, root := range g.possibleRoots(r.node.rootFile()) {
+	for _, root := range lists.Distinct(slices.Concat(g.possibleRoots(r.node.rootFile()), g.otherRootsWith(r.useOf(word)))) {
 		files = append(files, g.filesMatching(path.Join(root, word))...)
 	}
 	return files

@@ -99,6 +99,7 @@ func (r *Recipe) RecordInputsOf(scratch *Recipe) {
 	r.RecordInput(scratch.RecordedInputs()...)
 	r.RecordInCacheKey(scratch.inputs.cacheKey...)
 	r.inputFiles = append(r.inputFiles, scratch.inputFiles...)
+	r.openedPaths = append(r.openedPaths, scratch.openedPaths...)
 	r.revisions = lists.Distinct(append(r.revisions, scratch.revisions...))
 }
 

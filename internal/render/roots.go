@@ -18,10 +18,11 @@ import (
 //
 // If each path could choose among Input.Roots, the mistake ./prod would be valid in the first example too. So
 // all objects of a folder get one root, in both revisions, and pass it on to the objects that they apply.
+// roots_outside.go decides when an object outside a named folder reads from it.
 
 // RootOf returns the folder at which the unit's paths start, and whether a path exists there in either revision.
 func (r *Recipe) RootOf(neededPath string) (root string, found bool) {
-	return r.Graph.rootOf(r.node.rootFile(), neededPath)
+	return r.Graph.rootOf(r.useOf(neededPath))
 }
 
 // SourceRoots lists the folders at which the paths of the unit's Flux or Argo CD object may start.
@@ -29,17 +30,23 @@ func (u *Unit) SourceRoots() []string {
 	if u.node == nil {
 		return nil
 	}
-	return u.node.Graph.rootsFor(u.node.rootFile())
+	g := u.node.Graph
+	return lists.Distinct(slices.Concat(g.rootsFor(u.node.rootFile()), lists.FilterMap(u.node.openedPaths, g.rootOf)))
 }
 
-// rootOf is Recipe.RootOf for the objects of a file.
-func (g *Graph) rootOf(file, neededPath string) (root string, found bool) {
-	for _, root := range g.rootsFor(file) {
-		if g.hasPath(root, neededPath) {
+// rootOf is Recipe.RootOf for any object.
+func (g *Graph) rootOf(use pathUse) (root string, found bool) {
+	for _, root := range g.rootsFor(use.rootFile) {
+		if g.hasPath(root, use.path) {
 			return root, true
 		}
 	}
-	return cmp.Or(g.chosenRoot(file), "."), false
+	for _, root := range g.otherRootsWith(use) {
+		if !g.lacksFolderPrefix(use, root) {
+			return root, true
+		}
+	}
+	return cmp.Or(g.chosenRoot(use.rootFile), "."), false
 }
 
 // rootInSource is RootOf for the repository at a normalized URL. The URL of a git remote leaves no doubt that
@@ -57,9 +64,14 @@ func (r *Recipe) rootInSource(url, neededPath string) (root string, found bool) 
 }
 
 func (g *Graph) hasPath(root, neededPath string) bool {
-	neededPath, _, _ = strings.Cut(neededPath, "*") // Of a glob, only the fixed start is looked up.
-	name := path.Join(root, path.Join("/", neededPath))
+	name := pathFrom(root, neededPath)
 	return g.Tree.Exists(name) || g.otherRevisionHas(name)
+}
+
+// pathFrom returns the file or folder that a path names from a root. Of a glob, it takes only the fixed start.
+func pathFrom(root, neededPath string) string {
+	neededPath, _, _ = strings.Cut(neededPath, "*")
+	return path.Join(root, path.Join("/", neededPath))
 }
 
 // rootsFor lists the roots to try for the objects of a file. The chosen root rules out those inside and beside it.

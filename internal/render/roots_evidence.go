@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -28,23 +29,40 @@ type rootEvidenceKey struct {
 	folder string
 }
 
-// rootEvidenceOf reads the manifests below one of Input.Roots, except those below a further one.
-func (g *Graph) rootEvidenceOf(t *revision.Tree, folder string) rootEvidence {
-	return OncePerGraph(g, rootEvidenceKey{t, folder}, func() rootEvidence {
+// writtenDefinition is a Flux or Argo CD object as its file has it.
+type writtenDefinition struct {
+	object *model.Object
+	file   string
+	paths  []string
+}
+
+type writtenDefinitionsKey rootEvidenceKey
+
+// writtenDefinitions reads the manifests below a folder, except those below a further one of Input.Roots.
+func (g *Graph) writtenDefinitions(t *revision.Tree, folder string) []writtenDefinition {
+	return OncePerGraph(g, writtenDefinitionsKey{t, folder}, func() []writtenDefinition {
 		if !t.IsDir(folder) {
-			return rootEvidence{}
+			return nil
 		}
-		var paths []string
-		repeatsTop := false
+		var definitions []writtenDefinition
 		for _, file := range discover.Find(t, g.store, discover.Options{Paths: []string{folder}, Skip: g.Ignored}).Parsed {
 			for _, o := range g.store.File(t, file).Objects {
-				if !manifest.DefinesUnit(o.GroupKind()) || innermost(append(g.rootsAround(file), folder)) != folder {
-					continue
+				if manifest.DefinesUnit(o.GroupKind()) && innermost(append(g.rootsAround(file), folder)) == folder {
+					definitions = append(definitions, writtenDefinition{object: o, file: file, paths: writtenPaths(o.Find("spec"))})
 				}
-				written := writtenPaths(o.Find("spec"))
-				paths = append(paths, written...)
-				repeatsTop = repeatsTop || len(written) > 0 && g.isAlsoAtTop(t, o, folder, file)
 			}
+		}
+		return definitions
+	})
+}
+
+func (g *Graph) rootEvidenceOf(t *revision.Tree, folder string) rootEvidence {
+	return OncePerGraph(g, rootEvidenceKey{t, folder}, func() rootEvidence {
+		var paths []string
+		repeatsTop := false
+		for _, definition := range g.writtenDefinitions(t, folder) {
+			paths = append(paths, definition.paths...)
+			repeatsTop = repeatsTop || len(definition.paths) > 0 && g.isAlsoAtTop(t, definition.object, folder, definition.file)
 		}
 		paths = lists.SortedUnique(paths)
 		isOnlyAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
@@ -83,6 +101,22 @@ func writtenPaths(v model.Value) []string {
 		}
 	}
 	return paths
+}
+
+// writtenSources names the sources below the spec of a definition, by URL or as in GitRepository/flux-system.
+func writtenSources(v model.Value) []string {
+	sources := lists.FlatMap(v.Items(), writtenSources)
+	for key, field := range v.Fields() {
+		switch {
+		case key == "sourceRef":
+			sources = append(sources, field.Find("kind").Text()+"/"+field.Find("name").Text())
+		case key == "repoURL", key == "repo", key == "url":
+			sources = append(sources, fetch.NormalizeURL(field.Text()))
+		case slices.Contains(fieldsAbovePaths, key):
+			sources = append(sources, writtenSources(field)...)
+		}
+	}
+	return sources
 }
 
 // fixedStart returns a path up to its first computed element: "sites/" for sites/eu-{{name}}/pools.

@@ -12,7 +12,7 @@ import (
 //   - a Kustomization that builds from apps/shop, wherever it is defined;
 //   - a HelmRelease whose manifest or valuesFrom ConfigMap is in apps/shop, and all units below it.
 func (g *Graph) isSelected(n *node) bool {
-	if g.buildsFromSelectedPath(n) {
+	if g.buildsFromSelectedPath(n) || slices.ContainsFunc(n.openedPaths, g.mayMeanSelectedPath) {
 		return true
 	}
 	for ; n.isDefined(); n = n.parent {

@@ -54,14 +54,23 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 
 	root, pathExists := r.rootInSource(url, neededPath)
 	isCertainlyOwn := hasLocalCopy || slices.Contains(g.RemoteURLs, url)
-	isProbablyOwn := pathExists && g.pathIsEvidence(src, url, neededPath)
-	if isCertainlyOwn || isProbablyOwn {
+	mayBeOwn := isCertainlyOwn || g.pathIsEvidence(src, url, neededPath)
+	if mayBeOwn {
+		r.openedPaths = append(r.openedPaths, r.useOf(neededPath))
+	}
+	if isCertainlyOwn || mayBeOwn && pathExists {
 		return r.openOwnRepository(src, url, root), nil
 	}
 
 	t, err := r.downloadOtherRepository(src)
 	if err != nil {
-		return nil, &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, Err: err}
+		missing := &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, Err: err}
+		if mayBeOwn {
+			if folder := g.unnamedRootOf(r.useOf(neededPath)); folder != "" {
+				missing.Remedy = "run with -f " + g.Display(folder) + " if that folder is the root of the source; otherwise " + missing.advice()
+			}
+		}
+		return nil, missing
 	}
 	return &Source{Tree: t, Root: ".", Label: url + "@" + src.Ref + ":"}, nil
 }

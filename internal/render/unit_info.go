@@ -72,6 +72,8 @@ type unitFiles struct {
 	deliveredFiles []string
 	// claimedFolders are the folders in which the unit decides which files are applied.
 	claimedFolders []string
+	// openedPaths are what the unit reads from sources that may be this repository.
+	openedPaths []pathUse
 	// owned are further files that the real tool may read if the unit cannot be rendered here.
 	owned ownership
 	// scansFile, if set, reports whether the unit would pick up a new file as a manifest.

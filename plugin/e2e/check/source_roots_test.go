@@ -55,6 +55,14 @@ func TestANamedFolderDoesNotMakeAWrongPathValid(t *testing.T) {
 		"an ApplicationSet":                    {file: "clusters/pools.yaml", text: set},
 		"a child of a Kustomization outside":   {file: "clusters/hub/pools.yaml", text: kustomization, others: edits{"root.yaml": fluxUnit("root", "./clusters/hub", "")}},
 		"a value of a chart of Applications":   {file: "clusters/apps/values.yaml", text: "folder: " + path + "\n", others: chartOfApplications},
+		"an Application outside":               {file: "hub/pools.yaml", text: application},
+		"an ApplicationSet outside":            {file: "hub/pools.yaml", text: set},
+		"a value of a chart outside":           {file: "hub/clusters/apps/values.yaml", text: "folder: " + path + "\n", others: chartOfApplications.below("hub")},
+		"a patch outside": {
+			file:   "hub/kustomization.yaml",
+			text:   listing("pools.yaml") + "patches:\n- target: {kind: Kustomization}\n  patch: '- {op: replace, path: /spec/path, value: ./" + path + "}'\n",
+			others: edits{"hub/pools.yaml": fluxUnit("pools", "./patched", "")},
+		},
 		"a patch": {
 			file:   "clusters/hub/kustomization.yaml",
 			text:   listing("pools.yaml") + "patches:\n- target: {kind: Kustomization}\n  patch: '- {op: replace, path: /spec/path, value: ./" + path + "}'\n",
@@ -96,6 +104,9 @@ func TestPathsOfAGitRemoteStartAtTheTop(t *testing.T) {
 func TestAFolderMayHoldACopyOfARepository(t *testing.T) {
 	// Only a Kustomization that finds its folder can show the effect of this patch.
 	patched := edits{"hub/pools.yaml": fluxUnit("pools", "./pools", patchedVersion)}
+	withChart := plainFleet.and(chartOfApplications).and(edits{"clusters/apps/values.yaml": "folder: pools\n"})
+	withSet := plainFleet.and(edits{"hub/pools.yaml": setOfPools})
+	renamed := plainFleet.and(edits{"flux/us.yaml": fluxUnit("us", "./pools", "")})
 	twoCopies := fluxFleet.below("eu").and(fluxFleet.below("us"))
 	for name, tc := range map[string]struct {
 		base, change edits
@@ -105,6 +116,9 @@ func TestAFolderMayHoldACopyOfARepository(t *testing.T) {
 		"one copy":                  {fluxFleet.below("eu"), patched.below("eu"), ".", "-f eu", poolRolls},
 		"one of two copies":         {twoCopies, raised.below("eu"), ".", "-f eu", poolRolls},
 		"the other copy changes":    {twoCopies, patched.below("us"), ".", "-f eu", nothingRolls},
+		"copies with a chart":       {withChart.below("eu").and(withChart.below("us")), raised.below("eu"), ".", "-f eu", poolRolls},
+		"copies with a generator":   {withSet.below("eu").and(withSet.below("us")), raised.below("eu"), ".", "-f eu", poolRolls},
+		"copies with other names":   {fluxFleet.below("eu").and(renamed.below("us")), raised.below("eu"), ".", "-f eu", poolRolls},
 		"the first of two named":    {twoCopies, raised.below("eu"), ".", "-f eu -f us", poolRolls},
 		"the second of two named":   {twoCopies, edits{"us/pools/kustomization.yaml": listing()}, ".", "-f eu -f us", poolGoes},
 		"the working directory":     {twoCopies, patched.below("eu"), "eu", "-f hub", poolRolls},
