@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubelet"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -25,10 +26,27 @@ var counterNames = map[string][]string{
 // reported. name is the counter's name in v1beta2.
 func statusCounter(o *model.Object, name string) *int {
 	n := reportedCounter(o, name)
+	if countsAbsentMachines(o) {
+		n = reportedCounter(o, "replicas") // Every instance counts, as in other pools without Machines.
+	}
 	if n != nil && name == "availableReplicas" && o.GroupKind() == MachinePoolKind {
 		return new(capAtReadyNodes(o, *n))
 	}
 	return n
+}
+
+// countsAbsentMachines reports whether Cluster API takes a MachinePool's counters from Machines that its
+// provider never creates. A working GKE pool has {replicas: 3, availableReplicas: 0, upToDateReplicas: 0}.
+func countsAbsentMachines(o *model.Object) bool {
+	if o.GroupKind() != MachinePoolKind {
+		return false
+	}
+	isZero := func(name string) bool {
+		n := reportedCounter(o, name)
+		return n != nil && *n == 0
+	}
+	kind := o.Find("spec", "template", "spec", "infrastructureRef", "kind").Text()
+	return provider.AnnouncesAbsentMachines(kind) && isZero("upToDateReplicas") && isZero("availableReplicas")
 }
 
 // reportedUpToDateCount returns the pool's status.upToDateReplicas, corrected where Cluster API miscounts.

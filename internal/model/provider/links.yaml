@@ -72,6 +72,16 @@ harmlessConditions:
 - {type: Running, reason: Completed} # DataVolume: False once the import is done
 - {type: AvailableForProvisioning} # BareMetalHost: False once a machine has it
 - {type: Healthy, reason: Unknown} # BareMetalHost: not every BMC reports its health
+- {type: BastionHostReady, reason: Deleted} # AWS: stays False after the bastion is disabled
+- {type: AutoscalingActive, reason: AutoscalingDisabled} # Terraform, like the next four
+- {type: DeletionBlocked, reason: NotBlocked}
+- {type: DriftDetected, reason: NoDrift}
+- {type: DriftDetected, reason: DriftNotChecked}
+- {type: DriftJobSucceeded, reason: DriftNotChecked}
+
+# Machine pools that set status.infrastructureMachineKind, but create no machines of that kind.
+announceAbsentMachines:
+- GCPManagedMachinePool # since v1.11
 
 # Reasons with which the providers of HyperShift report that an instance has failed. A NodePool's
 # AllMachinesReady repeats the reason, but not its severity.

@@ -114,6 +114,11 @@ func IsHarmlessCondition(typ, reason string) bool {
 	})
 }
 
+// AnnouncesAbsentMachines reports whether a kind of machine pool makes Cluster API count Machines that never exist.
+func AnnouncesAbsentMachines(kind string) bool {
+	return slices.Contains(statusFacts().AnnounceAbsentMachines, kind)
+}
+
 type harmlessCondition struct {
 	Type   string `json:"type"`
 	Reason string `json:"reason"`
@@ -136,6 +141,8 @@ type statusFile struct {
 	BootLeadMinutes     map[string]int      `json:"bootLeadMinutes"`
 	DefaultDeployments  []defaultDeployment `json:"defaultDeployments"`
 	HarmlessConditions  []harmlessCondition `json:"harmlessConditions"`
+
+	AnnounceAbsentMachines []string `json:"announceAbsentMachines"`
 }
 
 var statusFacts = sync.OnceValue(func() statusFile {
