@@ -7,7 +7,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
@@ -54,17 +56,19 @@ func refusalHint(s *model.Snapshot) string {
 func unreadableKinds(s *model.Snapshot) []string {
 	var out []string
 	for _, p := range s.Problems() {
-		if hidesPools(p.Kind) {
+		if HidesPools(p.Kind) {
 			out = append(out, p.Kind.Kind)
 		}
 	}
 	return lists.SortedUnique(out)
 }
 
-func hidesPools(kind model.GroupKind) bool {
+// HidesPools reports whether pools may be missing if a kind cannot be read.
+func HidesPools(kind model.GroupKind) bool {
 	switch kind {
 	case nodepool.NodePoolKind, pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
 		return true
 	}
-	return kind.Group == pools.KubeadmPlaneKind.Group
+	isManagedControlPlane := kind.Group == wellknown.InfrastructureGroup && kinds.NamedLikeControlPlane(kind.Kind)
+	return kind.Group == wellknown.ControlPlaneGroup || isManagedControlPlane
 }

@@ -22,7 +22,7 @@ func Pools(ctx context.Context, c *source.Cluster, requested []string, inShard f
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.List(ctx, listings(resources, requested, nil))
+	r, err := listWithManagedControlPlanes(ctx, c, listings(resources, requested, nil))
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func PoolsAndClusters(ctx context.Context, c *source.Cluster, requested []string
 	if err != nil {
 		return nil, err
 	}
-	r, err := c.List(ctx, listingsIn(requested, resources...))
+	r, err := listWithManagedControlPlanes(ctx, c, listingsIn(requested, resources...))
 	if err != nil {
 		return nil, err
 	}

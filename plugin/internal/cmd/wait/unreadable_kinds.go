@@ -4,8 +4,6 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 )
 
@@ -19,7 +17,7 @@ func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes [
 		switch {
 		case p.Kind == nodepool.NodePoolKind, p.Kind == nodepool.HostedClusterKind:
 			needed = r.sawHyperShift || !r.sawClusterAPI
-		case isClusterAPIOwner(p.Kind):
+		case explainrun.HidesPools(p.Kind):
 			needed = r.sawClusterAPI || !r.sawHyperShift
 		default:
 			continue
@@ -45,12 +43,4 @@ func (r *poller) rememberSelectedAPIs(observed *explainrun.Observation) {
 			r.sawClusterAPI = true
 		}
 	}
-}
-
-func isClusterAPIOwner(kind model.GroupKind) bool {
-	switch kind {
-	case pools.ClusterKind, pools.MachineDeploymentKind, pools.MachinePoolKind:
-		return true
-	}
-	return kind.Group == pools.KubeadmPlaneKind.Group
 }
