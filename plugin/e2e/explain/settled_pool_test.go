@@ -19,18 +19,28 @@ import (
 type settledPool struct {
 	// Kind is a control plane, or the infrastructure of a MachinePool.
 	Kind, APIVersion string
+	// Variant names a further row of the same kind.
+	Variant string
+	// ProviderID is what precedes a machine's name in its provider ID.
+	ProviderID string
 	// Spec, Status and Conditions belong to that object.
 	Spec, Status jsonObject
 	Conditions   []string
 	// Version is what the pool asks for, and Kubelet what its machines run. Either may be empty.
 	Version, Kubelet string
 	HasMachines      bool
+	// MachineConditions are those that a control plane adds to its Machines.
+	MachineConditions []string
 	// StaleReplicas is spec.replicas of a MachinePool that an autoscaler has resized.
 	StaleReplicas int
 	// Annotations are those of the MachinePool.
 	Annotations map[string]string
 
 	hasStatusVersions bool
+	// omitsMachines leaves the Machines out of the dump.
+	omitsMachines bool
+	// unreadyNodes is how many Nodes of a MachinePool without Machines are not ready.
+	unreadyNodes int
 	// editedAt is the last edit of the pool, or zero if it was only created.
 	editedAt time.Time
 	// instancesChangedAt is when Cluster API last updated spec.providerIDList, or zero.
@@ -46,17 +56,20 @@ var (
 	settledMachines = []string{"web-a", "web-b", "web-c"}
 )
 
-func settledPoolsByKind(t *testing.T) map[string]settledPool {
+// settledPoolsByName returns the rows by their kind, followed by their variant if they have one.
+func settledPoolsByName(t *testing.T) map[string]settledPool {
 	t.Helper()
 	text, err := os.ReadFile("testdata/settled.yaml")
 	require.NoError(t, err)
 	var rows []settledPool
 	require.NoError(t, yaml.UnmarshalStrict(text, &rows))
-	byKind := map[string]settledPool{}
+	byName := map[string]settledPool{}
 	for _, row := range rows {
-		byKind[row.Kind] = row
+		name := strings.TrimSpace(row.Kind + " " + row.Variant)
+		require.NotContains(t, byName, name)
+		byName[name] = row
 	}
-	return byKind
+	return byName
 }
 
 func (p settledPool) group() string {
@@ -70,11 +83,19 @@ func (p settledPool) reference() jsonObject {
 	return jsonObject{"apiGroup": p.group(), "kind": p.Kind, "name": "web"}
 }
 
+func (p settledPool) isMachinePool() bool { return strings.HasSuffix(p.Kind, "MachinePool") }
+
+// countsAbsentMachines reports whether Cluster API takes the pool's counters and versions from Machines
+// that the provider announces, but never creates.
+func (p settledPool) countsAbsentMachines() bool {
+	return p.Status["infrastructureMachineKind"] != nil && !p.HasMachines
+}
+
 // dump returns the pool prod/web with its Cluster and its Machines.
 func (p settledPool) dump(t *testing.T) string {
 	t.Helper()
 	objects := p.controlPlaneObjects()
-	if strings.HasSuffix(p.Kind, "MachinePool") {
+	if p.isMachinePool() {
 		objects = p.machinePoolObjects()
 	}
 
@@ -89,13 +110,13 @@ func (p settledPool) dump(t *testing.T) string {
 		"manager": "manager", "operation": "Update", "time": cmp.Or(p.instancesChangedAt, settledAt),
 		"fieldsV1": jsonObject{"f:spec": jsonObject{"f:providerIDList": jsonObject{}}},
 	}}
-	if running := cmp.Or(p.Kubelet, p.Version); p.hasStatusVersions && running != "" {
+	if running := cmp.Or(p.Kubelet, p.Version); p.hasStatusVersions && running != "" && !p.countsAbsentMachines() {
 		pool["status"].(jsonObject)["versions"] = []jsonObject{{"version": running, "replicas": 3}}
 	}
 	if p.oneIsRolledBack {
 		pool["status"].(jsonObject)["versions"] = []jsonObject{{"version": p.Version, "replicas": 1}, {"version": p.Kubelet, "replicas": 2}}
 	}
-	if p.HasMachines {
+	if p.HasMachines && !p.omitsMachines {
 		objects = append(objects, lists.Map(settledMachines, func(name string) jsonObject { return p.machine(name, pool) })...)
 	}
 
@@ -111,16 +132,20 @@ func (p settledPool) controlPlaneObjects() []jsonObject {
 }
 
 func (p settledPool) machinePoolObjects() []jsonObject {
-	ids := lists.Map(settledMachines, func(name string) string { return "example:///" + name })
+	ids := lists.Map(settledMachines, func(name string) string { return p.ProviderID + name })
 	replicas := cmp.Or(p.StaleReplicas, 3)
 	template := p.withVersion(jsonObject{"clusterName": "shop", "bootstrap": jsonObject{"dataSecretName": ""}, "infrastructureRef": p.reference()})
 	status := jsonObject{
 		"observedGeneration": 1, "replicas": 3, "readyReplicas": 3, "availableReplicas": 3, "upToDateReplicas": 3,
 		"initialization": jsonObject{"bootstrapDataSecretCreated": true, "infrastructureProvisioned": true},
 		"nodeRefs":       lists.Map(settledMachines, func(name string) jsonObject { return jsonObject{"name": name} }),
-		"deprecated":     jsonObject{"v1beta1": jsonObject{"readyReplicas": 3, "conditions": settledConditions("Ready", "InfrastructureReady", "ReplicasReady")}},
+		"conditions":     settledConditions("Paused False NotPaused"),
+		"deprecated":     jsonObject{"v1beta1": p.nodeStatus()},
 	}
-	if !p.HasMachines {
+	switch {
+	case p.countsAbsentMachines():
+		maps.Copy(status, jsonObject{"readyReplicas": 0, "availableReplicas": 0, "upToDateReplicas": 0})
+	case !p.HasMachines:
 		status["upToDateReplicas"] = replicas
 	}
 	pool := settledObject("MachinePool", "web", jsonObject{"clusterName": "shop", "replicas": replicas, "providerIDList": ids, "template": jsonObject{"spec": template}}, status)
@@ -128,27 +153,47 @@ func (p settledPool) machinePoolObjects() []jsonObject {
 	return []jsonObject{pool, p.providerObject(jsonObject{"providerIDList": ids}, jsonObject{"ready": true, "replicas": 3}), settledCluster(jsonObject{})}
 }
 
+// nodeStatus returns the v1beta1 status of a MachinePool, which Cluster API takes from the Nodes.
+func (p settledPool) nodeStatus() jsonObject {
+	outcome := " True"
+	if p.unreadyNodes > 0 {
+		outcome = " False WaitingForReplicasReady Info"
+	}
+	return jsonObject{
+		"readyReplicas": 3 - p.unreadyNodes,
+		"conditions":    settledConditions("Ready"+outcome, "BootstrapReady", "InfrastructureReady", "ReplicasReady"+outcome),
+	}
+}
+
 func (p settledPool) providerObject(spec, status jsonObject) jsonObject {
 	maps.Copy(spec, p.Spec)
 	maps.Copy(status, p.Status)
-	status["conditions"] = settledConditions(p.Conditions...)
+	if len(p.Conditions) > 0 {
+		status["conditions"] = settledConditions(p.Conditions...)
+	}
 	o := settledObject(p.Kind, "web", spec, status)
 	o["apiVersion"] = p.group() + "/" + p.APIVersion
 	return o
 }
 
 func (p settledPool) machine(name string, owner jsonObject) jsonObject {
-	status := jsonObject{
-		"phase": "Running", "nodeRef": jsonObject{"name": name}, "nodeInfo": jsonObject{"kubeletVersion": p.Kubelet},
-		"conditions": settledConditions("BootstrapConfigReady", "InfrastructureReady", "NodeHealthy", "Ready", "Available"),
+	spec := p.withVersion(jsonObject{"clusterName": "shop", "providerID": p.ProviderID + name})
+	conditions := append([]string{"BootstrapConfigReady", "InfrastructureReady", "Paused False NotPaused", "Deleting False NotDeleting"}, p.MachineConditions...)
+	if p.isMachinePool() {
+		// Cluster API copies the version from the Node, and calls each such Machine up to date.
+		spec["version"] = p.Kubelet
+		conditions = append(conditions, "UpToDate")
 	}
+
+	status := jsonObject{"phase": "Running", "nodeRef": jsonObject{"name": name}, "nodeInfo": jsonObject{"kubeletVersion": p.Kubelet}}
+	fromNode := []string{"NodeHealthy", "NodeReady", "Ready", "Available"}
 	if p.Kubelet == "" {
-		status = jsonObject{
-			"phase":      "Provisioned",
-			"conditions": settledConditions("BootstrapConfigReady", "InfrastructureReady", "NodeHealthy=NodeProvisioning", "Ready=NotReady", "Available=NotReady"),
-		}
+		status = jsonObject{"phase": "Provisioned"}
+		fromNode = []string{"NodeHealthy Unknown InspectionFailed", "NodeReady Unknown InspectionFailed", "Ready Unknown ReadyUnknown", "Available False NotReady"}
 	}
-	m := settledObject("Machine", name, p.withVersion(jsonObject{"clusterName": "shop", "providerID": "example:///" + name}), status)
+	status["conditions"] = settledConditions(append(conditions, fromNode...)...)
+
+	m := settledObject("Machine", name, spec, status)
 	m["metadata"].(jsonObject)["ownerReferences"] = []jsonObject{{"apiVersion": owner["apiVersion"], "kind": owner["kind"], "name": "web", "controller": true}}
 	return m
 }
@@ -174,9 +219,11 @@ func settledObject(kind, name string, spec, status jsonObject) jsonObject {
 
 func settledConditions(written ...string) []jsonObject {
 	return lists.Map(written, func(text string) jsonObject {
-		if name, reason, isFalse := strings.Cut(text, "="); isFalse {
-			return jsonObject{"type": name, "status": "False", "reason": reason, "severity": "Info", "lastTransitionTime": settledAt}
+		condition := jsonObject{"status": "True", "lastTransitionTime": settledAt}
+		keys := []string{"type", "status", "reason", "severity"}
+		for i, word := range strings.Fields(text) {
+			condition[keys[i]] = word
 		}
-		return jsonObject{"type": text, "status": "True", "lastTransitionTime": settledAt}
+		return condition
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,7 +21,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
-const ninetyDays = 90 * 24 * time.Hour
+const (
+	ninetyDays = 90 * 24 * time.Hour
+	// waitTimedOut is the exit code of wait when its time runs out.
+	waitTimedOut = 3
+)
 
 // describedPoolKinds lists the control planes and machine pools of the providers' descriptions.
 func describedPoolKinds(t *testing.T) []string {
@@ -53,14 +58,38 @@ func (p settledPool) healthAfter(t *testing.T, age time.Duration) (string, progr
 	return report.Overview[0].Health, got
 }
 
+// server returns a management cluster that holds the pool.
+func (p settledPool) server(t *testing.T) *fakekube.Server {
+	t.Helper()
+	s := fakekube.New(t)
+	s.Kinds = fixture.ClusterAPIServer(t).Kinds
+	s.Kinds = append(s.Kinds, fakekube.Kind{Group: p.group(), Version: p.APIVersion, Resource: strings.ToLower(p.Kind) + "s", Kind: p.Kind})
+	s.Add(t, p.dump(t))
+	return s
+}
+
+func (p settledPool) wait(t *testing.T, timeout string) program.Result {
+	t.Helper()
+	return program.RunLive(t, p.server(t).Kubeconfig(t, "", "east"), "wait", "prod/web", "--timeout", timeout)
+}
+
 func TestSettledPoolOfEachProviderIsHealthy(t *testing.T) {
-	pools := settledPoolsByKind(t)
+	pools := settledPoolsByName(t)
 	for _, kind := range describedPoolKinds(t) {
-		pool, found := pools[kind]
+		_, found := pools[kind]
 		require.True(t, found, "add %s to testdata/settled.yaml", kind)
+	}
+	for name, pool := range maps.Clone(pools) {
+		if pool.HasMachines {
+			pool.omitsMachines = true
+			pools[name+" dumped without Machines"] = pool
+		}
+	}
+
+	for name, pool := range pools {
 		for _, hasVersions := range []bool{false, true} {
 			for _, age := range []time.Duration{time.Hour, ninetyDays} {
-				t.Run(fmt.Sprintf("%s/versions=%t/%s", kind, hasVersions, age), func(t *testing.T) {
+				t.Run(fmt.Sprintf("%s/versions=%t/%s", name, hasVersions, age), func(t *testing.T) {
 					pool.hasStatusVersions = hasVersions
 					health, got := pool.healthAfter(t, age)
 					assert.Equal(t, "Healthy", health, got.Stdout)
@@ -71,8 +100,74 @@ func TestSettledPoolOfEachProviderIsHealthy(t *testing.T) {
 	}
 }
 
+func TestWaitEndsForEachSettledPool(t *testing.T) {
+	for name, pool := range settledPoolsByName(t) {
+		t.Run(name, func(t *testing.T) {
+			pool.hasStatusVersions = true
+			got := pool.wait(t, "1m")
+			assert.Equal(t, program.ExitOK, got.Code, got.Stdout+got.Stderr)
+		})
+	}
+}
+
+func TestWaitHoldsWhileGKEUpdates(t *testing.T) {
+	for kind, condition := range map[string]string{"GCPManagedMachinePool": "GKEMachinePoolUpdating", "GCPManagedControlPlane": "GKEControlPlaneUpdating"} {
+		t.Run(kind, func(t *testing.T) {
+			pool := settledPoolsByName(t)[kind]
+			pool.Version, pool.Conditions = "v1.34.1", []string{"Ready", condition}
+			pool.editedAt = time.Now().UTC().Add(-time.Minute).Truncate(time.Second)
+
+			got := program.RunLive(t, pool.server(t).Kubeconfig(t, "prod", "east"), "wait", "cluster/shop", "--timeout", "1ms")
+			assert.Equal(t, waitTimedOut, got.Code, got.Stdout+got.Stderr)
+			assert.Contains(t, got.Stdout, "prod/web Progressing")
+		})
+	}
+}
+
+func TestGKEControlPlaneIsReadByName(t *testing.T) {
+	for name, test := range map[string]struct{ command, forbiddenPath, want string }{
+		"list is forbidden, as in our roles": {"explain", "/gcpmanagedcontrolplanes", "Healthy"},
+		"get is forbidden":                   {"wait", "/gcpmanagedcontrolplanes/web", "refuses to get objects of the kind GCPManagedControlPlane"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settledPoolsByName(t)["GCPManagedControlPlane"].server(t)
+			s.Fail = func(_, _ string, r *http.Request) int {
+				if strings.HasSuffix(r.URL.Path, test.forbiddenPath) {
+					return http.StatusForbidden
+				}
+				return 0
+			}
+			got := program.RunLive(t, s.Kubeconfig(t, "prod", "east"), test.command, "cluster/shop")
+			assert.Contains(t, got.Stdout+got.Stderr, test.want)
+		})
+	}
+}
+
+func TestSettledTerraformConditionsAreNoCause(t *testing.T) {
+	for _, name := range []string{"TerraformMachinePool", "TerraformMachinePool before its first drift check"} {
+		t.Run(name, func(t *testing.T) {
+			pool := settledPoolsByName(t)[name]
+			pool.unreadyNodes = 1
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, "Stuck", health, got.Stdout)
+			assert.NotRegexp(t, "DriftDetected|DriftJobSucceeded|AutoscalingActive", got.Stdout)
+		})
+	}
+}
+
+func TestGKEPoolWithUnreadyNodesIsStuck(t *testing.T) {
+	for name, unready := range map[string]int{"one Node": 1, "all Nodes": 3} {
+		t.Run(name, func(t *testing.T) {
+			pool := settledPoolsByName(t)["GCPManagedMachinePool"]
+			pool.unreadyNodes = unready
+			health, got := pool.healthAfter(t, ninetyDays)
+			assert.Equal(t, "Stuck", health, got.Stdout)
+		})
+	}
+}
+
 func TestSettledPoolWithAnOldKubeletIsStuck(t *testing.T) {
-	for kind, pool := range settledPoolsByKind(t) {
+	for kind, pool := range settledPoolsByName(t) {
 		if pool.Version == "" || pool.Kubelet == "" {
 			continue
 		}
@@ -86,7 +181,7 @@ func TestSettledPoolWithAnOldKubeletIsStuck(t *testing.T) {
 }
 
 func TestSettledPoolThatLacksMachinesIsStuck(t *testing.T) {
-	pools := settledPoolsByKind(t)
+	pools := settledPoolsByName(t)
 
 	belowMinimum := pools["GCPManagedMachinePool"]
 	belowMinimum.StaleReplicas = 5
@@ -97,7 +192,7 @@ func TestSettledPoolThatLacksMachinesIsStuck(t *testing.T) {
 	lacksCapacity.Annotations = map[string]string{"cluster.x-k8s.io/replicas-managed-by": "external-autoscaler"}
 
 	silent := pools["K0sControlPlane"]
-	silent.Conditions = []string{"Available=NotAvailable"}
+	silent.Conditions = []string{"Available False NotAvailable"}
 
 	for name, pool := range map[string]settledPool{
 		"GKE is below its minimum":                 belowMinimum,
@@ -112,7 +207,7 @@ func TestSettledPoolThatLacksMachinesIsStuck(t *testing.T) {
 }
 
 func TestRollbackInPlaceIsProgressing(t *testing.T) {
-	pool := settledPoolsByKind(t)["K0sControlPlane"]
+	pool := settledPoolsByName(t)["K0sControlPlane"]
 	pool.Kubelet = "v1.33.9+k0s"
 	pool.Spec["k0sConfigSpec"] = jsonObject{"args": []string{"--enable-worker"}}
 	pool.Status["availableReplicas"] = 3
@@ -137,7 +232,7 @@ func TestSilentRollbackDiffersFromScaling(t *testing.T) {
 		"the same after scaling by hand":            {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: 3 * time.Hour, sinceNewInstance: 3 * time.Hour, want: "Healthy"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			pool := settledPoolsByKind(t)["AWSMachinePool"]
+			pool := settledPoolsByName(t)["AWSMachinePool"]
 			pool.Version, pool.Kubelet = test.requested, "v1.33.5"
 			pool.HasMachines, pool.hasStatusVersions, pool.oneIsRolledBack = false, true, test.oneIsRolledBack
 			pool.editedAt = settledAt.Add(ninetyDays - test.sinceEdit)
@@ -159,7 +254,7 @@ func TestK0sUpgradeWithoutMachinesInTheInput(t *testing.T) {
 		"only the version shows it": {jsonObject{"upToDateReplicas": nil, "version": "v1.32.1+k0s.0"}, "Stuck"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			pool := settledPoolsByKind(t)["K0sControlPlane"]
+			pool := settledPoolsByName(t)["K0sControlPlane"]
 			pool.HasMachines = false
 			maps.Copy(pool.Status, test.status)
 
@@ -170,22 +265,22 @@ func TestK0sUpgradeWithoutMachinesInTheInput(t *testing.T) {
 }
 
 func TestWaitHoldsOnARollback(t *testing.T) {
-	const timedOut = 3
+	const gke = "GCPManagedMachinePool before v1.11" // Later providers leave status.versions empty.
 	for name, test := range map[string]struct {
 		kind       string
 		sinceEdit  time.Duration
 		conditions []string
 		wantCode   int
 	}{
-		"GKE reports the rollback":   {kind: "GCPManagedMachinePool", sinceEdit: time.Hour, conditions: []string{"Ready", "GKEMachinePoolUpdating"}, wantCode: timedOut},
-		"GKE has not reacted yet":    {kind: "GCPManagedMachinePool", sinceEdit: time.Minute, wantCode: timedOut},
-		"AWS reports nothing":        {kind: "AWSMachinePool", sinceEdit: 5 * time.Minute, wantCode: timedOut},
-		"Azure reports an old model": {kind: "AzureMachinePool", sinceEdit: 20 * time.Minute, conditions: []string{"ScaleSetModelUpdated=ScaleSetModelOutOfDate"}, wantCode: timedOut},
-		"GKE has upgraded by itself": {kind: "GCPManagedMachinePool", sinceEdit: time.Hour, wantCode: program.ExitOK},
+		"GKE reports the rollback":   {kind: gke, sinceEdit: time.Hour, conditions: []string{"Ready", "GKEMachinePoolUpdating"}, wantCode: waitTimedOut},
+		"GKE has not reacted yet":    {kind: gke, sinceEdit: time.Minute, wantCode: waitTimedOut},
+		"AWS reports nothing":        {kind: "AWSMachinePool", sinceEdit: 5 * time.Minute, wantCode: waitTimedOut},
+		"Azure reports an old model": {kind: "AzureMachinePool", sinceEdit: 20 * time.Minute, conditions: []string{"ScaleSetModelUpdated False ScaleSetModelOutOfDate Info"}, wantCode: waitTimedOut},
+		"GKE has upgraded by itself": {kind: gke, sinceEdit: time.Hour, wantCode: program.ExitOK},
 		"AKS never lowers a version": {kind: "AzureManagedMachinePool", sinceEdit: 12 * time.Minute, wantCode: program.ExitOK},
 	} {
 		t.Run(name, func(t *testing.T) {
-			pool := settledPoolsByKind(t)[test.kind]
+			pool := settledPoolsByName(t)[test.kind]
 			pool.Version, pool.Kubelet = "v1.32.3", "v1.33.5"
 			pool.hasStatusVersions = true
 			pool.editedAt = time.Now().UTC().Add(-test.sinceEdit).Truncate(time.Second)
@@ -193,16 +288,11 @@ func TestWaitHoldsOnARollback(t *testing.T) {
 				pool.Conditions = test.conditions
 			}
 
-			s := fakekube.New(t)
-			s.Kinds = fixture.ClusterAPIServer(t).Kinds
-			s.Kinds = append(s.Kinds, fakekube.Kind{Group: pool.group(), Version: pool.APIVersion, Resource: strings.ToLower(pool.Kind) + "s", Kind: pool.Kind})
-			s.Add(t, pool.dump(t))
-
 			timeout, wantText := "1ms", "Progressing (0 up to date" // One poll is enough, except to confirm a success.
 			if test.wantCode == program.ExitOK {
 				timeout, wantText = "1m", "kubelet v1.33.5 is newer than the requested v1.32.3"
 			}
-			got := program.RunLive(t, s.Kubeconfig(t, "", "east"), "wait", "mp/prod/web", "--timeout", timeout)
+			got := pool.wait(t, timeout)
 			assert.Equal(t, test.wantCode, got.Code, got.Stdout+got.Stderr)
 			assert.Contains(t, got.Stdout, wantText)
 		})
