@@ -104,7 +104,7 @@ func (t *poll) poolSpecDelay(p Pool) Delay {
 	if done, ok := p.Get("status", "observedGeneration").Int(); ok && done < generation(p.Object) {
 		unfinished = newDelay(Underway, p.Object, "NotReconciled", "its controller has not finished reconciling generation %d", generation(p.Object))
 	}
-	d := firstDelay(unseen, unfinished, t.instanceGroupDelay(p))
+	d := firstDelay(unseen, unfinished, t.instanceGroupDelay(p), t.unreportedVersionDelay(p))
 	if poolspec.PauseOf(p.Object, t.find(clusterOf(p)), t.input.Now).Active() {
 		return markPaused(d)
 	}
