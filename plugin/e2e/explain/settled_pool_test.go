@@ -73,7 +73,7 @@ func settledPoolsByName(t *testing.T) map[string]settledPool {
 }
 
 func (p settledPool) group() string {
-	if _, found := provider.Lookup("controlplane.cluster.x-k8s.io", p.Kind); found {
+	if _, found := provider.Lookup("controlplane.cluster.x-k8s.io", p.Kind); found || p.Kind == "KubeadmControlPlane" {
 		return "controlplane.cluster.x-k8s.io"
 	}
 	return "infrastructure.cluster.x-k8s.io"

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -58,12 +57,17 @@ func (p settledPool) healthAfter(t *testing.T, age time.Duration) (string, progr
 	return report.Overview[0].Health, got
 }
 
+func (p settledPool) servedKind() fakekube.Kind {
+	return fakekube.Kind{Group: p.group(), Version: p.APIVersion, Resource: strings.ToLower(p.Kind) + "s", Kind: p.Kind}
+}
+
 // server returns a management cluster that holds the pool.
 func (p settledPool) server(t *testing.T) *fakekube.Server {
 	t.Helper()
 	s := fakekube.New(t)
 	s.Kinds = fixture.ClusterAPIServer(t).Kinds
-	s.Kinds = append(s.Kinds, fakekube.Kind{Group: p.group(), Version: p.APIVersion, Resource: strings.ToLower(p.Kind) + "s", Kind: p.Kind})
+	s.Kinds = slices.DeleteFunc(s.Kinds, func(k fakekube.Kind) bool { return k.Kind == p.Kind })
+	s.Kinds = append(s.Kinds, p.servedKind())
 	s.Add(t, p.dump(t))
 	return s
 }
@@ -115,30 +119,11 @@ func TestWaitHoldsWhileGKEUpdates(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			pool := settledPoolsByName(t)[kind]
 			pool.Version, pool.Conditions = "v1.34.1", []string{"Ready", condition}
-			pool.editedAt = time.Now().UTC().Add(-time.Minute).Truncate(time.Second)
+			pool.editedAt = time.Now().UTC().Add(-5 * time.Minute).Truncate(time.Second)
 
 			got := program.RunLive(t, pool.server(t).Kubeconfig(t, "prod", "east"), "wait", "cluster/shop", "--timeout", "1ms")
 			assert.Equal(t, waitTimedOut, got.Code, got.Stdout+got.Stderr)
 			assert.Contains(t, got.Stdout, "prod/web Progressing")
-		})
-	}
-}
-
-func TestGKEControlPlaneIsReadByName(t *testing.T) {
-	for name, test := range map[string]struct{ command, forbiddenPath, want string }{
-		"list is forbidden, as in our roles": {"explain", "/gcpmanagedcontrolplanes", "Healthy"},
-		"get is forbidden":                   {"wait", "/gcpmanagedcontrolplanes/web", "refuses to get objects of the kind GCPManagedControlPlane"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := settledPoolsByName(t)["GCPManagedControlPlane"].server(t)
-			s.Fail = func(_, _ string, r *http.Request) int {
-				if strings.HasSuffix(r.URL.Path, test.forbiddenPath) {
-					return http.StatusForbidden
-				}
-				return 0
-			}
-			got := program.RunLive(t, s.Kubeconfig(t, "prod", "east"), test.command, "cluster/shop")
-			assert.Contains(t, got.Stdout+got.Stderr, test.want)
 		})
 	}
 }

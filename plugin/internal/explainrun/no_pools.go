@@ -11,17 +11,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
 // noPoolsMessage says why a report has no pools.
 func noPoolsMessage(req *Request, sc scope, search namespaceSearch) string {
 	namespace := sc.query.namespace
+	refusals := lists.Filter(sc.snapshot.Problems(), live.IsManagedControlPlaneRefusal)
 	switch {
 	case sc.totalPools > 0:
 		return "No pool matches the filters; the input has " + poolCount(sc.totalPools) + "."
 	case !req.readsCluster():
 		return "No pools found in the input." + incompleteDumpHint(sc.snapshot)
+	case len(refusals) > 0:
+		return "No pools found, but the kind " + refusals[0].Kind.Kind + " could not be read."
 	case namespace != "":
 		return fmt.Sprintf("No pools found in namespace %s.%s", namespace, asSentence(noPoolsHint(namespace, search)))
 	}

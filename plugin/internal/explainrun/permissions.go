@@ -44,23 +44,24 @@ func checkPartsAreReadable(missing []poolname.Part, refusals []model.Problem) er
 	return nil
 }
 
-// refusalHint returns a suffix for a "not found" message, if a list was refused.
+// refusalHint returns a suffix for a "not found" message, if a read was refused.
 func refusalHint(s *model.Snapshot) string {
 	if p, ok := poolRefusal(s); ok {
 		return "; note that " + p.Message
+	}
+	if refusals := refusalsHidingPools(s); len(refusals) > 0 {
+		return "; note that " + refusals[0].Message
 	}
 	return ""
 }
 
 // unreadableKinds are the kinds without which pools may be missing.
 func unreadableKinds(s *model.Snapshot) []string {
-	var out []string
-	for _, p := range s.Problems() {
-		if HidesPools(p.Kind) {
-			out = append(out, p.Kind.Kind)
-		}
-	}
-	return lists.SortedUnique(out)
+	return lists.SortedUnique(lists.Map(refusalsHidingPools(s), func(p model.Problem) string { return p.Kind.Kind }))
+}
+
+func refusalsHidingPools(s *model.Snapshot) []model.Problem {
+	return lists.Filter(s.Problems(), func(p model.Problem) bool { return HidesPools(p.Kind) })
 }
 
 // HidesPools reports whether pools may be missing if a kind cannot be read.

@@ -1,6 +1,7 @@
 package explainrun
 
 import (
+	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
@@ -84,7 +85,7 @@ func buildReport(req *Request, explained explanation) *report.Explain {
 
 	// A refused list matters only if there are pools, or if it may hide some.
 	_, mayHidePools := poolRefusal(snapshot)
-	if doc.Count() > 0 || mayHidePools {
+	if doc.Count() > 0 || mayHidePools || slices.ContainsFunc(snapshot.Problems(), live.IsManagedControlPlaneRefusal) {
 		result.NotEvaluated = append(result.NotEvaluated, live.RefusedKinds(snapshot)...)
 	}
 	return doc

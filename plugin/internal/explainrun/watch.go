@@ -101,7 +101,7 @@ func (w *Watch) Reading() Reading {
 		At:         t.req.Now,
 		Pools:      lists.Map(t.pools, func(p trackedPool) WatchedPool { return WatchedPool{p.Status, p.shown, p.findings} }),
 		Findings:   t.globalFindings,
-		Refusals:   lists.Filter(listed.Problems(), func(p model.Problem) bool { return HidesPools(p.Kind) }),
+		Refusals:   refusalsHidingPools(listed),
 		Unreadable: unreadableKinds(listed),
 	}
 }

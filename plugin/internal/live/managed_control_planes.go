@@ -10,6 +10,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
+const managedControlPlaneEvidence = "managed-control-planes"
+
+// IsManagedControlPlaneRefusal reports whether the user may not get a control plane of AKS, GKE or OKE.
+// A role that is written for other pools may lack that permission, so this must not fail a command.
+func IsManagedControlPlaneRefusal(p model.Problem) bool {
+	return p.Evidence == managedControlPlaneEvidence
+}
+
 // listWithManagedControlPlanes runs the listings, and adds the control planes of the AKS, GKE and OKE
 // Clusters among the results. Those are in the infrastructure group, where our roles allow get but not list.
 func listWithManagedControlPlanes(ctx context.Context, c *source.Cluster, wanted []source.Listing) (*source.Reading, error) {
@@ -25,7 +33,7 @@ func listWithManagedControlPlanes(ctx context.Context, c *source.Cluster, wanted
 			refs = append(refs, model.Reference{GroupKind: gk, Namespace: cluster.Namespace, Name: name})
 		}
 	}
-	controlPlanes, err := c.FollowAll(ctx, lists.Distinct(refs), "control-planes")
+	controlPlanes, err := c.FollowAll(ctx, lists.Distinct(refs), managedControlPlaneEvidence)
 	if err != nil {
 		return nil, err
 	}

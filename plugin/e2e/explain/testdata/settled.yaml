@@ -186,6 +186,20 @@
   version: v1.33.4
   status: {<<: *counters, version: v1.33.4+k0s.0, externalManagedControlPlane: true}
 
+# kubernetes-sigs/cluster-api: controlplane/kubeadm
+- kind: KubeadmControlPlane
+  apiVersion: v1beta2
+  providerID: *ec2
+  hasMachines: true
+  version: v1.33.5
+  kubelet: v1.33.5
+  spec: {replicas: 3}
+  status: {<<: *counters, observedGeneration: 1, version: v1.33.5}
+  conditions: [Available, Initialized, CertificatesAvailable, EtcdClusterHealthy, ControlPlaneComponentsHealthy, MachinesReady,
+    MachinesUpToDate, RollingOut False NotRollingOut, ScalingUp False NotScalingUp, ScalingDown False NotScalingDown,
+    Remediating False NotRemediating, Deleting False NotDeleting, Paused False NotPaused]
+  machineConditions: [UpToDate, APIServerPodHealthy, ControllerManagerPodHealthy, SchedulerPodHealthy, EtcdPodHealthy, EtcdMemberHealthy]
+
 # k3s-io/cluster-api-k3s at 7ed944f: controlplane/controllers, pkg/k3s
 - kind: KThreesControlPlane
   apiVersion: v1beta2

@@ -69,6 +69,8 @@ type watcher struct {
 	exporter *exporter
 	// unreadableKinds are the kinds that could not be listed in the last printed poll.
 	unreadableKinds []string
+	// poolKinds are the kinds of the pools of the last poll.
+	poolKinds []string
 	// lastError is the error that was printed last. A successful poll clears it.
 	lastError string
 }
@@ -142,8 +144,8 @@ func (w *watcher) publishPoll() error {
 	// from an API server that is starting, so skip that poll instead of reporting its pools as gone.
 	newlyDenied := lists.Filter(reading.Refusals, func(p model.Problem) bool { return !slices.Contains(w.unreadableKinds, p.Kind.Kind) })
 	isFirstPoll := w.printer.polls == 0
-	if len(newlyDenied) > 0 && !isFirstPoll {
-		w.printError(errors.New(newlyDenied[0].Message))
+	if i := slices.IndexFunc(newlyDenied, w.wasReadable); i >= 0 && !isFirstPoll {
+		w.printError(errors.New(newlyDenied[i].Message))
 		return nil
 	}
 	for _, denied := range newlyDenied {
@@ -155,7 +157,14 @@ func (w *watcher) publishPoll() error {
 		w.printToStderr(w.watch.Now().Format(time.RFC3339) + " the cluster can be read again")
 	}
 	w.unreadableKinds = reading.Unreadable
+	w.poolKinds = lists.Distinct(lists.Map(reading.Pools, func(p explainrun.WatchedPool) string { return p.Kind }))
 	return w.printChanges(reading.Pools)
+}
+
+// wasReadable reports whether the last poll read a kind that is newly denied. A managed control plane is
+// first requested when its Cluster appears, so its denial can be new without being temporary.
+func (w *watcher) wasReadable(denied model.Problem) bool {
+	return !live.IsManagedControlPlaneRefusal(denied) || slices.Contains(w.poolKinds, denied.Kind.Kind)
 }
 
 // printChanges passes on all pools, so that one which leaves a filter such as --health is not "gone".

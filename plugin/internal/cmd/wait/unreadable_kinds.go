@@ -2,9 +2,12 @@ package wait
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
 // checkUnreadableKinds fails if a kind of pool or cluster could not be listed, because missing pools
@@ -15,6 +18,12 @@ func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes [
 	for _, p := range observed.Snapshot.Problems() {
 		var needed bool
 		switch {
+		case live.IsManagedControlPlaneRefusal(p):
+			// This cannot look like success, because a fully selected Cluster is waited for until its control plane is read.
+			if selectsClusterWithControlPlane(observed, p.Kind) {
+				notes = append(notes, p.Message+": "+p.How)
+			}
+			continue
 		case p.Kind == nodepool.NodePoolKind, p.Kind == nodepool.HostedClusterKind:
 			needed = r.sawHyperShift || !r.sawClusterAPI
 		case explainrun.HidesPools(p.Kind):
@@ -30,6 +39,12 @@ func (r *poller) checkUnreadableKinds(observed *explainrun.Observation) (notes [
 		}
 	}
 	return notes, nil
+}
+
+func selectsClusterWithControlPlane(observed *explainrun.Observation, kind model.GroupKind) bool {
+	return slices.ContainsFunc(slices.Concat(observed.FullySelected, observed.PartlySelected), func(cluster *model.Object) bool {
+		return model.RefKind(cluster.Find("spec", "controlPlaneRef")) == kind
+	})
 }
 
 func (r *poller) rememberSelectedAPIs(observed *explainrun.Observation) {
