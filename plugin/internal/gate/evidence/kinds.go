@@ -394,6 +394,12 @@ var kinds = []Kind{
 		Fix:   "Grant the verb list on the kinds of the control plane provider.",
 	},
 	{
+		ID:       "managed-control-planes",
+		Title:    "The control planes of AKS, GKE or OKE could not be read",
+		Fix:      "Grant the verb get on them.",
+		Optional: true,
+	},
+	{
 		ID:    "machine-pools",
 		Title: "The MachinePools could not be read",
 		Fix:   "Grant the verb list on MachinePools.",
