@@ -6,6 +6,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -14,6 +15,13 @@ func OwnerReferences(o *model.Object) []model.Reference {
 	return lists.Map(o.Find("metadata", "ownerReferences").Items(), func(owner model.Value) model.Reference {
 		return model.Reference{GroupKind: model.RefKind(owner), Namespace: o.Namespace, Name: owner.Find("name").Text()}
 	})
+}
+
+// isAppliedByFluxOrHelm recognizes an object that only looks tracked by Argo CD. For example, a chart sets the
+// label app.kubernetes.io/instance to the name of its release, which an Application may have too.
+func isAppliedByFluxOrHelm(o *model.Object) bool {
+	_, byKustomization := fluxOwner(o, manifest.Kustomization)
+	return byKustomization || helmRelease(o).name != ""
 }
 
 // OwnedPoolsOf returns those of a cluster's pools that an Application has applied, and that have an owner.
@@ -28,7 +36,7 @@ func OwnedPoolsOf(application *model.Object, pools []*model.Object) []*model.Obj
 		if _, annotated := pool.Annotation(wellknown.ArgoTrackingIDAnnotation); annotated {
 			return slices.Contains(instances, trackingApplication(pool))
 		}
-		return slices.ContainsFunc(trackingLabels, func(key string) bool {
+		return !isAppliedByFluxOrHelm(pool) && slices.ContainsFunc(trackingLabels, func(key string) bool {
 			instance, _ := pool.Label(key)
 			return slices.Contains(instances, instance)
 		})
