@@ -80,8 +80,9 @@ type Outcome struct {
 	// UnstableField, if set, is a field that changes on every sync.
 	UnstableField *render.Opaque
 
-	inIdleRelease bool
-	unpruned      *Unpruned
+	inIdleRelease    bool
+	mayLoseContainer bool
+	unpruned         *Unpruned
 }
 
 // Condition is an unknown fact on which a change depends, and the step that makes it known.
@@ -100,6 +101,10 @@ func (o *Outcome) Changes() bool {
 
 // DeletedWithContainer reports whether the object is deleted because its Namespace or CRD is.
 func (o *Outcome) DeletedWithContainer() bool { return o.Container != nil }
+
+// MayLoseContainer reports whether an object's Namespace or CRD may be deleted, even if the object is also
+// deleted for another reason. The outcome may be nil.
+func MayLoseContainer(o *Outcome) bool { return o != nil && o.mayLoseContainer }
 
 // effect is an action with its reason. The zero value leaves an object alone.
 type effect struct {

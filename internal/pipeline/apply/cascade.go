@@ -129,6 +129,7 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 	}
 
 	for _, container := range d.containersOf(o) {
+		o.mayLoseContainer = true
 		if container.Action.isMoreSevereThan(o.Action) {
 			o.Action = container.Action
 			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)

@@ -88,7 +88,6 @@ type ownerGraph struct {
 	referrers map[objectInTarget][]*Outcome
 	// referencedInHead has the parts that an object refers to after the change.
 	referencedInHead map[objectInTarget]bool
-	deleted          deletions
 }
 
 type objectInTarget struct {
@@ -101,7 +100,6 @@ func newOwnerGraph(outcomes []*Outcome) ownerGraph {
 		outcomes:         map[objectInTarget]*Outcome{},
 		referrers:        map[objectInTarget][]*Outcome{},
 		referencedInHead: map[objectInTarget]bool{},
-		deleted:          findDeletions(outcomes),
 	}
 	for _, o := range outcomes {
 		g.outcomes[objectInTarget{o.Reference, o.Target}] = o
@@ -119,14 +117,11 @@ func newOwnerGraph(outcomes []*Outcome) ownerGraph {
 // remainingOwner returns an owner that keeps an object in the cluster. An owner outside the input is
 // assumed to stay. dependents are the objects whose owners led to o, and end the search in a cycle.
 func (g ownerGraph) remainingOwner(o *Outcome, dependents []*Outcome) (_ model.Reference, found bool) {
-	if !leavesApplication(o) || slices.Contains(dependents, o) {
+	if !leavesApplication(o) || o.mayLoseContainer || slices.Contains(dependents, o) {
 		return model.Reference{}, false
 	}
-	goesToo := func(other *Outcome) bool {
-		return other != nil && other.Action != Absent && !o.Action.isMoreSevereThan(other.Action)
-	}
-	if slices.ContainsFunc(g.deleted.containersOf(o), goesToo) {
-		return model.Reference{}, false
+	goesToo := func(owner *Outcome) bool {
+		return owner != nil && (owner.Action.mayDelete() || owner.Action == o.Action)
 	}
 
 	for _, ref := range g.ownersOf(o) {

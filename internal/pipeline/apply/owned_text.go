@@ -16,31 +16,37 @@ func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	if head := u.object.RenderedInHead; application.OtherSide == nil || len(head) > 0 && head[0].Unit == application.OtherSide {
 		event = " is removed"
 	}
-	return wording.New(why.Key(), application.String()+event+", but Argo CD deletes the object only if "+u.owner.Kind+" "+u.owner.Name+" does not own it")
+	outlook := ", but the machines most likely keep running"
+	if u.purpose == abandoned {
+		outlook += " until you delete the " + u.object.Kind + " by hand"
+	}
+	return wording.New(why.Key(), application.String()+event+outlook)
 }
 
 // Advice says in whole sentences what becomes of the object, and what the user must do about it.
 func (u *Unpruned) Advice() string {
 	ref := u.object.Reference
-	stays := wording.Object(ref.Kind, ref.Namespace, ref.Name) + " normally has an owner, so it keeps running"
+	stays := "Argo CD does not delete " + wording.Object(ref.Kind, ref.Namespace, ref.Name) + " while " + u.owner.Kind + " " + u.owner.Name + " owns it"
 	switch u.purpose {
 	case stillInGit:
 		return stays + ". Before you approve, confirm that it has metadata.ownerReferences in the cluster."
 	case stillReferenced:
 		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too."
 	default:
-		return stays + ", even beside a replacement. To remove its machines, wait for the sync, and then " + DeleteByHand(ref)
+		return stays + ", so it keeps running, even beside a replacement. " + DeletionAdvice(ref)
 	}
 }
 
-// DeleteByHand ends a sentence with the command that deletes an object. The kind has its group, because
+// DeletionAdvice is a sentence with the command that deletes an object. The kind has its group, because
 // Karpenter has a NodePool too. A name that is not valid, such as a placeholder, gives no command.
-func DeleteByHand(ref model.Reference) string {
+func DeletionAdvice(ref model.Reference) string {
+	// A pool that moves to another repository, or into a chart that is not rendered, looks removed too.
+	const advice = "Unless its manifest has only moved, wait for the sync and for any replacement, and then delete it by hand"
 	resource := strings.ToLower(ref.Kind) + "." + ref.Group
 	for _, word := range []string{resource, ref.Name, ref.Namespace} {
 		if len(validation.IsDNS1123Subdomain(word)) > 0 {
-			return "delete it by hand."
+			return advice + "."
 		}
 	}
-	return "delete it by hand: `kubectl delete " + resource + " " + ref.Name + " -n " + ref.Namespace + "`"
+	return advice + ": `kubectl delete " + resource + " " + ref.Name + " -n " + ref.Namespace + "`"
 }

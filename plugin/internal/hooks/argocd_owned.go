@@ -31,5 +31,5 @@ func (o *inventoryOwner) leftRunningNote(pool model.Reference) string {
 	if role := kinds.RoleOf(pool.GroupKind); role == kinds.ControlPlane || role == kinds.Cluster {
 		return note // Deleting it would destroy the cluster.
 	}
-	return note + " Unless it has moved to another Application, " + apply.DeleteByHand(pool)
+	return note + " " + apply.DeletionAdvice(pool)
 }

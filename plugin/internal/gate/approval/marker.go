@@ -29,9 +29,9 @@ func (e Entry) WithoutMarker() Entry {
 	return e
 }
 
-// HasInputs reports whether the entry lists any manifest or other input. The marker is none.
+// HasInputs reports whether the entry lists any manifest or other input. The marker and a pool's owner are none.
 func (e Entry) HasInputs() bool {
-	return slices.ContainsFunc(e.Sources, func(s Source) bool { return !isMarker(s) && !isOriginalDigest(s) })
+	return slices.ContainsFunc(e.Sources, func(s Source) bool { return !isMarker(s) && !isOriginalDigest(s) && s.Object != ownerName })
 }
 
 // Unmarked returns a copy of the matcher that sees only the entries without the marker. Ask it about a

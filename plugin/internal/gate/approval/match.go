@@ -28,6 +28,8 @@ type Matcher struct {
 	FormerUpgrade func(upgrade string) string
 	// MayDelete reports whether a pool that rolls may be deleted as well. It may be nil.
 	MayDelete func(rollout.Rollout) bool
+	// OwnerState says what the change does to a pool's cluster and Namespace. It may be nil.
+	OwnerState func(rollout.Rollout) OwnerState
 	// GeneratingSet returns the ApplicationSet whose approval covers an Application, or "". Both are
 	// named as "Kind/namespace/name". It may be nil.
 	GeneratingSet func(unit string) string

@@ -52,6 +52,8 @@ type Pool struct {
 	arrivalUnobservable bool
 	// clusterDeleted is true if the change deletes the pool's Cluster or HostedCluster.
 	clusterDeleted bool
+	// unpruned is true if the pool has left an Application, and Argo CD is not expected to delete it.
+	unpruned bool
 	// ofEarlierCommit is true if the pool is changed only by an earlier commit, which comes with the same sync.
 	ofEarlierCommit bool
 }

@@ -53,6 +53,7 @@ func (p *planner) addIfConcerned(predicted *rollout.Rollout, mgmt *pipeline.Scop
 	pool := p.newPool(predicted, mgmt, outcome)
 	if unpruned := apply.UnprunedOf(outcome); unpruned != nil && pool.Effect == Deleted {
 		p.Notes = append(p.Notes, unpruned.Advice())
+		pool.unpruned = true
 	}
 	dependencies := dependenciesOf(predicted, pool, mgmt)
 	pool.edits = p.attributeEdits(dependencies, mgmt)

@@ -29,6 +29,8 @@ func (p *poll) delayOfDeletion(pool *Pool, live propagation.Pool) propagation.De
 		return propagation.Delay{}
 	case pool.inTopology() && editsDefinition:
 		return p.delayOfEdits(pool) // once the Cluster is edited, the topology controller deletes the pool
+	case pool.unpruned && len(live.Object.Find("metadata", "ownerReferences").Items()) > 0:
+		return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet, and Argo CD will not delete it, because it has an owner")
 	}
 	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
 }

@@ -171,6 +171,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	matcher.PassesRule = evaluated.passesRule
 	matcher.FormerUpgrade = evaluated.controllers.FormerUpgrade
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
+	matcher.OwnerState = func(r rollout.Rollout) approval.OwnerState { return evaluated.remarks.Owners[verdict.KeyOf(&r)] }
 	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }
 	out, err := g.enforce(evaluated.Verdicts, in, matcher, evaluated.former)
 	if err != nil {

@@ -1,14 +1,21 @@
 package evaluate_test
 
 import (
+	"context"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
 func TestArgoCDLeavesAnOwnedPool(t *testing.T) {
@@ -81,6 +88,7 @@ func TestArgoCDLeavesAnOwnedPool(t *testing.T) {
 		{"with its cluster, despite Prune=false", app("a", other+cluster+protected), app("a", other), rollout.Yes, ""},
 		{"a forced replacement", app("a", forced), app("a", textedit.All(forced, "image-1", "image-2")), rollout.Yes, ""},
 		{"with its Namespace", app("a", other+namespace+web), app("a", other), rollout.Yes, ""},
+		{"its Namespace moves", app("a", service+namespace+web) + app("b", other), app("a", service) + app("b", other+namespace), rollout.Yes, ""},
 		{"with its cluster in a manual sync", manual(other + cluster + web), manual(other), rollout.Unknown, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -97,6 +105,60 @@ func TestArgoCDLeavesAnOwnedPool(t *testing.T) {
 			assert.Equal(t, row.want != "", strings.Contains(errorsOf(result), "rollout/not-"), errorsOf(result))
 			assert.Equal(t, row.note == "", len(result.Notes) == 0, result.Notes)
 			assert.Contains(t, strings.Join(result.Notes, "\n"), row.note)
+		})
+	}
+}
+
+func TestTheApprovalOfAPoolThatKeepsRunning(t *testing.T) {
+	const (
+		namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: fleet}}\n"
+		outdated  = "is for a pool that keeps running"
+	)
+	cluster := object(clusterAPI, "Cluster", "shop", "spec: {controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: KubeadmControlPlane, name: main}}")
+	controlPlane := object("controlplane."+clusterAPI, "KubeadmControlPlane", "main", "spec: {replicas: 3, version: v1.32.1}")
+	pool := removing(synced(service+namespace, ""), web)
+	testSequels(t, wholeFolders, map[string]sequel{
+		"covers its removal":                   {pool, nil, ""},
+		"not that of its Namespace":            {pool, []string{namespace, ""}, outdated},
+		"nor that of a NodePool's Namespace":   {removing(synced(service+namespace, ""), nodePool), []string{namespace, ""}, outdated},
+		"nor that of its Cluster":              {removing(synced(service+cluster, ""), controlPlane+web), []string{cluster, ""}, outdated},
+		"that of a certain deletion covers it": {removing(synced(service, ""), namespace+web), []string{service, service + namespace}, ""},
+	})
+
+	// Otherwise the entry would stay in git, and allow the deletion of a pool that is added again.
+	assert.False(t, approve(t, wholeFolders, pool)[0].HasInputs())
+}
+
+func TestWaitFollowsAnOwnedPoolUntilItIsDeletedByHand(t *testing.T) {
+	change := wholeFolders(t, removing(synced(service, ""), web))
+	result, err := evaluate.Run(change, gateOptions())
+	require.NoError(t, err)
+	plan, err := arrival.NewPlan(change, result, nil)
+	require.NoError(t, err)
+	assert.Contains(t, strings.Join(plan.Notes, "\n"), "kubectl delete machinedeployment.cluster.x-k8s.io web -n fleet")
+
+	const owned = "ownerReferences: [{kind: Cluster, name: shop}]"
+	for name, row := range map[string]struct{ metadata, wantDelay string }{
+		"with an owner":    {owned, "Argo CD will not delete it"},
+		"without an owner": {"", "it is not deleted yet$"},
+		"deleted by hand":  {owned + ", deletionTimestamp: '2030-03-10T00:00:00Z'", "^$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var document yaml.Node
+			text := "{apiVersion: " + clusterAPI + ", kind: MachineDeployment, metadata: {name: web, namespace: fleet, " + row.metadata + "}}"
+			require.NoError(t, yaml.Unmarshal([]byte(text), &document))
+			pool := model.NewObject(document.Content[0], model.Origin{})
+			cluster := model.NewBuilder().Snapshot().With(pool)
+
+			got, err := arrival.NewFollower(plan, arrival.History{}).Follow(t.Context(), arrival.Input{
+				Snapshot: cluster, Now: today, Pools: []propagation.Pool{{Object: pool}},
+				Fetch: func(context.Context, []model.Reference, map[model.GroupKind]string) (*model.Snapshot, error) {
+					return cluster, nil
+				},
+			})
+			require.NoError(t, err)
+			require.Contains(t, got.Pools, pool.Reference())
+			assert.Regexp(t, row.wantDelay, got.Pools[pool.Reference()].Delay.Message)
 		})
 	}
 }

@@ -81,7 +81,7 @@ func (a *argoChecker) checkRemoval(ctx context.Context) error {
 		set = &model.Object{} // The warning below applies without the set too.
 	}
 
-	message := "removing this Application from " + describe(ref) + " deletes the Application's clusters and pools without a preflight"
+	message := "removing this Application from " + describe(ref) + " deletes the Application's clusters, with their pools, without a preflight"
 	if policy := set.Get("spec", "syncPolicy", "applicationsSync").Text(); policy == "create-only" || policy == "create-update" {
 		message += ", unless the ApplicationSet controller is configured to honour the ApplicationSet's applicationsSync policy"
 	}

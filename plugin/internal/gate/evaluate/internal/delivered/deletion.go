@@ -90,17 +90,24 @@ func mostCertain(causes []deletion) deletion {
 }
 
 // unprunedAmong returns the object of the most certain deletion if Argo CD is expected to leave it in the
-// cluster, and nothing else is as likely to delete the machines. Otherwise it returns nil.
+// cluster, and nothing else may delete the machines. Otherwise it returns nil.
 func unprunedAmong(causes []deletion) *apply.Unpruned {
 	deciding := mostCertain(causes)
 	for _, cause := range causes {
 		// A forced update has another action than its outcome, and deletes an object despite its owner.
 		isUnpruned := apply.UnprunedOf(cause.object) != nil && cause.action == cause.object.Action
-		if cause.action >= min(deciding.action, apply.Delete) && !isUnpruned {
+		if cause.action >= apply.MayDelete && !isUnpruned {
 			return nil
 		}
 	}
 	return apply.UnprunedOf(deciding.object)
+}
+
+// mayLoseOwner reports whether a pool's cluster, Namespace or CRD may be deleted, which takes the pool along.
+func (d deletions) mayLoseOwner(r *rollout.Rollout) bool {
+	const refusedByVerdict = false
+	cluster := d.deletionOf(d.plan.Outcome(verdict.ClusterOf(r)), refusedByVerdict)
+	return cluster.action >= apply.MayDelete || apply.MayLoseContainer(d.plan.Outcome(verdict.DefinitionOf(r)))
 }
 
 // deletionOf returns the deletion of an object, if any. That includes a refused update which the

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -69,6 +70,8 @@ type Result struct {
 type Remarks struct {
 	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
 	MayBeDeleted map[verdict.Key]bool
+	// Owners has the pools that their owner keeps from being pruned, or takes along.
+	Owners map[verdict.Key]approval.OwnerState
 	// Remedies advise how to supply the values that leave a verdict unknown. The key is the object that
 	// defines the pool: the pool itself, or the Cluster whose topology has it.
 	Remedies map[model.Reference]string

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -22,6 +23,7 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
+		Owners:           map[verdict.Key]approval.OwnerState{},
 		Remedies:         map[model.Reference]string{},
 		DeletionRemedies: map[model.Reference]string{},
 	}
@@ -34,6 +36,9 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 		if unpruned != nil {
 			deletion.why = unpruned.Reword(deletion.why)
 			remarks.Notes = append(remarks.Notes, unpruned.Advice())
+			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerStays
+		} else if deletions.mayLoseOwner(p.Rollout) {
+			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerDeleted
 		}
 		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(mgmt, p.Rollout, ref)
