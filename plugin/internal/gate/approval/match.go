@@ -1,6 +1,7 @@
 package approval
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -166,7 +167,7 @@ func (m *Matcher) whyNotForState(e Entry, s Subject) string {
 	if m.Ledger.IsUsedUp(e) {
 		return "the recorded approval was for an earlier change"
 	}
-	return s.Mismatch(m.withInherited(e, s), m.Live)
+	return cmp.Or(s.Mismatch(m.withInherited(e, s), m.Live), s.ownerState.mismatch(e))
 }
 
 // ValidEntry finds an entry that approves a subject now or later.

@@ -39,7 +39,8 @@ type Subject struct {
 	// upgrade identifies the controller upgrade that rolls the pool, if there is one.
 	upgrade string
 	// scaleDown is the lower size that needs an approval, if there is one.
-	scaleDown *poolspec.ScaleDown
+	scaleDown  *poolspec.ScaleDown
+	ownerState OwnerState
 	// sizes returns the replicas and the autoscaling maximum of the pool, as far as they are known.
 	sizes func() []int
 }
@@ -58,6 +59,9 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		scaleDown: r.GatedScaleDown,
 		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
 		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
+	}
+	if m.OwnerState != nil {
+		s.ownerState = m.OwnerState(r)
 	}
 	if manifests.isRemoved(r) {
 		s.Action = Delete
@@ -135,6 +139,7 @@ func (s Subject) Entry() Entry {
 	for _, supplement := range s.allSupplements() {
 		e.Sources = append(e.Sources, supplement.source())
 	}
+	e.Sources = append(e.Sources, s.ownerState.sources()...)
 	e.Digest = hash(parts...)
 	return s.withScaleDown(e).withMarker()
 }
