@@ -75,6 +75,7 @@ func Reduce(o *model.Object) *yaml.Node {
 			appendField(out, field, n)
 		}
 	}
+	digestTokenKeys(out) // This comes last, because a checksum covers the original path.
 	return out
 }
 

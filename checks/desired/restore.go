@@ -21,6 +21,8 @@ func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 // RestoreMatching is Restore, and also lists the objects in which a checksum matched. A
 // checksum is too short to prove that their texts are unchanged.
 func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
+	wanted = restoreTokenKeys(wanted, base)
+
 	var copies []*editedCopy
 	unresolvedByKind := map[kindInNamespace]checksumIndex{}
 	for _, o := range wanted.All() {

@@ -24,9 +24,8 @@ var dataPatterns = []credentialPattern{
 		`\s*((?:<!\[CDATA\[.*?\]\]>)|[^<\n]+?)\s*(?:</|\\u003c/|&lt;/)`, wholeGroup, "</", `\u003c/`, "&lt;/"),
 	// <password>SECRET at the end of a truncated message, but not "give a <password> or a <token>".
 	newPattern(`(?i)<(?:\w+:)?\w*password>([^\s<>"'@:,.;)\]][^\s<]*)$`, wholeGroup, "password>"),
-	// The tokens of GitHub, GitLab, Slack, OpenShift, Vault and Tailscale, and the keys of age.
-	newPattern(`\b((?:gh[pousr]_|glpat-|xox[abprs]-|sha256~|hvs\.|tskey-|AGE-SECRET-KEY-1)[\w-]{20,})`, wholeGroup,
-		"ghp_", "gho_", "ghu_", "ghs_", "ghr_", "glpat-", "xox", "sha256~", "hvs.", "tskey-", "age-secret-key-1"),
+	newPattern(`\b(`+vendorToken+`)`, wholeGroup,
+		"ghp_", "gho_", "ghu_", "ghs_", "ghr_", "github_pat_", "glpat-", "xox", "sha256~", "hvs.", "tskey-", "age-secret-key-1"),
 }
 
 // webhookPaths precede the part of an address that lets anybody post to it.

@@ -31,7 +31,7 @@ func (h hintedRegexp) mayMatch(text string) bool {
 	return hasHint(strings.ToLower(text), h.hints, h.matchHint)
 }
 
-// hasHint takes a text in lower case.
-func hasHint(lower string, hints []string, has func(text, hint string) bool) bool {
-	return slices.ContainsFunc(hints, func(hint string) bool { return has(lower, hint) })
+// hasHint takes a text in the same case as the hints.
+func hasHint(text string, hints []string, has func(text, hint string) bool) bool {
+	return slices.ContainsFunc(hints, func(hint string) bool { return has(text, hint) })
 }

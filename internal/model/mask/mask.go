@@ -72,7 +72,7 @@ var (
 	kubeconfig = regexpWithHints(`current-context"?\s*:|(?s:kind"?\s*:\s*"?Config\b.*\busers"?\s*:)`, "current-context", "users")
 )
 
-// ContainsSecret reports whether a value holds a secret, whatever its key: anything that Text redacts,
+// ContainsSecret reports whether a value holds a secret, whatever its key: anything that redact finds,
 // a kubeconfig, or an assignment such as password=x. It looks through base64, gzip and data URLs.
 func ContainsSecret(value string) bool { return newScanner().holdsSecret(value) }
 

@@ -10,9 +10,9 @@ import (
 const Redacted = "REDACTED"
 
 // Text replaces the secrets that have a recognizable format: PEM private keys, credentials in URLs,
-// bootstrap tokens, JSON web tokens, and encoded data that holds a secret. JSON and XML stay
+// tokens (also inside a field path), and encoded data that holds a secret. JSON and XML stay
 // well-formed, so it can run over a finished report.
-func Text(text string) string { return newScanner().redact(text) }
+func Text(text string) string { return redactTokens(newScanner().redact(text)) }
 
 var (
 	// privateKey also matches a key that is cut off, or whose line breaks are escaped.
@@ -31,7 +31,8 @@ var (
 	webToken       = regexp.MustCompile(`^eyJ[\w-]+\.eyJ[\w-]+\.[\w-]*$`)
 )
 
-// redact implements Text. The scanner limits how much encoded data is unpacked on the way.
+// redact is the part of Text that also decides ContainsSecret, whose answers baselines depend on. The scanner
+// limits how much encoded data is unpacked on the way.
 func (s *scanner) redact(text string) string {
 	if strings.Contains(text, "PRIVATE KEY") {
 		text = privateKey.ReplaceAllString(text, Redacted)
@@ -114,9 +115,19 @@ func alphanumericAnd(more string) *alphabet {
 // minTokenLength is the length of a bootstrap token, the shortest secret with a known shape.
 const minTokenLength = 23
 
-// redactRuns replaces each run of characters from the alphabet that is secret. A regular expression
-// would take seconds on the report of a large fleet.
+// redactRuns replaces each run of characters from the alphabet that is secret.
 func redactRuns(text string, set *alphabet, isSecret func(string) bool) string {
+	return replaceRuns(text, set, func(run string) string {
+		if isSecret(run) {
+			return Redacted
+		}
+		return run
+	})
+}
+
+// replaceRuns passes each long run of characters from the alphabet through replace. A regular expression
+// would take seconds on the report of a large fleet.
+func replaceRuns(text string, set *alphabet, replace func(run string) string) string {
 	var out strings.Builder
 	copied := 0
 	// Every run that is long enough covers one of these positions, so only those are tried.
@@ -135,8 +146,8 @@ func redactRuns(text string, set *alphabet, isSecret func(string) bool) string {
 			continue
 		}
 		start = skipRestOfEscape(text, start)
-		if isSecret(text[start:i]) {
-			out.WriteString(text[copied:start] + Redacted)
+		if replacement := replace(text[start:i]); replacement != text[start:i] {
+			out.WriteString(text[copied:start] + replacement)
 			copied = i
 		}
 	}

@@ -47,7 +47,7 @@ func (s suppressions) mark(findings []*model.Finding) {
 func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change, extra extraChecks) error {
 	pipeline.AssignFindings(doc.Findings(), change.Scopes...) // those that were added after the gate, as for drains
 	s := req.newSuppressions(change, extra)
-	if err := req.Suppressions.Apply(doc, s.inputs()); err != nil {
+	if err := req.Suppressions.ApplyKeepingPaths(doc, s.inputs()); err != nil {
 		return err
 	}
 
@@ -57,6 +57,7 @@ func (req *Request) applySuppressions(doc *report.Check, change *pipeline.Change
 	}
 	doc.Merge(model.Result{Findings: warnings})
 	doc.Result.Findings = withoutRepetitions(doc.Result.Findings)
+	req.Suppressions.MaskPaths(doc, s.inputs())
 	return nil
 }
 

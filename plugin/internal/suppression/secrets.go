@@ -1,8 +1,14 @@
 package suppression
 
 import (
+	"cmp"
+	"slices"
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -26,4 +32,39 @@ func SecretsOf(variables *source.Variables, snapshots ...*model.Snapshot) *mask.
 	secrets.Add(variables.Credentials()...)
 	secrets.Collect(documents)
 	return secrets
+}
+
+// secretPaths maps field paths to their masked form. It is for keys that only their context or the rest of the
+// input shows to be secret, such as spec.password=x. Every format hides a token of a known format by itself.
+type secretPaths map[string]string
+
+func (p secretPaths) masked(path string) string { return cmp.Or(p[path], path) }
+
+// secretPathsOf takes a report whose messages are masked already, and masks the findings' fields in the same way.
+func (o Options) secretPathsOf(doc report.Document, in RunInputs) secretPaths {
+	findings := doc.Findings()
+	secrets := new(mask.Secrets)
+	if slices.ContainsFunc(findings, func(f *model.Finding) bool { return strings.Contains(f.Message, mask.Redacted) }) {
+		secrets = SecretsOf(o.Variables, in.Snapshots...) // This scans the whole input.
+	}
+
+	paths := secretPaths{}
+	for _, field := range lists.Distinct(lists.Map(findings, func(f *model.Finding) string { return f.Field })) {
+		if masked := secrets.Redact(mask.Report(field)); masked != mask.Text(field) {
+			paths[field] = masked
+		}
+	}
+	return paths
+}
+
+// MaskPaths hides secret keys in the fields and subjects of findings. It comes after all suppressions,
+// because the fingerprints in a baseline cover the original paths.
+func (o Options) MaskPaths(doc report.Document, in RunInputs) {
+	paths := o.secretPathsOf(doc, in)
+	if len(paths) == 0 {
+		return
+	}
+	for _, f := range doc.Findings() {
+		f.Subject, f.Field = paths.masked(f.Subject), paths.masked(f.Field)
+	}
 }

@@ -93,6 +93,15 @@ func (in RunInputs) With(more RunInputs) RunInputs {
 // settings. It adds findings about the suppressions themselves, such as one that has expired or is unused.
 // It also masks secrets, because every command calls it with the objects that it evaluated.
 func (o Options) Apply(doc report.Document, in RunInputs) error {
+	if err := o.ApplyKeepingPaths(doc, in); err != nil {
+		return err
+	}
+	o.MaskPaths(doc, in)
+	return nil
+}
+
+// ApplyKeepingPaths is Apply for a caller that still needs the findings' fingerprints, and then calls MaskPaths.
+func (o Options) ApplyKeepingPaths(doc report.Document, in RunInputs) error {
 	suppressor, err := o.Suppressor(doc.Command(), in)
 	if err != nil {
 		return err
@@ -109,7 +118,7 @@ func (o Options) Apply(doc report.Document, in RunInputs) error {
 	if o.WriteBaseline == "" {
 		return nil
 	}
-	return o.writeBaseline(doc, suppressor)
+	return o.writeBaseline(doc, suppressor, o.secretPathsOf(doc, in))
 }
 
 // addUnexplainedSymptoms restores findings that were withheld. A report normally shows a cause, and hides
@@ -152,8 +161,11 @@ func (o Options) LoadedSuppressor(command string, in RunInputs) suppress.Suppres
 }
 
 // writeBaseline writes the findings of doc to the baseline file, and suppresses them in this run too.
-func (o Options) writeBaseline(doc report.Document, suppressor suppress.Suppressor) error {
+func (o Options) writeBaseline(doc report.Document, suppressor suppress.Suppressor, paths secretPaths) error {
 	entries := suppressor.NewBaseline(doc.Findings())
+	for i, e := range entries {
+		entries[i].Subject = mask.Text(paths.masked(e.Subject)) // An entry matches by its fingerprint.
+	}
 	data, err := formatBaseline(entries)
 	if err != nil {
 		return err

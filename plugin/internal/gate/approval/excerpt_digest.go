@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // source returns what an approval stores about one manifest: one digest of all ordinary fields, and a
@@ -32,6 +33,36 @@ func (e *excerpt) source() Source {
 	return s
 }
 
+// withoutTokens returns the source as it is stored: the path of a secret field may have a token as a key.
+func (s Source) withoutTokens() Source {
+	s.References = slices.Clone(s.References)
+	for i, r := range s.References {
+		s.References[i].Field = mask.DigestTokens(r.Field)
+	}
+	return s
+}
+
+// storedForm writes a path as the reference does. Releases up to v0.13.0 stored the tokens themselves.
+func (r Reference) storedForm(path string) string {
+	if strings.Contains(r.Field, mask.TokenDigestPrefix) {
+		return mask.DigestTokens(path)
+	}
+	return path
+}
+
+// referencedField returns the scalar that a reference names.
+func (e *excerpt) referencedField(r Reference) (_ field, found bool) {
+	if f, ok := e.fields[r.Field]; ok {
+		return f, true
+	}
+	for path, f := range e.fields {
+		if r.storedForm(path) == r.Field {
+			return f, true
+		}
+	}
+	return field{}, false
+}
+
 func (e *excerpt) digestWithout(secretFields []Reference) string {
 	var parts []string
 	for _, path := range slices.Sorted(maps.Keys(e.fields)) {
@@ -45,7 +76,7 @@ func (e *excerpt) digestWithout(secretFields []Reference) string {
 // covers reports whether path is the reference's field or below it, since a variable may expand to a
 // list or a map.
 func (r Reference) covers(path string) bool {
-	rest, found := strings.CutPrefix(path, r.Field)
+	rest, found := strings.CutPrefix(r.storedForm(path), r.Field)
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
@@ -60,7 +91,7 @@ func (e *excerpt) matches(s Source, insideCluster bool) bool {
 }
 
 func (e *excerpt) matchesSecretField(stored Reference, insideCluster bool) bool {
-	f := e.fields[stored.Field]
+	f, _ := e.referencedField(stored)
 	if hash(f.redacted) == stored.Digest {
 		return true
 	}
@@ -77,7 +108,7 @@ func (e *excerpt) matchesSecretField(stored Reference, insideCluster bool) bool 
 
 // expandsToCollection reports whether the variable of a reference expanded to a list or a map.
 func (e *excerpt) expandsToCollection(r Reference) bool {
-	_, scalar := e.fields[r.Field]
+	_, scalar := e.referencedField(r)
 	return !scalar && slices.ContainsFunc(e.object.Placeholders, func(p model.Placeholder) bool { return hash(p.Text) == r.Template })
 }
 

@@ -1,0 +1,108 @@
+package secrecy
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+// keyTrace is short, so that it also shows a token that a report has cut off.
+const keyTrace = "q7zk2v"
+
+var tokenKeys = map[string]string{
+	"GitHub":         "ghp_" + strings.Repeat(keyTrace, 6),
+	"Vault":          "hvs." + strings.Repeat(keyTrace, 4),
+	"bootstrap":      "abcdef." + keyTrace + "0123" + keyTrace,
+	"JSON web token": "eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0." + strings.Repeat(keyTrace, 7),
+}
+
+const keyedPool = fixture.ZonedPool + "a\n"
+
+const keyedTemplate = `---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DockerMachineTemplate
+metadata: {name: shop, namespace: default, labels: {KEY: a}}
+spec: {template: {spec: {tags: {KEY: {size: small, password: hunter2}}}}}
+`
+
+// inKeyedFiles writes manifests that use a key in known and unknown fields.
+func inKeyedFiles(t *testing.T, key string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	resized := strings.NewReplacer("small", "large", "Template, name: shop", "Template, name: next", "{name: shop,", "{name: next,")
+	for name, text := range map[string]string{
+		"old.yaml":       keyedPool + keyedTemplate,
+		"resized.yaml":   resized.Replace(keyedPool + keyedTemplate),
+		"unknown.yaml":   keyedPool + "      KEY: a\n  KEY: b\n  colour: red\n" + strings.ReplaceAll(keyedTemplate, "small", "large"),
+		"duplicate.yaml": keyedPool + "  KEY: a\n  KEY: b\n",
+		"settings.yaml":  "KEY: a\n",
+	} {
+		require.NoError(t, os.WriteFile(name, []byte(strings.ReplaceAll(text, "KEY", key)), 0o600))
+	}
+}
+
+func TestNoFormatShowsATokenThatIsAKey(t *testing.T) {
+	for name, token := range tokenKeys {
+		t.Run(name, func(t *testing.T) {
+			inKeyedFiles(t, token)
+			for _, line := range []string{
+				"check -f unknown.yaml --base old.yaml",
+				"check -f resized.yaml --base old.yaml --require-approval",
+				"check -f duplicate.yaml --base old.yaml",
+				"explain -f old.yaml --config settings.yaml",
+				"render-version diff old.yaml unknown.yaml",
+				"render-version diff old.yaml duplicate.yaml",
+			} {
+				var all strings.Builder
+				for _, format := range program.FormatNames(strings.Fields(line)[0]) {
+					got := program.RunPiped(t, "", line+" -o "+format)
+					assert.NotContains(t, got.Stdout+got.Stderr, keyTrace, "%s -o %s", line, format)
+					all.WriteString(got.Stdout + got.Stderr)
+				}
+				assert.Contains(t, all.String(), "REDACTED", "%s must mention the key", line)
+			}
+		})
+	}
+}
+
+func TestBaselineMatchesWithoutTheSecretKey(t *testing.T) {
+	for name, key := range map[string]string{"a token": tokenKeys["GitHub"], "an assignment": "password=" + keyTrace} {
+		t.Run(name, func(t *testing.T) {
+			inKeyedFiles(t, key)
+			const check = "check -f unknown.yaml --base old.yaml --fail-on warning -o json"
+			failed := program.RunPiped(t, "", check)
+			require.Equal(t, program.ExitFindings, failed.Code)
+			assert.NotContains(t, failed.Stdout, keyTrace)
+
+			program.RunPiped(t, "", check+" --write-baseline baseline.yaml")
+			baseline, err := os.ReadFile("baseline.yaml")
+			require.NoError(t, err)
+			assert.NotContains(t, string(baseline), keyTrace)
+			assert.Contains(t, string(baseline), "spec.colour")
+			assert.Equal(t, program.ExitOK, program.RunPiped(t, "", check+" --baseline baseline.yaml").Code)
+		})
+	}
+}
+
+func TestSnapshotComparesTokenKeysWithoutStoringThem(t *testing.T) {
+	for name, token := range tokenKeys {
+		t.Run(name, func(t *testing.T) {
+			inKeyedFiles(t, token)
+			snapshot := program.RunPiped(t, "", "snapshot -f old.yaml").Stdout
+			assert.NotContains(t, snapshot, keyTrace)
+			const check = "check -f - --base old.yaml --fail-on warning"
+			same := program.RunPiped(t, snapshot, check)
+			assert.Equal(t, program.ExitOK, same.Code)
+			assert.Contains(t, same.Stdout, "nothing rolls")
+
+			inKeyedFiles(t, strings.ReplaceAll(token, keyTrace, "other1"))
+			assert.Equal(t, program.ExitFindings, program.RunPiped(t, snapshot, check).Code, "another token is an edit of the template")
+		})
+	}
+}
