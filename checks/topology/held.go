@@ -79,6 +79,14 @@ func (p *Pool) catchUpAdvice(minor string) string {
 // skipPreflightAdvice says how preflight checks are switched off for a held pool. The topology
 // controller does not update a deferred MachineDeployment, not even its annotations.
 func (c *Change) skipPreflightAdvice(p *Pool) string {
+	how := "set " + c.skipPreflightAnnotation(p) + " in metadata.annotations of the pool's entry in the Cluster"
+	if p.isHeldByAnnotation() {
+		return how + ". Make that edit before the upgrade; if the pool is already deferred, annotate the MachineDeployment itself"
+	}
+	return how
+}
+
+func (c *Change) skipPreflightAnnotation(p *Pool) string {
 	// The annotation holds one list, so every finding must give the same value: all checks that fail,
 	// after those that are already skipped.
 	var checks []string
@@ -90,12 +98,7 @@ func (c *Change) skipPreflightAdvice(p *Pool) string {
 	}
 	alreadySkipped := strings.Fields(strings.ReplaceAll(c.skippedPreflightChecks(p), ",", " "))
 	value := strings.Join(lists.Distinct(append(alreadySkipped, checks...)), ",")
-
-	how := "set `" + wellknown.SkipPreflightChecksAnnotation + ": " + value + "` in metadata.annotations of the pool's entry in the Cluster"
-	if p.isHeldByAnnotation() {
-		return how + ". Make that edit before the upgrade; if the pool is already deferred, annotate the MachineDeployment itself"
-	}
-	return how
+	return "`" + wellknown.SkipPreflightChecksAnnotation + ": " + value + "`"
 }
 
 // isHeldByAnnotation reports whether an annotation holds an existing pool without a pin.

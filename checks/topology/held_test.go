@@ -65,6 +65,10 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 		preflightBlocksScale.ID: "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 		kubeadmJoin.ID:          "ControlPlaneIsStable,ControlPlaneVersionSkew,KubeadmVersionSkew",
 	} {
-		assert.Contains(t, fixes[rule], "`"+wellknown.SkipPreflightChecksAnnotation+": "+value+"` in metadata.annotations of the pool's entry", rule)
+		assert.Contains(t, fixes[rule], "`"+wellknown.SkipPreflightChecksAnnotation+": "+value+"`", rule)
 	}
+	const where = "in metadata.annotations of the pool's entry"
+	assert.Contains(t, fixes[kubeadmJoin.ID], where)
+	assert.NotContains(t, fixes[preflightBlocksScale.ID], where, "the steps are given once")
+	assert.Contains(t, fixes[preflightBlocksScale.ID], "follow the advice of pin/kubeadm-join")
 }

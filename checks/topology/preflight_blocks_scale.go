@@ -34,7 +34,8 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 	f := c.heldPoolFinding(p, "%s would be at %s and the control plane at %s, so Cluster API's preflight check ControlPlaneVersionSkew would block the pool's new Machines. %s", p, c.heldVersionText(p), c.To(), consequence)
 	advice := "skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p)
 	if c.failsKubeadmSkew(p) {
-		advice += ". New nodes also need the control plane's version of kubeadm (see pin/kubeadm-join)"
+		// The annotation is named here too, because the user may have suppressed the other finding.
+		advice = "follow the advice of " + kubeadmJoin.ID + ", whose annotation " + c.skipPreflightAnnotation(p) + " also skips this check"
 	}
 	if p.isPinned() {
 		advice += ". If you run Cluster API's draft implementation of version pins, pass --profile draft-impl instead"
