@@ -47,7 +47,10 @@ const (
 func Diff(base, head []Output) []Change {
 	var out []Change
 	for _, name := range caseNames(base, head) {
-		out = append(out, diffDocuments(name, documentsOfCase(base, name), documentsOfCase(head, name), withValues)...)
+		before, after := documentsOfCase(base, name), documentsOfCase(head, name)
+		changes := diffDocuments(name, before, after, withValues)
+		setChangeFiles(changes, before, after)
+		out = append(out, changes...)
 	}
 	return out
 }

@@ -3,10 +3,13 @@ package render
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // This file matches the documents of two outputs with each other. Fingerprints do not use it:
@@ -17,9 +20,28 @@ type pair struct{ base, head *Content }
 
 // pairDocuments matches objects by identity, and other documents by kind and top-level name.
 func pairDocuments(base, head []Content) []pair {
+	base, head = surplusLast(base, head), surplusLast(head, base)
 	var pairs []pair
 	walkPairs(byKindAndName(base), byKindAndName(head), Content.key, func(b, h *Content) { pairs = append(pairs, pair{b, h}) })
 	return pairs
+}
+
+// surplusLast reorders documents without metadata if the other side has fewer of their kind and name. Those
+// whose file has no such document there go last, and so stay unpaired. Otherwise, emptying controlplane.yaml
+// would look like an edit of that file, and the removal of worker.yaml.
+func surplusLast(documents, others []Content) []Content {
+	type location struct{ kindAndName, file string }
+	surplus, inOthers := map[string]int{}, map[location]bool{}
+	for _, doc := range lists.Filter(documents, Content.isUnnamed) {
+		surplus[doc.kindAndName()]++
+	}
+	for _, doc := range lists.Filter(others, Content.isUnnamed) {
+		surplus[doc.kindAndName()]--
+		inOthers[location{doc.kindAndName(), filepath.Base(doc.File)}] = true
+	}
+	return matchingFirst(documents, func(doc Content) bool {
+		return !doc.isUnnamed() || surplus[doc.kindAndName()] <= 0 || inOthers[location{doc.kindAndName(), filepath.Base(doc.File)}]
+	})
 }
 
 // byKindAndName returns the documents with those that lack metadata, as in Talos, identified by kind

@@ -52,3 +52,22 @@ func TestHashedNamesArePairedIfUnambiguous(t *testing.T) {
 		assert.Equal(t, test[2], changeList(named(test[0]), named(test[1])))
 	}
 }
+
+func TestCompanionDocumentsAreAddedAndMainOnesChanged(t *testing.T) {
+	const hostname = "kind: HostnameConfig"
+	pinned := sideWith(t, "{type: controlplane, hostname: a}", "{type: worker, hostname: a}").Pinned().Side()
+	head := sideWith(t, "type: controlplane", hostname, "type: worker", hostname)
+
+	assert.Equal(t, "changed #0, changed #2, added #3, added HostnameConfig", changeList(pinned, head))
+}
+
+func TestEmptiedFileIsNamed(t *testing.T) {
+	base, head := sideWith(t, "type: controlplane", "type: worker"), sideWith(t, "type: worker")
+	base.Outputs[0].Documents[0].File = "old/controlplane.yaml"
+	base.Outputs[0].Documents[1].File = "old/worker.yaml"
+	head.Outputs[0].Documents[0].File = "new/worker.yaml"
+
+	want := []Change{{Case: base.Outputs[0].Case, Document: "#0", File: "old/controlplane.yaml", Kind: Removed}}
+	assert.Equal(t, want, head.ChangesSince(base))
+	assert.Equal(t, want, Diff(base.Outputs, head.Outputs))
+}

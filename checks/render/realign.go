@@ -30,7 +30,7 @@ func realign(pinned, head map[string]string, documents []Content) (before, after
 	}
 
 	before = map[string]string{}
-	for _, doc := range match.changed {
+	for _, doc := range withLikelyOrigins(match.changed, match.restOfPin) {
 		// A kind and name tell the user more than a position, unless another document has them too.
 		label := cmp.Or(doc.kindAndName(), doc.Label)
 		if _, taken := after[label]; taken {
@@ -62,6 +62,32 @@ type changedDocument struct {
 	Content
 	// labelInPin is the position at which the pin would have its old version.
 	labelInPin string
+	// unchangedBefore counts the unchanged documents above it, and so is equal for adjacent changed documents.
+	unchangedBefore int
+}
+
+// withLikelyOrigins decides which of several adjacent documents were edited, if the pin has fewer in their place.
+// Digests cannot show that. But a document without a kind is usually the main one of its file, so it is
+// likelier to be old than one that accompanies it:
+//
+//	pin          #0 control plane   #1 worker
+//	new output   #0 control plane   #1 HostnameConfig   #2 worker   #3 HostnameConfig
+func withLikelyOrigins(changed []changedDocument, restOfPin map[string]string) []changedDocument {
+	var out []changedDocument
+	for _, adjacent := range lists.GroupBy(changed, func(doc changedDocument) int { return doc.unchangedBefore }) {
+		labels := lists.Map(adjacent, func(doc changedDocument) string { return doc.labelInPin })
+		labels = matchingFirst(labels, func(label string) bool { return restOfPin[label] != "" })
+		for i, doc := range matchingFirst(adjacent, func(doc changedDocument) bool { return doc.kindAndName() == "" }) {
+			doc.labelInPin = labels[i]
+			out = append(out, doc)
+		}
+	}
+	return out
+}
+
+// matchingFirst moves the matching items to the front, and otherwise keeps the order.
+func matchingFirst[T any](items []T, matches func(T) bool) []T {
+	return slices.Concat(lists.Filter(items, matches), slices.DeleteFunc(slices.Clone(items), matches))
 }
 
 func matchByContent(pinned map[string]string, documents []Content) contentMatch {
@@ -71,7 +97,9 @@ func matchByContent(pinned map[string]string, documents []Content) contentMatch 
 		index, _ := strconv.Atoi(strings.TrimPrefix(doc.Label, "#"))
 		pinnedIndex, found := findPinned(match.restOfPin, doc, index+shift)
 		if !found {
-			match.changed = append(match.changed, changedDocument{Content: doc, labelInPin: positionLabel(index + shift)})
+			match.changed = append(match.changed, changedDocument{
+				Content: doc, labelInPin: positionLabel(index + shift), unchangedBefore: len(match.unchangedLabels),
+			})
 			continue
 		}
 		shift = pinnedIndex - index

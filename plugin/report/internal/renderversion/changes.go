@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
@@ -19,7 +20,7 @@ import (
 //	  ~ /data/script  ...t; echo start; exit 0 -> ...t; echo start; exit 1
 //
 //	Secret/kube-system/join
-//	  + /data/token  (value hidden: it may be secret, and no flag shows it)
+//	  + /data/token  (value hidden: it may contain a secret)
 //
 //	30 documents: ConfigMap/a, ConfigMap/b, ConfigMap/c and 27 more
 //	  ~ /metadata/labels/version  2.0.0 -> 2.1.0
@@ -39,6 +40,10 @@ func (r *Render) writeChanges(p *display.Page) {
 			p.Line(p.Wrap("To see which fields of an embedded file changed, add --open-embedded.", "  ", "  "))
 			hintWritten = true
 		}
+	}
+	if slices.ContainsFunc(r.Changes, hasHiddenValue) {
+		p.BlankLine()
+		p.Line(p.Wrap("No flag shows a hidden value. To review one, run `git diff` on its source.", "", ""))
 	}
 }
 
@@ -108,9 +113,15 @@ const maxShown = 20
 
 func isInHiddenEmbeddedFile(c rendering.Change) bool { return mask.HidesDocument(c) }
 
+func hasHiddenValue(c rendering.Change) bool { return c.Secret && !isInHiddenEmbeddedFile(c) }
+
 // documentTitle names the changed document, after the set of input values that it was rendered with, if any.
 func documentTitle(c rendering.Change) string {
 	name := cmp.Or(c.File, c.Document)
+	// A pin records only the position of a document without a name, counted from 0.
+	if index, err := strconv.Atoi(strings.TrimPrefix(c.Document, "#")); err == nil && c.File == "" && c.Path == "" && c.Kind == rendering.Removed {
+		name = fmt.Sprintf("document %d of the earlier output (its file is not recorded)", index+1)
+	}
 	if c.Case == "" {
 		return name
 	}
@@ -140,7 +151,7 @@ func valueText(c rendering.Change, wide bool) string {
 	case isInHiddenEmbeddedFile(c):
 		return "(content hidden: the embedded file may contain secrets)" + typeChange
 	case c.Secret:
-		return "(value hidden: it may be secret, and no flag shows it)" + typeChange
+		return "(value hidden: it may contain a secret)" + typeChange
 	case c.From != nil && c.To != nil:
 		return valueExcerpt(*c.From, *c.To, wide) + " -> " + valueExcerpt(*c.To, *c.From, wide) + typeChange
 	case c.From != nil:
