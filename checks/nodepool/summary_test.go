@@ -1,6 +1,7 @@
 package nodepool_test
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -108,8 +109,8 @@ func TestSummaryOfARollout(t *testing.T) {
 	}
 
 	const (
-		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout)"
-		selected = "kept for payload d19f3a58 for now; 6e02b7c4 expires (NewRollout, ContinuedRollout or SupersededRollout)"
+		certain  = "kept for payload d19f3a58; 6e02b7c4 expires (possibly NewRollout) [NewRollout ContinuedRollout]"
+		selected = "kept for payload d19f3a58 for now; 6e02b7c4 expires (possibly NewRollout) [NewRollout ContinuedRollout SupersededRollout]"
 	)
 	for name, c := range map[string]struct {
 		edits      []string
@@ -133,7 +134,7 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"drift without UpdatingVersion": {
 			edits: append([]string{"Pending\n    status: 'False'", "Pending\n    status: 'True'"}, noRequest...),
-			want:  "(ManagementDrift",
+			want:  "[ManagementDrift",
 			hint:  "newer objects",
 		},
 		"V2 annotations beside leftovers": {
@@ -142,13 +143,13 @@ func TestSummaryOfARollout(t *testing.T) {
 		},
 		"generation A, selected Secrets": {
 			edits: generationA,
-			want:  "kept for payload d19f3a58 for now; 6e02b7c4 expires (Rolling or WillRoll)",
+			want:  "kept for payload d19f3a58 for now; 6e02b7c4 expires (possibly Rolling) [Rolling WillRoll]",
 		},
 		"generation A, the namespace": {
 			edits: slices.Concat(generationA, withSecret("etcd-client-tls")),
 			want:  "kept for payload d19f3a58; 6e02b7c4 expires (Rolling)",
 		},
-		"no MachineDeployment": {edits: []string{"kind: MachineDeployment", "kind: Other"}, want: "6e02b7c4 expires; the rest is unknown (NewRollout", hint: "the MachineDeployment"},
+		"no MachineDeployment": {edits: []string{"kind: MachineDeployment", "kind: Other"}, want: "6e02b7c4 expires; the rest is unknown (possibly NewRollout) [NewRollout", hint: "the MachineDeployment"},
 		"no condition":         {edits: []string{"UpdatingConfig", "Other"}, want: " for now", hint: "the condition UpdatingConfig"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -157,7 +158,9 @@ func TestSummaryOfARollout(t *testing.T) {
 			p := nodepool.NewFleet(s, nodepool.Parameters{Now: time.Date(2026, 12, 1, 10, 4, 0, 0, time.UTC)}).Pools()[0]
 			p.Explain()
 
-			assert.Contains(t, secretstate.Of(p).String(), c.want)
+			// The brackets have the possible states, which the summary's own text must not list.
+			summary := secretstate.Of(p)
+			assert.Contains(t, fmt.Sprintf("%s %v", summary, summary.States), c.want)
 			if c.hint != "" {
 				assert.Contains(t, p.Decider.Fact, c.hint)
 			}

@@ -12,8 +12,7 @@ import (
 // named by the payload's hash. Whether it keeps, creates or removes them (the Outcome) follows from the
 // pool's State, such as NewRollout. The input often fits several states, and a Summary has all of those.
 
-// String is the summary in one line, such as
-// "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout or ContinuedRollout)".
+// String is the summary in one line, such as "kept for payload d19f3a58; 6e02b7c4 expires (NewRollout)".
 func (s Summary) String() string {
 	if s.hasNoSecretsYet() {
 		return "none yet"
@@ -27,7 +26,7 @@ func (s Summary) String() string {
 	if s.Outcome == Unknown && len(retired) > 0 {
 		parts = slices.Concat(retired, []string{"the rest is unknown"})
 	}
-	return strings.Join(parts, "; ") + " (" + s.stateNames() + ")"
+	return strings.Join(parts, "; ") + s.stateSuffix()
 }
 
 func (s Summary) hasNoSecretsYet() bool { return s.Outcome == Created && s.Payload == "" }
@@ -62,7 +61,7 @@ func Hazard(states []nodepool.State) string {
 	if len(states) < 2 || !slices.Contains(states, nodepool.CompletedDrift) {
 		return ""
 	}
-	return "the state may also be CompletedDrift, in which the operator does not renew the token that new machines boot with, so they stop booting within 11 hours"
+	return "do not leave a rollout stuck or paused: the input does not show whether the operator renews the token that new machines boot with, which otherwise expires within 11 hours"
 }
 
 var briefOutcomes = map[Outcome]string{
@@ -99,15 +98,16 @@ func retiredText(payloads []string, singular, plural string) []string {
 	return []string{fmt.Sprintf("%d payloads %s", len(payloads), plural)}
 }
 
-const maxNamedStates = 3
-
-// stateNames lists the possible states. They are sorted by how common they are in general, so the text
-// does not claim that the first is the likeliest for this pool.
-func (s Summary) stateNames() string {
-	if n := len(s.States); n > maxNamedStates {
-		return fmt.Sprintf("%s or one of %d other states", s.States[0], n-1)
+// stateSuffix names one state, because a list of them gives the reader nothing to act on. The possible states
+// are sorted by how common they are in general, so the first need not be the likeliest for this pool.
+func (s Summary) stateSuffix() string {
+	switch len(s.States) {
+	case 0:
+		return ""
+	case 1:
+		return " (" + string(s.States[0]) + ")"
 	}
-	return joinWithOr(s.States)
+	return " (possibly " + string(s.States[0]) + ")"
 }
 
 func joinWithOr(states []nodepool.State) string {
@@ -118,15 +118,13 @@ func joinWithOr(states []nodepool.State) string {
 	return nodepool.JoinStates(states[:n-1]) + " or " + string(states[n-1])
 }
 
-// Meaning explains a known state. It is "" if the possible states disagree.
+// Meaning explains a known state. It is "" if several states are possible.
 func (s Summary) Meaning() string {
 	switch {
 	case s.hasNoSecretsYet():
 		return "the operator stops before it creates the first Secrets and machines of this pool"
-	case len(s.States) == 0, !s.Alike: // Alike is always true for a single state.
+	case len(s.States) != 1:
 		return ""
-	case len(s.States) > 1:
-		return "the operator keeps the same Secrets in each of these states"
 	}
 
 	d, _ := Describe(string(s.States[0]))

@@ -80,8 +80,9 @@ var kinds = []Kind{
 	},
 	{
 		ID:    "unreadable-file",
-		Title: "A file, folder or chart could not be read or rendered",
-		Fix:   "Repair the file, supply the values or sources that the report names, or exclude the path with --ignore.",
+		Title: "A file, folder or chart could not be read or rendered, or is not applied",
+		Fix:   "Repair the file, supply the values or sources that the report names, or exclude the path with --ignore. If nothing applies the file, check it by itself with -f.",
+		Label: "skipped-file",
 	},
 	{
 		ID:    "placeholder",

@@ -2,9 +2,11 @@ package check
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
@@ -21,10 +23,29 @@ func (s ClusterSummary) Steps() []string {
 	var texts []string
 	controlPlaneVersion := s.Change.Present()
 	for _, step := range s.Change.Steps() {
-		texts = append(texts, stepText(step, controlPlaneVersion))
+		texts = append(texts, stepText(step, controlPlaneVersion)+s.unknownRolloutCaveat(step))
 		controlPlaneVersion = controlPlaneVersionAfter(step, controlPlaneVersion)
 	}
 	return texts
+}
+
+// unknownRolloutCaveat qualifies a step with pools of which it is unknown whether they roll. A MachinePool,
+// for example, gets the version in any case, but its provider decides whether to replace the instances.
+func (s ClusterSummary) unknownRolloutCaveat(step plan.Step) string {
+	if step.Create || step.Target == plan.Delete {
+		return ""
+	}
+	inStep := map[string][]string{"MachineDeployment": slices.Concat(step.MachineDeployments...), "MachinePool": slices.Concat(step.MachinePools...)}
+	var names []string
+	for _, r := range s.PoolsWithAnswer(rollout.Unknown) {
+		if slices.Contains(inStep[r.Kind], r.Pool) {
+			names = append(names, r.Pool)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return " (" + display.Clean(lists.JoinAtMost(names, maxListed)) + " may get the version without rolling)"
 }
 
 func controlPlaneVersionAfter(s plan.Step, before version.Version) version.Version {

@@ -114,6 +114,7 @@ func (v *Verdict) unrenderedUnitsText() string {
 // nameFirstUnrendered names the unit, such as a HelmRelease, that the user is told to repair first, and
 // counts the others.
 func nameFirstUnrendered(units []Unit, first missingInput) string {
+	units = sharedUnitsOnce(units)
 	if first.scope != missingForUnit {
 		return countByKind(units, "changed") + " could not be rendered"
 	}
@@ -121,7 +122,21 @@ func nameFirstUnrendered(units []Unit, first missingInput) string {
 		return first.description
 	}
 
-	i := slices.Index(units, first.unit)
+	i := slices.Index(units, first.unit.withoutTarget())
 	others := slices.Concat(units[:i], units[i+1:])
 	return first.description + "; " + countByKind(others, "changed") + " could not be rendered either"
+}
+
+// sharedUnitsOnce returns the units without their targets. A release that several management clusters share is
+// one thing to repair, so it counts only for the first of them.
+func sharedUnitsOnce(units []Unit) []Unit {
+	return lists.FlatMap(lists.GroupBy(units, Unit.withoutTarget), func(same []Unit) []Unit {
+		inFirstTarget := lists.Filter(same, func(u Unit) bool { return u.Target == same[0].Target })
+		return lists.Map(inFirstTarget, Unit.withoutTarget)
+	})
+}
+
+func (u Unit) withoutTarget() Unit {
+	u.Target = ""
+	return u
 }

@@ -23,9 +23,17 @@ func (p poolPage) causeSection(s display.Style) pageSection {
 	if !s.Wide {
 		consequences = shortenChain(p.Chain, maxEntriesAfterRootCause-len(p.Also))
 	}
-	section := newSection(s, "Cause", priorityCause, p.causeParagraphs(consequences))
+	section := newSection(s, p.causeHeading(), priorityCause, p.causeParagraphs(consequences))
 	section.leadSentence = p.causeSummary()
 	return section
+}
+
+// causeHeading keeps the word "Cause" for problems, so that edits have the same heading on every page.
+func (p poolPage) causeHeading() string {
+	if p.isNormalRollout() {
+		return "What changed"
+	}
+	return "Cause"
 }
 
 // maxEntriesAfterRootCause leaves room for the advice in the first ten lines of the page.

@@ -107,7 +107,7 @@ func (v View) Answer() []List {
 		return manifest
 	}
 	p, _ := v.page()
-	return []List{{"Cause", p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
+	return []List{{p.causeHeading(), p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
 }
 
 // Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a
