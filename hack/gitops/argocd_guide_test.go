@@ -232,8 +232,11 @@ func testApplicationSet(t *testing.T, s *applicationSet, login string) {
 		s.preserve = true
 		s.deliver(t)
 		s.doctorOf(t, "fleet").require(t, "ok", "removal")
+		original := s.poolIdentity(t, "b")
 		s.sites = []string{"a"}
 		s.deliver(t)
+		s.shell(t, "kubectl get cluster b -n clusters") // A deleted Cluster would be gone before its Application.
+		require.Equal(t, original, s.poolIdentity(t, "b"))
 		require.Equal(t, approvedVersion+" 2", s.livePool(t, "b"))
 	})
 	step(t, "the printed steps remove it", func(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// removal is a commit to an Application that has the Cluster NAME in cluster.yaml, and its pool NAME in pool.yaml.
+// removal is a commit to an Application that has a Cluster in cluster.yaml, and its pool NAME in pool.yaml.
 type removal struct {
 	name string
 	// prepare edits the first commit, and edit makes the second one. Both run in the Application's folder.
@@ -83,8 +83,8 @@ func (c removal) test(t *testing.T, a argoCD) {
 	a.write(t, "apps/parent.yaml", argoApplication("parent", source("apps")))
 	a.write(t, "apps/child.yaml", strings.Replace(argoApplication(a.name, source("clusters")),
 		"namespace: argocd", "namespace: argocd, finalizers: [resources-finalizer.argocd.argoproj.io]", 1))
-	a.write(t, "clusters/cluster.yaml", cluster(a.name))
-	a.write(t, "clusters/pool.yaml", inCluster(a.name, pool(a.name, approvedVersion, "1")))
+	a.write(t, "clusters/cluster.yaml", cluster("of-"+a.name))
+	a.write(t, "clusters/pool.yaml", inCluster("of-"+a.name, pool(a.name, approvedVersion, "1")))
 	first := commit(c.prepare, "first")
 	a.shell(t, "kubectl apply -f apps/child.yaml")
 	require.True(t, a.await(t, first))
@@ -109,7 +109,7 @@ func (c removal) test(t *testing.T, a argoCD) {
 	}
 	verdicts := (&flux{repo: a.repo}).verdicts(t, "check -f apps --base-ref HEAD^")
 	assert.Equal(t, c.wantVerdict, cmp.Or(verdicts[namespace+"/"+a.name], "no"))
-	a.check(t, 1, "-f apps --base-ref HEAD^ --require-approval")
+	assert.Contains(t, a.check(t, 1, "-f apps --base-ref HEAD^ --require-approval").deletedPools(), namespace+"/"+a.name+" (1)")
 }
 
 // poolIdentity changes as soon as a pool is deleted, even if a finalizer holds it or it is created again.
