@@ -90,37 +90,43 @@ func TestCaseNamesAreUnique(t *testing.T) {
 func runCase(t *testing.T, dir string, c testCase) error {
 	require.NotEmpty(t, c.Runs)
 	for i, r := range c.Runs {
-		fresh := t.TempDir()
-		if c.Git {
-			makeRepository(t, dir, fresh, c.Symlinks)
-		} else {
-			require.NoError(t, os.CopyFS(fresh, os.DirFS(dir)))
-		}
-		var stdin []byte
-		if r.Stdin != "" {
-			var err error
-			stdin, err = os.ReadFile(filepath.Join(dir, r.Stdin))
-			require.NoError(t, err)
-		}
-		for _, args := range r.First {
-			_, err := pool.run(request{Dir: fresh, Args: args})
-			require.NoError(t, err)
-		}
-		a, err := pool.run(request{fresh, r.Args, stdin})
+		command := prepareRun(t, dir, c, r)
+		a, err := pool.run(command)
 		if err == nil {
 			err = r.judge(a)
 		}
 		if err == nil && c.Git && sweep.Includes(t) {
-			err = agreesWithChangedOnly(request{fresh, r.Args, stdin}, a)
+			err = agreesWithChangedOnly(command, a)
 		}
 		if err == nil && !c.Git {
-			err = invalidatesApprovals(t.Context(), request{fresh, r.Args, stdin}, a)
+			err = invalidatesApprovals(t.Context(), command, a)
 		}
 		if err != nil {
 			return fmt.Errorf("run %d, %s: %w", i+1, strings.Join(r.Args, " "), err)
 		}
 	}
 	return nil
+}
+
+// prepareRun makes a fresh copy of a case, and returns the command to run in it.
+func prepareRun(t *testing.T, dir string, c testCase, r run) request {
+	fresh := t.TempDir()
+	if c.Git {
+		makeRepository(t, dir, fresh, c.Symlinks)
+	} else {
+		require.NoError(t, os.CopyFS(fresh, os.DirFS(dir)))
+	}
+	var stdin []byte
+	if r.Stdin != "" {
+		var err error
+		stdin, err = os.ReadFile(filepath.Join(dir, r.Stdin))
+		require.NoError(t, err)
+	}
+	for _, args := range r.First {
+		_, err := pool.run(request{Dir: fresh, Args: args})
+		require.NoError(t, err)
+	}
+	return request{fresh, r.Args, stdin}
 }
 
 // agreesWithChangedOnly repeats a comparison of revisions with the shortcut, or without it if it has it.

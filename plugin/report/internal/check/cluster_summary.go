@@ -108,6 +108,9 @@ func (s ClusterSummary) changeText(separator string) string {
 	kind := string(s.Change.Kind)
 	if s.Change.Kind == topology.Unchanged {
 		kind = "topology unchanged" // the rest of the Cluster may differ
+		if !noneAffected(s.Rollouts...) {
+			kind = "topology not edited"
+		}
 	}
 	return kind + separator + s.Change.Headline()
 }

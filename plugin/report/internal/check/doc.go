@@ -11,5 +11,5 @@
 //   - [Verdict] reduces those results to the one line with which each format for people begins.
 //   - Below that line, the pools are listed by Cluster ([ClusterSummary]) or by cause ([Section]).
 //
-// A report says each thing once, so notes and findings leave out what the verdict has already said.
+// A report says each thing once, so its notes and findings pass through [Verdict.Record].
 package check

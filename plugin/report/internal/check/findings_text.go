@@ -8,28 +8,29 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // writeFullFindings writes a paragraph for each finding, and then the "not evaluated" notes. Findings that
 // differ only in their object share a paragraph, except with -o wide.
-func writeFullFindings(p *display.Page, d *Check) {
+func writeFullFindings(p *display.Page, record *said.Record, d *Check) {
 	keyOf := document.UnlessWide(p.Style, func(f *model.Finding) document.GroupKey {
 		if gate.Approvable(f.Rule) { // not grouped, since its message has the pool's name and size
 			return document.GroupKey{}
 		}
 		return document.FindingKey(f)
 	})
-	findings := d.withoutRepeatedSteps(withoutRepeatedFixes(d.shortenedFindings()))
-	if text := document.GroupsText(document.GroupByKey(findings, keyOf), nil, p.Style); text != "" {
+	findings := d.shortenedFindings()
+	if text := document.GroupsText(record, document.GroupByKey(findings, keyOf), nil, p.Style); text != "" {
 		p.BlankLine()
 		p.WriteString(text)
 	}
-	writeNotes(p, notesToShow(d, p.Style))
+	writeNotes(p, record, notesToShow(d, p.Style))
 }
 
 // writeBriefFindings writes one paragraph for each rule. If a rule has only a few findings, each is
 // written in full.
-func writeBriefFindings(p *display.Page, d *Check) {
+func writeBriefFindings(p *display.Page, record *said.Record, d *Check) {
 	suppressed := 0
 	for _, g := range RuleGroups(d) {
 		switch {
@@ -37,17 +38,17 @@ func writeBriefFindings(p *display.Page, d *Check) {
 			suppressed += len(g)
 		case len(g) == 1, len(g) <= shownExamples && !g.repeatsListedRollouts():
 			for _, f := range g {
-				document.WriteFinding(p, document.Entry{Finding: *f})
+				document.WriteFinding(p, document.SayFinding(record, document.Entry{Finding: *f}))
 			}
 		default:
-			writeRuleGroup(p, g)
+			writeRuleGroup(p, record, g)
 		}
 	}
 	if suppressed > 0 {
 		p.BlankLine()
 		p.Line(p.Faint(display.Count(suppressed, "finding") + " suppressed; -o wide shows them"))
 	}
-	writeNotes(p, BriefNotes(d, p.Style))
+	writeNotes(p, record, BriefNotes(d, p.Style))
 }
 
 // writeRuleGroup writes many findings as one paragraph:
@@ -57,7 +58,7 @@ func writeBriefFindings(p *display.Page, d *Check) {
 //	  - MachineDeployment prod/jobs needs an approval
 //	  - MachineDeployment prod/web needs an approval (values.yaml:3:7)
 //	  fix: revert the change, or approve it as shown below
-func writeRuleGroup(p *display.Page, g RuleGroup) {
+func writeRuleGroup(p *display.Page, record *said.Record, g RuleGroup) {
 	p.BlankLine()
 	p.Line(p.Severity(g[0].Severity) + "  " + p.Bold(display.Clean(g[0].Rule)) + "  " + display.Count(len(g), "finding"))
 	shown := g.Examples(p.Limit)
@@ -74,7 +75,7 @@ func writeRuleGroup(p *display.Page, g RuleGroup) {
 	fixLimit := min(p.Limit, 1) // --limit 0 stays unlimited
 	for _, fix := range display.FirstFew(distinctAdvice(shown), fixLimit) {
 		if i := slices.IndexFunc(shown, func(f *model.Finding) bool { return f.Fix != nil && f.Fix.Description == fix }); i >= 0 {
-			document.WriteFix(p, shown[i].Fix)
+			document.WriteFix(p, record.Fix(shown[i].Fix, said.Entry(g[0].Rule, "")))
 		} else {
 			p.Labelled("fix", fix) // This counts the omitted advice.
 		}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -86,6 +87,24 @@ func (c consequences) clause(describePools func([]rollout.Rollout) string) strin
 		effects[0] = "also " + effects[0]
 	}
 	return ifAcceptedText + ", the change " + display.Clean(strings.Join(effects, ", and "))
+}
+
+// Sections is Impact.LargestSections for a report that also has SectionsIfAccepted. A refused pool that those
+// list is not listed here too, unless there is a cause to give for its refusal.
+func (v *Verdict) Sections(limit int) (shown []Section, omitted []string) {
+	nameOf := func(r rollout.Rollout) string { return r.Kind + " " + fullName(r) }
+	listedIfAccepted := map[string]bool{}
+	for _, pools := range v.ifAccepted.impact {
+		for _, r := range pools {
+			listedIfAccepted[nameOf(r)] = true
+		}
+	}
+
+	impact := maps.Clone(v.Impact)
+	impact[rollout.Refused] = lists.Filter(impact[rollout.Refused], func(r rollout.Rollout) bool {
+		return r.Why != "" || len(r.Because) > 0 || !listedIfAccepted[nameOf(r)]
+	})
+	return impact.LargestSections(limit)
 }
 
 // SectionsIfAccepted is like Impact.LargestSections, for what follows if the user accepts the errors.

@@ -39,11 +39,6 @@ func newMissingInput(scope missingScope, n model.NotEvaluated) missingInput {
 	return missingInput{scope: scope, description: description, remedy: display.Clean(n.How), note: n, isShortened: description != whole}
 }
 
-// quotes reports whether the description and the remedy are the whole text of a note.
-func (m missingInput) quotes(n model.NotEvaluated) bool {
-	return !m.isShortened && m.note.Because == n.Because && m.note.How == n.How
-}
-
 // descriptionFor returns the description if the input is missing for that scope, or else "".
 func (m missingInput) descriptionFor(scope missingScope) string {
 	if m.scope != scope {

@@ -27,7 +27,7 @@ import (
 func writeNodePool(p *display.Page, pool verdict.Pool, proviso string) {
 	n := pool.NodePool()
 	p.BlankLine()
-	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + n.Change)
+	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, proviso))
 	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, n) {
 		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
@@ -44,6 +44,16 @@ func NodePools(d *Check) []verdict.Pool { return lists.Filter(d.pools(), verdict
 // NodePoolName returns "namespace/name", with the folder if several have a NodePool of that name.
 func NodePoolName(pool verdict.Pool) string {
 	return display.JoinNonEmpty(" in ", pool.Namespace+"/"+pool.Name, pool.Folder)
+}
+
+// NodePoolChangeText says what the change does to a NodePool's own manifest. A pool that rolls for another
+// reason, such as an edit of its HostedCluster, must not be called unchanged.
+func NodePoolChangeText(pool verdict.Pool) string {
+	change := pool.NodePool().Change
+	if change == "unchanged" && !noneAffected(*pool.Rollout) {
+		return "manifest not edited"
+	}
+	return change
 }
 
 // NodePoolVerdictText says whether a NodePool rolls, and how. The proviso, such as " as far as is

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Notes is the "not evaluated" section of a report: the checks that lacked input.
@@ -37,28 +38,17 @@ func notesToShow(d *Check, style display.Style) Notes {
 	important, routine := evidence.Fold(all, d.NodePools)
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
+	top := VerdictOf(d).Record()
+	isNews := func(n document.Note) bool {
+		isInVerdict := isAboutAbsentAPI(n.NotEvaluated) || top.Covers(n.Because, n.How)
+		return len(n.Places) > 0 || !isInVerdict
+	}
 	return Notes{
-		Shown:             withoutRestated(grouped, VerdictOf(d)),
+		Shown:             lists.Filter(grouped, isNews),
 		routine:           routine,
 		hasImportant:      len(important) > 0,
 		comparedWithFiles: slices.ContainsFunc(routine, assumesBaseIsApplied),
 	}
-}
-
-// withoutRestated removes the notes and the advice that the verdict at the top of the report already has.
-func withoutRestated(notes []document.Note, v *Verdict) []document.Note {
-	var kept []document.Note
-	for _, n := range notes {
-		isAboutSeveralObjects := len(n.Places) > 0
-		if !isAboutSeveralObjects && v.restatesNote(n.NotEvaluated) {
-			continue
-		}
-		if v.isNextStep(n.How) {
-			n.How = ""
-		}
-		kept = append(kept, n)
-	}
-	return kept
 }
 
 // assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.
@@ -128,8 +118,8 @@ func (n Notes) foldedLine() string {
 	return n.FoldedTitle() + ": " + advice
 }
 
-func writeNotes(p *display.Page, notes Notes) {
-	document.WriteNotes(p, notes.Shown)
+func writeNotes(p *display.Page, record *said.Record, notes Notes) {
+	document.WriteNotes(p, record, notes.Shown)
 	switch {
 	case len(notes.routine) == 0: // nothing is folded
 	case len(notes.Shown) > 0:

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Text returns the report for a terminal: the verdict, what happens to machines, the findings and how to
@@ -89,11 +90,12 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 		p.Labelled("next", VerdictOf(d).NextStep())
 	}
 
+	record := VerdictOf(d).Record()
 	if l.poolsByCause {
 		writeSections(p, d)
 	} else {
 		for _, owner := range l.owners {
-			owner.write(p)
+			owner.write(p, record)
 		}
 		writeParagraph(p, l.unaffectedLine)
 	}
@@ -103,9 +105,9 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 	writeParagraph(p, remarks...)
 
 	if l.findingsByRule {
-		writeBriefFindings(p, d)
+		writeBriefFindings(p, record, d)
 	} else {
-		writeFullFindings(p, d)
+		writeFullFindings(p, record, d)
 	}
 
 	writeChangeList(p, d)
@@ -143,7 +145,7 @@ type ownerParagraph struct {
 	// rank is the OutcomeRank of its pools.
 	rank         int
 	isUnaffected bool
-	write        func(*display.Page)
+	write        func(*display.Page, *said.Record)
 }
 
 // ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
@@ -154,7 +156,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(s.Rollouts...),
 			isUnaffected: !topologyChanges && noneAffected(s.Rollouts...),
-			write:        func(p *display.Page) { writeClusterSummary(p, s) },
+			write:        func(p *display.Page, record *said.Record) { writeClusterSummary(p, record, s) },
 		})
 	}
 
@@ -164,7 +166,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(*pool.Rollout),
 			isUnaffected: noneAffected(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
-			write:        func(p *display.Page) { writeNodePool(p, pool, proviso) },
+			write:        func(p *display.Page, _ *said.Record) { writeNodePool(p, pool, proviso) },
 		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
@@ -184,7 +186,7 @@ func (d *Check) ownerCountText(n int) string {
 
 // writeSections writes one paragraph for each cause.
 func writeSections(p *display.Page, d *Check) {
-	sections, omitted := VerdictOf(d).Impact.LargestSections(p.Limit)
+	sections, omitted := VerdictOf(d).Sections(p.Limit)
 	writeEachSection(p, sections)
 	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
 }

@@ -23,6 +23,9 @@ type Section struct {
 
 // Title says what happens to how many machines.
 func (s Section) Title() string {
+	if AnswerOf(s.Pools[0]) == rollout.Refused { // A bare count would read as if these machines rolled.
+		return "Not replaced, because the change is refused: " + MachinesAndPoolsText(s.Pools)
+	}
 	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }
 

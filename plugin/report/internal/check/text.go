@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // writeClusterSummary writes the paragraph about one Cluster in the text report of `check`:
@@ -20,10 +22,13 @@ import (
 //	    spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
 //	  creates: gpu (3)
 //	  does not roll: db (3)
-func writeClusterSummary(p *display.Page, s ClusterSummary) {
+func writeClusterSummary(p *display.Page, record *said.Record, s ClusterSummary) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
 	writeClusterDetails(p, s)
+	if s.Change != nil {
+		writeNextEdits(p, record, s)
+	}
 }
 
 // writeClusterDetails writes what rolls, in which order, and what does not.
@@ -54,7 +59,6 @@ func writeClusterDetails(p *display.Page, s ClusterSummary) {
 	if c.isConditional() && len(c.Steps()) > 0 {
 		p.Line(p.Wrap(p.Yellow("these steps may change")+", because some checks lacked input", "  ", "    "))
 	}
-	writeNextEdits(p, c.nextEdits())
 }
 
 // writePoolOutcomes says which machines are replaced, how many and why, then which are not.
@@ -123,12 +127,21 @@ func writePoolLine(p *display.Page, label string, list []rollout.Rollout) {
 	}
 }
 
-func writeNextEdits(p *display.Page, list []string) {
-	if len(list) == 0 {
+func writeNextEdits(p *display.Page, record *said.Record, s ClusterSummary) {
+	const title = "what to do instead"
+	edits := s.NextEdits()
+	if len(edits) == 0 {
 		return
 	}
-	p.Line("  " + p.Cyan("what to do instead, in this order:"))
-	for i, text := range list {
+
+	p.Line("  " + p.Cyan(title+", in this order:"))
+	cluster := s.namespace + "/" + s.name
+	for i, text := range edits {
+		text = record.Advice(text, said.Step(i+1, cluster))
 		p.Line(p.Wrap(display.Clean(text), "    "+strconv.Itoa(i+1)+". ", "       "))
+	}
+	if len(edits) > 1 { // A finding may have the whole list as its fix.
+		steps := lists.Map(edits, func(text string) model.Remedy { return model.Remedy{Kind: model.RemedyStep, Text: text} })
+		record.Sequence(model.NewFix(steps...).Description, said.Steps(title, cluster))
 	}
 }

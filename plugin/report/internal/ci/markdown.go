@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -14,13 +15,14 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/merge"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Markdown writes a section for a pull request or a job summary.
 func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
 	suppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed != nil })
-	m := &markdown{Context: c}
+	m := &markdown{Context: c, record: said.New()}
 	m.printf("### rollout-pin %s\n\n", escapeMarkdown(doc.Command()))
 	if d, ok := doc.(*check.Check); ok {
 		m.writeCheck(d)
@@ -33,7 +35,7 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	case *merge.Joined:
 		m.writeExplain(&d.Explain)
 	}
-	m.writeCounts(unsuppressed)
+	m.writeCounts(doc.Findings())
 	m.writeFindings(unsuppressed)
 	m.writeNotEvaluated(doc.NotEvaluated())
 	m.writeSuppressed(suppressed)
@@ -44,17 +46,27 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 type markdown struct {
 	strings.Builder
 	document.Context
+	record *said.Record
 }
 
 func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, args...) }
 
-func (m *markdown) writeCounts(unsuppressed []*model.Finding) {
-	errors, warnings, infos := model.CountBySeverity(document.Values(unsuppressed))
-	if len(unsuppressed) == 0 {
+// writeCounts also counts the suppressed findings, because the tables below show them with their severity.
+func (m *markdown) writeCounts(findings []*model.Finding) {
+	errors, warnings, infos := model.CountBySeverity(document.Values(findings))
+	counts := display.Count(errors, "error") + ", " + display.Count(warnings, "warning") + ", " + display.Count(infos, "info")
+	suppressed := lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed != nil })
+
+	switch {
+	case len(findings) == 0:
 		m.printf("No findings.\n")
-		return
+	case len(suppressed) == 0:
+		m.printf("%s\n", counts)
+	case len(suppressed) == len(findings):
+		m.printf("Only suppressed findings: %s\n", escapeMarkdown(said.Counts(suppressed)))
+	default:
+		m.printf("%s; suppressed: %s\n", counts, escapeMarkdown(said.Counts(suppressed)))
 	}
-	m.printf("%s, %s, %s\n", display.Count(errors, "error"), display.Count(warnings, "warning"), display.Count(infos, "info"))
 }
 
 func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
@@ -63,6 +75,10 @@ func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
 	}
 	m.printf("\n| Severity | Rule | Where | Finding |\n|---|---|---|---|\n")
 	for _, e := range document.Entries(unsuppressed, m.Style) {
+		e = document.SayFinding(m.record, e)
+		if e.Rule == hazards.UndeterminedRule { // Its message ends in the advice of a note.
+			m.record.Mention(e.Message, document.SourceOf(&e.Finding))
+		}
 		m.printf("| %s | %s | %s | %s |\n", markdownSeverity(e.Severity), m.ruleLink(e.Rule), m.entryLocationCell(e), m.messageCell(&e.Finding))
 	}
 }
@@ -131,6 +147,7 @@ func (m *markdown) writeNotEvaluated(list []model.NotEvaluated) {
 	}
 	m.printf("\n#### Not evaluated\n\n| Check | Where | Why | What to do |\n|---|---|---|---|\n")
 	for _, n := range document.Notes(list, m.Style) {
+		n = document.SayNote(m.record, n)
 		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
 	}
 }
@@ -156,6 +173,9 @@ func (m *markdown) writeExplain(d *explain.Explain) {
 	unhealthy := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
 	for _, pool := range unhealthy[:min(len(unhealthy), explain.ManyPools)] {
 		why, next := pool.WhyAndNext()
+		next = lists.Map(next, func(text string) string {
+			return display.Sentence(m.record.Advice(text, said.Entry(pool.Namespace+"/"+pool.Name, "")))
+		})
 		for _, cell := range []string{pool.Kind + " " + pool.Namespace + "/" + pool.Name, string(pool.Health), pool.State + " (" + pool.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
@@ -32,7 +33,7 @@ func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
 	m.writeVerdict(v)
 
-	causes, omittedCauses := v.Impact.LargestSections(m.Style.Limit)
+	causes, omittedCauses := v.Sections(m.Style.Limit)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
 	m.writeWithinBudget(causesBudget, slices.Concat(
 		lists.Map(causes, m.sectionText),
@@ -42,9 +43,10 @@ func (m *markdown) writeCheck(d *check.Check) {
 		paragraphs(check.CreatedLines(d)),
 	))
 
-	findings := m.findingTables(d)
-	m.writeCounts(lists.Filter(d.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil }))
-	m.writeTable(findingsHead, errorsBudget, findings.errorsAndWarnings)
+	m.record = v.Record()
+	findings := findingTablesOf(d)
+	m.writeCounts(d.Findings())
+	m.writeTable(findingsHead, errorsBudget, lists.FlatMap(findings.errorsAndWarnings, m.findingRows))
 
 	notes := check.BriefNotes(d, m.Style)
 	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
@@ -58,8 +60,8 @@ func (m *markdown) writeCheck(d *check.Check) {
 
 	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", append(clusterRows(d), nodePoolRows(d, m.Context)...))
 	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
-	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, findings.infos)
-	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, findings.suppressed)
+	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, lists.FlatMap(findings.infos, m.findingRows))
+	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, lists.FlatMap(findings.suppressed, m.findingRows))
 }
 
 const (
@@ -88,26 +90,28 @@ func approveCommands(d *check.Check) []string {
 	return commands
 }
 
-// findingTables has the rows of the three tables of findings.
-type findingTables struct{ errorsAndWarnings, infos, suppressed []string }
+// findingTables has the findings of each of the three tables.
+type findingTables struct{ errorsAndWarnings, infos, suppressed []check.RuleGroup }
 
-func (m *markdown) findingTables(d *check.Check) findingTables {
+func findingTablesOf(d *check.Check) findingTables {
 	var tables findingTables
 	for _, g := range check.RuleGroups(d) {
-		switch rows := m.findingRows(g); {
+		switch {
 		case document.IsHidden(g[0]):
-			tables.suppressed = append(tables.suppressed, rows...)
+			tables.suppressed = append(tables.suppressed, g)
 		case g[0].Severity == model.Info:
-			tables.infos = append(tables.infos, rows...)
+			tables.infos = append(tables.infos, g)
 		default:
-			tables.errorsAndWarnings = append(tables.errorsAndWarnings, rows...)
+			tables.errorsAndWarnings = append(tables.errorsAndWarnings, g)
 		}
 	}
 	return tables
 }
 
 func (m *markdown) noteRow(n document.Note) string {
-	return tableRow(escapeMarkdown(n.Label()), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeAndClip(n.Because), escapeAndClip(n.How))
+	n.How = clip(n.How)
+	n = document.SayNote(m.record, n)
+	return tableRow(escapeMarkdown(n.Label()), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeAndClip(n.Because), escapeMarkdown(n.How))
 }
 
 func (m *markdown) sectionText(s check.Section) string {
@@ -115,10 +119,10 @@ func (m *markdown) sectionText(s check.Section) string {
 	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
 }
 
-// findingRows returns table rows for a few examples of one rule's findings, without repeating a fix.
+// findingRows returns table rows for a few examples of one rule's findings.
 func (m *markdown) findingRows(g check.RuleGroup) []string {
 	shown := g.Examples(m.Style.Limit)
-	rows, lastFix := make([]string, len(shown)), ""
+	rows := make([]string, len(shown))
 	for i, f := range shown {
 		where, what := m.findingLocationCell(f), escapeAndClip(wording.QualifiedMessage(f))
 		if more := len(g) - len(shown); more > 0 && i == len(shown)-1 {
@@ -126,10 +130,9 @@ func (m *markdown) findingRows(g check.RuleGroup) []string {
 		}
 		if f.Suppressed != nil {
 			what += "<br>**Suppressed** " + escapeAndClip(document.SuppressedText(f.Suppressed))
-		} else if f.Fix != nil && f.Fix.Description != lastFix {
-			lastFix = f.Fix.Description
-			prose, command := model.CutCommand(f.Fix)
-			what += "<br>**Fix:** " + escapeAndClip(prose) + commandInCell(command)
+		} else if f.Fix != nil && f.Fix.Description != "" {
+			prose, command := model.CutCommand(m.record.Fix(clipFix(f.Fix), document.SourceOf(f)))
+			what += "<br>**Fix:** " + escapeMarkdown(prose) + commandInCell(command)
 		}
 		rows[i] = tableRow(markdownSeverity(f.Severity), m.ruleLink(f.Rule), where, what)
 	}
@@ -179,13 +182,25 @@ func paragraphs(texts []string) []string {
 	return lists.FilterMap(texts, func(text string) (string, bool) { return escapeAndClip(text) + "\n\n", text != "" })
 }
 
-// escapeAndClip masks, shortens and escapes a text of any length. It cuts between words, since half of
-// a secret would not be recognized and masked.
-func escapeAndClip(text string) string {
+func escapeAndClip(text string) string { return escapeMarkdown(clip(text)) }
+
+// clip masks and shortens a text of any length. It cuts between words, since half of a secret would not be
+// recognized and masked.
+func clip(text string) string {
 	if text = mask.Text(text); len(text) > longestMessage {
-		text = text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
+		return text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
 	}
-	return escapeMarkdown(text)
+	return text
+}
+
+// clipFix shortens advice, but not its command. That comes before the advice is recorded, so that nothing
+// refers to the part that is cut off.
+func clipFix(fix *model.Fix) *model.Fix {
+	prose, command := model.CutCommand(fix)
+	if command == "" {
+		return &model.Fix{Description: clip(prose)}
+	}
+	return model.NewFix(model.Remedy{Text: clip(strings.TrimSuffix(prose, ":"))}, fix.Remedies[len(fix.Remedies)-1])
 }
 
 // writeWithinBudget writes the parts that fit into budget bytes, and counts the others.
@@ -193,6 +208,7 @@ func (m *markdown) writeWithinBudget(budget int, parts []string) {
 	for i, part := range parts {
 		if budget -= len(part); budget < 0 {
 			m.printf("\n%s more did not fit; `-o json` has everything.\n\n", display.Thousands(len(parts)-i))
+			m.record = said.New() // Nothing may refer to a part that was left out.
 			return
 		}
 		m.WriteString(part)

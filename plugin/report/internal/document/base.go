@@ -5,6 +5,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Summary counts the findings and objects of a report. Suppressed findings are not counted by severity.
@@ -96,7 +97,7 @@ func BaseText(b *Base, style display.Style) string {
 	if style.Wide {
 		return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
 	}
-	return GroupsText(b.findingGroups(), b.Result.NotEvaluated, style)
+	return GroupsText(said.New(), b.findingGroups(), b.Result.NotEvaluated, style)
 }
 
 // Pointers returns a pointer to each element.

@@ -6,16 +6,22 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // FindingsText returns the findings and the "not evaluated" notes as text, in the given order.
 // Suppressed findings are only counted, unless the style is wide.
 func FindingsText(findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
-	return GroupsText(GroupByKey(findings, UnlessWide(style, FindingKey)), notEvaluated, style)
+	return FindingsTextAfter(said.New(), findings, notEvaluated, style)
 }
 
-// GroupsText is FindingsText for findings that are grouped already.
-func GroupsText(groups [][]*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
+// FindingsTextAfter is FindingsText for a report that has already said something.
+func FindingsTextAfter(record *said.Record, findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
+	return GroupsText(record, GroupByKey(findings, UnlessWide(style, FindingKey)), notEvaluated, style)
+}
+
+// GroupsText is FindingsTextAfter for findings that are grouped already.
+func GroupsText(record *said.Record, groups [][]*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
 	p := &display.Page{Style: style}
 	suppressed := 0
 	for _, same := range groups {
@@ -23,13 +29,13 @@ func GroupsText(groups [][]*model.Finding, notEvaluated []model.NotEvaluated, st
 			suppressed += len(same)
 			continue
 		}
-		WriteFinding(p, joinedEntry(same))
+		WriteFinding(p, SayFinding(record, joinedEntry(same)))
 	}
 	if suppressed > 0 {
 		p.BlankLine()
 		p.Line(style.Faint(fmt.Sprintf("%s suppressed; -o wide shows them", display.Count(suppressed, "finding"))))
 	}
-	writeNotEvaluated(p, notEvaluated)
+	WriteNotes(p, record, Notes(notEvaluated, style))
 	return p.String()
 }
 
@@ -134,18 +140,15 @@ func stepPlace(f *model.Finding, i int) string {
 	return " (" + Place(at) + ")"
 }
 
-func writeNotEvaluated(p *display.Page, list []model.NotEvaluated) {
-	WriteNotes(p, Notes(list, p.Style))
-}
-
 // WriteNotes writes the "not evaluated" section.
-func WriteNotes(p *display.Page, list []Note) {
+func WriteNotes(p *display.Page, record *said.Record, list []Note) {
 	if len(list) == 0 {
 		return
 	}
 	p.BlankLine()
 	p.Line(p.Yellow("not evaluated"))
 	for _, n := range list {
+		n = SayNote(record, n)
 		head := "  " + p.Bold(n.Label())
 		if about := About(n.Object, "") + n.Places.String(); about != "" {
 			head += "  " + about

@@ -12,6 +12,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // clusterPoolLine returns the table row of a Cluster API pool. Cells that only NodePools have are "-".
@@ -89,12 +90,12 @@ func ClusterVersion(p *pools.Pool) string {
 
 // clusterPoolDetails returns what -o wide adds to the page of a Cluster API pool. A controller's message that
 // the page has already shown becomes "(see above)".
-func clusterPoolDetails(p *pools.Pool, shown shownMessages, style display.Style) string {
+func clusterPoolDetails(p *pools.Pool, shown *said.Record, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")
 	s.Line(s.Wrap(display.Clean(clusterPoolIntro(p))+".", "  ", "    "))
 	s.Line(s.Wrap(display.Clean("State "+StateText(string(p.State))+". "+p.Headline()), "  ", "    "))
-	writeBullets(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return shown.omit(blockText(b)) })
+	writeBullets(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return shown.Message(blockText(b)) })
 	if p.State == pools.Undetermined {
 		writeBullets(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // nodePoolDetails returns what -o wide adds to the page of a NodePool. It retraces how the HyperShift operator
@@ -22,11 +23,11 @@ import (
 //	  => NewRollout, so the operator maintains the Secrets of payload 1fae70fb
 //
 // Controller messages that the page has already shown become "(see above)".
-func nodePoolDetails(p *nodepool.Pool, shown shownMessages, style display.Style) string {
+func nodePoolDetails(p *nodepool.Pool, shown *said.Record, style display.Style) string {
 	s := &nodePoolDetailsWriter{Page: display.Page{Style: style}, pool: p, shown: shown}
 	s.writeIntro()
 	s.writeDecision()
-	s.Bullets("What the HyperShift operator does next", lists.Map(p.Next, shown.omit))
+	s.Bullets("What the HyperShift operator does next", lists.Map(p.Next, shown.Message))
 	s.writeRollout()
 	s.writeEvidence()
 	return s.String()
@@ -36,7 +37,7 @@ func nodePoolDetails(p *nodepool.Pool, shown shownMessages, style display.Style)
 type nodePoolDetailsWriter struct {
 	display.Page
 	pool  *nodepool.Pool
-	shown shownMessages
+	shown *said.Record
 }
 
 // ShortenAndClean removes HyperShift's prefix from annotation names, and makes the text safe to print.
@@ -50,7 +51,7 @@ func (s *nodePoolDetailsWriter) writeIntro() {
 	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
 	operatorBehavior := p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + "."
 	for _, text := range []string{about, operatorBehavior, p.Headline()} {
-		s.Line(s.Wrap(ShortenAndClean(s.shown.omit(text)), "  ", "    "))
+		s.Line(s.Wrap(ShortenAndClean(s.shown.Message(text)), "  ", "    "))
 	}
 }
 

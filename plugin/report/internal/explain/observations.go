@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // observationsText lists abnormal conditions and Events with their ages, or returns "" if there are none.
@@ -17,7 +18,7 @@ import (
 //
 //	Other abnormal conditions and Events
 //	  30m     NodePool drained: UpdatingConfig is True: Updating config in progress. Target config: fef19729
-func observationsText(title string, all []health.Observation, shown shownMessages, now time.Time, style display.Style) string {
+func observationsText(title string, all []health.Observation, shown *said.Record, now time.Time, style display.Style) string {
 	if len(all) == 0 {
 		return ""
 	}
@@ -26,7 +27,7 @@ func observationsText(title string, all []health.Observation, shown shownMessage
 	page.Heading(display.Clean(title))
 	for _, o := range all {
 		first := fmt.Sprintf("  %-6s  ", cmp.Or(age(o.At, now), "-"))
-		page.Line(page.Wrap(display.Clean(shown.omit(o.String())), first, strings.Repeat(" ", len(first))))
+		page.Line(page.Wrap(display.Clean(shown.Message(o.String())), first, strings.Repeat(" ", len(first))))
 	}
 	return "\n" + page.String()
 }
@@ -80,15 +81,15 @@ func withoutShown(all []health.Observation, shown []string) []health.Observation
 }
 
 // allPoolObservations lists the observations of each pool, for the text below a wide table.
-func (d *Explain) allPoolObservations(style display.Style) string {
+func (d *Explain) allPoolObservations(record *said.Record, style display.Style) string {
 	var text strings.Builder
 	for _, l := range d.sortedLines() {
 		title := "Abnormal conditions and Events of " + display.JoinNonEmpty(" in ", l.ID.String(), l.Context)
-		text.WriteString(observationsText(title, l.Observations, nil, l.now, style))
+		text.WriteString(observationsText(title, l.Observations, record, l.now, style))
 	}
 	return text.String()
 }
 
 func (d *Explain) observationsOutsidePools(style display.Style) string {
-	return observationsText("Abnormal conditions and Events outside the pools", d.Others, nil, d.At, style)
+	return observationsText("Abnormal conditions and Events outside the pools", d.Others, said.New(), d.At, style)
 }

@@ -97,7 +97,7 @@ func (p poolPage) sections(s display.Style) []pageSection {
 	sections = append(sections, p.machineSections(s)...)
 
 	waiting := newSection(s, "Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
-	waiting.leadSentence = display.Sentence(p.wait.Sentence)
+	waiting.leadSentence = p.waitSentence()
 	cause := p.causeSection(s)
 	advice := newSection(s, "What to do", priorityAdvice, plainParagraphs(p.whatToDo()...))
 	edits := newSection(s, "What changed", priorityEdits, quotingParagraphs(p.editsBesidesCause()...))
@@ -165,6 +165,15 @@ func (p poolPage) errorHint() string {
 // isNormalRollout reports whether the only cause of the pool's state is an edit of its spec.
 func (p poolPage) isNormalRollout() bool { return p.Reason() == health.SpecChanged }
 
+// waitSentence says what the pool waits for. That is worded as the fault which it becomes at its time limit. A
+// Healthy pool has no fault yet, so its page only introduces the condition, which waitDetails quotes.
+func (p poolPage) waitSentence() string {
+	if quotesCondition := p.wait.Report.Type != ""; quotesCondition && p.Health == health.Healthy {
+		return "This condition is recent, and affects the pool's health only if it lasts."
+	}
+	return display.Sentence(p.wait.Sentence)
+}
+
 // waitDetails returns what the awaited object reports about itself, and the advice for a longer wait.
 func (p poolPage) waitDetails() []string {
 	if p.wait.Sentence == "" {
@@ -227,7 +236,7 @@ func (l *Line) whyAndNext() (why, next []string) {
 	case p.manifest != nil:
 		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
-	summary := display.JoinNonEmpty(" ", p.summary(), display.Sentence(p.wait.Sentence))
+	summary := display.JoinNonEmpty(" ", p.summary(), p.waitSentence())
 	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.editsBesidesCause(), p.notes())
 	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
 }

@@ -4,54 +4,47 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // findingSections returns the end of a pool's page:
 //
 //	Findings
-//	  warning  nodepool/drain-blocked
+//	  warning  nodepool/drain-blocked  see "Cause" above
 //
 //	Add -o wide to see the evidence and 1 more abnormal condition or Event.
-func (l *Line) findingSections(s display.Style) []pageSection {
+func (l *Line) findingSections(record *said.Record, s display.Style) []pageSection {
 	var entries []paragraph
 	suppressed := 0
 	for _, f := range l.findings {
-		switch {
-		case f.Suppressed != nil:
+		if f.Suppressed != nil {
 			suppressed++
-		case f.Rule == hazards.UndeterminedRule: // The Secrets section already says that the state is unknown.
-		default:
-			entries = append(entries, findingParagraph(f, l.findingMessage(f), s))
+			continue
 		}
+		entries = append(entries, findingParagraph(f, findingMessage(record, f), s))
 	}
 
 	footer := pageSection{entries: faintParagraph(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".")}
 	return []pageSection{newSection(s, "Findings", priorityFindings, entries), footer}
 }
 
-// findingMessage returns the message of a finding, without what the page's Cause section has already said.
-func (l *Line) findingMessage(f model.Finding) string {
-	equalsCause := l.Cause != nil && f.Message == l.Cause.Message
-	switch {
-	case equalsCause, l.restatesCause(f.Rule):
-		return ""
-	case strings.HasPrefix(f.Rule, "config/"): // It is about the user's settings, so it says where they are.
+func findingMessage(record *said.Record, f model.Finding) string {
+	if strings.HasPrefix(f.Rule, "config/") { // It is about the user's settings, so it says where they are.
 		return display.JoinNonEmpty(": ", document.Place(f.Position), f.Message)
 	}
-	return causeMessages(l.Status).omit(f.Message)
+	return record.Message(f.Message)
 }
 
-func (l *Line) restatesCause(rule string) bool {
-	return l.Failing() && slices.Contains(rulesRestatingCause, rule)
+func (l *Line) isAboutCause(rule string) bool {
+	return l.Failing() && slices.Contains(rulesAboutCause, rule)
 }
 
-// rulesRestatingCause are the rules whose message repeats the cause of a Stuck or Degraded pool.
-var rulesRestatingCause = []string{
+// rulesAboutCause are the rules that report the cause of a Stuck or Degraded pool.
+var rulesAboutCause = []string{
 	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy", "rollout/will-block",
 	"nodepool/blocked", "nodepool/deletion-blocked", "nodepool/deleting", "nodepool/drain-blocked", "nodepool/machines-stuck",
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
@@ -85,6 +78,7 @@ func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 		text:        text,
 		shortLength: quoteLength,
 		quote:       quotedPart(text),
+		finding:     &f,
 	}
 }
 

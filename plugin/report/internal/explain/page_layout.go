@@ -6,8 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // layOutPage returns the page of a pool as text. The answer is at its top, so the page is shortened until it
@@ -32,7 +34,7 @@ func layOutPage(s display.Style, sections []pageSection) string {
 			p.Line(paragraphText(s, e, indent))
 		}
 		if section.omitted > 0 {
-			p.Line(indent + s.Faint("and "+display.Thousands(section.omitted)+" more; -o wide shows all"))
+			p.Line(indent + s.Faint(section.omittedText()))
 		}
 	}
 	return p.String()
@@ -50,6 +52,8 @@ type pageSection struct {
 	priority int
 	// omitted counts the entries that were dropped.
 	omitted int
+	// omittedFindings are the findings among them, which the summary counts all the same.
+	omittedFindings []*model.Finding
 }
 
 // The priorities of the sections of a page, lowest first. The lowest is shortened first.
@@ -82,6 +86,11 @@ func (section *pageSection) indent() string {
 		return ""
 	}
 	return "  "
+}
+
+func (section *pageSection) omittedText() string {
+	more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", said.Counts(section.omittedFindings))
+	return "and " + more + "; -o wide shows all"
 }
 
 // pageLines is the height that a pool's page should not exceed.
@@ -125,6 +134,11 @@ func fitToPage(s display.Style, sections []pageSection) {
 func (section *pageSection) keepFirst(n int) {
 	if n < len(section.entries) {
 		section.omitted += len(section.entries) - n
+		for _, e := range section.entries[n:] {
+			if e.finding != nil {
+				section.omittedFindings = append(section.omittedFindings, e.finding)
+			}
+		}
 		section.entries = section.entries[:n]
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -23,6 +24,8 @@ type paragraph struct {
 	shortLength int
 	// quote is the controller's message within text, if that is known. Only this part is then cut.
 	quote string
+	// finding is set for an entry of the section "Findings".
+	finding *model.Finding
 }
 
 // A controller's message can fill several screens. These are the lengths to which its paragraph is cut.

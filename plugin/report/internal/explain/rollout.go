@@ -27,7 +27,7 @@ func (s *nodePoolDetailsWriter) writeRollout() {
 	s.Line(s.Wrap(WorkloadUpdateText(s.pool), "  ", "    "))
 	for _, b := range r.BlockedBy {
 		const label = "blocked by: "
-		wrapped := s.Wrap(display.Clean(label+s.shown.omit(b)), "  ", "    ")
+		wrapped := s.Wrap(display.Clean(label+s.shown.Message(b)), "  ", "    ")
 		s.Line(s.Yellow("  "+label) + strings.TrimPrefix(wrapped, "  "+label))
 	}
 }

@@ -3,12 +3,14 @@ package explain
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // tableText lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
-func (d *Explain) tableText(style display.Style) string {
+func (d *Explain) tableText(record *said.Record, style display.Style) string {
 	t := table{report: d, lines: d.sortedLines(), style: style}
 	t.hasNodePools, t.hasClusterAPIPools = d.hasPoolKinds()
 
@@ -18,10 +20,13 @@ func (d *Explain) tableText(style display.Style) string {
 		return t.fullLayout()
 	case style.Wide, style.Width == 0:
 		text = t.fullLayout()
+		t.recordFindings(record, worstFinding)
 	case allManifests(t.lines):
 		text = t.manifestLayout()
+		t.recordFindings(record, worstIssue)
 	default:
 		text = t.briefLayout()
+		t.recordFindings(record, issueInCauseCell)
 	}
 	for _, line := range d.footer(t.lines, style) {
 		text += "\n" + style.Wrap(line, "", "") + "\n"
@@ -37,6 +42,15 @@ type table struct {
 	style display.Style
 
 	hasNodePools, hasClusterAPIPools bool
+}
+
+// recordFindings records the one finding that a layout shows in each row.
+func (t table) recordFindings(record *said.Record, shownOf func(*Line) *model.Finding) {
+	for _, l := range t.lines {
+		if f := shownOf(l); f != nil {
+			record.Show(f)
+		}
+	}
 }
 
 // column describes a column that a layout may show.

@@ -119,12 +119,34 @@ func worstRule(findings []model.Finding) string {
 	return "-"
 }
 
-// issueText names the worst error or warning that does not repeat the cause.
-func issueText(l *Line) string {
-	for _, f := range l.findings {
-		if f.Suppressed == nil && f.Severity != model.Info && !l.restatesCause(f.Rule) {
-			return string(f.Severity) + " " + f.Rule
+// worstIssue returns the worst error or warning that is not about the cause, or nil.
+func worstIssue(l *Line) *model.Finding {
+	for i, f := range l.findings {
+		if f.Suppressed == nil && f.Severity != model.Info && !l.isAboutCause(f.Rule) {
+			return &l.findings[i]
 		}
 	}
+	return nil
+}
+
+func issueText(l *Line) string {
+	if f := worstIssue(l); f != nil {
+		return string(f.Severity) + " " + f.Rule
+	}
 	return ""
+}
+
+func issueInCauseCell(l *Line) *model.Finding {
+	if f := worstIssue(l); f != nil && l.preferredCause().issue != "" {
+		return f
+	}
+	return nil
+}
+
+// worstFinding returns the finding that the columns ISSUES and WORST are about, or nil.
+func worstFinding(l *Line) *model.Finding {
+	if i := slices.IndexFunc(l.findings, func(f model.Finding) bool { return f.Suppressed == nil }); i >= 0 {
+		return &l.findings[i]
+	}
+	return nil
 }

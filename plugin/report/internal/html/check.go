@@ -67,7 +67,7 @@ type nodePoolEntry struct {
 
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	v := check.VerdictOf(d)
-	sections, omitted := v.Impact.LargestSections(c.Style.Limit)
+	sections, omitted := v.Sections(c.Style.Limit)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(c.Style.Limit)
 	sections = append(sections, ifAccepted...)
 	p := &checkPage{
@@ -88,10 +88,14 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	for _, findings := range check.RuleGroups(d) {
 		p.Examples = append(p.Examples, examplesOf(findings, c.Style)...)
 	}
+	record := v.Record()
+	p.Examples = lists.Map(p.Examples, func(e document.Entry) document.Entry { return document.SayFinding(record, e) })
+	p.Missing.Shown = lists.Map(p.Missing.Shown, func(n document.Note) document.Note { return document.SayNote(record, n) })
+
 	for _, nodePool := range check.NodePools(d) {
 		p.NodePools = append(p.NodePools, nodePoolEntry{
 			Name:    check.NodePoolName(nodePool),
-			Change:  nodePool.NodePool().Change,
+			Change:  check.NodePoolChangeText(nodePool),
 			Verdict: check.NodePoolVerdictText(nodePool, v.Proviso()),
 			Reasons: check.OtherReasons(c, nodePool),
 		})

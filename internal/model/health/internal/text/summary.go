@@ -3,6 +3,7 @@ package text
 import (
 	"fmt"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
@@ -39,7 +40,21 @@ func Summary(t *tree.Tree, health cause.Health) string {
 	if health == cause.Healthy {
 		return available + " and up to date."
 	}
-	return available + rolloutProgress(c) + "."
+	progress := rolloutProgress(c)
+	if existing := machinesInConditions(t); progress == "" && existing > max(*c.Desired, *c.Available) {
+		return fmt.Sprintf("%s available, %d wanted.", someMachinesAre(*c.Available, existing), *c.Desired)
+	}
+	return available + progress + "."
+}
+
+// machinesInConditions returns the 4 of a NodePool's "1 of 4 machines are not ready", or 0. Without Machines in
+// the input, only such a message shows the extra machine of a surge.
+func machinesInConditions(t *tree.Tree) int {
+	count := 0
+	for _, c := range t.Pool.Conditions() {
+		count = max(count, conditions.MachineCountInMessage(c))
+	}
+	return count
 }
 
 func emptySummary(c tree.Counts) string {

@@ -1,0 +1,37 @@
+package check
+
+import "github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
+
+// Record returns the record of a report that has printed the verdict and its next step, and nothing else.
+func (v *Verdict) Record() *said.Record {
+	record := said.New()
+	missing := v.unknown.firstMissing
+	if v.quotesMissingInput() {
+		record.Cover(said.Section("Verdict"), missing.note.Because)
+	}
+
+	if remedy := v.nextRemedy(); remedy != "" {
+		next := said.Section("next")
+		record.Advice(remedy, next)
+		record.Cover(next, remedy)
+		for _, refused := range v.unknown.refusedReads { // One step grants all missing permissions.
+			record.Cover(next, refused.How)
+		}
+	}
+	return record
+}
+
+// quotesMissingInput reports whether the top of the report has the whole reason for the first missing input.
+func (v *Verdict) quotesMissingInput() bool {
+	switch missing := v.unknown.firstMissing; {
+	case missing.isShortened:
+		return false
+	case missing.scope == missingForPool:
+		// The reason is in the verdict or else in its next step, but an approved change has no next step.
+		return v.run.status != statusAllowed || v.quotesPoolReason()
+	case missing.scope == missingForAllPools:
+		// The verdict prefers to name specific unknown parts, and never names the note's object.
+		return !v.unknown.hasSpecificParts() && missing.note.Object == nil
+	}
+	return false
+}

@@ -1,0 +1,71 @@
+package said
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+const (
+	pin   = "pin the pool to its present version before the upgrade"
+	raise = "raise the pin only after the control plane runs that version"
+)
+
+func TestAdviceIsGivenOnce(t *testing.T) {
+	const listSecrets = `kubectl get secrets -o go-template='{kind: List, items: [a b c d e f g h], more: 1}' -n `
+	first, second, other := Entry("a/b", "at x:1"), Entry("a/b", "at x:2"), Entry("c/d", "")
+	for _, test := range []struct {
+		name    string
+		earlier []advice
+		next    advice
+		want    string
+	}{
+		{"the previous finding of the rule has it", []advice{{pin, first}}, advice{pin, second}, "as above"},
+		{"another rule has it", []advice{{pin, first}}, advice{pin, other}, "as for a/b above"},
+		{"other advice stands between", []advice{{pin, first}, {"wait", other}}, advice{pin, second}, "as for a/b above"},
+		{"the rule gave different advice too", []advice{{pin, first}, {raise, second}}, advice{pin, other}, "as for a/b at x:1 above"},
+		{"no name tells the sources apart", []advice{{pin, other}, {raise, other}}, advice{pin, first}, `see "pin the pool to..." above`},
+		{"it is short", []advice{{"use --base live", first}}, advice{"use --base live", second}, "use --base live"},
+		{"it has a further alternative", []advice{{pin, first}}, advice{pin + ", or wait", other}, "as for a/b above, or wait"},
+		{"it lacks an alternative", []advice{{pin + ", or wait", first}}, advice{pin, other}, `see "pin the pool to..." above`},
+		{"it shares a sentence", []advice{{"wait; " + raise, first}}, advice{"stop. R" + raise[1:], other}, `stop. See "raise the pin only..." above`},
+		{"its clause goes on", []advice{{pin, first}}, advice{pin + " of rome", other}, pin + " of rome"},
+		{"the earlier clause goes on", []advice{{pin + " of rome", first}}, advice{pin, other}, pin},
+		{"it introduces another command", []advice{{pin + ": edit a", first}}, advice{pin + ": edit b", other}, pin + ": edit b"},
+		{"its command differs in one word", []advice{{listSecrets + "a", first}}, advice{listSecrets + "b", other}, listSecrets + "b"},
+		{"its command is the same", []advice{{"list them: " + listSecrets + "a", first}}, advice{"add them: " + listSecrets + "a", other}, "add them: as for a/b above"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			record := New()
+			for _, earlier := range test.earlier {
+				assert.Equal(t, earlier.text, record.Advice(earlier.text, earlier.source))
+			}
+			assert.Equal(t, test.want, record.Advice(test.next.text, test.next.source))
+		})
+	}
+}
+
+func TestShortenedFixKeepsItsCommand(t *testing.T) {
+	record := New()
+	record.Advice(pin, Section("next"))
+	fix := model.NewFix(model.Remedy{Text: pin}, model.Remedy{Text: "accept it"}, model.Remedy{Kind: model.RemedyCommand, Text: "`approve -f 'a  b'`"})
+
+	prose, command := model.CutCommand(record.Fix(fix, Entry("a/b", "")))
+	assert.Equal(t, `see "next" above, or accept it:`, prose)
+	assert.Equal(t, "approve -f 'a  b'", command)
+}
+
+func TestRemainderNamesTheSeveritiesThatWereNotShown(t *testing.T) {
+	findings := []*model.Finding{
+		{Rule: "a/shown", Severity: model.Warning},
+		{Rule: "a/suppressed", Severity: model.Error, Suppressed: &model.Suppression{}},
+		{Rule: "a/hidden", Severity: model.Info},
+		{Rule: "a/hidden", Severity: model.Info},
+	}
+	record := New()
+	record.Show(findings[0])
+
+	assert.Equal(t, "2 infos (a/hidden)", record.Remainder(findings))
+}

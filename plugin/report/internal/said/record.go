@@ -1,0 +1,87 @@
+// Package said records what a report has said so far, so that it says each thing once, and shows every
+// severity that it counts.
+//
+// A format makes one Record, and passes its texts through it in the order in which it prints them. A text
+// comes back whole the first time, and afterwards as a reference:
+//
+//	error  pin/first-set-mismatch  new.yaml:36:18
+//	  fix: pin the pool to v1.33.4 first, and raise the pin in a later change
+//
+//	error  pin/first-set-mismatch  new.yaml:40:18
+//	  fix: as above
+//
+// Formats for programs, such as JSON and SARIF, have no record, because each of their entries is read alone.
+package said
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
+
+// Record is what one report has said so far.
+type Record struct {
+	// covered has the reference for each text whose meaning a section has given in its own words.
+	covered map[string]string
+	// quotations are the messages of controllers that the report has quoted, the longest first.
+	quotations []string
+
+	// given has each piece of advice by its whole text, and passages has its clauses by their first words.
+	given    map[string]*advice
+	passages map[string]passage
+	// referents has the advice that a reference such as "as for pin/skew above" would lead to.
+	referents map[string]referent
+	previous  advice
+
+	severities map[model.Severity]bool
+}
+
+// New returns the record of a report that has said nothing yet.
+func New() *Record {
+	return &Record{
+		covered:    map[string]string{},
+		given:      map[string]*advice{},
+		passages:   map[string]passage{},
+		referents:  map[string]referent{},
+		severities: map[model.Severity]bool{},
+	}
+}
+
+// Cover records that a part of the report says all that the texts do, though perhaps in other words.
+func (r *Record) Cover(by Source, texts ...string) {
+	for _, text := range texts {
+		if text != "" {
+			r.covered[text] = by.reference
+		}
+	}
+}
+
+// Covers reports whether the texts would add nothing to the report.
+func (r *Record) Covers(texts ...string) bool {
+	return !slices.ContainsFunc(texts, func(text string) bool { return text != "" && r.covered[text] == "" })
+}
+
+const seeAbove = "(see above)"
+
+// Quote records that the report has quoted a controller's message, which other conditions and findings often
+// repeat word for word. A short message is not worth a reference.
+func (r *Record) Quote(message string) {
+	if len(message) >= 2*len(seeAbove) {
+		r.quotations = append(r.quotations, message)
+		slices.SortStableFunc(r.quotations, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
+	}
+}
+
+// Message returns a statement of fact, with references in place of what the report has covered or quoted.
+func (r *Record) Message(text string) string {
+	if reference, isCovered := r.covered[text]; isCovered {
+		return reference
+	}
+	for _, message := range r.quotations {
+		text = strings.ReplaceAll(text, `"`+message+`"`, seeAbove)
+		text = strings.ReplaceAll(text, message, seeAbove)
+	}
+	return text
+}
