@@ -71,6 +71,12 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	a, err := pool.run(command)
 	require.NoError(t, err)
 
+	if strings.Contains(string(a.Stderr), "the format markdown cannot show") { // The page of a Secret is only text.
+		a, err = pool.run(request{command.Dir, r.Args, command.Stdin})
+		require.NoError(t, err)
+		return []printedReport{readText(string(a.Stdout), string(a.Stderr))}
+	}
+
 	markdown, err := os.ReadFile(file)
 	if mayBeBadInput := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "2"); err != nil && a.Code == 2 && mayBeBadInput {
 		return nil

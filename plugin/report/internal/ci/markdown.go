@@ -55,17 +55,17 @@ func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, a
 func (m *markdown) writeCounts(findings []*model.Finding) {
 	errors, warnings, infos := model.CountBySeverity(document.Values(findings))
 	counts := display.Count(errors, "error") + ", " + display.Count(warnings, "warning") + ", " + display.Count(infos, "info")
-	suppressed := lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed != nil })
+	suppressed := len(findings) - errors - warnings - infos
 
 	switch {
 	case len(findings) == 0:
 		m.printf("No findings.\n")
-	case len(suppressed) == 0:
+	case suppressed == 0:
 		m.printf("%s\n", counts)
-	case len(suppressed) == len(findings):
-		m.printf("Only suppressed findings: %s\n", escapeMarkdown(said.Counts(suppressed)))
+	case suppressed == len(findings):
+		m.printf("%s suppressed, and no others.\n", display.Count(suppressed, "finding"))
 	default:
-		m.printf("%s; suppressed: %s\n", counts, escapeMarkdown(said.Counts(suppressed)))
+		m.printf("%s, %s suppressed\n", counts, display.Thousands(suppressed))
 	}
 }
 

@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
@@ -46,7 +45,7 @@ func (m *markdown) writeCheck(d *check.Check) {
 	m.record = v.Record()
 	findings := findingTablesOf(d)
 	m.writeCounts(d.Findings())
-	m.writeTable(findingsHead, errorsBudget, lists.FlatMap(findings.errorsAndWarnings, m.findingRows))
+	m.writeErrorsAndWarnings(findings.errorsAndWarnings)
 
 	notes := check.BriefNotes(d, m.Style)
 	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
@@ -106,6 +105,27 @@ func findingTablesOf(d *check.Check) findingTables {
 		}
 	}
 	return tables
+}
+
+// writeErrorsAndWarnings writes their table. If errors fill it, a sentence names the warnings.
+func (m *markdown) writeErrorsAndWarnings(groups []check.RuleGroup) {
+	if len(groups) == 0 {
+		return
+	}
+	m.printf("\n%s", findingsHead)
+	rows := lists.FlatMap(groups, m.findingRows)
+	written := m.writeWithinBudget(errorsBudget, rows)
+	if written == len(rows) {
+		return
+	}
+
+	examples := lists.FlatMap(groups, func(g check.RuleGroup) []*model.Finding { return g.Examples(m.Style.Limit) })
+	for _, f := range examples[:written] {
+		m.record.Show(f)
+	}
+	if remainder := m.record.Remainder(slices.Concat(groups...)); remainder != "" {
+		m.printf("%s\n", escapeAndClip(remainder))
+	}
 }
 
 func (m *markdown) noteRow(n document.Note) string {
@@ -204,15 +224,16 @@ func clipFix(fix *model.Fix) *model.Fix {
 }
 
 // writeWithinBudget writes the parts that fit into budget bytes, and counts the others.
-func (m *markdown) writeWithinBudget(budget int, parts []string) {
+func (m *markdown) writeWithinBudget(budget int, parts []string) (written int) {
 	for i, part := range parts {
 		if budget -= len(part); budget < 0 {
 			m.printf("\n%s more did not fit; `-o json` has everything.\n\n", display.Thousands(len(parts)-i))
-			m.record = said.New() // Nothing may refer to a part that was left out.
-			return
+			m.record.ForgetAdvice()
+			return i
 		}
 		m.WriteString(part)
 	}
+	return len(parts)
 }
 
 func (m *markdown) writeTable(head string, budget int, rows []string) {

@@ -17,8 +17,10 @@ func SayFinding(record *said.Record, e Entry) Entry {
 		r.Message = record.Message(r.Message)
 		return r
 	})
-	if e.Suppressed == nil { // Not every format prints the fix of a suppressed finding.
+	if e.Suppressed == nil {
 		e.Fix = record.Fix(e.Fix, SourceOf(&e.Finding))
+	} else if e.Fix != nil {
+		record.MayPrint(e.Fix.Description, SourceOf(&e.Finding))
 	}
 	return e
 }

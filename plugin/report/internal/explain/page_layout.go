@@ -34,7 +34,9 @@ func layOutPage(s display.Style, sections []pageSection) string {
 			p.Line(paragraphText(s, e, indent))
 		}
 		if section.omitted > 0 {
-			p.Line(indent + s.Faint(section.omittedText()))
+			for _, line := range section.omittedLines(s) {
+				p.Line(indent + s.Faint(strings.TrimPrefix(line, indent)))
+			}
 		}
 	}
 	return p.String()
@@ -88,9 +90,9 @@ func (section *pageSection) indent() string {
 	return "  "
 }
 
-func (section *pageSection) omittedText() string {
+func (section *pageSection) omittedLines(s display.Style) []string {
 	more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", said.Counts(section.omittedFindings))
-	return "and " + more + "; -o wide shows all"
+	return strings.Split(s.Wrap("and "+more+"; -o wide shows all", section.indent(), section.indent()), "\n")
 }
 
 // pageLines is the height that a pool's page should not exceed.
@@ -159,7 +161,7 @@ func pageHeight(s display.Style, sections []pageSection) int {
 			n += 1 + strings.Count(section.heading(s), "\n")
 		}
 		if section.omitted > 0 {
-			n++ // "and 3 more"
+			n += len(section.omittedLines(s))
 		}
 		for _, e := range section.entries {
 			wrapped := 1 + strings.Count(paragraphText(s, e, section.indent()), "\n")

@@ -24,18 +24,17 @@ func (l *Line) pageRecord(style display.Style) *said.Record {
 		}
 	}
 
-	page, _ := l.page()
 	for _, f := range l.findings {
 		equalsCause := l.Cause != nil && f.Message == l.Cause.Message
 		switch {
-		case f.Rule == hazards.UndeterminedRule && page.manifest == nil:
+		case f.Rule == hazards.UndeterminedRule:
 			record.Cover(said.Section("Secrets"), f.Message)
 		case !style.Wide && (equalsCause || l.isAboutCause(f.Rule)):
 			record.Cover(said.Section("Cause"), f.Message)
 		}
 	}
 
-	if style.Wide && page.manifest == nil { // A shorter page may leave out some of its advice.
+	if page, _ := l.page(); style.Wide && page.manifest == nil { // A shorter page may leave out some of its advice.
 		for _, text := range l.Advice {
 			record.Mention(text, said.Section("What to do"))
 		}

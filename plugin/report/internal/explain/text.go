@@ -34,7 +34,7 @@ func (d *Explain) Text(style display.Style) string {
 
 	// A row has room for one finding, but the summary counts them all.
 	if remainder := record.Remainder(d.Findings()); remainder != "" {
-		text += "\n" + style.Wrap("Also found: "+remainder+".", "", "") + "\n"
+		text += "\n" + style.Wrap(remainder, "", "") + "\n"
 	}
 	return text
 }

@@ -11,7 +11,7 @@ const (
 	// leastWords is the length from which advice is replaced. Anything shorter is quicker to read than to look up.
 	leastWords = 8
 	// leastQuotedWords is how many words a reference quotes, unless several passages begin with them.
-	leastQuotedWords = 4
+	leastQuotedWords = 3
 )
 
 type advice struct {
@@ -33,7 +33,7 @@ type passage struct {
 // clear that it applies here too. If only a part is repeated, whole clauses are replaced:
 //
 //	as for rollout/not-known above, or pipe the decrypted manifests to `check -f -`
-//	see "To avoid replacing the..." above
+//	see "To avoid replacing..." above
 //
 // Advice stays whole if each possible reference could also mean other advice.
 func (r *Record) Advice(text string, source Source) string {
@@ -55,12 +55,19 @@ func (r *Record) Mention(text string, source Source) {
 	r.addPassages(split(mask.Text(text)), source)
 }
 
+// MayPrint records advice that only some formats print, such as that of a suppressed finding. No reference may
+// lead to it, neither on purpose nor by mistake.
+func (r *Record) MayPrint(text string, source Source) {
+	r.addReferents(text, source)
+	r.previous = advice{}
+}
+
 // Sequence records that the advice just given is, taken together, the given text.
 func (r *Record) Sequence(text string, source Source) {
 	r.addReferents(text, source)
-	r.given[text] = &advice{text: text, source: source}
 	if all := split(mask.Text(text)); len(all) >= leastWords {
-		r.passages[all.key(leastWords)] = passage{words: all, source: source, isWhole: true}
+		r.given[text] = passage{words: all, source: source, isWhole: true}
+		r.passages[all.key(leastWords)] = r.given[text]
 	}
 }
 
@@ -75,7 +82,7 @@ func (r *Record) referenceToWhole(text string, source Source) (string, bool) {
 	case isCovered:
 		return covering, true
 	}
-	return r.referenceTo(earlier.source)
+	return r.referenceToPassage(earlier, len(earlier.words))
 }
 
 // give returns new advice without the clauses that earlier advice has, and records the others.
@@ -83,7 +90,6 @@ func (r *Record) give(text string, source Source) string {
 	if strings.Count(text, " ") < leastWords-1 {
 		return text
 	}
-	r.given[text] = &advice{text: text, source: source}
 
 	all := split(mask.Text(text)) // A secret would not be recognized in a part of its sentence.
 	printed := make(words, 0, len(all))
@@ -92,6 +98,7 @@ func (r *Record) give(text string, source Source) string {
 		printed = append(printed, next)
 		i += length
 	}
+	r.given[text] = passage{words: printed, source: source, isWhole: true}
 	r.addPassages(printed, source)
 
 	if len(printed) == len(all) {
@@ -112,6 +119,10 @@ func (r *Record) wordOrReference(all words, i int) (word, int) {
 		return all[i], 1
 	}
 	reference, found := r.referenceToPassage(earlier, length)
+	endsLikePrevious := length == len(rest) && strings.HasSuffix(r.previous.text, rest.String())
+	if endsLikePrevious && i > 0 && all[i-1].text == "and" {
+		reference, found = "continue as above", true
+	}
 	if !found {
 		return all[i], 1
 	}
@@ -119,7 +130,7 @@ func (r *Record) wordOrReference(all words, i int) (word, int) {
 	if beginsSentence := i > 0 && all[i-1].punctuation == "."; beginsSentence {
 		reference = strings.ToUpper(reference[:1]) + reference[1:]
 	}
-	return word{text: reference, punctuation: rest[length-1].punctuation}, length
+	return word{text: reference, punctuation: rest[length-1].punctuation, isReference: true}, length
 }
 
 // referenceToPassage names the source if all of its advice is meant, and otherwise quotes the first words.
@@ -127,7 +138,7 @@ func (r *Record) referenceToPassage(p passage, length int) (string, bool) {
 	if reference, found := r.referenceTo(p.source); found && p.isWhole && length == len(p.words) {
 		return reference, true
 	}
-	for n := leastQuotedWords; n < leastWords; n++ {
+	for n := leastQuotedWords; n < leastWords && n <= p.words.countBeforeReference(); n++ {
 		if printed, found := r.passages[p.words.key(n)]; found && !printed.hasTwin {
 			return `see "` + p.words.opening(n) + `..." above`, true
 		}

@@ -26,11 +26,12 @@ func TestAdviceIsGivenOnce(t *testing.T) {
 		{"another rule has it", []advice{{pin, first}}, advice{pin, other}, "as for a/b above"},
 		{"other advice stands between", []advice{{pin, first}, {"wait", other}}, advice{pin, second}, "as for a/b above"},
 		{"the rule gave different advice too", []advice{{pin, first}, {raise, second}}, advice{pin, other}, "as for a/b at x:1 above"},
-		{"no name tells the sources apart", []advice{{pin, other}, {raise, other}}, advice{pin, first}, `see "pin the pool to..." above`},
+		{"no name tells the sources apart", []advice{{pin, other}, {raise, other}}, advice{pin, first}, `see "pin the pool..." above`},
 		{"it is short", []advice{{"use --base live", first}}, advice{"use --base live", second}, "use --base live"},
 		{"it has a further alternative", []advice{{pin, first}}, advice{pin + ", or wait", other}, "as for a/b above, or wait"},
-		{"it lacks an alternative", []advice{{pin + ", or wait", first}}, advice{pin, other}, `see "pin the pool to..." above`},
-		{"it shares a sentence", []advice{{"wait; " + raise, first}}, advice{"stop. R" + raise[1:], other}, `stop. See "raise the pin only..." above`},
+		{"it lacks an alternative", []advice{{pin + ", or wait", first}}, advice{pin, other}, `see "pin the pool..." above`},
+		{"it shares a sentence", []advice{{"wait; " + raise, first}}, advice{"stop. R" + raise[1:], other}, `stop. See "raise the pin..." above`},
+		{"only its first step differs", []advice{{"set v1, and " + raise, first}}, advice{"set v2, and " + raise, second}, "set v2, and continue as above"},
 		{"its clause goes on", []advice{{pin, first}}, advice{pin + " of rome", other}, pin + " of rome"},
 		{"the earlier clause goes on", []advice{{pin + " of rome", first}}, advice{pin, other}, pin},
 		{"it introduces another command", []advice{{pin + ": edit a", first}}, advice{pin + ": edit b", other}, pin + ": edit b"},
@@ -67,5 +68,5 @@ func TestRemainderNamesTheSeveritiesThatWereNotShown(t *testing.T) {
 	record := New()
 	record.Show(findings[0])
 
-	assert.Equal(t, "2 infos (a/hidden)", record.Remainder(findings))
+	assert.Equal(t, "Not listed above: 2 infos (a/hidden).", record.Remainder(findings))
 }

@@ -1,16 +1,19 @@
 package said
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// word is a word of advice, with what is known about the gap after it.
+// word is a word of advice, and the punctuation after it.
 type word struct {
 	text string
-	// punctuation follows the text. It is empty within a quotation, a command or brackets, which are never cut.
+	// punctuation is empty within a quotation, a command or brackets, which are never cut.
 	punctuation string
+	// isReference is true if the text is a whole reference, such as "as for pin/skew above".
+	isReference bool
 }
 
 type words []word
@@ -68,6 +71,13 @@ func (w words) endsClause(i int) bool {
 		return w[i+1].text == "or" || w[i+1].text == "then"
 	}
 	return w[i].punctuation == "." || w[i].punctuation == ";"
+}
+
+func (w words) countBeforeReference() int {
+	if i := slices.IndexFunc(w, func(one word) bool { return one.isReference }); i >= 0 {
+		return i
+	}
+	return len(w)
 }
 
 // opening returns the first n words, without the punctuation after the last.

@@ -21,25 +21,23 @@ func (r *Record) lacks(f *model.Finding) bool {
 	return f.Suppressed == nil && !r.severities[f.Severity]
 }
 
-// Remainder accounts for the summary's counts of the severities that the report has not shown, as in "2 infos
-// (nodepool/undetermined)". It returns "" if there are none.
+// Remainder accounts for the summary's counts of the severities that the report has not shown. It returns a
+// sentence for the end of the report, or "".
 func (r *Record) Remainder(findings []*model.Finding) string {
-	const namedRules = 3
-	return strings.Join(lists.Map(bySeverity(lists.Filter(findings, r.lacks)), func(same []*model.Finding) string {
-		rules := lists.SortedUnique(lists.Map(same, func(f *model.Finding) string { return f.Rule }))
-		return count(same) + " (" + display.Some(rules, namedRules) + ")"
-	}), ", ")
+	if lacking := lists.Filter(findings, r.lacks); len(lacking) > 0 {
+		return "Not listed above: " + Counts(lacking) + "."
+	}
+	return ""
 }
 
-// Counts returns a text such as "1 error, 2 infos".
+// Counts returns a text such as "1 warning (nodepool/paused), 2 infos (nodepool/undetermined)".
 func Counts(findings []*model.Finding) string {
-	return strings.Join(lists.Map(bySeverity(findings), count), ", ")
-}
-
-func count(same []*model.Finding) string { return display.Count(len(same), string(same[0].Severity)) }
-
-func bySeverity(findings []*model.Finding) [][]*model.Finding {
+	const namedRules = 3
 	groups := lists.GroupBy(findings, func(f *model.Finding) model.Severity { return f.Severity })
 	slices.SortFunc(groups, func(a, b []*model.Finding) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
-	return groups
+
+	return strings.Join(lists.Map(groups, func(same []*model.Finding) string {
+		rules := lists.SortedUnique(lists.Map(same, func(f *model.Finding) string { return f.Rule }))
+		return display.Count(len(same), string(same[0].Severity)) + " (" + display.Some(rules, namedRules) + ")"
+	}), ", ")
 }

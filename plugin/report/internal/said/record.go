@@ -29,7 +29,7 @@ type Record struct {
 	quotations []string
 
 	// given has each piece of advice by its whole text, and passages has its clauses by their first words.
-	given    map[string]*advice
+	given    map[string]passage
 	passages map[string]passage
 	// referents has the advice that a reference such as "as for pin/skew above" would lead to.
 	referents map[string]referent
@@ -42,7 +42,7 @@ type Record struct {
 func New() *Record {
 	return &Record{
 		covered:    map[string]string{},
-		given:      map[string]*advice{},
+		given:      map[string]passage{},
 		passages:   map[string]passage{},
 		referents:  map[string]referent{},
 		severities: map[model.Severity]bool{},
@@ -84,4 +84,11 @@ func (r *Record) Message(text string) string {
 		text = strings.ReplaceAll(text, message, seeAbove)
 	}
 	return text
+}
+
+// ForgetAdvice is for a format that had no room for advice which it has recorded. Nothing may refer to that.
+func (r *Record) ForgetAdvice() {
+	clear(r.given)
+	clear(r.passages)
+	r.previous = advice{}
 }
