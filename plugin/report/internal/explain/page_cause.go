@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // causeSection says why a pool is not healthy. Its heading has the root cause in our words, and the entries
@@ -67,32 +68,32 @@ func (p poolPage) causeParagraphs(consequences []pool.Cause) []paragraph {
 	}
 
 	var out []paragraph
-	var shown shownMessages
+	shown := said.New()
 	if p.Cause != nil {
 		out = append(out, p.causeParagraph("", *p.Cause, quoteLength, shown))
-		shown = shown.with(*p.Cause)
+		recordQuotation(shown, *p.Cause)
 	}
 	for _, c := range consequences {
 		if c.Reason != health.SpecChanged { // The section "What changed" has the edits.
 			out = append(out, p.causeParagraph("so ", c, minorQuoteLength, shown))
-			shown = shown.with(c)
+			recordQuotation(shown, c)
 		}
 	}
 	for _, c := range p.Also {
 		out = append(out, p.causeParagraph("also ", c, minorQuoteLength, shown))
-		shown = shown.with(c)
+		recordQuotation(shown, c)
 	}
 	return out
 }
 
 // causeParagraph returns one entry. If the page is too long, the quoted message of a condition is cut until
 // the entry has shortLength. A cause that is no condition is in our own words, so it gets the full length.
-func (p poolPage) causeParagraph(prefix string, c pool.Cause, shortLength int, shown shownMessages) paragraph {
-	text := prefix + shown.omit(p.causeLine(c))
+func (p poolPage) causeParagraph(prefix string, c pool.Cause, shortLength int, shown *said.Record) paragraph {
+	text := prefix + shown.Message(p.causeLine(c))
 	if c.Condition == "" {
 		return paragraph{text: text, shortLength: quoteLength, quote: quotedPart(text)}
 	}
-	return paragraph{text: text, shortLength: shortLength, quote: shown.omit(c.Message)}
+	return paragraph{text: text, shortLength: shortLength, quote: shown.Message(c.Message)}
 }
 
 // causeLine returns c.Line, which is c.Text with the name of its object in front. It does not repeat the name

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // View is a pool of any kind for the HTML and Markdown formats. Their templates cannot reach unexported
@@ -83,7 +84,7 @@ func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
 
 // PageText returns the pool's page with its findings, without line wrapping.
 func (v View) PageText() string {
-	return v.pageText(display.Style{}) + findingsBelow(document.Pointers(v.findings), v.notEvaluated, display.Style{})
+	return v.pageText(display.Style{}) + findingsBelow(said.New(), document.Pointers(v.findings), v.notEvaluated, display.Style{})
 }
 
 // PageValues returns the names and hashes that occur in PageText.
