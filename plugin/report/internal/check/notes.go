@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -108,14 +109,16 @@ func (n Notes) FoldedTitle() string {
 }
 
 func (n Notes) foldedLine() string {
-	advice := "use -o wide to list the checks"
+	subject, advice := n.FoldedTitle(), "use -o wide to list the checks"
 	if len(n.routine) == 1 {
-		advice = "use -o wide to see which check"
+		kind, _ := evidence.Named(n.routine[0].ID) // A routine note always has a kind.
+		subject += ", because " + strings.ToLower(kind.Title[:1]) + kind.Title[1:]
+		advice = "use -o wide to see what to add"
 	}
 	if n.comparedWithFiles {
 		advice = "use --base live to read the cluster, or " + advice
 	}
-	return n.FoldedTitle() + ": " + advice
+	return subject + ": " + advice
 }
 
 func writeNotes(p *display.Page, record *said.Record, notes Notes) {

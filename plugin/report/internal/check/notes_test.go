@@ -49,7 +49,8 @@ func TestRoutineNotesTakeOneLine(t *testing.T) {
 func TestLiveBaseIsAdvisedOnlyForManifests(t *testing.T) {
 	text := withNotes(rollout.Yes, note("cluster-stability")).Text(display.Style{})
 
-	assert.Contains(t, text, "1 check needs further input: use -o wide to see which check")
+	assert.Contains(t, text, "1 check needs further input, because the cluster may be in the middle of an upgrade")
+	assert.NotContains(t, text, "--base live")
 }
 
 func TestNotesThatAreNeverFolded(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 //	MachineDeployment prod/web needs an approval
 //	fix: revert the change, or approve it as shown below
 func (d *Check) shortenedFindings() []*model.Finding {
-	return lists.Map(d.Findings(), func(f *model.Finding) *model.Finding {
+	return lists.Map(d.withRefusedResultsQualified(d.Findings()), func(f *model.Finding) *model.Finding {
 		if !gate.Approvable(f.Rule) {
 			return withoutConsequence(f)
 		}
