@@ -254,7 +254,7 @@ func (r *race) pushDuringSync(t *testing.T) (rolled bool) {
 }
 
 // commitDuringSync lets Argo CD see a second commit while it syncs the first. Its first
-// comparison after that sync is caused by an edit of the Application's ConfigMap, and so finds no new revision.
+// comparison after that sync is no poll, and so finds no new revision.
 func (a argoCD) commitDuringSync(t *testing.T, first, second func() (commit string)) string {
 	a.shell(t, "kubectl delete job -n clusters --ignore-not-found rollout-pin-"+a.name)
 	letCacheCatchUp()
@@ -271,8 +271,8 @@ func (a argoCD) commitDuringSync(t *testing.T, first, second func() (commit stri
 		return state.Phase != "Running" || !state.hasBegun(harmless)
 	})
 
-	for i := range 5 {
-		a.shell(t, fmt.Sprintf("kubectl label --overwrite configmap %s -n clusters touched=%d", a.name, i))
+	for range 5 {
+		a.compareWithoutPoll(t)
 		letCacheCatchUp()
 	}
 	a.lag.completion.release()

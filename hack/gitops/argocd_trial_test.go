@@ -3,6 +3,7 @@ package gitops
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"flag"
 	"fmt"
 	"os"
@@ -85,6 +86,12 @@ func (a argoCD) path() string {
 // refresh stands in for the next poll of the repository.
 func (a argoCD) refresh(t *testing.T) {
 	a.mergePatch(t, a.path(), `{"metadata": {"annotations": {"`+refreshKey+`": "normal"}}}`)
+}
+
+// compareWithoutPoll makes Argo CD compare the cluster with the revision that it already has. It edits the
+// Application's ConfigMap, because the edit of an object that has an owner, such as a pool, starts no comparison.
+func (a argoCD) compareWithoutPoll(t *testing.T) {
+	a.mergePatch(t, "/api/v1/namespaces/clusters/configmaps/"+a.name, `{"metadata": {"labels": {"touched": "`+rand.Text()+`"}}}`)
 }
 
 func (a argoCD) read(t *testing.T) liveApplication {
@@ -190,7 +197,7 @@ func (s *trial) drift(t *testing.T, patch string) {
 	heals := func(app liveApplication) int { return app.Status.OperationState.Operation.Sync.AutoHealAttemptsCount }
 	before := heals(s.read(t))
 	s.mergePatch(t, s.poolPath(), patch)
-	s.refresh(t) // Argo CD notices the edit of an object that has an owner only at its next poll.
+	s.compareWithoutPoll(t)
 	eventually(t, "self-heal", func() bool {
 		app := s.read(t)
 		return heals(app) > before || app.isRefused()
