@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -60,11 +61,18 @@ func (a *ObjectRef) Compare(b *ObjectRef) int {
 	)
 }
 
+// Redacted stands for a secret in the texts of a finding.
+const Redacted = "REDACTED"
+
 // sameFinding reports whether two findings are duplicates. Findings without an object, such as those
 // about Terraform modules, must also have the same position.
 func sameFinding(a, b Finding) bool {
 	if a.Rule != b.Rule || a.Subject != b.Subject || a.Folder != b.Folder || a.Object.Compare(b.Object) != 0 {
 		return false
+	}
+	if strings.Contains(a.Subject, Redacted) {
+		// Two secret keys look alike once they are hidden, and a baseline may accept only one of them.
+		return a.Position == b.Position && (a.Suppressed == nil) == (b.Suppressed == nil)
 	}
 	return a.Object != nil || a.Position == b.Position
 }

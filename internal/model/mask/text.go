@@ -4,10 +4,12 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Redacted replaces a secret in a text. It needs no escaping in any output format.
-const Redacted = "REDACTED"
+const Redacted = model.Redacted
 
 // Text replaces the secrets that have a recognizable format: PEM private keys, credentials in URLs,
 // tokens (also inside a field path), and encoded data that holds a secret. JSON and XML stay

@@ -90,6 +90,25 @@ func TestBaselineMatchesWithoutTheSecretKey(t *testing.T) {
 	}
 }
 
+func TestBaselineOfOneSecretKeyDoesNotCoverAnother(t *testing.T) {
+	for name, key := range map[string]string{"a token": tokenKeys["GitHub"], "an assignment": "password=" + keyTrace} {
+		t.Run(name, func(t *testing.T) {
+			inKeyedFiles(t, key)
+			const check = "check -f - --base old.yaml --fail-on warning -o json"
+			oneKey := keyedPool + "  " + key + ": a\n"
+			program.RunPiped(t, oneKey, check+" --write-baseline baseline.yaml")
+			require.Equal(t, program.ExitOK, program.RunPiped(t, oneKey, check+" --baseline baseline.yaml").Code)
+
+			got := program.RunPiped(t, oneKey+"  "+key+"2: a\n", check+" --baseline baseline.yaml")
+			assert.Equal(t, program.ExitFindings, got.Code)
+
+			require.NoError(t, os.WriteFile("report.json", []byte(got.Stdout), 0o600))
+			merged := program.RunPiped(t, "", "report merge report.json --fail-on warning")
+			assert.Equal(t, program.ExitFindings, merged.Code, merged.Stderr)
+		})
+	}
+}
+
 func TestSnapshotComparesTokenKeysWithoutStoringThem(t *testing.T) {
 	for name, token := range tokenKeys {
 		t.Run(name, func(t *testing.T) {
