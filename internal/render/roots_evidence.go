@@ -36,23 +36,35 @@ type writtenDefinition struct {
 	paths  []string
 }
 
-type writtenDefinitionsKey rootEvidenceKey
+// writtenObjects are the Flux and Argo CD objects of a folder.
+type writtenObjects struct {
+	definitions     []writtenDefinition
+	gitRepositories []*model.Object
+}
 
-// writtenDefinitions reads the manifests below a folder, except those below a further one of Input.Roots.
-func (g *Graph) writtenDefinitions(t *revision.Tree, folder string) []writtenDefinition {
-	return OncePerGraph(g, writtenDefinitionsKey{t, folder}, func() []writtenDefinition {
+type writtenObjectsKey rootEvidenceKey
+
+// writtenObjectsIn reads the manifests below a folder, except those below a further one of Input.Roots.
+func (g *Graph) writtenObjectsIn(t *revision.Tree, folder string) writtenObjects {
+	return OncePerGraph(g, writtenObjectsKey{t, folder}, func() writtenObjects {
 		if !t.IsDir(folder) {
-			return nil
+			return writtenObjects{}
 		}
-		var definitions []writtenDefinition
+		var written writtenObjects
 		for _, file := range discover.Find(t, g.store, discover.Options{Paths: []string{folder}, Skip: g.Ignored}).Parsed {
+			if innermost(append(g.rootsAround(file), folder)) != folder {
+				continue
+			}
 			for _, o := range g.store.File(t, file).Objects {
-				if manifest.DefinesUnit(o.GroupKind()) && innermost(append(g.rootsAround(file), folder)) == folder {
-					definitions = append(definitions, writtenDefinition{object: o, file: file, paths: writtenPaths(o.Find("spec"))})
+				switch {
+				case o.Kind == "GitRepository":
+					written.gitRepositories = append(written.gitRepositories, o)
+				case manifest.DefinesUnit(o.GroupKind()):
+					written.definitions = append(written.definitions, writtenDefinition{object: o, file: file, paths: writtenPaths(o.Find("spec"))})
 				}
 			}
 		}
-		return definitions
+		return written
 	})
 }
 
@@ -60,7 +72,7 @@ func (g *Graph) rootEvidenceOf(t *revision.Tree, folder string) rootEvidence {
 	return OncePerGraph(g, rootEvidenceKey{t, folder}, func() rootEvidence {
 		var paths []string
 		repeatsTop := false
-		for _, definition := range g.writtenDefinitions(t, folder) {
+		for _, definition := range g.writtenObjectsIn(t, folder).definitions {
 			paths = append(paths, definition.paths...)
 			repeatsTop = repeatsTop || len(definition.paths) > 0 && g.isAlsoAtTop(t, definition.object, folder, definition.file)
 		}

@@ -64,7 +64,7 @@ func (g *Graph) isInAnotherCopy(use pathUse, root string) bool {
 	}
 	readsSamePath := func(other writtenDefinition) bool { return slices.ContainsFunc(other.paths, use.isSamePath) }
 	return slices.ContainsFunc(g.enclosingFoldersWith(use), func(folder string) bool {
-		return slices.ContainsFunc(g.definitionsBelow(root), readsSamePath) || g.hasCounterpartFile(use.definition, folder, root)
+		return slices.ContainsFunc(g.writtenBelow(root).definitions, readsSamePath) || g.hasCounterpartFile(use.definition, folder, root)
 	})
 }
 
@@ -88,7 +88,7 @@ func (g *Graph) hasCounterpartFile(definition *model.Object, folder, root string
 		return g.hasPath(root, template)
 	}
 	file, isInFolder := strings.CutPrefix(definition.Origin.File, folder+"/")
-	return isInFolder && slices.ContainsFunc(g.definitionsBelow(root), func(other writtenDefinition) bool {
+	return isInFolder && slices.ContainsFunc(g.writtenBelow(root).definitions, func(other writtenDefinition) bool {
 		return other.file == path.Join(root, file) && other.object.GroupKind().Group == definition.GroupKind().Group
 	})
 }
@@ -98,7 +98,7 @@ func (g *Graph) hasCounterpartFile(definition *model.Object, folder, root string
 func (g *Graph) lacksFolderPrefix(use pathUse, root string) bool {
 	var pathsOfSource []string
 	if use.definition != nil {
-		for _, source := range writtenSources(use.definition.Find("spec")) {
+		for _, source := range g.sourceNamesOf(use.definition) {
 			pathsOfSource = append(pathsOfSource, g.pathsBySource()[source]...)
 		}
 	}
@@ -112,14 +112,30 @@ func (g *Graph) lacksFolderPrefix(use pathUse, root string) bool {
 	return false
 }
 
+type repositoryURLsKey struct{}
+
+// sourceNamesOf adds the URLs of GitRepositories to writtenSources, since two of them may name one repository.
+func (g *Graph) sourceNamesOf(definition *model.Object) []string {
+	urls := OncePerGraph(g, repositoryURLsKey{}, func() map[string][]string {
+		byName := map[string][]string{}
+		for _, repository := range g.writtenBelow(".").gitRepositories {
+			name := repository.Kind + "/" + repository.Name
+			byName[name] = lists.Distinct(append(byName[name], writtenSources(repository.Find("spec"))...))
+		}
+		return byName
+	})
+	names := writtenSources(definition.Find("spec"))
+	return append(names, lists.FlatMap(names, func(name string) []string { return urls[name] })...)
+}
+
 type pathsBySourceKey struct{}
 
-// pathsBySource groups the paths that are written in either revision by the names that writtenSources gives.
+// pathsBySource groups the paths that are written in either revision by the names that sourceNamesOf gives.
 func (g *Graph) pathsBySource() map[string][]string {
 	return OncePerGraph(g, pathsBySourceKey{}, func() map[string][]string {
 		paths := map[string][]string{}
-		for _, definition := range g.definitionsBelow(".") {
-			for _, source := range writtenSources(definition.object.Find("spec")) {
+		for _, definition := range g.writtenBelow(".").definitions {
+			for _, source := range g.sourceNamesOf(definition.object) {
 				paths[source] = append(paths[source], definition.paths...)
 			}
 		}
@@ -162,28 +178,66 @@ func (g *Graph) valuesLeadingInto(t *revision.Tree, folder, from string) []strin
 	return values
 }
 
-type definitionsBelowKey string
+type writtenBelowKey string
 
-// definitionsBelow lists the definitions of both revisions in all roots at or below a folder.
-func (g *Graph) definitionsBelow(folder string) []writtenDefinition {
-	return OncePerGraph(g, definitionsBelowKey(folder), func() []writtenDefinition {
-		var definitions []writtenDefinition
+// writtenBelow collects the objects of both revisions in all roots at or below a folder.
+func (g *Graph) writtenBelow(folder string) writtenObjects {
+	return OncePerGraph(g, writtenBelowKey(folder), func() writtenObjects {
+		trees := []*revision.Tree{g.Tree}
+		if g.isComparison() {
+			trees = append(trees, g.Other)
+		}
+		var all writtenObjects
 		for _, root := range lists.Filter(g.Roots, func(root string) bool { return revision.Within(root, folder) }) {
-			definitions = append(definitions, g.writtenDefinitions(g.Tree, root)...)
-			if g.isComparison() {
-				definitions = append(definitions, g.writtenDefinitions(g.Other, root)...)
+			for _, t := range trees {
+				written := g.writtenObjectsIn(t, root)
+				all.definitions = append(all.definitions, written.definitions...)
+				all.gitRepositories = append(all.gitRepositories, written.gitRepositories...)
 			}
 		}
-		return definitions
+		return all
 	})
 }
 
 // mayMeanSelectedPath reports whether a path would lead to selected files from another root. The object is then
 // selected even if its path is a mistake, so that an edit of it cannot pass unseen.
 func (g *Graph) mayMeanSelectedPath(use pathUse) bool {
-	return slices.ContainsFunc(g.otherRootsWith(use), func(root string) bool {
+	roots := lists.Filter(g.otherRootsWith(use), func(root string) bool { return !g.isInSeparateRepository(use, root) })
+	return slices.ContainsFunc(append(roots, g.rootsThatPathMovedTo(use)...), func(root string) bool {
 		name := pathFrom(root, use.path)
 		return g.Selected(name) || g.anySelected(g.Tree.Files(name))
+	})
+}
+
+// rootsThatPathMovedTo returns fleet after `git mv prod fleet/prod`, if the object still has the path ./prod.
+func (g *Graph) rootsThatPathMovedTo(use pathUse) []string {
+	isInThisRevision := func(root string) bool { return g.Tree.Exists(pathFrom(root, use.path)) }
+	isInOtherRevision := func(root string) bool { return g.otherRevisionHas(pathFrom(root, use.path)) }
+	own := g.rootsFor(use.rootFile)
+	if slices.ContainsFunc(own, isInThisRevision) || !slices.ContainsFunc(own, isInOtherRevision) {
+		return nil
+	}
+	return lists.Filter(g.Roots, func(root string) bool { return isInThisRevision(root) && !isInOtherRevision(root) })
+}
+
+// isInSeparateRepository reports whether a path that cannot start at root is explained by a folder around the
+// object, as ./prod is for example/flux/sync.yaml if example/prod exists.
+func (g *Graph) isInSeparateRepository(use pathUse, root string) bool {
+	return g.lacksFolderPrefix(use, root) && len(g.unnamedRootCandidates(use)) > 0
+}
+
+// unnamedRootCandidates lists the folders around an object that have its path, and no object that reads from the top.
+func (g *Graph) unnamedRootCandidates(use pathUse) []string {
+	return lists.Filter(g.enclosingFoldersWith(use), func(folder string) bool {
+		isOwnFolder := revision.Within(use.rootFile, pathFrom(folder, use.path)) // apps/shop/app.yaml often reads shop elsewhere.
+		if slices.Contains(g.Roots, folder) || isOwnFolder {
+			return false
+		}
+		startsAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
+		readsFromTop := func(t *revision.Tree) bool {
+			return slices.ContainsFunc(g.rootEvidenceOf(t, folder).paths, startsAtTop)
+		}
+		return !readsFromTop(g.Tree) && (!g.isComparison() || !readsFromTop(g.Other))
 	})
 }
 
@@ -193,13 +247,8 @@ func (g *Graph) unnamedRootOf(use pathUse) string {
 	if g.GitDir == "" || g.isPiped(use.rootFile) {
 		return ""
 	}
-	for _, folder := range g.enclosingFoldersWith(use) {
-		startsAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
-		isOwnFolder := revision.Within(use.rootFile, pathFrom(folder, use.path)) // apps/shop/app.yaml often reads shop elsewhere.
-		if slices.Contains(g.Roots, folder) || isOwnFolder || g.lacksFolderPrefix(use, folder) {
-			continue
-		}
-		if !slices.ContainsFunc(g.rootEvidenceOf(g.Tree, folder).paths, startsAtTop) {
+	for _, folder := range g.unnamedRootCandidates(use) {
+		if !g.lacksFolderPrefix(use, folder) {
 			return folder
 		}
 	}

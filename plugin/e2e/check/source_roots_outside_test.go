@@ -98,6 +98,40 @@ func TestAWrongPathOutsideANamedFolderIsNotOverlooked(t *testing.T) {
 	}
 }
 
+func TestAMistakenPathIsToldFromAnotherRoot(t *testing.T) {
+	withSource := func(name, path string) edits {
+		return edits{
+			"hub/pools.yaml": textedit.First(fluxUnit("pools", path, ""), "GitRepository, name: flux-system", "GitRepository, name: "+name),
+			"hub/source.yaml": "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\nmetadata: {name: " + name +
+				", namespace: flux-system}\nspec: {url: 'https://example.com/fleet.git'}\n",
+		}
+	}
+	fleet := plainFleet.below("fleet").and(withSource("flux-system", "./fleet/pools"))
+	for name, tc := range map[string]struct {
+		base, change edits
+		wantCode     int
+	}{
+		"the source is renamed":                 {fleet, withSource("fleet", "./fleet/pools"), 0},
+		"the source is renamed, with a mistake": {fleet, withSource("fleet", "./pools"), 1},
+		"the folder moves without the path": {
+			plainFleet.and(withSource("flux-system", "./pools")).and(edits{"fleet/account.yaml": account}),
+			plainFleet.below("fleet").and(edits{"pools": ""}), 1,
+		},
+		"an example with its own folder is edited": {
+			fleet.and(edits{"example/flux/demo.yaml": fluxUnit("demo", "./pools", ""), "example/pools/account.yaml": account}),
+			edits{"example/flux/demo.yaml": fluxUnit("demo", "./pools", "  targetNamespace: demo\n")}, 0,
+		},
+		"a mistake beside a folder of that name": {fleet.and(edits{"hub/pools/account.yaml": account}), withSource("flux-system", "./pools"), 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enterHistory(t, tc.base)
+			tc.change.write(t)
+			got := program.Run(t, "check", "-f", "fleet", "--base-ref", "HEAD", "--no-rollout")
+			assert.Equal(t, tc.wantCode, got.Code, got.Stdout+got.Stderr)
+		})
+	}
+}
+
 func TestTheReportProposesTheFolderOfACopy(t *testing.T) {
 	enterHistory(t, plainFleet.and(edits{"hub/pools.yaml": fluxUnit("pools", "./pools", "")}).below("fleet"))
 	edits{"fleet/hub/pools.yaml": fluxUnit("pools", "./pools", patchedVersion)}.write(t)
