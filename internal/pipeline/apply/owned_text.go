@@ -9,6 +9,22 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
+// These phrases are the same for many objects, so a report prints them only once.
+const (
+	// DeleteByHand is the part of Advice between an abandoned object and the command that deletes it.
+	DeleteByHand = runsBesideReplacement + deleteAfterSync
+
+	keepsRunning          = ", but the machines most likely keep running"
+	runsBesideReplacement = ", so it keeps running, even beside a replacement. "
+	// A pool that moves to another repository, or into a chart that is not rendered, looks removed too.
+	deleteAfterSync = "Unless its manifest has only moved, wait for the sync and for any replacement, and then delete it by hand"
+)
+
+// KeepsRunningUntilDeleted ends the reason for the deletion of an object that nothing needs any longer.
+func KeepsRunningUntilDeleted(kind string) string {
+	return keepsRunning + " until you delete the " + kind + " by hand"
+}
+
 // Reword replaces the text of the reason for the object's deletion. It keeps the key, which baselines store.
 func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	application := u.object.RenderedInBase[0].Unit
@@ -16,9 +32,9 @@ func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	if head := u.object.RenderedInHead; application.OtherSide == nil || len(head) > 0 && head[0].Unit == application.OtherSide {
 		event = " is removed"
 	}
-	outlook := ", but the machines most likely keep running"
+	outlook := keepsRunning
 	if u.purpose == abandoned {
-		outlook += " until you delete the " + u.object.Kind + " by hand"
+		outlook = KeepsRunningUntilDeleted(u.object.Kind)
 	}
 	return wording.New(why.Key(), application.String()+event+outlook)
 }
@@ -33,20 +49,18 @@ func (u *Unpruned) Advice() string {
 	case stillReferenced:
 		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too."
 	default:
-		return stays + ", so it keeps running, even beside a replacement. " + DeletionAdvice(ref)
+		return stays + runsBesideReplacement + DeletionAdvice(ref)
 	}
 }
 
 // DeletionAdvice is a sentence with the command that deletes an object. The kind has its group, because
 // Karpenter has a NodePool too. A name that is not valid, such as a placeholder, gives no command.
 func DeletionAdvice(ref model.Reference) string {
-	// A pool that moves to another repository, or into a chart that is not rendered, looks removed too.
-	const advice = "Unless its manifest has only moved, wait for the sync and for any replacement, and then delete it by hand"
 	resource := strings.ToLower(ref.Kind) + "." + ref.Group
 	for _, word := range []string{resource, ref.Name, ref.Namespace} {
 		if len(validation.IsDNS1123Subdomain(word)) > 0 {
-			return advice + "."
+			return deleteAfterSync + "."
 		}
 	}
-	return advice + ": `kubectl delete " + resource + " " + ref.Name + " -n " + ref.Namespace + "`"
+	return deleteAfterSync + ": `kubectl delete " + resource + " " + ref.Name + " -n " + ref.Namespace + "`"
 }

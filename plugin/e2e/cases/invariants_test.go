@@ -101,6 +101,19 @@ var invariants = []struct {
 		},
 	},
 	{
+		name:       "no line repeats the next step or its reason",
+		findBreach: findRepeatedNextStep,
+		examples: []printedReport{
+			readText("  next: an annotation of the pool changes, with unknown effect on nodes; use --base live\n  - An annotation of the pool changes, with unknown effect on nodes (a.yaml:3:7)\n", ""),
+			readMarkdown("Next: an annotation of the pool changes, with unknown effect on nodes; wait\n- cause: an annotation of the pool changes, with unknown effect on nodes\n"),
+		},
+	},
+	{
+		name:       "each reference to a section has its target",
+		findBreach: findDanglingReference,
+		examples:   []printedReport{readText("Verdict: nothing rolls\n  fix: see \"next\" above\n", ""), readMarkdown("| see \"pin the pool...\" above |\n")},
+	},
+	{
 		name:       "no unchanged object rolls",
 		findBreach: findPattern(`(?m)^\S.* unchanged\b.*\n(  .*\n)*  (.*; )?(rolls|may roll|deletes|may delete|unknown whether it rolls)\b`),
 		examples:   []printedReport{readText("NodePool a/b  unchanged\n  rolls 6 machines (Replace)\n", "")},
@@ -172,7 +185,7 @@ func phrasesOf(advice string) []string {
 		phrases = append(phrases, command)
 	}
 
-	words := lists.Map(strings.Fields(strings.TrimPrefix(prose, ": ")), func(word string) string { return strings.TrimRight(word, ".,;:") })
+	words := lists.Map(strings.Fields(strings.ToLower(strings.TrimPrefix(prose, ": "))), func(word string) string { return strings.TrimRight(word, ".,;:") })
 	for i := 0; i+length <= len(words); i++ {
 		phrases = append(phrases, strings.Join(words[i:i+length], " "))
 	}
@@ -202,6 +215,39 @@ func findUncountedMachines(r printedReport) string {
 	for _, match := range machineCounts.FindAllStringSubmatch(r.body, -1) {
 		available, existing, inCondition := match[1], cmp.Or(match[3], match[2]), match[4]
 		if available == existing && existing != inCondition {
+			return match[0]
+		}
+	}
+	return ""
+}
+
+var (
+	nextStep = regexp.MustCompile(`(?m)^ *next: .*`)
+	// statement matches a line or cell without its label and position.
+	statement = regexp.MustCompile(`(?m)^[ -]*(?:cause: )?(.*?)(?: \(\S+\))?$`)
+)
+
+func findRepeatedNextStep(r printedReport) string {
+	body := strings.ToLower(r.body)
+	step := nextStep.FindString(body)
+	if step == "" {
+		return ""
+	}
+	_, below, _ := strings.Cut(body, step)
+	for _, match := range statement.FindAllStringSubmatch(strings.NewReplacer(" |", "\n", "<br>", "\n").Replace(below), -1) {
+		if len(strings.Fields(match[1])) >= 8 && strings.Contains(step, match[1]) {
+			return match[1]
+		}
+	}
+	return ""
+}
+
+var quotingReference = regexp.MustCompile(`see "([^"]+?)(?:\.\.\.)?" above`)
+
+func findDanglingReference(r printedReport) string {
+	body := strings.ToLower(r.body)
+	for _, match := range quotingReference.FindAllStringSubmatch(body, -1) {
+		if above, _, _ := strings.Cut(body, match[0]); !strings.Contains(above, match[1]) {
 			return match[0]
 		}
 	}

@@ -105,6 +105,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	for _, evaluated := range mgmtResults {
 		result.acceptors = append(result.acceptors, evaluated.acceptor)
 		result.Notes = append(result.Notes, evaluated.remarks.Notes...)
+		result.unprunedNotes = append(result.unprunedNotes, evaluated.remarks.UnprunedNotes...)
 		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
 		reportedForThisCluster := lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.SyncPlan.Reports)

@@ -24,11 +24,12 @@ type Result struct {
 	Objects int
 	Gate    GateResult
 
-	schemaNotes  []string
-	refusedReads []model.Problem
-	predictions  []Prediction
-	ifAccepted   *Result
-	acceptors    []*acceptor
+	schemaNotes   []string
+	unprunedNotes []string
+	refusedReads  []model.Problem
+	predictions   []Prediction
+	ifAccepted    *Result
+	acceptors     []*acceptor
 }
 
 // AddSchemaNotes adds notes about objects that could not be validated for lack of a schema. It is no
@@ -37,6 +38,9 @@ func AddSchemaNotes(r *Result, notes []string) { r.schemaNotes = append(r.schema
 
 // SchemaNotes returns what AddSchemaNotes has added.
 func SchemaNotes(r *Result) []string { return r.schemaNotes }
+
+// UnprunedNotes returns the Notes that say what to do about a pool that Argo CD leaves running.
+func UnprunedNotes(r *Result) []string { return r.unprunedNotes }
 
 // RefusedReads lists the kinds that the live cluster refused to show.
 func RefusedReads(r *Result) []model.Problem { return r.refusedReads }

@@ -93,7 +93,7 @@ func Of(profile string, r *evaluate.Result) *Check {
 	if further := evaluate.IfAccepted(r); further != nil {
 		d.setIfAccepted(further)
 	}
-	d.AddNotes(r.Notes)
+	d.addSeries(r.Notes, evaluate.UnprunedNotes(r))
 	d.addSchemaNotes(evaluate.SchemaNotes(r))
 
 	if f := r.Files; f != nil {

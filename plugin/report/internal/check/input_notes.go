@@ -1,22 +1,34 @@
 package check
 
-import "github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
 
 // noteRole says how the text report may abbreviate one of Check.Notes. It is kept beside that list, because
 // the list is a public field of plain strings.
 type noteRole int
 
 const (
-	noteAlwaysShown  noteRole = iota
-	noteLikePrevious          // It says the same as the previous note, about another object.
-	noteAboutSchema           // It says that objects could not be validated.
+	noteAlwaysShown   noteRole = iota
+	noteLikePrevious           // It says the same as the previous note, about another object.
+	noteAboutSchema            // It says that objects could not be validated.
+	noteAboutUnpruned          // It says what to do about a pool that Argo CD leaves running.
 )
 
 // AddNotes adds a series of notes that say the same of different objects. Reports for people
 // show only the first few of a series.
-func (d *Check) AddNotes(series []string) {
+func (d *Check) AddNotes(series []string) { d.addSeries(series, nil) }
+
+func (d *Check) addSeries(series, aboutUnpruned []string) {
 	role := noteAlwaysShown
 	for _, note := range series {
+		if slices.Contains(aboutUnpruned, note) {
+			d.addNote(note, noteAboutUnpruned)
+			continue
+		}
 		d.addNote(note, role)
 		role = noteLikePrevious
 	}
@@ -40,18 +52,15 @@ func (d *Check) addNote(note string, role noteRole) {
 func (d *Check) abbreviatedNotes(style display.Style) []string {
 	// A run that passes must say what it did not examine. One that fails has more urgent things to say.
 	withSchemaNotes := style.Wide || !VerdictOf(d).failsByFinding()
-	isLimited := style.Limit > 0 && !style.Wide
+	return lists.FlatMap(d.notesBySeries(withSchemaNotes), func(series []string) []string { return firstOfSeries(series, style) })
+}
 
-	var out []string
-	for _, series := range d.notesBySeries(withSchemaNotes) {
-		if more := len(series) - style.Limit; isLimited && more > 1 {
-			out = append(out, series[:style.Limit]...)
-			out = append(out, "And "+display.Thousands(more)+" more like these (--limit 0 lists all).")
-		} else {
-			out = append(out, series...)
-		}
+func firstOfSeries(series []string, style display.Style) []string {
+	isLimited := style.Limit > 0 && !style.Wide
+	if more := len(series) - style.Limit; isLimited && more > 1 {
+		return append(series[:style.Limit:style.Limit], "And "+display.Thousands(more)+" more like these (--limit 0 lists all).")
 	}
-	return out
+	return series
 }
 
 // notesBySeries groups the notes by the AddNotes call that added them. Any other note forms its own
@@ -65,6 +74,7 @@ func (d *Check) notesBySeries(withSchemaNotes bool) [][]string {
 		case noteLikePrevious:
 			last := len(groups) - 1
 			groups[last] = append(groups[last], note)
+		case noteAboutUnpruned: // ManualSteps has it.
 		case noteAboutSchema:
 			if withSchemaNotes {
 				groups = append(groups, []string{note})

@@ -1,6 +1,8 @@
 package check
 
 import (
+	"strings"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -31,13 +33,28 @@ const (
 )
 
 // longestReason keeps the error of a patch from filling the verdict or its next step.
-const longestReason = 200
+const longestReason = 240
 
 func newMissingInput(scope missingScope, n model.NotEvaluated) missingInput {
 	whole := display.Clean(n.Because)
-	description := display.WithoutMiddle(whole, longestReason)
+	description := shortenReason(whole)
 	return missingInput{scope: scope, description: description, remedy: display.Clean(n.How), note: n, isShortened: description != whole}
 }
+
+// shortenReason drops the details that follow a long reason's statement, since its note has them all.
+func shortenReason(reason string) string {
+	if len(reason) <= longestReason {
+		return reason
+	}
+	start := reason[:longestReason]
+	if end := max(strings.LastIndex(start, ": "), strings.LastIndex(start, "; ")); end >= shortestStatement {
+		return reason[:end]
+	}
+	return display.WithoutMiddle(reason, longestReason)
+}
+
+// shortestStatement tells a statement from a mere name or position before a colon.
+const shortestStatement = 40
 
 // descriptionFor returns the description if the input is missing for that scope, or else "".
 func (m missingInput) descriptionFor(scope missingScope) string {

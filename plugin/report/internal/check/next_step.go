@@ -16,7 +16,8 @@ func (v *Verdict) NextStep() string {
 
 // quotesPoolReason reports whether the verdict has room for the reason why a pool is unknown.
 func (v *Verdict) quotesPoolReason() bool {
-	return !v.knowsOfRollouts() && len(v.unknown.firstMissing.descriptionFor(missingForPool)) <= longestBriefReason
+	missing := v.unknown.firstMissing
+	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason
 }
 
 func (v *Verdict) nextRemedy() string {

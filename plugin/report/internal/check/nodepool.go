@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // writeNodePool writes the paragraph about a HyperShift NodePool in the text report. It says whether the pool
@@ -24,13 +25,16 @@ import (
 //	  - spec.taints changes, which does not roll nodes
 //
 // pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
-func writeNodePool(p *display.Page, pool verdict.Pool, proviso string) {
+func writeNodePool(p *display.Page, record *said.Record, pool verdict.Pool, proviso string) {
 	n := pool.NodePool()
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, proviso))
 	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, n) {
-		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
+		p.Line(p.Wrap(display.Clean(record.Abbreviated(reason)), "  - ", "    "))
+	}
+	if mayBeDeleted(*pool.Rollout) {
+		record.Cover(said.PoolCause(), n.Reasons...)
 	}
 	if AnswerOf(*pool.Rollout) != Deleted {
 		writeForecast(p, n.Forecast)
@@ -65,6 +69,10 @@ func NodePoolVerdictText(pool verdict.Pool, proviso string) string {
 func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 	n := pool.NodePool()
 	switch {
+	case isUnpruned(*pool.Rollout):
+		return "most likely keeps running"
+	case AnswerOf(*pool.Rollout) == Deleted && pool.Empty():
+		return "is deleted, and has no machines"
 	case AnswerOf(*pool.Rollout) == Deleted:
 		return "is deleted with " + machineCountText([]rollout.Rollout{*pool.Rollout})
 	case n.How == gate.NewNodesOnly:

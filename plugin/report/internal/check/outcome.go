@@ -40,6 +40,8 @@ func OutcomeHeading(r rollout.Rollout) string {
 	switch {
 	case r.Rolls == rollout.Yes && r.How == rollout.InPlace:
 		return "Updated in place"
+	case isUnpruned(r):
+		return "Most likely left running"
 	case mayBeDeleted(r):
 		return "May be deleted"
 	}

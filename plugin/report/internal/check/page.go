@@ -91,8 +91,11 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 	}
 
 	record := VerdictOf(d).Record()
+	for _, step := range ManualSteps(d, record, style) {
+		p.Labelled("to do", step)
+	}
 	if l.poolsByCause {
-		writeSections(p, d)
+		writeSections(p, record, d)
 	} else {
 		for _, owner := range l.owners {
 			owner.write(p, record)
@@ -101,7 +104,7 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 	}
 
 	sections, remarks := VerdictOf(d).SectionsIfAccepted(p.Limit)
-	writeEachSection(p, sections)
+	writeEachSection(p, record, sections)
 	writeParagraph(p, remarks...)
 
 	if l.findingsByRule {
@@ -166,7 +169,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(*pool.Rollout),
 			isUnaffected: noneAffected(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
-			write:        func(p *display.Page, _ *said.Record) { writeNodePool(p, pool, proviso) },
+			write:        func(p *display.Page, record *said.Record) { writeNodePool(p, record, pool, proviso) },
 		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
@@ -180,24 +183,27 @@ func (d *Check) ownerCountText(n int) string {
 		return display.Count(n, "Cluster")
 	case len(d.Rollouts) == 0:
 		return display.Count(n, document.NodePoolKind)
+	case n == 1:
+		return "1 Cluster or NodePool"
 	}
 	return display.Thousands(n) + " Clusters and NodePools"
 }
 
 // writeSections writes one paragraph for each cause.
-func writeSections(p *display.Page, d *Check) {
+func writeSections(p *display.Page, record *said.Record, d *Check) {
 	sections, omitted := VerdictOf(d).Sections(p.Limit)
-	writeEachSection(p, sections)
+	writeEachSection(p, record, sections)
 	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
 }
 
-func writeEachSection(p *display.Page, sections []Section) {
+func writeEachSection(p *display.Page, record *said.Record, sections []Section) {
 	for _, s := range sections {
 		p.BlankLine()
 		p.Line(p.Yellow(p.Wrap(s.Title(), "", "  ")))
 		for _, f := range s.Facts(document.Context{Style: p.Style}) {
-			p.Labelled(f.Label, f.Text)
+			p.Labelled(f.Label, record.Abbreviated(f.Text))
 		}
+		s.RecordIn(record)
 	}
 }
 

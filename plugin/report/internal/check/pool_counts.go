@@ -21,6 +21,10 @@ func MachinesAndPoolsText(list []rollout.Rollout) string {
 		return MachinesAndPoolsText(pools) + ", and " + wholeClustersText(clusters)
 	}
 
+	if areEmpty(list) {
+		return emptyPoolsText(list)
+	}
+
 	text := PoolCountText(list)
 	standsAlone := func(r rollout.Rollout) bool { return isNodePool(r) || r.IsCluster() }
 	if clusters := len(groupPools(list, OwnerName)); clusters > 1 && !slices.ContainsFunc(list, standsAlone) {
@@ -33,6 +37,13 @@ func MachinesAndPoolsText(list []rollout.Rollout) string {
 	}
 	return machines + " in " + text
 }
+
+// areEmpty reports whether the pools have no machines, and no autoscaler can add any.
+func areEmpty(list []rollout.Rollout) bool {
+	return len(list) > 0 && !slices.ContainsFunc(list, func(r rollout.Rollout) bool { return !r.Empty() })
+}
+
+func emptyPoolsText(list []rollout.Rollout) string { return PoolCountText(list) + " without machines" }
 
 // PoolCountText returns a text such as "1 control plane and 2 pools".
 func PoolCountText(list []rollout.Rollout) string {

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Section is a paragraph about the pools that have the same outcome and cause, in any Cluster. It has a
@@ -142,3 +143,15 @@ func (s Section) poolNamesText(limit int) string {
 }
 
 func (s Section) sharedCauses() []sharedCause { return sharedCausesOf(s.Pools) }
+
+// RecordIn records a printed section. One with several causes does not say which pool has which, so nothing may
+// refer to them.
+func (s Section) RecordIn(record *said.Record) {
+	if !mayBeDeleted(s.Pools[0]) {
+		return
+	}
+	causes := s.sharedCauses()
+	if !slices.ContainsFunc(causes, func(c sharedCause) bool { return c.edit.text != causes[0].edit.text }) {
+		causes[0].recordIn(record)
+	}
+}

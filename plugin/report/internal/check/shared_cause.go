@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // sharedCause is an edit with all pools that roll mainly because of it. The report prints it once, below
@@ -119,4 +120,11 @@ func (s ClusterSummary) isShownInPlan(cause sharedCause) bool {
 	}
 	path := cause.pools[0].Because[0].Path
 	return strings.HasPrefix(path, "spec.topology.") && strings.HasSuffix(path, ".version")
+}
+
+// recordIn records a printed cause of a possible deletion, which a "not evaluated" note repeats for each pool.
+func (c sharedCause) recordIn(record *said.Record) {
+	if mayBeDeleted(c.pools[0]) {
+		record.Cover(said.PoolCause(), c.edit.text)
+	}
 }

@@ -25,16 +25,16 @@ import (
 func writeClusterSummary(p *display.Page, record *said.Record, s ClusterSummary) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
-	writeClusterDetails(p, s)
+	writeClusterDetails(p, record, s)
 	if s.Change != nil {
 		writeNextEdits(p, record, s)
 	}
 }
 
 // writeClusterDetails writes what rolls, in which order, and what does not.
-func writeClusterDetails(p *display.Page, s ClusterSummary) {
+func writeClusterDetails(p *display.Page, record *said.Record, s ClusterSummary) {
 	if s.Change == nil { // Without a topology, there is no upgrade plan.
-		writePoolOutcomes(p, s)
+		writePoolOutcomes(p, record, s)
 		return
 	}
 	c := *s.Change
@@ -46,7 +46,7 @@ func writeClusterDetails(p *display.Page, s ClusterSummary) {
 	} else if whyNotPlanned != "" {
 		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
 	}
-	writePoolOutcomes(p, s)
+	writePoolOutcomes(p, record, s)
 	for i, step := range s.NumberedSteps() {
 		if i == 0 && !s.isNewCluster() {
 			p.Line("  in this order:")
@@ -62,7 +62,7 @@ func writeClusterDetails(p *display.Page, s ClusterSummary) {
 }
 
 // writePoolOutcomes says which machines are replaced, how many and why, then which are not.
-func writePoolOutcomes(p *display.Page, s ClusterSummary) {
+func writePoolOutcomes(p *display.Page, record *said.Record, s ClusterSummary) {
 	hasNoEffect := s.isRefused() && !s.anyPoolRolls()
 	if hasNoEffect || s.isNewCluster() {
 		return
@@ -75,10 +75,11 @@ func writePoolOutcomes(p *display.Page, s ClusterSummary) {
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}
-	writePoolsByCause(p, "deletes ", s.PoolsWithAnswer(Deleted))
-	writePoolsByCause(p, "may delete ", lists.Filter(unknown, mayBeDeleted))
-	writePoolsByCause(p, "rolls ", rolling)
-	writePoolsByCause(p, "rolls later ", later)
+	writePoolsByCause(p, record, "deletes ", s.PoolsWithAnswer(Deleted))
+	writePoolsByCause(p, record, "may delete ", slices.DeleteFunc(lists.Filter(unknown, mayBeDeleted), isUnpruned))
+	writePoolsByCause(p, record, "may delete ", lists.Filter(unknown, isUnpruned))
+	writePoolsByCause(p, record, "rolls ", rolling)
+	writePoolsByCause(p, record, "rolls later ", later)
 	writePoolLine(p, "refused", s.PoolsWithAnswer(rollout.Refused))
 	writePoolLine(p, "unknown whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
 	unaffected := s.PoolsWithAnswer(rollout.No)
@@ -87,7 +88,7 @@ func writePoolOutcomes(p *display.Page, s ClusterSummary) {
 }
 
 // writePoolsByCause writes a line for the pools of each cause, with their machines, and the cause below it.
-func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
+func writePoolsByCause(p *display.Page, record *said.Record, label string, list []rollout.Rollout) {
 	for _, cause := range sharedCausesOf(list) {
 		pools := cause.pools
 		names := PoolList(pools, p.Wide)
@@ -97,15 +98,23 @@ func writePoolsByCause(p *display.Page, label string, list []rollout.Rollout) {
 			names = labelWithSize(only)
 		}
 
-		head := p.Yellow(label+machineCountText(pools)) + UpdateExtensionCaveat(pools)
+		size := machineCountText(pools)
+		if areEmpty(pools) {
+			size = emptyPoolsText(pools)
+		}
+		head := p.Yellow(label+size) + UpdateExtensionCaveat(pools)
+		if isUnpruned(pools[0]) {
+			head += ", though that is unlikely"
+		}
 		text := head + ": " + display.Clean(names)
 		if len(pools) == 1 && verdict.IsClusterWithoutMachines(pools[0]) {
 			text = p.Yellow(label + labelWithSize(pools[0]) + ", with its control plane")
 		}
 		p.Line(p.Wrap(text, "  ", "      "))
 		for _, line := range cause.lines(p.Style) {
-			p.Line(p.Wrap(line, "    ", "      "))
+			p.Line(p.Wrap(record.Abbreviated(line), "    ", "      "))
 		}
+		cause.recordIn(record)
 	}
 	for _, text := range approvalLines(list) {
 		p.Line(p.Wrap(display.Clean(text), "  ", "    "))

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kubeflags"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -27,6 +28,8 @@ type Verdict struct {
 	refused admissionRefusals
 	unknown unknowns
 	risks   risks
+	// unpruned are the removed pools that Argo CD is expected to leave running.
+	unpruned []rollout.Rollout
 	// ifAccepted is what the refusals keep from happening.
 	ifAccepted consequences
 	// coverage says what each requested check could and could not examine.
@@ -77,7 +80,8 @@ func (d *Check) computeVerdict() *Verdict {
 		Impact:   impact,
 		run:      d.runResult(findings),
 		refused:  d.admissionRefusals(impact[rollout.Refused]),
-		unknown:  d.unknowns(impact[rollout.Unknown], findings),
+		unknown:  d.unknowns(slices.DeleteFunc(slices.Clone(impact[rollout.Unknown]), isUnpruned), findings),
+		unpruned: lists.Filter(impact[rollout.Unknown], isUnpruned),
 		risks:    risksOf(findings),
 		coverage: examined,
 

@@ -54,7 +54,7 @@ func (v *Verdict) unreadText() string {
 
 // mentionsUnreadFiles reports whether the summary includes unreadText.
 func (v *Verdict) mentionsUnreadFiles() bool {
-	if v.knowsOfRollouts() || v.unknown.mayRoll() {
+	if v.knowsOfRollouts() || len(v.unpruned) > 0 || v.unknown.mayRoll() {
 		return false
 	}
 	return v.unreadFiles > 0 && v.noRolloutReason != noPools

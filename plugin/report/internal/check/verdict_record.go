@@ -7,8 +7,16 @@ func (v *Verdict) Record() *said.Record {
 	record := said.New()
 	missing := v.unknown.firstMissing
 	if v.quotesMissingInput() {
-		record.Cover(said.Section("Verdict"), missing.note.Because)
+		place := said.Section("Verdict")
+		if missing.scope == missingForPool && !v.quotesPoolReason() {
+			place = said.Section("next")
+		}
+		record.Cover(place, missing.note.Because)
+		if len(missing.note.Because) > longestBriefReason { // A NodePool gives it as its cause too.
+			record.Abbreviate(missing.note.Because, place.String())
+		}
 	}
+	v.recordUnpruned(record)
 
 	if remedy := v.nextRemedy(); remedy != "" {
 		next := said.Section("next")

@@ -29,6 +29,10 @@ func TestVerdict(t *testing.T) {
 	empty[0].Machines = new(0)
 	deleted := pool(rollout.Yes)
 	deleted[0].How = rollout.Deleted
+	deletedEmpty := slices.Clone(deleted)
+	deletedEmpty[0].Machines = new(0)
+	unpruned := pool(rollout.Unknown)
+	unpruned[0].How, unpruned[0].Unpruned = rollout.Deleted, true
 	const refused, rolls = "the change would be refused for DockerMachineTemplate prod/db", "rolls 3 machines in 1 pool"
 
 	for _, c := range []struct {
@@ -40,6 +44,11 @@ func TestVerdict(t *testing.T) {
 		want     string
 	}{
 		{name: "no pools"},
+		{name: "deleted without machines", pools: deletedEmpty, want: "deletes 1 pool without machines"},
+		{
+			name: "unpruned and unknown", pools: slices.Concat(unpruned, pool(rollout.Unknown)), gated: true,
+			want: "removes 1 pool from Argo CD, which most likely leaves 3 machines running; 1 pool could not be evaluated",
+		},
 		{name: "nothing", pools: pool(rollout.No), want: "nothing rolls"},
 		{name: "error", pools: pool(rollout.No), findings: []model.Finding{finding("a/b", "Secret", "s")}, want: "the change has 1 error; nothing rolls"},
 		{

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -34,6 +35,8 @@ func (v *Verdict) lastLine() string {
 			return MachinesAndPoolsText(list)
 		case v.run.status == statusBlocked: // the report has already counted the machines twice
 			return namesWithSizes(list)
+		case areEmpty(slices.DeleteFunc(slices.Clone(list), verdict.IsClusterWithoutMachines)):
+			return namesWithSizes(list)
 		}
 		return machineCountText(list) + ": " + namesWithSizes(list)
 	})
@@ -56,7 +59,7 @@ func isCausedByChange(r rollout.Rollout) bool { return !r.UnderWay }
 type headline int
 
 const (
-	headlineRolls        headline = iota // Some pools are known to roll, and others may be unknown.
+	headlineRolls        headline = iota // Some pools are known to roll or to be removed, and others may be unknown.
 	headlineMayRoll                      // No pool is known to roll, but something could not be evaluated.
 	headlineRollsLater                   // Pools roll only later, and nothing is unknown.
 	headlineNothingRolls                 // No pool rolls, now or later.
@@ -66,7 +69,7 @@ const (
 func (v *Verdict) headline() headline {
 	rollsLater := len(v.Impact[Later]) > 0
 	switch {
-	case v.knowsOfRollouts(), len(v.gatedScaleDowns) > 0, rollsLater && v.unknown.mayRoll():
+	case v.knowsOfRollouts(), len(v.gatedScaleDowns) > 0, len(v.unpruned) > 0, rollsLater && v.unknown.mayRoll():
 		return headlineRolls
 	case v.unknown.mayRoll():
 		return headlineMayRoll
@@ -117,7 +120,7 @@ func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []
 
 	switch v.headline() {
 	case headlineRolls:
-		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{later, v.unknownText()})
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{v.unprunedText(), later, v.unknownText()})
 	case headlineMayRoll:
 		return []string{refusal, v.mayRollText() + v.unknownText()}
 	case headlineRollsLater:

@@ -181,6 +181,9 @@ func (m *markdown) writeExplain(d *explain.Explain) {
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")
 	}
+	if len(unhealthy) == 1 { // With several rows, a reference would not say which is meant.
+		unhealthy[0].RecordCause(m.record)
+	}
 	if more := len(unhealthy) - explain.ManyPools; more > 0 {
 		rows.WriteString("| and " + display.Thousands(more) + " more | | | | |\n")
 	}

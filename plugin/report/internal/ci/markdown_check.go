@@ -17,6 +17,7 @@ import (
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
 // part can push another one out; together they leave room for headings and for what a workflow adds.
 const (
+	stepsBudget        = 1500 // for the next step, and again for the manual steps
 	causesBudget       = 18000
 	errorsBudget       = 12000
 	notEvaluatedBudget = 6000
@@ -31,10 +32,13 @@ const (
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
 	m.writeVerdict(v)
+	m.record = v.Record()
+	steps := lists.Map(check.ManualSteps(d, m.record, m.Style), func(step string) string { return "To do: " + step })
+	m.writeWithinBudget(stepsBudget, paragraphs(steps))
 
 	causes, omittedCauses := v.Sections(m.Style.Limit)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
-	m.writeWithinBudget(causesBudget, slices.Concat(
+	written := m.writeWithinBudget(causesBudget, slices.Concat(
 		lists.Map(causes, m.sectionText),
 		paragraphs(omittedCauses),
 		lists.Map(ifAccepted, m.sectionText),
@@ -42,7 +46,10 @@ func (m *markdown) writeCheck(d *check.Check) {
 		paragraphs(check.CreatedLines(d)),
 	))
 
-	m.record = v.Record()
+	for _, s := range causes[:min(written, len(causes))] {
+		s.RecordIn(m.record)
+	}
+
 	findings := findingTablesOf(d)
 	m.writeCounts(d.Findings())
 	m.writeErrorsAndWarnings(findings.errorsAndWarnings)
@@ -76,7 +83,7 @@ func (m *markdown) writeVerdict(v *check.Verdict) {
 		m.printf("Assumes: %s\n\n", escapeMarkdown(assumption))
 	}
 	if step := v.NextStep(); step != "" {
-		m.printf("Next: %s\n\n", escapeAndClip(step))
+		m.printf("Next: %s\n\n", escapeMarkdown(clipTo(step, stepsBudget))) // Later advice refers to all of it.
 	}
 }
 
@@ -135,7 +142,9 @@ func (m *markdown) noteRow(n document.Note) string {
 }
 
 func (m *markdown) sectionText(s check.Section) string {
-	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string { return "- " + f.Label + ": " + escapeAndClip(f.Text) + "\n" })
+	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string {
+		return "- " + f.Label + ": " + escapeAndClip(m.record.Abbreviated(f.Text)) + "\n"
+	})
 	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
 }
 
@@ -206,9 +215,11 @@ func escapeAndClip(text string) string { return escapeMarkdown(clip(text)) }
 
 // clip masks and shortens a text of any length. It cuts between words, since half of a secret would not be
 // recognized and masked.
-func clip(text string) string {
-	if text = mask.Text(text); len(text) > longestMessage {
-		return text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
+func clip(text string) string { return clipTo(text, longestMessage) }
+
+func clipTo(text string, length int) string {
+	if text = mask.Text(text); len(text) > length {
+		return text[:strings.LastIndexByte(text[:length], ' ')+1] + "…"
 	}
 	return text
 }

@@ -27,6 +27,7 @@ func SayFinding(record *said.Record, e Entry) Entry {
 
 // SayNote is SayFinding for a "not evaluated" note.
 func SayNote(record *said.Record, n Note) Note {
+	n.Because = record.Message(n.Because)
 	n.How = record.Advice(n.How, said.Entry(n.Label(), ofObject(n.Object)))
 	return n
 }

@@ -24,6 +24,11 @@ func (l *Line) pageRecord(style display.Style) *said.Record {
 		}
 	}
 
+	page, _ := l.page()
+	if page.wait.Sentence != "" && page.wait.Report.Type != "" {
+		record.Quote(page.wait.Report.Message)
+	}
+
 	for _, f := range l.findings {
 		equalsCause := l.Cause != nil && f.Message == l.Cause.Message
 		switch {
@@ -34,9 +39,10 @@ func (l *Line) pageRecord(style display.Style) *said.Record {
 		}
 	}
 
-	if page, _ := l.page(); style.Wide && page.manifest == nil { // A shorter page may leave out some of its advice.
+	if style.Wide && page.manifest == nil { // A shorter page may leave out some of its advice.
 		for _, text := range l.Advice {
 			record.Mention(text, said.Section("What to do"))
+			record.Cover(said.Section("What to do"), text)
 		}
 		if l.nodePool != nil && !secretstate.Of(l.nodePool).Alike {
 			record.Mention(howToBeSure(l.nodePool, style.Wide), said.Section("To be sure"))

@@ -82,6 +82,14 @@ func (v View) BriefCause() string {
 // WhyAndNext returns the sentences that say why the pool has its health, and what comes next.
 func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
 
+// RecordCause records the message that WhyAndNext quotes as the root cause.
+func (v View) RecordCause(record *said.Record) {
+	if v.Cause != nil && strings.Contains(v.Cause.Line, v.Cause.Message) {
+		record.Cover(said.Section("Cause"), v.Cause.Message)
+		recordQuotation(record, *v.Cause)
+	}
+}
+
 // PageText returns the pool's page with its findings, without line wrapping.
 func (v View) PageText() string {
 	return v.pageText(display.Style{}) + findingsBelow(said.New(), document.Pointers(v.findings), v.notEvaluated, display.Style{})

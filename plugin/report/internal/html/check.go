@@ -79,7 +79,7 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 		Guide:       v.Guide(),
 		Causes:      lists.Map(sections, func(s check.Section) checkCause { return checkCause{Title: s.Title(), Facts: s.Facts(c)} }),
 		Affected:    affectedRows(v.Impact),
-		Remarks:     slices.Concat(omitted, remarksIfAccepted, check.OmissionTexts(d, c.Style)),
+		Remarks:     slices.Concat(check.ManualSteps(d, v.Record(), c.Style), omitted, remarksIfAccepted, check.OmissionTexts(d, c.Style)),
 		Missing:     check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {

@@ -70,3 +70,12 @@ func TestRemainderNamesTheSeveritiesThatWereNotShown(t *testing.T) {
 
 	assert.Equal(t, "Not listed above: 2 infos (a/hidden).", record.Remainder(findings))
 }
+
+func TestQuotationIsReplacedOnlyWhereItIsQuoted(t *testing.T) {
+	const message = "no new machine has reached the ignition server"
+	record := New()
+	record.Quote(message)
+
+	assert.Equal(t, "Ready is False: (see above)", record.Message("Ready is False: "+message))
+	assert.Equal(t, message+" for 2h", record.Message(message+" for 2h"))
+}

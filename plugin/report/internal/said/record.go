@@ -25,8 +25,8 @@ import (
 type Record struct {
 	// covered has the reference for each text whose meaning a section has given in its own words.
 	covered map[string]string
-	// quotations are the messages of controllers that the report has quoted, the longest first.
-	quotations []string
+	// abbreviations are for the parts of sentences that the report has said, the longest first.
+	abbreviations []abbreviation
 
 	// given has each piece of advice by its whole text, and passages has its clauses by their first words.
 	given    map[string]passage
@@ -37,6 +37,8 @@ type Record struct {
 
 	severities map[model.Severity]bool
 }
+
+type abbreviation struct{ phrase, short string }
 
 // New returns the record of a report that has said nothing yet.
 func New() *Record {
@@ -69,19 +71,37 @@ const seeAbove = "(see above)"
 // repeat word for word. A short message is not worth a reference.
 func (r *Record) Quote(message string) {
 	if len(message) >= 2*len(seeAbove) {
-		r.quotations = append(r.quotations, message)
-		slices.SortStableFunc(r.quotations, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
+		r.covered[message] = cmp.Or(r.covered[message], seeAbove)
+		r.Abbreviate(`"`+message+`"`, seeAbove)
+		r.Abbreviate(": "+message, ": "+seeAbove) // Elsewhere, the sentence may need these words.
 	}
 }
 
-// Message returns a statement of fact, with references in place of what the report has covered or quoted.
+// Abbreviate records that the report has said a phrase. Later messages have short, which may be empty, in its place.
+func (r *Record) Abbreviate(phrase, short string) {
+	if next := (abbreviation{phrase, short}); !slices.Contains(r.abbreviations, next) {
+		r.abbreviations = append(r.abbreviations, next)
+		slices.SortStableFunc(r.abbreviations, func(a, b abbreviation) int { return cmp.Compare(len(b.phrase), len(a.phrase)) })
+	}
+}
+
+// Message returns a statement of fact, with references in place of what the report has covered or quoted. An
+// introduction stays, as in "its machines may be deleted: see its cause above".
 func (r *Record) Message(text string) string {
 	if reference, isCovered := r.covered[text]; isCovered {
 		return reference
 	}
-	for _, message := range r.quotations {
-		text = strings.ReplaceAll(text, `"`+message+`"`, seeAbove)
-		text = strings.ReplaceAll(text, message, seeAbove)
+	introduction, rest, _ := strings.Cut(text, ": ")
+	if reference, isCovered := r.covered[rest]; isCovered && len(reference) < len(rest) {
+		return introduction + ": " + reference
+	}
+	return r.Abbreviated(text)
+}
+
+// Abbreviated is Message for a text that must not become a mere reference.
+func (r *Record) Abbreviated(text string) string {
+	for _, a := range r.abbreviations {
+		text = strings.ReplaceAll(text, a.phrase, a.short)
 	}
 	return text
 }

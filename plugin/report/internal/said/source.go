@@ -9,8 +9,14 @@ type Source struct {
 	exactReference string
 }
 
+// String returns the reference to the source.
+func (s Source) String() string { return s.reference }
+
 // Section is the part of a report that has the given heading or label.
 func Section(title string) Source { return Source{reference: `see "` + title + `" above`} }
+
+// PoolCause is the line below a pool that says why it is affected. Only a text about that pool may refer to it.
+func PoolCause() Source { return Source{reference: "see its cause above"} }
 
 // Entry is a finding, a note or a row. Its name is what a reader searches for, such as the id of a rule. The
 // qualifier, such as "at new.yaml:3:7", tells entries of one name apart, and may be empty.

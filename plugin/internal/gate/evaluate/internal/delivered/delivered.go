@@ -31,7 +31,7 @@ func Amend(in Input) Result {
 	pools := verdictsToRevise(in)
 	remarks, notEvaluated := reviseVerdicts(in, pools)
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
-	remarks.Notes = append(lists.Distinct(remarks.Notes), keptPoolNotes(mgmt, pools)...)
+	remarks.Notes = slices.Concat(lists.Distinct(remarks.UnprunedNotes), keptPoolNotes(mgmt, pools))
 
 	pools = withClustersCountedOnce(mgmt.SyncPlan, pools, remarks.MayBeDeleted)
 	return Result{Pools: pools, RuleResult: result, Remarks: remarks}
@@ -79,6 +79,8 @@ type Remarks struct {
 	DeletionRemedies map[model.Reference]string
 	// Notes are lines of the report that name the pools that stay in the cluster without a manifest.
 	Notes []string
+	// UnprunedNotes are the Notes that say what to do about a pool that Argo CD leaves running.
+	UnprunedNotes []string
 }
 
 // removedID is the ID of the NotEvaluated entry for a possible deletion.

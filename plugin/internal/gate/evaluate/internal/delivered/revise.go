@@ -35,7 +35,7 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 		deletion, unpruned := mostCertain(causes), unprunedAmong(causes)
 		if unpruned != nil {
 			deletion.why = unpruned.Reword(deletion.why)
-			remarks.Notes = append(remarks.Notes, unpruned.Advice())
+			remarks.UnprunedNotes = append(remarks.UnprunedNotes, unpruned.Advice())
 			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerStays
 		} else if deletions.mayLoseOwner(p.Rollout) {
 			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerDeleted

@@ -1,0 +1,54 @@
+package cases
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestReportsSayOnce(t *testing.T) {
+	for _, test := range []struct {
+		name               string
+		atTop, once, never []string
+	}{
+		{
+			name:  "argo-exclude",
+			atTop: []string{"removes 1 pool from Argo CD, which most likely leaves 4 machines running", "kubectl delete machinedeployment.cluster.x-k8s.io web -n fleet"},
+			once:  []string{"by hand"},
+			never: []string{"may roll", "ay be deleted", "may delete 4 machines:"},
+		},
+		{name: "approval-owned-pool-fbd96e67", once: []string{"by hand", "kubectl delete machinedeployment", "kubectl delete nodepool"}},
+		{name: "old-definition-prunes-a", once: []string{"can sync the new files"}},
+		{name: "unknown-names-input-a", once: []string{"behind an HTTPS proxy"}, never: []string{" ... "}},
+		{name: "v14-nodes-not-known", atTop: []string{"are not in the base; add the templates"}, once: []string{"DockerMachineTemplate general-cp"}},
+		{name: "np-blocker", once: []string{"orchard is provisioning"}},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			dirs, err := filepath.Glob("../../../testdata/cases/*/" + test.name)
+			require.NoError(t, err)
+			require.Len(t, dirs, 1)
+			dir, err := filepath.Abs(dirs[0])
+			require.NoError(t, err)
+			c, err := load(dir)
+			require.NoError(t, err)
+
+			reports := printReports(t, dir, c, reportingRuns(c)[0])
+			require.Len(t, reports, 2)
+			for _, report := range reports {
+				top := strings.Join(strings.Split(report.body, "\n")[:5], "\n")
+				for _, text := range test.atTop {
+					assert.Contains(t, top, text)
+				}
+				for _, text := range test.once {
+					assert.Equal(t, 1, strings.Count(report.body, text), "%s in\n%s", text, report.body)
+				}
+				for _, text := range test.never {
+					assert.NotContains(t, report.body, text)
+				}
+			}
+		})
+	}
+}
