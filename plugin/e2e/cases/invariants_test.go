@@ -175,6 +175,9 @@ func findRepeatedAdvice(r printedReport) string {
 	return ""
 }
 
+// sentenceStart matches a capital that does not make a word the name of a kind, as that of Cluster does.
+var sentenceStart = regexp.MustCompile(`(^|\. )[A-Z]`)
+
 // phrasesOf returns each run of eight words. A command at the end counts only as a whole, because the same
 // command for another object must be printed in full to be of use.
 func phrasesOf(advice string) []string {
@@ -185,7 +188,8 @@ func phrasesOf(advice string) []string {
 		phrases = append(phrases, command)
 	}
 
-	words := lists.Map(strings.Fields(strings.ToLower(strings.TrimPrefix(prose, ": "))), func(word string) string { return strings.TrimRight(word, ".,;:") })
+	prose = sentenceStart.ReplaceAllStringFunc(strings.TrimPrefix(prose, ": "), strings.ToLower)
+	words := lists.Map(strings.Fields(prose), func(word string) string { return strings.TrimRight(word, ".,;:") })
 	for i := 0; i+length <= len(words); i++ {
 		phrases = append(phrases, strings.Join(words[i:i+length], " "))
 	}
