@@ -24,7 +24,7 @@ type removal struct {
 const (
 	clusterAppliedByHand = "kubectl apply -n clusters -f cluster.yaml; rm cluster.yaml"
 	removeApplication    = "rm ../apps/child.yaml"
-	scalePool            = "sed -i 's/replicas: 1/replicas: 2/' pool.yaml"
+	addLabel             = "sed -i 's/{labels: {/&team: blue, /' pool.yaml"
 	// markHealthy lets a sync end, which waits for the health of its hooks.
 	markHealthy = "sed -i '/^kind: MachineDeployment/a status: {phase: Running}' pool.yaml"
 )
@@ -48,12 +48,12 @@ var removals = []removal{
 	{name: "application-without-cluster", prepare: clusterAppliedByHand, edit: removeApplication, wantVerdict: "unknown"},
 	{
 		name:    "forced-replacement",
-		prepare: annotatePool(`argocd.argoproj.io/sync-options: "Force=true,Replace=true"`), edit: scalePool,
+		prepare: annotatePool(`argocd.argoproj.io/sync-options: "Force=true,Replace=true"`), edit: addLabel,
 		wantDeleted: true, wantVerdict: "deleted",
 	},
 	{
 		name:    "hook",
-		prepare: annotatePool("argocd.argoproj.io/hook: Sync") + "; " + markHealthy, edit: scalePool,
+		prepare: annotatePool("argocd.argoproj.io/hook: Sync") + "; " + markHealthy, edit: addLabel,
 		wantDeleted: true, wantVerdict: "deleted",
 	},
 }

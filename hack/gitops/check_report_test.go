@@ -21,8 +21,8 @@ type checkReport struct {
 		Object           reportedObject
 	}
 	Rollouts []struct {
-		Namespace, Name, How string
-		Machines             int
+		Kind, Namespace, Name, How string
+		Machines                   int
 	}
 }
 
@@ -78,7 +78,7 @@ func (c checkReport) noteIDs() (ids []string) {
 // deletedPools returns "NAMESPACE/NAME (MACHINES)" for each pool that the change deletes.
 func (c checkReport) deletedPools() (pools []string) {
 	for _, rollout := range c.Rollouts {
-		if rollout.How == "Deleted" {
+		if rollout.How == "Deleted" && rollout.Kind != "Cluster" {
 			pools = append(pools, fmt.Sprintf("%s/%s (%d)", rollout.Namespace, rollout.Name, rollout.Machines))
 		}
 	}

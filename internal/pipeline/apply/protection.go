@@ -39,6 +39,11 @@ func protectionOf(u *target.Unit, o *model.Object, option string) protection {
 	return maybeProtected
 }
 
+// OptsOutOfArgoCDPruning reports whether an object's own annotation keeps every Application from pruning it.
+func OptsOutOfArgoCDPruning(o *model.Object) bool {
+	return optionIn(annotatedOptions(o), "Prune") == "false"
+}
+
 // readsApplicationOptions reports whether the repository installs a new enough Argo CD both before and
 // after the change. If the change upgrades Argo CD, either version may sync it.
 func readsApplicationOptions(u *target.Unit) bool {

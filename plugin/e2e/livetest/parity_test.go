@@ -57,6 +57,22 @@ type parityRow struct {
 // fileEdits has pairs of an old and a new text for each file.
 type fileEdits map[string][]string
 
+const neverPruned = "argocd.argoproj.io/sync-options: Prune=false, kustomize.toolkit.fluxcd.io/prune: disabled"
+
+// withClusterOfItsOwn adds a Cluster to the file of the pool batch.
+func withClusterOfItsOwn(poolAnnotations, clusterAnnotations string) []string {
+	return []string{
+		"name: batch,", "name: batch, annotations: {" + poolAnnotations + "},",
+		"clusterName: shop", "clusterName: lab",
+		"name: small}", `name: small}
+---
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata: {name: lab, namespace: shop, annotations: {` + clusterAnnotations + `}}
+spec: {paused: false}`,
+	}
+}
+
 type answer struct {
 	// blockedBy is a rule that must report an error.
 	blockedBy string
@@ -179,13 +195,26 @@ var removalRows = []parityRow{
 		remove: []string{"clusters/node-pool.yaml", "clusters/hosted-cluster.yaml"}, want: rolls,
 	},
 	{
+		name: "few machines are removed with their owner", part: "batch", ownedPool: "clusters/batch.yaml",
+		before: fileEdits{"clusters/batch.yaml": withClusterOfItsOwn("", "")},
+		remove: []string{"clusters/batch.yaml"}, want: rolls,
+	},
+	{
+		name: "a protected pool is removed with its owner", part: "batch", ownedPool: "clusters/batch.yaml",
+		before: fileEdits{"clusters/batch.yaml": withClusterOfItsOwn(neverPruned, "")},
+		remove: []string{"clusters/batch.yaml"}, want: rolls,
+	},
+	{
+		name: "a pool is removed with its protected owner", part: "batch", ownedPool: "clusters/batch.yaml",
+		before: fileEdits{"clusters/batch.yaml": withClusterOfItsOwn("", neverPruned)},
+		remove: []string{"clusters/batch.yaml"},
+		want:   answer{notAllowed, exception{paths: []gatePath{viaArgoCD}, says: "keeps running", because: "Argo CD prunes neither"}},
+	},
+	{
 		name: "too many machines are removed with their owner", part: "batch", ownedPool: "clusters/batch.yaml",
 		before: fileEdits{
-			".rollout-pin.yaml": {"maxMachines: 20", "maxMachines: 2"},
-			"clusters/batch.yaml": {
-				"clusterName: shop", "clusterName: lab",
-				"name: small}", "name: small}\n---\napiVersion: cluster.x-k8s.io/v1beta2\nkind: Cluster\nmetadata: {name: lab, namespace: shop}\nspec: {paused: false}",
-			},
+			".rollout-pin.yaml":   {"maxMachines: 20", "maxMachines: 2"},
+			"clusters/batch.yaml": withClusterOfItsOwn("", ""),
 		},
 		remove: []string{"clusters/batch.yaml"}, want: rolls, wantApproved: answer{blockedBy: "rollout/too-many"},
 	},

@@ -8,22 +8,39 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// poolsLeftRunning finds the pools that have left an Application, and that its status omits because they have
-// an owner. They must not block the sync: it does not touch them, and they may have left git long ago. The pools
-// of a removed cluster are not among them, since the comparison reads those with their cluster.
-func (o *inventoryOwner) poolsLeftRunning(livePools []*model.Object, desired *model.Snapshot, removed []model.Reference) []model.Reference {
+// unlistedPools have left an Application. Its status omits them, because they have an owner.
+type unlistedPools struct {
+	// ofRemovedClusters are deleted with their cluster, so they count as if the status listed them.
+	ofRemovedClusters []model.Reference
+	// leftRunning must not block the sync: it does not touch them, and they may have left git long ago.
+	leftRunning []model.Reference
+}
+
+func (o *inventoryOwner) findUnlistedPools(livePools []*model.Object, desired *model.Snapshot, removed []model.Reference) unlistedPools {
+	var unlisted unlistedPools
 	if o.GroupKind() != manifest.Application {
-		return nil
+		return unlisted
 	}
 	isRemoved := func(ref model.Reference) bool { return slices.Contains(removed, ref) }
-	return lists.FilterMap(inventory.OwnedPoolsOf(o.Object, livePools), func(pool *model.Object) (model.Reference, bool) {
+	mayBePruned := func(cluster model.Reference) bool {
+		return isRemoved(cluster) && !slices.ContainsFunc(livePools, func(stored *model.Object) bool {
+			return stored.Reference() == cluster && apply.OptsOutOfArgoCDPruning(stored)
+		})
+	}
+	for _, pool := range inventory.OwnedPoolsOf(o.Object, livePools) {
 		ref := pool.Reference()
-		isCompared := contains(desired, ref) || isRemoved(ref) || slices.ContainsFunc(inventory.OwnerReferences(pool), isRemoved)
-		return ref, kinds.OwnsMachines(ref.GroupKind) && !isCompared
-	})
+		if !kinds.OwnsMachines(ref.GroupKind) || contains(desired, ref) || isRemoved(ref) {
+			continue
+		}
+		if slices.ContainsFunc(inventory.OwnerReferences(pool), mayBePruned) {
+			unlisted.ofRemovedClusters = append(unlisted.ofRemovedClusters, ref)
+		} else {
+			unlisted.leftRunning = append(unlisted.leftRunning, ref)
+		}
+	}
+	return unlisted
 }
 
 func (o *inventoryOwner) leftRunningNote(pool model.Reference) string {

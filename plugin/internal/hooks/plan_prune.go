@@ -38,8 +38,10 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		}
 	}
 	for _, owner := range p.owners {
-		leftRunning := owner.poolsLeftRunning(livePools, desired, removed)
-		p.Notes = append(p.Notes, lists.Map(leftRunning, owner.leftRunningNote)...)
+		unlisted := owner.findUnlistedPools(livePools, desired, removed)
+		owner.inventory = append(owner.inventory, unlisted.ofRemovedClusters...)
+		removed = append(removed, unlisted.ofRemovedClusters...)
+		p.Notes = append(p.Notes, lists.Map(unlisted.leftRunning, owner.leftRunningNote)...)
 	}
 
 	pruned, err := live.ReadPruned(ctx, cluster, removed, desired, settings)
