@@ -114,6 +114,19 @@ var invariants = []struct {
 		examples:   []printedReport{readText("Verdict: nothing rolls\n  fix: see \"next\" above\n", ""), readMarkdown("| see \"pin the pool...\" above |\n")},
 	},
 	{
+		name:       "advice names no absent section",
+		findBreach: findAbsentSection,
+		examples:   []printedReport{readText("  next: wait\n  fix: follow the advice under \"next\" or \"not evaluated\"\n", "")},
+	},
+	{
+		name:       "a blocked change or a pool with a brief cause has its step in the first five lines",
+		findBreach: findLateStep,
+		examples: []printedReport{
+			readText("Verdict: not allowed: rolls 1 machine\n\nerror  a/b\n\nHelp: blocked.md\n", ""),
+			readText("NodePool a/b  Stuck\nIt has 1 machine.\n\nCause\n  it is paused\n\nWhat to do\n  Resume it.\n", ""),
+		},
+	},
+	{
 		name:       "no unchanged object rolls",
 		findBreach: findPattern(`(?m)^\S.* unchanged\b.*\n(  .*\n)*  (.*; )?(rolls|may roll|deletes|may delete|unknown whether it rolls)\b`),
 		examples:   []printedReport{readText("NodePool a/b  unchanged\n  rolls 6 machines (Replace)\n", "")},
@@ -244,6 +257,31 @@ func findRepeatedNextStep(r printedReport) string {
 		}
 	}
 	return ""
+}
+
+var (
+	namedSections = regexp.MustCompile(`follow the advice under "([^"]+)"(?: or "([^"]+)")?`)
+	needsStep     = regexp.MustCompile(`Verdict: not allowed(?s:.*)\nHelp: |\A.+\n.{1,120}\n\nCause.{0,110}\n  .{1,200}\n(  .*\n)*\nWhat to do\n.{1,200}\n`)
+	earlyStep     = regexp.MustCompile(`(?i)\A(.*\n){1,4} *(next|to do): `)
+)
+
+func findAbsentSection(r printedReport) string {
+	for _, match := range namedSections.FindAllStringSubmatch(r.body, -1) {
+		for _, title := range match[1:] {
+			if !regexp.MustCompile(`(?im)^[ #]*` + title).MatchString(r.body) {
+				return match[0]
+			}
+		}
+	}
+	return ""
+}
+
+func findLateStep(r printedReport) string {
+	if !needsStep.MatchString(r.body) || earlyStep.MatchString(r.body) {
+		return ""
+	}
+	headline, _, _ := strings.Cut(r.body, "\n")
+	return headline
 }
 
 var quotingReference = regexp.MustCompile(`see "([^"]+?)(?:\.\.\.)?" above`)

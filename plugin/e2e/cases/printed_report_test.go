@@ -24,7 +24,7 @@ func readText(stdout, stderr string) printedReport {
 	isInAdviceSection := false
 	for line := range strings.SplitSeq(stdout, "\n") {
 		switch labelled := labelledAdvice.FindStringSubmatch(line); {
-		case line == "What to do", strings.HasPrefix(line, "  what to do instead"):
+		case line == "What to do", line == "What else to do", strings.HasPrefix(line, "  what to do instead"):
 			isInAdviceSection = true
 		case line == "":
 			isInAdviceSection = false

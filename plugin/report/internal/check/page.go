@@ -84,13 +84,13 @@ func (d *Check) repeatsCause(limit int) bool {
 // layoutText returns the whole report in the given layout.
 func (d *Check) layoutText(style display.Style, l layout) string {
 	p := &display.Page{Style: style}
+	next, record := Opening(d)
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
 		p.Labelled("assumes", d.Assumption())
-		p.Labelled("next", VerdictOf(d).NextStep())
+		p.Labelled("next", next)
 	}
 
-	record := VerdictOf(d).Record()
 	for _, step := range ManualSteps(d, record, style) {
 		p.Labelled("to do", step)
 	}

@@ -31,8 +31,9 @@ const (
 // comes first, and the details are collapsed at the end.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
-	m.writeVerdict(v)
-	m.record = v.Record()
+	next, record := check.Opening(d)
+	m.writeVerdict(v, next)
+	m.record = record
 	steps := lists.Map(check.ManualSteps(d, m.record, m.Style), func(step string) string { return "To do: " + step })
 	m.writeWithinBudget(stepsBudget, paragraphs(steps))
 
@@ -75,15 +76,15 @@ const (
 	notesHead    = "| Check | Where | Why | What to do |\n|---|---|---|---|\n"
 )
 
-func (m *markdown) writeVerdict(v *check.Verdict) {
+func (m *markdown) writeVerdict(v *check.Verdict, step string) {
 	if line := v.String(); line != "" {
 		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
 	}
+	if step != "" {
+		m.printf("Next: %s\n\n", escapeMarkdown(clipTo(step, stepsBudget))) // Later advice refers to all of it.
+	}
 	if assumption := v.Assumption(); assumption != "" {
 		m.printf("Assumes: %s\n\n", escapeMarkdown(assumption))
-	}
-	if step := v.NextStep(); step != "" {
-		m.printf("Next: %s\n\n", escapeMarkdown(clipTo(step, stepsBudget))) // Later advice refers to all of it.
 	}
 }
 

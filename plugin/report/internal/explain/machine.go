@@ -1,8 +1,6 @@
 package explain
 
 import (
-	"slices"
-
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -45,6 +43,6 @@ func (p poolPage) machineDetails(m health.Machine) []string {
 	}
 
 	texts := []string{display.Sentence(m.Step), m.Chain[0].String()}
-	advice := lists.Filter(m.Advice, func(text string) bool { return !slices.Contains(p.Advice, text) })
+	advice := p.stepsRecord().Uncovered(m.Advice)
 	return append(texts, lists.Map(advice, display.Sentence)...)
 }

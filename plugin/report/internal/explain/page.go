@@ -99,7 +99,7 @@ func (p poolPage) sections(s display.Style) []pageSection {
 	waiting := newSection(s, "Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
 	waiting.leadSentence = p.waitSentence()
 	cause := p.causeSection(s)
-	advice := newSection(s, "What to do", priorityAdvice, plainParagraphs(p.whatToDo()...))
+	advice := newSection(s, adviceTitle, priorityAdvice, plainParagraphs(p.whatToDo()...))
 	edits := newSection(s, "What changed", priorityEdits, quotingParagraphs(p.editsBesidesCause()...))
 
 	// In a normal rollout, the user knows the cause, and wants to know what takes the time.
@@ -187,10 +187,7 @@ func (p poolPage) waitDetails() []string {
 	return details
 }
 
-// notes returns the pool's notes, except one that repeats the wait.
-func (p poolPage) notes() []string {
-	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence })
-}
+func (p poolPage) notes() []string { return p.stepsRecord().Uncovered(p.Notes) }
 
 func (p poolPage) editsBesidesCause() []string {
 	if p.isNormalRollout() {

@@ -37,7 +37,7 @@ func (p poolPage) causeHeading() string {
 	return "Cause"
 }
 
-// maxEntriesAfterRootCause leaves room for the advice in the first ten lines of the page.
+// maxEntriesAfterRootCause keeps the section within the first ten lines of the page.
 const maxEntriesAfterRootCause = 2
 
 // shortenChain drops conditions without a message while the chain is longer than wanted. It begins at the

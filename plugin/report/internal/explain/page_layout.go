@@ -25,7 +25,9 @@ func layOutPage(s display.Style, sections []pageSection) string {
 
 	p := &display.Page{Style: s}
 	for _, section := range sections {
-		p.BlankLine()
+		if !section.joinsPrevious {
+			p.BlankLine()
+		}
 		indent := section.indent()
 		if section.title != "" {
 			p.Line(section.heading(s))
@@ -50,6 +52,8 @@ type pageSection struct {
 	leadSentence string
 	titleWidth   int
 	entries      []paragraph
+	// joinsPrevious is true if no blank line comes before the section.
+	joinsPrevious bool
 	// priority decides which section loses entries first if the page is too long: the lowest.
 	priority int
 	// omitted counts the entries that were dropped.
@@ -157,6 +161,9 @@ func pageHeight(s display.Style, sections []pageSection) int {
 	s = withScreenWidth(s)
 	n := len(sections) - 1 // the blank lines between them
 	for _, section := range sections {
+		if section.joinsPrevious {
+			n--
+		}
 		if section.title != "" {
 			n += 1 + strings.Count(section.heading(s), "\n")
 		}

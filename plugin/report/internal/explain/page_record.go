@@ -40,14 +40,23 @@ func (l *Line) pageRecord(style display.Style) *said.Record {
 	}
 
 	if style.Wide && page.manifest == nil { // A shorter page may leave out some of its advice.
-		for _, text := range l.Advice {
-			record.Mention(text, said.Section("What to do"))
-			record.Cover(said.Section("What to do"), text)
+		for i, text := range l.Advice {
+			section := said.Section(page.titleOfAdvice(i))
+			record.Mention(text, section)
+			record.Cover(section, text)
 		}
 		if l.nodePool != nil && !secretstate.Of(l.nodePool).Alike {
 			record.Mention(howToBeSure(l.nodePool, style.Wide), said.Section("To be sure"))
 		}
 	}
+	return record
+}
+
+// stepsRecord returns a record of what the pool waits for, and of what the user should do.
+func (p poolPage) stepsRecord() *said.Record {
+	record := said.New()
+	record.Cover(said.Section("Waiting"), p.wait.Sentence)
+	record.Cover(said.Section(adviceTitle), p.Advice...)
 	return record
 }
 

@@ -55,11 +55,18 @@ func (d *Explain) singlePoolText(style display.Style) string {
 	if !style.Wide {
 		return l.pageWithFindings(record, style) + d.runFindingsText(record, style)
 	}
-	return l.pageText(style) +
+	return l.widePage(style) +
 		observationsText(observationsTitle, l.otherObservations(), record, l.now, style) +
 		d.observationsOutsidePools(style) +
 		l.details(record, style) +
 		findingsBelow(record, d.Findings(), d.NotEvaluated(), style)
+}
+
+func (l *Line) widePage(style display.Style) string {
+	if page, known := l.page(); known {
+		return layOutPage(style, page.terminalSections(style))
+	}
+	return l.pageText(style)
 }
 
 // pageWithFindings lays out a pool's page together with its findings, so that they share its lines.
@@ -68,7 +75,7 @@ func (l *Line) pageWithFindings(record *said.Record, style display.Style) string
 	if !known { // a stored report has the page only as text
 		return l.pageText(style) + "\n" + layOutPage(style, l.findingSections(record, style))
 	}
-	return layOutPage(style, append(page.sections(style), l.findingSections(record, style)...))
+	return layOutPage(style, append(page.terminalSections(style), l.findingSections(record, style)...))
 }
 
 // details returns what -o wide adds to the page. A pool without a status has none.

@@ -65,6 +65,11 @@ func (r *Record) Covers(texts ...string) bool {
 	return !slices.ContainsFunc(texts, func(text string) bool { return text != "" && r.covered[text] == "" })
 }
 
+// Uncovered returns the texts that would add something to the report.
+func (r *Record) Uncovered(texts []string) []string {
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return r.Covers(text) })
+}
+
 const seeAbove = "(see above)"
 
 // Quote records that the report has quoted a controller's message, which other conditions and findings often
