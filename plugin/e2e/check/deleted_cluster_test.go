@@ -86,7 +86,8 @@ func approveWorkTree(t *testing.T, args ...string) string {
 }
 
 const (
-	markerLines    = `.*only what was reported\n.*\n`
+	// markerLines matches the sources that v0.12.0 did not write.
+	markerLines    = `.*(only what was reported|its owner stays)\n.*\n`
 	generationLine = `.*generation: .*\n`
 )
 
