@@ -119,7 +119,8 @@ func TestAMistakenPathIsToldFromAnotherRoot(t *testing.T) {
 		},
 		"an example with its own folder is edited": {
 			fleet.and(edits{"example/flux/demo.yaml": fluxUnit("demo", "./pools", ""), "example/pools/account.yaml": account}),
-			edits{"example/flux/demo.yaml": fluxUnit("demo", "./pools", "  targetNamespace: demo\n")}, 0,
+			edits{"example/flux/demo.yaml": fluxUnit("demo", "./pools", "  targetNamespace: demo\n")},
+			0,
 		},
 		"a mistake beside a folder of that name": {fleet.and(edits{"hub/pools/account.yaml": account}), withSource("flux-system", "./pools"), 1},
 	} {
