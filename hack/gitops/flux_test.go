@@ -14,7 +14,8 @@ metadata: {name: variables, namespace: flux-system}
 data: {WEB: v1.32.2}`
 
 func clustersKustomization(fields ...string) string {
-	return kustomization("clusters", append(fields, "prune: true", "targetNamespace: clusters",
+	// Pruning fails once if the garbage collector deletes a removed Cluster's templates first.
+	return kustomization("clusters", append(fields, "prune: true", "retryInterval: 2s", "targetNamespace: clusters",
 		"postBuild: {substituteFrom: [{kind: ConfigMap, name: variables}, {kind: Secret, name: private}]}")...)
 }
 

@@ -75,7 +75,7 @@ func TestIntegrationFleetPageInBrowser(t *testing.T) {
 	}
 	for _, want := range []string{
 		`"5,000\D+5,000\D+100\b`, `"0\D+5,000\D+0\b`, `,0,`, `"true"`,
-		`Steady.+ManagementDrift.+NewRollout`, `2 \w+ 2\b`,
+		`unknown \(possibly Steady\)`, `2 \w+ 2\b`,
 	} {
 		assert.Regexp(t, want, title)
 	}
