@@ -129,6 +129,7 @@ func (c *cluster) observe(t *testing.T, change change, order []string) (worst fa
 	events := d.watch(pools)
 	for _, part := range order {
 		d.arrive(change.edits, part)
+		d.awaitFinalizers()
 	}
 	d.reconcile()
 

@@ -125,6 +125,19 @@ func (d *delivery) arrive(commit files, part string) {
 	d.awaitRelease(func(release object) bool { return !isWatched || release.Status.LastAttemptedConfigDigest != oldValues })
 }
 
+// awaitFinalizers waits until deleted pools are gone. An upgrade that restores a pool before then would
+// lose it again, and wait for it until the release's timeout.
+func (d *delivery) awaitFinalizers() {
+	eventually(d.t, func() (bool, object) {
+		for _, pool := range d.list(pools) {
+			if pool.Metadata.DeletionTimestamp != nil {
+				return false, pool
+			}
+		}
+		return true, object{}
+	})
+}
+
 // reconcile stands in for the release's interval, after which it also reads the values that it does not watch.
 func (d *delivery) reconcile() {
 	for _, release := range d.list(helmReleases) {
