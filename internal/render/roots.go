@@ -68,6 +68,11 @@ func (g *Graph) hasPath(root, neededPath string) bool {
 	return g.Tree.Exists(name) || g.otherRevisionHas(name)
 }
 
+// startsOnlyAt reports whether a path exists from root, but not from otherRoot.
+func (g *Graph) startsOnlyAt(root, otherRoot, neededPath string) bool {
+	return g.hasPath(root, neededPath) && !g.hasPath(otherRoot, neededPath)
+}
+
 // pathFrom returns the file or folder that a path names from a root. Of a glob, it takes only the fixed start.
 func pathFrom(root, neededPath string) string {
 	neededPath, _, _ = strings.Cut(neededPath, "*")

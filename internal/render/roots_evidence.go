@@ -77,7 +77,7 @@ func (g *Graph) rootEvidenceOf(t *revision.Tree, folder string) rootEvidence {
 			repeatsTop = repeatsTop || len(definition.paths) > 0 && g.isAlsoAtTop(t, definition.object, folder, definition.file)
 		}
 		paths = lists.SortedUnique(paths)
-		isOnlyAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
+		isOnlyAtTop := func(name string) bool { return g.startsOnlyAt(".", folder, name) }
 		return rootEvidence{paths: paths, copiesTop: repeatsTop && !slices.ContainsFunc(paths, isOnlyAtTop)}
 	})
 }
@@ -160,7 +160,7 @@ func (g *Graph) hasValueFromTop(t *revision.Tree, folder string) bool {
 		for _, match := range pathValue.FindAllSubmatch(text, -1) {
 			name := string(match[1])
 			isInNamedFolder := len(g.rootsAround(name)) > 1
-			if isInNamedFolder && g.hasPath(".", name) && !g.hasPath(folder, name) {
+			if isInNamedFolder && g.startsOnlyAt(".", folder, name) {
 				return true
 			}
 		}

@@ -104,7 +104,7 @@ func (g *Graph) lacksFolderPrefix(use pathUse, root string) bool {
 	}
 	isComputed := !slices.ContainsFunc(pathsOfSource, use.isSamePath)
 	for _, own := range g.rootsFor(use.rootFile) {
-		startsAtOwnRoot := func(name string) bool { return g.hasPath(own, name) && !g.hasPath(root, name) }
+		startsAtOwnRoot := func(name string) bool { return g.startsOnlyAt(own, root, name) }
 		if slices.ContainsFunc(pathsOfSource, startsAtOwnRoot) || isComputed && g.changesPathInto(root, own) {
 			return true
 		}
@@ -233,7 +233,7 @@ func (g *Graph) unnamedRootCandidates(use pathUse) []string {
 		if slices.Contains(g.Roots, folder) || isOwnFolder {
 			return false
 		}
-		startsAtTop := func(name string) bool { return g.hasPath(".", name) && !g.hasPath(folder, name) }
+		startsAtTop := func(name string) bool { return g.startsOnlyAt(".", folder, name) }
 		readsFromTop := func(t *revision.Tree) bool {
 			return slices.ContainsFunc(g.rootEvidenceOf(t, folder).paths, startsAtTop)
 		}

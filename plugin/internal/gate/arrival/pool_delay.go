@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 )
 
@@ -29,7 +30,7 @@ func (p *poll) delayOfDeletion(pool *Pool, live propagation.Pool) propagation.De
 		return propagation.Delay{}
 	case pool.inTopology() && editsDefinition:
 		return p.delayOfEdits(pool) // once the Cluster is edited, the topology controller deletes the pool
-	case pool.unpruned && len(live.Object.Find("metadata", "ownerReferences").Items()) > 0:
+	case pool.unpruned && len(inventory.OwnerReferences(live.Object)) > 0:
 		return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet, and Argo CD will not delete it, because it has an owner")
 	}
 	return notArrived(live.Reference(), "NotDeleted", "it is not deleted yet")
