@@ -108,13 +108,10 @@ func issuesText(errors, warnings, infos int) string {
 	return "-"
 }
 
-// worstRule returns the rule of the first unsuppressed finding, without its prefix. Findings are sorted
-// worst first.
-func worstRule(findings []model.Finding) string {
-	for _, f := range findings {
-		if f.Suppressed == nil {
-			return strings.TrimPrefix(strings.TrimPrefix(f.Rule, "nodepool/"), "rollout/")
-		}
+// worstRule returns the rule of worstFinding, without its prefix.
+func worstRule(l *Line) string {
+	if f := worstFinding(l); f != nil {
+		return strings.TrimPrefix(strings.TrimPrefix(f.Rule, "nodepool/"), "rollout/")
 	}
 	return "-"
 }
@@ -143,7 +140,8 @@ func issueInCauseCell(l *Line) *model.Finding {
 	return nil
 }
 
-// worstFinding returns the finding that the columns ISSUES and WORST are about, or nil.
+// worstFinding returns the finding that the columns ISSUES and WORST are about, or nil. Findings are sorted
+// worst first.
 func worstFinding(l *Line) *model.Finding {
 	if i := slices.IndexFunc(l.findings, func(f model.Finding) bool { return f.Suppressed == nil }); i >= 0 {
 		return &l.findings[i]

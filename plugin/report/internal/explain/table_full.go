@@ -79,7 +79,7 @@ func (t table) stateColumns() []column {
 func (t table) issueColumns() []column {
 	return []column{
 		newColumn("ISSUES", func(l *Line) display.Cell { return issuesCell(t.style, l) }),
-		newColumn("WORST", func(l *Line) display.Cell { return display.Cell{Text: worstRule(l.findings), Paint: t.style.Faint} }),
+		newColumn("WORST", func(l *Line) display.Cell { return display.Cell{Text: worstRule(l), Paint: t.style.Faint} }),
 	}
 }
 

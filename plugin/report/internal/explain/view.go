@@ -41,7 +41,7 @@ func (v View) Worst() string {
 	if v.blocked() && i >= 0 && v.findings[i].Rule == "rollout/blocked" {
 		return ""
 	}
-	return worstRule(v.findings)
+	return worstRule(v.Line)
 }
 
 // BriefState returns the state, or the possible states if they all treat the pool's Secrets alike.
@@ -116,7 +116,7 @@ func (v View) Answer() []List {
 		return manifest
 	}
 	p, _ := v.page()
-	return []List{{p.causeHeading(), p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
+	return []List{{p.causeHeading(), p.causeLines()}, {adviceTitle, p.whatToDo()}, {"Notes", p.Notes}}
 }
 
 // Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a
