@@ -30,7 +30,14 @@ const (
 	RemedyCommand
 	// RemedyConsequence says what happens to machines if the user accepts an error.
 	RemedyConsequence
+	// RemedyFollowNotes is to follow the advice that the report gives about an unknown verdict.
+	RemedyFollowNotes
 )
+
+// FollowNotes promises no missing input, because for some unknown verdicts no input would help.
+func FollowNotes() Remedy {
+	return Remedy{Kind: RemedyFollowNotes, Text: `follow the advice under "next" or "not evaluated"`}
+}
 
 // NewFix joins remedies into advice, as in "revert the change, or record an approval".
 func NewFix(remedies ...Remedy) *Fix {
@@ -86,10 +93,15 @@ func CutCommand(fix *Fix) (prose, command string) {
 
 // ReplaceRemedy returns advice in which the remedies of a kind have another text.
 func ReplaceRemedy(fix *Fix, kind RemedyKind, text string) *Fix {
+	return SubstituteRemedy(fix, kind, Remedy{Kind: kind, Text: text})
+}
+
+// SubstituteRemedy returns advice that has another remedy in place of those of a kind.
+func SubstituteRemedy(fix *Fix, kind RemedyKind, substitute Remedy) *Fix {
 	remedies := slices.Clone(fix.remedies())
 	for i := range remedies {
 		if remedies[i].Kind == kind {
-			remedies[i].Text = text
+			remedies[i] = substitute
 		}
 	}
 	return NewFix(remedies...)

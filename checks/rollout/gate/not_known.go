@@ -70,9 +70,6 @@ func (in *Input) reportUnreadableChanges(out *model.Sink) {
 	}
 }
 
-// followNoteAdvice promises no missing input, because for some unknown verdicts no input would help.
-const followNoteAdvice = `follow the advice under "next" or "not evaluated"`
-
 const keepPoolAdvice = "restore the manifest, or keep the pool with two commits (the first switches pruning off for the pool, and the second moves or removes its manifest)"
 
 // unknownVerdictFinding returns the finding for a pool that the change may roll or delete.
@@ -82,7 +79,7 @@ func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {
 	}
 
 	question := "this change replaces the machines of " + poolName(r)
-	remedy := model.Remedy{Text: followNoteAdvice}
+	remedy := model.FollowNotes()
 	if r.How == rollout.Deleted {
 		question = poolName(r) + outcomeSuffix(r)
 		remedy = model.Remedy{Kind: model.RemedyKeepPool, Text: keepPoolAdvice}

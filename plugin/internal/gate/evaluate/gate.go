@@ -178,6 +178,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 		return gatedVerdicts{}, err
 	}
 
+	out.markLeftRunning(evaluated.remarks.LeftRunning)
 	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
 	out.Findings = withRemedies(out.Findings, evaluated.remarks)
 	// One sync needs all its approvals at once, so their time windows must overlap.

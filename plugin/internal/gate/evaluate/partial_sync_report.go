@@ -50,7 +50,7 @@ func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []v
 				note.Because += "; in that state, the pool is deleted"
 			}
 			remarks.MayBeDeleted[key] = true
-			remarks.DeletionRemedies[ref] = `follow the advice under "next" or "not evaluated"`
+			remarks.DeletionRemedies[ref] = model.FollowNotes()
 			notes = delivered.WithoutDeletionNote(notes, ref)
 		}
 		notes = append(notes, note)

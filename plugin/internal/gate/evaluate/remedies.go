@@ -24,7 +24,9 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.F
 	deletionRemedies := maps.Clone(remarks.DeletionRemedies)
 	for ref, remedy := range remarks.DeletionRemedies {
 		ref.Group = ""
-		deletionRemedies[ref] = max(deletionRemedies[ref], remedy)
+		if remedy.Text > deletionRemedies[ref].Text { // The choice must not depend on the order of the map.
+			deletionRemedies[ref] = remedy
+		}
 	}
 
 	for i := range findings {
@@ -35,8 +37,8 @@ func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.F
 		if remedy := remarks.Remedies[f.Object.Reference()]; remedy != "" {
 			f.Fix = model.PrependRemedy(f.Fix, remedy)
 		}
-		if remedy := deletionRemedies[f.Object.Reference()]; remedy != "" {
-			f.Fix = model.ReplaceRemedy(f.Fix, model.RemedyKeepPool, remedy)
+		if remedy := deletionRemedies[f.Object.Reference()]; remedy.Text != "" {
+			f.Fix = model.SubstituteRemedy(f.Fix, model.RemedyKeepPool, remedy)
 		}
 	}
 	return findings

@@ -70,13 +70,15 @@ type Result struct {
 type Remarks struct {
 	// MayBeDeleted has the pools that may be deleted, also if their verdict is that they roll.
 	MayBeDeleted map[verdict.Key]bool
+	// LeftRunning has those among them that leave git, and whose owner keeps even a manual sync from pruning them.
+	LeftRunning map[verdict.Key]bool
 	// Owners has the pools that their owner keeps from being pruned, or takes along.
 	Owners map[verdict.Key]approval.OwnerState
 	// Remedies advise how to supply the values that leave a verdict unknown. The key is the object that
 	// defines the pool: the pool itself, or the Cluster whose topology has it.
 	Remedies map[model.Reference]string
 	// DeletionRemedies replace, under the same key, the usual advice for a pool in MayBeDeleted.
-	DeletionRemedies map[model.Reference]string
+	DeletionRemedies map[model.Reference]model.Remedy
 	// Notes are lines of the report that name the pools that stay in the cluster without a manifest.
 	Notes []string
 	// UnprunedNotes are the Notes that say what to do about a pool that Argo CD leaves running.

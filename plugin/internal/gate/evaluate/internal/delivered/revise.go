@@ -23,9 +23,10 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
+		LeftRunning:      map[verdict.Key]bool{},
 		Owners:           map[verdict.Key]approval.OwnerState{},
 		Remedies:         map[model.Reference]string{},
-		DeletionRemedies: map[model.Reference]string{},
+		DeletionRemedies: map[model.Reference]model.Remedy{},
 	}
 	var notEvaluated []model.NotEvaluated
 	for _, p := range pools {
@@ -50,8 +51,10 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 		case deletion.isOnlyPossible():
 			markMayBeDeleted(p, deletion)
 			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
-			remarks.DeletionRemedies[ref] = cmp.Or(deletions.newForceRemedy(deletion), deletion.object.DeletionRemedy, pruneAdvice()[verdict.ClusterOf(p.Rollout)])
-			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion, remarks.DeletionRemedies[ref]))
+			remarks.LeftRunning[verdict.KeyOf(p.Rollout)] = unpruned != nil && len(deletion.object.RenderedInHead) == 0
+			remedy := cmp.Or(deletions.newForceRemedy(deletion), deletion.object.DeletionRemedy, pruneAdvice()[verdict.ClusterOf(p.Rollout)])
+			remarks.DeletionRemedies[ref] = model.Remedy{Kind: model.RemedyKeepPool, Text: remedy}
+			notEvaluated = append(notEvaluated, possibleDeletionNote(deletion, remedy))
 		case hiddenChange != nil && claimsMachinesStay(p, outcome): // An encrypted value changes, for example.
 			p.Revise(verdict.Revision{Rolls: rollout.Unknown, How: p.How, Reason: hiddenChange.WhyMayChange})
 			remarks.Remedies[ref] = hiddenChange.Remedy
