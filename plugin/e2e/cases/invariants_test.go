@@ -101,6 +101,14 @@ var invariants = []struct {
 		},
 	},
 	{
+		name:       "no section repeats a fact about an object",
+		findBreach: findRepeatedFact,
+		examples: []printedReport{
+			readText("error  a/b\n  NodePool a/web\n  the release is too old, so the operator stops for now\n\nNodePool a/web  update\n  - the release is too old, so the operator stops (a.yaml:3)\n", ""),
+			readText("Verdict: machines may roll: one of the scripts was assumed to be unchanged\n\nnot evaluated\n  checksums  Secret a/b\n    one of the scripts was assumed to be unchanged\n", ""),
+		},
+	},
+	{
 		name:       "no line repeats the next step or its reason",
 		findBreach: findRepeatedNextStep,
 		examples: []printedReport{
@@ -119,12 +127,19 @@ var invariants = []struct {
 		examples:   []printedReport{readText("  next: wait\n  fix: follow the advice under \"next\" or \"not evaluated\"\n", "")},
 	},
 	{
-		name:       "a blocked change or a pool with a brief cause has its step in the first five lines",
+		name:       "the first five lines have a step or a finding, unless there is nothing to do or the cause is long",
 		findBreach: findLateStep,
 		examples: []printedReport{
-			readText("Verdict: not allowed: rolls 1 machine\n\nerror  a/b\n\nHelp: blocked.md\n", ""),
+			readText("Verdict: not allowed: rolls 1 machine\n\nCluster a/b\n  rolls 1 machine\n\nerror  a/b\n\nHelp: blocked.md\n", ""),
+			readText("Verdict: rolls 1 machine\n\nCluster a/b\n  rolls 1 machine\n    for an edit\n\nwarning  a/b\n", "0 errors, 1 warning, 0 infos"),
+			readText("verdict: the version cannot be read\n\n\n\n\nerror  a/b\n", "1 error, 0 warnings, 0 infos"),
 			readText("NodePool a/b  Stuck\nIt has 1 machine.\n\nCause\n  it is paused\n\nWhat to do\n  Resume it.\n", ""),
 		},
+	},
+	{
+		name:       "a Progressing pool says whether to wait",
+		findBreach: findSilentProgress,
+		examples:   []printedReport{readText("NodePool a/b  Progressing\n2 of 3 machines are available.\n\nWaiting  It boots.\n", "")},
 	},
 	{
 		name:       "no unchanged object rolls",
@@ -262,7 +277,11 @@ func findRepeatedNextStep(r printedReport) string {
 var (
 	namedSections = regexp.MustCompile(`follow the advice under "([^"]+)"(?: or "([^"]+)")?`)
 	needsStep     = regexp.MustCompile(`Verdict: not allowed(?s:.*)\nHelp: |\A.+\n.{1,120}\n\nCause.{0,110}\n  .{1,200}\n(  .*\n)*\nWhat to do\n.{1,200}\n`)
-	earlyStep     = regexp.MustCompile(`(?i)\A(.*\n){1,4} *(next|to do): `)
+	earlyStep     = regexp.MustCompile(`\A(.*\n){1,4}((?i: *(next|to do): )|(error|warning|info)  |What to do\n)|\A(.+\n\n){2,4}\| Severity `)
+	// A warning of render-version, such as render/single-bundle, is not about the change.
+	countsProblem = regexp.MustCompile(`\A(Verdict: .*\n.*\b[1-9][\d,]* (error|warning)|verdict: .*\n[1-9][\d,]* error)`)
+	needsToWait   = regexp.MustCompile(`\A\S+ \S+  Progressing.*\n`)
+	whetherToWait = regexp.MustCompile(`\A.*\n.*(you can wait|see (error|warning) )|\nWhat to do\n`)
 )
 
 func findAbsentSection(r printedReport) string {
@@ -277,11 +296,40 @@ func findAbsentSection(r printedReport) string {
 }
 
 func findLateStep(r printedReport) string {
-	if !needsStep.MatchString(r.body) || earlyStep.MatchString(r.body) {
+	headline, _, _ := strings.Cut(r.body, "\n")
+	needsAction := needsStep.MatchString(r.body) || countsProblem.MatchString(headline+"\n"+r.counts)
+	if !needsAction || earlyStep.MatchString(r.body) {
 		return ""
 	}
-	headline, _, _ := strings.Cut(r.body, "\n")
 	return headline
+}
+
+func findSilentProgress(r printedReport) string {
+	if whetherToWait.MatchString(r.body) {
+		return ""
+	}
+	return needsToWait.FindString(r.body)
+}
+
+// findRepeatedFact looks for a statement of eight words that another section has made about the same object. The
+// verdict is about all objects, and sums up the paragraphs of the pools.
+func findRepeatedFact(r printedReport) string {
+	const leastWords = 8
+	for i, later := range r.sections {
+		for _, earlier := range r.sections[:i] {
+			followsVerdict := earlier.kind == verdictSection && later.kind != poolSection
+			hasSameObject := later.object != "" && later.object == earlier.object && later.title != earlier.title
+			if !followsVerdict && !hasSameObject {
+				continue
+			}
+			for _, fact := range later.facts {
+				if len(strings.Fields(fact)) >= leastWords && strings.Contains(strings.Join(earlier.facts, "\n"), fact) {
+					return fact
+				}
+			}
+		}
+	}
+	return ""
 }
 
 var quotingReference = regexp.MustCompile(`see "([^"]+?)(?:\.\.\.)?" above`)

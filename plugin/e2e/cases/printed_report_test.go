@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 )
@@ -12,6 +13,59 @@ type printedReport struct {
 	advice []string
 	// counts is the part of the summary that counts findings.
 	counts string
+	// sections are those of a text report.
+	sections []section
+}
+
+type sectionKind int
+
+const (
+	verdictSection sectionKind = iota
+	findingSection
+	noteSection
+	poolSection
+)
+
+// section is the verdict, a finding, a note, or the paragraph about a Cluster or NodePool.
+type section struct {
+	kind sectionKind
+	// title is the rule, the note's id, or the kind of object.
+	title string
+	// object is the first that the section names, with the part of it, if any.
+	object string
+	facts  []string
+}
+
+var (
+	sectionStarts = []*regexp.Regexp{
+		verdictSection: regexp.MustCompile(`^(Verdict): `),
+		findingSection: regexp.MustCompile(`^(?:error|warning|info)  (\S+)`),
+		noteSection:    regexp.MustCompile(`^  ([a-z-]+)  [A-Z]\w+ \S+/`),
+		poolSection:    regexp.MustCompile(`^(\w*Cluster|NodePool) \S+/`),
+	}
+	namedObject = regexp.MustCompile(`[A-Z]\w+ [\w.-]+/[\w.-]+(, \S+)?`)
+	notAFact    = regexp.MustCompile(`^ *(fix:|next:|to do:|see:|flow:|->|suppressed:|kubectl |\d+\. )`)
+)
+
+func readSections(text string) []section {
+	var sections []section
+	isOpen := false
+	for line := range strings.SplitSeq(text, "\n") {
+		isOpen = isOpen && strings.HasPrefix(line, " ")
+		for kind, start := range sectionStarts {
+			if match := start.FindStringSubmatch(line); match != nil {
+				sections = append(sections, section{kind: sectionKind(kind), title: match[1]})
+				isOpen = true
+			}
+		}
+		if !isOpen || notAFact.MatchString(line) {
+			continue
+		}
+		current := &sections[len(sections)-1]
+		current.object = cmp.Or(current.object, namedObject.FindString(line))
+		current.facts = append(current.facts, statement.FindStringSubmatch(line)[1])
+	}
+	return sections
 }
 
 var (
@@ -20,7 +74,7 @@ var (
 )
 
 func readText(stdout, stderr string) printedReport {
-	report := printedReport{body: stdout, counts: summaryCounts.FindString(stderr)}
+	report := printedReport{body: stdout, counts: summaryCounts.FindString(stderr), sections: readSections(stdout)}
 	isInAdviceSection := false
 	for line := range strings.SplitSeq(stdout, "\n") {
 		switch labelled := labelledAdvice.FindStringSubmatch(line); {

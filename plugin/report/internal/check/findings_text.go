@@ -11,28 +11,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
-// writeFullFindings writes a paragraph for each finding, and then the "not evaluated" notes. Findings that
-// differ only in their object share a paragraph, except with -o wide.
-func writeFullFindings(p *display.Page, record *said.Record, d *Check) {
-	keyOf := document.UnlessWide(p.Style, func(f *model.Finding) document.GroupKey {
+func (l layout) findingsText(style display.Style, record *said.Record, findings []*model.Finding) string {
+	if l.findingsByRule {
+		return briefFindingsText(style, record, findings)
+	}
+	return fullFindingsText(style, record, findings)
+}
+
+func (l layout) notes(d *Check, style display.Style) Notes {
+	if l.findingsByRule {
+		return BriefNotes(d, style)
+	}
+	return notesToShow(d, style)
+}
+
+// fullFindingsText has a paragraph for each finding. Findings that differ only in their object share a
+// paragraph, except with -o wide.
+func fullFindingsText(style display.Style, record *said.Record, findings []*model.Finding) string {
+	keyOf := document.UnlessWide(style, func(f *model.Finding) document.GroupKey {
 		if gate.Approvable(f.Rule) { // not grouped, since its message has the pool's name and size
 			return document.GroupKey{}
 		}
 		return document.FindingKey(f)
 	})
-	findings := d.shortenedFindings()
-	if text := document.GroupsText(record, document.GroupByKey(findings, keyOf), nil, p.Style); text != "" {
-		p.BlankLine()
-		p.WriteString(text)
-	}
-	writeNotes(p, record, notesToShow(d, p.Style))
+	return document.GroupsText(record, document.GroupByKey(findings, keyOf), nil, style)
 }
 
-// writeBriefFindings writes one paragraph for each rule. If a rule has only a few findings, each is
-// written in full.
-func writeBriefFindings(p *display.Page, record *said.Record, d *Check) {
+// briefFindingsText has one paragraph for each rule. If a rule has only a few findings, each is written in full.
+func briefFindingsText(style display.Style, record *said.Record, findings []*model.Finding) string {
+	p := &display.Page{Style: style}
 	suppressed := 0
-	for _, g := range RuleGroups(d) {
+	for _, g := range groupByRule(findings) {
 		switch {
 		case document.IsHidden(g[0]):
 			suppressed += len(g)
@@ -48,7 +57,7 @@ func writeBriefFindings(p *display.Page, record *said.Record, d *Check) {
 		p.BlankLine()
 		p.Line(p.Faint(display.Count(suppressed, "finding") + " suppressed; -o wide shows them"))
 	}
-	writeNotes(p, record, BriefNotes(d, p.Style))
+	return p.String()
 }
 
 // writeRuleGroup writes many findings as one paragraph:

@@ -160,17 +160,6 @@ func namesOrExamples(pools []rollout.Rollout) string {
 	return namesWithSizes(pools)
 }
 
-// withoutConsequence shortens a finding for a report that has the sections.
-func withoutConsequence(f *model.Finding) *model.Finding {
-	isConsequence := func(r model.Remedy) bool { return r.Kind == model.RemedyConsequence }
-	if f.Fix == nil || !slices.ContainsFunc(f.Fix.Remedies, isConsequence) {
-		return f
-	}
-	short := *f
-	short.Fix = withRemedies(f.Fix, slices.DeleteFunc(slices.Clone(f.Fix.Remedies), isConsequence))
-	return &short
-}
-
 func withRemedies(fix *model.Fix, remedies []model.Remedy) *model.Fix {
 	reworded := model.NewFix(remedies...)
 	reworded.Edits = fix.Edits

@@ -30,8 +30,13 @@ func writeNodePool(p *display.Page, record *said.Record, pool verdict.Pool, prov
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, proviso))
-	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, n) {
-		p.Line(p.Wrap(display.Clean(record.Abbreviated(reason)), "  - ", "    "))
+	subject := document.About(&model.ObjectRef{Kind: pool.Kind, Namespace: pool.Namespace, Name: pool.Name}, "")
+	shown := n
+	shown.Reasons = lists.Map(n.Reasons, func(reason string) string {
+		return record.Fact(subject, record.Abbreviated(reason), said.PoolCause())
+	})
+	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, shown) {
+		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
 	}
 	if mayBeDeleted(*pool.Rollout) {
 		record.Cover(said.PoolCause(), n.Reasons...)

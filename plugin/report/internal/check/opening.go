@@ -11,31 +11,58 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
-// Opening returns the step that follows the verdict, or "", and the record of a report that has printed both.
-// Missing input and ManualSteps go before the findings that fail the run.
-func Opening(d *Check) (string, *said.Record) {
-	v := VerdictOf(d)
-	step, record := v.NextStep(), v.Record()
-	if step != "" || len(v.unpruned) > 0 || !v.failsByFinding() || v.String() == "" {
-		return step, record
-	}
-
-	step = d.stepToPass()
-	record.Mention(step, said.Section("next"))
-	record.Cover(said.Section("next"), step)
-	return step, record
+// Opening is the top of a report, which says what to do. That is a step below the verdict, or else the findings
+// that the user must act on, which then come before the pools:
+//
+//	Verdict: rolls 3 machines in 1 pool; a drain cannot finish
+//	error  rollout/drain-blocked  after.yaml:88:15
+//	  MachineDeployment fleet/web will hang while draining: PodDisruptionBudget shop/db never allows an eviction
+//	  fix: add replicas, or relax the budget
+type Opening struct {
+	// Next is the step that follows the verdict, or "".
+	Next string
+	// Record is that of a report that has printed the verdict and Next.
+	Record *said.Record
+	// Leads reports whether a finding comes before the pools.
+	Leads func(*model.Finding) bool
 }
 
-// stepToPass says what to do about the findings that fail the run. The fix for an exceeded limit makes sense
-// right below the verdict. That for a mistake needs the finding's message, so the step only leads there.
+// OpeningOf prefers mistakes to approvals, because no approval overrides a mistake. If nothing else is to be
+// done, the warnings of one rule lead, since more would push the pools off the screen.
+func OpeningOf(d *Check) Opening {
+	v := VerdictOf(d)
+	o := Opening{Next: v.NextStep(), Record: v.Record(), Leads: func(*model.Finding) bool { return false }}
+	switch {
+	case v.String() == "": // Without pools, the findings come first anyway.
+	case v.run.failingCount > 0:
+		o.Leads = func(f *model.Finding) bool { return v.run.isWorst(f) && !isAboutLimit(f) }
+	case o.Next != "", len(v.unpruned) > 0: // Missing input and ManualSteps say what to do.
+	case v.failsByFinding():
+		o.Next = d.stepToPass()
+		o.Record.Mention(o.Next, said.Section("next"))
+		o.Record.Cover(said.Section("next"), o.Next)
+	case v.run.status != statusBlocked:
+		rule := d.ruleOfFirstWarning()
+		o.Leads = func(f *model.Finding) bool { return isOpenWarning(f) && f.Rule == rule }
+	}
+	return o
+}
+
+func isOpenWarning(f *model.Finding) bool { return f.Severity == model.Warning && f.Suppressed == nil }
+
+func (d *Check) ruleOfFirstWarning() string {
+	findings := d.Findings()
+	if i := slices.IndexFunc(findings, isOpenWarning); i >= 0 {
+		return findings[i].Rule
+	}
+	return ""
+}
+
+// stepToPass says what to do about the limits that the change exceeds.
 func (d *Check) stepToPass() string {
-	severity := VerdictOf(d).run.severity
-	failing := lists.Filter(d.shortenedFindings(), func(f *model.Finding) bool { return f.Suppressed == nil && f.Severity == severity })
+	failing := lists.Filter(d.shortenedFindings(), VerdictOf(d).run.isWorst)
 	if len(failing) == 0 {
 		return ""
-	}
-	if i := slices.IndexFunc(failing, func(f *model.Finding) bool { return !isAboutLimit(f) }); i >= 0 {
-		return stepToResolve(failing[i], len(failing)) // No approval overrides a mistake.
 	}
 	if advice := distinctAdvice(failing); len(advice) == 1 && fitsBelowVerdict(failing[0].Fix) {
 		return advice[0]
@@ -48,7 +75,7 @@ func (d *Check) stepToPass() string {
 	return step
 }
 
-// stepToResolve returns a text such as "resolve the 2 errors below, starting with pin/skew at new.yaml:25".
+// stepToResolve returns a text such as "resolve the 2 errors below, starting with rollout/not-known at new.yaml:25".
 func stepToResolve(first *model.Finding, count int) string {
 	name := first.Rule
 	if first.Line > 0 {

@@ -84,16 +84,20 @@ func (d *Check) repeatsCause(limit int) bool {
 // layoutText returns the whole report in the given layout.
 func (d *Check) layoutText(style display.Style, l layout) string {
 	p := &display.Page{Style: style}
-	next, record := Opening(d)
+	opening := OpeningOf(d)
+	record := opening.Record
 	if verdict := d.Verdict(); verdict != "" {
 		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
 		p.Labelled("assumes", d.Assumption())
-		p.Labelled("next", next)
+		p.Labelled("next", opening.Next)
 	}
 
 	for _, step := range ManualSteps(d, record, style) {
 		p.Labelled("to do", step)
 	}
+	findings := d.shortenedFindings()
+	p.WriteString(l.findingsText(style, record, lists.Filter(findings, opening.Leads)))
+
 	if l.poolsByCause {
 		writeSections(p, record, d)
 	} else {
@@ -107,11 +111,11 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 	writeEachSection(p, record, sections)
 	writeParagraph(p, remarks...)
 
-	if l.findingsByRule {
-		writeBriefFindings(p, record, d)
-	} else {
-		writeFullFindings(p, record, d)
+	if text := l.findingsText(style, record, slices.DeleteFunc(findings, opening.Leads)); text != "" {
+		p.BlankLine()
+		p.WriteString(text)
 	}
+	writeNotes(p, record, l.notes(d, style))
 
 	writeChangeList(p, d)
 	writeParagraph(p, OmissionTexts(d, style)...)

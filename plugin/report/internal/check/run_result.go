@@ -86,3 +86,8 @@ func (d *Check) outcome(failOn string) coverage.Outcome {
 func (v *Verdict) failsByFinding() bool {
 	return v.run.status.isCausedByFinding() && !v.run.failureWaived
 }
+
+// isWorst reports whether a finding has the worst severity that fails the run.
+func (r runResult) isWorst(f *model.Finding) bool {
+	return f.Suppressed == nil && f.Severity == r.severity
+}

@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -21,48 +20,42 @@ import (
 func (d *Check) shortenedFindings() []*model.Finding {
 	adviceForUnknown := sync.OnceValue(d.adviceForUnknown)
 	return lists.Map(d.withRefusedResultsQualified(d.Findings()), func(f *model.Finding) *model.Finding {
-		if !gate.Approvable(f.Rule) {
-			return withoutConsequence(f)
+		short := *f
+		if gate.Approvable(f.Rule) {
+			short.Message = cmp.Or(f.Statement, f.Message)
+		}
+		if f.Fix == nil || len(f.Fix.Remedies) == 0 {
+			return &short
 		}
 
-		short := *f
-		short.Message = cmp.Or(f.Statement, f.Message)
-		if short.Fix != nil && len(d.Approve) > 0 {
-			short.Fix = model.ReplaceRemedy(short.Fix, model.RemedyApprove, "approve it as shown below")
-		}
-		if short.Fix != nil {
-			short.Fix = withPresentSections(short.Fix, adviceForUnknown)
-		}
+		short.Fix = withRemedies(f.Fix, lists.FilterMap(f.Fix.Remedies, func(r model.Remedy) (model.Remedy, bool) {
+			switch {
+			case r.Kind == model.RemedyApprove && gate.Approvable(f.Rule) && len(d.Approve) > 0:
+				r.Text = "approve it as shown below"
+			case r.Kind == model.RemedyFollowNotes:
+				r.Text = adviceForUnknown()
+			}
+			return r, r.Kind != model.RemedyConsequence // The verdict says what follows if an error is accepted.
+		}))
 		return &short
 	})
 }
 
-// followEitherSection is the gate's remedy for an unknown verdict. The gate cannot know which sections a report has.
-const followEitherSection = `follow the advice under "next" or "not evaluated"`
-
-func withPresentSections(fix *model.Fix, advice func() string) *model.Fix {
-	i := slices.IndexFunc(fix.Remedies, func(r model.Remedy) bool { return r.Text == followEitherSection })
-	if i < 0 {
-		return fix
-	}
-	remedies := slices.Clone(fix.Remedies)
-	remedies[i].Text = advice()
-	return withRemedies(fix, remedies)
-}
-
-// adviceForUnknown names only the sections that give advice in every layout of this report.
+// adviceForUnknown gives the advice itself if only one note can be meant, and else names the sections that have it.
 func (d *Check) adviceForUnknown() string {
+	notes := lists.Filter(notesToShow(d, display.Style{}).Shown, func(n document.Note) bool { return n.How != "" })
 	hasNext := VerdictOf(d).NextStep() != ""
-	hasNotes := slices.ContainsFunc(notesToShow(d, display.Style{}).Shown, func(n document.Note) bool { return n.How != "" })
 	switch {
-	case hasNext && hasNotes:
-		return followEitherSection
+	case hasNext && len(notes) > 0:
+		return model.FollowNotes().Text
 	case hasNext:
 		return `follow the advice under "next"`
-	case hasNotes:
-		return `follow the advice under "not evaluated"`
+	case len(notes) == 0:
+		return "revert the change"
+	case len(notes) == 1:
+		return notes[0].How
 	}
-	return "revert the change"
+	return `follow the advice under "not evaluated"`
 }
 
 func isUnknownRolloutFinding(f *model.Finding) bool { return f.Rule == "rollout/not-known" }

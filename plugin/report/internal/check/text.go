@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
@@ -41,7 +41,11 @@ func writeClusterDetails(p *display.Page, record *said.Record, s ClusterSummary)
 	if c.Paused() {
 		p.Line(p.Wrap("the Cluster is paused: the change takes effect only after you unpause the Cluster", "  ", "  "))
 	}
-	if whyNotPlanned := display.Clean(s.WhyNotPlanned()); c.Refused {
+	whyNotPlanned := display.Clean(s.WhyNotPlanned())
+	if c.Stuck != "" && record.HasStated(document.About(c.New.Ref(), ""), c.Stuck) {
+		whyNotPlanned = "accepted, but the upgrade cannot be planned (see the error above)"
+	}
+	if c.Refused {
 		p.Line(p.Red(p.Wrap(whyNotPlanned, "  ", "    ")))
 	} else if whyNotPlanned != "" {
 		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
@@ -136,21 +140,16 @@ func writePoolLine(p *display.Page, label string, list []rollout.Rollout) {
 	}
 }
 
+// writeNextEdits writes nothing if the fixes of the errors above have all the steps.
 func writeNextEdits(p *display.Page, record *said.Record, s ClusterSummary) {
-	const title = "what to do instead"
 	edits := s.NextEdits()
-	if len(edits) == 0 {
+	if !slices.ContainsFunc(edits, func(step string) bool { return !record.HasAdvised(step) }) {
 		return
 	}
 
-	p.Line("  " + p.Cyan(title+", in this order:"))
-	cluster := s.namespace + "/" + s.name
+	p.Line("  " + p.Cyan("what to do instead, in this order:"))
 	for i, text := range edits {
-		text = record.Advice(text, said.Step(i+1, cluster))
+		text = record.Advice(text, said.Step(i+1, s.namespace+"/"+s.name))
 		p.Line(p.Wrap(display.Clean(text), "    "+strconv.Itoa(i+1)+". ", "       "))
-	}
-	if len(edits) > 1 { // A finding may have the whole list as its fix.
-		steps := lists.Map(edits, func(text string) model.Remedy { return model.Remedy{Kind: model.RemedyStep, Text: text} })
-		record.Sequence(model.NewFix(steps...).Description, said.Steps(title, cluster))
 	}
 }

@@ -80,7 +80,7 @@ func (d *Check) computeVerdict() *Verdict {
 		Impact:   impact,
 		run:      d.runResult(findings),
 		refused:  d.admissionRefusals(impact[rollout.Refused]),
-		unknown:  d.unknowns(slices.DeleteFunc(slices.Clone(impact[rollout.Unknown]), isUnpruned), findings),
+		unknown:  d.unknowns(impact[rollout.Unknown], findings),
 		unpruned: lists.Filter(impact[rollout.Unknown], isUnpruned),
 		risks:    risksOf(findings),
 		coverage: examined,

@@ -1,6 +1,9 @@
 package check
 
-import "github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
+import (
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
+)
 
 // Record returns the record of a report that has printed the verdict and its next step, and nothing else.
 func (v *Verdict) Record() *said.Record {
@@ -15,6 +18,9 @@ func (v *Verdict) Record() *said.Record {
 		if len(missing.note.Because) > longestBriefReason { // A NodePool gives it as its cause too.
 			record.Abbreviate(missing.note.Because, place.String())
 		}
+	}
+	if v.quotesReasonForAllPools() {
+		record.State(document.About(missing.note.Object, ""), missing.note.Because, said.Section("Verdict"))
 	}
 	v.recordUnpruned(record)
 
@@ -38,8 +44,13 @@ func (v *Verdict) quotesMissingInput() bool {
 		// The reason is in the verdict or else in its next step, but an approved change has no next step.
 		return v.run.status != statusAllowed || v.quotesPoolReason()
 	case missing.scope == missingForAllPools:
-		// The verdict prefers to name specific unknown parts, and never names the note's object.
-		return !v.unknown.hasSpecificParts() && missing.note.Object == nil
+		return v.quotesReasonForAllPools() && missing.note.Object == nil // The verdict never names that object.
 	}
 	return false
+}
+
+// quotesReasonForAllPools is false if there are specific unknown parts, which the verdict prefers to name.
+func (v *Verdict) quotesReasonForAllPools() bool {
+	missing := v.unknown.firstMissing
+	return missing.scope == missingForAllPools && !missing.isShortened && !v.unknown.hasSpecificParts()
 }

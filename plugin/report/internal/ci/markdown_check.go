@@ -31,29 +31,24 @@ const (
 // comes first, and the details are collapsed at the end.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
-	next, record := check.Opening(d)
-	m.writeVerdict(v, next)
-	m.record = record
+	opening := check.OpeningOf(d)
+	m.writeVerdict(v, opening.Next)
+	m.record = opening.Record
 	steps := lists.Map(check.ManualSteps(d, m.record, m.Style), func(step string) string { return "To do: " + step })
 	m.writeWithinBudget(stepsBudget, paragraphs(steps))
 
-	causes, omittedCauses := v.Sections(m.Style.Limit)
-	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
-	written := m.writeWithinBudget(causesBudget, slices.Concat(
-		lists.Map(causes, m.sectionText),
-		paragraphs(omittedCauses),
-		lists.Map(ifAccepted, m.sectionText),
-		paragraphs(remarksIfAccepted),
-		paragraphs(check.CreatedLines(d)),
-	))
-
-	for _, s := range causes[:min(written, len(causes))] {
-		s.RecordIn(m.record)
-	}
-
 	findings := findingTablesOf(d)
-	m.writeCounts(d.Findings())
-	m.writeErrorsAndWarnings(findings.errorsAndWarnings)
+	isLeading := func(g check.RuleGroup) bool { return opening.Leads(g[0]) }
+	if leading := lists.Filter(findings.errorsAndWarnings, isLeading); len(leading) > 0 {
+		m.writeCounts(d.Findings())
+		m.writeErrorsAndWarnings(append(leading, slices.DeleteFunc(findings.errorsAndWarnings, isLeading)...))
+		m.printf("\n")
+		m.writeCauses(d)
+	} else {
+		m.writeCauses(d)
+		m.writeCounts(d.Findings())
+		m.writeErrorsAndWarnings(findings.errorsAndWarnings)
+	}
 
 	notes := check.BriefNotes(d, m.Style)
 	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
@@ -69,6 +64,24 @@ func (m *markdown) writeCheck(d *check.Check) {
 	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
 	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, lists.FlatMap(findings.infos, m.findingRows))
 	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, lists.FlatMap(findings.suppressed, m.findingRows))
+}
+
+// writeCauses writes what happens to machines, and why.
+func (m *markdown) writeCauses(d *check.Check) {
+	v := check.VerdictOf(d)
+	causes, omittedCauses := v.Sections(m.Style.Limit)
+	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
+	written := m.writeWithinBudget(causesBudget, slices.Concat(
+		lists.Map(causes, m.sectionText),
+		paragraphs(omittedCauses),
+		lists.Map(ifAccepted, m.sectionText),
+		paragraphs(remarksIfAccepted),
+		paragraphs(check.CreatedLines(d)),
+	))
+
+	for _, s := range causes[:min(written, len(causes))] {
+		s.RecordIn(m.record)
+	}
 }
 
 const (
@@ -115,7 +128,7 @@ func findingTablesOf(d *check.Check) findingTables {
 	return tables
 }
 
-// writeErrorsAndWarnings writes their table. If errors fill it, a sentence names the warnings.
+// writeErrorsAndWarnings writes their table. If it is full, a sentence names the rest.
 func (m *markdown) writeErrorsAndWarnings(groups []check.RuleGroup) {
 	if len(groups) == 0 {
 		return
@@ -127,9 +140,14 @@ func (m *markdown) writeErrorsAndWarnings(groups []check.RuleGroup) {
 		return
 	}
 
-	examples := lists.FlatMap(groups, func(g check.RuleGroup) []*model.Finding { return g.Examples(m.Style.Limit) })
-	for _, f := range examples[:written] {
-		m.record.Show(f)
+	for _, g := range groups {
+		examples := len(g.Examples(m.Style.Limit))
+		if written < examples {
+			m.record.Show(g[0], written)
+			break
+		}
+		m.record.Show(g[0], len(g)) // The last row of a rule counts its other findings.
+		written -= examples
 	}
 	if remainder := m.record.Remainder(slices.Concat(groups...)); remainder != "" {
 		m.printf("%s\n", escapeAndClip(remainder))

@@ -44,12 +44,12 @@ func GroupsText(record *said.Record, groups [][]*model.Finding, notEvaluated []m
 //	error  pool/bootstrap-rolls  modules/pool/main.tf:41:3
 //	  aws_autoscaling_group.g
 //	  the bootstrap input reaches the launch template and starts an instance refresh
+//	  fix: ignore changes of user_data in the refresh
 //	  flow: var.node_bootstrap (modules/pool/variables.tf:3)
 //	     -> local.user_data (modules/pool/locals.tf:2)
 //	     -> aws_launch_template.lt.user_data (line 12)
 //	     -> instance refresh
 //	  see: aws_autoscaling_group.g (pool/unexpected-roll): has the same cause
-//	  fix: ignore changes of user_data in the refresh
 //
 // If the entry stands for the same finding on several objects, their list follows.
 func WriteFinding(p *display.Page, e Entry) {
@@ -59,9 +59,14 @@ func WriteFinding(p *display.Page, e Entry) {
 	if about := SubjectUnlessInMessage(f); about != "" {
 		p.Line(p.Wrap(about, "  ", "  "))
 	}
-	p.Line(p.Wrap(Message(f), "  ", "  "))
+	if f.Message != "" { // The verdict may have said it all.
+		p.Line(p.Wrap(Message(f), "  ", "  "))
+	}
 	if p.Wide {
 		p.Labelled("field", f.Field)
+	}
+	if f.Fix != nil && !model.IsSuppressedBy(f, model.ByApproval) {
+		WriteFix(p, f.Fix)
 	}
 
 	// Related begins with the position of each step of the flow. The rest are cross-references.
@@ -72,9 +77,6 @@ func WriteFinding(p *display.Page, e Entry) {
 		p.Labelled("see", RelatedText(r))
 	}
 
-	if f.Fix != nil && !model.IsSuppressedBy(f, model.ByApproval) {
-		WriteFix(p, f.Fix)
-	}
 	if f.Suppressed != nil {
 		p.Labelled("suppressed", SuppressedText(f.Suppressed))
 	}

@@ -11,8 +11,11 @@ import (
 
 // SayFinding records an entry that the report prints next, and returns it with references in place of repeats.
 func SayFinding(record *said.Record, e Entry) Entry {
-	record.Show(&e.Finding)
+	record.Show(&e.Finding, max(1, len(e.Places)))
 	e.Message = record.Message(e.Message)
+	if e.Suppressed == nil {
+		e.Message = record.Fact(About(e.Object, e.Subject), e.Message, SourceOf(&e.Finding))
+	}
 	e.Related = lists.Map(e.Related, func(r model.Related) model.Related {
 		r.Message = record.Message(r.Message)
 		return r
@@ -27,8 +30,9 @@ func SayFinding(record *said.Record, e Entry) Entry {
 
 // SayNote is SayFinding for a "not evaluated" note.
 func SayNote(record *said.Record, n Note) Note {
-	n.Because = record.Message(n.Because)
-	n.How = record.Advice(n.How, said.Entry(n.Label(), ofObject(n.Object)))
+	source := said.Entry(n.Label(), ofObject(n.Object))
+	n.Because = record.Fact(About(n.Object, ""), record.Message(n.Because), source)
+	n.How = record.Advice(n.How, source)
 	return n
 }
 

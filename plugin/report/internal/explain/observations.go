@@ -37,7 +37,20 @@ const observationsTitle = "Other abnormal conditions and Events"
 // otherObservations returns the observations that the top of the page does not quote.
 func (l *Line) otherObservations() []health.Observation {
 	page, _ := l.page()
-	return withoutShown(l.Observations, page.quotedLines())
+	record := said.New()
+	for _, line := range page.quotedLines() {
+		kind, _, _ := strings.Cut(line, " ") // A line speaks for all objects of its kind, as in "Machine a and 2 more".
+		record.State(kind, line, said.Section("Cause"))
+	}
+	return lists.Filter(l.Observations, func(o health.Observation) bool { return !record.HasStated(o.Object.Kind, quotedText(o)) })
+}
+
+// quotedText leaves out the reason of an Event or a failure field, as a cause does.
+func quotedText(o health.Observation) string {
+	if isCondition := o.Type != ""; isCondition {
+		return o.Text()
+	}
+	return strings.TrimPrefix(o.Text(), o.Reason+": ")
 }
 
 // quotedLines returns the conditions and Events that the page quotes in its sections about the cause, about
@@ -65,19 +78,6 @@ func (p poolPage) quotedCauses() []string {
 		lines = append(lines, c.Line)
 	}
 	return lines
-}
-
-// withoutShown removes the observations that one of the shown lines quotes.
-func withoutShown(all []health.Observation, shown []string) []health.Observation {
-	return lists.Filter(all, func(o health.Observation) bool {
-		text := o.Text()
-		if isCondition := o.Type != ""; !isCondition {
-			text = strings.TrimPrefix(text, o.Reason+": ") // A cause quotes failureMessage without failureReason.
-		}
-		return !slices.ContainsFunc(shown, func(line string) bool {
-			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, text)
-		})
-	})
 }
 
 // allPoolObservations lists the observations of each pool, for the text below a wide table.

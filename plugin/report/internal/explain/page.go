@@ -140,26 +140,37 @@ func (p poolPage) summary() string {
 	if p.manifest != nil {
 		return "The input is a manifest, which does not show the pool's health."
 	}
-	return display.JoinNonEmpty(" ", p.Summary, p.errorHint())
+	return display.JoinNonEmpty(" ", p.Summary, p.needForAction())
 }
 
-// errorHint points to the errors among the findings, if the pool's health does not already signal a
-// failure.
-func (p poolPage) errorHint() string {
+// needForAction says whether the user must act, unless the pool's health or its advice already does.
+func (p poolPage) needForAction() string {
 	if p.Failing() {
 		return ""
 	}
-
-	var rules []string
-	for _, f := range p.findings {
-		if f.Severity == model.Error && f.Suppressed == nil {
-			rules = append(rules, f.Rule)
-		}
+	if errors := p.rulesWithSeverity(model.Error); errors != "" {
+		return "The pool needs attention: see error " + errors + " below."
 	}
-	if len(rules) == 0 {
+	if len(p.Advice) > 0 {
 		return ""
 	}
-	return "The pool needs attention: see error " + strings.Join(lists.Distinct(rules), " and ") + " below."
+
+	isBusy := p.Health == health.Progressing || p.Health == health.Deleting
+	switch warnings := p.rulesWithSeverity(model.Warning); {
+	case isBusy && warnings != "":
+		return "Nothing is overdue yet, but see warning " + warnings + " below."
+	case warnings != "":
+		return "See warning " + warnings + " below."
+	case isBusy:
+		return "The input shows nothing overdue, so you can wait."
+	}
+	return ""
+}
+
+// rulesWithSeverity names the rules of the findings that are not suppressed, or returns "".
+func (p poolPage) rulesWithSeverity(severity model.Severity) string {
+	rules := lists.FilterMap(p.findings, func(f model.Finding) (string, bool) { return f.Rule, f.Severity == severity && f.Suppressed == nil })
+	return strings.Join(lists.Distinct(rules), " and ")
 }
 
 // isNormalRollout reports whether the only cause of the pool's state is an edit of its spec.

@@ -43,9 +43,10 @@ func (l *Line) isAboutCause(rule string) bool {
 	return l.Failing() && slices.Contains(rulesAboutCause, rule)
 }
 
-// rulesAboutCause are the rules that report the cause of a Stuck or Degraded pool.
+// rulesAboutCause are the rules that report the cause of a Stuck or Degraded pool. What would block the
+// next rollout may be something else, such as a paused Machine beside a blocked drain.
 var rulesAboutCause = []string{
-	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy", "rollout/will-block",
+	"rollout/blocked", "rollout/deletion-blocked", "rollout/stalled", "rollout/remediation-loop", "rollout/unhealthy",
 	"nodepool/blocked", "nodepool/deletion-blocked", "nodepool/deleting", "nodepool/drain-blocked", "nodepool/machines-stuck",
 	"nodepool/inplace-failed", "nodepool/ignition-not-reached",
 }

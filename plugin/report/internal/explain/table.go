@@ -48,7 +48,7 @@ type table struct {
 func (t table) recordFindings(record *said.Record, shownOf func(*Line) *model.Finding) {
 	for _, l := range t.lines {
 		if f := shownOf(l); f != nil {
-			record.Show(f)
+			record.Show(f, 1)
 		}
 	}
 }

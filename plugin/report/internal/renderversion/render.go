@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -12,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Render is the report of `render-version check`, `diff` and `pin`.
@@ -91,55 +93,73 @@ func (r *Render) Names() []string {
 	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text returns the verdict, the changes, their effect on machines, and the findings:
+// Text returns the verdict, its effect on machines and the findings behind it, and then the details:
 //
 //	verdict: the output changed without a version bump
+//	effect on machines
+//	  Machines that are updated only when the version changes keep the old output.
+//	error  render/missing-bump  head.yaml
+//	  fix: raise the version
+//
 //	version: 3 (unchanged)
+//	fingerprint: sha256:918e0e534549 -> sha256:711be033b671
 //
 //	ConfigMap/kube-system/kubelet
 //	  ~ /data/maxPods  110 -> 250
-//
-//	effect on machines
-//	  Machines that are updated only when the version changes keep the old output.
-//	  New machines may get the new output.
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
 	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
-	if base, head := r.versions(); head != "" {
+	p.Line(p.Bold("effect on machines"))
+	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
+	record := r.verdictRecord(style)
+	p.WriteString(document.FindingsTextAfter(record, lists.Filter(r.Findings(), r.explainsVerdict), nil, style))
+
+	r.writeVersions(p)
+	r.writeChanges(p)
+	if r.Pinned != "" {
+		p.BlankLine()
+		p.Line("pinned in " + display.Clean(r.Pinned))
+	}
+	if text := document.FindingsTextAfter(record, slices.DeleteFunc(r.Findings(), r.explainsVerdict), r.Result.NotEvaluated, style); text != "" {
+		p.BlankLine()
+		p.WriteString(text)
+	}
+	return p.String()
+}
+
+// explainsVerdict reports whether a finding is an error, or of the rule that is named after the verdict.
+func (r *Render) explainsVerdict(f *model.Finding) bool {
+	return f.Suppressed == nil && (f.Severity == model.Error || f.Rule == ruleOf(r.Verdict))
+}
+
+func ruleOf(v rendering.Verdict) string { return "render/" + string(v) }
+
+// verdictRecord returns the record of a report that has a verdict and a list of changes. The message of a missing
+// bump says no more than those.
+func (r *Render) verdictRecord(style display.Style) *said.Record {
+	record := said.New()
+	if style.Wide || r.Verdict != rendering.MissingBump || len(r.Changes) == 0 {
+		return record
+	}
+	for _, f := range r.Findings() {
+		if f.Rule == ruleOf(rendering.MissingBump) && f.Fix != nil {
+			record.Imply(f.Message)
+		}
+	}
+	return record
+}
+
+func (r *Render) writeVersions(p *display.Page) {
+	base, head := r.versions()
+	if head != "" || r.HeadFingerprint != "" {
+		p.BlankLine()
+	}
+	if head != "" {
 		p.Line("version: " + r.transitionText(base, head))
 	}
 	if r.HeadFingerprint != "" {
 		p.Line(p.Wrap("fingerprint: "+r.transitionText(shortFingerprint(r.BaseFingerprint, p.Style), shortFingerprint(r.HeadFingerprint, p.Style)), "", "  "))
 	}
-	r.writeChanges(p)
-	p.BlankLine()
-	p.Line(p.Bold("effect on machines"))
-	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
-	if r.Pinned != "" {
-		p.BlankLine()
-		p.Line("pinned in " + display.Clean(r.Pinned))
-	}
-	if len(r.Result.Findings)+len(r.Result.NotEvaluated) > 0 {
-		p.BlankLine()
-	}
-	return p.String() + r.findingsText(style)
-}
-
-// findingsText returns the findings and the notes. Below the verdict and the list of changes, the message
-// of a missing bump would only repeat both, so its advice takes its place.
-func (r *Render) findingsText(style display.Style) string {
-	if style.Wide || r.Verdict != rendering.MissingBump || len(r.Changes) == 0 {
-		return document.BaseText(&r.Base, style)
-	}
-
-	findings := document.Values(r.Findings())
-	for i, f := range findings {
-		if f.Rule == "render/missing-bump" && f.Fix != nil {
-			findings[i].Message = f.Fix.Description
-			findings[i].Fix = nil
-		}
-	}
-	return document.FindingsText(document.Pointers(findings), r.Result.NotEvaluated, style)
 }
 
 // verdictText adds to the verdict what could not be examined. If that is everything, there is no verdict.

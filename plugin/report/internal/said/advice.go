@@ -62,13 +62,11 @@ func (r *Record) MayPrint(text string, source Source) {
 	r.previous = advice{}
 }
 
-// Sequence records that the advice just given is, taken together, the given text.
-func (r *Record) Sequence(text string, source Source) {
-	r.addReferents(text, source)
-	if all := split(mask.Text(text)); len(all) >= leastWords {
-		r.given[text] = passage{words: all, source: source, isWhole: true}
-		r.passages[all.key(leastWords)] = r.given[text]
-	}
+// HasAdvised reports whether the fix of an earlier finding has this step. The step may begin with an introduction,
+// as in "fix pin/downgrade: pin the pool to a newer version".
+func (r *Record) HasAdvised(step string) bool {
+	_, rest, _ := strings.Cut(step, ": ")
+	return r.remedies[step] || r.remedies[rest]
 }
 
 func (r *Record) referenceToWhole(text string, source Source) (string, bool) {
@@ -171,6 +169,11 @@ func (r *Record) Fix(fix *model.Fix, source Source) *model.Fix {
 	if fix == nil {
 		return nil
 	}
+	r.remedies[fix.Description] = fix.Description != ""
+	for _, remedy := range fix.Remedies {
+		r.remedies[remedy.Text] = remedy.Text != ""
+	}
+
 	printed := r.Advice(fix.Description, source)
 	if printed == fix.Description {
 		return fix

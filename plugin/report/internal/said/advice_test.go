@@ -58,17 +58,32 @@ func TestShortenedFixKeepsItsCommand(t *testing.T) {
 	assert.Equal(t, "approve -f 'a  b'", command)
 }
 
-func TestRemainderNamesTheSeveritiesThatWereNotShown(t *testing.T) {
+func TestShownFindingsAndTheRemainderAddUp(t *testing.T) {
 	findings := []*model.Finding{
-		{Rule: "a/shown", Severity: model.Warning},
+		{Rule: "a/shown-twice", Severity: model.Warning},
+		{Rule: "a/shown-twice", Severity: model.Warning},
+		{Rule: "a/shown-twice", Severity: model.Warning},
+		{Rule: "a/other", Severity: model.Warning},
 		{Rule: "a/suppressed", Severity: model.Error, Suppressed: &model.Suppression{}},
 		{Rule: "a/hidden", Severity: model.Info},
 		{Rule: "a/hidden", Severity: model.Info},
 	}
 	record := New()
-	record.Show(findings[0])
+	record.Show(findings[0], 2)
 
-	assert.Equal(t, "Not listed above: 2 infos (a/hidden).", record.Remainder(findings))
+	assert.Equal(t, "Not listed above: 2 warnings (a/other, a/shown-twice), 2 infos (a/hidden).", record.Remainder(findings))
+	assert.Empty(t, record.Remainder(findings[:2]))
+}
+
+func TestFactIsReplacedOnlyForItsOwnSubject(t *testing.T) {
+	const reason = "the release is too old, so the operator stops reconciling the pool"
+	record := New()
+	record.Fact("NodePool a/web", reason+" until it is reverted", Entry("a/b", ""))
+
+	assert.Equal(t, "as for a/b above", record.Fact("NodePool a/web", reason, PoolCause()))
+	assert.Equal(t, reason, record.Fact("NodePool a/db", reason, PoolCause()))
+	assert.Equal(t, reason, record.Fact("NodePool a/web", reason, Entry("a/b", "")), "a namesake in another folder")
+	assert.Equal(t, "the release is too old", record.Fact("NodePool a/web", "the release is too old", PoolCause()))
 }
 
 func TestQuotationIsReplacedOnlyWhereItIsQuoted(t *testing.T) {

@@ -1,6 +1,7 @@
 package said
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,25 +10,37 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Show records that the report shows a finding with its severity.
-func (r *Record) Show(f *model.Finding) {
+// findingKind is what a summary or a table says of a finding.
+type findingKind struct {
+	severity model.Severity
+	rule     string
+}
+
+// Show records that the report names a finding, which may stand for several of its kind.
+func (r *Record) Show(f *model.Finding, count int) {
 	if f.Suppressed == nil {
-		r.severities[f.Severity] = true
+		r.shown[findingKind{f.Severity, f.Rule}] += count
 	}
 }
 
-// lacks reports whether the summary counts a finding, while the report has shown none of its severity.
-func (r *Record) lacks(f *model.Finding) bool {
-	return f.Suppressed == nil && !r.severities[f.Severity]
-}
-
-// Remainder accounts for the summary's counts of the severities that the report has not shown. It returns a
-// sentence for the end of the report, or "".
-func (r *Record) Remainder(findings []*model.Finding) string {
-	if lacking := lists.Filter(findings, r.lacks); len(lacking) > 0 {
-		return "Not listed above: " + Counts(lacking) + "."
+// Remainder accounts for those of the summary's findings that the report has not named, so that both add up. It
+// returns a sentence for the end of the report, or "".
+func (r *Record) Remainder(counted []*model.Finding) string {
+	shown := maps.Clone(r.shown)
+	var lacking []*model.Finding
+	for _, f := range counted {
+		switch kind := (findingKind{f.Severity, f.Rule}); {
+		case f.Suppressed != nil: // The summary counts these apart.
+		case shown[kind] > 0:
+			shown[kind]--
+		default:
+			lacking = append(lacking, f)
+		}
 	}
-	return ""
+	if len(lacking) == 0 {
+		return ""
+	}
+	return "Not listed above: " + Counts(lacking) + "."
 }
 
 // Counts returns a text such as "1 warning (nodepool/paused), 2 infos (nodepool/undetermined)".

@@ -1,5 +1,5 @@
-// Package said records what a report has said so far, so that it says each thing once, and shows every
-// severity that it counts.
+// Package said records what a report has said so far, so that it says each thing once, and accounts for
+// every finding that its summary counts.
 //
 // A format makes one Record, and passes its texts through it in the order in which it prints them. A text
 // comes back whole the first time, and afterwards as a reference:
@@ -17,14 +17,14 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
 // Record is what one report has said so far.
 type Record struct {
 	// covered has the reference for each text whose meaning a section has given in its own words.
 	covered map[string]string
+	// implied has the messages that need not even a reference.
+	implied map[string]bool
 	// abbreviations are for the parts of sentences that the report has said, the longest first.
 	abbreviations []abbreviation
 
@@ -34,8 +34,13 @@ type Record struct {
 	// referents has the advice that a reference such as "as for pin/skew above" would lead to.
 	referents map[string]referent
 	previous  advice
+	// remedies has the parts of the fixes that the report has given.
+	remedies map[string]bool
 
-	severities map[model.Severity]bool
+	// facts has the statements about each subject.
+	facts map[string][]fact
+	// shown counts the findings that the report has named.
+	shown map[findingKind]int
 }
 
 type abbreviation struct{ phrase, short string }
@@ -43,11 +48,14 @@ type abbreviation struct{ phrase, short string }
 // New returns the record of a report that has said nothing yet.
 func New() *Record {
 	return &Record{
-		covered:    map[string]string{},
-		given:      map[string]passage{},
-		passages:   map[string]passage{},
-		referents:  map[string]referent{},
-		severities: map[model.Severity]bool{},
+		covered:   map[string]string{},
+		implied:   map[string]bool{},
+		given:     map[string]passage{},
+		passages:  map[string]passage{},
+		referents: map[string]referent{},
+		remedies:  map[string]bool{},
+		facts:     map[string][]fact{},
+		shown:     map[findingKind]int{},
 	}
 }
 
@@ -59,6 +67,9 @@ func (r *Record) Cover(by Source, texts ...string) {
 		}
 	}
 }
+
+// Imply records that the verdict makes a message unnecessary, so that Message returns "" for it.
+func (r *Record) Imply(message string) { r.implied[message] = true }
 
 // Covers reports whether the texts would add nothing to the report.
 func (r *Record) Covers(texts ...string) bool {
@@ -93,6 +104,9 @@ func (r *Record) Abbreviate(phrase, short string) {
 // Message returns a statement of fact, with references in place of what the report has covered or quoted. An
 // introduction stays, as in "its machines may be deleted: see its cause above".
 func (r *Record) Message(text string) string {
+	if r.implied[text] {
+		return ""
+	}
 	if reference, isCovered := r.covered[text]; isCovered {
 		return reference
 	}
@@ -111,9 +125,11 @@ func (r *Record) Abbreviated(text string) string {
 	return text
 }
 
-// ForgetAdvice is for a format that had no room for advice which it has recorded. Nothing may refer to that.
+// ForgetAdvice is for a format that had no room for entries which it has recorded. Nothing may refer to those.
 func (r *Record) ForgetAdvice() {
 	clear(r.given)
 	clear(r.passages)
+	clear(r.remedies)
+	clear(r.facts)
 	r.previous = advice{}
 }

@@ -28,12 +28,7 @@ func Entry(name, qualifier string) Source {
 	return source
 }
 
-// Steps is the numbered list of edits for a Cluster.
-func Steps(title, cluster string) Source {
-	return Source{reference: Section(title).reference, exactReference: "take the steps for " + cluster + " above"}
-}
-
-// Step is an item of Steps.
+// Step is an item of the numbered list of edits for a Cluster.
 func Step(number int, cluster string) Source {
 	step := "see step " + strconv.Itoa(number)
 	return Source{reference: step + " above", exactReference: step + " for " + cluster + " above"}
