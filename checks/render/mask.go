@@ -129,9 +129,9 @@ func namesBesideValues(entries []Entry) map[string][]string {
 }
 
 // maskSecretsCopiedElsewhere hides the changes that show a value which is secret elsewhere in the
-// documents.
+// documents, and such a value where it is a key.
 func maskSecretsCopiedElsewhere(changes []Change, documents []Content) {
-	if !slices.ContainsFunc(changes, func(c Change) bool { return c.From != nil || c.To != nil }) {
+	if len(changes) == 0 {
 		return
 	}
 
@@ -149,7 +149,9 @@ func maskSecretsCopiedElsewhere(changes []Change, documents []Content) {
 
 	hides := func(value *string) bool { return value != nil && secrets.Hides(*value) }
 	for i := range changes {
-		if c := &changes[i]; hides(c.From) || hides(c.To) {
+		c := &changes[i]
+		c.Path = secrets.Redact(c.Path)
+		if hides(c.From) || hides(c.To) {
 			c.hideValues()
 		}
 	}

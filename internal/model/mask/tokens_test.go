@@ -41,6 +41,7 @@ func TestOrdinaryKeysStayReadable(t *testing.T) {
 		"var.github_pat_For_Flux_System_Readonly",
 		"var.walkthroughs_enabled_for_all_new_users",
 		"api.shop01.0123456789abcdef.example.com",
+		"--ghs-credentials-of-the-flux-system",
 		"spec.images.ami-0123456789abcdef0",
 		"data.6f1c2a9e-41d7-4b0a-93c5-7de20b8a51f4",
 	} {

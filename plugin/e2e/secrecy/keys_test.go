@@ -43,7 +43,7 @@ func inKeyedFiles(t *testing.T, key string) {
 		"duplicate.yaml": keyedPool + "  KEY: a\n  KEY: b\n",
 		"settings.yaml":  "KEY: a\n",
 	} {
-		require.NoError(t, os.WriteFile(name, []byte(strings.ReplaceAll(text, "KEY", key)), 0o600))
+		writeKeyed(t, name, text, key)
 	}
 }
 
@@ -124,4 +124,55 @@ func TestSnapshotComparesTokenKeysWithoutStoringThem(t *testing.T) {
 			assert.Equal(t, program.ExitFindings, program.RunPiped(t, snapshot, check).Code, "another token is an edit of the template")
 		})
 	}
+}
+
+// copiedKey is secret only because keyedControlPlane also has it as a password.
+const copiedKey = "Zq41" + keyTrace + "Xk7"
+
+const keyedControlPlane = `---
+apiVersion: controlplane.cluster.x-k8s.io/v1beta1
+kind: KubeadmControlPlane
+metadata: {name: shop, namespace: default}
+spec:
+  version: v1.32.0
+  machineTemplate: {infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachineTemplate, name: shop}}
+  kubeadmConfigSpec:
+    users: [{name: core, passwd: ` + copiedKey + `}]
+    joinConfiguration: {nodeRegistration: {kubeletExtraArgs: {KEY: a}}}
+`
+
+func TestNoFormatShowsASecretKeyAsAFlag(t *testing.T) {
+	for name, key := range map[string]string{"GitHub": tokenKeys["GitHub"], "bootstrap": tokenKeys["bootstrap"], "a copy": copiedKey} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeKeyed(t, "old.yaml", keyedControlPlane, "node-labels")
+			writeKeyed(t, "new.yaml", keyedControlPlane, key)
+			const check = "check -f new.yaml --base old.yaml"
+			require.Contains(t, program.RunPiped(t, "", check).Stdout, "rollout/unknown-argument")
+			for _, format := range program.FormatNames("check") {
+				assert.NotContains(t, program.RunPiped(t, "", check+" -o "+format).Stdout, keyTrace, format)
+			}
+
+			program.RunPiped(t, "", check+" --write-baseline baseline.yaml")
+			baseline, err := os.ReadFile("baseline.yaml")
+			require.NoError(t, err)
+			assert.NotContains(t, string(baseline), keyTrace)
+			assert.Equal(t, program.ExitOK, program.RunPiped(t, "", check+" --baseline baseline.yaml").Code)
+		})
+	}
+}
+
+func TestRenderVersionHidesAPasswordThatIsAlsoAKey(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeKeyed(t, "old.yaml", keyedControlPlane, "node-labels")
+	writeKeyed(t, "new.yaml", keyedControlPlane, copiedKey)
+	for _, format := range program.FormatNames("render-version") {
+		got := program.RunPiped(t, "", "render-version diff old.yaml new.yaml -o "+format)
+		assert.NotContains(t, got.Stdout, keyTrace, format)
+	}
+}
+
+func writeKeyed(t *testing.T, file, text, key string) {
+	t.Helper()
+	require.NoError(t, os.WriteFile(file, []byte(strings.ReplaceAll(text, "KEY", key)), 0o600))
 }

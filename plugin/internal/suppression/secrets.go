@@ -34,7 +34,7 @@ func SecretsOf(variables *source.Variables, snapshots ...*model.Snapshot) *mask.
 	return secrets
 }
 
-// secretPaths maps field paths to their masked form. It is for keys that only their context or the rest of the
+// secretPaths maps field paths and subjects to their masked form. It is for keys that only their context or the rest of the
 // input shows to be secret, such as spec.password=x. Every format hides a token of a known format by itself.
 type secretPaths map[string]string
 
@@ -44,14 +44,17 @@ func (p secretPaths) masked(path string) string { return cmp.Or(p[path], path) }
 func (o Options) secretPathsOf(doc report.Document, in RunInputs) secretPaths {
 	findings := doc.Findings()
 	secrets := new(mask.Secrets)
-	if slices.ContainsFunc(findings, func(f *model.Finding) bool { return strings.Contains(f.Message, mask.Redacted) }) {
+	redacted := lists.Filter(findings, func(f *model.Finding) bool { return strings.Contains(f.Message, mask.Redacted) })
+	if len(redacted) > 0 {
 		secrets = SecretsOf(o.Variables, in.Snapshots...) // This scans the whole input.
 	}
 
+	fields := lists.Map(findings, func(f *model.Finding) string { return f.Field })
+	subjects := lists.Map(redacted, func(f *model.Finding) string { return f.Subject }) // such as "kubelet --KEY"
 	paths := secretPaths{}
-	for _, field := range lists.Distinct(lists.Map(findings, func(f *model.Finding) string { return f.Field })) {
-		if masked := secrets.Redact(mask.Report(field)); masked != mask.Text(field) {
-			paths[field] = masked
+	for _, text := range lists.Distinct(slices.Concat(fields, subjects)) {
+		if masked := secrets.Redact(mask.Report(text)); masked != mask.Text(text) {
+			paths[text] = masked
 		}
 	}
 	return paths
