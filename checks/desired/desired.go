@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
 
@@ -75,7 +76,7 @@ func Reduce(o *model.Object) *yaml.Node {
 			appendField(out, field, n)
 		}
 	}
-	digestTokenKeys(out) // This comes last, because a checksum covers the original path.
+	format.HideKeys(out, mask.Keys{}) // This comes last, because a checksum covers the original path.
 	return out
 }
 

@@ -8,16 +8,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 )
 
-// digestTokenKeys replaces the tokens that a manifest uses as keys by their digests.
-func digestTokenKeys(manifest *yaml.Node) {
-	for _, key := range keysBelow(manifest) {
-		key.Value = mask.DigestTokens(key.Value)
-	}
-}
-
-// restoreTokenKeys undoes digestTokenKeys for the keys that base has too. Any other digest stays, and so
+// restoreTokenKeys puts back the tokens that base has as keys too. Any other digest stays, and so
 // compares as a new key.
 func restoreTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
 	originals := sync.OnceValue(func() map[string]string { return tokenKeysByDigest(base) })
@@ -27,9 +21,7 @@ func restoreTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
 			continue
 		}
 		root := o.Node()
-		for _, key := range keysBelow(root) {
-			key.Value = cmp.Or(originals()[key.Value], key.Value)
-		}
+		format.Keys(root, func(_ string, key *yaml.Node) { key.Value = cmp.Or(originals()[key.Value], key.Value) })
 		edited := model.NewObject(root, o.Origin)
 		edited.Namespace = o.Namespace
 		restored = append(restored, edited)
@@ -43,23 +35,37 @@ func restoreTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
 func tokenKeysByDigest(s *model.Snapshot) map[string]string {
 	originals := map[string]string{}
 	for _, o := range s.All() {
-		for _, key := range keysBelow(o.Node()) {
+		format.Keys(o.Node(), func(_ string, key *yaml.Node) {
 			if digest := mask.DigestTokens(key.Value); digest != key.Value {
 				originals[digest] = key.Value
 			}
-		}
+		})
 	}
 	return originals
 }
 
-func keysBelow(n *yaml.Node) []*yaml.Node {
-	var keys []*yaml.Node
-	for i, child := range n.Content {
-		if n.Kind == yaml.MappingNode && i%2 == 0 {
-			keys = append(keys, child)
-		} else {
-			keys = append(keys, keysBelow(child)...)
-		}
+// keyPlace is the checksum of a key, with the path of its map. The checksum alone is too short to identify a key.
+type keyPlace struct{ parent, checksum string }
+
+// keyIndex has the keys of some objects of the base.
+type keyIndex map[keyPlace]string
+
+func keysOf(objects ...*model.Object) keyIndex {
+	index := keyIndex{}
+	for _, o := range objects {
+		format.Keys(o.Node(), func(parent string, key *yaml.Node) {
+			index[keyPlace{parent, format.KeyChecksum(key.Value)}] = key.Value
+		})
 	}
-	return keys
+	return index
+}
+
+// restoreKeys replaces the checksums of keys by the keys that the index has at the same place.
+func (c *editedCopy) restoreKeys(index keyIndex) {
+	format.Keys(c.root, func(parent string, key *yaml.Node) {
+		if original, found := index[keyPlace{parent, key.Value}]; found {
+			key.Value = original
+			c.restored = true
+		}
+	})
 }

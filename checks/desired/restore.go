@@ -25,18 +25,31 @@ func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.Ob
 
 	var copies []*editedCopy
 	unresolvedByKind := map[kindInNamespace]checksumIndex{}
+	keysByKind := map[kindInNamespace]keyIndex{}
 	for _, o := range wanted.All() {
-		if !o.Mentions(checksumPrefix) {
+		lacksKeys := o.Mentions(format.KeyChecksumPrefix)
+		if !lacksKeys && !o.Mentions(checksumPrefix) {
 			continue
 		}
 		c := &editedCopy{original: o, root: o.Node()}
 		copies = append(copies, c)
 
+		same, inBase := base.Get(o.GroupKind(), o.Namespace, o.Name)
+		siblings := kindInNamespace{o.GroupKind(), o.Namespace}
+		if lacksKeys { // Keys come first, because the checksum of a value covers its original path.
+			if inBase {
+				c.restoreKeys(keysOf(same))
+			}
+			if keysByKind[siblings] == nil {
+				keysByKind[siblings] = keysOf(base.List(siblings.kind, siblings.namespace)...)
+			}
+			c.restoreKeys(keysByKind[siblings])
+		}
+
 		unresolved := c.checksumFields()
-		if same, found := base.Get(o.GroupKind(), o.Namespace, o.Name); found {
+		if inBase {
 			unresolved.fillFrom(same)
 		}
-		siblings := kindInNamespace{o.GroupKind(), o.Namespace}
 		if unresolvedByKind[siblings] == nil {
 			unresolvedByKind[siblings] = checksumIndex{}
 		}

@@ -176,3 +176,63 @@ func writeKeyed(t *testing.T, file, text, key string) {
 	t.Helper()
 	require.NoError(t, os.WriteFile(file, []byte(strings.ReplaceAll(text, "KEY", key)), 0o600))
 }
+
+// weakKeys are secret although they have no known format.
+var weakKeys = map[string]string{
+	"an assignment": "password=" + keyTrace,
+	"an address":    "https://robot:" + keyTrace + "@example.com",
+	"a copy":        copiedKey,
+}
+
+func TestSnapshotComparesSecretKeysWithoutStoringThem(t *testing.T) {
+	// The password and the key are in different objects.
+	manifests := keyedPool + keyedTemplate + strings.ReplaceAll(keyedControlPlane, "KEY", "node-labels")
+	for name, key := range weakKeys {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeKeyed(t, "old.yaml", manifests, key)
+			writeKeyed(t, "other.yaml", manifests, strings.ReplaceAll(key, keyTrace, "other1"))
+			for _, format := range []string{"configmap", "json"} {
+				snapshot := program.RunPiped(t, "", "snapshot -f old.yaml -o "+format).Stdout
+				assert.NotContains(t, snapshot, keyTrace)
+
+				for _, check := range []string{"check -f - --base old.yaml", "check -f old.yaml --base -"} {
+					same := program.RunPiped(t, snapshot, check+" --no-rollout")
+					assert.Equal(t, program.ExitOK, same.Code, same.Stdout)
+					assert.Contains(t, same.Stdout, "nothing rolls")
+				}
+				other := program.RunPiped(t, snapshot, "check -f - --base other.yaml --fail-on warning")
+				assert.Equal(t, program.ExitFindings, other.Code, "another key is an edit of the template")
+			}
+		})
+	}
+}
+
+// inFluxRepository writes a Kustomization that substitutes a Secret's value in the keys of its manifests.
+func inFluxRepository(t *testing.T, manifests string) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("pools", 0o700))
+	writeKeyed(t, "pools/shop.yaml", manifests, `"${TENANT}"`)
+	writeKeyed(t, "flux.yaml", `
+apiVersion: v1
+kind: Secret
+metadata: {name: variables, namespace: flux-system}
+stringData: {TENANT: KEY}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: pools, namespace: flux-system}
+spec:
+  path: ./pools
+  sourceRef: {kind: GitRepository, name: flux-system}
+  postBuild: {substituteFrom: [{kind: Secret, name: variables}]}
+`, copiedKey)
+}
+
+func TestSnapshotKeepsAMapWithASecretVariableInAKey(t *testing.T) {
+	inFluxRepository(t, keyedPool+strings.ReplaceAll(keyedTemplate, "password: hunter2", "owner: KEY"))
+	got := program.RunPiped(t, "", "snapshot -f . -R -o json")
+	assert.NotContains(t, got.Stdout, keyTrace)
+	assert.Contains(t, strings.Join(strings.Fields(got.Stdout), ""), `"tags":{"${TENANT}":{"owner":"${TENANT}","size":"small"}}`, got.Stderr)
+}
