@@ -2,6 +2,7 @@ package secrecy
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -235,4 +236,44 @@ func TestSnapshotKeepsAMapWithASecretVariableInAKey(t *testing.T) {
 	got := program.RunPiped(t, "", "snapshot -f . -R -o json")
 	assert.NotContains(t, got.Stdout, keyTrace)
 	assert.Contains(t, strings.Join(strings.Fields(got.Stdout), ""), `"tags":{"${TENANT}":{"owner":"${TENANT}","size":"small"}}`, got.Stderr)
+}
+
+// nextTemplate gives keyedPool a new template, which has KEY above an encrypted value.
+var nextTemplate = strings.NewReplacer(
+	"Template, name: shop", "Template, name: next",
+	"{name: shop, namespace: default, labels: {KEY: a}}", "{name: next, namespace: default}",
+	"password: hunter2", "owner: 'ENC[AES256_GCM,data:a,iv:b,tag:c,type:str]'",
+).Replace(keyedPool + keyedTemplate)
+
+// approve approves a change against old.yaml, and returns the content of the one file in the folder approvals.
+func approve(t *testing.T, input string) string {
+	t.Helper()
+	got := program.RunPiped(t, "", "approve "+input+" --base old.yaml --reason kernel --dir approvals")
+	files, err := filepath.Glob("approvals/*")
+	require.NoError(t, err)
+	require.Len(t, files, 1, got.Stderr)
+	text, err := os.ReadFile(files[0])
+	require.NoError(t, err)
+	return string(text)
+}
+
+func TestApprovalStoresNoSecretKey(t *testing.T) {
+	controlPlane := strings.ReplaceAll(keyedControlPlane, "KEY", "node-labels")
+	for name, key := range weakKeys {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeKeyed(t, "old.yaml", keyedPool+keyedTemplate+controlPlane, "team")
+			writeKeyed(t, "new.yaml", nextTemplate+controlPlane, key)
+			assert.NotContains(t, approve(t, "-f new.yaml"), keyTrace)
+			got := program.RunPiped(t, "", "check -f new.yaml -f approvals --base old.yaml --require-approval")
+			assert.Equal(t, program.ExitOK, got.Code, got.Stdout)
+		})
+	}
+	t.Run("a variable", func(t *testing.T) {
+		inFluxRepository(t, nextTemplate)
+		writeKeyed(t, "old.yaml", keyedPool+keyedTemplate, "team")
+		approval := approve(t, "-f . -R --ignore old.yaml")
+		assert.Contains(t, approval, "spec.template.spec.tags.")
+		assert.NotContains(t, approval, keyTrace)
+	})
 }

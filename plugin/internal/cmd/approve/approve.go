@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -215,10 +217,23 @@ func (o *approveOptions) openStore(ctx context.Context, run *gateRun, plan appro
 	withCI := *run
 	withCI.managementClusters = slices.Concat(run.releases.withoutDownloads, run.managementClusters)
 	store := openApprovalStore(&withCI, o.dir, extraFiles)
+	store.isSecretKey = o.secretKeyMatcher(run)
 	// A new approval is numbered above the earlier ones of its pool, even those that only git still has.
 	dirs := append(lists.Map(plan.toWrite, store.dirFor), store.dir)
 	store.ledger.History = run.Policy.ApprovalHistory(ctx, run.ledger, dirs...)
 	return store
+}
+
+// secretKeyMatcher scans the input for secrets on first use, because most approvals store no field path.
+func (o *approveOptions) secretKeyMatcher(run *gateRun) func(key string) bool {
+	keys := sync.OnceValue(func() mask.Keys {
+		var snapshots []*model.Snapshot
+		for _, management := range run.managementClusters {
+			snapshots = append(snapshots, management.Change.New, management.Change.Base)
+		}
+		return mask.Keys{Secrets: o.SecretsOf(snapshots...), MaskVariables: run.Mask}
+	})
+	return func(key string) bool { return keys().IsSecret(key) }
 }
 
 // gateRun is the result of running `check` on the change. ledger indexes the existing approvals.

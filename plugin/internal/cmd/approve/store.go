@@ -56,6 +56,8 @@ type approvalStore struct {
 	updated       []approval.Entry
 	needsApproval map[subjectInTarget]approval.Subject
 	now           time.Time
+	// isSecretKey selects the keys that the field paths of a new or updated entry must not show.
+	isSecretKey func(string) bool
 }
 
 type subjectInTarget struct{ subject, target string }
@@ -221,6 +223,7 @@ func withoutOtherApplications(files []*approvalFile, f *approvalFile) []*approva
 
 // put adds an entry in place of those that it replaces.
 func (s *approvalStore) put(r approvalRecord) error {
+	r.Entry = r.WithoutSecretKeys(s.isSecretKey)
 	f, err := s.open(filepath.Join(s.dirFor(r), r.fileName()))
 	if err != nil {
 		return err
@@ -266,7 +269,7 @@ func (s *approvalStore) updateDigests(managementClusters []*approval.Matcher) {
 			isOld := func(e approval.Entry) bool { return e.Target == u.Old.Target && e.IsVersionOf(u.Old) }
 			for _, f := range s.filesOf(u.Old.Subject, u.Old.Target) {
 				if i := slices.IndexFunc(f.entries, isOld); i >= 0 {
-					f.entries[i], f.edited = u.New, true
+					f.entries[i], f.edited = u.New.WithoutSecretKeys(s.isSecretKey), true
 					s.updated = append(s.updated, u.New)
 				}
 			}

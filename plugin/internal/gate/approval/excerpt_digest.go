@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 )
 
 // source returns what an approval stores about one manifest: one digest of all ordinary fields, and a
@@ -31,23 +30,6 @@ func (e *excerpt) source() Source {
 	}
 	s.Digest = e.digestWithout(s.References)
 	return s
-}
-
-// withoutTokens returns the source as it is stored: the path of a secret field may have a token as a key.
-func (s Source) withoutTokens() Source {
-	s.References = slices.Clone(s.References)
-	for i, r := range s.References {
-		s.References[i].Field = mask.DigestTokens(r.Field)
-	}
-	return s
-}
-
-// storedForm writes a path as the reference does. Releases up to v0.13.0 stored the tokens themselves.
-func (r Reference) storedForm(path string) string {
-	if strings.Contains(r.Field, mask.TokenDigestPrefix) {
-		return mask.DigestTokens(path)
-	}
-	return path
 }
 
 // referencedField returns the scalar that a reference names.

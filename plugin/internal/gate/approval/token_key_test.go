@@ -24,7 +24,7 @@ func TestTokenInThePathOfAnEncryptedField(t *testing.T) {
 	released := approve(with(token, encrypted))
 	for _, source := range released.Sources {
 		for i, r := range source.References {
-			source.References[i].Field = strings.ReplaceAll(r.Field, mask.DigestTokens(token), token)
+			source.References[i].Field = strings.ReplaceAll(r.Field, "."+mask.DigestTokens(token), `["`+token+`"]`)
 		}
 	}
 
@@ -34,6 +34,22 @@ func TestTokenInThePathOfAnEncryptedField(t *testing.T) {
 			assert.True(t, approved(matcher(with(token, "decrypted"), live(t), entry)), "in the cluster")
 			assert.False(t, approved(matcher(with(token, strings.ReplaceAll(encrypted, "data:a", "data:z")), live(t), entry)), "another value")
 			assert.False(t, approved(matcher(with("abcdef.9999999999abcdef", "decrypted"), live(t), entry)), "another key")
+		})
+	}
+}
+
+func TestSecretKeyInThePathOfAnEncryptedField(t *testing.T) {
+	const encrypted = "'ENC[AES256_GCM,data:a,iv:b,tag:c,type:str]'"
+	with := func(key, value string) []*model.Object {
+		return manifests(t, "value: base", "value: {'"+key+"': {a: "+value+"}}")
+	}
+	for _, key := range []string{"password=sunshine", "https://robot:sunshine@example.com"} {
+		t.Run(key, func(t *testing.T) {
+			entry := approve(with(key, encrypted)).WithoutSecretKeys(mask.Keys{}.IsSecret)
+			assert.NotContains(t, fmt.Sprint(entry), "sunshine")
+			assert.True(t, approved(matcher(with(key, encrypted), nil, entry)), "in CI")
+			assert.True(t, approved(matcher(with(key, "decrypted"), live(t), entry)), "in the cluster")
+			assert.False(t, approved(matcher(with(key+"2", "decrypted"), live(t), entry)), "another key")
 		})
 	}
 }
