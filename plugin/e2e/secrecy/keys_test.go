@@ -277,3 +277,22 @@ func TestApprovalStoresNoSecretKey(t *testing.T) {
 		assert.NotContains(t, approval, keyTrace)
 	})
 }
+
+func TestApprovalMatchesASnapshotThatAddsATokenKey(t *testing.T) {
+	for name, token := range tokenKeys {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeKeyed(t, "old.yaml", keyedPool+keyedTemplate, "team")
+			writeKeyed(t, "new.yaml", nextTemplate, token)
+			writeKeyed(t, "other-key.yaml", nextTemplate, strings.ReplaceAll(token, keyTrace, "other1"))
+			writeKeyed(t, "other-value.yaml", strings.ReplaceAll(nextTemplate, "small", "large"), token)
+			assert.NotContains(t, approve(t, "-f new.yaml"), keyTrace)
+
+			for file, want := range map[string]int{"new.yaml": program.ExitOK, "other-key.yaml": program.ExitFindings, "other-value.yaml": program.ExitFindings} {
+				snapshot := program.RunPiped(t, "", "snapshot -f "+file).Stdout
+				got := program.RunPiped(t, snapshot, "check -f - -f approvals --base old.yaml --require-approval")
+				assert.Equal(t, want, got.Code, "%s: %s", file, got.Stdout)
+			}
+		})
+	}
+}

@@ -13,7 +13,8 @@
 //
 // The lower levels are for a preflight, which runs the gate inside the cluster before a sync. It sees only
 // some of the manifests, and sees secrets decrypted. Users have committed these digests, so the way in
-// which they are computed must never change.
+// which they are computed must never change. A source hashes a token in a key as a snapshot stores it, and
+// also matches if it hashes the token itself, as those of v0.13.0 do.
 //
 // A unit is a HelmRelease, Kustomization or the like. One that cannot be rendered is approved as a whole.
 //

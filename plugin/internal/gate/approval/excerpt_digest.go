@@ -69,7 +69,8 @@ func (e *excerpt) matches(s Source, insideCluster bool) bool {
 			return false
 		}
 	}
-	return e.digestWithout(s.References) == s.Digest
+	// Releases up to v0.13.0 hashed the tokens in keys themselves.
+	return e.digestWithout(s.References) == s.Digest || e.withoutTokens().digestWithout(s.References) == s.Digest
 }
 
 func (e *excerpt) matchesSecretField(stored Reference, insideCluster bool) bool {

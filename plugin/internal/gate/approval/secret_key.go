@@ -11,8 +11,19 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
-// withoutTokens returns the source as it is stored: the path of a secret field may have a token as a key.
-func (s Source) withoutTokens() Source { return s.replaceKeys(mask.DigestTokens) }
+// withoutTokens returns the excerpt as a snapshot has it, with digests in place of the tokens in its keys. An
+// approval stores the source of this form, and so also matches a snapshot that adds such a key.
+func (e *excerpt) withoutTokens() *excerpt {
+	out := *e
+	out.fields = make(map[string]field, len(e.fields))
+	for path, f := range e.fields {
+		out.fields[replaceKeys(path, mask.DigestTokens)] = f
+	}
+	if hasTokenAndItsDigest := len(out.fields) < len(e.fields); hasTokenAndItsDigest {
+		return e // Merging the two would hide an edit.
+	}
+	return &out
+}
 
 // WithoutSecretKeys returns the entry with digests in place of the secret keys in its paths. It matches the
 // same manifests as before.
@@ -20,6 +31,7 @@ func (e Entry) WithoutSecretKeys(isSecret func(key string) bool) Entry {
 	e.Sources = slices.Clone(e.Sources)
 	for i, source := range e.Sources {
 		e.Sources[i] = source.replaceKeys(func(key string) string {
+			key = mask.DigestTokens(key)
 			if isSecret(key) {
 				return keyDigest(key)
 			}

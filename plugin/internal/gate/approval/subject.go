@@ -123,7 +123,7 @@ func (s Subject) Entry() Entry {
 	parts := []string{s.ID, string(s.Action), s.unitDigest}
 	for _, excerpt := range s.excerpts() {
 		source := excerpt.source()
-		e.Sources = append(e.Sources, source.withoutTokens())
+		e.Sources = append(e.Sources, excerpt.withoutTokens().source())
 		if excerpt.outsideEntryDigest {
 			continue
 		}

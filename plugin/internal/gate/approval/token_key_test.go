@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
 )
 
 func TestTokenInThePathOfAnEncryptedField(t *testing.T) {
@@ -52,4 +53,14 @@ func TestSecretKeyInThePathOfAnEncryptedField(t *testing.T) {
 			assert.False(t, approved(matcher(with(key+"2", "decrypted"), live(t), entry)), "another key")
 		})
 	}
+}
+
+func TestSourceOfAReleaseMatchesATokenKey(t *testing.T) {
+	with := func(key string) *excerpt {
+		return &excerpt{object: &model.Object{}, fields: map[string]field{tree.Join("spec", key): {value: "a"}}}
+	}
+	const token = "abcdef.0123456789abcdef"
+	released := with(token).source()
+	assert.True(t, with(token).matches(released, true))
+	assert.False(t, with("abcdef.9999999999abcdef").matches(released, true))
 }

@@ -139,7 +139,7 @@ func updatedSources(e Entry, before, after Subject) []Source {
 	var out []Source
 	if e.HasInputs() {
 		for _, manifest := range after.excerpts() {
-			out = append(out, manifest.source().withoutTokens())
+			out = append(out, manifest.withoutTokens().source())
 		}
 	}
 	manifests := slices.Concat(before.excerpts(), after.excerpts())
