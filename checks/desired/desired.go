@@ -76,7 +76,7 @@ func Reduce(o *model.Object) *yaml.Node {
 			appendField(out, field, n)
 		}
 	}
-	format.HideKeys(out, mask.Keys{}) // This comes last, because a checksum covers the original path.
+	format.HideKeys(out) // This comes last, because a checksum covers the original path.
 	return out
 }
 

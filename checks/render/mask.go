@@ -136,22 +136,23 @@ func maskSecretsCopiedElsewhere(changes []Change, documents []Content) {
 	}
 
 	var secrets masking.Secrets
-	var roots []model.Value
+	secrets.Collect(lists.Map(documents, func(doc Content) model.Value { return doc.root }))
+	for i := range changes {
+		changes[i].Path = secrets.Redact(changes[i].Path)
+	}
+
+	// These words come second, because one may be the name of a file that a script mentions.
 	for _, doc := range documents {
-		roots = append(roots, doc.root)
 		for _, e := range doc.Entries {
 			if e.Masked && e.Kind == String {
 				secrets.AddGenerated(e.Value)
 			}
 		}
 	}
-	secrets.Collect(roots)
 
 	hides := func(value *string) bool { return value != nil && secrets.Hides(*value) }
 	for i := range changes {
-		c := &changes[i]
-		c.Path = secrets.Redact(c.Path)
-		if hides(c.From) || hides(c.To) {
+		if c := &changes[i]; hides(c.From) || hides(c.To) {
 			c.hideValues()
 		}
 	}

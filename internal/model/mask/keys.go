@@ -1,50 +1,30 @@
 package mask
 
-import (
-	"regexp"
-	"slices"
-	"strings"
+import "strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-)
+// KeyHasCredential reports whether a map key has a credential besides the tokens that DigestTokens replaces, as
+// password=x and a URL with a password do. Unlike a token, such a secret may be easy to guess.
+//
+// A snapshot cannot compare such a key exactly, so ordinary tags such as auth:oauth2 must not count.
+func KeyHasCredential(key string) bool {
+	if !strings.Contains(key, "=") && !strings.Contains(key, "://") {
+		return false
+	}
+	key = DigestTokens(key)
+	return Report(key) != key
+}
 
-// Keys decides which map keys a snapshot or an approval must not store. The zero value judges a key by its
-// own text.
+// Keys decides which map keys an approval must not store. It may take an ordinary key for a secret, because an
+// approval matches as well with the key's digest.
 type Keys struct {
-	// Secrets are the secret values of the input. It may be nil.
+	// Secrets are the secret values of the input.
 	Secrets *Secrets
-	// MaskVariables replaces the values that came from Secrets by the names of their variables. It may be nil.
+	// MaskVariables replaces the values that came from Secrets by the names of their variables.
 	MaskVariables func(string) string
 }
 
-// IsSecret reports whether reports hide more of a key than the tokens that DigestTokens replaces, as they do
-// for password=x. Unlike a token, such a secret may be easy to guess.
+// IsSecret reports whether reports hide more of a key than the tokens that DigestTokens replaces.
 func (k Keys) IsSecret(key string) bool {
 	key = DigestTokens(key)
-	return Report(key) != key || k.Secrets != nil && k.Secrets.Contains(key) || k.hasSecretVariable(key)
-}
-
-// hasSecretVariable ignores plain words, or a variable with the value "cluster" would hide the field clusterName.
-func (k Keys) hasSecretVariable(key string) bool {
-	if k.MaskVariables == nil {
-		return false
-	}
-	isDistinctive := func(value string) bool { return len(value) >= minCredentialLength && !isPlainWord(value) }
-	return slices.ContainsFunc(replacedParts(key, k.MaskVariables(key)), isDistinctive)
-}
-
-// replacedParts returns the parts of a text in whose place its masked form has a ${VARIABLE}.
-func replacedParts(text, masked string) []string {
-	if masked == text {
-		return nil
-	}
-	kept := lists.Map(placeholder.Split(masked, -1), regexp.QuoteMeta)
-	pattern, err := regexp.Compile(`(?s)^` + strings.Join(kept, `(.*?)`) + `$`)
-	if err != nil {
-		return []string{text}
-	}
-	if match := pattern.FindStringSubmatch(text); match != nil {
-		return match[1:]
-	}
-	return []string{text}
+	return Report(key) != key || k.Secrets.Contains(key) || k.MaskVariables(key) != key
 }

@@ -1,6 +1,7 @@
 package secrecy
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -182,12 +183,10 @@ func writeKeyed(t *testing.T, file, text, key string) {
 var weakKeys = map[string]string{
 	"an assignment": "password=" + keyTrace,
 	"an address":    "https://robot:" + keyTrace + "@example.com",
-	"a copy":        copiedKey,
 }
 
 func TestSnapshotComparesSecretKeysWithoutStoringThem(t *testing.T) {
-	// The password and the key are in different objects.
-	manifests := keyedPool + keyedTemplate + strings.ReplaceAll(keyedControlPlane, "KEY", "node-labels")
+	manifests := keyedPool + keyedTemplate
 	for name, key := range weakKeys {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
@@ -231,11 +230,21 @@ spec:
 `, copiedKey)
 }
 
-func TestSnapshotKeepsAMapWithASecretVariableInAKey(t *testing.T) {
-	inFluxRepository(t, keyedPool+strings.ReplaceAll(keyedTemplate, "password: hunter2", "owner: KEY"))
+func TestSnapshotStoresNoSecretVariableOfAKey(t *testing.T) {
+	inFluxRepository(t, keyedPool+keyedTemplate)
 	got := program.RunPiped(t, "", "snapshot -f . -R -o json")
+	assert.Contains(t, got.Stdout, "${TENANT}", got.Stderr)
 	assert.NotContains(t, got.Stdout, keyTrace)
-	assert.Contains(t, strings.Join(strings.Fields(got.Stdout), ""), `"tags":{"${TENANT}":{"owner":"${TENANT}","size":"small"}}`, got.Stderr)
+}
+
+func TestSnapshotKeepsOrdinaryKeys(t *testing.T) {
+	for _, key := range []string{"auth:oauth2", "api-key:rotation-90d", "dedicated=gpu", "kubernetes.io/cluster/prod-eu1"} {
+		t.Run(key, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			writeKeyed(t, "old.yaml", keyedPool+keyedTemplate, key)
+			assert.Contains(t, program.RunPiped(t, "", "snapshot -f old.yaml -o json").Stdout, `"`+key+`"`)
+		})
+	}
 }
 
 // nextTemplate gives keyedPool a new template, which has KEY above an encrypted value.
@@ -259,7 +268,9 @@ func approve(t *testing.T, input string) string {
 
 func TestApprovalStoresNoSecretKey(t *testing.T) {
 	controlPlane := strings.ReplaceAll(keyedControlPlane, "KEY", "node-labels")
-	for name, key := range weakKeys {
+	keys := maps.Clone(weakKeys)
+	keys["a copy"] = copiedKey
+	for name, key := range keys {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			writeKeyed(t, "old.yaml", keyedPool+keyedTemplate+controlPlane, "team")

@@ -23,9 +23,9 @@ func KeyChecksum(key string) string {
 }
 
 // HideKeys replaces the secret keys of a manifest by checksums, and the tokens in other keys by digests.
-func HideKeys(manifest *yaml.Node, keys mask.Keys) {
+func HideKeys(manifest *yaml.Node) {
 	Keys(manifest, func(_ string, key *yaml.Node) {
-		if keys.IsSecret(key.Value) {
+		if mask.KeyHasCredential(key.Value) {
 			key.SetString(KeyChecksum(key.Value))
 		} else {
 			key.Value = mask.DigestTokens(key.Value)

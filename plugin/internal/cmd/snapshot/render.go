@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
@@ -45,8 +44,7 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 		}
 	}
 
-	o.keys = mask.Keys{Secrets: o.SecretsOf(rendered), MaskVariables: o.Variables.Mask}
-	stored := o.prepareForStorage(rendered.Every(), o.keys.Secrets)
+	stored := o.prepareForStorage(rendered.Every(), o.SecretsOf(rendered))
 	for _, in := range omittedInstallations(rendered, stored) {
 		o.warnOfOmission(fmt.Sprintf("%s %s installs or configures %s, so a check of the snapshot misses the rollouts that an edit of it causes; check the manifests themselves, or use the preflight command",
 			in.Object.Kind, path.Join(in.Object.Namespace, in.Object.Name), in.Controller.Name))

@@ -16,7 +16,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/desired"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/checkflags"
@@ -43,9 +42,6 @@ type snapshotOptions struct {
 	maxSize            int
 
 	annotations map[string]string
-
-	// keys knows the secrets of the input, once that is rendered.
-	keys mask.Keys
 }
 
 // NewCommand builds `snapshot`.
@@ -133,7 +129,7 @@ func (o *snapshotOptions) writeJSON(s *model.Snapshot) error {
 		Items      []json.RawMessage `json:"items"`
 	}{"v1", "List", map[string]any{"annotations": map[string]string{format.RevisionAnnotation: o.revision}}, nil}
 	for _, obj := range desired.Objects(s) {
-		text, err := nodeJSON(o.snapshotManifest(obj, ""))
+		text, err := nodeJSON(snapshotManifest(obj, ""))
 		if err != nil {
 			return fmt.Errorf("%s: %w", obj.Name, err)
 		}
@@ -229,9 +225,8 @@ func (o *snapshotOptions) configMap(name, key, data string) configMap {
 
 // snapshotManifest reduces an object to the fields that a hook reads, and annotates it with the
 // format's version. part says which of several ConfigMaps holds it, and is "" if there is only one.
-func (o *snapshotOptions) snapshotManifest(obj *model.Object, part string) *yaml.Node {
+func snapshotManifest(obj *model.Object, part string) *yaml.Node {
 	n := desired.Reduce(obj)
-	format.HideKeys(n, o.keys) // Reduce sees one object, and so misses a key that is a password elsewhere.
 	format.Annotate(n, format.VersionAnnotation, format.Version)
 	if part != "" {
 		format.Annotate(n, format.PartAnnotation, part)
@@ -239,10 +234,10 @@ func (o *snapshotOptions) snapshotManifest(obj *model.Object, part string) *yaml
 	return n
 }
 
-func (o *snapshotOptions) snapshotText(part string, objects ...*model.Object) (string, error) {
+func snapshotText(part string, objects ...*model.Object) (string, error) {
 	var out strings.Builder
 	for _, obj := range objects {
-		text, err := yaml.Marshal(o.snapshotManifest(obj, part))
+		text, err := yaml.Marshal(snapshotManifest(obj, part))
 		if err != nil {
 			return "", fmt.Errorf("%s %s: %w", obj.Kind, obj.Name, err)
 		}
@@ -263,7 +258,7 @@ func (o *snapshotOptions) split(s *model.Snapshot) ([]string, error) {
 		if len(groups) > 1 {
 			part = format.Part(i+1, len(groups), o.name)
 		}
-		if texts[i], err = o.snapshotText(part, objects...); err != nil {
+		if texts[i], err = snapshotText(part, objects...); err != nil {
 			return nil, err
 		}
 	}
@@ -276,7 +271,7 @@ func (o *snapshotOptions) pack(objects []*model.Object) ([][]*model.Object, erro
 	bytesLeft := 0
 	longestPart := format.Part(len(objects), len(objects), o.name)
 	for _, obj := range objects {
-		text, err := o.snapshotText(longestPart, obj)
+		text, err := snapshotText(longestPart, obj)
 		if err != nil {
 			return nil, err
 		}

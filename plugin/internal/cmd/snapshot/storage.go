@@ -78,36 +78,14 @@ func (o *snapshotOptions) withPlaceholders(object *model.Object) *model.Object {
 		})
 		// Placeholders record the fields in which rendering substituted a variable, with their original text.
 		for _, p := range object.Placeholders {
-			if mustRestore(object, p) && !isInKey(object, p) {
+			if mustRestore(object, p) {
 				manifest.SetAt(root, manifest.SplitPath(p.Field), manifest.StringNode(p.Text))
 			}
 		}
-		restoreSecretKeys(root, object)
 	})
 	edited.Name = edited.Get("metadata", "name").Text()
 	edited.Namespace = cmp.Or(edited.Get("metadata", "namespace").Text(), edited.Namespace)
 	return edited
-}
-
-// isInKey reports whether a variable was substituted in a key. Its Field is then the map that has the key.
-func isInKey(object *model.Object, p model.Placeholder) bool {
-	parent := object.Follow(p.Field)
-	return parent.IsMap() && parent.Get(p.Default).Present()
-}
-
-// restoreSecretKeys gives their original text back to the keys in which a secret variable was substituted.
-func restoreSecretKeys(root *yaml.Node, object *model.Object) {
-	originals := map[*yaml.Node]string{}
-	format.Keys(root, func(parent string, key *yaml.Node) {
-		for _, p := range object.Placeholders {
-			if p.Secret && p.Field == parent && p.Default == key.Value {
-				originals[key] = p.Text
-			}
-		}
-	})
-	for key, text := range originals { // Renaming a key earlier would change the paths below it.
-		key.SetString(text)
-	}
 }
 
 // mustRestore reports whether the field in which a variable was substituted gets its original text back.
