@@ -36,7 +36,7 @@ func notesToShow(d *Check, style display.Style) Notes {
 		return Notes{Shown: document.Notes(all, style)}
 	}
 
-	important, routine := evidence.Fold(all, d.NodePools)
+	important, routine := evidence.Fold(slices.DeleteFunc(slices.Clone(all), VerdictOf(d).isAboutUnpruned), d.NodePools)
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
 	top := VerdictOf(d).Record()

@@ -36,12 +36,12 @@ func OpeningOf(d *Check) Opening {
 	case v.String() == "": // Without pools, the findings come first anyway.
 	case v.run.failingCount > 0:
 		o.Leads = func(f *model.Finding) bool { return v.run.isWorst(f) && !isAboutLimit(f) }
-	case o.Next != "", len(v.unpruned) > 0: // Missing input and ManualSteps say what to do.
+	case o.Next != "": // Missing input comes first.
 	case v.failsByFinding():
 		o.Next = d.stepToPass()
 		o.Record.Mention(o.Next, said.Section("next"))
 		o.Record.Cover(said.Section("next"), o.Next)
-	case v.run.status != statusBlocked:
+	case len(v.unpruned) == 0: // Otherwise ManualSteps say what to do.
 		rule := d.ruleOfFirstWarning()
 		o.Leads = func(f *model.Finding) bool { return isOpenWarning(f) && f.Rule == rule }
 	}
@@ -60,9 +60,10 @@ func (d *Check) ruleOfFirstWarning() string {
 
 // stepToPass says what to do about the limits that the change exceeds.
 func (d *Check) stepToPass() string {
-	failing := lists.Filter(d.shortenedFindings(), VerdictOf(d).run.isWorst)
-	if len(failing) == 0 {
-		return ""
+	v := VerdictOf(d)
+	failing := lists.Filter(d.shortenedFindings(), v.run.isWorst)
+	if !slices.ContainsFunc(failing, func(f *model.Finding) bool { return !v.unprunedObjects.has(f.Object) }) {
+		return "" // ManualSteps say what to do about those pools.
 	}
 	if advice := distinctAdvice(failing); len(advice) == 1 && fitsBelowVerdict(failing[0].Fix) {
 		return advice[0]

@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"slices"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -32,6 +33,8 @@ func (d *Check) shortenedFindings() []*model.Finding {
 			switch {
 			case r.Kind == model.RemedyApprove && gate.Approvable(f.Rule) && len(d.Approve) > 0:
 				r.Text = "approve it as shown below"
+			case r.Kind == model.RemedyKeepPool && VerdictOf(d).unprunedObjects.has(f.Object): // Its owner keeps it.
+				r.Text = "revert the change"
 			case r.Kind == model.RemedyFollowNotes:
 				r.Text = adviceForUnknown()
 			}
@@ -41,7 +44,7 @@ func (d *Check) shortenedFindings() []*model.Finding {
 	})
 }
 
-// adviceForUnknown gives the advice itself if only one note can be meant, and else names the sections that have it.
+// adviceForUnknown gives the advice itself if the only note is about an unknown pool, and else names the sections that have it.
 func (d *Check) adviceForUnknown() string {
 	notes := lists.Filter(notesToShow(d, display.Style{}).Shown, func(n document.Note) bool { return n.How != "" })
 	hasNext := VerdictOf(d).NextStep() != ""
@@ -52,7 +55,7 @@ func (d *Check) adviceForUnknown() string {
 		return `follow the advice under "next"`
 	case len(notes) == 0:
 		return "revert the change"
-	case len(notes) == 1:
+	case len(notes) == 1 && slices.Contains(poolNoteIDs, notes[0].ID):
 		return notes[0].How
 	}
 	return `follow the advice under "not evaluated"`

@@ -31,8 +31,6 @@ type unknowns struct {
 }
 
 func (d *Check) unknowns(unknownPools []rollout.Rollout, findings []*model.Finding) unknowns {
-	findings = withoutFindingsAbout(lists.Filter(unknownPools, isUnpruned), findings)
-	unknownPools = slices.DeleteFunc(slices.Clone(unknownPools), isUnpruned) // The verdict has a clause for those.
 	essential := d.missingEssentialInput()
 	u := unknowns{
 		pools:               lists.Filter(unknownPools, func(r rollout.Rollout) bool { return !r.Empty() }),
@@ -51,14 +49,6 @@ func (d *Check) unknowns(unknownPools []rollout.Rollout, findings []*model.Findi
 		u.firstMissing.remedy = d.refusedReads.remedy()
 	}
 	return u
-}
-
-func withoutFindingsAbout(pools []rollout.Rollout, findings []*model.Finding) []*model.Finding {
-	isPool := map[model.ObjectRef]bool{}
-	for _, r := range pools {
-		isPool[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
-	}
-	return lists.Filter(findings, func(f *model.Finding) bool { return f.Object == nil || !isPool[objectKey(f.Object)] })
 }
 
 // missingEssentialInput returns the notes about missing input that the whole rollout check depends on.

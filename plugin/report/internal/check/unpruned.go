@@ -5,7 +5,9 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
@@ -17,6 +19,33 @@ import (
 //	  to do: Argo CD does not delete MachineDeployment fleet/web while Cluster shop owns it, ...
 
 func isUnpruned(r rollout.Rollout) bool { return r.Unpruned && mayBeDeleted(r) }
+
+// objectSet has objects by their kind, namespace and name.
+type objectSet map[model.ObjectRef]bool
+
+func objectsOf(pools []rollout.Rollout) objectSet {
+	set := objectSet{}
+	for _, r := range pools {
+		set[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = true
+	}
+	return set
+}
+
+func (s objectSet) has(o *model.ObjectRef) bool { return o != nil && s[objectKey(o)] }
+
+// unprunedObjects leaves out a name that another folder has for a pool which is unknown for another reason.
+func unprunedObjects(unknownPools []rollout.Rollout) objectSet {
+	set := objectsOf(lists.Filter(unknownPools, isUnpruned))
+	for other := range objectsOf(slices.DeleteFunc(slices.Clone(unknownPools), isUnpruned)) {
+		delete(set, other)
+	}
+	return set
+}
+
+// isAboutUnpruned recognizes the note that a manual sync may delete such a pool, which the verdict says better.
+func (v *Verdict) isAboutUnpruned(n model.NotEvaluated) bool {
+	return n.ID == "removed" && v.unprunedObjects.has(n.Object)
+}
 
 // unprunedText returns the clause of the verdict about these pools, or "".
 func (v *Verdict) unprunedText() string {

@@ -29,7 +29,8 @@ type Verdict struct {
 	unknown unknowns
 	risks   risks
 	// unpruned are the removed pools that Argo CD is expected to leave running.
-	unpruned []rollout.Rollout
+	unpruned        []rollout.Rollout
+	unprunedObjects objectSet
 	// ifAccepted is what the refusals keep from happening.
 	ifAccepted consequences
 	// coverage says what each requested check could and could not examine.
@@ -75,16 +76,19 @@ func (d *Check) computeVerdict() *Verdict {
 	pools := d.pools()
 	impact := impactOf(pools)
 	findings := d.Findings()
+	leftRunning := unprunedObjects(impact[rollout.Unknown])
+	aboutOthers := lists.Filter(findings, func(f *model.Finding) bool { return !leftRunning.has(f.Object) })
 
 	v := &Verdict{
 		Impact:   impact,
 		run:      d.runResult(findings),
 		refused:  d.admissionRefusals(impact[rollout.Refused]),
-		unknown:  d.unknowns(impact[rollout.Unknown], findings),
+		unknown:  d.unknowns(slices.DeleteFunc(slices.Clone(impact[rollout.Unknown]), isUnpruned), aboutOthers),
 		unpruned: lists.Filter(impact[rollout.Unknown], isUnpruned),
 		risks:    risksOf(findings),
 		coverage: examined,
 
+		unprunedObjects:   leftRunning,
 		ifAccepted:        d.consequences(),
 		totalReplacements: d.countRepeatedReplacements(impact[rollout.Yes]),
 

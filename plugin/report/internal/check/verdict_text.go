@@ -120,7 +120,7 @@ func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []
 
 	switch v.headline() {
 	case headlineRolls:
-		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{v.unprunedText(), later, v.unknownText()})
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{later, v.unknownText(), v.unprunedText()})
 	case headlineMayRoll:
 		return []string{refusal, v.mayRollText() + v.unknownText()}
 	case headlineRollsLater:

@@ -161,6 +161,10 @@ func (p poolPage) needForAction() string {
 		return "Nothing is overdue yet, but see warning " + warnings + " below."
 	case warnings != "":
 		return "See warning " + warnings + " below."
+	case isBusy && len(p.notes()) > 0: // A note may say that the input has no times.
+		return "Before you wait, see the notes below."
+	case isBusy && p.wait.Report.Message != "": // Only a person can tell from a provider's words that a retry is futile.
+		return "Nothing is overdue yet, so you can wait, unless the message below shows a lasting fault."
 	case isBusy:
 		return "The input shows nothing overdue, so you can wait."
 	}

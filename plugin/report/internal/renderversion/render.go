@@ -93,13 +93,13 @@ func (r *Render) Names() []string {
 	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text returns the verdict, its effect on machines and the findings behind it, and then the details:
+// Text returns the verdict, the findings behind it and its effect on machines, and then the details:
 //
 //	verdict: the output changed without a version bump
-//	effect on machines
-//	  Machines that are updated only when the version changes keep the old output.
 //	error  render/missing-bump  head.yaml
 //	  fix: raise the version
+//	effect on machines
+//	  Machines that are updated only when the version changes keep the old output.
 //
 //	version: 3 (unchanged)
 //	fingerprint: sha256:918e0e534549 -> sha256:711be033b671
@@ -109,10 +109,10 @@ func (r *Render) Names() []string {
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
 	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
-	p.Line(p.Bold("effect on machines"))
-	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
 	record := r.verdictRecord(style)
 	p.WriteString(document.FindingsTextAfter(record, lists.Filter(r.Findings(), r.explainsVerdict), nil, style))
+	p.Line(p.Bold("effect on machines"))
+	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
 
 	r.writeVersions(p)
 	r.writeChanges(p)

@@ -84,6 +84,9 @@ func TestFactIsReplacedOnlyForItsOwnSubject(t *testing.T) {
 	assert.Equal(t, reason, record.Fact("NodePool a/db", reason, PoolCause()))
 	assert.Equal(t, reason, record.Fact("NodePool a/web", reason, Entry("a/b", "")), "a namesake in another folder")
 	assert.Equal(t, "the release is too old", record.Fact("NodePool a/web", "the release is too old", PoolCause()))
+
+	record.Fact("NodePool a/web", "its namesake has another fault, which the same rule reports", Entry("a/b", ""))
+	assert.Equal(t, reason, record.Fact("NodePool a/web", reason, PoolCause()))
 }
 
 func TestQuotationIsReplacedOnlyWhereItIsQuoted(t *testing.T) {

@@ -31,10 +31,18 @@ func (r *Record) Fact(subject, text string, source Source) string {
 	switch {
 	case !found:
 		r.State(subject, text, source)
-	case earlier.source.reference != source.reference: // Otherwise, two folders have an object of this name.
+	case earlier.source.reference != source.reference && r.isOnlyFactAtItsSource(subject, earlier):
 		return earlier.source.reference
 	}
 	return text
+}
+
+// isOnlyFactAtItsSource is false if a reference could also mean another fact, as when two folders have an object
+// of one name, and one rule finds a different fault in each.
+func (r *Record) isOnlyFactAtItsSource(subject string, only fact) bool {
+	return !slices.ContainsFunc(r.facts[subject], func(f fact) bool {
+		return f.source.reference == only.source.reference && f.text != only.text
+	})
 }
 
 func (r *Record) findFact(subject, text string) (fact, bool) {

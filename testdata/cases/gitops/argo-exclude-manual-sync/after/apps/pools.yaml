@@ -1,0 +1,14 @@
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata:
+  name: pools
+  namespace: argocd
+  finalizers: [resources-finalizer.argocd.argoproj.io]
+spec:
+  project: default
+  destination: {server: "https://kubernetes.default.svc", namespace: fleet}
+  source:
+    repoURL: https://git.example.com/platform/fleet.git
+    targetRevision: main
+    path: pools
+    directory: {exclude: web.yaml}
