@@ -59,7 +59,7 @@ heading "3. Does a Terraform MachinePool module keep its contract?"
 run 1 1 lint examples/pool-module
 
 heading "4. Did node configuration change without a version bump?"
-run 1 2,4 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
+run 1 1,3 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
 
 # The function's standard output is for kustomize, and repeats as YAML what it tells the user.
 heading "As a kustomize (KRM) function, the plugin fails a build that contains an invalid change"

@@ -47,7 +47,7 @@ func TestVerdict(t *testing.T) {
 		{name: "deleted without machines", pools: deletedEmpty, want: "deletes 1 pool without machines"},
 		{
 			name: "unpruned and unknown", pools: slices.Concat(unpruned, pool(rollout.Unknown)), gated: true,
-			want: "removes 1 pool from Argo CD, which most likely leaves 3 machines running; 1 pool could not be evaluated",
+			want: "1 pool could not be evaluated; removes 1 pool from Argo CD, which most likely leaves 3 machines running",
 		},
 		{name: "nothing", pools: pool(rollout.No), want: "nothing rolls"},
 		{name: "error", pools: pool(rollout.No), findings: []model.Finding{finding("a/b", "Secret", "s")}, want: "the change has 1 error; nothing rolls"},
