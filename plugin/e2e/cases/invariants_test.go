@@ -281,7 +281,7 @@ var (
 	// A warning of render-version, such as render/single-bundle, is not about the change.
 	countsProblem = regexp.MustCompile(`\A(Verdict: .*\n.*\b[1-9][\d,]* (error|warning)|verdict: .*\n[1-9][\d,]* error)`)
 	needsToWait   = regexp.MustCompile(`\A\S+ \S+  Progressing.*\n`)
-	whetherToWait = regexp.MustCompile(`\A.*\n.*(you can wait|see (error|warning|the notes) )|\nWhat to do\n`)
+	whetherToWait = regexp.MustCompile(`\A.*\n.*\n.*(you can wait|see (error|warning|the notes) )|\nWhat to do\n`)
 )
 
 func findAbsentSection(r printedReport) string {

@@ -22,7 +22,7 @@ import (
 //
 //	NodePool clusters/infra  Progressing for 30m
 //	3 of 3 machines are available; 4 exist (1 extra): 1 up to date, 3 outdated.
-//
+//	Nothing is overdue yet, so you can wait, unless the message below shows a lasting fault.
 //	Waiting  Machine infra-5c8b1-a has no ready instance.
 //	  Machine infra-5c8b1-a: it is in phase Provisioning and has no node
 //
@@ -125,7 +125,13 @@ func (p poolPage) head(s display.Style) pageSection {
 	if text := age(p.Since, p.now); text != "" {
 		title += " for " + text
 	}
-	return pageSection{entries: []paragraph{preformatted(title), {text: p.summary()}}, priority: priorityHead}
+	head := pageSection{entries: []paragraph{preformatted(title), {text: p.summary()}}, priority: priorityHead}
+	if action := p.needForAction(); action != "" && p.manifest == nil {
+		// This takes the place of a blank line, so that the cause stays within the first ten lines.
+		head.entries = []paragraph{preformatted(title), {text: p.Summary}, {text: action}}
+		head.joinsNext = true
+	}
+	return head
 }
 
 // age returns the time from since to now, such as "5m", or "" if that is not known.

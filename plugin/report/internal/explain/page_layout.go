@@ -16,6 +16,9 @@ import (
 // fits on one screen. With -o wide, nothing is shortened.
 func layOutPage(s display.Style, sections []pageSection) string {
 	sections = slices.DeleteFunc(sections, func(section pageSection) bool { return section.title != "" && len(section.entries) == 0 })
+	if len(sections) > 1 && sections[0].joinsNext {
+		sections[1].joinsPrevious = true
+	}
 	if !s.Wide {
 		for i, section := range sections {
 			sections[i].entries = lists.Map(section.entries, paragraph.withShortSeparators)
@@ -52,8 +55,8 @@ type pageSection struct {
 	leadSentence string
 	titleWidth   int
 	entries      []paragraph
-	// joinsPrevious is true if no blank line comes before the section.
-	joinsPrevious bool
+	// joinsPrevious is true if no blank line comes before the section. joinsNext is the same for after the head.
+	joinsPrevious, joinsNext bool
 	// priority decides which section loses entries first if the page is too long: the lowest.
 	priority int
 	// omitted counts the entries that were dropped.

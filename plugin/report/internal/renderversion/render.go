@@ -93,29 +93,35 @@ func (r *Render) Names() []string {
 	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text returns the verdict, the findings behind it and its effect on machines, and then the details:
+// Text returns the verdict and the findings behind it, and then the details. Without such a finding, the effect on
+// machines follows the verdict.
 //
 //	verdict: the output changed without a version bump
 //	error  render/missing-bump  head.yaml
 //	  fix: raise the version
+//
+//	ConfigMap/kube-system/kubelet
+//	  ~ /data/maxPods  110 -> 250
+//
 //	effect on machines
 //	  Machines that are updated only when the version changes keep the old output.
 //
 //	version: 3 (unchanged)
 //	fingerprint: sha256:918e0e534549 -> sha256:711be033b671
-//
-//	ConfigMap/kube-system/kubelet
-//	  ~ /data/maxPods  110 -> 250
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
 	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
 	record := r.verdictRecord(style)
-	p.WriteString(document.FindingsTextAfter(record, lists.Filter(r.Findings(), r.explainsVerdict), nil, style))
-	p.Line(p.Bold("effect on machines"))
-	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
+	if leading := lists.Filter(r.Findings(), r.explainsVerdict); len(leading) > 0 {
+		p.WriteString(document.FindingsTextAfter(record, leading, nil, style))
+		r.writeChanges(p)
+		r.writeEffect(p)
+	} else {
+		r.writeEffect(p)
+		r.writeChanges(p)
+	}
 
 	r.writeVersions(p)
-	r.writeChanges(p)
 	if r.Pinned != "" {
 		p.BlankLine()
 		p.Line("pinned in " + display.Clean(r.Pinned))
@@ -147,6 +153,12 @@ func (r *Render) verdictRecord(style display.Style) *said.Record {
 		}
 	}
 	return record
+}
+
+func (r *Render) writeEffect(p *display.Page) {
+	p.BlankLine()
+	p.Line(p.Bold("effect on machines"))
+	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
 }
 
 func (r *Render) writeVersions(p *display.Page) {
