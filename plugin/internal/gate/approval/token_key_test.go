@@ -46,7 +46,7 @@ func TestSecretKeyInThePathOfAnEncryptedField(t *testing.T) {
 	}
 	for _, key := range []string{"password=sunshine", "https://robot:sunshine@example.com"} {
 		t.Run(key, func(t *testing.T) {
-			entry := approve(with(key, encrypted)).WithoutSecretKeys(mask.Keys{}.IsSecret)
+			entry := approve(with(key, encrypted)).WithoutSecretKeys(mask.KeyHasCredential)
 			assert.NotContains(t, fmt.Sprint(entry), "sunshine")
 			assert.True(t, approved(matcher(with(key, encrypted), nil, entry)), "in CI")
 			assert.True(t, approved(matcher(with(key, "decrypted"), live(t), entry)), "in the cluster")
