@@ -34,7 +34,7 @@ func TestAPIServer(t *testing.T) {
 	for _, d := range s.crds {
 		s.env.CRDs = append(s.env.CRDs, d.DeepCopy())
 	}
-	s.env.ControlPlaneStartTimeout, s.env.CRDInstallOptions.MaxTime = patience, patience
+	s.env.ControlPlaneStartTimeout, s.env.ControlPlaneStopTimeout, s.env.CRDInstallOptions.MaxTime = patience, patience, patience
 	config, err := s.env.Start()
 	t.Cleanup(func() { assert.NoError(t, s.env.Stop()) })
 	require.NoError(t, err)

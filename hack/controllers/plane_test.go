@@ -65,7 +65,7 @@ func startPlane(t *testing.T) *plane {
 	assets := realtest.Kube(t)
 	log.SetLogger(logr.Discard())
 	require.NoError(t, feature.MutableGates.(featuregate.MutableFeatureGate).Set("ClusterTopology=true"))
-	env := &envtest.Environment{BinaryAssetsDirectory: assets, ControlPlaneStartTimeout: 5 * time.Minute}
+	env := &envtest.Environment{BinaryAssetsDirectory: assets, ControlPlaneStartTimeout: 5 * time.Minute, ControlPlaneStopTimeout: 5 * time.Minute}
 	env.CRDInstallOptions.MaxTime = 5 * time.Minute
 	module := moduleDir(t)
 	for _, part := range []string{"core", "bootstrap/kubeadm", "controlplane/kubeadm"} {

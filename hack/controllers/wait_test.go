@@ -101,7 +101,7 @@ var plainKinds = []editKind{
 func (w *world) wait(t *testing.T, args ...string) *waittest.Run {
 	t.Helper()
 	args = append([]string{"wait", "-n", w.namespace, "--interval", "100ms"}, args...)
-	return waittest.Start(t, plugin.Main, &waittest.Cluster{URL: w.server, Transport: w.memory, Lockstep: true}, args...)
+	return waittest.Start(t, plugin.Main, &waittest.Cluster{URL: w.server, Transport: w.memory, Lockstep: true, Clock: w.clock}, args...)
 }
 
 func (p *plane) testWait(t *testing.T) {
@@ -223,7 +223,7 @@ func (p *plane) settledShop(t *testing.T) (*world, func(change ...string)) {
 
 // age moves what Machines report an hour into the past, instead of waiting out the limits.
 func (w *world) age(t *testing.T) {
-	then := metav1.NewTime(time.Now().Add(-time.Hour))
+	then := metav1.NewTime(w.clock.Now().Add(-time.Hour))
 	for _, o := range w.list(t.Context(), &clusterv1.MachineList{}) {
 		m := o.(*clusterv1.Machine)
 		old := m.DeepCopy()
@@ -246,9 +246,11 @@ func (p *plane) testBlockedDrain(t *testing.T) {
 	w, apply := p.settledShop(t)
 	protectWorkers(t, w)
 	apply(newImage...)
-	run := w.wait(t, "md/shop-md-0", "--interval", "2s")
+	run := w.wait(t, "md/shop-md-0")
 	w.settle(t)
 	w.age(t)
+	require.True(t, run.Running(), run.Output())
+	w.clock.Advance(30 * time.Second) // This is the grace period of a failure.
 	run.Exits(1)
 	require.Regexp(t, `shop-md-0 Stuck(?s:.*)Pods? default/shop-shop-md-0-`, run.Output())
 }

@@ -22,6 +22,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 )
 
 // world is a namespace with clusters, and the time that passes in it.
@@ -31,6 +33,8 @@ type world struct {
 	namespace string
 	// passes are the last ones of each reconciler over each object.
 	passes map[task]pass
+	// clock is that of wait, whose grace periods must not end while the controllers work.
+	clock *waittest.Clock
 }
 
 // task is an object that a reconciler looks after.
@@ -51,7 +55,7 @@ func (p *plane) world(t *testing.T, clusters ...string) *world {
 	t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "world-"}}
 	require.NoError(t, p.client.Create(t.Context(), ns))
-	w := &world{plane: p, provider: provider{client: p.client, workloads: p.workloads}, namespace: ns.Name, passes: map[task]pass{}}
+	w := &world{plane: p, provider: provider{client: p.client, workloads: p.workloads}, namespace: ns.Name, passes: map[task]pass{}, clock: waittest.NewClock()}
 	for _, cluster := range clusters {
 		for _, purpose := range []secret.Purpose{secret.ClusterCA, secret.ServiceAccount, secret.FrontProxyCA, secret.EtcdCA, secret.APIServerEtcdClient, secret.Kubeconfig} {
 			s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: secret.Name(cluster, purpose), Labels: map[string]string{clusterv1.ClusterNameLabel: cluster}}}

@@ -25,6 +25,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/wallclock"
 )
 
 // Main runs the program, as plugin.Main does.
@@ -40,6 +41,8 @@ type Cluster struct {
 	// Watch lets the command watch. Otherwise that is forbidden, so that it polls and its
 	// readings can be counted.
 	Watch bool
+	// Clock replaces the real time for a command that runs in the test's process.
+	Clock *Clock
 }
 
 // Run is a running command.
@@ -62,9 +65,6 @@ type Run struct {
 // patience is long, because it passes only when a test fails.
 const patience = 5 * time.Minute
 
-// watchTime is how long a command that watches gets to see a change and to act on it.
-const watchTime = 2 * time.Second
-
 // Start runs a command through a proxy that counts its polls. Without a cluster, the
 // arguments name one, and Running cannot be used.
 func Start(t testing.TB, main Main, cluster *Cluster, args ...string) *Run {
@@ -76,6 +76,9 @@ func Start(t testing.TB, main Main, cluster *Cluster, args ...string) *Run {
 	if cluster != nil {
 		r.watches = cluster.Watch
 		argv = append(argv, "--kubeconfig", os.DevNull, "--server", r.proxy(cluster), "--request-timeout", "1h")
+		if cluster.Clock != nil {
+			ctx = wallclock.With(ctx, cluster.Clock.Now)
+		}
 	}
 	go func() {
 		defer close(r.ended)
@@ -154,11 +157,7 @@ func (r *Run) Ended() bool {
 // which is what wait needs to succeed.
 func (r *Run) Running() bool {
 	r.t.Helper()
-	if r.watches {
-		r.await("the first reading", func() bool { return r.Output() != "" })
-		time.Sleep(watchTime)
-		return !r.Ended()
-	}
+	require.False(r.t, r.watches, "a command that watches has no polls to count: wait until it prints the state")
 	third := r.polls.Load() + 3
 	r.allowed.Store(third - 1)
 	r.await("three polls", func() bool { return r.polls.Load() >= third })

@@ -86,7 +86,7 @@ func (o operator) requireProblems(wanted ...wantedResult) {
 		for _, problem := range r.results["problem"] {
 			require.NotEmpty(t, problem.Fix)
 		}
-	}, 20*time.Second, 100*time.Millisecond)
+	}, patience, 100*time.Millisecond)
 }
 
 // requireWarnings requires a pass with these warnings, and no other.

@@ -66,7 +66,7 @@ kind: ClusterRoleBinding
 metadata: {name: %[1]s-%[2]s}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: %[2]s}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: %[1]s}]`, name, role.GetName())))
-		require.Eventually(t, func() bool { return p.allows(t, name, rules[0].(map[string]any)) }, time.Minute, 20*time.Millisecond)
+		require.Eventually(t, func() bool { return p.allows(t, name, rules[0].(map[string]any)) }, patience, 20*time.Millisecond)
 	}
 	account, err := p.env.AddUser(envtest.User{Name: name}, nil)
 	require.NoError(t, err)
@@ -82,6 +82,7 @@ type hosted struct {
 	account   *rest.Config
 	// watch lets commands watch, instead of forcing them to poll.
 	watch bool
+	clock *waittest.Clock
 }
 
 const (
@@ -90,7 +91,7 @@ const (
 )
 
 func (p *plane) hosted(t *testing.T, namespace string, account *rest.Config) *hosted {
-	h := &hosted{plane: p, t: t, namespace: namespace, account: account}
+	h := &hosted{plane: p, t: t, namespace: namespace, account: account, clock: waittest.NewClock()}
 	require.NoError(t, p.apply(fmt.Sprintf(`
 apiVersion: hypershift.openshift.io/v1beta1
 kind: HostedCluster
@@ -186,7 +187,7 @@ func (h *hosted) complete(hash, version string) {
 	h.observePool("")
 }
 
-func (h *hosted) refuseRelease() { h.refuseReleaseSince(time.Now().Add(-5 * time.Minute)) }
+func (h *hosted) refuseRelease() { h.refuseReleaseSince(h.clock.Now().Add(-5 * time.Minute)) }
 
 func (h *hosted) refuseReleaseSince(since time.Time) {
 	h.observePool("", conditionSince(since, "ValidReleaseImage", "False", "ValidationFailed", "failed to pull the release image: manifest unknown"))
@@ -195,9 +196,17 @@ func (h *hosted) refuseReleaseSince(since time.Time) {
 func (h *hosted) start(args ...string) *waittest.Run {
 	transport, err := rest.TransportFor(h.account)
 	require.NoError(h.t, err)
-	return waittest.Start(h.t, plugin.Main, &waittest.Cluster{URL: h.account.Host, Transport: transport, Watch: h.watch}, append(args, "-n", h.namespace)...)
+	cluster := &waittest.Cluster{URL: h.account.Host, Transport: transport, Lockstep: true, Watch: h.watch, Clock: h.clock}
+	return waittest.Start(h.t, plugin.Main, cluster, append(args, "-n", h.namespace)...)
 }
 
 func (h *hosted) wait(args ...string) *waittest.Run {
-	return h.start(append([]string{"wait", "--interval", "200ms", "--timeout", "3m"}, args...)...)
+	return h.start(append([]string{"wait", "--interval", "200ms", "--timeout", "1h"}, args...)...)
+}
+
+// waitsFor requires that the command goes on in the present state, and then lets a grace period pass.
+func (h *hosted) waitsFor(run *waittest.Run, period time.Duration) {
+	h.t.Helper()
+	throughout(h.t, run)
+	h.clock.Advance(period)
 }

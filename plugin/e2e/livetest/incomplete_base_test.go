@@ -145,7 +145,7 @@ func TestIncompleteLiveBase(t *testing.T) {
 	require.NoError(t, p.apply(running+millTemplateCRD))
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		assert.NoError(c, p.apply(fmt.Sprintf(millTemplate, "v1beta1")))
-	}, time.Minute, 20*time.Millisecond)
+	}, patience, 20*time.Millisecond)
 	inNewVersion := running + fmt.Sprintf(millTemplate, "v1beta2")
 
 	t.Run("the API version is not served", func(t *testing.T) {

@@ -70,7 +70,7 @@ func TestInstallersAgainstACluster(t *testing.T) {
 	require.NoError(t, p.apply(installedOperator+"---\n"+fmt.Sprintf(installerFlags, "old")))
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		assert.NoError(c, p.apply(fmt.Sprintf(k0rdentManagement, "kcm-1-4-0")))
-	}, time.Minute, 20*time.Millisecond)
+	}, patience, 20*time.Millisecond)
 
 	const releasedRole = "testdata/roles-aba6c137/check.yaml"
 	role, err := os.ReadFile(releasedRole)

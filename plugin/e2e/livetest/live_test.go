@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 func kind(group, version, name string) schema.GroupVersionKind {
@@ -197,13 +198,10 @@ func TestCheckLikeFiles(t *testing.T) {
 // TestThroughKubectl: kubectl finds and runs the plugin.
 func TestThroughKubectl(t *testing.T) {
 	p := start(t)
-	dir := t.TempDir()
-	build := exec.Command("go", "build", "-o", filepath.Join(dir, "kubectl-rollout_pin"), "../../../cmd/kubectl-rollout_pin")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, string(out))
+	dir := program.InPath(t)
 	cmd := exec.Command(realtest.Kubectl(t), "rollout-pin", "explain", "workers", "-n", "clusters", "--now", demoTime, "--fail-on", "never")
 	cmd.Env = append(os.Environ(), "PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"), "KUBECONFIG="+p.admin, "HOME="+dir)
-	out, err = cmd.CombinedOutput()
+	out, err := cmd.CombinedOutput()
 	require.NoError(t, err, string(out))
 	assert.True(t, strings.HasPrefix(string(out), "NodePool clusters/workers"), string(out))
 }

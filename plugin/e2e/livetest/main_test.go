@@ -23,6 +23,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 // demoTime is a clock at which the sample fleet makes sense.
@@ -43,6 +44,7 @@ var shared struct {
 }
 
 func TestMain(m *testing.M) {
+	program.MainIfNamed()
 	code := m.Run()
 	if shared.plane != nil {
 		if err := shared.env.Stop(); err != nil {
@@ -58,6 +60,7 @@ func start(t *testing.T) *plane {
 	dir := realtest.Kube(t)
 	shared.Do(func() {
 		env := &envtest.Environment{BinaryAssetsDirectory: dir, CRDDirectoryPaths: []string{"../../../testdata/crds"}, ErrorIfCRDPathMissing: true}
+		env.ControlPlaneStartTimeout, env.ControlPlaneStopTimeout, env.CRDInstallOptions.MaxTime = patience, patience, patience
 		cfg, err := env.Start()
 		if err != nil {
 			shared.err = err
@@ -187,7 +190,7 @@ func userNamed(t *testing.T, p *plane, name, file string) string {
 	binding.SetGroupVersionKind(schema.GroupVersionKind{Group: "rbac.authorization.k8s.io", Version: "v1", Kind: "ClusterRoleBinding"})
 	binding.SetName(name)
 	require.NoError(t, p.client.Create(t.Context(), binding))
-	require.Eventually(t, func() bool { return p.allows(t, name, rules[0].(map[string]any)) }, time.Minute, 20*time.Millisecond, "the server does not know the role")
+	require.Eventually(t, func() bool { return p.allows(t, name, rules[0].(map[string]any)) }, patience, 20*time.Millisecond, "the server does not know the role")
 	return kubeconfig(t, p, name)
 }
 

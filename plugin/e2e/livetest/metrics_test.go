@@ -22,6 +22,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 const monitoring = "../../../gitops/monitoring"
@@ -36,6 +37,7 @@ func promtool(t *testing.T, stdin string, args ...string) {
 
 func TestAlertRules(t *testing.T) {
 	realtest.Program(t, "prometheus")
+	worktree.Track(t, "gitops/monitoring", "plugin/e2e/livetest/testdata")
 	promtool(t, "", "check", "rules", monitoring+"/alerts.yaml")
 	promtool(t, "", "test", "rules", "testdata/alerts_test.yaml")
 }
@@ -71,7 +73,7 @@ func eventuallyServes(t *testing.T, address, text string) (page string) {
 		page = string(body)
 		require.Equal(c, http.StatusOK, response.StatusCode)
 		require.Contains(c, page, text)
-	}, 3*time.Minute, 200*time.Millisecond)
+	}, patience, 200*time.Millisecond)
 	return page
 }
 

@@ -21,7 +21,6 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
@@ -70,7 +69,7 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: installer-re
 
 func startParityServer(t *testing.T) *parityServer {
 	env := &envtest.Environment{BinaryAssetsDirectory: realtest.Kube(t), CRDDirectoryPaths: []string{"../../../testdata/crds"}, ErrorIfCRDPathMissing: true}
-	env.ControlPlaneStartTimeout, env.ControlPlaneStopTimeout = 5*time.Minute, 5*time.Minute
+	env.ControlPlaneStartTimeout, env.ControlPlaneStopTimeout, env.CRDInstallOptions.MaxTime = patience, patience, patience
 	cfg, err := env.Start()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })

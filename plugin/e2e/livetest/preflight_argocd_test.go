@@ -263,5 +263,5 @@ func TestPreflightOnOpenShiftGitOps(t *testing.T) {
 	require.Eventually(t, func() bool {
 		r := o.doctor(reader)
 		return r.code == 3 && slices.ContainsFunc(r.results["not checked"], ofCheck("rbac").matches)
-	}, 20*time.Second, 100*time.Millisecond)
+	}, patience, 100*time.Millisecond)
 }

@@ -99,7 +99,7 @@ func TestPoliciesOnRecordedWrites(t *testing.T) {
 				require.NoError(t, err, "a write of the status in %s", w.recording)
 				require.Equal(t, w.object.Object["operation"], stored.Object["operation"], w.recording)
 			}
-		}, 2*time.Minute, 200*time.Millisecond)
+		}, patience, 200*time.Millisecond)
 	}
 	validates := func(c *assert.CollectT, w write, _ *unstructured.Unstructured, err error) {
 		if refusals[w.recording] == "" {
@@ -182,7 +182,7 @@ func TestDoctorOnSelfHeal(t *testing.T) {
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		r := o.doctor(reader)
 		require.Equal(c, 0, r.code, r.out+r.errOut)
-	}, time.Minute, 200*time.Millisecond)
+	}, patience, 200*time.Millisecond)
 
 	o.patch("healing", "application/healing", `{"spec": {"syncPolicy": {"automated": {"selfHeal": true, "prune": true}}}}`)
 	o.requireProblems(ofCheck("policies", "selfHeal"))
@@ -270,7 +270,7 @@ status:
 		refused := o.doctor(tenant)
 		require.Equal(c, 2, refused.code, refused.out)
 		require.Contains(c, refused.errOut, "applications.argoproj.io")
-	}, 20*time.Second, 100*time.Millisecond)
+	}, patience, 100*time.Millisecond)
 
 	o.target = []string{"--application", "nothing-*"}
 	o.requireProblems(ofCheck("job"))

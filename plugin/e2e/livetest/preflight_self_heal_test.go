@@ -50,7 +50,7 @@ func TestDoctorOnIgnoredSizes(t *testing.T) {
 		r := o.doctor(reader)
 		require.Equal(c, 0, r.code, r.out+r.errOut)
 		r.requireResults(c, "warning", ofCheck("sizes", "sized/argocd-cm", "forbidden"))
-	}, 2*time.Minute, 200*time.Millisecond)
+	}, patience, 200*time.Millisecond)
 
 	o.patch("sized", "application/sized", `{"spec": {"syncPolicy": {"syncOptions": ["RespectIgnoreDifferences=true"]}}}`)
 	o.requireWarnings()

@@ -333,8 +333,7 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Machine
 
 	h.edit("NodePool", "spec: {config: [{name: kernel}]}")
 	h.observePool("")
-	h.watch = true // the operator gets 30 seconds
-	run = h.waitJSON(append(change, "--interval", "1s")...)
+	run = h.waitJSON(change...)
 	run.PrintsLine("ConfigMap/kernel", "data.config", phrase.NotApplied)
 	h.deliver(config("quiet"))
 	h.observePool("UpdatingConfig")
@@ -342,6 +341,7 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Machine
 	throughout(t, run, func() { h.count(3, 1, 2) })
 	h.count(2, 2, 2)
 	h.complete("bbbb2222", "4.18.5")
+	h.waitsFor(run, gracePeriod)
 	run.Exits(0)
 	requireStates(t, run, poolStates{"workers": "Healthy"})
 }

@@ -58,7 +58,11 @@ func testRefreshJoinedAfter(age time.Duration) func(*testing.T, *hosted) {
 
 		run := h.wait("mp/spot")
 		throughout(t, run, h.instances("i4, i5, i3"))
+		const replacementTime = time.Minute
+		h.clock.Advance(replacementTime)
+		throughout(t, run)
 		h.instances("i4, i5, i6")()
+		h.waitsFor(run, 2*replacementTime)
 		run.Exits(0)
 		run.Prints(phrase.InstanceAgesUnknown)
 		run.Prints(phrase.InstancesMayRemain)
@@ -71,7 +75,7 @@ func (h *hosted) backdateDelivery(kind, name string, age time.Duration) {
 	managers := o.GetManagedFields()
 	for i := range managers {
 		if managers[i].Manager == "delivery" {
-			managers[i].Time = &metav1.Time{Time: time.Now().Add(-age)}
+			managers[i].Time = &metav1.Time{Time: h.clock.Now().Add(-age)}
 		}
 	}
 	o.SetManagedFields(managers)
@@ -151,14 +155,14 @@ func testSlowDrain(t *testing.T, h *hosted) {
 	h.counts("web", 3, 2, 3)
 	h.applyAs("holder", h.manifest("Machine", "web-2", "finalizers: [example.com/drain]", ""))
 	h.remove(h.manifest("Machine", "web-2", "", ""))
-	began := time.Now().Add(-time.Hour).UTC().Format(time.RFC3339)
+	began := h.clock.Now().Add(-time.Hour).UTC().Format(time.RFC3339)
 	drain := func(pods string) {
 		message := "Drain not completed yet (started at " + began + "):\n* Pods " + pods + ": cannot evict pod as it would violate the pod's disruption budget."
 		h.mergeStatus("Machine", "web-2", `phase: Deleting, deletion: {nodeDrainStartTime: %[1]q},
 conditions: [{type: Deleting, status: "True", reason: DrainingNode, message: %[2]q, lastTransitionTime: %[1]q}]`, began, message)
 	}
 	drain("shop/a, shop/b, shop/c")
-	run := h.wait("md/web", "--interval", "1s")
+	run := h.wait("md/web")
 	run.Prints("Stuck")
 	drain("shop/b, shop/c")
 	run.Prints("Progressing")

@@ -9,7 +9,7 @@ var predictedScenes = map[string]func(*testing.T, *hosted){
 	"operator-down": testRolloutThatNeverBegins, "no-cluster": testPoolWithoutItsCluster,
 }
 
-func testRolloutThatNeverBegins(_ *testing.T, h *hosted) {
+func testRolloutThatNeverBegins(t *testing.T, h *hosted) {
 	config := func(argument string) string {
 		return fmt.Sprintf(`{apiVersion: v1, kind: ConfigMap, metadata: {name: kernel, namespace: %s},
 data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: MachineConfig, spec: {kernelArguments: [%s]}}"}}`, h.namespace, argument)
@@ -25,19 +25,25 @@ spec: {clusterName: shop, replicas: 2, platform: {type: AWS}, management: {upgra
 	h.deliver(config("nosmt"))
 	h.edit("NodePool", "spec: {config: [{name: kernel}]}")
 	h.observePool("")
-	h.watch = true
-	change := append(h.repository("---\n"+config("nosmt")+pool, "---\n"+config("quiet")+pool), "--interval", "1s")
+	change := h.repository("---\n"+config("nosmt")+pool, "---\n"+config("quiet")+pool)
 
-	// The timeout is longer than the 30 seconds that the operator gets after any edit.
-	run := h.wait(append(change, "--timeout", "40s")...)
+	run := h.wait(change...)
 	run.Prints("ConfigMap/kernel")
 	h.deliver(config("quiet"))
-	run.Exits(3)
+	h.waitsFor(run, gracePeriod)
+	throughout(t, run)
+	h.wait(append(change, "--timeout", "1ms")...).Exits(3)
 
 	h.deploy("bbbb2222", "4.18.5")
 	h.count(2, 2, 2)
 	h.complete("bbbb2222", "4.18.5")
-	h.wait(change...).Exits(0)
+	run.Exits(0)
+
+	// A command that starts only now counts the operator's time from its own first poll at the latest.
+	late := h.wait(change...)
+	late.Running()
+	h.clock.Advance(gracePeriod)
+	late.Exits(0)
 }
 
 func testPoolWithoutItsCluster(_ *testing.T, h *hosted) {

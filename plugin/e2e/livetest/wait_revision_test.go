@@ -128,7 +128,8 @@ func testNewKustomization(t *testing.T, h *hosted) {
 
 func testChildOnAnotherBranch(t *testing.T, h *hosted) {
 	h.child("url: 'https://example.com/" + h.namespace + "', ref: {branch: prod}")
-	run := h.waitForCommit("md/web", "--interval", "2s")
+	run := h.waitForCommit("md/web")
+	h.waitsFor(run, gracePeriod)
 	run.Exits(2)
 	run.PrintsLine("Kustomization other-branch/pools", "prod", "wait -f")
 }
@@ -186,7 +187,8 @@ func testValuesFromAConfigMap(t *testing.T, h *hosted) {
 }
 
 // assumesTheCommit requires a success that says in its result what is not proven.
-func assumesTheCommit(t *testing.T, run *waittest.Run, reason string) {
+func assumesTheCommit(t *testing.T, h *hosted, run *waittest.Run, reason string) {
+	h.waitsFor(run, gracePeriod)
 	run.Exits(0)
 	run.PrintsLine(revisionEvent, phrase.CommitAssumed)
 	requireStates(t, run, poolStates{"web": "Healthy"})
@@ -199,10 +201,10 @@ func testSubstitutedValues(t *testing.T, h *hosted) {
 		"sourceRef: {kind: GitRepository, name: fleet}, postBuild: {substituteFrom: [{kind: ConfigMap, name: values}]}"))
 	h.applied("config", "main@sha1:"+h.commit("old"))
 	h.applied("pools", "main@sha1:"+h.commit("new"))
-	run := h.waitForCommit("md/web", "--interval", "2s")
+	run := h.waitForCommit("md/web")
 	run.PrintsLine(revisionEvent, "Kustomization substitute/config", h.commit("new")[:12])
 	h.applied("config", "main@sha1:"+h.commit("new"))
-	assumesTheCommit(t, run, "substituteFrom")
+	assumesTheCommit(t, h, run, "substituteFrom")
 }
 
 func testGeneratedApplication(t *testing.T, h *hosted) {
@@ -211,7 +213,7 @@ func testGeneratedApplication(t *testing.T, h *hosted) {
 	h.deliver(h.manifest("Application", "pools", "ownerReferences: [{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, name: fleet, uid: one}]", source))
 	h.mergeStatus("Application", "pools", "sync: {status: Synced, revision: %q, comparedTo: {%s}}, resources: [{group: cluster.x-k8s.io, kind: MachineDeployment, namespace: %s, name: web}]",
 		h.commit("new"), source, h.namespace)
-	assumesTheCommit(t, h.waitForCommit("md/web", "--interval", "2s"), "ApplicationSet fleet")
+	assumesTheCommit(t, h, h.waitForCommit("md/web"), "ApplicationSet fleet")
 }
 
 type transportFunc func(*http.Request) (*http.Response, error)

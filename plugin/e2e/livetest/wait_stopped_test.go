@@ -133,6 +133,7 @@ func testFluxBackAtTheBase(_ *testing.T, h *hosted) {
 func testFluxStillAtHead(_ *testing.T, h *hosted) {
 	c, run := h.halfwayUnderFlux()
 	h.fluxApplies(c.id("HEAD"), "v1.32.1")
+	h.waitsFor(run, 5*time.Second) // Flux's status may still move on to a later commit.
 	h.requireRollback(run)
 }
 

@@ -17,6 +17,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
+// gracePeriod is what wait gives a failing pool, the HyperShift operator, and a commit that it cannot see arrive.
+const gracePeriod = 30 * time.Second
+
 func TestWaitAndMetrics(t *testing.T) {
 	t.Parallel()
 	p := startOwn(t)
@@ -87,15 +90,18 @@ func testHostedClusterEdit(t *testing.T, h *hosted) {
 	)
 	h.count(2, 2, 2)
 	h.complete("cccc3333", "4.18.5")
+	h.waitsFor(run, gracePeriod)
 	run.Exits(0)
 }
 
 func testStuckPool(t *testing.T, h *hosted) {
-	h.refuseReleaseSince(time.Now())
+	h.refuseReleaseSince(h.clock.Now())
 	h.waitJSON("--timeout", "1ms").Exits(3) // too fresh for a failure, but no success
 	h.refuseRelease()
 	h.waitJSON("--timeout", "1ms", "--keep-waiting").Exits(3)
-	run, patient := h.waitJSON("--interval", "1s"), h.waitJSON("--interval", "1s", "--keep-waiting")
+	run, patient := h.waitJSON(), h.waitJSON("--keep-waiting")
+	throughout(t, patient)
+	h.waitsFor(run, gracePeriod)
 	run.Exits(1)
 	requireStates(t, run, poolStates{"workers": "Stuck"})
 	run.PrintsLine("manifest unknown", "explain nodepool/workers -n stuck")

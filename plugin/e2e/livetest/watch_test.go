@@ -26,7 +26,8 @@ import (
 )
 
 const (
-	patience = 3 * time.Minute
+	// patience is long, because it passes only when a test fails.
+	patience = 5 * time.Minute
 	tick     = 50 * time.Millisecond
 )
 

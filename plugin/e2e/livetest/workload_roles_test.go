@@ -17,6 +17,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
@@ -85,11 +86,12 @@ func TestWorkloadRoles(t *testing.T) {
 			for _, text := range texts {
 				assert.Contains(c, got.out+got.errOut, text)
 			}
-		}, time.Minute, 500*time.Millisecond)
+		}, patience, 500*time.Millisecond)
 	}
 
 	reader := kubeconfig(t, p, "reader")
 	expect(reader, base, "my-cluster=context:envtest", "gitops/rbac/workload.yaml")
+	worktree.Track(t, "gitops/rbac")
 	asAdmin("apply -f ../../../gitops/rbac/workload.yaml")
 	asAdmin("create clusterrolebinding reader --clusterrole rollout-pin-workload --user reader")
 	expect(reader, base, "my-cluster=context:envtest", hangs...)

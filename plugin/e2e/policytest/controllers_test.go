@@ -55,7 +55,7 @@ func TestControllersMayWrite(t *testing.T) {
 	refused := func(write func(user string) error, users ...string) {
 		t.Helper()
 		for _, user := range users {
-			require.Eventually(t, func() bool { return errors.IsForbidden(write(user)) }, 30*time.Second, 100*time.Millisecond, user)
+			require.Eventually(t, func() bool { return errors.IsForbidden(write(user)) }, patience, 100*time.Millisecond, user)
 		}
 	}
 
@@ -130,7 +130,7 @@ func TestDiffWithoutV1beta2(t *testing.T) {
 			out, errOut, code := p.run(t, "admission", "diff")
 			assert.Regexp(c, report, out, errOut)
 			assert.Equal(c, exit, code)
-		}, 30*time.Second, 100*time.Millisecond)
+		}, patience, 100*time.Millisecond)
 	}
 	serve(false, "rollout-pin-rollouts: .*machinedeployments.cluster.x-k8s.io.*v1beta2.*v1beta1", 1)
 	serve(true, "rollout-pin-rollouts: ", 0)

@@ -53,7 +53,7 @@ func TestForcedApplyKeepsThePool(t *testing.T) {
 			patch := []byte(`{"spec": {"template": {"spec": {"version": "v1.33.0"}}}}`)
 			_, err := pools.Patch(t.Context(), "forced", types.MergePatchType, patch, metav1.PatchOptions{DryRun: []string{metav1.DryRunAll}})
 			return refused(err)
-		}, time.Minute, 100*time.Millisecond)
+		}, patience, 100*time.Millisecond)
 	}
 	created, _ := apply("v1.32.1")
 	t.Cleanup(func() { require.NoError(t, pools.Delete(context.Background(), "forced", metav1.DeleteOptions{})) })

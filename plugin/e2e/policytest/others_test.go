@@ -17,6 +17,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/phrase"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 // TestOtherPolicies: what the policies beside those about pins refuse, and what they let
@@ -75,7 +76,7 @@ func TestOtherPolicies(t *testing.T) {
 				_, err = user.Patch(t.Context(), o.GetName(), types.MergePatchType, []byte(test.change), metav1.PatchOptions{DryRun: dry})
 			}
 			return err != nil
-		}, 30*time.Second, 100*time.Millisecond, o.GetName())
+		}, patience, 100*time.Millisecond, o.GetName())
 		require.Regexp(t, test.want, err.Error())
 	}
 }
@@ -109,11 +110,8 @@ var shellBlock = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
 // leaves nothing to change.
 func TestCommandsOfPage(t *testing.T) {
 	p := start(t)
-	dir := t.TempDir()
+	dir := program.InPath(t)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kubeconfig"), []byte(p.kubeconfig), 0o600))
-	build := exec.Command("go", "build", "-o", filepath.Join(dir, "kubectl-rollout_pin"), "../../../cmd/kubectl-rollout_pin")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, string(out))
 	text, err := os.ReadFile("../../../docs/admission.md")
 	require.NoError(t, err)
 	blocks := shellBlock.FindAllStringSubmatch(string(text), -1)

@@ -29,6 +29,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 var clusters = schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "clusters"}
@@ -71,7 +72,11 @@ var shared struct {
 	err error
 }
 
+// patience is long, because it passes only when a test fails.
+const patience = 5 * time.Minute
+
 func TestMain(m *testing.M) {
+	program.MainIfNamed()
 	log.SetLogger(logr.Discard())
 	code := m.Run()
 	if shared.plane != nil {
@@ -95,7 +100,8 @@ func launch(dir string) (*plane, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &plane{env: &envtest.Environment{BinaryAssetsDirectory: dir, CRDs: crds, ControlPlaneStartTimeout: 3 * time.Minute}, warned: &warnings{}}
+	p := &plane{env: &envtest.Environment{BinaryAssetsDirectory: dir, CRDs: crds}, warned: &warnings{}}
+	p.env.ControlPlaneStartTimeout, p.env.ControlPlaneStopTimeout, p.env.CRDInstallOptions.MaxTime = patience, patience, patience
 	if _, err := p.env.Start(); err != nil {
 		return nil, err
 	}
@@ -223,7 +229,7 @@ func (p *plane) await(t testing.TB, probe *unstructured.Unstructured, resource s
 		_, err := p.user.Resource(resource).Namespace(probe.GetNamespace()).Create(t.Context(), probe.DeepCopy(), metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 		return (err != nil && strings.Contains(err.Error(), text)) ||
 			slices.ContainsFunc(p.warned.take(), func(w string) bool { return strings.Contains(w, text) })
-	}, 30*time.Second, 100*time.Millisecond, "the policies are not active")
+	}, patience, 100*time.Millisecond, "the policies are not active")
 }
 
 func yamlInto(text string, into any) error { return yaml.Unmarshal([]byte(text), into) }

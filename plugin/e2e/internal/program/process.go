@@ -17,13 +17,18 @@ import (
 // The parent cannot ask for that: what the system tells it includes its own.
 const PeakEnv = "ROLLOUT_PIN_TEST_PEAK"
 
-// TestMain makes a test binary the program when it is started under the program's name.
-// That saves linking the program for tests that need a process.
+// TestMain calls MainIfNamed, and then runs the tests.
 func TestMain(m *testing.M) {
+	MainIfNamed()
+	os.Exit(m.Run())
+}
+
+// MainIfNamed makes a test binary the program when it is started under the program's name.
+// That saves linking the program for tests that need a process.
+func MainIfNamed() {
 	if filepath.Base(os.Args[0]) == Name {
 		Main()
 	}
-	os.Exit(m.Run())
 }
 
 // Main is the program's main function.
@@ -50,7 +55,7 @@ func writePeak(file string) {
 }
 
 // InPath returns a folder that has the test binary under the program's name. The package
-// must use TestMain.
+// must call MainIfNamed.
 func InPath(t *testing.T) string {
 	t.Helper()
 	self, err := os.Executable()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/wallclock"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -40,13 +41,13 @@ func (r *poller) pollAgain(ctx context.Context, last *pollResult) (*pollResult, 
 		return current, err
 	}
 	failedPoll := *last
-	failedPoll.at = time.Now()
+	failedPoll.at = wallclock.Now(ctx)
 	failedPoll.err = err
 	return &failedPoll, nil
 }
 
 func (r *poller) poll(ctx context.Context) (*pollResult, error) {
-	now := time.Now()
+	now := wallclock.Now(ctx)
 	observed, err := r.observer.Observe(ctx, now)
 	if err != nil {
 		return nil, err
