@@ -80,7 +80,7 @@ func (e *engine) testStaleJob(t *testing.T) {
 	r := e.repo
 	gated{r, e}.requireApplied(t)
 	r.shell(t, "kubectl wait --for=delete -n clusters "+barrierJobs)
-	letCacheCatchUp()
+	e.app.awaitJobs(t)
 
 	r.lag.jobs.hold(t)
 	r.write(t, "clusters/web.yaml", pool("web", unapprovedVersion, "4"))

@@ -74,7 +74,7 @@ func testFleet(t *testing.T, p *plane) {
 	p.run(t, manifests, p.kubectl, "delete", "--wait", "-f", "-")
 	require.Eventually(t, func() bool {
 		return p.run(t, "", p.kubectl, "get", "configmaps", "-n", namespace, "-l", "rollout-pin.dev/report", "-o", "name") == ""
-	}, time.Minute, 200*time.Millisecond)
+	}, patience, 200*time.Millisecond)
 }
 
 // requireLittle: the accounts of the fleet can do their work, as the Jobs show, and none of

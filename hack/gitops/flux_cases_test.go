@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/utils/kube"
 	"github.com/stretchr/testify/require"
@@ -70,7 +69,7 @@ func (f *flux) deliver(t *testing.T, objects []*unstructured.Unstructured) {
 	for _, o := range objects {
 		gvk := o.GroupVersionKind()
 		if _, err := c.IsObjectNamespaced(o); meta.IsNoMatchError(err) {
-			options := envtest.CRDInstallOptions{MaxTime: time.Minute}
+			options := envtest.CRDInstallOptions{MaxTime: patience}
 			options.CRDs = append(options.CRDs, schemalessCRD(gvk.Group, gvk.Version, gvk.Kind))
 			_, err := envtest.InstallCRDs(f.cfg, options)
 			require.NoError(t, err)

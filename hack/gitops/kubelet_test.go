@@ -33,6 +33,8 @@ type kubelet struct {
 	root     string
 	// fallback is the server that client-go asks when it ignores the pod's configuration.
 	fallback string
+	// starts holds pods back before they run, and results before their end is reported.
+	starts, results valve
 
 	mu   sync.Mutex
 	logs map[string]string // by pod
@@ -101,6 +103,7 @@ func (k *kubelet) pod(ctx context.Context, pod *corev1.Pod) error {
 			return err
 		}
 	}
+	k.starts.pass(ctx, nil)
 	code, log := 0, ""
 	for _, c := range append(append([]corev1.Container{}, pod.Spec.InitContainers...), pod.Spec.Containers...) {
 		cmd, err := k.command(ctx, pod, c)
@@ -118,6 +121,7 @@ func (k *kubelet) pod(ctx context.Context, pod *corev1.Pod) error {
 			break
 		}
 	}
+	k.results.pass(ctx, nil)
 	bound, err := pods.Get(ctx, pod.Name, metav1.GetOptions{})
 	if err != nil {
 		return err

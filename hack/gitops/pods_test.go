@@ -96,7 +96,7 @@ func testExporter(t *testing.T, p *plane) {
 		require.NoError(c, err)
 		require.Contains(c, string(page), "rollout_pin_read_success 1")
 		require.Contains(c, string(page), `health="Healthy",kind="MachineDeployment",pool="idle"`)
-	}, 2*time.Minute, 200*time.Millisecond)
+	}, patience, 200*time.Millisecond)
 }
 
 func testWaitJob(t *testing.T, p *plane) {

@@ -54,10 +54,13 @@ func (p *plane) apply(t *testing.T, manifests string) {
 	p.run(t, manifests, p.kubectl, "apply", "--server-side", "--force-conflicts", "-f", "-")
 }
 
+// patience is long, because it passes only when a test fails.
+const patience = 10 * time.Minute
+
 // eventually polls in the test's goroutine, so the condition may fail the test.
 func eventually(t *testing.T, what string, condition func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(10 * time.Minute); !condition(); time.Sleep(250 * time.Millisecond) {
+	for deadline := time.Now().Add(patience); !condition(); time.Sleep(250 * time.Millisecond) {
 		require.True(t, time.Now().Before(deadline), "timed out waiting for %s", what)
 	}
 }

@@ -2,12 +2,11 @@ package gitops
 
 import (
 	"context"
-	"math/rand/v2"
 	"regexp"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -194,18 +193,34 @@ func (g gated) testRapidRevisions(t *testing.T) {
 	pools := schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinedeployments"}
 	writes := g.watchWrites(t, pools, namespace, "web")
 
-	random := rand.New(rand.NewPCG(1, 2))
-	for i := range 20 {
-		g.write(t, "clusters/web.yaml", pool("web", []string{"v1.32.2", "v1.32.9"}[i%2], strconv.Itoa(10+i)))
-		if i%8 == 0 {
-			g.requireApplied(t) // The next, bad commit meets a preflight that has just passed.
-			continue
-		}
-		g.notify(t, g.commit(t))
-		time.Sleep(time.Duration(random.IntN(2500)) * time.Millisecond)
+	// The next commit arrives at once, before a pod of the preflight runs, or before its result is known.
+	stages := []*valve{nil, &g.kubelet.starts, &g.kubelet.results}
+	release := func() {}
+	push := func(version string, replicas int) (commit string) {
+		g.write(t, "clusters/web.yaml", pool("web", version, strconv.Itoa(replicas)))
+		commit = g.commit(t)
+		g.notify(t, commit)
+		release()
+		return commit
 	}
-	g.write(t, "clusters/web.yaml", pool("web", "v1.32.2", "5"))
-	g.requireApplied(t)
+	for i := range 20 {
+		version, stage := []string{"v1.32.2", "v1.32.9"}[i%2], stages[i%len(stages)]
+		switch {
+		case i%8 == 0: // The next, bad commit meets a preflight that has just passed.
+			require.True(t, g.await(t, push(version, 10+i)), g.kubelet.lastMessage())
+			release = func() {}
+		case stage == nil:
+			push(version, 10+i)
+			release = func() {}
+		default:
+			var reached atomic.Bool
+			stage.holdFrom(t, func([]byte) bool { reached.Store(true); return true })
+			push(version, 10+i)
+			eventually(t, "a pod of the preflight", reached.Load)
+			release = stage.release
+		}
+	}
+	require.True(t, g.await(t, push("v1.32.2", 5)), g.kubelet.lastMessage())
 
 	var applied []int64
 	for event := range writes {

@@ -51,7 +51,7 @@ func (p *plane) preflight(t *testing.T, version string) batchv1.JobConditionType
 	}
 	built := p.run(t, "", p.kubectl, "kustomize", dir)
 	p.run(t, built, p.kubectl, "apply", "--force", "-f", "-") // makes anew only what it cannot change, as Flux does
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
+	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
 		job, err := p.client.BatchV1().Jobs(namespace).Get(t.Context(), "rollout-pin-preflight", metav1.GetOptions{})
 		require.NoError(t, err)
 		for _, c := range job.Status.Conditions {

@@ -98,7 +98,7 @@ func (a *application) sync(t *testing.T, targets []*unstructured.Unstructured) o
 
 func (a *application) finish(t *testing.T, targets []*unstructured.Unstructured, started metav1.Time, op operation) operation {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	for {
 		a.round(t, "HEAD", targets, started, &op)
@@ -136,6 +136,26 @@ func (a *application) liveObjects(t *testing.T, targets []*unstructured.Unstruct
 	live, err := a.cache.GetManagedLiveObjs(targets, func(r *cache.Resource) bool { return r.Info != nil && r.Info != "" })
 	require.NoError(t, err)
 	return live
+}
+
+// awaitJobs returns once the cache has the Jobs that the server has, in the same versions.
+func (a *application) awaitJobs(t *testing.T) {
+	t.Helper()
+	eventually(t, "the cache of Jobs", func() bool {
+		cached := map[string]string{}
+		for key, resource := range a.cache.FindResources(namespace) {
+			if key.Kind == "Job" {
+				cached[key.Name] = resource.ResourceVersion
+			}
+		}
+		jobs, err := a.client.BatchV1().Jobs(namespace).List(t.Context(), metav1.ListOptions{})
+		require.NoError(t, err)
+		stored := map[string]string{}
+		for _, job := range jobs.Items {
+			stored[job.Name] = job.ResourceVersion
+		}
+		return maps.Equal(cached, stored)
+	})
 }
 
 // kinds are the kinds that were applied, in their order.

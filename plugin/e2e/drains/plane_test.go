@@ -33,7 +33,7 @@ func startPlane(t *testing.T) client.Client {
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, os.WriteFile(kubeconfig, env.KubeConfig, 0o600))
 	startComponent(t, filepath.Join(dir, "kube-controller-manager"), kubeconfig, "--controllers=deployment,replicaset,statefulset,daemonset,job,disruption")
-	startComponent(t, filepath.Join(dir, "kube-scheduler"), kubeconfig)
+	startComponent(t, filepath.Join(dir, "kube-scheduler"), kubeconfig, "--pod-max-in-unschedulable-pods-duration=1s")
 
 	config.QPS = -1
 	config.Wrap(func(next http.RoundTripper) http.RoundTripper { return withoutRetries{next} })

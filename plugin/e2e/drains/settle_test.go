@@ -28,7 +28,7 @@ func (c *cluster) settle() {
 
 // await polls ever more slowly, to leave the CPU to the servers. Its deadline fails the test, and decides no outcome.
 func (c *cluster) await(what string, done func() bool) {
-	// A budget can remember an evicted pod for two minutes, and the scheduler can set one aside for five.
+	// A budget can remember an evicted pod for two minutes.
 	deadline := time.Now().Add(8 * time.Minute)
 	for pause := 50 * time.Millisecond; !done(); pause = min(time.Second, pause*3/2) {
 		require.True(c.t, time.Now().Before(deadline), "%s does not settle in %+v:\n%s", what, c.scenario, lazyDump{c})
