@@ -4,12 +4,14 @@
 #   hack/test.sh compile       compiles all tests, including those below hack, and runs none
 #   hack/test.sh go            the tests that need only Go
 #   hack/test.sh integration   the tests with real components, which it builds first
+#   hack/test.sh stage NAME    one stage of those, if the environment names the components
 #
 # A test of the second half is named TestIntegration..., or lies in a package of server_packages
 # or in a module below hack. It skips with a reason if a program of the system is missing.
 # ROLLOUT_PIN_REQUIRE=all turns those skips into failures.
 #
-# In the first half, sweeps take a sample of their inputs. ROLLOUT_PIN_SAMPLE is its seed, or "all".
+# ROLLOUT_PIN_SAMPLE is the seed of the sample that sweeps take of their inputs, or "all". Without it,
+# only the first half takes a sample.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . hack/env.sh
@@ -53,41 +55,66 @@ test_go() {
 }
 
 test_integration() {
+  echo "==> Tests with real components"
   KUBEBUILDER_ASSETS=$(hack/tool.sh kube)
   ROLLOUT_PIN_KUSTOMIZE=$(hack/tool.sh kustomize)
   ROLLOUT_PIN_KREW=$(hack/tool.sh krew)
   ROLLOUT_PIN_FLUX=$(hack/tool.sh flux)
   ROLLOUT_PIN_HELM=$(hack/tool.sh helm)
   export KUBEBUILDER_ASSETS ROLLOUT_PIN_KUSTOMIZE ROLLOUT_PIN_KREW ROLLOUT_PIN_FLUX ROLLOUT_PIN_HELM
-  local status=0 mixed module launcher
 
-  echo "==> Tests with real programs"
-  mixed=$(packages_with_integration_tests | grep -vxF "$(printf '%s\n' "${server_packages[@]}")")
-  go test -timeout 30m -run '^TestIntegration' "$@" $mixed || status=$?
+  # A stage often waits for its servers, so several run at a time, the longest first.
+  local longest=(hack/gitops hack/controllers "${server_packages[@]}" programs)
+  printf '%s\n' "${longest[@]}" $(modules_with_tests) | awk '!seen[$0]++' |
+    xargs -P 3 -I {} hack/test.sh stage {} "$@"
+}
 
-  echo "==> Tests on an API server"
-  # One at a time: the tests of wait have steps that must end within its holds.
-  go test -p 1 -timeout 30m "$@" "${server_packages[@]}" || status=$?
+list_files() { git ls-files -z --cached --others --exclude-standard -- "$@"; }
 
-  for module in $(modules_with_tests); do
-    echo "==> Tests of $module"
-    launcher=
-    # The tests of the image need podman as root, and GitHub's runner is an ordinary user.
-    if [ "$module" = hack/release ] && [ -n "${GITHUB_ACTIONS:-}" ]; then
-      launcher="sudo -E env 'PATH=$PATH'"
-    fi
-    # The tests that need Argo CD or helm-controller have make targets of their own.
-    go test -C "$module" ${launcher:+-exec "$launcher"} -timeout 30m -skip '^Test(ArgoCD|HelmController)' "$@" ./... || status=$?
+# Go repeats a test only for the files of its own module, but the modules below hack build the plugin
+# and apply the shipped manifests. So every file counts as their input, except for other modules' tests
+# and tools, the READMEs, and the pages of the manual that the module's code does not name.
+digest_of_inputs() { # digest_of_inputs MODULE
+  local page named=("$1" examples gitops testdata)
+  for page in $(grep -rhoE --include='*.go' '[[:alnum:]_-]+\.md' "$1"); do
+    named+=("docs/*$page")
   done
-  return $status
+  # A file that was deleted but is still in git's index gives an error, which changes the digest too.
+  { list_files . ':!*_test.go' ':!*/testdata/*' ':!hack/*.go' ':!docs' ':!*README.md' ':!CONTRIBUTING.md' && list_files "${named[@]}"; } |
+    { xargs -0 sha256sum 2>&1 || true; } | sha256sum | cut -c1-32
+}
+
+test_module() { # test_module MODULE [FLAG...]
+  local launcher= digest
+  # The tests of the image need podman as root, and GitHub's runner is an ordinary user.
+  if [ "$1" = hack/release ] && [ -n "${GITHUB_ACTIONS:-}" ]; then
+    launcher="sudo -E env 'PATH=$PATH'"
+  fi
+  # GODEBUG is the only variable by which Go keys every test's result. Programs ignore an unknown setting in it.
+  digest=$(digest_of_inputs "$1")
+  export GODEBUG=${GODEBUG:+$GODEBUG,}inputs=$digest
+  # The tests that need Argo CD or helm-controller have make targets of their own.
+  go test -C "$1" ${launcher:+-exec "$launcher"} -timeout 60m -skip '^Test(ArgoCD|HelmController)' "${@:2}" ./...
+}
+
+test_stage() { # test_stage NAME [FLAG...]
+  case $1 in
+  hack/*) test_module "$@" ;;
+  programs)
+    go test -timeout 60m -run '^TestIntegration' "${@:2}" \
+      $(packages_with_integration_tests | grep -vxF "$(printf '%s\n' "${server_packages[@]}")")
+    ;;
+  *) go test -timeout 60m "${@:2}" "$1" ;;
+  esac
 }
 
 case ${1:-} in
 compile) compile_tests ;;
 go) test_go "${@:2}" ;;
 integration) test_integration "${@:2}" ;;
+stage) test_stage "${@:2}" ;;
 *)
-  echo "usage: test.sh compile|go|integration [FLAG...]" >&2
+  echo "usage: test.sh compile|go|integration|stage NAME [FLAG...]" >&2
   exit 2
   ;;
 esac

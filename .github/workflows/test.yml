@@ -1,4 +1,4 @@
-# Runs the steps of .ci/run side by side, one check on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
+# Runs the steps of `.ci/run full` side by side, one check on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
 # Ubuntu is pinned, because the job integration needs conda and `sudo -E`, which the image 26.04 lacks.
 name: test
 on:
@@ -25,7 +25,7 @@ jobs:
       with:
         path: ~/.cache/rollout-pin
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
-    - run: .ci/run lint
+    - run: .ci/run full lint
   go:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -35,7 +35,7 @@ jobs:
       with: {fetch-depth: 0, persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true, cache-dependency-path: "**/go.sum"}
-    - run: .ci/run demo test test-race
+    - run: .ci/run full demo test test-race
   smoke:
     strategy:
       fail-fast: false
@@ -70,7 +70,7 @@ jobs:
         key: ${{ github.job }}-${{ hashFiles('hack/tool.sh', 'hack/*/go.sum') }}
     - name: Allow the namespaces in which the tests run Jobs and containers
       run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-    - run: .ci/run programs test-compile test-integration
+    - run: .ci/run full programs test-compile test-integration
   argocd:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

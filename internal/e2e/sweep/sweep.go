@@ -1,8 +1,8 @@
 // Package sweep decides how much of a sweep runs. A sweep is a test that checks one property on many
 // inputs, such as every case, every combination of faults, or a range of seeds.
 //
-// `make test` sets ROLLOUT_PIN_SAMPLE to a seed, and each sweep then takes an eighth of its inputs.
-// If the variable is unset or "all", as in a plain `go test` and in .ci/run, each sweep takes them all.
+// `make test` and `.ci/run` set ROLLOUT_PIN_SAMPLE to a seed, and each sweep then takes an eighth of its inputs.
+// If the variable is unset or "all", as in a plain `go test` and in `.ci/run full`, each sweep takes them all.
 // Inputs are chosen by a hash of their names, so a new input does not reshuffle the sample.
 package sweep
 
@@ -25,6 +25,14 @@ const (
 func IsWhole() bool {
 	seed := os.Getenv(seedVariable)
 	return seed == "" || seed == "all"
+}
+
+// WholeInCI makes the sweeps of a serial test take all their inputs in both tiers of .ci/run.
+func WholeInCI(t *testing.T) {
+	t.Helper()
+	if os.Getenv("ROLLOUT_PIN_REQUIRE") != "" {
+		t.Setenv(seedVariable, "all")
+	}
 }
 
 // Size returns how many of n inputs to take. It rounds up, so that no sweep becomes empty.

@@ -51,3 +51,14 @@ func TestOnlyAnotherSeedReshufflesASample(t *testing.T) {
 	t.Setenv(seedVariable, "2")
 	assert.NotSubset(t, Sample(t, numbers(80), strconv.Itoa), first)
 }
+
+func TestWholeInCI(t *testing.T) {
+	for required, want := range map[string]int{"": 2, "all": 16} {
+		t.Setenv("ROLLOUT_PIN_SAMPLE", "1")
+		t.Setenv("ROLLOUT_PIN_REQUIRE", required)
+
+		WholeInCI(t)
+
+		assert.Equal(t, want, Size(16))
+	}
+}

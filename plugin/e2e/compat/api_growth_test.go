@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 // Every exported name must be kept for good, so a new one has to be listed on purpose.
@@ -20,6 +22,7 @@ func TestGoAPIGrowsOnPurpose(t *testing.T) {
 			added = append(added, name)
 		}
 	}
+	worktree.Track(t, ".")
 	released := publicPackages(t, latestRelease)
 	for _, dir := range publicFolders(output(t, "git", "ls-files", "--cached", "--others", "--exclude-standard")) {
 		if !slices.Contains(released, dir) {

@@ -28,6 +28,7 @@ var latestRelease = project.Releases[len(project.Releases)-1].Commit
 // Some releases broke part of an earlier one's API, and no code can match both.
 // Those breaks are listed for the earlier release alone.
 func TestGoAPI(t *testing.T) {
+	sweep.WholeInCI(t)
 	releasedBreaks := map[string]string{
 		"v0.1.0": "testdata/12d69e9/api-changes.txt",
 		"v0.3.0": "testdata/da6a74e/api-changes.txt",

@@ -18,6 +18,7 @@ import (
 // A failure for a unit usually means that the inputs of its digest changed; see
 // recipe.public in internal/render. Its approval must also cover it once it renders.
 func TestApprovals(t *testing.T) {
+	sweep.WholeInCI(t)
 	files, err := filepath.Glob("testdata/*/approvals/*.txtar")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)

@@ -20,6 +20,7 @@ import (
 // that an approval of a unit stores. If this test fails after you have reworded a reason, read
 // wording.Reason. Change a recorded fingerprint only if the case or its verdict has changed.
 func TestStoredKeys(t *testing.T) {
+	sweep.WholeInCI(t)
 	for _, line := range lines(t, "testdata/stored-keys.txt") {
 		if strings.HasPrefix(line, "#") {
 			continue

@@ -9,11 +9,14 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 // atTop runs a command at the top of the project, and returns the words of its output.
 func atTop(t *testing.T, name string, args ...string) []string {
 	t.Helper()
+	worktree.Track(t, ".")
 	cmd := exec.CommandContext(t.Context(), name, args...)
 	cmd.Dir = "../../.."
 	out, err := cmd.Output()

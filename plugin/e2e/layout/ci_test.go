@@ -11,11 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 // runCI runs .ci/run with a stand-in for make, in which the given targets fail.
-func runCI(t *testing.T, failing ...string) (output string, err error) {
+func runCI(t *testing.T, args string, failing ...string) (output string, err error) {
 	t.Helper()
+	worktree.Track(t, ".ci", "hack")
 	standIns := map[string]string{
 		"make":       `echo "$1 samples $ROLLOUT_PIN_SAMPLE"; case " $FAILING " in *" $1 "*) echo "$1.go:1:1: broken" >&2; exit 2; esac`,
 		"go":         `shift 2 && exec "$@"`, // go run CANARY make TARGET
@@ -29,8 +32,8 @@ func runCI(t *testing.T, failing ...string) (output string, err error) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 	}
 
-	cmd := exec.CommandContext(t.Context(), "bash", "../../../.ci/run")
-	cmd.Env = append(cmd.Environ(), "ROLLOUT_PIN_SAMPLE=1", "FAILING="+strings.Join(failing, " "), "XDG_CACHE_HOME="+dir,
+	cmd := exec.CommandContext(t.Context(), "bash", strings.Fields("../../../.ci/run "+args)...)
+	cmd.Env = append(cmd.Environ(), "ROLLOUT_PIN_SAMPLE=7", "FAILING="+strings.Join(failing, " "), "XDG_CACHE_HOME="+dir,
 		"PATH="+dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()
 	return string(out), err
@@ -48,7 +51,7 @@ func TestCIRunsEveryStepAfterAFailure(t *testing.T) {
 	targets := []string{"docs", "demo", "test-compile", "test", "test-integration", "test-race", "lint"}
 	for _, failing := range targets {
 		t.Run(failing, func(t *testing.T) {
-			output, err := runCI(t, failing)
+			output, err := runCI(t, "full", failing)
 
 			require.Error(t, err, output)
 			assert.Equal(t, append([]string{"programs"}, targets...), finishedSteps(output))
@@ -58,14 +61,24 @@ func TestCIRunsEveryStepAfterAFailure(t *testing.T) {
 }
 
 func TestCIRunsSweepsWhole(t *testing.T) {
-	output, err := runCI(t)
+	for _, args := range []string{"full", "full test"} {
+		output, err := runCI(t, args)
+
+		require.NoError(t, err, output)
+		assert.Contains(t, output, "test samples all\n")
+	}
+}
+
+func TestFirstTierOfCITakesAFixedSample(t *testing.T) {
+	output, err := runCI(t, "")
 
 	require.NoError(t, err, output)
-	assert.Contains(t, output, "test samples all\n")
+	assert.Equal(t, []string{"programs", "docs", "demo", "test-compile", "test", "test-integration", "lint"}, finishedSteps(output))
+	assert.Contains(t, output, "test samples 1\n")
 }
 
 func TestCIEndsWithAllFailures(t *testing.T) {
-	output, err := runCI(t, "test", "lint")
+	output, err := runCI(t, "", "test", "lint")
 
 	require.Error(t, err)
 	assert.Contains(t, output, `==> Failures of test
@@ -88,13 +101,13 @@ func TestWorkflowRunsEveryStepOfCI(t *testing.T) {
 	steps := []string{"docs"} // The workflow docs builds the site.
 	for _, job := range workflow.Jobs {
 		for _, step := range job.Steps {
-			if arguments, found := strings.CutPrefix(step.Run, ".ci/run "); found {
+			if arguments, found := strings.CutPrefix(step.Run, ".ci/run full "); found {
 				steps = append(steps, strings.Fields(arguments)...)
 			}
 		}
 	}
 
-	output, err := runCI(t)
+	output, err := runCI(t, "full")
 	require.NoError(t, err, output)
 	assert.ElementsMatch(t, finishedSteps(output), steps)
 	assert.Contains(t, string(text), "- run: make test-argocd\n")
