@@ -155,7 +155,7 @@ lint:
 
 # Prints what each hostile input costs.
 trust:
-	go test ./plugin/e2e/secrecy -run TestHostileInputs -count 1 -v
+	go test ./plugin/e2e/cli -run TestHostileInputs -count 1 -v
 
 # Rule pages, the outputs in the manual, roles and whatever else is written by the program itself.
 generate:

@@ -1,3 +1,3 @@
-package render
+package render_test
 
 import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

@@ -17,6 +17,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -73,6 +74,7 @@ type job struct {
 func newJob(t *testing.T, files fstest.MapFS) *job {
 	t.Helper()
 	realtest.Program(t, "curl")
+	worktree.Track(t, "gitops/ci", "docs/ci.md", ".pre-commit-hooks.yaml", "testdata/cases/check-pools/empty-input")
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)
 	j := &job{t: t, root: root, dir: t.TempDir(), temp: t.TempDir(), releaseURL: serve(t, http.FileServerFS(files))}

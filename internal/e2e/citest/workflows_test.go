@@ -22,7 +22,7 @@ func TestIntegrationInitPinsCheckoutLikeTheExample(t *testing.T) {
 	assert.Contains(t, j.must("cat .github/workflows/rollouts.yml"), pin)
 }
 
-func TestManualIsPublishedOnlyIfPagesIsEnabled(t *testing.T) {
+func TestIntegrationManualIsPublishedOnlyIfPagesIsEnabled(t *testing.T) {
 	script := load[workflow](t, ".github/workflows/docs.yml").Jobs["publish"].Steps[0].Run
 	for _, tc := range []struct {
 		name, gh, wantOutput string

@@ -1,3 +1,3 @@
-package health
+package health_test
 
 import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 // Only the pool of the namespace fleet changes. The other teams' units are not rendered under --changed-only.
@@ -88,6 +90,7 @@ func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
 }
 
 func TestADumpOnStandardInput(t *testing.T) {
+	worktree.Track(t, "examples/drain")
 	dir, err := filepath.Abs("../../../examples/drain")
 	require.NoError(t, err)
 	dump, err := os.ReadFile(filepath.Join(dir, "workload.yaml"))

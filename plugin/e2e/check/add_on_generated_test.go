@@ -16,6 +16,8 @@ import (
 	"helm.sh/helm/v4/pkg/engine"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // hiding is a way to keep values out of git.
@@ -139,6 +141,7 @@ func TestAnAddOnPassesOnlyIfHelmChangesNothingOfAPool(t *testing.T) {
 	var harmful, passedUntraced int
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			random := rand.New(rand.NewPCG(seed, 0))
 			before, after := generateEdit(random)
 			used, usedAfter, release := before.objectsOfPool(t), after.objectsOfPool(t), after.release(t)
@@ -170,6 +173,8 @@ func TestAnAddOnPassesOnlyIfHelmChangesNothingOfAPool(t *testing.T) {
 		})
 	}
 	t.Logf("%d harmful edits; %d others pass only without tracing", harmful, passedUntraced)
-	assert.Greater(t, harmful, seeds/10)
-	assert.Greater(t, passedUntraced, seeds/20)
+	if sweep.IsWhole() {
+		assert.Greater(t, harmful, seeds/10)
+		assert.Greater(t, passedUntraced, seeds/20)
+	}
 }

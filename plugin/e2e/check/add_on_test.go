@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -153,6 +154,7 @@ func TestUpgradeOfAnAddOnWithHiddenInputs(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			editAddOn(t, tc.fleet+addOnChart("1.0.0", tc.template)+addOnChart("1.1.0", ""), tc.release, withNextChart(tc.release))
 			traced := gateAddOn(t, "--require-complete", "-o", "json")
 			require.Equal(t, 1, traced.Code, "without the assumptions about add-ons:\n%s%s", traced.Stdout, traced.Stderr)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -235,6 +236,7 @@ func removeMarkerThatBlocks(t *testing.T, base string, flags ...string) {
 func TestEveryWayToApproveAPool(t *testing.T) {
 	for _, way := range slices.Concat(currentWays, waysOfEarlierReleases) {
 		t.Run(way.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			if way.startCase != "" {
 				enterBeforeAndAfter(t, os.DirFS("../../../testdata/cases/"+way.startCase))
 			}

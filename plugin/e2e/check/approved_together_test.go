@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
@@ -117,6 +118,7 @@ func TestApprovedCommitsInOneRange(t *testing.T) {
 		"a rollout, then the image of the emptied pool": {topology, []textEdit{upgrade, {"replicas: 2", "replicas: 0"}, workerImage, {"replicas: 0", "replicas: 2"}}, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			start := enterManifests(t, tc.manifests)
 			for _, commit := range tc.commits {
 				commit.merge(t)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -96,6 +97,7 @@ func TestChecksJudgeAChangeOfARepository(t *testing.T) {
 		"a module in a ConfigMap":       {before: fmt.Sprintf("-- module.yaml --\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: pool}\ndata: {main.tf: %q}\n", incompleteModule), fails: contract},
 	} {
 		t.Run(name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			t.Chdir(t.TempDir())
 			fixture.Unpack(t, ".", anyManifest+test.before)
 			if strings.Contains(test.before, "Chart.yaml") {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
@@ -224,6 +225,7 @@ func TestFailedDownloadNeverHidesARollout(t *testing.T) {
 			for _, fault := range []serverFault{loginMissing, answers404, answers503, neverAnswers, truncates} {
 				for state, cache := range caches {
 					t.Run(fault.name+"/"+state, func(t *testing.T) {
+						sweep.SkipUnlessIncluded(t)
 						t.Setenv("ROLLOUT_PIN_CACHE", cache)
 
 						got := host.check(t, fault, editOfReadme)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
@@ -133,6 +134,7 @@ func TestForceAfterAnAcceptedRefusal(t *testing.T) {
 		{name: "upgrade.force of Helm deletes nothing", example: "fleet", commits: []step{invalid}, change: upgrade("{force: true}")},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			inExampleRepository(t, c.example)
 			if c.example == "classes" {
 				commitEdits(t, edits{"flux/sync.yaml": syncOfClasses})

@@ -3,6 +3,7 @@ package check
 import (
 	"testing"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/textedit"
 )
 
@@ -150,6 +151,7 @@ func TestAGeneratorsFolderIsComparedObjectByObject(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			enterHistory(t, site.and(tc.base))
 			tc.change.write(t)
 			if tc.wantBlocked {

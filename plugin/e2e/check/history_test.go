@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
 
@@ -34,7 +35,7 @@ var (
 
 func TestHistoryOfRandomPullRequests(t *testing.T) {
 	forms := []repositoryForm{withClusterClass, withChart, withHyperShift}
-	for seed := *historySeed; seed < *historySeed+*historyCount; seed++ {
+	for seed := *historySeed; seed < *historySeed+sweep.Size(*historyCount); seed++ {
 		form := forms[seed%uint64(len(forms))]
 		t.Run(fmt.Sprintf("seed %d with %s", seed, form), func(t *testing.T) {
 			h, random := newHistory(t, form), rand.New(rand.NewPCG(seed, 0))

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
@@ -53,6 +54,7 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 		{name: "the chart of an add-on", source: chart, edit: upgradeOfWeb},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			files := map[string]string{"deploy/kustomization.yaml": "resources: [blog.yaml]", "deploy/blog.yaml": sourceDeployment}
 			if tc.source == chart {
 				files = map[string]string{

@@ -185,11 +185,11 @@ func TestDamageDoesNotOpenAPreflight(t *testing.T) {
 						continue
 					}
 					s.faults.Store(path, faults[name])
-					assertNoPlainPass(t, s.run(t, tool, "pools", "--timeout", "2s"), fmt.Sprint(path, " is ", name))
+					assertNoPlainPass(t, s.run(t, tool, "pools"), fmt.Sprint(path, " is ", name))
 					s.faults.Clear()
 				}
 			}
-			assert.Equal(t, 2, s.run(t, tool, "polos", "--timeout", "2s").Code)
+			assert.Equal(t, 2, s.run(t, tool, "polos").Code)
 
 			for _, manifest := range []string{
 				"", upgrade + `broken: {"[`, upgrade[:len(upgrade)/2],
@@ -221,7 +221,7 @@ func TestEveryFormOfAnEmptyListIsRead(t *testing.T) {
 
 	for body, code := range map[string]int{`{"items": null}`: 0, `{"kind": "MachineDeploymentList"}`: 0, `{"kind": "Status"}`: 2} {
 		s.faults.Store(paths[pools], replying(http.StatusOK, body))
-		got := s.run(t, "flux", "pools", "--timeout", "5s")
+		got := s.run(t, "flux", "pools")
 		assert.Equal(t, code, got.Code, body+got.Stdout+got.Stderr)
 	}
 }

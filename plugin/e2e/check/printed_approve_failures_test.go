@@ -5,11 +5,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 func TestPrintedApproveAfterAFailedDownload(t *testing.T) {
 	for _, source := range remoteSourcesOfPool {
 		t.Run(source.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			host := newFaultyHost(t)
 			host.enterRepository(t, source.files)
 			checkInCI := func(code int) string {

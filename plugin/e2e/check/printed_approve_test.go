@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -158,6 +159,7 @@ func TestPrintedApproveWhereTheAuthorHasTheChart(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			enterHistory(t, tc.files.and(edits{"flux/sync.yaml": fluxUnit("site", "./site", "")}))
 			applyReplacements(t, tc.change...)
 			cacheOfCI, cacheOfAuthor := t.TempDir(), t.TempDir()

@@ -384,6 +384,7 @@ replacements:
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			common := edits{"common/kustomization.yaml": tt.kustomization}.and(tt.files)
 			enterHistory(t, fleetWithCommon.and(common))
 			for name, text := range common {

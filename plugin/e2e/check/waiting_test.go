@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 )
@@ -124,6 +125,7 @@ func TestChangeBesideAWaitingChange(t *testing.T) {
 		},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			enterHistory(t, tc.files)
 			applyReplacements(t, tc.merged)
 			assert.Contains(t, approveWorkTree(t, tonight...), "Approved from")

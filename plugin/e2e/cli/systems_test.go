@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
 
@@ -30,6 +31,7 @@ func TestConsolesWithoutUTF8(t *testing.T) {
 
 // The workflow test runs this script on macOS and Windows.
 func TestSmokeScript(t *testing.T) {
+	worktree.Track(t, "hack/smoke.sh", "examples")
 	smoke := func(name string) (string, error) {
 		binary, err := exec.LookPath(name)
 		require.NoError(t, err)

@@ -20,8 +20,10 @@ var printedLink = regexp.MustCompile(`(?:[ "(]docs|/blob/main/docs|MANUAL)/((?:g
 
 // A binary can link to the manual on main, so a page that it names must stay for good.
 func TestPrintedLinksResolve(t *testing.T) {
-	builds := append([]project.Release{{Version: project.Development, Commit: "HEAD"}}, project.Releases...)
-	for _, build := range builds {
+	// The work tree stands for the next release. Go's cache would not notice that HEAD has moved.
+	t.Run(project.Development, func(t *testing.T) { assertSourceLinksResolve(t, "--untracked") })
+
+	for _, build := range project.Releases {
 		t.Run(build.Version, func(t *testing.T) {
 			if exec.Command("git", "cat-file", "-e", build.Commit).Run() != nil {
 				realtest.Skip(t, "history", "the clone lacks "+build.Commit+": run git fetch --unshallow")
@@ -34,14 +36,20 @@ func TestPrintedLinksResolve(t *testing.T) {
 				assert.FileExists(t, filepath.Join(top, page))
 			}
 
-			source := gitOutput(t, "grep", "-hIF", ".md", build.Commit, "--",
-				"checks", "gitops", "internal", "plugin", ":!*_test.go", ":!*/testdata/*", ":!*/e2e/*")
-			for line := range strings.Lines(source) {
-				if !strings.HasPrefix(strings.TrimSpace(line), "//") {
-					assertLinksResolve(t, line)
-				}
-			}
+			assertSourceLinksResolve(t, build.Commit)
 		})
+	}
+}
+
+// assertSourceLinksResolve reads the source of a commit, or with --untracked that of the work tree.
+func assertSourceLinksResolve(t *testing.T, revision string) {
+	t.Helper()
+	source := gitOutput(t, "grep", "-hIF", "-e", ".md", revision, "--",
+		"checks", "gitops", "internal", "plugin", ":!*_test.go", ":!*/testdata/*", ":!*/e2e/*")
+	for line := range strings.Lines(source) {
+		if !strings.HasPrefix(strings.TrimSpace(line), "//") {
+			assertLinksResolve(t, line)
+		}
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -52,6 +53,7 @@ func newShell(t *testing.T, programs ...string) *shell {
 	s.top, err = filepath.Abs(top)
 	require.NoError(t, err)
 
+	worktree.Track(t, "plugin/e2e/docs/testdata")
 	clone := filepath.Join(s.home, "kubectl-rollout-pin")
 	for _, folder := range []string{"examples", "gitops"} {
 		require.NoError(t, os.CopyFS(filepath.Join(clone, folder), os.DirFS(filepath.Join(s.top, folder))))

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -157,9 +158,15 @@ func TestLiveTimeout(t *testing.T) {
 		}
 		return 0
 	}
-	got := program.RunLive(t, s.Kubeconfig(t, "", "east"), append(demoArgs, "--request-timeout", "1s")...)
-	assert.Equal(t, 2, got.Code)
-	assert.Contains(t, got.Stderr, "list machines.cluster.x-k8s.io")
+	// On a slow machine, a healthy request may time out first.
+	for timeout := 200 * time.Millisecond; ; timeout *= 2 {
+		got := program.RunLive(t, s.Kubeconfig(t, "", "east"), append(demoArgs, "--request-timeout", timeout.String())...)
+		require.Equal(t, 2, got.Code)
+		if strings.Contains(got.Stderr, "list machines.cluster.x-k8s.io") {
+			return
+		}
+		require.Less(t, timeout, time.Minute, got.Stderr)
+	}
 }
 
 // TestLiveExpiredPages: a list that expires on its way is read again in one

@@ -167,7 +167,7 @@ func TestCommandsThatWaitPrintsFindTheirObject(t *testing.T) {
 		})
 		s.Add(t, strings.ReplaceAll(documents(t, served), "2026-1", "2020-1")) // wait goes by the real time
 
-		waited := program.RunLive(t, s.Kubeconfig(t, "", "east"), "wait", name, "--timeout", "2s")
+		waited := program.RunLive(t, s.Kubeconfig(t, "", "east"), "wait", name, "--timeout", "1ms") // The first poll always completes.
 		commands := printedCommands(waited.Stdout)
 		require.NotEmpty(t, commands, waited.Stdout+waited.Stderr)
 

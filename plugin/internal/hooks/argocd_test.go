@@ -20,7 +20,7 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	retryDelay = time.Microsecond
+	RetryDelay = time.Microsecond
 	m.Run()
 }
 

@@ -95,7 +95,7 @@ func (w *revisionWaiter) await(ctx context.Context, ref model.Reference) error {
 		if current := artifactRevision(source); current != w.revision {
 			return revisionChangedError(w.revision, current)
 		}
-		if !sleep(ctx, retryDelay) {
+		if !sleep(ctx, RetryDelay) {
 			break
 		}
 	}

@@ -18,8 +18,8 @@ const (
 	requestTimeout   = 90 * time.Second
 )
 
-// retryDelay is the first pause between attempts. It doubles each time.
-var retryDelay = time.Second
+// RetryDelay is the first pause between attempts. It doubles each time. Tests shorten it.
+var RetryDelay = time.Second
 
 // transientError marks a failure that is worth retrying.
 type transientError struct{ error }
@@ -34,7 +34,7 @@ func retry[T any](ctx context.Context, call func() (T, error)) (T, error) {
 		if !ok {
 			return result, err
 		}
-		if attempt == maxAttempts || !sleep(ctx, retryDelay<<(attempt-1)) {
+		if attempt == maxAttempts || !sleep(ctx, RetryDelay<<(attempt-1)) {
 			return result, fmt.Errorf("%w (gave up after attempt %d)", transient.error, attempt)
 		}
 	}

@@ -1,6 +1,4 @@
-// Package hypershift replays recordings of HyperShift's NodePool controller against explain and
-// check. docs/accuracy.md says how they were made.
-package hypershift
+package explain
 
 import (
 	"bytes"
@@ -15,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// recording is one file of testdata. It has each version of an object once, and refers to it by index.
+// recording is one file of testdata/hypershift: states that HyperShift's NodePool controller went through,
+// as docs/accuracy.md describes. It has each version of an object once, and refers to it by index.
 type recording struct {
 	Objects   []json.RawMessage
 	Snapshots []snapshot

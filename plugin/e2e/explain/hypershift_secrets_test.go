@@ -1,4 +1,4 @@
-package hypershift
+package explain
 
 import (
 	"encoding/json"
@@ -84,7 +84,7 @@ func (r recording) deletable(t *testing.T, at moment, secrets []recorded) []reco
 }
 
 func TestNoDeletableSecretIsUsedLater(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.json.gz")
+	files, err := filepath.Glob("testdata/hypershift/*.json.gz")
 	require.NoError(t, err)
 
 	asked, safe := 0, 0

@@ -1,5 +1,4 @@
-// Package workload tests --workload through the commands.
-package workload
+package check
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package secrecy
+package cli
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package hypershift
+package explain
 
 import (
 	"encoding/json"
@@ -13,7 +13,7 @@ import (
 )
 
 func TestGateJudgesOnlyTheChange(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.json.gz")
+	files, err := filepath.Glob("testdata/hypershift/*.json.gz")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 

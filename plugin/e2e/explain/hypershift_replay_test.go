@@ -1,4 +1,4 @@
-package hypershift
+package explain
 
 import (
 	"encoding/json"
@@ -63,7 +63,7 @@ func (s scores) String() string {
 
 // No answer may contradict the operator. The golden files keep right answers from turning unknown.
 func TestAgreesWithRecordedOperator(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.json.gz")
+	files, err := filepath.Glob("testdata/hypershift/*.json.gz")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 
@@ -115,8 +115,8 @@ func replay(t *testing.T, r recording, from input, goldenFile string) {
 	}
 }
 
-// report is what is scored of the JSON of both commands.
-type report struct {
+// scoredReport is what is scored of the JSON of both commands.
+type scoredReport struct {
 	Overview []struct{ Health string }
 	Items    []struct {
 		Candidates []string
@@ -138,12 +138,12 @@ type note struct{ ID string }
 
 type secret struct{ Name, Verdict string }
 
-func run(t *testing.T, at moment, from input, args ...string) report {
+func run(t *testing.T, at moment, from input, args ...string) scoredReport {
 	t.Helper()
 	args = append(args, from(t, args[0], at)...)
 	result := program.Run(t, append(args, "--now", at.Now, "-o", "json")...)
 
-	var r report
+	var r scoredReport
 	require.NoError(t, json.Unmarshal([]byte(result.Stdout), &r), result.Stderr)
 	return r
 }
@@ -156,7 +156,7 @@ var healthOf = map[string][]string{
 	"resting":  {"Healthy"},
 }
 
-func scoreExplain(t *testing.T, got report, s snapshot, total scores) {
+func scoreExplain(t *testing.T, got scoredReport, s snapshot, total scores) {
 	t.Helper()
 	require.Len(t, got.Items, 1)
 	pool := got.Items[0]
@@ -230,7 +230,7 @@ func gradeCauses(causes, edited []string) grade {
 	return result
 }
 
-func scoreCheck(t *testing.T, got report, e edit, total scores) {
+func scoreCheck(t *testing.T, got scoredReport, e edit, total scores) {
 	t.Helper()
 	detail := fmt.Sprint(got.NodePools, got.Findings, ", but the outcome was: ", e.Outcome)
 

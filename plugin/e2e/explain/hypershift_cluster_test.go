@@ -1,4 +1,4 @@
-package hypershift
+package explain
 
 import (
 	"net/http"

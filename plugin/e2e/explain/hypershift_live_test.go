@@ -1,4 +1,4 @@
-package hypershift
+package explain
 
 import (
 	"fmt"
@@ -14,7 +14,7 @@ import (
 
 func heldEdit(t *testing.T, name string) (recording, edit) {
 	t.Helper()
-	r := readRecording(t, "testdata/held.json.gz")
+	r := readRecording(t, "testdata/hypershift/held.json.gz")
 	i := slices.IndexFunc(r.Edits, func(e edit) bool { return e.Name == name })
 	require.GreaterOrEqual(t, i, 0, name)
 	return r, r.Edits[i]

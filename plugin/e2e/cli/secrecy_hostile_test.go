@@ -1,6 +1,6 @@
 //go:build linux
 
-package secrecy
+package cli
 
 import (
 	"archive/tar"
@@ -30,7 +30,8 @@ import (
 // What any input may cost.
 const (
 	mostMegabytes = 512
-	mostTime      = 10 * time.Second // of processors, so that a busy machine changes nothing
+	// mostTimeRatio is CPU time as a multiple of that for yardstick, so a slow or busy machine changes nothing.
+	mostTimeRatio = 20
 )
 
 // hostile is an input that is made to exhaust or to mislead the program.
@@ -165,38 +166,58 @@ func hostiles() []hostile {
 	}
 }
 
+// yardstick is a harmless input.
+var yardstick = hostile{file: "x.yaml", args: "explain -f x.yaml", write: numbered(poolHead+"spec:\n", "  k%d: x\n", 100_000, "")}
+
+// cost is what one run of the program has printed and used.
+type cost struct {
+	exitCode  int
+	output    string
+	cpu       time.Duration
+	megabytes int
+}
+
+func (h hostile) run(t *testing.T) cost {
+	t.Helper()
+	dir := t.TempDir()
+	file, err := os.Create(filepath.Join(dir, h.file))
+	require.NoError(t, err)
+	w := bufio.NewWriterSize(file, 1<<20)
+	h.write(w)
+	require.NoError(t, w.Flush())
+	require.NoError(t, file.Close())
+
+	peak := filepath.Join(dir, "peak")
+	cmd := exec.Command(filepath.Join(program.InPath(t), program.Name), strings.Fields(h.args)...)
+	cmd.Dir = dir
+	cmd.Env = append(os.Environ(), "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"), program.PeakEnv+"="+peak, "GOGC=")
+	out, _ := cmd.CombinedOutput()
+	state := cmd.ProcessState
+	require.Contains(t, []int{program.ExitOK, program.ExitFindings, program.ExitFailed}, state.ExitCode(), "%.2000s", out)
+
+	megabytes, err := strconv.Atoi(fixture.Read(t, peak))
+	require.NoError(t, err)
+	return cost{state.ExitCode(), string(out), state.UserTime() + state.SystemTime(), megabytes}
+}
+
 // TestHostileInputs holds every input to the limits, and to an answer.
 func TestHostileInputs(t *testing.T) {
-	binary := filepath.Join(program.InPath(t), "kubectl-rollout_pin")
 	var rows []string
 	t.Cleanup(func() { t.Log("\n" + strings.Join(rows, "\n")) })
 	for _, h := range sweep.Sample(t, hostiles(), func(h hostile) string { return h.name }) {
 		t.Run(h.name, func(t *testing.T) {
-			dir := t.TempDir()
-			file, err := os.Create(filepath.Join(dir, h.file))
-			require.NoError(t, err)
-			w := bufio.NewWriterSize(file, 1<<20)
-			h.write(w)
-			require.NoError(t, w.Flush())
-			require.NoError(t, file.Close())
-			peak := filepath.Join(dir, "peak")
-			cmd := exec.Command(binary, strings.Fields(h.args)...)
-			cmd.Dir = dir
-			cmd.Env = append(os.Environ(), "HOME="+dir, "KUBECONFIG="+filepath.Join(dir, "none"), program.PeakEnv+"="+peak, "GOGC=")
-			out, _ := cmd.CombinedOutput()
-			state := cmd.ProcessState
-			require.Contains(t, []int{program.ExitOK, program.ExitFindings, program.ExitFailed}, state.ExitCode(), "%.2000s", out)
-			require.NotContains(t, string(out), "internal error")
-			require.Less(t, len(out), 64<<10, "the answer is as long as the input")
-			megabytes, err := strconv.Atoi(fixture.Read(t, peak))
-			require.NoError(t, err)
-			spent := state.UserTime() + state.SystemTime()
-			assert.Less(t, megabytes, mostMegabytes)
-			assert.Less(t, spent, mostTime)
-			lines := strings.Split(strings.TrimSpace(string(out)), "\n")
+			got := h.run(t)
+			ratio := float64(got.cpu) / float64(yardstick.run(t).cpu)
+
+			require.NotContains(t, got.output, "internal error")
+			require.Less(t, len(got.output), 64<<10, "the answer is as long as the input")
+			assert.Less(t, got.megabytes, mostMegabytes)
+			assert.Less(t, ratio, float64(mostTimeRatio))
+			lines := strings.Split(strings.TrimSpace(got.output), "\n")
 			last := lines[len(lines)-1]
 			assert.Contains(t, last, h.answer)
-			rows = append(rows, fmt.Sprintf("| %s | `%s` | %d | %.1f s | %d MB |", h.name, strings.ReplaceAll(shortened(last), "|", "\\|"), state.ExitCode(), spent.Seconds(), megabytes))
+			rows = append(rows, fmt.Sprintf("| %s | `%s` | %d | %.1f s | %.1f times | %d MB |",
+				h.name, strings.ReplaceAll(shortened(last), "|", "\\|"), got.exitCode, got.cpu.Seconds(), ratio, got.megabytes))
 		})
 	}
 }

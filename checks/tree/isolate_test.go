@@ -1,3 +1,0 @@
-package tree_test
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

@@ -1,3 +1,0 @@
-package hypershift
-
-import _ "github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/isolate"

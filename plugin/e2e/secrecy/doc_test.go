@@ -1,2 +1,0 @@
-// Package secrecy tests that no command prints a secret or gives way to hostile input.
-package secrecy
