@@ -34,7 +34,7 @@ packages_with_integration_tests() {
 packages_with_only_integration_tests() {
   local package
   for package in $(packages_with_integration_tests); do
-    grep -hE '^func (Test|Fuzz|Example)' "$package"/*_test.go | grep -v '^func TestIntegration' >/dev/null || echo "$package"
+    grep -hE '^func (Test|Fuzz|Example)' "$package"/*_test.go | grep -vE '^func (TestIntegration|TestMain\()' >/dev/null || echo "$package"
   done
 }
 
@@ -92,6 +92,8 @@ test_module() { # test_module MODULE [FLAG...]
   fi
   # GODEBUG is the only variable by which Go keys every test's result. Programs ignore an unknown setting in it.
   digest=$(digest_of_inputs "$1")
+  # A generated CI job builds the plugin from the last commit.
+  [ "$1" != hack/release ] || digest+=$(git rev-parse HEAD)
   export GODEBUG=${GODEBUG:+$GODEBUG,}inputs=$digest
   # The tests that need Argo CD or helm-controller have make targets of their own.
   go test -C "$1" ${launcher:+-exec "$launcher"} -timeout 60m -skip '^Test(ArgoCD|HelmController)' "${@:2}" ./...

@@ -25,6 +25,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/internal/trial"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -107,7 +108,8 @@ func TestIntegrationOpenTofu(t *testing.T) {
 	}
 
 	failures, values := 0, 0
-	for _, topic := range []topic{zeroReplicasTopic, autoscaledTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, someLabelsTopic, gzipPayloadTopic} {
+	topics := []topic{zeroReplicasTopic, autoscaledTopic, noDomainsTopic, nullVersionTopic, suffixedVersionTopic, someLabelsTopic, gzipPayloadTopic}
+	for _, topic := range topics[:sweep.Size(len(topics))] {
 		files := map[string]string{}
 		for n := range 120 {
 			name := fmt.Sprint("x", n)
@@ -140,8 +142,11 @@ func TestIntegrationOpenTofu(t *testing.T) {
 	}
 
 	t.Logf("compared %d failures and %d values", failures, values)
-	assert.Greater(t, failures, 50)
-	assert.Greater(t, values, 300)
+	assert.Positive(t, values)
+	if sweep.IsWhole() {
+		assert.Greater(t, failures, 50)
+		assert.Greater(t, values, 300)
+	}
 }
 
 func exportsFor(zones cty.Value) cty.Value {

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apiserver"
@@ -49,7 +50,8 @@ func (s *server) testRandomEdits(t *testing.T) {
 	withCRDs, builtin := crd.NewCatalog(definitions), crd.NewCatalog(nil)
 	random := rand.New(rand.NewPCG(*seed, 0))
 	var refused, refusedByTable int
-	for range *count {
+	edits := sweep.Size(*count)
+	for range edits {
 		i := random.IntN(len(manifests))
 		edited := manifests[i].DeepCopy()
 		fields := editable("spec", edited.Object["spec"], schemas[edited.GetKind()])
@@ -71,9 +73,9 @@ func (s *server) testRandomEdits(t *testing.T) {
 			assert.True(t, crd.Equal(object(t, edited).Get("spec"), out.Desired.All()[0].Get("spec")), "%s: other defaults than the server's", what)
 		}
 	}
-	t.Logf("the server refused %d of %d edits, the built-in table %d of those", refused, *count, refusedByTable)
+	t.Logf("the server refused %d of %d edits, the built-in table %d of those", refused, edits, refusedByTable)
 	assert.Empty(t, withCRDs.Invalid)
-	assert.InDelta(t, *count/2, refused, float64(*count)/4, "both answers must be common")
+	assert.InDelta(t, edits/2, refused, float64(edits)/4, "both answers must be common")
 }
 
 func object(t *testing.T, data any) *model.Object {

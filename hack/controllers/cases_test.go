@@ -52,10 +52,7 @@ func (p *plane) testCases(t *testing.T) {
 		return !slices.ContainsFunc(c.Kinds(t), func(kind string) bool { return !servedKinds.MatchString(kind) })
 	}
 
-	for i, c := range casetest.Select(t, 37, expressible) {
-		if i%*share != 0 {
-			continue
-		}
+	for _, c := range inShare(t, casetest.Select(t, 37, expressible), casetest.Case.String) {
 		t.Run(c.Name, func(t *testing.T) {
 			if why := excluded[c.Name]; why != "" {
 				t.Skip(why)

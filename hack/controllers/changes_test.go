@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var (
@@ -42,7 +43,7 @@ func (p *plane) testChanges(t *testing.T) {
 			w := p.world(t, clusterOf(t, objects))
 			require.NoError(t, w.apply(t.Context(), objects))
 			w.settle(t)
-			for i := range uint64(*changes) / 2 {
+			for i := range sweep.Size(uint64(*changes) / 2) {
 				r := rand.New(rand.NewPCG(*seed+i, 1))
 				edited, where := draw(r, fleet.edits, objects)
 				edited = complete(edited)

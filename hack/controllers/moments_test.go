@@ -14,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // moment is one in the life of a cluster, and what `explain` has to say of its pools.
@@ -41,12 +43,18 @@ const (
 	stepByStep             // like atRest, and the health is checked at every step on the way
 )
 
+// inShare returns the inputs that -share and the sample choose.
+func inShare[T any](t *testing.T, inputs []T, name func(T) string) []T {
+	var chosen []T
+	for i := 0; i < len(inputs); i += *share {
+		chosen = append(chosen, inputs[i])
+	}
+	return sweep.Sample(t, chosen, name)
+}
+
 // testMoments stops real rollouts and explains what is there.
 func (p *plane) testMoments(t *testing.T) {
-	for i, m := range moments {
-		if i%*share != 0 {
-			continue
-		}
+	for _, m := range inShare(t, moments, func(m moment) string { return m.name }) {
 		t.Run(m.name, func(t *testing.T) { p.testMoment(t, m) })
 	}
 }

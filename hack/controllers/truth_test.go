@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var faults = flag.Int("faults", 3, "how many random faults are injected and explained")
@@ -60,7 +62,7 @@ func standInFleet(t *testing.T) string {
 
 // testFaults injects a fault, so that the cause is known.
 func (p *plane) testFaults(t *testing.T) {
-	for i := range uint64(*faults) {
+	for i := range sweep.Size(uint64(*faults)) {
 		t.Run(strconv.FormatUint(*seed+i, 10), func(t *testing.T) {
 			t.Parallel()
 			p.testFault(t, rand.New(rand.NewPCG(*seed+i, 3)))

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/waittest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 )
@@ -108,7 +109,8 @@ func (p *plane) testWait(t *testing.T) {
 	t.Parallel()
 	t.Run("blocked drain", p.testBlockedDrain)
 	t.Run("repair", p.testRepair)
-	for first := 0; first < *waits; first += editsInLife {
+	edits := sweep.Size(*waits)
+	for first := 0; first < edits; first += editsInLife {
 		t.Run(strconv.FormatUint(*seed+uint64(first), 10), func(t *testing.T) {
 			t.Parallel()
 			text, kinds := managedWithNames(t), topologyKinds
@@ -123,7 +125,7 @@ func (p *plane) testWait(t *testing.T) {
 			w.follow(t, w.wait(t, "cluster/"+name, "--timeout", "0"))
 			dir := t.TempDir()
 			w.commit(t, dir, objects)
-			for i := first; i < min(first+editsInLife, *waits); i++ {
+			for i := first; i < min(first+editsInLife, edits); i++ {
 				n := *seed + uint64(i)
 				kind := kinds[n%uint64(len(kinds))]
 				cluster := objects[slices.IndexFunc(objects, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Cluster" })]
@@ -179,6 +181,9 @@ func (w *world) follow(t *testing.T, runs ...*waittest.Run) {
 			if acted && round < 2 {
 				pause()
 			}
+		}
+		if round >= 2 {
+			w.clock.Advance(time.Second) // From now on, a pool that stays Healthy may count as done.
 		}
 		pause()
 	}

@@ -79,7 +79,7 @@ func TestSyncEngine(t *testing.T) {
 func (e *engine) testStaleJob(t *testing.T) {
 	r := e.repo
 	gated{r, e}.requireApplied(t)
-	r.shell(t, "kubectl wait --for=delete -n clusters "+barrierJobs)
+	r.shell(t, "kubectl wait --for=delete --timeout=10m -n clusters "+barrierJobs)
 	e.app.awaitJobs(t)
 
 	r.lag.jobs.hold(t)

@@ -11,6 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 var (
@@ -67,7 +69,7 @@ func (f *flux) verdicts(t *testing.T, command string) map[string]string {
 func (f *flux) stage(t *testing.T, edited bool) (commit string) {
 	f.shell(t, "git rm -rq --ignore-unmatch .")
 	files := map[string]string{"gate/README.md": "", "root/root.yaml": kustomization("root", "prune: true")}
-	for i := range *seeds {
+	for i := range sweep.Size(*seeds) {
 		generator{*firstSeed + i, edited, files}.generate()
 	}
 	for name, content := range files {
@@ -91,7 +93,7 @@ func (f *flux) requireReady(t *testing.T, name, commit string) {
 // release opens the gate and returns what Flux has applied.
 func (f *flux) release(t *testing.T, commit string) pools {
 	f.apply(t, kustomization("gate", "prune: true"))
-	for i := range *seeds {
+	for i := range sweep.Size(*seeds) {
 		f.requireReady(t, generator{seed: *firstSeed + i}.name(), commit)
 	}
 	return decodePools(t, f.shell(t, "kubectl get machinedeployments -A -o json"))
@@ -140,7 +142,7 @@ func TestFluxDifferential(t *testing.T) {
 	}
 	t.Logf("%d pools: %v", len(before), counts)
 	assert.LessOrEqual(t, counts["unknown from git"], 1+len(before)/15)
-	if *seeds >= 40 {
+	if sweep.Size(*seeds) >= 40 {
 		assert.Positive(t, min(counts["no"], counts["yes"], counts["deleted"], counts["created"]))
 	}
 }

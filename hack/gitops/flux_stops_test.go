@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // treeEdit changes a folder of pools in a way that may stop Flux. The real controller says whether it does.
@@ -123,7 +125,7 @@ func TestGateStopsWhereFluxDoes(t *testing.T) {
 	passes := map[string]bool{}
 	outputs := map[string]string{}
 
-	for seed := *firstSeed; seed < *firstSeed+*seeds; seed++ {
+	for seed := *firstSeed; seed < *firstSeed+sweep.Size(*seeds); seed++ {
 		f.repo = newRepo(t, f.plane)
 		f.write(t, "root/root.yaml", f.sourceManifest()+kustomization("root", "prune: true"))
 		for file, text := range seededTree(seed, false) {

@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"path"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -31,12 +32,19 @@ type lag struct {
 	// completion holds back the Event that the controller writes between the end of a sync and
 	// its next look at git.
 	completion valve
+	// operationRounds counts how often the controller has begun to work on a sync.
+	operationRounds atomic.Int64
 }
 
 // valve is open while it has no condition.
 type valve struct {
 	holds atomic.Pointer[func(message []byte) bool]
+	// waiting counts the messages that are held back.
+	waiting atomic.Int64
 }
+
+// isReached reports whether the valve holds a message back.
+func (v *valve) isReached() bool { return v.holds.Load() != nil && v.waiting.Load() > 0 }
 
 // hold closes the valve, until the end of the test at most.
 func (v *valve) hold(t *testing.T) { v.holdFrom(t, func([]byte) bool { return true }) }
@@ -50,10 +58,16 @@ func (v *valve) holdFrom(t *testing.T, holds func(message []byte) bool) {
 func (v *valve) release() { v.holds.Store(nil) }
 
 func (v *valve) pass(ctx context.Context, message []byte) {
-	for ctx.Err() == nil {
-		if holds := v.holds.Load(); holds == nil || !(*holds)(message) {
-			return
-		}
+	isHeld := func() bool {
+		holds := v.holds.Load()
+		return ctx.Err() == nil && holds != nil && (*holds)(message)
+	}
+	if !isHeld() {
+		return
+	}
+	v.waiting.Add(1)
+	defer v.waiting.Add(-1)
+	for isHeld() {
 		time.Sleep(10 * time.Millisecond)
 	}
 }
@@ -91,6 +105,7 @@ func startLag(t *testing.T, p *plane) *lag {
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(target)
 			r.Out.Header.Del("Accept-Encoding") // the valves read what passes
+			l.countOperationRound(r.Out)
 			l.delayCompletion(r.Out)
 		},
 		ModifyResponse: func(response *http.Response) error {
@@ -138,6 +153,14 @@ func (l *lag) delayJobs(response *http.Response) error {
 		}
 	}
 	return nil
+}
+
+// countOperationRound relies on the controller reading the Application afresh before each round of a sync.
+func (l *lag) countOperationRound(request *http.Request) {
+	readsApplication := request.Method == http.MethodGet && path.Base(path.Dir(request.URL.Path)) == "applications"
+	if readsApplication && strings.HasPrefix(request.UserAgent(), "argocd-application-controller/") {
+		l.operationRounds.Add(1)
+	}
 }
 
 func (l *lag) delayCompletion(request *http.Request) {

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,6 +15,8 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // controller delivers the folder clusters/ of a repository, behind a preflight.
@@ -187,40 +188,43 @@ func (p *plane) watchWrites(t *testing.T, resource schema.GroupVersionResource, 
 	return writes
 }
 
-// testRapidRevisions pushes 20 good and bad commits, at every stage of the last one's
+// testRapidRevisions pushes good and bad commits, at every stage of the last one's
 // delivery, and watches each write to the pool.
 func (g gated) testRapidRevisions(t *testing.T) {
 	pools := schema.GroupVersionResource{Group: "cluster.x-k8s.io", Version: "v1beta2", Resource: "machinedeployments"}
 	writes := g.watchWrites(t, pools, namespace, "web")
 
-	// The next commit arrives at once, before a pod of the preflight runs, or before its result is known.
-	stages := []*valve{nil, &g.kubelet.starts, &g.kubelet.results}
-	release := func() {}
-	push := func(version string, replicas int) (commit string) {
-		g.write(t, "clusters/web.yaml", pool("web", version, strconv.Itoa(replicas)))
+	replicas := int64(9)
+	push := func(version string) (commit string) {
+		replicas++
+		g.write(t, "clusters/web.yaml", pool("web", version, strconv.FormatInt(replicas, 10)))
 		commit = g.commit(t)
 		g.notify(t, commit)
-		release()
 		return commit
 	}
-	for i := range 20 {
-		version, stage := []string{"v1.32.2", "v1.32.9"}[i%2], stages[i%len(stages)]
-		switch {
-		case i%8 == 0: // The next, bad commit meets a preflight that has just passed.
-			require.True(t, g.await(t, push(version, 10+i)), g.kubelet.lastMessage())
-			release = func() {}
-		case stage == nil:
-			push(version, 10+i)
-			release = func() {}
-		default:
-			var reached atomic.Bool
-			stage.holdFrom(t, func([]byte) bool { reached.Store(true); return true })
-			push(version, 10+i)
-			eventually(t, "a pod of the preflight", reached.Load)
-			release = stage.release
-		}
+	// overtake pushes a second commit while a pod of the preflight is held at a stage.
+	overtake := func(stage *valve, first, second string) (applied bool) {
+		stage.hold(t)
+		push(first)
+		eventually(t, "a pod of the preflight", stage.isReached)
+		commit := push(second)
+		stage.release()
+		return g.await(t, commit)
 	}
-	require.True(t, g.await(t, push("v1.32.2", 5)), g.kubelet.lastMessage())
+	var wanted []int64
+	requireApplied := func(applied bool) {
+		require.True(t, applied, g.kubelet.lastMessage())
+		wanted = append(wanted, replicas)
+	}
+
+	for range sweep.Size(3) {
+		requireApplied(g.await(t, push(approvedVersion)))
+		push(unapprovedVersion) // It meets a preflight that has just passed, and is overtaken at once.
+		requireApplied(overtake(&g.kubelet.starts, unapprovedVersion, approvedVersion))
+		require.False(t, overtake(&g.kubelet.results, approvedVersion, unapprovedVersion))
+	}
+	replicas = 4
+	requireApplied(g.await(t, push(approvedVersion)))
 
 	var applied []int64
 	for event := range writes {
@@ -233,6 +237,6 @@ func (g gated) testRapidRevisions(t *testing.T) {
 			break
 		}
 	}
-	require.Subset(t, applied, []int64{10, 18, 26, 5})
+	require.Subset(t, applied, wanted)
 	t.Logf("replicas that were applied: %v", applied)
 }

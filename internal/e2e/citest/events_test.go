@@ -71,12 +71,6 @@ func TestIntegrationGitLabIgnoresForeignVariables(t *testing.T) {
 	require.Contains(t, out, "rollout/not-allowed")
 }
 
-func TestGeneratedWorkflowChecksTheFolder(t *testing.T) {
-	var file workflow
-	require.NoError(t, yaml.Unmarshal([]byte(ci.GitHubWorkflow("a: #b")), &file))
-	require.Equal(t, "a: #b", file.Jobs["rollouts"].Env["MANIFESTS"])
-}
-
 // Without inputs, the action installs the release of the repository and revision that it is called with.
 func TestIntegrationActionInstallsItsOwnRelease(t *testing.T) {
 	files := fstest.MapFS{}

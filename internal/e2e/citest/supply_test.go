@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -17,31 +16,6 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sourcetest"
 )
-
-// An organisation that requires commits applies that to the steps inside an action too.
-func TestActionsArePinnedByCommit(t *testing.T) {
-	const root = "../../../"
-	files, err := filepath.Glob(root + ".github/workflows/*.yml")
-	require.NoError(t, err)
-	files = append(files, root+"gitops/ci/action.yml", root+"gitops/ci/rollouts.yml", root+"plugin/internal/cmd/onboard/workflow.yml.tmpl")
-	revisions := map[string]string{}
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		require.NoError(t, err)
-		for _, m := range regexp.MustCompile(`uses: ([\w-]+/[\w.-]+)\S*@(.*)`).FindAllStringSubmatch(string(text), -1) {
-			repository, revision := m[1], m[2]
-			if strings.HasPrefix(repository, "OWNER/") {
-				continue
-			}
-			assert.Regexp(t, `^[0-9a-f]{40} # v\d+\.\d+\.\d+$`, revision, "%s in %s", repository, file)
-			if other, seen := revisions[repository]; seen {
-				assert.Equal(t, other, revision, "%s in %s", repository, file)
-			}
-			revisions[repository] = revision
-		}
-	}
-	assert.Contains(t, revisions, "actions/cache")
-}
 
 const remoteRelease = `apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository

@@ -39,8 +39,8 @@ func Track(t testing.TB, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		// Reading a folder is enough, because Go records the size and the time of each entry.
-		err := fs.WalkDir(os.DirFS(top), name, func(name string, _ fs.DirEntry, err error) error {
-			if err == nil && slices.Contains(notSource, name) {
+		err := fs.WalkDir(os.DirFS(top), name, func(name string, entry fs.DirEntry, err error) error {
+			if err == nil && entry.IsDir() && slices.Contains(notSource, name) {
 				return fs.SkipDir
 			}
 			return err

@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 )
 
 func TestEveryClusterAPIConditionIsClassified(t *testing.T) {
@@ -52,6 +54,7 @@ func TestEveryNodePoolConditionIsClassified(t *testing.T) {
 // moduleDir finds the source of a module at the version that the module in dir requires.
 func moduleDir(t *testing.T, dir, module string) string {
 	t.Helper()
+	worktree.Track(t, "go.mod", "hack/apiserver/go.mod")
 	out, err := exec.CommandContext(t.Context(), "go", "-C", dir, "mod", "download", "-json", module).Output()
 	require.NoError(t, err, "%s", out)
 	var downloaded struct{ Dir string }

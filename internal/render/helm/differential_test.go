@@ -19,6 +19,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 func runHelm(t *testing.T, dir string, args ...string) ([]byte, error) {
@@ -144,7 +145,7 @@ func (g generator) repository(t *testing.T) string {
 
 func TestIntegrationObjectsEqualThoseOfHelmTemplate(t *testing.T) {
 	realtest.Helm(t)
-	const seeds = 40
+	seeds := sweep.Size(40)
 	rendered := 0
 	for seed := range uint64(seeds) {
 		dir := generator{Rand: rand.New(rand.NewPCG(seed, 0))}.repository(t)

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/realtest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 func renderedObjects(t *testing.T, out *Output) []any {
@@ -41,7 +42,7 @@ var withoutSpellings = strings.NewReplacer("toToml", "toJson", ".KubeVersion", "
 
 func TestIntegrationObjectsEqualThoseOfHelm3(t *testing.T) {
 	helm3 := realtest.Program(t, "helm3")
-	const seeds = 40
+	seeds := sweep.Size[uint64](40)
 	first, _ := strconv.ParseUint(os.Getenv("SEED"), 10, 64) // 0 without one
 
 	rendered := 0
@@ -71,7 +72,7 @@ func TestIntegrationObjectsEqualThoseOfHelm3(t *testing.T) {
 		rendered++
 		assert.ElementsMatch(t, objectsOf(t, want), renderedObjects(t, out), "seed %d", seed)
 	}
-	assert.Greater(t, rendered, seeds/2)
+	assert.Greater(t, rendered, int(seeds/2))
 }
 
 func TestHelm3IsSkippedOnlyWhereItGivesTheSameObjects(t *testing.T) {

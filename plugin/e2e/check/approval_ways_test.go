@@ -234,6 +234,7 @@ func removeMarkerThatBlocks(t *testing.T, base string, flags ...string) {
 }
 
 func TestEveryWayToApproveAPool(t *testing.T) {
+	sweep.WholeInCI(t) // The ways of earlier releases are compatibility tests.
 	for _, way := range slices.Concat(currentWays, waysOfEarlierReleases) {
 		t.Run(way.name, func(t *testing.T) {
 			sweep.SkipUnlessIncluded(t)

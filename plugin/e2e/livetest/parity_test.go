@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 )
 
 // gatePath is one of the ways to gate a change.
@@ -303,6 +305,7 @@ func TestFourPathsAgree(t *testing.T) {
 	server := startParityServer(t)
 	for _, row := range slices.Concat(editRows, removalRows, predictionRows, busyRows) {
 		t.Run(row.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
 			commit := server.prepare(t, row)
 			commit.expect(t, "unapproved", row.want)
 			if row.want.blockedBy == "" {

@@ -35,6 +35,11 @@ func run(args []string) error {
 	if err != nil {
 		return err
 	}
+	lock, err := u.lock()
+	if err != nil {
+		return err
+	}
+	defer func() { _ = lock.Unlock() }() // The end of the process unlocks it too.
 	key, err := u.reset()
 	if err != nil {
 		return err

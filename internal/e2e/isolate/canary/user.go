@@ -11,6 +11,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"github.com/gofrs/flock"
 )
 
 const kubeconfig = `apiVersion: v1
@@ -64,11 +66,20 @@ func userFor(command []string) (user, error) {
 	if err != nil {
 		return user{}, err
 	}
-	id := sha256.Sum256(fmt.Appendf(nil, "%q %q", clone, command))
+	id := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q", clone, command, kubeconfig, gitConfig))
 	return user{filepath.Join(cache, "rollout-pin-canary", fmt.Sprintf("%x", id[:8]))}, nil
 }
 
 func (u user) file(name string) string { return filepath.Join(u.dir, name) }
+
+// lock waits until no other run of the command uses the folder, because reset would delete that run's traces.
+func (u user) lock() (*flock.Flock, error) {
+	if err := os.MkdirAll(filepath.Dir(u.dir), 0o700); err != nil {
+		return nil, err
+	}
+	lock := flock.New(u.dir + ".lock")
+	return lock, lock.Lock()
+}
 
 // reset empties the folder, and returns the key of the results that are still valid.
 func (u user) reset() (key string, err error) {
