@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -39,10 +40,11 @@ var (
 // change of a Cluster is accepted.
 func TestWebhookAgrees(t *testing.T) {
 	log.SetLogger(logr.Discard())
-	t.Logf("seeds %d to %d", *seed, *seed+uint64(*changes)-1)
+	count := sweep.Size(*changes)
+	t.Logf("seeds %d to %d", *seed, *seed+uint64(count)-1)
 	require.NoError(t, feature.MutableGates.(featuregate.MutableFeatureGate).Set("ClusterTopology=true"))
 	accepted, wrong := 0, map[string]int{}
-	for i := range *changes {
+	for i := range count {
 		w := newWorld(*seed + uint64(i))
 		theirs, ours := w.webhook(t), w.rules(t)
 		if theirs == nil {
@@ -59,9 +61,9 @@ func TestWebhookAgrees(t *testing.T) {
 			t.Errorf("seed %d: the webhook says %v, the rules say %q\n%s", w.seed, theirs, ours, strings.Join(append([]string{w.new, w.old}, w.observed...), "---\n"))
 		}
 	}
-	t.Logf("%d of %d accepted", accepted, *changes)
-	if *changes >= 1000 {
-		require.InDelta(t, 0.5, float64(accepted)/float64(*changes), 0.4, "changes of both kinds are needed")
+	t.Logf("%d of %d accepted", accepted, count)
+	if count >= 500 {
+		require.InDelta(t, 0.5, float64(accepted)/float64(count), 0.4, "changes of both kinds are needed")
 	}
 }
 
