@@ -167,7 +167,7 @@ func hostiles() []hostile {
 }
 
 // yardstick is a harmless input. Its objects are small, so no fault that a hostile input exploits slows it too.
-var yardstick = hostile{file: "x.yaml", args: "explain -f x.yaml", write: numbered("", "---\n"+strings.Replace(poolHead, "workers", "pool-%d", 1), 2000, "")}
+var yardstick = hostile{file: "x.yaml", args: "explain -f x.yaml", write: numbered("", "---\n"+strings.Replace(poolHead, "workers", "pool-%d", 1), 200, "")}
 
 // cost is what one run of the program has printed and used.
 type cost struct {
