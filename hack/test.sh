@@ -38,6 +38,10 @@ packages_with_only_integration_tests() {
   done
 }
 
+# The plugin looks for the top of its repository, so Go keys many results by the times of these two
+# folders. Any git command can change those, and they say nothing about the files.
+pin_times_of_repository() { touch -c -t 200001010000 . .git 2>/dev/null || true; }
+
 # go list -export compiles without linking, which would take most of the time.
 compile_tests() {
   local status=0 module
@@ -49,6 +53,7 @@ compile_tests() {
 
 test_go() {
   echo "==> Tests that need only Go"
+  pin_times_of_repository
   local packages
   packages=$(go list ./... | grep -vxF "$(go list "${server_packages[@]}" $(packages_with_only_integration_tests))")
   ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 30m -skip '^TestIntegration' "$@" $packages
@@ -56,6 +61,7 @@ test_go() {
 
 test_integration() {
   echo "==> Tests with real components"
+  pin_times_of_repository
   KUBEBUILDER_ASSETS=$(hack/tool.sh kube)
   ROLLOUT_PIN_KUSTOMIZE=$(hack/tool.sh kustomize)
   ROLLOUT_PIN_KREW=$(hack/tool.sh krew)
