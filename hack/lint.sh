@@ -9,8 +9,9 @@ actionlint=$(hack/tool.sh actionlint)/actionlint
 since=$(awk '$1 == "new-from-rev:" { print $2 }' .golangci.yml)
 git cat-file -e "$since" || { echo "lint needs the git history: run git fetch --unshallow" >&2; exit 2; }
 export GOMEMLIMIT=${GOMEMLIMIT:-6GiB} # bounds what GOGC allows
-# git diff must not rewrite the index, because a write to .git makes Go repeat the tests that run beside the linter.
-export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=diff.autoRefreshIndex GIT_CONFIG_VALUE_0=false
+# git status and git diff must not refresh the index, because a write to .git makes Go repeat
+# the tests that run beside the linter.
+export GIT_OPTIONAL_LOCKS=0 GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=diff.autoRefreshIndex GIT_CONFIG_VALUE_0=false
 status=0
 
 echo "==> Linting format and workflows"
