@@ -111,7 +111,7 @@ func replay(t *testing.T, r recording, from input, goldenFile string) {
 		})
 	}
 	if sweep.IsWhole() {
-		golden.Equal(t, goldenFile, []byte(total.String()))
+		golden.Equal(t, filepath.Join("hypershift", goldenFile), []byte(total.String()))
 	}
 }
 
