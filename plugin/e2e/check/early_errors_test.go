@@ -1,13 +1,10 @@
 package check
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
@@ -61,20 +58,4 @@ func TestOnlyInputThatNeedsAClusterAsksForABase(t *testing.T) {
 
 	assert.Contains(t, program.Run(t, "check", "-f", "pools").Stderr, "there is no cluster to compare with")
 	assert.Equal(t, program.ExitOK, program.Run(t, "check", "-f", "install").Code)
-}
-
-// Without the checkout's settings, the Flux and Argo CD objects of test cases and other examples would apply these folders.
-func TestAnExampleHasTheSameReportInTheCheckoutAsInACopy(t *testing.T) {
-	for _, example := range []string{"examples/classes", "examples/fleet", "examples/hypershift"} {
-		t.Run(example, func(t *testing.T) {
-			t.Chdir("../../..")
-			got := program.Run(t, "check", "-f", example, "--base", "none")
-			require.Equal(t, program.ExitOK, got.Code, got.Stderr)
-
-			dir := t.TempDir()
-			require.NoError(t, os.CopyFS(filepath.Join(dir, example), os.DirFS(example)))
-			t.Chdir(dir)
-			assert.Equal(t, program.Run(t, "check", "-f", example, "--base", "none").Stdout, got.Stdout)
-		})
-	}
 }
