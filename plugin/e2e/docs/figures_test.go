@@ -58,6 +58,7 @@ func TestFiguresOfAccuracyFollowFromItsTable(t *testing.T) {
 
 	assertSaysf(t, page.text, "We ran the gate on %d commits", page.harmful()+page.harmless())
 	assertSaysf(t, page.text, "The gate blocked all %d.", page.harmful())
+	assertSaysf(t, page.text, "Of those, %d got the expected verdict.", page.rolling.right+page.refused.right)
 	assertSaysf(t, page.text, "the %d harmless commits", page.harmless())
 	assertSaysf(t, page.text, "the reasons for the %d commits", page.rolling.otherwiseBlocked+page.refused.otherwiseBlocked+page.harmlessBlocked())
 	for _, row := range []commitCounts{page.unrelated, page.related} {
