@@ -30,20 +30,32 @@
 //	gap*.go, build_errors.go, unknown_output.go       what was not rendered, and whether that passes
 //	broken_units.go, repairs.go, stops.go             units that do not build, or are not applied
 //	unrelated*.go, dependency_closure.go              whether pools need what was not rendered
+//	add_on*.go, hidden_dependencies.go                whether pools need the objects of an add-on
+//	hidden_readers.go, placeholders.go                values whose reader or content is missing
+//	generator_folder*.go, cluster_secrets.go          ApplicationSets that need data from outside git
+//	removed_folders.go, unread_kinds.go               folders that are gone, and kinds to read again
+//	only_in_base.go, without_base.go                  input that lacks one side
 //	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change
 //	partial_sync*.go                                  a commit that reaches the cluster in steps
 //	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
 //	acceptance.go, refusals.go, predictions.go        predicted errors, and the user's exceptions
 //	acceptance_*.go                                   what follows from accepting a refusal
 //	scale_down*.go, machine_sets.go, namespaces.go    machines that are lost without a rollout
-//	controller*.go, definitions.go                    changed controllers and CRDs
+//	unpruned.go, skipped_edits.go                     removals and edits that a sync does not apply
+//	controller*.go, definitions.go, schema_*.go       changed controllers and CRDs
+//	provider_edits.go, auto_node.go, kapp.go          edits whose effect depends on another tool
+//	disposition.go                                    the ways in which a change is accounted for
 //	object*.go, coverage.go, field*.go, harmless*.go  the dispositions of objects
 //	relation*.go, parts.go, users.go                  which objects a pool reads
 //	wrappers.go, unwrap.go, embedded_pools.go         manifests inside other objects
 //	unit*.go                                          the dispositions and digests of units
 //	file*.go, chart_files.go, unread.go, moved.go     the dispositions of files
+//	machine_charts.go, declare_release.go             files that may be the values of a chart
+//	other_effects.go                                  what an error says about the rest of the change
 //	gate*.go, enforce.go, evidence.go, remedies.go    the decision, and its advice
 //	approver.go, subject.go, *approval*.go            which approval covers a change
+//	waiting*.go, window_overlap.go, syncs.go          merged changes that wait for their windows
+//	changing_units.go                                 which pools the approval of a unit covers
 //	former_*.go                                       what earlier releases have stored
 //
 // # Terms
