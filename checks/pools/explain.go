@@ -98,6 +98,9 @@ func (p *Pool) assessHealth() {
 	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
 	p.health.Assessment.Notes = append(p.health.Assessment.Notes, p.kubeletNotes()...)
+	if health.MayHaveIgnoredRollback(p.health.Assessment) { // The machines may be up to date or not.
+		p.Rollout.UpToDate, p.Rollout.Old, p.health.Assessment.Counts.UpToDate = nil, nil, nil
+	}
 	if health.NewMachineFailsSilently(p.health) {
 		health.AddSpecFindings(p.health, p.checkNewMachines(), p.missingTemplates())
 	}

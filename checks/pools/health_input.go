@@ -64,7 +64,7 @@ func (p *Pool) healthInput() health.Input {
 		// The topology controller owes this step. It becomes a fault only if it takes too long.
 		in.Owed = &health.Fault{Step: health.ApplyClass, Condition: health.Condition{Message: "the topology controller has not written the new version to the pool"}}
 	}
-	return in
+	return health.WithKubeletVersions(in, lists.Map(p.Versions.Running, func(r Running) string { return r.Version }))
 }
 
 // rolloutRequestedAt dates a rollout that did not start with an edit of the pool: an upgrade of the

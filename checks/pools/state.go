@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 )
 
 // candidateStates returns the states that the pool can be in, the most likely first. There are several
@@ -93,7 +94,7 @@ func (p *Pool) isRolloutComplete() nodepool.Answer {
 		return nodepool.No
 	case p.comparison.countedAllOutdated && p.comparison.isOfManagedControlPlane():
 		return nodepool.AnswerOf(!p.comparison.providerIsUpdating)
-	case !p.comparison.countedAllOutdated, p.Rollout.Desired == nil:
+	case !p.comparison.countedAllOutdated, p.Rollout.Desired == nil, health.MayHaveIgnoredRollback(p.health.Assessment):
 		return nodepool.Unknown
 	case p.Rollout.Available == nil && p.outdatedCount() == 0:
 		return nodepool.Unknown

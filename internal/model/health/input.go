@@ -68,6 +68,14 @@ type Input struct {
 	// one of them is known to come from somebody's edit.
 	Edits      []string
 	Attributed bool
+
+	kubeletVersions []string
+}
+
+// WithKubeletVersions adds the versions that the pool's machines run, which may be known without Machines.
+func WithKubeletVersions(in Input, running []string) Input {
+	in.kubeletVersions = running
+	return in
 }
 
 // Fault is a problem that the caller found, such as a missing Secret. Assess gives it a time limit, and may
@@ -108,6 +116,11 @@ type ControlPlaneUpgrade = steps.ControlPlaneUpgrade
 // needs only their versions, and no Machines. The timer learns when the answer can change.
 func MayBeRollingBack(in Input, running []string, timer clock.Timer) bool {
 	return steps.MayBeRollingBack(in.forSteps(tree.Build(in.forTree(nil)), timer, &otherPools{}), running)
+}
+
+// MayHaveIgnoredRollback reports whether the health is Unknown because of kubelets of a newer minor version.
+func MayHaveIgnoredRollback(a Assessment) bool {
+	return a.Health == Unknown && len(a.Chain) > 0 && a.Chain[0].Reason == steps.NewerKubelet
 }
 
 // Deleting reports whether the pool or its parent is being deleted.
@@ -153,6 +166,7 @@ func (in *Input) forSteps(t *tree.Tree, timer clock.Timer, others *otherPools) *
 		Holds:           in.Holds,
 		WorkRequestedAt: in.Requested,
 		InputEditedAt:   in.InputEdited,
+		KubeletVersions: in.kubeletVersions,
 		AssessOther:     others.assess,
 	}
 	if in.Owed != nil {

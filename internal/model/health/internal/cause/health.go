@@ -33,6 +33,7 @@ func (h Health) Rank() int { return slices.Index(AllHealths(), h) }
 
 // decideHealth returns the first health that applies. No other code sets a pool's health.
 func decideHealth(analysis Analysis) Health {
+	_, mayHaveIgnoredRollback := steps.PossiblyIgnoredRollback(analysis.Input)
 	switch {
 	case !analysis.Tree.HasStatus():
 		return Unknown
@@ -48,7 +49,7 @@ func decideHealth(analysis Analysis) Health {
 		return Progressing
 	case analysis.Steps.OverdueOrBlocking.AnyOverdueOrBlocking(steps.Unmet.MakesPoolDegraded):
 		return Degraded
-	case analysis.Tree.Availability == tree.Available:
+	case analysis.Tree.Availability == tree.Available && !mayHaveIgnoredRollback:
 		return Healthy
 	case analysis.Tree.Availability == tree.Unavailable:
 		return Progressing // machines are down, but not yet past a limit

@@ -66,9 +66,12 @@ func explainUnknown(analysis Analysis) Diagnosis {
 	link := chain.Link{Object: pool.Object, Reason: NoStatus}
 	var diagnosis Diagnosis
 
+	newerKubelet, mayHaveIgnoredRollback := steps.PossiblyIgnoredRollback(analysis.Input)
 	switch undated := stepsWithUnknownStart(analysis); {
 	case len(undated) > 0:
 		link = undated[0].RootCause() // Without a start time, the step may be overdue or not.
+	case mayHaveIgnoredRollback:
+		link = newerKubelet
 	case analysis.Tree.HasStatus():
 		link.Reason = StatusIncomplete
 		link.Message = "its status does not say how many machines are available"

@@ -12,6 +12,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
 
+// NewerKubelet is the reason that PossiblyIgnoredRollback gives.
+const NewerKubelet = "NewerKubelet"
+
 const (
 	// silentRollbackStart is how long a provider may take to give the first machine a lower version.
 	silentRollbackStart = 15 * time.Minute
@@ -40,26 +43,54 @@ func MayBeRollingBack(in *Input, running []string) bool {
 // It may have been mere scaling, so a machine with the requested version must soon confirm the rollback.
 func mayRollBackSilently(in *Input, running []string) bool {
 	pool, timer := in.Tree.Pool, in.Clock.Timer
-	versionField := []string{"spec", "template", "spec", "version"}
-	if in.Tree.IsControlPlane() {
-		versionField = []string{"spec", "version"}
-	}
-	versionWritten := conditions.FieldEditedAt(pool.Object, versionField...)
+	versionWritten := conditions.FieldEditedAt(pool.Object, versionField(in.Tree)...)
 	if !versionWritten.After(pool.CreatedAt.Add(clockSkew)) || !providerLowersVersion(in.Tree) {
 		return false
 	}
 
-	requested := pool.Find(versionField...).Text()
+	requested := pool.Find(versionField(in.Tree)...).Text()
 	isRequested := func(v string) bool { return v != "" && kubelet.Compare(v, requested) == kubelet.AsRequested }
-	isNewerMinor := func(v string) bool { return version.ParseOrZero(v).Minor() > version.ParseOrZero(requested).Minor() }
 	switch {
 	case !slices.ContainsFunc(running, isRequested):
 		return !timer.Reached(versionWritten.Add(silentRollbackStart))
-	case slices.ContainsFunc(running, isNewerMinor):
+	case newerMinor(running, requested) != "":
 		return true // The rollback is half done, however long ago it stopped.
 	}
 	// Patches also differ in a settled pool, because Flatcar upgrades a kubelet some time after its boot.
 	return !timer.Reached(versionWritten.Add(longestPatchRollback)) && !timer.Reached(pool.EditedAt().Add(silentRollbackStep))
+}
+
+// PossiblyIgnoredRollback finds kubelets that are a minor version ahead of the pool. Either a rollback has
+// replaced nothing, or the pool's version is merely outdated, and the objects look the same in both cases.
+func PossiblyIgnoredRollback(in *Input) (_ chain.Link, found bool) {
+	pool := in.Tree.Pool
+	requested := pool.Find(versionField(in.Tree)...).Text()
+	running := newerMinor(in.KubeletVersions, requested)
+	if running == "" || !providerLowersVersion(in.Tree) {
+		return chain.Link{}, false
+	}
+
+	written := conditions.FieldEditedAt(pool.Object, versionField(in.Tree)...)
+	neverEdited := pool.Find("metadata", "generation").Text() == "1" || !written.IsZero() && !written.After(pool.CreatedAt.Add(clockSkew))
+	message := "kubelet " + running + " is newer than the requested " + requested + ": either a rollback has not replaced the machines, or the requested version is outdated"
+	return chain.Link{Object: pool.Object, Reason: NewerKubelet, Message: chain.Sanitize(message), At: pool.Get(versionField(in.Tree)...)}, !neverEdited
+}
+
+// newerMinor returns the first running version that has a higher minor version than requested, or "".
+func newerMinor(running []string, requested string) string {
+	for _, v := range running {
+		if kubelet.Compare(v, requested) == kubelet.Newer && version.ParseOrZero(v).Minor() > version.ParseOrZero(requested).Minor() {
+			return v
+		}
+	}
+	return ""
+}
+
+func versionField(t *tree.Tree) []string {
+	if t.IsControlPlane() {
+		return []string{"spec", "version"}
+	}
+	return []string{"spec", "template", "spec", "version"}
 }
 
 // providerLowersVersion reports whether a provider may apply a lower version without outdated Machines

@@ -26,6 +26,8 @@ type Input struct {
 	WorkRequestedAt time.Time
 	// InputEditedAt dates an edit of referenced configuration that the controller has not acted on, or is zero.
 	InputEditedAt time.Time
+	// KubeletVersions are those that the pool's machines run, as far as the input shows them.
+	KubeletVersions []string
 	// AssessOther assesses a pool that this one waits for.
 	AssessOther func(*model.Object) OtherPool
 }

@@ -75,13 +75,14 @@ func idleSentence(analysis cause.Analysis) string {
 	// An advisory fault may be over, or concern another pool. A lifecycle hook counts even then, because it
 	// blocks the whole topology.
 	mayHoldChange := slices.ContainsFunc(analysis.Input.Faults, func(f steps.Fault) bool { return !f.Advisory || f.Step == steps.LifecycleHooks })
+	_, mayHaveIgnoredRollback := steps.PossiblyIgnoredRollback(analysis.Input)
 
 	switch {
 	case topologyFails:
 		return "No rollout is in progress, but the Cluster's topology fails to reconcile, so changes may be pending."
 	case analysis.Steps.HasPendingWork:
 		return "No rollout is in progress, but a controller has work left."
-	case len(analysis.Steps.OverdueOrBlocking) > 0, mayHoldChange, analysis.Tree.Counts.Available == nil:
+	case len(analysis.Steps.OverdueOrBlocking) > 0, mayHoldChange, mayHaveIgnoredRollback, analysis.Tree.Counts.Available == nil:
 		return "No rollout is in progress."
 	}
 	return machinesAre(*analysis.Tree.Counts.Available) + " up to date and available: nothing rolls."

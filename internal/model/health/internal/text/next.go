@@ -95,6 +95,8 @@ func WaitingFor(analysis cause.Analysis, diagnosis cause.Diagnosis) string {
 	switch {
 	case diagnosis.Health == cause.Healthy:
 		return ""
+	case diagnosis.Health == cause.Unknown && diagnosis.Chain[0].Reason == steps.NewerKubelet:
+		return "its kubelets to run the pool's version"
 	case diagnosis.Health == cause.Unknown && diagnosis.Chain[0].Reason != steps.NodesMissing:
 		return "a controller to report its status"
 	case analysis.Tree.Deleting() && tree.KnownGreater(c.Total, new(0)):
