@@ -22,8 +22,11 @@ func (p *Pool) desiredSize() *int {
 		return o
 	})
 	actual := statusCounter(p.Object, "replicas")
-	if actual == nil || !scaling.IgnoresReplicas() || !p.isInfrastructureProvisioned() {
+	if actual == nil || !p.isInfrastructureProvisioned() {
 		return written
+	}
+	if !scaling.IgnoresReplicas() {
+		return new(sizeWithScalewayAutoscaler(p.infrastructurePool(), *written, *actual))
 	}
 
 	if p.mayAwaitInstances() {
@@ -32,6 +35,18 @@ func (p *Pool) desiredSize() *int {
 	// An autoscaler does not shrink a pool below its minimum, but need not grow one that began smaller.
 	least := min(*written, valueOrZero(poolspec.Number(scaling.Limits().Min)))
 	return new(max(*actual, least))
+}
+
+// sizeWithScalewayAutoscaler returns the size that Scaleway's autoscaler has chosen, or written for any other
+// pool. The provider widens the limits to include spec.replicas. A lower value can thus still delete
+// machines, which is why poolspec does not count that field as ignored.
+func sizeWithScalewayAutoscaler(infrastructure *model.Object, written, actual int) int {
+	if infrastructure == nil || infrastructure.Kind != "ScalewayManagedMachinePool" || !poolspec.IsTrue(infrastructure.Find("spec", "scaling", "autoscaling")) {
+		return written
+	}
+	least := min(written, valueOrZero(infrastructure.Find("spec", "scaling", "minSize").Count()))
+	most := max(written, valueOrZero(infrastructure.Find("spec", "scaling", "maxSize").Count()))
+	return min(max(actual, least), most)
 }
 
 // mayAwaitInstances reports whether an autoscaled pool that is below spec.replicas may be trying to grow.
