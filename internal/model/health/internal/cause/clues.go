@@ -2,6 +2,7 @@ package cause
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -81,7 +82,7 @@ func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 	for _, evidence := range evidenceAround(analysis, *diagnosis.Blamed) {
 		candidate := clue{evidence: evidence, isKnownError: analysis.IsKnownError(evidence.Link, diagnosis.Blamed.Step)}
 		alreadyShown := slices.ContainsFunc(diagnosis.Chain, func(link chain.Link) bool { return saySameThing(link, evidence.Link) })
-		if !alreadyShown && addsToCause(candidate, diagnosis) && isRelevantNow(analysis, evidence) {
+		if !alreadyShown && addsToCause(candidate, diagnosis) && isRelevantNow(analysis, evidence) && !mayBeOwnEtcdMember(evidence, diagnosis.Blamed.Object) {
 			clues = append(clues, candidate)
 		}
 	}
@@ -89,6 +90,14 @@ func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 	slices.SortStableFunc(clues, func(a, b clue) int { return cmp.Compare(b.rank(), a.rank()) })
 	return clues
 }
+
+// mayBeOwnEtcdMember reports whether a member without a Machine appeared while this Machine was joining.
+// Cluster API matches members by Node, so that is an effect of the missing Node, and not its cause.
+func mayBeOwnEtcdMember(e chain.Evidence, waiting *tree.Object) bool {
+	return waiting.IsMachine() && waiting.LacksNode() && !e.Since.Before(waiting.CreatedAt) && unmatchedEtcdMember.MatchString(e.Message)
+}
+
+var unmatchedEtcdMember = regexp.MustCompile(`(?i)does not have a corresponding machine|etcd members does not match the list of machines`)
 
 // rank is the significance of the evidence, in which an error outranks details, and those a bare wait.
 // Known errors get a bonus.

@@ -14,7 +14,7 @@
 # etcd and the control plane
 - phrases: [does not have a corresponding machine, etcd members does not match the list of machines]
   means: the members of etcd and the Machines differ
-  fix: compare etcdctl member list with the Machines; back up etcd, then remove a member whose machine is gone (etcdctl member remove) and its Node
+  fix: compare etcdctl member list with the Machines, and keep the member of a Machine that only lacks its Node; back up etcd, then remove a member whose host is gone (etcdctl member remove) and its Node
 - phrases: [database space exceeded]
   codes: [NOSPACE]
   means: the database of etcd is full
@@ -22,7 +22,7 @@
 - phrases: [remote connection probe failed, last successful probe at, connection to the workload cluster is down]
   codes: [ConnectionDown]
   means: Cluster API cannot reach the workload cluster
-  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: renew it if it has expired, else repair the API server or its endpoint; the error is in the logs{core logs}"
+  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificate has expired (status.certificatesExpiryDate of the control plane's Machines), renew it on their hosts; otherwise renew an expired kubeconfig, or repair the API server or its endpoint; the error is in the logs{core logs}"
 
 # Addresses and hosts
 - phrases: [no ip addresses available in range set]
