@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
 )
 
@@ -84,7 +85,7 @@ type forecast struct {
 	resolver          func() *termResolver
 	fitCache          map[string]*nodeFit
 	layoutCache       map[layoutKey]*spreadLayout
-	helperExistsCache map[*operator]bool
+	helperExistsCache map[*budgetoperator.Operator]bool
 }
 
 func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
@@ -101,7 +102,7 @@ func newForecast(c *workloadcluster.Cluster, change Change) *forecast {
 		fitCache:          map[string]*nodeFit{},
 		layoutCache:       map[layoutKey]*spreadLayout{},
 		evictedBy:         map[*pod]*Plan{},
-		helperExistsCache: map[*operator]bool{},
+		helperExistsCache: map[*budgetoperator.Operator]bool{},
 	}
 }
 

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 )
 
 // operatorObstacle reports a PodDisruptionBudget that a known operator keeps at zero allowed disruptions,
@@ -19,7 +21,7 @@ func (f *forecast) operatorObstacle(evicted budgetPods) *Obstacle {
 	if evicted.budget.Status.DisruptionsAllowed > 0 {
 		return nil
 	}
-	op := operatorOfBudget(evicted.budget)
+	op := budgetoperator.Of(evicted.budget)
 	if op == nil {
 		return nil
 	}
@@ -33,32 +35,32 @@ func (f *forecast) operatorObstacle(evicted budgetPods) *Obstacle {
 
 	o := evicted.newObstacle(HeldByOperator, AtRisk, "allows no eviction until "+op.Name+" "+op.Until, op.Fix)
 	if op.OneCause {
-		o.Subject = op.subject() // obstacles with one subject are merged into one finding
+		o.Subject = operatorSubject(op) // obstacles with one subject are merged into one finding
 	}
 	return o
 }
 
 // missingToAllowEviction returns what the operator lacks to ever allow an eviction, or "" if nothing is
 // known.
-func (f *forecast) missingToAllowEviction(op *operator, evicted budgetPods) (missing, fix string) {
+func (f *forecast) missingToAllowEviction(op *budgetoperator.Operator, evicted budgetPods) (missing, fix string) {
 	switch {
 	case op.Standby != nil:
 		return f.missingStandby(op.Standby, evicted.pods[0])
 	case op.Helper != nil && !f.helperExists(op):
 		return "no " + op.Helper.Name, op.Helper.Fix
 	case op.Roles != nil:
-		return op.Roles.missingRoleReplica(evicted.budget), op.Roles.Fix
+		return missingRoleReplica(op.Roles, evicted.budget), op.Roles.Fix
 	}
 	return "", ""
 }
 
-func (f *forecast) missingStandby(s *standbyRule, primary *pod) (missing, fix string) {
+func (f *forecast) missingStandby(s *budgetoperator.StandbyRule, primary *pod) (missing, fix string) {
 	group := primary.Labels[s.GroupBy]
 	missing = "only one instance of " + group + ", so there is no replica to switch over to"
 	fix = s.Fix
 
 	for _, p := range f.pods.Select(primary.Namespace, labels.SelectorFromSet(labels.Set{s.GroupBy: group})) {
-		if p == primary || !s.Pods.matches(p.Labels) {
+		if p == primary || !s.Pods.Matches(p.Labels) {
 			continue
 		}
 
@@ -73,36 +75,58 @@ func (f *forecast) missingStandby(s *standbyRule, primary *pod) (missing, fix st
 	return missing, fix
 }
 
-func (f *forecast) helperExists(op *operator) bool {
+func (f *forecast) helperExists(op *budgetoperator.Operator) bool {
 	exists, known := f.helperExistsCache[op]
 	if !known {
-		exists = slices.ContainsFunc(op.Helper.Pods, func(s selector) bool { return s.count(f.cluster.Pods) > 0 })
+		exists = slices.ContainsFunc(op.Helper.Pods, func(s budgetoperator.Selector) bool { return s.Count(f.cluster.Pods) > 0 })
 		f.helperExistsCache[op] = exists
 	}
 	return exists
 }
 
-func (r *rolesRule) missingRoleReplica(b *budget) string {
-	if len(b.Pods) < 2 || !r.Budget.matches(b) {
+func missingRoleReplica(r *budgetoperator.RolesRule, b *budget) string {
+	if len(b.Pods) < 2 || !r.Budget.Matches(b) {
 		return ""
 	}
 	for _, role := range slices.Sorted(maps.Keys(r.Pods)) {
-		if pods := r.Pods[role]; pods.count(b.Pods) == 1 {
+		if pods := r.Pods[role]; pods.Count(b.Pods) == 1 {
 			return "only one " + role + " node, which it does not allow to be evicted"
 		}
 	}
 	return ""
 }
 
-func (op *operator) webhookObstacle(p *pod) Obstacle {
+func webhookObstacle(op *budgetoperator.Operator, p *pod) Obstacle {
 	return Obstacle{
 		Cause:   HeldByOperator,
 		Outlook: AtRisk,
-		Subject: op.subject(),
+		Subject: operatorSubject(op),
 		Reason:  fmt.Sprintf("a webhook can refuse to evict pod %s until %s %s", p, op.Name, op.Until),
 		Fix:     op.Fix,
 		Pods:    []*pod{p},
 	}
 }
 
-func (op *operator) subject() string { return "Operator/" + op.Name }
+func operatorSubject(op *budgetoperator.Operator) string { return "Operator/" + op.Name }
+
+// operatorOfPod returns the operator whose webhook protects the pod, unless its budget already does, or nil.
+func operatorOfPod(p *pod) *budgetoperator.Operator {
+	if ignoresBudgets(p) {
+		return nil
+	}
+	for _, op := range budgetoperator.All() {
+		if op.Pods == nil || !op.Pods.Matches(p.Labels) {
+			continue
+		}
+		keepsAtZero := func(b *budget) bool { return b.Status.DisruptionsAllowed <= 0 && budgetoperator.Of(b) == op }
+		if !slices.ContainsFunc(p.Budgets, keepsAtZero) {
+			return op
+		}
+	}
+	return nil
+}
+
+// ProtectsData reports whether an operator guards the pods, so that a timeout can lose its data.
+func (o *Obstacle) ProtectsData() bool {
+	return o.Cause == HeldByOperator || slices.ContainsFunc(o.Budgets, func(b *budget) bool { return budgetoperator.Of(b) != nil })
+}

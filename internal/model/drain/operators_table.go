@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 )
 
 // OperatorSummary describes an entry of operators.yaml for the manual.
@@ -16,14 +18,14 @@ type OperatorSummary struct {
 // OperatorSummaries lists the operators that release their own budgets.
 func OperatorSummaries() []OperatorSummary {
 	var summaries []OperatorSummary
-	for _, op := range operators() {
-		summaries = append(summaries, OperatorSummary{Name: op.Name, Until: op.Until, Fix: op.Fix, BlockedIf: op.blockedIf()})
+	for _, op := range budgetoperator.All() {
+		summaries = append(summaries, OperatorSummary{Name: op.Name, Until: op.Until, Fix: op.Fix, BlockedIf: blockedIf(op)})
 	}
 	return summaries
 }
 
 // blockedIf describes the cases of missingToAllowEviction.
-func (op *operator) blockedIf() string {
+func blockedIf(op *budgetoperator.Operator) string {
 	switch {
 	case op.Standby != nil:
 		return "the database has no ready replica on a schedulable Node"

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
 )
@@ -111,7 +112,7 @@ func (sim *simulation) stallObstacle(pool *poolProgress) *Obstacle {
 
 	reason, fix := sim.whyPending(waiting, pool.plan)
 	problem := "would block further evictions, because an evicted pod would be unable to start again: " + waiting.pod.Name + " " + reason
-	if operator := operatorOfBudget(sim.workload.budget); operator != nil && operator.Rebalances {
+	if operator := budgetoperator.Of(sim.workload.budget); operator != nil && operator.Rebalances {
 		// An operator such as Rook can make up for a pod that never comes back.
 		return evicted.newObstacle(NoRoom, AtRisk, problem, "check that "+operator.Name+" has enough Nodes and disks to replace the pod")
 	}

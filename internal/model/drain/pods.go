@@ -24,7 +24,7 @@ func (f *forecast) podObstacles(plan *Plan, selected selection) []Obstacle {
 			obstacles = append(obstacles, f.overlapObstacle(p))
 		}
 		if op := operatorOfPod(p); op != nil {
-			obstacles = append(obstacles, op.webhookObstacle(p))
+			obstacles = append(obstacles, webhookObstacle(op, p))
 		}
 	}
 

@@ -30,6 +30,8 @@ type Evidence struct {
 	// assessment's Chain, which leads from the cause to its consequences.
 	Report *Link
 	Notes  []string
+	// ProtectsData is true if an operator holds one of the pool's drains, so that a timeout can lose data.
+	ProtectsData bool
 	// Unavailable says what could not be looked at, or is nil.
 	Unavailable *workloadcluster.UnavailableError
 }
@@ -121,7 +123,7 @@ func (r *Report) refineCause(t *tree.Tree, diagnosis cause.Diagnosis, evidence E
 	a.causeSummary = CauseSummary{Sentence: evidence.Cause, Brief: cmp.Or(a.causeSummary.Brief, evidence.Cause)}
 	r.newMachineFailsSilently = false
 	stuckStep := *diagnosis.Blamed
-	a.Advice = []string{text.DrainFix(t, stuckStep, evidence.Fix)} // for a drain, this adds a hint about its timeout
+	a.Advice = []string{text.DrainFix(t, stuckStep, evidence.Fix, evidence.ProtectsData)} // for a drain, this adds a hint about its timeout
 	if evidence.Report != nil {
 		a.Chain = slices.Insert(a.Chain, 0, *evidence.Report)
 	}

@@ -49,6 +49,7 @@ func drainEvidence(analysis cause.Analysis, diagnosis cause.Diagnosis, rules []*
 		drainer.Rules = decoded
 		result := drain.CurrentObstacles(workload.Cluster, r.node, drainer)
 		evidence.Unavailable = cmp.Or(evidence.Unavailable, result.Unavailable)
+		evidence.ProtectsData = evidence.ProtectsData || slices.ContainsFunc(result.Obstacles, func(o drain.Obstacle) bool { return o.ProtectsData() })
 
 		obstacles := lists.Filter(result.Obstacles, r.messageConfirms)
 		if len(obstacles) == 0 && r.isDiagnosedCause && takesTooLong(diagnosis.Blamed) {

@@ -26,7 +26,11 @@ func obstacleFinding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.F
 	f.Fix.Description = o.Fix
 	if o.KeepsVolume != nil {
 		f.Message += "; pod " + o.KeepsVolume.Name + " then keeps a volume attached, and the Machine is not deleted until that volume is detached"
-		f.Fix.Description += "; or set " + p.detachTimeoutName() + " too, so that Cluster API deletes the Machine after that timeout, which stops the pod without an eviction"
+	}
+	if o.ProtectsData() && plan.Timeout > 0 {
+		f.Fix.Description += "; the pool's drain timeout overrides the operator and can lose data, so make sure that it leaves the operator enough time"
+	} else if o.KeepsVolume != nil {
+		f.Fix.Description += "; or set " + p.detachTimeoutName() + " too, so that Cluster API deletes the Machine after that timeout, which stops the pod without an eviction; first make sure that this loses no data"
 	}
 	f.Object = p.definition.Ref()
 	f.Folder = p.Folder

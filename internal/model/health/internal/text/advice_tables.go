@@ -12,7 +12,6 @@ const (
 	readLogs            = "check that " + subjectPlaceholder + "'s controllers are running, and read their logs" + logsPlaceholder
 	checkController     = "check that the object's controller is running, and read the controller's logs"
 	findNodes           = "some machines have no ready Node: check their console and kubelet logs; to find them, run in the workload cluster: kubectl get nodes"
-	timeoutHint         = "; to limit the wait, set " + timeoutPlaceholder
 	joinedWithoutConfig = "the machine has joined, but is not available until its bootstrap config is ready: check the bootstrap config and the bootstrap provider's logs" + logsPlaceholder
 	failedBoot          = "the boot did not succeed: check the console and bootstrap logs on " + hostPlaceholder + " (/var/log/cloud-init-output.log, journalctl -u kubelet)"
 )

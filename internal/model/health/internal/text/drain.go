@@ -2,8 +2,11 @@ package text
 
 import (
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/budgetoperator"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
@@ -29,13 +32,16 @@ func adviceForDrain(d conditions.Drain) string {
 }
 
 func adviceForBudget(d conditions.Drain) string {
-	switch {
+	relax := strings.TrimSpace("relax the PodDisruptionBudget "+d.Budget) + " if its application can spare a pod"
+	switch op := budgetoperator.ByBudgetName(d.Budget); {
+	case op != nil:
+		return "the budget allows no eviction until " + op.Name + " " + op.Until + ": " + op.Fix
 	case d.BudgetCannotCount():
 		return "the PodDisruptionBudget cannot count pods without an owner, or those of a Job: set the budget's minAvailable to a number, or take those pods out of its selector"
 	case d.BudgetLacksPods():
-		return "repair the budget's pods that are not ready, or relax the PodDisruptionBudget; with unhealthyPodEvictionPolicy: AlwaysAllow, the budget allows unready pods to be evicted"
+		return "repair the budget's pods that are not ready, or " + relax + "; with unhealthyPodEvictionPolicy: AlwaysAllow, the budget allows unready pods to be evicted"
 	}
-	return "the drain continues once the pods can be evicted: add replicas or relax the PodDisruptionBudget"
+	return "the drain continues once the pods can be evicted: add replicas or " + relax
 }
 
 func summarizeDrain(d conditions.Drain, machine string) CauseSummary {
@@ -81,9 +87,32 @@ func summarizeBudget(d conditions.Drain, machine string) CauseSummary {
 }
 
 // DrainFix appends the hint about the drain timeout to a fix, if the step is a drain.
-func DrainFix(t *tree.Tree, unmet steps.Unmet, fix string) string {
+func DrainFix(t *tree.Tree, unmet steps.Unmet, fix string, protectsData bool) string {
 	if unmet.Step != steps.Drain {
 		return fix // the timeout is that of Cluster API's drain
 	}
-	return fix + expandPlaceholders(t, unmet, timeoutHint)
+	return fix + adviceOnTimeout(t, unmet, protectsData || namesOperatorBudget(unmet))
+}
+
+// adviceOnTimeout continues the advice for a drain or a volume detachment. protectsData is true if an operator
+// holds the drain: Longhorn, for example, does so while the Node has the last replica of a volume.
+func adviceOnTimeout(t *tree.Tree, unmet steps.Unmet, protectsData bool) string {
+	field := timeoutField(t, steps.TimeoutFieldByStep[unmet.Step])
+	expiry := "; otherwise the timeout ends the wait at " + unmet.TimeoutAt.UTC().Format(time.RFC3339)
+	switch {
+	case protectsData && unmet.AwaitsTimeout():
+		return expiry + ", which can lose data that an operator protects: to prevent that, raise " + field
+	case protectsData:
+		return "; do not cut the drain short, because that can lose data that an operator protects"
+	case unmet.AwaitsTimeout():
+		return expiry
+	}
+	return "; to limit the wait, set " + field + ", but only if stopping the node's pods loses no data"
+}
+
+// namesOperatorBudget reads every item of a drain's message, because a timeout overrides all its budgets.
+func namesOperatorBudget(unmet steps.Unmet) bool {
+	return slices.ContainsFunc(strings.Split(unmet.Condition.Message, "* "), func(item string) bool {
+		return budgetoperator.ByBudgetName(conditions.ParseDrainMessage(item).Budget) != nil
+	})
 }

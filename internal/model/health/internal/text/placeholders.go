@@ -3,7 +3,6 @@ package text
 import (
 	"cmp"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -27,8 +26,8 @@ const (
 	hostPlaceholder = "{host}"
 	// nodePlaceholder narrows a list of pods to the Node of the Machine.
 	nodePlaceholder = "{node}"
-	// timeoutPlaceholder is the field that limits a step of a deletion.
-	timeoutPlaceholder = "{timeout}"
+	// timeoutHint says whether and how to limit a step of a deletion.
+	timeoutHint = "{timeout}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
 	raiseStartupPlaceholder = "{raise startup}"
 )
@@ -57,12 +56,8 @@ func expandPlaceholders(t *tree.Tree, unmet steps.Unmet, advice string) string {
 	if strings.Contains(advice, nodePlaceholder) {
 		advice = strings.ReplaceAll(advice, nodePlaceholder, nodeSelector(unmet.Object))
 	}
-	// A Machine that already has a timeout needs no hint to set one.
-	if unmet.AwaitsTimeout() {
-		advice = strings.ReplaceAll(advice, timeoutHint, "; otherwise the timeout ends the wait at "+unmet.TimeoutAt.UTC().Format(time.RFC3339))
-	}
-	if strings.Contains(advice, timeoutPlaceholder) {
-		advice = strings.ReplaceAll(advice, timeoutPlaceholder, timeoutField(t, steps.TimeoutFieldByStep[unmet.Step]))
+	if strings.Contains(advice, timeoutHint) {
+		advice = strings.ReplaceAll(advice, timeoutHint, adviceOnTimeout(t, unmet, namesOperatorBudget(unmet)))
 	}
 	return advice
 }

@@ -9,12 +9,13 @@
   standby:
     groupBy: cnpg.io/cluster
     pods: "!cnpg.io/poolerName,!cnpg.io/jobRole"
-    fix: "run a second instance, or set enablePDB: false on the database's Cluster"
+    fix: "run a second instance, or set enablePDB: false on the database's Cluster if it may be down and its volume outlasts the Node"
 
 - name: Longhorn
   source: longhorn/longhorn-manager controller/instance_manager_controller.go
   budgets:
   - selector: longhorn.io/component=instance-manager
+  budgetNames: ["instance-manager-*"]
   oneCause: true
   until: finds that the Node has no attached volume and does not hold the last healthy replica of any volume
   fix: check in Longhorn that every volume has a healthy replica on another Node, and that no volume was attached by hand
@@ -45,6 +46,7 @@
   budgets:
   - {owner: CephCluster, name: "rook-ceph-osd*"}
   - name: rook-ceph-mon-pdb
+  budgetNames: ["rook-ceph-osd*", rook-ceph-mon-pdb]
   oneCause: true
   rebalances: true
   until: sees that Ceph has recovered
@@ -54,6 +56,7 @@
   source: kubevirt/kubevirt pod-eviction-admitter.go
   budgets:
   - name: "kubevirt-disruption-budget-*"
+  budgetNames: ["kubevirt-disruption-budget-*"]
   pods: kubevirt.io=virt-launcher
   oneCause: true
   until: has migrated the virtual machine
@@ -63,6 +66,7 @@
   source: elastic/cloud-on-k8s pkg/controller/elasticsearch/pdb
   budgets:
   - owner: Elasticsearch
+  budgetNames: ["*-es-default"]
   until: sees that the health of Elasticsearch is green
   fix: make sure that the health of Elasticsearch is green before the rollout starts
   roles:
