@@ -156,7 +156,7 @@ func (secret bootstrapSecret) strandedMachine(p *Pool) (*model.Object, bool) {
 
 func (secret bootstrapSecret) remedy(p *Pool) string {
 	if m, stranded := secret.strandedMachine(p); stranded {
-		return "the pool now boots new machines from another Secret, so delete this Machine: kubectl delete machine.cluster.x-k8s.io " + m.Name + " -n " + m.Namespace
+		return "the pool now boots new machines from another Secret, so delete this Machine if it still has no Node; in the management cluster: kubectl delete machine.cluster.x-k8s.io " + m.Name + " -n " + m.Namespace
 	}
 	if p.isPausedOrBlocked() {
 		return "end the pause, or fix the error that stops the HyperShift operator; the operator writes the Secrets again only when it can reconcile the NodePool"
@@ -186,7 +186,7 @@ func withKubeVirtAdvice(p *Pool, f model.Finding) model.Finding {
 	remedy := "let a rollout replace these machines"
 	switch {
 	case p.UpgradeType == "InPlace":
-		remedy = "delete these Machines one at a time, because an in-place upgrade replaces none"
+		remedy = "delete these Machines one at a time, after saving their local data, because an in-place upgrade replaces none"
 	case p.Rollout.Active == Yes:
 		// Every rollout under an older operator looks like this, and the problem ends with the rollout.
 		f.Severity = model.Warning

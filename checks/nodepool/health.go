@@ -103,7 +103,7 @@ func (p *Pool) waitsByDesign() []health.Hold {
 		}
 		out = append(out, health.Hold{
 			Kind: health.HoldPaused, Object: p.Object, Condition: pause, Ends: p.Resumes(),
-			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil",
+			Until: "the pause to end", Advice: "to continue, remove spec.pausedUntil from the NodePool, once the reason for the pause is over",
 		})
 	}
 

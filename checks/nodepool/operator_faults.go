@@ -15,7 +15,7 @@ func (p *Pool) operatorFaults() []health.Fault {
 	if p.ClusterMissing() {
 		missing := p.ClusterName + " does not exist"
 		out = append(out, health.Fault{
-			Step: health.OperatorReconcile, Object: p.Object, Remedy: "create the HostedCluster, or delete the NodePool",
+			Step: health.OperatorReconcile, Object: p.Object, Remedy: "create the HostedCluster, or delete NodePool " + p.Namespace + "/" + p.Object.Name + " if its cluster is gone for good",
 			Condition: health.Condition{Reason: "HostedClusterNotFound", Message: "HostedCluster " + missing},
 			Quoted:    &health.Problem{Object: p.Object, At: p.Object.Get("spec", "clusterName"), Message: "HostedCluster " + p.Namespace + "/" + missing + ", so every reconcile fails"},
 		})

@@ -43,7 +43,7 @@ func (p *Pool) pauseHold(pausedBy objectField) health.Hold {
 		Object:    o,
 		Condition: pause,
 		Until:     "the pause of " + o.Kind + "/" + o.Name + " to end",
-		Advice:    "to continue, remove " + field + " from " + o.Kind + " " + o.Name,
+		Advice:    "to continue, remove " + field + " from " + o.Kind + " " + o.Name + ", once the reason for the pause is over",
 	}
 }
 

@@ -10,7 +10,7 @@ var onDeleteOld = model.Rule[*Pool]{Meta: model.Meta{
 	ID: "rollout/on-delete-old", Severity: model.Warning,
 	Title:  "Outdated machines must be deleted manually",
 	Why:    "With the OnDelete strategy, a machine is replaced only when you delete it. Forgotten machines keep their old version and configuration, and a cluster upgrade waits for them.",
-	Fix:    "Delete the old Machines one by one, or use the strategy RollingUpdate.",
+	Fix:    "Delete the old Machines one by one, or use the strategy RollingUpdate. First save their local data, and before each deletion make sure that the other machines are available.",
 	Source: "Cluster API rollout strategy of MachineDeployments",
 	Fails:  example(samplePool, "RollingUpdate", "OnDelete"),
 	Passes: example(samplePool),

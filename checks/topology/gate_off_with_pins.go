@@ -12,7 +12,7 @@ var gateOffWithPins = Rule{Meta: model.Meta{
 	Why: aboutPins +
 		"They need the feature gate " + PinningGate + ". While the feature gate is off, builds of Cluster API differ in whether they honor existing pins, and in whether they accept other edits of the Cluster. " +
 		"A pinned pool may therefore be upgraded with the rest of the Cluster.",
-	Fix:    "Enable " + PinningGate + " again in the Cluster API controllers, or remove all pins before you disable the feature gate.",
+	Fix:    "Enable " + PinningGate + " again in the Cluster API controllers, or remove all pins before you disable the feature gate. Removing a pin upgrades its pool to the Cluster's version, so first make sure that the pool may roll.",
 	Source: "Cluster API proposal 20260706 (worker version pinning)",
 	Fails:  withPinningGateOff(updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4"))),
 	Passes: updateExample(cluster("v1.32.1", "md-0@v1.31.4"), cluster("v1.31.4", "md-0@v1.31.4")),

@@ -32,7 +32,7 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 		consequence = "The pool could not finish its upgrade, scale up or replace unhealthy machines"
 	}
 	f := c.heldPoolFinding(p, "%s would be at %s and the control plane at %s, so Cluster API's preflight check ControlPlaneVersionSkew would block the pool's new Machines. %s", p, c.heldVersionText(p), c.To(), consequence)
-	advice := "skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p)
+	advice := "if the pool's version can still join the cluster, skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p)
 	if c.failsKubeadmSkew(p) {
 		// The annotation is named here too, because the user may have suppressed the other finding.
 		advice = "follow the advice of " + kubeadmJoin.ID + ", whose annotation " + c.skipPreflightAnnotation(p) + " also skips this check"

@@ -13,7 +13,7 @@ func mhcSelectsPool() model.Rule[*Input] {
 			Why: "A MachineHealthCheck selects Machines, and the instances of a pool of the Cluster API Terraform provider (CAPTF) have no " +
 				"Machines. A selector for the label topology.cluster.x-k8s.io/pool-name therefore matches nothing in such a pool, and no instance " +
 				"is monitored or remediated.",
-			Fix:    "If the pool has no Machines, remove the MachineHealthCheck, and rely on the cloud's scaling group to replace unhealthy instances.",
+			Fix:    "If the pool has no Machines, remove the MachineHealthCheck unless it also covers other pools, and rely on the cloud's scaling group to replace unhealthy instances.",
 			Source: "CAPTF MachinePool role, Health",
 			Fails:  createExample("mhc.yaml", healthCheckSelectsPoolExample),
 			Passes: createExample("mhc.yaml", healthCheckSelectsPoolExample, "pool-name", "deployment-name"),
@@ -32,7 +32,7 @@ func checkHealthCheckSelectsPool(in *Input, out *model.Sink) {
 			Message: "the selector requires the label " + wellknown.TopologyPoolNameLabel + ", which only machine pools have. " +
 				"A MachineHealthCheck acts only on Machines, so this one monitors nothing unless the provider creates a Machine for each instance of the pool",
 			Object: o.Ref(), Field: at.Path(), Position: o.At(at),
-			Fix: &model.Fix{Description: "if the pool has no Machines, remove the MachineHealthCheck, and rely on the cloud's scaling group to replace unhealthy instances"},
+			Fix: &model.Fix{Description: "if the pool has no Machines, remove the MachineHealthCheck unless it also covers other pools, and rely on the cloud's scaling group to replace unhealthy instances"},
 		})
 	}
 }

@@ -11,7 +11,7 @@ func replicasManagedBy() model.Rule[*Input] {
 				"captf, to show that CAPTF manages spec.replicas. If the annotation has any other value except \"false\", even an empty one, " +
 				"CAPTF assumes that another controller manages the replicas, and changes neither the annotation nor spec.replicas. " +
 				"spec.replicas can then differ from the number of instances that the cloud's autoscaler runs.",
-			Fix:    "Remove the annotation cluster.x-k8s.io/replicas-managed-by from the pool. CAPTF sets the annotation itself.",
+			Fix:    "Remove the annotation cluster.x-k8s.io/replicas-managed-by from the pool, once you are sure that no other autoscaler manages it. CAPTF sets the annotation itself.",
 			Source: "CAPTF MachinePool role, Write-back",
 			Fails:  createExample("pool.yaml", replicasManagedByExample),
 			Passes: createExample("pool.yaml", replicasManagedByExample, "keda", "captf"),
@@ -31,7 +31,7 @@ func checkReplicasManagedBy(p *pool, out *model.Sink) {
 	f := p.newFinding(p.annotationLocation(managedByAnnotation), "the annotation %s is %q, so the Cluster API Terraform provider leaves spec.replicas to another controller. "+
 		"spec.replicas can then differ from the number of instances that the cloud's autoscaler runs",
 		managedByAnnotation, claim.Text())
-	f.Fix = &model.Fix{Description: "remove the annotation, so that the provider keeps spec.replicas equal to the size of the scaling group"}
+	f.Fix = &model.Fix{Description: "if no other autoscaler manages the pool, remove the annotation, so that the provider keeps spec.replicas equal to the size of the scaling group"}
 	out.Report(f)
 }
 

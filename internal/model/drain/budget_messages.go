@@ -9,6 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
+const orRelaxBudget = ", or relax the budget if no operator manages it and its application can spare a pod"
+
 // newObstacle reports that the PodDisruptionBudget keeps these pods on their Nodes. problem continues a
 // sentence that begins with the budget's name.
 func (evicted budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
@@ -59,7 +61,7 @@ func noExpectedPodsObstacle(evicted budgetPods) *Obstacle {
 	}
 	return evicted.newObstacle(BudgetCountsNone, Blocked,
 		"never allows an eviction, because it cannot count pods without a controller, such as "+evicted.pods[ownerless].Name,
-		"run the pods in a Deployment or StatefulSet, or delete the budget")
+		"run the pods in a Deployment or StatefulSet, or delete the budget if its pods may be lost")
 }
 
 // needsAllPodsObstacle explains a budget that allows no disruption even if all its pods are healthy.
@@ -78,11 +80,11 @@ func needsAllPodsObstacle(evicted budgetPods) *Obstacle {
 		needs = "has minAvailable: " + b.Spec.MinAvailable.String() + " and " + needs
 		fix = "replace minAvailable with maxUnavailable: 1 in the budget"
 	case !isRecreated(evicted.pods[0]):
-		fix = "delete the budget, or move the pods yourself"
+		fix = "move the pods yourself, or delete the budget if they may be lost, because nothing recreates them"
 	case isBatch(evicted.pods[0]):
-		fix = "let " + workloadName(evicted.pods[0]) + " complete first, or delete the budget"
+		fix = "let " + workloadName(evicted.pods[0]) + " complete first, or delete the budget if that work can be repeated"
 	case desired == 1:
-		fix = "run a second replica, or replace minAvailable with maxUnavailable: 1 in the budget"
+		fix = "run a second replica, or replace minAvailable with maxUnavailable: 1 in the budget if the application may be down briefly"
 	default:
 		fix = fmt.Sprintf("run %d replicas, or replace minAvailable with maxUnavailable: 1 in the budget", desired+1)
 	}
@@ -125,7 +127,7 @@ func (f *forecast) usedUpObstacle(evicted budgetPods) *Obstacle {
 	case len(healthyPods(evicted.pods)) == 0:
 		fix += ", or set unhealthyPodEvictionPolicy: AlwaysAllow in the budget"
 	default:
-		fix += ", or relax the budget"
+		fix += orRelaxBudget
 	}
 
 	o := evicted.newObstacle(BudgetUsedUp, AtRisk, "allows no more evictions, because pod "+enumerate(states), fix)

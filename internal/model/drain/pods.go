@@ -64,10 +64,10 @@ func (f *forecast) deletionObstacles(plan *Plan, deleted []*pod) []Obstacle {
 // awaitedPodObstacle reports a pod that Cluster API does not evict, but waits for.
 func awaitedPodObstacle(p *pod) Obstacle {
 	source := "a MachineDrainRule with WaitCompleted"
-	fix := "change the rule's behavior to Drain or Skip"
+	fix := "change the rule's behavior to Drain or Skip if its pods may be interrupted"
 	if value, found := p.Labels[clusterv1.PodDrainLabel]; found {
 		source = "the label " + clusterv1.PodDrainLabel + "=" + value
-		fix = "remove the label from the pod"
+		fix = "remove the label from pod " + p.String() + " if it may be interrupted"
 	}
 
 	o := Obstacle{Cause: PodAwaited, Outlook: AtRisk, Subject: workloadSubject(p), Pods: []*pod{p}}
@@ -75,7 +75,7 @@ func awaitedPodObstacle(p *pod) Obstacle {
 	case p.Finished():
 		// Cluster API waits until the pod is gone, and does not look at its phase.
 		o.Reason = fmt.Sprintf("%s makes the drain wait until the finished pod %s is deleted", source, p)
-		o.Fix = "delete the pod, or set ttlSecondsAfterFinished on its Job"
+		o.Fix = "delete pod " + p.String() + " once you no longer need its logs, or set ttlSecondsAfterFinished on its Job"
 	case p.RunsToCompletion:
 		o.Reason = fmt.Sprintf("%s makes the drain wait for %s, which has not completed", source, workloadName(p))
 		o.Fix = "wait until the pod has completed, or " + fix
@@ -106,7 +106,7 @@ func (f *forecast) overlapObstacle(p *pod) Obstacle {
 		Outlook: outlook,
 		Subject: "PodDisruptionBudget/" + strings.Join(names, "+"),
 		Reason:  fmt.Sprintf("PodDisruptionBudgets %s select the same pod %s, and Kubernetes evicts no pod that has more than one budget", enumerate(names), p.Name),
-		Fix:     "delete a budget or narrow its selector, so that each pod has only one",
+		Fix:     "delete a budget or narrow its selector, so that each pod has only one; choose one that no operator manages and no other pod needs",
 		Pods:    pods,
 		Budgets: p.Budgets,
 	}
@@ -147,7 +147,7 @@ func finalizerObstacles(p *pod) []Obstacle {
 			Outlook: AtRisk,
 			Subject: "Finalizer/" + name,
 			Reason:  fmt.Sprintf("pod %s is terminating and keeps the finalizer %s", p, name),
-			Fix:     "repair the controller that owns the finalizer, or remove the finalizer from the pod, which skips its cleanup",
+			Fix:     "repair the controller that owns the finalizer, or remove the finalizer from pod " + p.String() + " once you have done its cleanup yourself",
 			Pods:    []*pod{p},
 		})
 	}

@@ -33,7 +33,7 @@ func (f *forecast) returningPodObstacles(plan *Plan, p *pod) []Obstacle {
 func newReturningObstacle(plan *Plan, p *pod, consequence string) Obstacle {
 	fix := "remove the pods' toleration of the taint " + corev1.TaintNodeUnschedulable
 	if !plan.Kubectl {
-		fix += ", or label the pods " + clusterv1.PodDrainLabel + "=skip"
+		fix += ", or label the pods " + clusterv1.PodDrainLabel + "=skip if they may stop without an eviction"
 	}
 
 	return Obstacle{

@@ -12,7 +12,7 @@ import (
 // reason continues a sentence that begins with the pod's name, such as "fits on no other Node".
 func (sim *simulation) whyPending(r *replica, plan *Plan) (reason, fix string) {
 	if r.isNeverRecreated() {
-		return "has no controller that would recreate it", "run the pods in a Deployment or StatefulSet, or delete the budget"
+		return "has no controller that would recreate it", "run the pods in a Deployment or StatefulSet, or delete the budget if its pods may be lost"
 	}
 
 	capacityFix := "keep or add Nodes that the pod can run on"
@@ -41,7 +41,7 @@ func (sim *simulation) whyPending(r *replica, plan *Plan) (reason, fix string) {
 		}
 		return reason + ", which counts cordoned and tainted Nodes", "set nodeTaintsPolicy: Honor or whenUnsatisfiable: ScheduleAnyway in " + workload
 	default:
-		return "fits on no other Node", capacityFix + ", or relax the budget"
+		return "fits on no other Node", capacityFix + orRelaxBudget
 	}
 }
 

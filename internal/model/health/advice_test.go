@@ -49,7 +49,7 @@ func TestAdviceFitsTheCause(t *testing.T) {
 		"the drained Node is dead":    {onHost(deadNode), "kubelet on host example://i-1"},
 		"no Node joins":               {onHost(lacksNode(hour)), "bootstrap logs on host example://i-1"},
 		"the bootstrap script fails":  {onHost(lacksInstance(hour, severe(cond(hour, "BootstrapSucceeded False Odd")))), "bootstrap logs on host example://i-1"},
-		"an instance was terminated":  {terminated.objects(), "delete the instance's Machine so that it is replaced; a MachineHealthCheck"},
+		"an instance was terminated":  {terminated.objects(), "holds no data that you need; a MachineHealthCheck"},
 		"that of a NodePool stopped":  {[]fields{stopped}, "spec.management.autoRepair"},
 		"versions do not fit":         {preflight("KubeadmVersionSkew"), "upgrade the control plane first"},
 		"no control plane is given":   {preflight("ControlPlaneIsStable"), "kubectl rollout-pin explain cluster/demo -n clusters-demo"},

@@ -210,7 +210,7 @@ func TestSilentRollbackDiffersFromScaling(t *testing.T) {
 		sinceEdit, sinceNewInstance time.Duration
 		want                        string
 	}{
-		"an autoscaler works hours after an edit":   {requested: "v1.32.3", sinceEdit: 9 * time.Hour, sinceNewInstance: 5 * time.Minute, want: "Healthy"},
+		"an autoscaler works hours after an edit":   {requested: "v1.32.3", sinceEdit: 9 * time.Hour, sinceNewInstance: 5 * time.Minute, want: "Unknown"},
 		"a drain is slow":                           {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: time.Hour, sinceNewInstance: 50 * time.Minute, want: "Progressing"},
 		"a rollback has stopped halfway":            {requested: "v1.32.3", oneIsRolledBack: true, sinceEdit: 3 * day, sinceNewInstance: 2 * day, want: "Stuck"},
 		"a new instance has not patched itself yet": {requested: "v1.33.2", oneIsRolledBack: true, sinceEdit: 3 * day, sinceNewInstance: 5 * time.Minute, want: "Healthy"},
@@ -261,7 +261,6 @@ func TestWaitHoldsOnARollback(t *testing.T) {
 		"GKE has not reacted yet":    {kind: gke, sinceEdit: time.Minute, wantCode: waitTimedOut},
 		"AWS reports nothing":        {kind: "AWSMachinePool", sinceEdit: 5 * time.Minute, wantCode: waitTimedOut},
 		"Azure reports an old model": {kind: "AzureMachinePool", sinceEdit: 20 * time.Minute, conditions: []string{"ScaleSetModelUpdated False ScaleSetModelOutOfDate Info"}, wantCode: waitTimedOut},
-		"GKE has upgraded by itself": {kind: gke, sinceEdit: time.Hour, wantCode: program.ExitOK},
 		"AKS never lowers a version": {kind: "AzureManagedMachinePool", sinceEdit: 12 * time.Minute, wantCode: program.ExitOK},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -99,7 +99,7 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	catalog := policy.Catalog(installedOptions)
 	i := slices.IndexFunc(catalog, func(p policy.Policy) bool { return p.ObjectName() == obj.Name })
 	if i < 0 {
-		return []string{"this version of the plugin has no such policy", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
+		return []string{"this version of the plugin has no such policy; unless a newer version installed it, delete it in the cluster that you compared", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
 	}
 
 	current := catalog[i]

@@ -96,7 +96,7 @@ func (o *completionInstallOptions) Run() error {
 		fmt.Fprintf(o.Out, "%s is up to date\n", name)
 		return nil
 	case err == nil && !bytes.Contains(old, []byte(shimMarker)):
-		return fmt.Errorf("%s exists and was not written by this command: remove it first, or choose another folder with --dir", name)
+		return fmt.Errorf("%s exists and was not written by this command: remove it first if you no longer need it, or choose another folder with --dir", name)
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("read the present completion: %w", err)
 	}

@@ -202,7 +202,7 @@ func (c *invocation) refuseItemsWithPaths() error {
 		a := item.Get("metadata", "annotations")
 		for _, key := range []string{"internal.config.kubernetes.io/path", "config.kubernetes.io/path"} {
 			if path := a.Get(key).Text(); path != "" {
-				return fmt.Errorf("emit none would make the tool that runs this function, such as kpt, delete %s: use emit items here, or --force", report.Clean(path))
+				return fmt.Errorf("emit none would make the tool that runs this function, such as kpt, delete %s: use emit items here, or --force if that tool writes no files back", report.Clean(path))
 			}
 		}
 	}

@@ -51,20 +51,6 @@ func (outcome CheckOutcome) isCausedByParent(f *model.Finding) bool {
 
 const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
 
-// remedyKey groups the replayed commits that the gate blocks by the advice that they get.
-type remedyKey struct {
-	text string
-	// declareRelease stands for the advice to declare a Helm release, whose text differs by file.
-	declareRelease bool
-}
-
-func (c Commit) remedyKey() remedyKey {
-	if c.needsRelease {
-		return remedyKey{declareRelease: true}
-	}
-	return remedyKey{text: c.Next}
-}
-
 // needsRelease reports whether the first failure is about a Helm values file that no release uses.
 func (outcome CheckOutcome) needsRelease() bool {
 	if len(outcome.Failing) == 0 || outcome.result() != NotKnown {

@@ -198,7 +198,7 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 		steps = append(steps, s.Plugin.installNote(s.CI, job.Path))
 	} else if cannotRun {
 		steps = append(steps, "The existing job cannot run, because it lacks the repository or version of this plugin. "+
-			"Delete "+job.Path+" and run init --write again with --plugin-repository URL --plugin-version TAG_OR_COMMIT.")
+			"Delete "+job.Path+", after saving any edits of your own, and run init --write again with --plugin-repository URL --plugin-version TAG_OR_COMMIT.")
 	}
 	if !job.Written && len(s.Checks) > 0 {
 		steps = append(steps, "Check that your job runs check with "+s.gateFlags()+".")

@@ -123,7 +123,7 @@ func TestSettingsWithTheOtherSuffixAreKept(t *testing.T) {
 	assert.NoFileExists(t, filepath.Join(dir, ".rollout-pin.yaml"))
 }
 
-func TestEachRemedyIsPrintedOnce(t *testing.T) {
+func TestEachGroupOfCommitsHasItsRemedy(t *testing.T) {
 	r := &Report{
 		Survey: Survey{Unreadable: []Unreadable{{Unit: "Application a", Remedy: "render it"}}},
 		Commits: []Commit{
@@ -136,11 +136,9 @@ func TestEachRemedyIsPrintedOnce(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, r.Print(&out, report.Style{}))
 
-	assert.Equal(t, 1, strings.Count(out.String(), "approve it"))
-	assert.Equal(t, 1, strings.Count(out.String(), "render it"))
-	assert.Regexp(t, `a1 .*\n  c3 .*\n  Next, for the 2 commits just above: approve it`, out.String())
-	assert.Regexp(t, `b2 .*\n    Next: see the remedy for Application a above`, out.String())
-	assert.Regexp(t, `d4 .*\n    Next: see the remedy for c3 above`, out.String())
+	assert.Regexp(t, `a1 .*\n  c3 .*\n  Next, for these 2 commits: approve it`, out.String())
+	assert.Regexp(t, `b2 .*\n    Next: render it`, out.String())
+	assert.Regexp(t, `d4 .*\n    Next: approve it`, out.String())
 }
 
 func TestNoCommitCanRepairItsBase(t *testing.T) {

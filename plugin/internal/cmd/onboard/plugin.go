@@ -76,7 +76,7 @@ func (p Plugin) installNote(system, job string) string {
 	switch {
 	case len(flags) > 0:
 		return "The job cannot run yet: init does not know a published repository and version of this plugin, so CI cannot install the plugin. " +
-			"Delete " + job + " and run init --write again with " + strings.Join(flags, " ") + "."
+			"Delete " + job + ", after saving any edits of your own, and run init --write again with " + strings.Join(flags, " ") + "."
 	case p.FromSource() && system == GitLab:
 		return "The job builds the plugin from " + p.Version + " of " + p.Repository + ", so that revision must be pushed there. Every run repeats the build, which takes several minutes. " +
 			"To download a release instead, set ROLLOUT_PIN_VERSION in " + job + " to the release's tag."

@@ -69,7 +69,7 @@ func needsValues(u *render.Unit) bool {
 	})
 }
 
-const declareReleaseAdvice = "give the chart its values with an entry in the setting releases, as shown below"
+const declareReleaseAdvice = "give the chart its values with an entry in the setting releases"
 
 func releasesNote(entries []string) string {
 	return "Some charts render their pools only with values. To supply the values, add `releases: [" + strings.Join(entries, ", ") + "]` to the settings. " +

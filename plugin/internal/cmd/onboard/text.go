@@ -29,13 +29,7 @@ const (
 // Print writes the report of `init` for people: the pools, the units (charts, Kustomizations, ...) that
 // could not be rendered, and the past commits that the gate would have blocked.
 func (r *Report) Print(w io.Writer, style report.Style) error {
-	p := &printer{wide: style.Wide, width: lineWidth(style), remedyLocations: map[remedyKey]string{}}
-	// A note at the end says how to declare a Helm release, so commits with that remedy only refer to
-	// it.
-	if r.hasReleaseNote {
-		p.remedyLocations[remedyKey{declareRelease: true}] = "the note on values files below"
-	}
-
+	p := &printer{wide: style.Wide, width: lineWidth(style), hasReleaseNote: r.hasReleaseNote}
 	p.printOverview(r)
 	p.printUnreadable(r.Unreadable)
 	p.printHistory(r.Commits)
@@ -53,8 +47,8 @@ type printer struct {
 	out   strings.Builder
 	wide  bool
 	width int
-	// remedyLocations says where each remedy was printed, so that it can be referred to.
-	remedyLocations map[remedyKey]string
+	// hasReleaseNote is true if the report ends with an example for the setting releases.
+	hasReleaseNote bool
 }
 
 func (p *printer) line(text string) {
@@ -95,7 +89,7 @@ func (p *printer) printOverview(r *Report) {
 	case len(r.clusterctlTemplates) > 0:
 		p.line(noPools + ", but found templates of clusterctl.")
 	case len(r.Unreadable) > 0:
-		p.line(noPools + " in the manifests that could be rendered. The pools may be in the unrendered parts that are listed below.")
+		p.line(noPools + " in the manifests that could be rendered. The pools may be in the unrendered parts.")
 	case len(r.unreadValues) > 0:
 		p.line(noPools + ", but found Helm values files that no HelmRelease or Application reads.")
 	case slices.ContainsFunc(r.Commits, func(c Commit) bool { return c.Result != Passes }):
@@ -175,7 +169,6 @@ func (p *printer) printUnreadable(all []Unreadable) {
 		p.line("")
 		p.list("  ", p.unreadableLines(same), maxUnits)
 		p.line("  Remedy: " + same[0].Remedy + ".")
-		p.remedyLocations[remedyKey{text: same[0].Remedy}] = "the remedy for " + same[0].Unit + " above"
 	}
 	if shown < len(groups) {
 		p.line("")
@@ -248,7 +241,7 @@ func (p *printer) printHistory(commits []Commit) {
 		p.line("")
 		p.line(group.heading + " (" + plural.Count(len(same), "commit") + "):")
 		shown := p.shownCount(len(same), maxCommits)
-		for _, sameRemedy := range lists.GroupBy(same[:shown], Commit.remedyKey) {
+		for _, sameRemedy := range lists.GroupBy(same[:shown], p.remedyOf) {
 			for _, c := range sameRemedy {
 				p.printCommit(c)
 			}
@@ -274,20 +267,20 @@ func (p *printer) printCommit(c Commit) {
 	}
 }
 
-// printNextStep prints the remedy for a group of commits, or refers to where it was printed before.
+// printNextStep prints the remedy for a group of commits.
 func (p *printer) printNextStep(sameRemedy []Commit) {
 	label := "    Next: "
 	if len(sameRemedy) > 1 {
-		label = "  Next, for the " + plural.Count(len(sameRemedy), "commit") + " just above: "
+		label = "  Next, for these " + plural.Count(len(sameRemedy), "commit") + ": "
 	}
+	p.line(label + p.remedyOf(sameRemedy[0]))
+}
 
-	first := sameRemedy[0]
-	if place, printed := p.remedyLocations[first.remedyKey()]; printed {
-		p.line(label + "see " + place)
-		return
+func (p *printer) remedyOf(c Commit) string {
+	if c.needsRelease && p.hasReleaseNote {
+		return declareReleaseAdvice
 	}
-	p.line(label + first.Next)
-	p.remedyLocations[first.remedyKey()] = "the remedy for " + ShortID(sameRemedy[len(sameRemedy)-1].ID) + " above"
+	return c.Next
 }
 
 // printProposals lists the candidates for --unrelated, so that the user can try them before --write.
@@ -296,7 +289,7 @@ func (p *printer) printProposals(proposals []Proposal) {
 		return
 	}
 	p.line("")
-	p.line("Each flag below names a part of the repository that could not be rendered. If you know that a part creates no machines, run init again with its flag, so that changes to that part pass the gate without an approval:")
+	p.line("Each of these flags names a part of the repository that could not be rendered. If you know that a part creates no machines, run init again with its flag, so that changes to that part pass the gate without an approval:")
 	p.list("  ", lists.Map(proposals, func(proposal Proposal) string {
 		return "--unrelated " + workdir.ShellQuote(proposal.Glob) + proposal.trailingComment()
 	}), maxUnits)

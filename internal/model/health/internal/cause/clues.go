@@ -2,7 +2,6 @@ package cause
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -94,10 +93,9 @@ func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 // mayBeOwnEtcdMember reports whether a member without a Machine appeared while this Machine was joining.
 // Cluster API matches members by Node, so that is an effect of the missing Node, and not its cause.
 func mayBeOwnEtcdMember(e chain.Evidence, waiting *tree.Object) bool {
-	return waiting.IsMachine() && waiting.LacksNode() && !e.Since.Before(waiting.CreatedAt) && unmatchedEtcdMember.MatchString(e.Message)
+	isUnmatched := strings.Contains(e.Message, "does not have a corresponding") || strings.Contains(e.Message, "members does not match the list")
+	return isUnmatched && waiting.IsMachine() && waiting.LacksNode() && !e.Since.Before(waiting.CreatedAt)
 }
-
-var unmatchedEtcdMember = regexp.MustCompile(`(?i)does not have a corresponding machine|etcd members does not match the list of machines`)
 
 // rank is the significance of the evidence, in which an error outranks details, and those a bare wait.
 // Known errors get a bonus.

@@ -53,7 +53,7 @@ func mayRollBackSilently(in *Input, running []string) bool {
 	switch {
 	case !slices.ContainsFunc(running, isRequested):
 		return !timer.Reached(versionWritten.Add(silentRollbackStart))
-	case newerMinor(running, requested) != "":
+	case slices.ContainsFunc(running, func(v string) bool { return hasNewerMinor(v, requested) }):
 		return true // The rollback is half done, however long ago it stopped.
 	}
 	// Patches also differ in a settled pool, because Flatcar upgrades a kubelet some time after its boot.
@@ -65,25 +65,19 @@ func mayRollBackSilently(in *Input, running []string) bool {
 func PossiblyIgnoredRollback(in *Input) (_ chain.Link, found bool) {
 	pool := in.Tree.Pool
 	requested := pool.Find(versionField(in.Tree)...).Text()
-	running := newerMinor(in.KubeletVersions, requested)
-	if running == "" || !providerLowersVersion(in.Tree) {
+	newer := slices.IndexFunc(in.KubeletVersions, func(v string) bool { return hasNewerMinor(v, requested) })
+	if newer < 0 || !providerLowersVersion(in.Tree) {
 		return chain.Link{}, false
 	}
 
 	written := conditions.FieldEditedAt(pool.Object, versionField(in.Tree)...)
 	neverEdited := pool.Find("metadata", "generation").Text() == "1" || !written.IsZero() && !written.After(pool.CreatedAt.Add(clockSkew))
-	message := "kubelet " + running + " is newer than the requested " + requested + ": either a rollback has not replaced the machines, or the requested version is outdated"
+	message := "kubelet " + in.KubeletVersions[newer] + " is newer than the requested " + requested + ": either a rollback has not replaced the machines, or the requested version is outdated"
 	return chain.Link{Object: pool.Object, Reason: NewerKubelet, Message: chain.Sanitize(message), At: pool.Get(versionField(in.Tree)...)}, !neverEdited
 }
 
-// newerMinor returns the first running version that has a higher minor version than requested, or "".
-func newerMinor(running []string, requested string) string {
-	for _, v := range running {
-		if kubelet.Compare(v, requested) == kubelet.Newer && version.ParseOrZero(v).Minor() > version.ParseOrZero(requested).Minor() {
-			return v
-		}
-	}
-	return ""
+func hasNewerMinor(running, requested string) bool {
+	return kubelet.Compare(running, requested) == kubelet.Newer && version.ParseOrZero(running).Minor() > version.ParseOrZero(requested).Minor()
 }
 
 func versionField(t *tree.Tree) []string {

@@ -87,7 +87,7 @@ func adviceForHealthCheck(t *tree.Tree, diagnosis cause.Diagnosis) []string {
 	if !slices.ContainsFunc(diagnosis.OtherFailures, func(l chain.Link) bool { return l.Reason == "TooManyUnhealthy" }) {
 		return nil
 	}
-	return []string{"too many machines are unhealthy for the health check to replace any: once their common cause is fixed, delete the Machines that stay down"}
+	return []string{"too many machines are unhealthy for the health check to replace any: once their common cause is fixed, delete the Machines that stay down, unless they hold data that you need"}
 }
 
 func adviceForStep(t *tree.Tree, diagnosis cause.Diagnosis) []string {
@@ -123,7 +123,7 @@ func adviceForExternalCause(t *tree.Tree, link chain.Link) string {
 
 func restoreInfrastructure(t *tree.Tree) string {
 	ref := t.ClusterInfrastructureReference()
-	return "restore " + ref.Kind + " " + ref.Name + "; to finish a deletion without that object, delete the instances at the provider, and then remove the finalizers of their infrastructure machines"
+	return "restore " + ref.Kind + " " + ref.Name + "; to finish a deletion without that object, delete the instances of the deleted Machines at the provider (see their spec.providerID), make sure that they are gone, and then remove the finalizers of their infrastructure machines"
 }
 
 // adviceForCause adapts the step's advice to its root cause, link. If that is in another object, such as

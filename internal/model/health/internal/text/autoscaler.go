@@ -24,13 +24,13 @@ func replicasConflict(t *tree.Tree) string {
 		return ""
 	}
 	if entry.Find("replicas").Exists() {
-		return "the Cluster's topology sets replicas, and so undoes what the autoscaler decides: remove replicas from its entry " + entry.Find("name").Text()
+		return "the Cluster's topology sets replicas, and so undoes what the autoscaler decides: remove replicas from its entry " + entry.Find("name").Text() + ", once the pool's size is within the autoscaler's limits"
 	}
 
 	for _, managed := range t.Pool.Find("metadata", "managedFields").Items() {
 		manager := managed.Find("manager").Text()
 		if slices.Contains(deliveryTools, manager) && managed.Find("fieldsV1", "f:spec", "f:replicas").Present() {
-			return manager + " has set spec.replicas; if your manifest has that field, remove the field, because otherwise each sync undoes what the autoscaler decides"
+			return manager + " has set spec.replicas; if your manifest has that field, remove the field once the pool's size is within the autoscaler's limits, because otherwise each sync undoes what the autoscaler decides"
 		}
 	}
 	return ""

@@ -17,13 +17,13 @@ import (
 func adviceForDrain(d conditions.Drain) string {
 	switch d.Obstacle {
 	case conditions.OverlappingBudgets:
-		return "the API server never evicts a pod that two PodDisruptionBudgets select: delete one of the budgets, or narrow its selector" + timeoutHint
+		return "the API server never evicts a pod that two PodDisruptionBudgets select: delete one of the budgets that no operator manages and no other pod needs, or narrow its selector" + timeoutHint
 	case conditions.BudgetRefuses:
 		return adviceForBudget(d) + timeoutHint
 	case conditions.EvictionFails:
 		return "fix the error of the eviction: check the admission webhooks for pods/eviction, and the workload cluster's API server" + timeoutHint
 	case conditions.PodsMustComplete:
-		return "the drain waits for pods to complete, as their label cluster.x-k8s.io/drain or a MachineDrainRule asks: let them finish, or delete them" + timeoutHint
+		return "the drain waits for pods to complete, as their label cluster.x-k8s.io/drain or a MachineDrainRule asks: let them finish, or delete those pods if their work can be repeated" + timeoutHint
 	case conditions.PodsTerminate:
 		return "the drain continues once the node's pods are gone: check why the remaining pods do not terminate" + timeoutHint
 	default:

@@ -31,6 +31,6 @@ func OnDeleteHold(pool *model.Object, namespace string) steps.Hold {
 		Object:    pool,
 		Condition: tree.Condition{Reason: "OnDelete", Message: "with the strategy OnDelete, a machine is replaced only when you delete it"},
 		Until:     "the outdated machines to be deleted",
-		Advice:    "each old machine is replaced when you delete it: kubectl delete machine -n " + namespace + " NAME",
+		Advice:    "each old machine is replaced when you delete it; delete one at a time, while the others are available and after saving its local data; in the management cluster: kubectl delete machine -n " + namespace + " NAME",
 	}
 }

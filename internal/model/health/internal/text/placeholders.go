@@ -28,6 +28,8 @@ const (
 	nodePlaceholder = "{node}"
 	// timeoutHint says whether and how to limit a step of a deletion.
 	timeoutHint = "{timeout}"
+	// deletionCaution names the Machine, and what to make sure of before deleting it.
+	deletionCaution = "{deletion caution}"
 	// raiseStartupPlaceholder says how a new machine gets more time from its health check.
 	raiseStartupPlaceholder = "{raise startup}"
 )
@@ -35,31 +37,36 @@ const (
 // expandPlaceholders fills in the placeholders of a step's advice. Each value is computed only if
 // needed, because finding a controller or a host is slow in a large fleet.
 func expandPlaceholders(t *tree.Tree, unmet steps.Unmet, advice string) string {
-	advice = strings.ReplaceAll(advice, subjectPlaceholder, subjectOf(t))
-	if strings.Contains(advice, logsPlaceholder) {
-		advice = strings.ReplaceAll(advice, logsPlaceholder, logsOfStep(t, unmet))
+	expand := func(placeholder string, value func() string) {
+		if strings.Contains(advice, placeholder) {
+			advice = strings.ReplaceAll(advice, placeholder, value())
+		}
 	}
 
 	machineOwner := cmp.Or(t.ClusterAPIPool, unmet.Object)
-	if strings.Contains(advice, clusterPlaceholder) {
-		advice = strings.ReplaceAll(advice, clusterPlaceholder, clusterNameOf(machineOwner))
-	}
-	if strings.Contains(advice, coreLogsPlaceholder) {
-		advice = strings.ReplaceAll(advice, coreLogsPlaceholder, logsOf(t, model.Reference{GroupKind: tree.ClusterAPIKind("Machine"), Namespace: machineOwner.Namespace}))
-	}
-	if strings.Contains(advice, raiseStartupPlaceholder) {
-		advice = strings.ReplaceAll(advice, raiseStartupPlaceholder, raiseStartupTimeout(t, unmet.Object))
-	}
-	if strings.Contains(advice, hostPlaceholder) {
-		advice = strings.ReplaceAll(advice, hostPlaceholder, hostOf(unmet.Object))
-	}
-	if strings.Contains(advice, nodePlaceholder) {
-		advice = strings.ReplaceAll(advice, nodePlaceholder, nodeSelector(unmet.Object))
-	}
-	if strings.Contains(advice, timeoutHint) {
-		advice = strings.ReplaceAll(advice, timeoutHint, adviceOnTimeout(t, unmet, namesOperatorBudget(unmet)))
-	}
+	expand(subjectPlaceholder, func() string { return subjectOf(t) })
+	expand(logsPlaceholder, func() string { return logsOfStep(t, unmet) })
+	expand(clusterPlaceholder, func() string { return clusterNameOf(machineOwner) })
+	expand(coreLogsPlaceholder, func() string {
+		return logsOf(t, model.Reference{GroupKind: tree.ClusterAPIKind("Machine"), Namespace: machineOwner.Namespace})
+	})
+	expand(raiseStartupPlaceholder, func() string { return raiseStartupTimeout(t, unmet.Object) })
+	expand(hostPlaceholder, func() string { return hostOf(unmet.Object) })
+	expand(nodePlaceholder, func() string { return nodeSelector(unmet.Object) })
+	expand(timeoutHint, func() string { return adviceOnTimeout(t, unmet, namesOperatorBudget(unmet)) })
+	expand(deletionCaution, func() string { return cautionBeforeDeleting(t, unmet.Object) })
 	return advice
+}
+
+func cautionBeforeDeleting(t *tree.Tree, o *tree.Object) string {
+	machine := "that Machine"
+	if o.IsMachine() {
+		machine = "Machine " + o.Namespace + "/" + o.Name
+	}
+	if t.IsControlPlane() {
+		return "; first make sure that etcd, if it has data, has a backup and keeps its quorum without " + machine
+	}
+	return "; first make sure that " + machine + " holds no data that you need"
 }
 
 // subjectOf names what is assessed. That is a pool, or a cluster that has none.

@@ -36,7 +36,7 @@ func AdviceTemplate(t *tree.Tree, unmet steps.Unmet) string {
 	case instanceIsLost(t, unmet):
 		return replaceLostInstance(t, unmet.Object)
 	case unmet.IsTerminalFailure && unmet.Object.IsMachine(), neverRetried(t, unmet):
-		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced"
+		return "the failure is terminal: fix the cause, then delete the Machine so that it is replaced" + deletionCaution
 	case unmet.IsTerminalFailure:
 		return "the failure is terminal: fix the cause, then check the controller's logs" + logsPlaceholder
 	case unmet.Step == steps.CreateInstance && NamesQuota(unmet.RootCause().Message):

@@ -3,13 +3,13 @@
 
 - phrases: [failed calling webhook, conversion webhook for]
   means: a webhook cannot be called
-  fix: repair the pods, Service and certificate of the webhook that the message names, or remove its configuration if it is left over
+  fix: repair the pods, Service and certificate of the webhook that the message names, or remove its configuration if its controller was uninstalled for good
 - phrases: [field is immutable, spec is immutable, value is immutable, cannot be modified]
   means: an edit changes an immutable field
   fix: revert the field that the message names; to change a template, create one with a new name and refer to that
 - phrases: [denied the request, violates podsecurity]
   means: an admission rule refuses the request
-  fix: correct what the message names, or exempt the object from that webhook or policy
+  fix: correct what the message names, or exempt the object from that webhook or policy if its owner agrees
 
 # etcd and the control plane
 - phrases: [does not have a corresponding machine, etcd members does not match the list of machines]
@@ -22,7 +22,7 @@
 - phrases: [remote connection probe failed, last successful probe at, connection to the workload cluster is down]
   codes: [ConnectionDown]
   means: Cluster API cannot reach the workload cluster
-  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificate has expired (status.certificatesExpiryDate of the control plane's Machines), renew it on their hosts; otherwise renew an expired kubeconfig, or repair the API server or its endpoint; the error is in the logs{core logs}"
+  fix: "try the kubeconfig in Secret {cluster}-kubeconfig: if the API server's certificates have expired (status.certificatesExpiryDate of the control plane's Machines), renew those on the hosts; if the kubeconfig is refused, renew it if it has expired; else repair the API server or its endpoint; the error is in the logs{core logs}"
 
 # Addresses and hosts
 - phrases: [no ip addresses available in range set]
@@ -38,7 +38,7 @@
   steps: &provider [ClusterInfrastructure, InitializeControlPlane, CreateMachine, CreateInstance, DeleteInstance, RemoveFinalizers, PoolConditions, CountMachines, JoinNode]
   onlyCreation: true
   means: no free host matches
-  fix: add or release a host, or correct the host selector; without a spare host, a rollout needs maxSurge 0
+  fix: add a host, release one whose disks may be erased, or correct the host selector; without a spare host, a rollout needs maxSurge 0
 - phrases: [registration error, power management error, failed to get power state]
   steps: *provider
   means: the host's BMC cannot be used
