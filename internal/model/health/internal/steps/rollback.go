@@ -71,7 +71,7 @@ func PossiblyIgnoredRollback(in *Input) (_ chain.Link, found bool) {
 	}
 
 	written := conditions.FieldEditedAt(pool.Object, versionField(in.Tree)...)
-	neverEdited := pool.Find("metadata", "generation").Text() == "1" || !written.IsZero() && !written.After(pool.CreatedAt.Add(clockSkew))
+	neverEdited := !written.IsZero() && !written.After(pool.CreatedAt.Add(clockSkew))
 	message := "kubelet " + in.KubeletVersions[newer] + " is newer than the requested " + requested + ": either a rollback has not replaced the machines, or the requested version is outdated"
 	return chain.Link{Object: pool.Object, Reason: NewerKubelet, Message: chain.Sanitize(message), At: pool.Get(versionField(in.Tree)...)}, !neverEdited
 }
