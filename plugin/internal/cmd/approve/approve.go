@@ -57,11 +57,12 @@ shop/shop-web. POOL can also be a glob, a Cluster, or the name of something that
 
 If you can download a chart that CI cannot, name its release, for example HelmRelease/tools/agent.
 approve then writes the approval that CI asks for, and prints what the change does with that chart.
-Add '*' to approve the rest of the change too.
+Add '*' to approve the rest of the change too. If the chart reveals an error, approve writes nothing.
 
 If you know that an error of check is mistaken, name its rule, for example admission/refused. approve
 then accepts this change's errors of that rule, and approves the rollouts that follow if the cluster
-takes the change. Without the name of a rule, approve accepts no error.
+takes the change. Without the name of a rule, approve accepts no error. If you also name pools or
+Clusters, it accepts only their errors.
 
 When a preflight Job blocks a Flux or Argo CD sync, the Job's log contains an approve command that
 you can copy. That command names each pool as POOL@DIGEST, where DIGEST is a hash that identifies
@@ -164,6 +165,11 @@ func (o *approveOptions) Run(ctx context.Context) error {
 			return fmt.Errorf("%w\n%s", err, advice)
 		}
 		return err
+	}
+	if run.releases.hideErrorOf(run.report) {
+		run.report.Mask(run.Mask)
+		o.printRemainingErrors(run, "The change has these errors:")
+		return errors.New("nothing was approved, because CI cannot see the errors of a release that it cannot download, and would pass")
 	}
 
 	store := o.openStore(ctx, run, plan)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
@@ -49,7 +50,7 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 		selectors = nil
 	}
 
-	plan := o.planPredictions(run)
+	plan := o.planPredictions(run, selectors)
 	for _, inCluster := range lists.GroupBy(allNeeded, func(n neededApproval) *model.Snapshot { return n.desired }) {
 		desired := inCluster[0].desired
 		namespaces := namespacesInUse(desired)
@@ -79,10 +80,9 @@ func (o *approveOptions) planFromChange(run *gateRun) (approvalPlan, error) {
 		}
 	}
 
-	if err := requireMatches(selectors, allNeeded, run.predictions); err != nil {
-		return plan, err
-	}
-	return plan, nil
+	// A new Cluster rolls nothing, but may have an error to accept.
+	ofRollouts := lists.Filter(selectors, func(by selector) bool { return !slices.ContainsFunc(run.predictions, run.acceptedBy(by)) })
+	return plan, requireMatches(ofRollouts, allNeeded, run.predictions)
 }
 
 // subjectNames returns the arguments that do not name a rule.
@@ -118,7 +118,7 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 			Subject:     management.PoolSubject(r),
 			existing:    management.Change.Approval(r),
 			desired:     management.Change.New,
-			pool:        poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool},
+			pool:        nameOf(r),
 			deliveredBy: management.DefiningUnits(r),
 			inherited:   management.InheritedSources(r),
 		})
@@ -129,6 +129,10 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 		})
 	}
 	return out
+}
+
+func nameOf(r rollout.Rollout) poolname.Pool {
+	return poolname.Pool{Kind: r.Kind, Namespace: r.Namespace, Cluster: r.Cluster, Name: r.Name, Entry: r.Pool}
 }
 
 // newRecord chooses where an approval is stored. Approvals are entries of ConfigMap manifests, with one

@@ -17,15 +17,17 @@ import (
 )
 
 // planPredictions plans an entry for each error whose rule the arguments name. It accepts no other error,
-// or a script that runs approve would accept every typo.
-func (o *approveOptions) planPredictions(run *gateRun) approvalPlan {
+// or a script that runs approve would accept every typo. The others stay errors in run.report.
+func (o *approveOptions) planPredictions(run *gateRun, selectors []selector) approvalPlan {
+	isAccepted := run.acceptedBy(selectors...)
 	var plan approvalPlan
 	for _, inCluster := range lists.GroupBy(run.predictions, func(p evaluate.Prediction) *model.Snapshot { return p.Desired }) {
 		desired := inCluster[0].Desired
 		namespaces := namespacesInUse(desired)
 		for _, p := range inCluster {
 			needed := neededApproval{Subject: p.Subject(), existing: p.Approval, deliveredBy: []string{p.Unit}}
-			if !run.namedRules[p.Rule] && !needed.isApproved() {
+			if !isAccepted(p) && !needed.isApproved() {
+				run.restoreErrors(p)
 				continue
 			}
 			if problem := whyNotInDir(needed, o.dir); problem != "" {
@@ -35,7 +37,7 @@ func (o *approveOptions) planPredictions(run *gateRun) approvalPlan {
 
 			record := newRecord(run, desired, needed, namespaces)
 			record.Entry = p.Entry()
-			if run.namedRules[p.Rule] {
+			if isAccepted(p) {
 				plan.toWrite = append(plan.toWrite, record)
 			} else {
 				record.Reason = p.Approval.Reason
@@ -44,6 +46,37 @@ func (o *approveOptions) planPredictions(run *gateRun) approvalPlan {
 		}
 	}
 	return plan
+}
+
+// acceptedBy returns a test for the errors of the named rules. With selectors, such an error must be about a
+// selected object, an object of a selected release, or the manifest, Cluster or template of a selected pool.
+func (run *gateRun) acceptedBy(selectors ...selector) func(evaluate.Prediction) bool {
+	ofPools := map[string][]model.Reference{}
+	for _, management := range run.managementClusters {
+		target := management.Change.Target
+		for _, r := range management.Change.Rollouts {
+			pool := neededApproval{Subject: management.PoolSubject(r), pool: nameOf(r)}
+			if slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(pool) }) {
+				ofPools[target] = append(append(ofPools[target], r.Inputs...), verdict.DefinitionOf(&r), verdict.ClusterOf(&r))
+			}
+		}
+	}
+	return func(p evaluate.Prediction) bool {
+		isNamed := slices.ContainsFunc(selectors, func(by selector) bool {
+			return p.Subject().MatchesName(by.text) || slices.Contains(run.releases.byArgument[by.text], p.Unit)
+		})
+		return run.namedRules[p.Rule] && (len(selectors) == 0 || isNamed || slices.Contains(ofPools[p.Subject().Target], p.Ref))
+	}
+}
+
+// restoreErrors corrects the report, whose evaluation took every error of a named rule for accepted.
+func (run *gateRun) restoreErrors(p evaluate.Prediction) {
+	for _, f := range run.report.Findings() {
+		isInTarget := f.Folder == "" || f.Folder == p.Subject().Target
+		if f.Rule == p.Rule && isInTarget && model.IsSuppressedBy(f, model.ByApproval) && f.Object.Reference() == p.Ref {
+			f.Suppressed = nil
+		}
+	}
 }
 
 // unusedRuleError says why naming a rule accepts nothing.
@@ -84,12 +117,17 @@ func (o *approveOptions) printFindings(run *gateRun, plan approvalPlan) {
 		return f.Severity == model.Warning && f.Suppressed == nil && f.Object != nil && approved[f.Object.Reference()]
 	}))
 
-	o.writeList(o.ErrOut, "These errors remain, and still fail the check:", describe(failsDespiteApproval))
+	o.printRemainingErrors(run, "These errors remain, and still fail the check:")
+}
+
+func (o *approveOptions) printRemainingErrors(run *gateRun, heading string) {
+	findings := lists.Filter(run.report.Findings(), failsDespiteApproval)
+	o.writeList(o.ErrOut, heading, lists.FlatMap(findings, describeFinding))
 	mayBeMistaken := lists.FilterMap(findings, func(f *model.Finding) (string, bool) {
-		return f.Rule, failsDespiteApproval(f) && slices.ContainsFunc(run.predictions, func(p evaluate.Prediction) bool { return p.Rule == f.Rule })
+		return f.Rule, slices.ContainsFunc(run.predictions, func(p evaluate.Prediction) bool { return p.Rule == f.Rule })
 	})
 	if len(mayBeMistaken) > 0 {
-		fmt.Fprintln(o.ErrOut, "Correct them. If you know that one is mistaken, add its rule to this command: "+strings.Join(lists.SortedUnique(mayBeMistaken), " "))
+		fmt.Fprintln(o.ErrOut, "Correct them. If you know that one is mistaken, add its rule to this command (and its Cluster, if you name others): "+strings.Join(lists.SortedUnique(mayBeMistaken), " "))
 	}
 }
 

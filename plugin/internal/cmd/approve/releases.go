@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -32,6 +33,7 @@ type namedReleases struct {
 	rendered []string
 	// withoutDownloads has each management cluster as CI sees it. It is empty if the author sees the same.
 	withoutDownloads []*approval.Matcher
+	findingsInCI     []*model.Finding
 	// isRelease has all releases of the change, named or not.
 	isRelease map[string]bool
 }
@@ -70,8 +72,18 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 	if err != nil {
 		return named, err
 	}
-	named.withoutDownloads = asInCI.Evaluation.Gate.Targets
+	named.withoutDownloads, named.findingsInCI = asInCI.Evaluation.Gate.Targets, asInCI.Report.Findings()
 	return named, nil
+}
+
+// hideErrorOf reports whether the author's report has an error that CI lacks, such as a skipped minor version
+// in a chart. The approval of the release would accept that error, although nobody has named its rule.
+func (n namedReleases) hideErrorOf(own *report.Check) bool {
+	return len(n.rendered) > 0 && slices.ContainsFunc(own.Findings(), func(f *model.Finding) bool {
+		return failsDespiteApproval(f) && !slices.ContainsFunc(n.findingsInCI, func(inCI *model.Finding) bool {
+			return inCI.Severity == f.Severity && inCI.Message == f.Message && inCI.Folder == f.Folder && inCI.Fingerprint() == f.Fingerprint()
+		})
+	})
 }
 
 // lacksDownloadsOf reports whether the author cannot render a release either. If they lack only the old chart

@@ -35,6 +35,7 @@ const findingKind = "Finding"
 // counts only for a check that knows no more than the one which it was made from.
 type Prediction struct {
 	Rule string
+	Ref  model.Reference
 	// Unit delivers the object. It is empty for a plain manifest.
 	Unit string
 
@@ -49,6 +50,7 @@ func (m *Matcher) Prediction(rule model.Meta, findings []*model.Finding, basis B
 	ref := findings[0].Object.Reference()
 	p := Prediction{
 		Rule:   rule.ID,
+		Ref:    ref,
 		fields: lists.SortedUnique(lists.Map(findings, func(f *model.Finding) string { return m.Mask(f.Subject + " " + f.Field) })),
 		object: m.findingSubject(rule.ID, ref),
 	}
@@ -59,6 +61,7 @@ func (m *Matcher) Prediction(rule model.Meta, findings []*model.Finding, basis B
 		p.Unit = o.Origin.Unit
 		p.object.Owner = cmp.Or(o.Find("spec", "clusterName").Text(), ref.Name)
 	}
+	p.object.names = []string{ref.Name, ref.Kind + "/" + ref.Name, p.object.Owner}
 	return p
 }
 
