@@ -11,21 +11,21 @@ import (
 // Flux and Helm forget such an object.
 
 // DeletedLaterBy says what would later delete an object that left git but stays in the cluster. It asks
-// the nearest unit above the object that the head still has.
+// the nearest unit above the object that the head still has, if pruning there would reach the object.
 func (o *Outcome) DeletedLaterBy() string {
 	if u := o.unpruned; u != nil {
 		return "`kubectl delete`, or by removing " + u.owner.Kind + " " + u.owner.Name + " or its Namespace"
 	}
 	for _, m := range o.RenderedInBase {
-		u := m.Unit
-		for u.OtherSide == nil && hasController(u.ParentUnit) {
-			u = u.ParentUnit
+		u, object := m.Unit, m.Object.Object
+		for u.OtherSide == nil && hasController(u.ParentUnit) && u.Definition != nil && isDeletedWithUnit(u, object) {
+			u, object = u.ParentUnit, u.Definition.Object
 		}
 		if u.OtherSide != nil && byArgoCD(u) {
 			return "switching pruning on for " + u.String() + ", or a manual sync that prunes"
 		}
 		if byArgoCD(m.Unit) {
-			return "a new Application of the same name that prunes"
+			return "a sync that prunes, even by a new Application of the same name"
 		}
 	}
 	return "removing its Cluster or Namespace"

@@ -14,12 +14,14 @@ import (
 func TestDeletedLaterBy(t *testing.T) {
 	const forgotten = "removing its Cluster or Namespace"
 	automated := argoSync("automated: {}")
+	cascading := unit(manifest.Application, "name: u, "+finalizer, poolsPath)
 	argoRoot := folders + file("root.yaml", application("root", "units", "automated: {}"))
 	texts{
 		"an Application that remains":           {edit(automated+old, automated), "switching pruning on for Application default/u"},
 		"the same, below another one":           {edit(argoRoot+automated+old, argoRoot+automated), "switching pruning on for Application default/u"},
-		"the parent of a removed Application":   {edit(argoRoot+automated+old, argoRoot), "switching pruning on for Application default/root"},
-		"the parent of a removed Kustomization": {edit(argoRoot+notPruning+old, argoRoot), "switching pruning on for Application default/root"},
+		"the parent of a removed Application":   {edit(argoRoot+cascading+old, argoRoot), "switching pruning on for Application default/root"},
+		"not without a finalizer":               {edit(argoRoot+automated+old, argoRoot), "a sync that prunes"},
+		"the parent of a removed Kustomization": {edit(argoRoot+notPruning+old, argoRoot), forgotten},
 		"a removed Application":                 {edit(automated+old, folders), "a new Application of the same name"},
 		"the same, below a Kustomization":       {edit(root("prune: true")+automated+old, root("prune: true")), "a new Application of the same name"},
 		"Flux forgets the object":               {edit(notPruning+old, notPruning), forgotten},

@@ -40,6 +40,10 @@ const (
 	stillInGit
 	// stillReferenced is for the control plane of a Cluster that stays, for example.
 	stillReferenced
+	// formerInstances is for the infrastructure pool of a MachinePool that now refers to another one.
+	formerInstances
+	// formerClusterPart is for a control plane or infrastructure cluster that its Cluster no longer refers to.
+	formerClusterPart
 )
 
 // UnprunedOf returns nil unless an owner keeps Argo CD from deleting the object. The outcome may be nil.
@@ -48,6 +52,11 @@ func UnprunedOf(o *Outcome) *Unpruned {
 		return nil
 	}
 	return o.unpruned
+}
+
+// OptsOutOfArgoCDDeletion reports whether an object's own annotation keeps it when its Application is deleted.
+func OptsOutOfArgoCDDeletion(o *model.Object) bool {
+	return optionIn(annotatedOptions(o), "Delete") == "false" || helmKeeps(o)
 }
 
 // markUnpruned marks the objects that leave an Application and whose owner stays.
@@ -169,11 +178,16 @@ func clusterNamedBy(pool *model.Object) []model.Reference {
 
 func (g ownerGraph) purposeOf(o *Outcome) remainingPurpose {
 	role := kinds.RoleOfPart(o.GroupKind)
+	referrerStays := slices.ContainsFunc(g.referrers[objectInTarget{o.Reference, o.Target}], func(r *Outcome) bool { return len(r.RenderedInHead) > 0 })
 	switch {
 	case len(o.RenderedInHead) > 0:
 		return stillInGit
 	case g.referencedInHead[objectInTarget{o.Reference, o.Target}]:
 		return stillReferenced
+	case referrerStays && role == kinds.InfrastructurePool:
+		return formerInstances
+	case referrerStays && (role == kinds.ControlPlane || role == kinds.InfrastructureCluster):
+		return formerClusterPart
 	case role == kinds.ControlPlane, role == kinds.InfrastructureCluster:
 		return stillReferenced // Deleting either would destroy the cluster, whatever its manifest now says.
 	}

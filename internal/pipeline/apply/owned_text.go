@@ -47,7 +47,11 @@ func (u *Unpruned) Advice() string {
 	case stillInGit:
 		return stays + ". Before you approve, confirm that it has metadata.ownerReferences in the cluster."
 	case stillReferenced:
-		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too."
+		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too if you mean to delete all its machines."
+	case formerInstances: // See deleteRetiredNodes in Cluster API's MachinePool controller.
+		return stays + ". Once the new instances are ready, Cluster API deletes the old Nodes without a drain, but their instances still cost money. " + DeletionAdvice(ref)
+	case formerClusterPart:
+		return stays + ", but Cluster API cannot move a running cluster to another one, so the cluster may break. Restore the manifest and the reference to it."
 	default:
 		return stays + runsBesideReplacement + DeletionAdvice(ref)
 	}

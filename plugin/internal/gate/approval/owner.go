@@ -13,22 +13,30 @@ const (
 	OwnerStays
 	// OwnerDeleted is for a pool that may be deleted with its cluster, Namespace or CRD.
 	OwnerDeleted
+	// OwnerStaysDuringRollout is for a pool that loses its Nodes although Argo CD deletes nothing.
+	OwnerStaysDuringRollout
 )
 
 // ownerName is stored as the name of a source outside Entry.Digest, and must never change.
 const ownerName = "its owner stays"
 
 func (state OwnerState) sources() []Source {
-	if state != OwnerStays {
-		return nil
+	switch state {
+	case OwnerStays:
+		return []Source{{Object: ownerName, Digest: hash(ownerName)}}
+	case OwnerStaysDuringRollout:
+		return []Source{{Object: ownerName, Digest: hash(ownerName, string(Replace))}}
 	}
-	return []Source{{Object: ownerName, Digest: hash(ownerName)}}
+	return nil
 }
 
 // mismatch says why an entry does not cover this state, or returns "".
 func (state OwnerState) mismatch(stored Entry) string {
 	if _, reliesOnOwner := stored.sourceNamed(ownerName); reliesOnOwner && state == OwnerDeleted {
 		return "the recorded approval is for a pool that keeps running, but the change may also delete its cluster, Namespace or CRD"
+	}
+	if state == OwnerStaysDuringRollout && stored.hasSource(OwnerStays.sources()[0]) {
+		return "the recorded approval is for a pool that keeps running, but the change replaces its Nodes"
 	}
 	return ""
 }

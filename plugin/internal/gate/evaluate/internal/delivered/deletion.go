@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/capacity"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -13,6 +14,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/syncplan"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -101,6 +104,32 @@ func unprunedAmong(causes []deletion) *apply.Unpruned {
 		}
 	}
 	return apply.UnprunedOf(deciding.object)
+}
+
+// ownerState says whether an owner keeps a pool's machines running. That Argo CD leaves an object in the
+// cluster does not save the machines of a pool that stays in git, and that an edit rolls.
+func (d deletions) ownerState(r *rollout.Rollout, causes []deletion) approval.OwnerState {
+	own, deciding := d.plan.Outcome(verdict.DefinitionOf(r)), mostCertain(causes)
+	isUnpruned := unprunedAmong(causes) != nil
+	rolls := own != nil && len(own.RenderedInHead) > 0 && gate.NeedsApproval(*r) && (r.Replaces() || len(r.Because) > 0)
+	switch {
+	case isUnpruned && rolls && (len(deciding.object.RenderedInHead) == 0 || swapsInfrastructurePool(own)):
+		return approval.OwnerStaysDuringRollout
+	case isUnpruned:
+		return approval.OwnerStays
+	case d.mayLoseOwner(r):
+		return approval.OwnerDeleted
+	case rolls && deciding.action < apply.MayDelete && swapsInfrastructurePool(own):
+		return approval.OwnerStaysDuringRollout // A preflight does not see that the old object has left git.
+	}
+	return approval.OwnerIrrelevant
+}
+
+func swapsInfrastructurePool(pool *apply.Outcome) bool {
+	after := lists.FlatMap(pool.Desired, kinds.Parts)
+	return slices.ContainsFunc(lists.FlatMap(pool.Old, kinds.Parts), func(old kinds.Part) bool {
+		return old.Role == kinds.InfrastructurePool && !slices.ContainsFunc(after, func(p kinds.Part) bool { return p.Reference == old.Reference })
+	})
 }
 
 // mayLoseOwner reports whether a pool's cluster, Namespace or CRD may be deleted, which takes the pool along.

@@ -36,15 +36,21 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 		deletion, unpruned := mostCertain(causes), unprunedAmong(causes)
 		if unpruned != nil {
 			deletion.why = unpruned.Reword(deletion.why)
-			remarks.UnprunedNotes = append(remarks.UnprunedNotes, unpruned.Advice())
-			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerStays
-		} else if deletions.mayLoseOwner(p.Rollout) {
-			remarks.Owners[verdict.KeyOf(p.Rollout)] = approval.OwnerDeleted
+			advice := unpruned.Advice()
+			if name := cmp.Or(mgmt.SyncPlan.Folder, deletion.object.Target.Destination); name != "" {
+				advice = "In management cluster " + name + ", " + advice // Another may have a pool of the same name.
+			}
+			remarks.UnprunedNotes = append(remarks.UnprunedNotes, advice)
 		}
+		owner := deletions.ownerState(p.Rollout, causes)
+		remarks.Owners[verdict.KeyOf(p.Rollout)] = owner
 		hiddenChange := hiddenChanges[ref]
 		conditional := conditionalCause(mgmt, p.Rollout, ref)
 
 		switch {
+		case unpruned != nil && owner == approval.OwnerStaysDuringRollout:
+			// The verdict stands. The approval must still cover the removal, because git does not show the owner.
+			remarks.MayBeDeleted[verdict.KeyOf(p.Rollout)] = true
 		case deletion.isCertain():
 			p.Unpruned = unpruned != nil
 			markDeleted(p, deletion)
