@@ -38,7 +38,7 @@ func (p *Plan) prunableObjects(ctx context.Context, cluster *source.Cluster, des
 		}
 	}
 	for _, owner := range p.owners {
-		unlisted := owner.findUnlistedPools(livePools, desired, removed)
+		unlisted := p.findUnlistedPools(owner, livePools, desired, removed)
 		owner.inventory = append(owner.inventory, unlisted.ofRemovedClusters...)
 		removed = append(removed, unlisted.ofRemovedClusters...)
 		p.Notes = append(p.Notes, lists.Map(unlisted.leftRunning, owner.leftRunningNote)...)

@@ -37,7 +37,7 @@ func (a *argoChecker) checkApplication(ctx context.Context) (err error) {
 		return nil
 	}
 	if a.app.Get("spec", "sourceHydrator").Exists() {
-		a.addProblem("the Application has spec.sourceHydrator, which the preflight does not support, so the Job blocks every sync", "remove the hook, and run check in CI")
+		a.addProblem("the Application has spec.sourceHydrator, which the preflight does not support, so the Job blocks every sync", "run check in CI, and then remove the preflight's hook from this Application")
 	}
 	return cmp.Or(a.checkLastSync(), a.checkPermissions(ctx))
 }

@@ -50,7 +50,7 @@ func (f *fluxChecker) checkKustomizations(ctx context.Context) (err error) {
 	if f.checked, err = f.cluster.Read(ctx, f.preflight.Target); err != nil {
 		return err
 	} else if f.checked == nil {
-		f.addProblem(describe(f.preflight.Target)+" does not exist", "create it, or delete "+describe(f.runnerRef))
+		f.addProblem(describe(f.preflight.Target)+" does not exist", "create it, or delete "+describe(f.runnerRef)+" if no other Kustomization depends on it")
 		return nil
 	}
 
@@ -63,7 +63,7 @@ func (f *fluxChecker) checkKustomizations(ctx context.Context) (err error) {
 	}
 
 	if f.checked.Get("spec", "kubeConfig").Exists() {
-		f.addProblem("the Kustomization applies to another cluster (spec.kubeConfig), so the Job blocks every revision", "remove the preflight, and run check in CI")
+		f.addProblem("the Kustomization applies to another cluster (spec.kubeConfig), so the Job blocks every revision", "run check in CI, and then remove "+describe(f.runnerRef)+" and the dependsOn entry that names it")
 	}
 	if !f.jobIsRecreated() {
 		f.addProblem("the Job lacks its selector or its force annotation, so Flux reuses an old result for new revisions", f.regenerateAdvice())

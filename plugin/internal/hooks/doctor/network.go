@@ -68,7 +68,7 @@ func (c *checker) checkServerReachable(network inspect.Network, server inspect.S
 	switch {
 	case len(ingress) > 0 && len(otherIngress) == 0:
 		c.addProblem(fmt.Sprintf("only the preflight's own NetworkPolicy selects the pods of Service %s, so that policy blocks all other clients of the Service", server),
-			fmt.Sprintf("run kubectl delete networkpolicy -n %s %s, and %s", server.Service.Namespace, policyNames(ingress), c.regenerateAdvice()))
+			fmt.Sprintf("if the Service is meant to be open to all pods, run kubectl delete networkpolicy -n %s %s in this cluster, and %s", server.Service.Namespace, policyNames(ingress), c.regenerateAdvice()))
 	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(c.preflight.pod, pod, port) }):
 		c.addProblem(fmt.Sprintf("the NetworkPolicies for the pods of Service %s (%s) do not let the Job connect to port %d", server, policyNames(ingress), port), c.regenerateAdvice())
 	}

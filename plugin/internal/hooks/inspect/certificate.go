@@ -95,6 +95,6 @@ func (c *Certificate) RenewalAdvice(argo *ArgoCD) string {
 	case argo.OperatorManaged():
 		return fmt.Sprintf("put a new certificate into Secret %s/%s, and its CA into the Job's Secret", c.Namespace, externalTLSSecret)
 	}
-	return fmt.Sprintf(`Argo CD never renews this certificate. Remove tls.crt and tls.key from Secret %s/%s, run kubectl rollout restart -n %[1]s deployment/%[3]s, and run the token.sh that preflight init writes`,
+	return fmt.Sprintf(`Argo CD never renews this certificate. Remove tls.crt and tls.key from Secret %s/%s, run kubectl rollout restart -n %[1]s deployment/%[3]s, and run the token.sh that preflight init writes. Before that, find the other clients that pin the old certificate, because they need the new one too`,
 		c.Namespace, c.Secret, argo.Service.Name)
 }

@@ -158,7 +158,7 @@ func (c *hookCompleter) completePolicies(ctx context.Context) {
 	case err != nil:
 		c.notef("Warning: could not read which admission policies the cluster serves. (%v)", err)
 	case served.Validating != "v1":
-		c.notef("Warning: the admission policies need Kubernetes 1.30 or later. Until then, skip the step that applies them, and turn off selfHeal.")
+		c.notef("Warning: the admission policies need Kubernetes 1.30 or later. Until then, skip the step that applies them, and turn off selfHeal. Without them, make sure that nobody uses a rollback or a selective sync, which skip the Job.")
 	case served.Mutating == "":
 		c.notef("This cluster serves no MutatingAdmissionPolicy, so self-heal may leave drift uncorrected in some situations. Run preflight doctor to list those situations.")
 	}
