@@ -34,7 +34,7 @@ func annotationEffects(before, after *model.Object) []effect {
 		case after.Kind == nodepool.HostedClusterKind.Kind && slices.Contains(controlPlaneOnlyAnnotations, strings.TrimPrefix(key, annotationPrefix)):
 			out = append(out, noRollout(what.String()+", which affects only the control plane"))
 		case !known:
-			out = append(out, effect{rolls: nodepool.Unknown, edits: edits, reason: hasUnknownEffect.With(what)})
+			out = append(out, effect{rolls: nodepool.Unknown, field: "metadata.annotations", edits: edits, reason: hasUnknownEffect.With(what)})
 		case !annotation.isReadFrom(after.Kind):
 			out = append(out, noRollout(what.String()+", but the HyperShift operator reads this annotation only from the "+annotation.kind))
 		case mayBeItsPlatform && annotation.hashedValue(oldAnnotations.Get(key)) != annotation.hashedValue(newAnnotations.Get(key)):
@@ -108,6 +108,9 @@ var controlPlaneOnlyAnnotations = []string{
 	"certified-operators-catalog-image", "community-operators-catalog-image", "redhat-marketplace-catalog-image", "redhat-operators-catalog-image", "olm-catalogs-is-registry-overrides",
 	"kube-apiserver-gogc", "kube-apiserver-gomemlimit", "kube-apiserver-max-requests-inflight", "kube-apiserver-max-mutating-requests-inflight", "kube-apiserver-verbosity-level",
 	"topology", "cluster-scheduled", "request-serving-node-additional-selector", "aws-load-balancer-subnets", "private-ingress-controller", "ingress-controller-load-balancer-scope",
+	"enable-metrics-forwarding", "resource-based-cp-auto-scaling", "cluster-size-override", "aws-load-balancer-target-node-labels",
+	"kube-apiserver-goaway-chance", "kube-apiserver-service-account-token-max-expiration", "capi-provider-openstack-image", "capi-provider-gcp-image", "orc-image",
+	"disable-cluster-autoscaler", "disable-aws-node-termination-handler", // These two are read only from the HostedControlPlane.
 }
 
 // annotationChanges reports whether applying a manifest changes an annotation. One that the

@@ -10,7 +10,7 @@ var hostedRefused = model.Rule[*Input]{Meta: model.Meta{
 	Title: "The HyperShift operator refuses the HostedCluster's release",
 	Why: "The API server accepts the change, but the HyperShift operator sets the condition ValidReleaseImage to False and keeps the control plane at its current release. " +
 		"The operator refuses a downgrade to an older minor version. If the network type is OpenShiftSDN, it also refuses an upgrade to a newer minor version.",
-	Fix:    "Revert the release. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off.",
+	Fix:    "Revert the release. Annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster switches the validation off for the cluster and all its pools, so first try the release on a test cluster.",
 	Source: "HyperShift operator, condition ValidReleaseImage of HostedClusters",
 	Fails:  hostedExample("4.17.9"), Passes: hostedExample("4.18.9"),
 }, Check: func(in *Input, out *model.Sink) {

@@ -97,7 +97,7 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 	f.Rule = rule
 	f.Severity = severity
 	if rule == releaseRefused {
-		f.Fix = &model.Fix{Description: "revert the release, or set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
+		f.Fix = &model.Fix{Description: "revert the release, or try it on a test cluster and then set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
 	}
 
 	switch {

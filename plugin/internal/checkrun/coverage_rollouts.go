@@ -1,11 +1,13 @@
 package checkrun
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -82,7 +84,34 @@ func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 	case slices.ContainsFunc(selected, IsMachinePoolKind):
 		return coverage.Result{Examined: wholeChange} // The MachinePool rules check these without giving a verdict.
 	case slices.Contains(selected, manifest.ClusterClass), slices.ContainsFunc(selected, kinds.IsTemplate):
-		return coverage.Missed(unusedTemplatesNote)
+		return req.templateCoverage(change)
 	}
 	return coverage.Result{}
+}
+
+// templateCoverage counts a template as examined if a pool without a topology refers to it in the base. An
+// edit in place does not roll such a pool, so the pool gets a warning and no verdict.
+func (req *Request) templateCoverage(change *pipeline.Change) coverage.Result {
+	var used, unused []string
+	for _, scope := range change.Scopes {
+		parts := lists.FlatMap(lists.Filter(cmp.Or(scope.Base, scope.Desired).All(), func(o *model.Object) bool {
+			return o.GroupKind() != manifest.ClusterClass && !inventory.Generated(o) && req.Selects(o)
+		}), kinds.Parts)
+		for _, o := range scope.Desired.All() {
+			switch {
+			case o.GroupKind() != manifest.ClusterClass && !kinds.IsTemplate(o.GroupKind()), !scope.Reports(o), !req.Selects(o):
+			case slices.ContainsFunc(parts, func(p kinds.Part) bool { return p.Reference == o.Reference() }):
+				used = append(used, o.Name)
+			default:
+				unused = append(unused, o.Kind+" "+o.Name)
+			}
+		}
+	}
+	note := unusedTemplatesNote
+	if len(unused) == 0 {
+		return coverage.Result{Examined: wholeChange}
+	} else if len(used) > 0 {
+		note.Because += ": " + lists.JoinAtMost(unused, 5)
+	}
+	return coverage.Missed(note)
 }

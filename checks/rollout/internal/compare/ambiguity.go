@@ -4,7 +4,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 
 // ambiguityNote returns a note for the first object with a duplicate YAML key or conflicting definitions.
 func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEvaluated, found bool) {
-	note = model.NotEvaluated{ID: "ambiguous", How: "remove one of the duplicate keys"}
+	note = model.NotEvaluated{ID: "ambiguous", How: "remove one of the duplicate keys, and keep the value that you mean"}
 	for _, o := range objects {
 		if o != nil && len(o.Duplicates) > 0 {
 			note.Because = "key " + o.Duplicates[0].Path + " appears twice, and tools disagree on which value counts"

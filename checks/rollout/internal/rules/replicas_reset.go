@@ -48,6 +48,9 @@ var replicasReset = Rule{Meta: model.Meta{
 		}
 		f.Assumed = true // the class is unknown, so the message states a condition
 	}
+	if p.Machines != nil && *p.Machines > oldSize-newSize {
+		f.Message += fmt.Sprintf("; all %d are counted, because another edit may replace the rest", *p.Machines)
+	}
 	out.Report(f)
 })}
 

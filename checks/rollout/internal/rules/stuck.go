@@ -15,7 +15,7 @@ var stuckRollout = Rule{Meta: model.Meta{
 	Why: "Cluster API accepts the change and creates a new MachineSet, but its preflight checks block every new Machine because the pool's version differs from the control plane's. " +
 		"With kubeadm, the pool and the control plane must have the same minor version. In a Cluster with a ClusterClass, the versions must match exactly. " +
 		"The old machines keep running or, with maxSurge: 0, are deleted without a replacement.",
-	Fix:    "Set the pool to the control plane's version, in this change or an earlier one. To skip the preflight checks instead, add the annotation " + wellknown.SkipPreflightChecksAnnotation + " to the MachineDeployment.",
+	Fix:    "Set the pool to the control plane's version, in this change or an earlier one. To skip the preflight checks instead, make sure that a node of the pool's version can join this control plane, and add the annotation " + wellknown.SkipPreflightChecksAnnotation + " to the MachineDeployment.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),

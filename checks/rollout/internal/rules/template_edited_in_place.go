@@ -98,7 +98,8 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	}
 
 	f, ok := contentEditFinding(change, changed)
-	if !ok || change.FollowsBootstrapConfig(owner) { // some providers do replace machines for such an edit
+	reachesAllMachines := ok && compare.RefusalRisk(gk) == "" && replacesAllMachines(change, owner)
+	if !ok || reachesAllMachines || change.FollowsBootstrapConfig(owner) { // some providers do replace machines for such an edit
 		return
 	}
 
@@ -108,6 +109,17 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 		f.Message += "; " + risk
 	}
 	out.Report(f)
+}
+
+// replacesAllMachines reports whether another edit certainly gives the pool new Machines, each with a copy of
+// the edited template. The instances of a MachinePool get no such copy.
+func replacesAllMachines(change *compare.Change, owner *model.Object) bool {
+	for p := range change.StandalonePools() {
+		if p.Object == owner && owner.GroupKind() != compare.MachinePoolKind {
+			return p.Rolls == compare.Yes && p.How == compare.Replace && len(p.Because) > 0 && !p.UnderWay && !p.Stuck
+		}
+	}
+	return false
 }
 
 // reportImageLookupChanges reports edits of the fields by which an infrastructure cluster, such as an

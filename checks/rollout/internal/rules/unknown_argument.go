@@ -13,7 +13,7 @@ var unknownArgument = Rule{Meta: model.Meta{
 	Why: "A Kubernetes component exits at startup if it gets a flag, feature gate or admission plugin whose name it does not know, so new machines do not start. The name may be misspelled, belong to another component, or exist only in a later version. " +
 		"The finding is only a warning, because a vendor's build or a patch release may accept the name. " +
 		"The rule knows the names in Kubernetes " + knownFlagVersions + ". For a later version, it reports only names that look like a misspelling or misuse of a known name.",
-	Fix:    "Correct the name, or remove the argument. If your build of Kubernetes accepts the name, suppress the finding.",
+	Fix:    "Correct the name, or remove the argument if nothing relies on it. If your build of Kubernetes accepts the name, suppress the finding.",
 	Source: "the binaries and the source of Kubernetes " + knownFlagVersions,
 	Fails:  sample.Update(exampleWithServerFlag("audit-log-max-age"), exampleWithServerFlag("audit-log-maxsize")),
 	Passes: sample.Update(exampleWithServerFlag("audit-log-maxage"), exampleWithServerFlag("audit-log-maxsize")),

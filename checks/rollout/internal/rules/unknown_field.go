@@ -35,12 +35,10 @@ var unknownField = Rule{Meta: model.Meta{
 		for _, v := range addedUnknownFields(change, o, fieldNames) {
 			path := v.Path()
 			message := "Cluster API " + compare.ClusterAPI + " has no field " + path + ". Unless you run a newer release that has the field, the API server would refuse the object or drop the field"
-			if newerControllers { // they may have the field, so report only a likely typo
-				meant, misspelt := v.IntendedName()
-				if !misspelt {
-					continue
-				}
+			if meant, misspelt := v.IntendedName(); misspelt {
 				message = "Cluster API " + compare.ClusterAPI + ", the newest known release, has no field " + path + "; write " + meant + " if you meant that"
+			} else if newerControllers { // they may have the field, so report only a likely typo
+				continue
 			}
 			out.Report(model.Finding{Message: message, Object: o.Ref(), Subject: path, Field: path, Position: o.At(v.Value)})
 		}

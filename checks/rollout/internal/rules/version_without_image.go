@@ -13,7 +13,7 @@ var versionWithoutImage = Rule{Meta: model.Meta{
 	Title: "The Kubernetes version of a MachinePool changes, but its image does not",
 	Why: "Cluster API's providers for Azure and AWS replace the instances of a MachinePool when the image changes. " +
 		"If the pool's infrastructure object names a fixed image, a new Kubernetes version alone replaces no instances. The MachinePool then shows the new version, while its nodes still run the old version.",
-	Fix:    "Change the image together with the version. Alternatively, remove the image from the infrastructure object, so that the provider looks up an image for each version.",
+	Fix:    "Change the image together with the version. Alternatively, if your nodes need no custom image, remove the image from the infrastructure object, so that the provider looks up an image for each version.",
 	Source: "the controllers of Cluster API's providers for Azure and AWS",
 	Fails:  sample.Update([]string{sample.ScaleSet("v1.32.4", "node:1.32.1")}, []string{sample.ScaleSet("v1.32.1", "node:1.32.1")}),
 	Passes: sample.Update([]string{sample.ScaleSet("v1.32.4", "node:1.32.4")}, []string{sample.ScaleSet("v1.32.1", "node:1.32.1")}),
