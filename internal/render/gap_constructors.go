@@ -74,6 +74,8 @@ func (e *RemoteError) advice() string {
 		return "run with --fetch to download what is missing, or give a local copy with --source"
 	case errors.Is(e.Err, fetch.ErrHostNotAllowed):
 		return "allow the host with --fetch-allow"
+	case fetch.IsOutage(e.Err):
+		return "run the job again when the server is available, or give a local copy with --source"
 	}
 	return "check the URL, version and credentials of the download, or give a local copy with --source"
 }

@@ -46,7 +46,7 @@ type Options struct {
 	OnSlowDownload func(source string)
 	// Outages may be shared with other clients. By default, the client has its own.
 	Outages *Outages
-	// UseCacheInOutage answers a version range or a branch from the cache after a timeout, a 429 or a 5xx.
+	// UseCacheInOutage answers a version range or a branch from the cache if its server is down.
 	UseCacheInOutage bool
 }
 

@@ -126,8 +126,8 @@ func (c *Client) fetchCommit(ctx context.Context, gitDir, url, commit string) (s
 	return findCommit(ctx, gitDir, commit)
 }
 
-// gitOutage matches git's messages for a 429, a 5xx and a timeout. Its exit code is the same for all errors.
-var gitOutage = regexp.MustCompile(`(returned error:|RPC failed; HTTP) (429|5\d\d)\b|(Connection|Operation) timed out`)
+// gitOutage matches git's messages for an outageError. Its exit code is the same for all errors.
+var gitOutage = regexp.MustCompile(`(returned error:|RPC failed; HTTP) (429|5\d\d)\b|(Connection|Operation) timed out|Connection refused|Could(n.t| not) connect to server`)
 
 // runGitWithTimeout runs a git command that contacts url, and recognizes an outage of that server.
 func (c *Client) runGitWithTimeout(ctx context.Context, gitDir, url string, args []string) (string, error) {
@@ -148,7 +148,7 @@ func (c *Client) runGitWithTimeout(ctx context.Context, gitDir, url string, args
 	case gitOutage.MatchString(err.Error()):
 		return "", &outageError{err.Error()}
 	}
-	return "", w.recordIfTimeout(err)
+	return "", w.classify(err)
 }
 
 func findCommit(ctx context.Context, gitDir, id string) (string, error) {

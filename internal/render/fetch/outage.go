@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 )
 
-// outageError is a timeout, a 429 or a 5xx. Unlike a 404 or a refused login, it says nothing about
-// the content, so a cached answer may still be right.
+// outageError is a refused connection, a timeout, a 429 or a 5xx. Unlike a 404, a refused login or an error
+// of DNS or TLS, it says nothing about the content, so a cached answer may still be right.
 type outageError struct{ message string }
 
 func (e *outageError) Error() string { return e.message }
@@ -49,5 +49,8 @@ func (m *outagesBy[K]) errorOf(key K) error {
 func serverAddress(u *url.URL) string {
 	return net.JoinHostPort(strings.ToLower(u.Hostname()), cmp.Or(u.Port(), defaultPorts[u.Scheme]))
 }
+
+// IsOutage reports whether a download failed because its server was down.
+func IsOutage(err error) bool { return errors.As(err, new(*outageError)) }
 
 func asOutage(err error) (*outageError, bool) { return errors.AsType[*outageError](err) }

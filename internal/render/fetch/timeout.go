@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"syscall"
 	"time"
 )
 
@@ -65,8 +66,16 @@ func (w *watchdog) stop() {
 	w.cancel(nil)
 }
 
-// recordIfTimeout turns the error of a timeout into an outage of the server, and returns any other as it is.
-func (w *watchdog) recordIfTimeout(err error) error {
+// classify turns a refused connection or a timeout into an outage, and returns any other error as it is.
+// It remembers a timeout for the whole server.
+func (w *watchdog) classify(err error) error {
+	if _, isDNS := errors.AsType[*net.DNSError](err); isDNS {
+		return err
+	}
+	const refusedOnWindows = syscall.Errno(10061)
+	if errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, refusedOnWindows) {
+		return &outageError{fmt.Sprintf("the connection to %s was refused", w.server.Host)}
+	}
 	networkErr, isNetworkErr := errors.AsType[net.Error](err)
 	connectingTimedOut := isNetworkErr && networkErr.Timeout() && w.ctx.Err() == nil
 	if !connectingTimedOut && !errors.Is(context.Cause(w.ctx), errIdle) {
@@ -91,7 +100,7 @@ func (t idleTimeoutTransport) RoundTrip(req *http.Request) (*http.Response, erro
 	resp, err := t.base.RoundTrip(req.WithContext(w.ctx))
 	if err != nil {
 		defer w.stop()
-		return nil, w.recordIfTimeout(err)
+		return nil, w.classify(err)
 	}
 	w.reset()
 	resp.Body = watchedBody{body: resp.Body, watchdog: w}
@@ -106,7 +115,7 @@ type watchedBody struct {
 func (b watchedBody) Read(p []byte) (int, error) {
 	n, err := b.body.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
-		return n, b.watchdog.recordIfTimeout(err)
+		return n, b.watchdog.classify(err)
 	}
 	b.watchdog.reset()
 	return n, err
