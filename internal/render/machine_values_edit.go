@@ -5,11 +5,11 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var (
@@ -30,14 +30,16 @@ var (
 	podLabelFields = []string{"nodeSelector", "podLabels", "matchLabels"}
 )
 
-// EditsMachineValues reports whether two versions of a ConfigMap or Secret differ at or below a key that
-// suggests machines. Either may be nil. An edit of the first two values counts, and one of the last does not:
+// EditsMachineValues reports whether two versions of a ConfigMap or Secret differ at a key that suggests
+// machines, or anywhere in a values document that has such a key. Either may be nil. Here, every edit counts
+// except one of OWNER:
 //
 //	data:
+//	  OWNER: shop
 //	  KUBERNETES_VERSION: v1.33.1
 //	  values.yaml: |
-//	    machineDeployments: {web: {replicas: 5}}
-//	    owner: shop
+//	    kubernetesVersion: v1.33.1
+//	    workers: {web: {replicas: 5}}
 func EditsMachineValues(parse manifest.Parser, before, after *model.Object) bool {
 	return !maps.Equal(machineValuesOf(parse, before), machineValuesOf(parse, after))
 }
@@ -48,17 +50,17 @@ func EditsMachineVariables(before, after *Unit) bool {
 		return false
 	}
 	variablesOf := func(u *Unit) map[string]string {
-		return machineValuesBelow(u.Definition.Find("spec", "postBuild", "substitute"), "")
+		return machineVariablesIn(u.Definition.Find("spec", "postBuild", "substitute"))
 	}
 	return !maps.Equal(variablesOf(before), variablesOf(after))
 }
 
-// machineValuesOf returns the values of the keys that suggest machines, by their paths.
+// machineValuesOf returns the entries of a ConfigMap or Secret that suggest machines.
 func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 	if o == nil {
 		return nil
 	}
-	values := machineValuesBelow(o.Find("spec", "encryptedData"), "") // the keys of a SealedSecret
+	values := machineVariablesIn(o.Find("spec", "encryptedData")) // the keys of a SealedSecret
 	for key, text := range manifest.DecodedData(o) {
 		if keySuggestsMachines(key) {
 			values[key] = text
@@ -71,28 +73,32 @@ func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 		const withoutPositions = 0
 		file := parse("values.yaml", []byte(text), withoutPositions)
 		switch {
-		case file.Err != nil && machineValuesPattern.MatchString(text): // It may be valid after substitution.
+		case file.Err != nil && machineValuesPattern.MatchString(wordSeparators.Replace(text)): // It may be valid after substitution.
 			values[key] = text
-		case len(file.Other) > 0: // Kubernetes objects, as for a ClusterResourceSet, are not values.
-			maps.Copy(values, machineValuesBelow(file.Document(), key))
+		case slices.ContainsFunc(file.Other, hasMachineKey): // Kubernetes objects, as for a ClusterResourceSet, are not values.
+			values[key] = manifest.Hash(lists.Map(file.Other, func(v model.Value) string { return manifest.Canonical(manifest.LastKeyWins(v)) })...)
 		}
 	}
 	return values
 }
 
-func machineValuesBelow(v model.Value, prefix string) map[string]string {
+func machineVariablesIn(variables model.Value) map[string]string {
 	values := map[string]string{}
-	for i, item := range v.Items() {
-		maps.Copy(values, machineValuesBelow(item, prefix+"/"+strconv.Itoa(i)))
-	}
-	for key, field := range v.Fields() {
+	for key, field := range variables.Fields() {
 		if keySuggestsMachines(key) {
-			values[prefix+"/"+key] = manifest.Canonical(field)
-		} else if !slices.Contains(podLabelFields, key) {
-			maps.Copy(values, machineValuesBelow(field, prefix+"/"+key))
+			values[key] = manifest.Canonical(field)
 		}
 	}
 	return values
+}
+
+func hasMachineKey(v model.Value) bool {
+	for key, field := range v.Fields() {
+		if keySuggestsMachines(key) || !slices.Contains(podLabelFields, key) && hasMachineKey(field) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(v.Items(), hasMachineKey)
 }
 
 // keySuggestsMachines is true for instanceType, WORKER_INSTANCE_TYPE and node-pools.yaml. It is false for
