@@ -26,7 +26,8 @@ func (u *Unit) MayHideValueReaders() bool {
 		case !fetch.IsUnavailable(gap.Err):
 			return false
 		}
-		return !u.installsChart() || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
+		isChart := u.installsChart() || gap.kustomize.omitted && gap.Kind == OrdinaryGap // an entry of helmCharts
+		return !isChart || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
 	})
 }
 
