@@ -87,8 +87,10 @@ func (w *walker) visitFolder(dir string) {
 }
 
 func (w *walker) visitFile(name string, besideKustomization bool) {
-	// Objects are often kept in files called kustomization.yaml or fleet.yaml.
-	marker := IsMarker(name) && len(w.store.File(w.tree, name).Objects) == 0
+	// Objects are often kept in files called kustomization.yaml or fleet.yaml. The build of a kustomization
+	// reports a syntax error itself, but that of a Fleet bundle does not.
+	isBrokenManifest := markerKind(name) == Fleet && w.store.File(w.tree, name).Relevant
+	marker := IsMarker(name) && len(w.store.File(w.tree, name).Objects) == 0 && !isBrokenManifest
 	switch {
 	case marker && path.Base(path.Dir(name)) == helmfileFolder:
 		// Helmfile runs all files of the folder together, so the first stands for all.
