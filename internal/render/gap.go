@@ -43,6 +43,8 @@ type Gap struct {
 	Excluded bool
 
 	kustomize kustomizeDetails
+	// poolNamespaces is set if the sources of ungenerated Applications are known. It may render their charts.
+	poolNamespaces func() []PoolNamespace
 }
 
 // Equal reports whether two gaps stand for the same output.

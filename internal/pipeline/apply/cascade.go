@@ -2,12 +2,14 @@ package apply
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -191,14 +193,24 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 		return o.Why
 	}
 
-	spec := u.Definition.Find("spec")
-	namespace := cmp.Or(spec.Find("targetNamespace").Text(), spec.Find("destination", "namespace").Text())
-	for _, o := range d.namespaces[namespace] {
-		if o.Target == u.Target {
-			return targetNamespaceRemoved.With(o.Kind, o.Name)
+	for _, name := range slices.Sorted(maps.Keys(d.namespaces)) {
+		for _, o := range d.namespaces[name] {
+			if deliversInto(u, o) {
+				return targetNamespaceRemoved.With(o.Kind, o.Name)
+			}
 		}
 	}
 	return wording.Reason{}
+}
+
+func deliversInto(u *target.Unit, namespace *Outcome) bool {
+	if u.Kind != manifest.ApplicationSet.Kind {
+		return namespace.Target == u.Target && namespace.Name == render.DestinationNamespace(u.Unit)
+	}
+	// The generators may choose any destination. Pools that leave the set need an approval anyway.
+	reached := target.Key{Folder: u.Target.Folder, Destination: namespace.Target.Destination}
+	return (reached.Contains(namespace.Target) || namespace.Target.Contains(reached)) &&
+		slices.ContainsFunc(render.HiddenPoolNamespaces(u.OtherSide.Unit), func(n render.PoolNamespace) bool { return n.Matches(namespace.Name) })
 }
 
 // describeContainer names a container from the point of view of an object inside it. A Project alone

@@ -2,7 +2,6 @@ package appset
 
 import (
 	"fmt"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -89,7 +88,7 @@ func (e *expansion) maySelect(pattern, name string, match func(pattern, name str
 		return matchesGlobExceptFor(e.env.Clusters)
 	}
 	// A git pathspec matches more than a glob, since its wildcards cross slashes.
-	return match(strings.NewReplacer(anyText, "*", otherCluster, "*").Replace(pattern), name)
+	return match(NameGlob(pattern), name)
 }
 
 // dependsOnExternalData reports whether rendering has put a placeholder into a text.

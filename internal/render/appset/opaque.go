@@ -50,3 +50,6 @@ func MayName(pattern, name string, known []Cluster) bool {
 
 // HasFixedText reports whether a name has more than placeholders and separators, as {{name}}-ca has.
 func HasFixedText(name string) bool { return strings.Trim(wildcards.Replace(name), "*{,/}-.") != "" }
+
+// NameGlob puts a * in place of each placeholder in a name.
+var NameGlob = strings.NewReplacer(anyText, "*", otherCluster, "*").Replace

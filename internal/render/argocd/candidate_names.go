@@ -1,6 +1,8 @@
 package argocd
 
 import (
+	"cmp"
+	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -13,35 +15,47 @@ import (
 
 // usedNames are the names that the pools of a candidate may refer to. They may have placeholders. If one set
 // installs a HostedCluster with the trust bundle {{name}}-ca, the ConfigMap east-ca in another's folder is in use.
-type usedNames struct {
-	namespaces, values []string
-}
+type usedNames []string
 
 // namesUsedByPools renders a candidate that does not build exactly, with placeholders for what is unknown.
 func (c candidate) namesUsedByPools() usedNames {
 	rendered := c.job.Render()
 	machines := lists.Filter(rendered.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
 
-	var used usedNames
+	var used []string
 	for _, o := range machines {
-		used.namespaces = append(used.namespaces, o.Namespace)
-		manifest.VisitScalars(o.Find("spec"), func(v model.Value) { used.values = append(used.values, v.Text()) })
+		manifest.VisitScalars(o.Find("spec"), func(v model.Value) { used = append(used, v.Text()) })
 	}
 	// With the values file values/{{name}}.yaml, for example, one render does not show every cluster's names.
 	mayMissNames := c.hasUnknownOption || len(rendered.Gaps) > 0
 	hasPools := len(machines) > 0 || c.job.Content.Has(manifest.Clusters|manifest.Machines)
 	if hasPools && mayMissNames {
-		used.values = slices.Concat(used.values, render.NamesInText(c.build.helmOptions), lists.FlatMap(c.build.valuesFiles, render.NamesInText))
+		used = slices.Concat(used, render.NamesInText(c.build.helmOptions), lists.FlatMap(c.build.valuesFiles, render.NamesInText))
 	}
 	// A value such as clusterName: {{name}} would match every object.
-	used.values = lists.Filter(lists.Distinct(used.values), appset.HasFixedText)
-	return used
+	return lists.Filter(lists.Distinct(used), appset.HasFixedText)
 }
 
 func (used usedNames) mayInclude(o *render.Object) bool {
 	name := o.Link().Name
-	matches := func(value string) bool {
+	return slices.ContainsFunc(used, func(value string) bool {
 		return value == name || appset.IsOpaque(value) && appset.MayName(value, name, nil)
+	})
+}
+
+// poolNamespaces lists where a candidate that may make machines puts them.
+func (c candidate) poolNamespaces() (found []render.PoolNamespace) {
+	rendered := c.job.Render()
+	destination := c.build.Definition().Find("spec", "destination", "namespace").Text()
+	isExact := c.buildsExactly(candidateOutput{gaps: rendered.Gaps})
+	isAlsoRenderedAlone := isExact && c.build.Graph.Tree.IsDir(path.Clean(c.folder))
+	for _, o := range lists.Filter(rendered.Objects, objectMayMakeMachines) {
+		if own := o.Find("metadata", "namespace").Text(); own == "" || !isAlsoRenderedAlone {
+			found = append(found, render.PoolNamespace{Name: appset.NameGlob(cmp.Or(own, destination)), IsAssumed: !kinds.ShapesMachines(o.Object, nil)})
+		}
 	}
-	return slices.ContainsFunc(used.values, matches) || manifest.IsNamespace(o.GroupKind()) && slices.ContainsFunc(used.namespaces, matches)
+	if len(rendered.Gaps) > 0 || !isExact && len(found) == 0 {
+		found = append(found, render.PoolNamespace{Name: appset.NameGlob(destination), IsAssumed: true})
+	}
+	return found
 }

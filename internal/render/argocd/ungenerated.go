@@ -3,6 +3,7 @@ package argocd
 import (
 	"errors"
 	"slices"
+	"sync"
 
 	"github.com/bmatcuk/doublestar/v4"
 
@@ -115,11 +116,13 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	var gaps, missingDownloads []render.Gap
 	var machineDigests []string
 	var machineItems []render.GapItem
+	var withMachines []candidate
 	for _, c := range candidates {
 		output := c.output()
 		digest := manifest.Hash(output.digest, c.application, spec)
 		switch {
 		case output.mayMakeMachines():
+			withMachines = append(withMachines, c)
 			machineDigests = append(machineDigests, digest)
 			machineItems = append(machineItems, c.items(output, spec)...)
 			if missing, found := c.missingDownload(output); found {
@@ -143,6 +146,9 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	machines := ungenerated
 	machines.Digests.Inputs = manifest.Hash(lists.SortedUnique(machineDigests)...)
 	machines.Items = machineItems
+	render.SetPoolNamespaces(&machines, sync.OnceValue(func() []render.PoolNamespace {
+		return lists.Distinct(lists.FlatMap(withMachines, candidate.poolNamespaces))
+	}))
 	hasOwnError := machines.Err != nil
 	if len(missingDownloads) > 0 && !hasOwnError {
 		machines = withDownloadAdvice(machines, missingDownloads[0])

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -19,8 +20,10 @@ import (
 
 // neededObjects are the Namespaces and ConfigMaps of pools, in either revision.
 type neededObjects struct {
-	names map[kinds.Link]bool
-	// undelivered has, by kind, those that git does not deliver to the pool's management cluster.
+	configMaps map[string]bool
+	namespaces func() poolNamespaceList
+	// undelivered has, by kind, those that git does not deliver to the pool's management cluster. It leaves out the
+	// destinations of ungenerated Applications, which Argo CD often creates itself.
 	undelivered map[string][]neededObject
 }
 
@@ -31,14 +34,19 @@ type neededObject struct {
 }
 
 func (n neededObjects) add(ref neededObject, isDelivered bool) {
-	n.names[kinds.Link{Kind: ref.Kind, Name: ref.Name}] = true
-	n.names[kinds.Link{Kind: ref.Kind}] = true // A link without a name matches any.
+	if ref.GroupKind == manifest.ConfigMap {
+		n.configMaps[ref.Name], n.configMaps[anyName] = true, true
+	}
 	if !isDelivered {
 		n.undelivered[ref.Kind] = append(n.undelivered[ref.Kind], ref)
 	}
 }
 
-func (n neededObjects) has(o *render.Object) bool { return n.names[o.Link()] }
+func (n neededObjects) has(o *render.Object) bool { return n.includes(o.Link()) }
+
+func (n neededObjects) includes(link kinds.Link) bool {
+	return link.Kind == manifest.ConfigMap.Kind && n.configMaps[link.Name] || link.Kind == manifest.Namespace.Kind && n.namespaces().has(link.Name)
+}
 
 // mayBeUndelivered reports whether an object in a cluster, under another name, may be one that git seems to lack.
 func (n neededObjects) mayBeUndelivered(o *render.Object, cluster target.Key) bool {
@@ -50,7 +58,7 @@ func (n neededObjects) mayBeUndelivered(o *render.Object, cluster target.Key) bo
 // mayChangeWith reports whether an untraced add-on changes, and may have one of the objects.
 func (n neededObjects) mayChangeWith(addOn *target.Unit) bool {
 	mayBeNeeded := func(link kinds.Link) bool {
-		return n.names[link] || link.Name == render.ComputedName && len(n.undelivered[link.Kind]) > 0
+		return n.includes(link) || link.Name == render.ComputedName && len(n.undelivered[link.Kind]) > 0
 	}
 	return slices.ContainsFunc(addOn.Gaps, func(gap render.Gap) bool {
 		return render.IsUntracedAddOn(gap) && !hasEqualGap(addOn.OtherSide, gap) && slices.ContainsFunc(gap.Listed, mayBeNeeded)
@@ -64,7 +72,8 @@ func AnyDeliversPoolDependency(change *pipeline.Change, units []*target.Unit, ma
 }
 
 func findNeededObjects(change *pipeline.Change, machineKinds []kinds.Link) neededObjects {
-	needed := neededObjects{names: map[kinds.Link]bool{}, undelivered: map[string][]neededObject{}}
+	needed := neededObjects{configMaps: map[string]bool{}, undelivered: map[string][]neededObject{}}
+	needed.namespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
 	inHead := findDeliveries(change.Units.Head)
 	addPools := func(units []*target.Unit, delivered deliveries) {
 		for _, u := range target.DeliveredUnits(units) {
@@ -95,8 +104,7 @@ func namespaceAndConfigMapsOf(o *model.Object, machineKinds []kinds.Link) (refs 
 	if gk == manifest.NodePool || gk == manifest.HostedCluster {
 		refs = lists.Filter(kinds.NodeContent(o), func(ref model.Reference) bool { return ref.GroupKind == manifest.ConfigMap })
 	}
-	hasMachines := kinds.OwnsMachines(gk) || kinds.RoleOf(gk) == kinds.Product || kinds.AnyHasKind(machineKinds, gk)
-	if hasMachines && manifest.CanDeleteNamespace(o.Namespace) {
+	if isKindWithMachines(gk, machineKinds) && manifest.CanDeleteNamespace(o.Namespace) {
 		refs = append(refs, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
 	}
 	return refs

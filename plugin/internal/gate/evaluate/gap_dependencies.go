@@ -25,18 +25,25 @@ func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) 
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
 		}
-		isProject := link.Kind == manifest.Project.Kind && link.HasKind(manifest.Project)
-		if isProject && link.Name != "" {
-			link = kinds.Link{Kind: manifest.Namespace.Kind, Name: link.Name} // an OpenShift Project is a Namespace
-		}
-		if slices.ContainsFunc(f.poolDependencies(), link.Names) {
+		isNamespace := link.HasKind(manifest.Namespace) || link.HasKind(manifest.Project) && link.Name != anyName
+		if isNamespace && link.Name != render.ComputedName && (f.poolNamespaces().has(link.Name) || f.poolNamespaces().mayHave(link.Name) && f.leavesFolders(u, link.Name)) {
 			return true
 		}
-		if f.isKindOfMachines(link) {
+		if slices.ContainsFunc(f.poolDependencies(), link.Names) || f.isKindOfMachines(link) {
 			return true
 		}
 	}
 	return false
+}
+
+// leavesFolders reports whether the change takes a Namespace out of a folder of an ApplicationSet of the base.
+func (f *gapFinder) leavesFolders(set *target.Unit, namespace string) bool {
+	count := func(u *target.Unit) int {
+		return len(lists.Filter(gapItems(u), func(item render.GapItem) bool {
+			return item.Object != nil && manifest.IsNamespace(item.Object.GroupKind()) && item.Object.Name == namespace
+		}))
+	}
+	return count(set) > 0 && slices.Contains(f.change.Units.Base, set) && (isRemovedUnit(set) || count(headVersionOf(set)) < count(set))
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.
@@ -52,35 +59,15 @@ func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
 	return false
 }
 
-// poolNamespaceIn names a Namespace with pools that the gap may contain.
-func (f *gapFinder) poolNamespaceIn(gap render.Gap) (name string, found bool) {
-	if contentsAreListed := gap.Extent == render.OnlyListed; !contentsAreListed {
-		return "", false
-	}
-	var names []string
-	for _, link := range gap.Listed {
-		if link.Kind == manifest.Namespace.Kind {
-			names = append(names, lists.FilterMap(f.poolDependencies(), func(ref model.Reference) (string, bool) { return ref.Name, link.Names(ref) })...)
-		}
-	}
-	if len(names) == 0 {
-		return "", false
-	}
-	return slices.Min(names), true
+// poolNamespacesIn names the Namespaces with pools that the gap lists.
+func (f *gapFinder) poolNamespacesIn(gap render.Gap) []string {
+	listed := lists.Filter(gap.Listed, func(link kinds.Link) bool { return link.Kind == manifest.Namespace.Kind })
+	return lists.FlatMap(listed, func(link kinds.Link) []string { return f.poolNamespaces().matching(link.Name) })
 }
 
-// findPoolDependencies lists the deletable Namespaces of pools, and the ConfigMaps and Secrets that configure nodes.
+// findPoolDependencies lists the ConfigMaps and Secrets that configure nodes.
 func (f *gapFinder) findPoolDependencies() []model.Reference {
-	var out []model.Reference
-	for _, s := range f.change.Scopes {
-		out = slices.AppendSeq(out, maps.Keys(nodeContent(s)))
-		for _, o := range s.Desired.All() {
-			if kinds.OwnsMachines(o.GroupKind()) && manifest.CanDeleteNamespace(o.Namespace) {
-				out = append(out, model.Reference{GroupKind: manifest.Namespace, Name: o.Namespace})
-			}
-		}
-	}
-	return lists.Distinct(out)
+	return lists.Distinct(lists.FlatMap(f.change.Scopes, func(s *pipeline.Scope) []model.Reference { return slices.Collect(maps.Keys(nodeContent(s))) }))
 }
 
 // findHostKinds lists kinds such as BareMetalHost, if a pool uses their provider.

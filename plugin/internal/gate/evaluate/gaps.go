@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -32,6 +33,7 @@ import (
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
 	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
 	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
+	f.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
 	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
 	f.valueSources = sync.OnceValue(f.findValueSources)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
@@ -49,8 +51,9 @@ type gapFinder struct {
 	change       *pipeline.Change
 	classEdits   []pipeline.ClassEdit
 	machineKinds []kinds.Link
-	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
+	// poolDependencies are the ConfigMaps and Secrets that pools depend on.
 	poolDependencies func() []model.Reference
+	poolNamespaces   func() poolNamespaceList
 	// neededObjects also says which ConfigMaps and Namespaces of pools git does not deliver.
 	neededObjects func() neededObjects
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
@@ -154,8 +157,8 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
 	needsApproval := g.Disposition == Unaccounted
-	if name, found := f.poolNamespaceIn(g.Gap); found && needsApproval {
-		g.Message += "; its output may include the Namespace " + name + ", and deleting that Namespace would delete the pools in it"
+	if names := f.poolNamespacesIn(g.Gap); len(names) > 0 && g.Extent == render.OnlyListed && needsApproval {
+		g.Message += "; its output may include the Namespace " + strings.ReplaceAll(slices.Min(names), "*", "{{...}}") + ", and deleting that Namespace would delete the pools in it"
 	}
 	f.found = append(f.found, g)
 }

@@ -23,10 +23,11 @@ type objectUsers struct {
 	inexactSources []render.GapItem
 	// generatorInputs configure the ApplicationSets that may deliver pools.
 	generatorInputs []kinds.Link
+	poolNamespaces  func() poolNamespaceList
 }
 
 func (f *gapFinder) findObjectUsers() objectUsers {
-	var users objectUsers
+	users := objectUsers{poolNamespaces: f.poolNamespaces}
 	shapesMachines := target.ShapesMachines(f.machineKinds)
 	for _, u := range headAndBaseUnits(f.change) {
 		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
@@ -59,9 +60,11 @@ func (users objectUsers) mayNeed(o *render.Object) bool {
 		return false
 	case slices.ContainsFunc(users.inexactSources, func(source render.GapItem) bool { return source.MayUse(o) }):
 		return true
-	case isNamespace:
+	case isNamespace && (users.poolNamespaces().mayHave(name) || slices.ContainsFunc(users.poolNamespaces(), render.PoolNamespace.IsUnknown)):
+		return true
+	case isNamespace: // It may have what pools refer to, such as hosts, or a templatePatch may choose it.
 		return slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
-			return user.Namespace == name || hasValue(user, name) || hasComputedDestination(user)
+			return user.Namespace == name || hasValue(user, name) || strings.Contains(user.Find("spec", "templatePatch").Text(), "namespace")
 		})
 	}
 	return slices.Contains(users.generatorInputs, o.Link()) || slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })
@@ -101,11 +104,4 @@ func hasValue(o *model.Object, name string) bool {
 		})
 	}
 	return found
-}
-
-// hasComputedDestination reports whether the generators of an ApplicationSet may choose its pools' namespace.
-func hasComputedDestination(set *model.Object) bool {
-	spec := set.Find("spec")
-	namespace := spec.Find("template", "spec", "destination", "namespace").Text()
-	return strings.Contains(namespace, "{{") || strings.Contains(spec.Find("templatePatch").Text(), "namespace")
 }

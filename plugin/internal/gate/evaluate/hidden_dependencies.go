@@ -58,7 +58,7 @@ func (f *gapFinder) dependenciesOfEditedHiddenValues(base *target.Unit) []kinds.
 			optional = append(optional, gap.Listed...)
 		}
 	}
-	return lists.Filter(optional, func(link kinds.Link) bool { return link.Name != "" && f.neededObjects().names[link] })
+	return lists.Filter(optional, func(link kinds.Link) bool { return link.Name != "" && f.neededObjects().includes(link) })
 }
 
 func (f *gapFinder) mayChangeHiddenDependency(u *target.Unit, o *render.Object) bool {

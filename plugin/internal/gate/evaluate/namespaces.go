@@ -1,10 +1,13 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -14,7 +17,7 @@ import (
 // pruned under a known name. This file handles one whose name is computed, or that is embedded in another object.
 
 // namespaceHazard says how a change may delete the Namespace of a pool, or returns "".
-func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
+func namespaceHazard(c *objectChange, poolNamespaces func() poolNamespaceList) string {
 	gk := c.object().GroupKind()
 	switch {
 	case c.action == kept: // It leaves the manifests, but is not pruned.
@@ -28,9 +31,9 @@ func namespaceHazard(c *objectChange, poolNamespaces func() []string) string {
 }
 
 // computedNamespaceHazard is namespaceHazard for a Namespace such as ${TEAM}, which may be that of any pool.
-func computedNamespaceHazard(c *objectChange, poolNamespaces func() []string) string {
+func computedNamespaceHazard(c *objectChange, poolNamespaces func() poolNamespaceList) string {
 	switch {
-	case len(poolNamespaces()) == 0:
+	case !poolNamespaces().has(anyName):
 		return ""
 	case c.action == deleted:
 		return "the change deletes a Namespace whose name cannot be computed, and that Namespace may contain a pool"
@@ -40,16 +43,43 @@ func computedNamespaceHazard(c *objectChange, poolNamespaces func() []string) st
 	return ""
 }
 
-// findPoolNamespaces lists the deletable namespaces that have pools, or objects from which a product such as Rancher
-// makes pools, in any management cluster.
-func findPoolNamespaces(mgmtResults []mgmtResult) []string {
-	var names []string
-	for _, o := range existingObjects(mgmtResults) {
-		if kinds.OwnsMachines(o.GroupKind()) || kinds.RoleOf(o.GroupKind()) == kinds.Product {
-			names = append(names, o.Namespace)
+// poolNamespaceList has the deletable Namespaces with pools, in either revision and any management cluster.
+type poolNamespaceList []render.PoolNamespace
+
+func findPoolNamespaces(change *pipeline.Change, machineKinds []kinds.Link) poolNamespaceList {
+	var found []render.PoolNamespace
+	objects := append(storedObjects(change), lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })...)
+	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
+		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
+		objects = append(objects, lists.Map(u.Objects, func(o *render.Object) *model.Object { return o.Object })...)
+	}
+	for _, o := range objects {
+		if isKindWithMachines(o.GroupKind(), machineKinds) {
+			found = append(found, render.PoolNamespace{Name: o.Namespace})
 		}
 	}
-	return lists.Filter(lists.SortedUnique(names), manifest.CanDeleteNamespace)
+	return lists.Filter(lists.Distinct(found), func(n render.PoolNamespace) bool { return manifest.CanDeleteNamespace(n.Name) })
+}
+
+func isKindWithMachines(gk model.GroupKind, machineKinds []kinds.Link) bool {
+	return kinds.OwnsMachines(gk) || kinds.RoleOf(gk) == kinds.Product || kinds.AnyHasKind(machineKinds, gk)
+}
+
+// anyName stands for a name that cannot be computed, as it does in a kinds.Link.
+const anyName = ""
+
+// matching lists the Namespaces of a name in which pools were seen.
+func (l poolNamespaceList) matching(name string) []string {
+	return lists.FilterMap(l, func(n render.PoolNamespace) (string, bool) {
+		return cmp.Or(name, n.Name), !n.IsAssumed && (name == anyName || n.Matches(name))
+	})
+}
+
+func (l poolNamespaceList) has(name string) bool { return len(l.matching(name)) > 0 }
+
+// mayHave also counts assumed pools. It is for a Namespace that the change is known to delete.
+func (l poolNamespaceList) mayHave(name string) bool {
+	return slices.ContainsFunc(l, func(n render.PoolNamespace) bool { return n.Matches(name) })
 }
 
 func hasComputedName(o *model.Object) bool {
@@ -59,12 +89,12 @@ func hasComputedName(o *model.Object) bool {
 }
 
 // wrapperHazard is namespaceHazard for an object that embeds manifests, such as a ManifestWork.
-func wrapperHazard(c *objectChange, poolNamespaces func() []string) string {
+func wrapperHazard(c *objectChange, poolNamespaces func() poolNamespaceList) string {
 	for _, name := range manifest.DeletedNamespaces(c.old, c.new) {
 		switch {
-		case manifest.IsComputed(name) && len(poolNamespaces()) > 0:
+		case manifest.IsComputed(name) && poolNamespaces().has(anyName):
 			return "the change deletes an embedded Namespace whose name is unknown, and that Namespace may contain a pool or cluster"
-		case slices.Contains(poolNamespaces(), name):
+		case poolNamespaces().has(name):
 			return `this object manages the Namespace "` + name + `", and the change deletes that Namespace. A pool or cluster is in a Namespace of that name, and may be deleted too`
 		}
 	}

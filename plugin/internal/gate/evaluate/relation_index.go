@@ -38,7 +38,7 @@ type relations struct {
 	clusterInputs func() *kinds.IndirectInputs
 	// referencedParts are the objects that pools and Clusters refer to, before or after the change.
 	referencedParts func() *kinds.Required
-	poolNamespaces  func() []string
+	poolNamespaces  func() poolNamespaceList
 	// baseIsPlain is true if the base may be a cluster or a dump.
 	baseIsPlain bool
 }
@@ -79,7 +79,7 @@ func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKind
 	r.renderedInputs = sync.OnceValue(func() []releaseInput { return inputsOfDefinitions(units) })
 	r.clusterInputs = sync.OnceValue(func() *kinds.IndirectInputs { return kinds.NewIndirectInputs(existingObjects(mgmtResults)) })
 	r.referencedParts = sync.OnceValue(func() *kinds.Required { return findRequired(mgmtResults) })
-	r.poolNamespaces = sync.OnceValue(func() []string { return findPoolNamespaces(mgmtResults) })
+	r.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
 	r.baseIsPlain = change.BaseIsPlain()
 	return r
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // poolsDependOn reports whether pools need an object that may be in g, a remote base or chart which was not
@@ -63,7 +64,7 @@ func (f *gapFinder) poolsNeedUnrenderedObjectOfKind(g Gap, kind string) bool {
 
 // allReferencedObjects lists what any pool or unit refers to.
 func (f *gapFinder) allReferencedObjects() []kinds.Link {
-	var links []kinds.Link
+	links := lists.Map(f.poolNamespaces().matching(anyName), func(name string) kinds.Link { return kinds.Link{Kind: manifest.Namespace.Kind, Name: name} })
 	for _, ref := range f.poolDependencies() {
 		links = append(links, kinds.Link{Kind: ref.Kind, Name: ref.Name})
 	}
