@@ -48,7 +48,8 @@ func (c candidate) poolNamespaces() (found []render.PoolNamespace) {
 	rendered := c.job.Render()
 	destination := c.build.Definition().Find("spec", "destination", "namespace").Text()
 	isExact := c.buildsExactly(candidateOutput{gaps: rendered.Gaps})
-	isAlsoRenderedAlone := isExact && c.build.Graph.Tree.IsDir(path.Clean(c.folder))
+	hasOverrides := slices.ContainsFunc(sourcesOf(c.build.Definition().Find("spec")), func(s model.Value) bool { return s.Find("kustomize").Exists() })
+	isAlsoRenderedAlone := isExact && !hasOverrides && c.build.Graph.Tree.IsDir(path.Clean(c.folder))
 	for _, o := range lists.Filter(rendered.Objects, objectMayMakeMachines) {
 		if own := o.Find("metadata", "namespace").Text(); own == "" || !isAlsoRenderedAlone {
 			found = append(found, render.PoolNamespace{Name: appset.NameGlob(cmp.Or(own, destination)), IsAssumed: !kinds.ShapesMachines(o.Object, nil)})

@@ -54,6 +54,7 @@ func TestPrunedNamespaceOfGeneratedPools(t *testing.T) {
 		namespace = "-- namespaces/%[1]s.yaml --\napiVersion: v1\nkind: Namespace\nmetadata: {name: %[1]s}\n"
 		files     = "-- pools/hub/pool.yaml --\n" + poolWithoutNamespace + "-- agent/all.yaml --\n" + addOnWorkload +
 			"-- chart/Chart.yaml --\n{apiVersion: v2, name: pool, version: 1.0.0}\n-- values/site-hub.yaml --\nsize: 3\n" +
+			"-- overlay/kustomization.yaml --\nresources: [pool.yaml]\n-- overlay/pool.yaml --\n" + poolWithoutNamespace +
 			"-- chart/templates/pool.yaml --\n" + poolWithoutNamespace
 	)
 	deliverers := map[string]string{"Application": namespacesApplication, "set": setForEachCluster("namespaces", inGit+"path: namespaces", "argocd")}
@@ -65,6 +66,7 @@ func TestPrunedNamespaceOfGeneratedPools(t *testing.T) {
 		{"a label", inGit + `path: "pools/{{.metadata.labels.site}}"`, "{{.metadata.labels.site}}", "hub"},
 		{"two parameters", folder, "{{.name}}-{{.metadata.labels.stage}}", "hub-prod"},
 		{"an unknown revision", folder + `, targetRevision: "{{.metadata.labels.branch}}"`, "{{.name}}", "hub"},
+		{"an option of kustomize", inGit + "path: overlay, kustomize: {namespace: fleet}", "argocd", "fleet"},
 		{"a chart", chart, "fleet", "fleet"},
 		{"the name of a values file", chart, "{{.name}}", "hub"},
 		{"a missing chart", `repoURL: "https://charts.example.com", chart: pool, targetRevision: 1.0.0`, "fleet", "fleet"},
