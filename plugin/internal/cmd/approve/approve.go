@@ -166,10 +166,10 @@ func (o *approveOptions) Run(ctx context.Context) error {
 		}
 		return err
 	}
-	if run.releases.hideErrorOf(run.report) {
+	if run.hidesFailureFromCI() {
 		run.report.Mask(run.Mask)
-		o.printRemainingErrors(run, "The change has these errors:")
-		return errors.New("nothing was approved, because CI cannot see the errors of a release that it cannot download, and would pass")
+		o.printRemainingErrors(run, "These findings fail the check:", run.mustReachCI)
+		return errors.New("nothing was approved, because CI cannot see the findings of a release that it cannot download; correct them, and run approve again")
 	}
 
 	store := o.openStore(ctx, run, plan)

@@ -3,11 +3,13 @@ package approve
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
@@ -52,18 +54,22 @@ func (o *approveOptions) planPredictions(run *gateRun, selectors []selector) app
 // selected object, an object of a selected release, or the manifest, Cluster or template of a selected pool.
 func (run *gateRun) acceptedBy(selectors ...selector) func(evaluate.Prediction) bool {
 	ofPools := map[string][]model.Reference{}
+	meansPools := map[string]bool{}
 	for _, management := range run.managementClusters {
 		target := management.Change.Target
 		for _, r := range management.Change.Rollouts {
 			pool := neededApproval{Subject: management.PoolSubject(r), pool: nameOf(r)}
-			if slices.ContainsFunc(selectors, func(by selector) bool { return by.selects(pool) }) {
+			for _, by := range lists.Filter(selectors, func(by selector) bool { return by.selects(pool) }) {
+				meansPools[by.text] = true
 				ofPools[target] = append(append(ofPools[target], r.Inputs...), verdict.DefinitionOf(&r), verdict.ClusterOf(&r))
 			}
 		}
 	}
 	return func(p evaluate.Prediction) bool {
 		isNamed := slices.ContainsFunc(selectors, func(by selector) bool {
-			return p.Subject().MatchesName(by.text) || slices.Contains(run.releases.byArgument[by.text], p.Unit)
+			// A template of another Cluster may have the name of the selected Cluster or pool.
+			onlySharesName := meansPools[by.text] && kinds.IsTemplate(p.Ref.GroupKind) && path.Base(by.text) == p.Ref.Name
+			return p.Subject().MatchesName(by.text) && !onlySharesName || slices.Contains(run.releases.byArgument[by.text], p.Unit)
 		})
 		return run.namedRules[p.Rule] && (len(selectors) == 0 || isNamed || slices.Contains(ofPools[p.Subject().Target], p.Ref))
 	}
@@ -117,11 +123,11 @@ func (o *approveOptions) printFindings(run *gateRun, plan approvalPlan) {
 		return f.Severity == model.Warning && f.Suppressed == nil && f.Object != nil && approved[f.Object.Reference()]
 	}))
 
-	o.printRemainingErrors(run, "These errors remain, and still fail the check:")
+	o.printRemainingErrors(run, "These errors remain, and still fail the check:", failsDespiteApproval)
 }
 
-func (o *approveOptions) printRemainingErrors(run *gateRun, heading string) {
-	findings := lists.Filter(run.report.Findings(), failsDespiteApproval)
+func (o *approveOptions) printRemainingErrors(run *gateRun, heading string, fails func(*model.Finding) bool) {
+	findings := lists.Filter(run.report.Findings(), fails)
 	o.writeList(o.ErrOut, heading, lists.FlatMap(findings, describeFinding))
 	mayBeMistaken := lists.FilterMap(findings, func(f *model.Finding) (string, bool) {
 		return f.Rule, slices.ContainsFunc(run.predictions, func(p evaluate.Prediction) bool { return p.Rule == f.Rule })

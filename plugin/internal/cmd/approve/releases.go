@@ -76,11 +76,16 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 	return named, nil
 }
 
-// hideErrorOf reports whether the author's report has an error that CI lacks, such as a skipped minor version
-// in a chart. The approval of the release would accept that error, although nobody has named its rule.
-func (n namedReleases) hideErrorOf(own *report.Check) bool {
-	return len(n.rendered) > 0 && slices.ContainsFunc(own.Findings(), func(f *model.Finding) bool {
-		return failsDespiteApproval(f) && !slices.ContainsFunc(n.findingsInCI, func(inCI *model.Finding) bool {
+// mustReachCI also selects the warnings that fail the check because of the setting failOn.
+func (run *gateRun) mustReachCI(f *model.Finding) bool {
+	return failsDespiteApproval(f) || !gate.Approvable(f.Rule) && report.Context{FailOn: run.report.FailOn}.Fails(f)
+}
+
+// hidesFailureFromCI reports whether the author's report has a failure that CI lacks, such as a skipped minor
+// version in a chart. The approval of the release would accept it, although nobody has named its rule.
+func (run *gateRun) hidesFailureFromCI() bool {
+	return len(run.releases.rendered) > 0 && slices.ContainsFunc(run.report.Findings(), func(f *model.Finding) bool {
+		return run.mustReachCI(f) && !slices.ContainsFunc(run.releases.findingsInCI, func(inCI *model.Finding) bool {
 			return inCI.Severity == f.Severity && inCI.Message == f.Message && inCI.Folder == f.Folder && inCI.Fingerprint() == f.Fingerprint()
 		})
 	})

@@ -1,0 +1,2 @@
+ignorePaths: [copies/**]
+maxMachines: 2
