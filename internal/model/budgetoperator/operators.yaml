@@ -68,7 +68,7 @@
   - owner: Elasticsearch
   budgetNames: ["*-es-default"]
   until: sees that the health of Elasticsearch is green
-  fix: make sure that the health of Elasticsearch is green before the rollout starts
+  fix: make sure that the health of Elasticsearch is green before each drain
   roles:
     budget: {name: "*-es-default"}
     pods:

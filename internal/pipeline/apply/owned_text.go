@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -39,10 +40,14 @@ func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	return wording.New(why.Key(), application.String()+event+outlook)
 }
 
-// Advice says in whole sentences what becomes of the object, and what the user must do about it.
-func (u *Unpruned) Advice() string {
+// Advice says in whole sentences what becomes of the object, and what the user must do about it. folder is
+// that of its management cluster, or empty.
+func (u *Unpruned) Advice(folder string) string {
 	ref := u.object.Reference
 	stays := "Argo CD does not delete " + wording.Object(ref.Kind, ref.Namespace, ref.Name) + " while " + u.owner.Kind + " " + u.owner.Name + " owns it"
+	if name := cmp.Or(folder, u.object.Target.Destination); name != "" {
+		stays = "In management cluster " + name + ", " + stays // Another may have a pool of the same name.
+	}
 	switch u.purpose {
 	case stillInGit:
 		return stays + ". Before you approve, confirm that it has metadata.ownerReferences in the cluster."

@@ -90,12 +90,12 @@ func (req *Request) coverageByKinds(change *pipeline.Change) coverage.Result {
 }
 
 // templateCoverage counts a template as examined if a pool without a topology refers to it in the base. An
-// edit in place does not roll such a pool, so the pool gets a warning and no verdict.
+// edit in place does not roll such a pool, so the pool gets a warning and no verdict. A MachineSet gets neither.
 func (req *Request) templateCoverage(change *pipeline.Change) coverage.Result {
 	var used, unused []string
 	for _, scope := range change.Scopes {
 		parts := lists.FlatMap(lists.Filter(cmp.Or(scope.Base, scope.Desired).All(), func(o *model.Object) bool {
-			return o.GroupKind() != manifest.ClusterClass && !inventory.Generated(o) && req.Selects(o)
+			return o.GroupKind() != manifest.ClusterClass && o.Kind != "MachineSet" && !inventory.Generated(o) && req.Selects(o)
 		}), kinds.Parts)
 		for _, o := range scope.Desired.All() {
 			switch {

@@ -121,7 +121,7 @@ func strategyOf(prediction provider.Verdict) string {
 func manualRolloutNote(pool, reason string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "provider", Because: "the instances of " + pool + " are not replaced automatically: " + reason,
-		How: "replace the instances yourself, or enable automatic replacement",
+		How: "drain and replace the instances yourself, one at a time, or enable automatic replacement",
 	}
 }
 

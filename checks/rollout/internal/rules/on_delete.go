@@ -10,7 +10,7 @@ var onDelete = Rule{Meta: model.Meta{
 	ID: "rollout/on-delete", Severity: model.Info, NeedsBase: true,
 	Title:  "Machines are replaced only when someone deletes them",
 	Why:    "With the strategy OnDelete, the pool's controller does not replace machines by itself. The change is accepted, but each machine keeps its old configuration until you delete its Machine object.",
-	Fix:    "Delete the pool's Machines one at a time, each only when the previous one's replacement is ready. Alternatively, change the pool's strategy to RollingUpdate.",
+	Fix:    "Save the local data of the pool's Machines, and delete them one at a time, each only when the previous one's replacement is ready. Alternatively, change the pool's strategy to RollingUpdate.",
 	Source: "Cluster API: MachineDeployment strategies; the Talos control plane provider",
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.32.4", Spec: onDeleteStrategy}.YAML()}, []string{sample.Workers{Spec: onDeleteStrategy}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.4"}.YAML()}, []string{sample.Workers{}.YAML()}),

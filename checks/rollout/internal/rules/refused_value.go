@@ -18,7 +18,7 @@ var refusedValue = Rule{Meta: model.Meta{
 		conflictSeverity,
 	Fix: "Correct the value as the finding says. " +
 		"For a node role, put the label on the Machines instead; Cluster API copies it to the Nodes. " +
-		"For a cloud provider or an admission plugin, move to an external cloud-controller-manager or replace what the plugin enforces and remove it, before you raise the Kubernetes version.",
+		"Before you raise the Kubernetes version, replace a built-in cloud provider with an external cloud-controller-manager. Remove an admission plugin once something else enforces its rules.",
 	Source: "the source of Kubernetes " + knownFlagVersions + ": cmd/kubelet/app/options, pkg/kubelet/kubelet.go and pkg/kubeapiserver/options",
 	Fails:  sample.Update(exampleWithNodeLabel("node-role.kubernetes.io/edge="), exampleWithNodeLabel("example.com/tier=edge")),
 	Passes: sample.Update(exampleWithNodeLabel("node.kubernetes.io/tier=edge"), exampleWithNodeLabel("example.com/tier=edge")),

@@ -52,7 +52,7 @@ func (p *planner) addIfConcerned(predicted *rollout.Rollout, mgmt *pipeline.Scop
 
 	pool := p.newPool(predicted, mgmt, outcome)
 	if unpruned := apply.UnprunedOf(outcome); unpruned != nil && pool.Effect == Deleted {
-		p.Notes = append(p.Notes, unpruned.Advice())
+		p.Notes = append(p.Notes, unpruned.Advice(mgmt.Folder))
 		pool.unpruned = true
 	}
 	dependencies := dependenciesOf(predicted, pool, mgmt)

@@ -90,10 +90,10 @@ func findClues(analysis Analysis, diagnosis Diagnosis) []clue {
 	return clues
 }
 
-// mayBeOwnEtcdMember reports whether a member without a Machine appeared while this Machine was joining.
+// mayBeOwnEtcdMember reports whether a single member without a Machine appeared while this Machine was joining.
 // Cluster API matches members by Node, so that is an effect of the missing Node, and not its cause.
 func mayBeOwnEtcdMember(e chain.Evidence, waiting *tree.Object) bool {
-	isUnmatched := strings.Contains(e.Message, "does not have a corresponding") || strings.Contains(e.Message, "members does not match the list")
+	isUnmatched := strings.Count(e.Message, "does not have a corresponding") == 1 || strings.Contains(e.Message, "members does not match the list")
 	return isUnmatched && waiting.IsMachine() && waiting.LacksNode() && !e.Since.Before(waiting.CreatedAt)
 }
 

@@ -36,11 +36,7 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 		deletion, unpruned := mostCertain(causes), unprunedAmong(causes)
 		if unpruned != nil {
 			deletion.why = unpruned.Reword(deletion.why)
-			advice := unpruned.Advice()
-			if name := cmp.Or(mgmt.SyncPlan.Folder, deletion.object.Target.Destination); name != "" {
-				advice = "In management cluster " + name + ", " + advice // Another may have a pool of the same name.
-			}
-			remarks.UnprunedNotes = append(remarks.UnprunedNotes, advice)
+			remarks.UnprunedNotes = append(remarks.UnprunedNotes, unpruned.Advice(mgmt.SyncPlan.Folder))
 		}
 		owner := deletions.ownerState(p.Rollout, causes)
 		remarks.Owners[verdict.KeyOf(p.Rollout)] = owner
