@@ -156,6 +156,8 @@ const (
 	UnusedValues
 	// LimitReached is a chart at which the plugin stopped because of its own limits. Helm may render it.
 	LimitReached
+	// SourceUnread is a git source of an Application that could not be opened.
+	SourceUnread
 )
 
 // IsComponent reports whether the part is a remote kustomize Component.

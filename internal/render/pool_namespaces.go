@@ -96,5 +96,20 @@ func (u *Unit) valuesInPaths(parameter, text string) []string {
 	pattern := regexp.MustCompile(`^(?:.*?[/:])??` + quote(before) + `([^/]+)` + quote(after) + `(?:/.*)?$`)
 	items := lists.FlatMap(u.Gaps, func(gap Gap) []GapItem { return gap.Items }) // They may be in another repository.
 	paths := slices.Concat(u.InputFiles, lists.Map(items, func(item GapItem) string { return item.Folder }))
-	return lists.Map(lists.Filter(paths, pattern.MatchString), func(p string) string { return pattern.ReplaceAllString(p, "$1") })
+	values := lists.Map(lists.Filter(paths, pattern.MatchString), func(p string) string { return pattern.ReplaceAllString(p, "$1") })
+	if strings.HasSuffix(before, "}}-") || strings.HasPrefix(after, "-{{") {
+		return lists.FlatMap(values, wordSequences) // Any hyphen may be the one between two parameters.
+	}
+	return values
+}
+
+// wordSequences returns hub, hub-eu and eu for hub-eu.
+func wordSequences(name string) (found []string) {
+	words := strings.Split(name, "-")
+	for first := range words {
+		for last := first; last < len(words); last++ {
+			found = append(found, strings.Join(words[first:last+1], "-"))
+		}
+	}
+	return found
 }

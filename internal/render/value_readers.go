@@ -3,6 +3,7 @@ package render
 import (
 	"bytes"
 	"errors"
+	"regexp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -26,9 +27,17 @@ func (u *Unit) MayHideValueReaders() bool {
 		case !fetch.IsUnavailable(gap.Err):
 			return false
 		}
-		isChart := u.installsChart() || gap.kustomize.omitted && gap.Kind == OrdinaryGap // an entry of helmCharts
-		return !isChart || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
+		isInHelmCharts := gap.kustomize.omitted && gap.Kind == OrdinaryGap
+		mayBeAddOn := u.installsChart() && gap.Kind != SourceUnread || isInHelmCharts && !slices.ContainsFunc(u.node.inputFiles, u.refersToValues)
+		return !mayBeAddOn || errors.Is(gap.Err, fetch.ErrFailed) || u.ValuesShowMachines()
 	})
+}
+
+var valuesReference = regexp.MustCompile(`(?i)substituteFrom|values(From|ConfigMap|Secret)`)
+
+func (u *Unit) refersToValues(file string) bool {
+	text, err := u.Graph().Tree.ReadFile(file)
+	return err == nil && valuesReference.Match(text)
 }
 
 // MayGainValueReaders reports whether a newer version of a unit's remote content may read a ConfigMap or
@@ -36,7 +45,9 @@ func (u *Unit) MayHideValueReaders() bool {
 // values suggest machines, as Kuma's controlPlane does.
 func MayGainValueReaders(u *Unit) bool {
 	definesUnit := func(o *Object) bool { return manifest.DefinesUnit(o.GroupKind()) }
-	return !u.installsChart() || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
+	isFolder := func(source model.Value) bool { return source.Find("path").Text() != "" }
+	hasFolder := u.Definition != nil && slices.ContainsFunc(u.Definition.Find("spec", "sources").Items(), isFolder)
+	return !u.installsChart() || hasFolder || u.LeadsToPools() || slices.ContainsFunc(u.Objects, definesUnit)
 }
 
 func (u *Unit) installsChart() bool { return u.Remote() || u.Kind == manifest.HelmRelease.Kind }

@@ -71,7 +71,9 @@ func (r *sourceBuild) planSource(source model.Value) {
 	s, err := r.Open(location, dir)
 	if err != nil {
 		r.readValuesFiles(source, nil, "") // they may be in this repository, and an edit of them must be noticed
-		r.AddGap(render.UnavailableGap(err))
+		gap := render.UnavailableGap(err)
+		gap.Kind = render.SourceUnread
+		r.AddGap(gap)
 		return
 	}
 	r.planFolder(s, source)

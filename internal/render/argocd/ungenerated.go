@@ -151,7 +151,8 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	}))
 	hasOwnError := machines.Err != nil
 	if len(missingDownloads) > 0 && !hasOwnError {
-		machines = withDownloadAdvice(machines, missingDownloads[0])
+		inGit := slices.IndexFunc(missingDownloads, func(gap render.Gap) bool { return gap.Kind == render.SourceUnread })
+		machines = withDownloadAdvice(machines, missingDownloads[max(inGit, 0)]) // A git source can hide more than a chart.
 	}
 	return append(gaps, machines)
 }

@@ -23,7 +23,7 @@ func (c *Client) gitRemote(ctx context.Context, gitDir string, command []string,
 	// GitLab's usual redirect is tried directly: git may have a CA or a proxy that this program lacks.
 	if suffixed := strings.TrimRight(url, "/") + ".git"; Host(suffixed) == Host(url) {
 		out, err := run(suffixed)
-		if _, isOutage := asOutage(err); isOutage || err == nil {
+		if IsOutage(err) || err == nil {
 			return out, err
 		}
 	}
@@ -48,7 +48,7 @@ func (c *Client) movedRepository(ctx context.Context, url string) (string, error
 		return "", errGitRedirect
 	}
 	resp, err := (&http.Client{Transport: hostCheckingTransport}).Do(req)
-	if _, isOutage := asOutage(err); isOutage || errors.Is(err, ErrHostNotAllowed) {
+	if IsOutage(err) || errors.Is(err, ErrHostNotAllowed) {
 		return "", err
 	} else if err != nil {
 		return "", cmp.Or(ctx.Err(), errGitRedirect)

@@ -54,6 +54,7 @@ var (
 // manifests platform have a HelmRelease that installs the checked repository's chart with the ConfigMap web.
 type faultyHost struct {
 	address  string
+	stop     func()
 	fault    atomic.Pointer[serverFault]
 	requests atomic.Int32
 }
@@ -97,7 +98,7 @@ func newFaultyHost(t *testing.T) *faultyHost {
 	}))
 	t.Cleanup(server.Close)
 	t.Cleanup(server.CloseClientConnections)
-	h.address = server.Listener.Addr().String()
+	h.address, h.stop = server.Listener.Addr().String(), server.Close
 	return h
 }
 
@@ -344,7 +345,12 @@ func TestHostedClusterWhoseNodePoolsFailToDownload(t *testing.T) {
 func TestEditOfOrdinaryKeysDuringAnOutage(t *testing.T) {
 	edit := fileEdit{"flux/web.yaml", "owner: shop", "release: v1.33.2"}
 	host := newFaultyHost(t)
-	host.enterRepository(t, platformInGit)
+	host.enterRepository(t, platformInGit+`-- flux/web.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: web, namespace: fleet}
+data: {values.yaml: "{owner: shop}"}
+`+fleetSource)
 
 	got := host.check(t, answers503, edit)
 	assert.Regexp(t, "A download failed, so its content was not checked: .*platform.*error: 503", got.Stdout)

@@ -50,7 +50,7 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 		{name: "an ordinary variable", source: withVariables, edit: fileEdit{"flux/settings.yaml", "shop", "sales"}},
 		{name: "an inline variable for machines", source: withInlineVariables, edit: fileEdit{"flux/platform.yaml", "small", "large"}, wantUnknown: true},
 		{name: "an ordinary inline variable", source: withInlineVariables, edit: fileEdit{"flux/platform.yaml", "shop", "sales"}},
-		{name: "an ordinary value", source: platformInGit, edit: fileEdit{"flux/web.yaml", "shop", "sales"}},
+		{name: "a value beside one for machines", source: platformInGit, edit: fileEdit{"flux/web.yaml", "shop", "sales"}, wantUnknown: true},
 		{name: "the chart of an add-on", source: chart, edit: upgradeOfWeb},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -74,6 +74,23 @@ data: {config: "{apiVersion: machineconfiguration.openshift.io/v1, kind: Kubelet
 			assert.Equal(t, tc.wantUnknown, got.Code != program.ExitOK, got)
 			assert.Equal(t, tc.wantUnknown, strings.Contains(got.Stdout, "rollout/not-known"), got)
 			assert.Regexp(t, answers503.wantError, got.Stdout)
+		})
+	}
+}
+
+func TestRefusedConnectionNeverHidesARollout(t *testing.T) {
+	for _, source := range remoteSourcesOfPool {
+		t.Run(source.name, func(t *testing.T) {
+			sweep.SkipUnlessIncluded(t)
+			host := newFaultyHost(t)
+			host.enterRepository(t, source.files)
+			require.Equal(t, program.ExitFindings, host.check(t, noFault, upgradeOfWeb).Code)
+			host.stop()
+
+			got := host.check(t, noFault, upgradeOfWeb)
+
+			assert.Equal(t, program.ExitFindings, got.Code, got)
+			assert.NotContains(t, got.Stdout, "cached from an earlier run")
 		})
 	}
 }

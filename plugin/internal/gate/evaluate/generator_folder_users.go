@@ -52,7 +52,8 @@ func (f *gapFinder) findObjectUsers() objectUsers {
 }
 
 // mayNeed goes by names alone, because an Application that was not generated may set any namespace.
-func (users objectUsers) mayNeed(o *render.Object) bool {
+// If the set of o delivers pools or what they name (servesPools), any Namespace may be a computed destination.
+func (users objectUsers) mayNeed(o *render.Object, servesPools bool) bool {
 	name := o.Link().Name
 	isNamespace := manifest.IsNamespace(o.GroupKind())
 	switch {
@@ -64,7 +65,9 @@ func (users objectUsers) mayNeed(o *render.Object) bool {
 		return true
 	case isNamespace: // It may have what pools refer to, such as hosts, or a templatePatch may choose it.
 		return slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
-			return user.Namespace == name || hasValue(user, name) || strings.Contains(user.Find("spec", "templatePatch").Text(), "namespace")
+			isComputed := strings.Contains(user.Find("spec", "template", "spec", "destination", "namespace").Text(), "{{")
+			isPatched := strings.Contains(user.Find("spec", "templatePatch").Text(), "namespace")
+			return user.Namespace == name || hasValue(user, name) || isPatched || isComputed && servesPools
 		})
 	}
 	return slices.Contains(users.generatorInputs, o.Link()) || slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })

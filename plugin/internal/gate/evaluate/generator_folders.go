@@ -3,6 +3,7 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -56,8 +57,17 @@ func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
 		return false
 	}
 	users := f.findObjectUsers()
+	isUsed := func(link kinds.Link) bool {
+		if link.Kind != manifest.Namespace.Kind {
+			return f.mayContainDependency(base, []kinds.Link{link})
+		}
+		return slices.ContainsFunc(users.machines, func(o *model.Object) bool { return o.Namespace == link.Name })
+	}
+	servesPools := slices.ContainsFunc(base.Gaps, func(gap render.Gap) bool {
+		return gap.Extent != render.OnlyListed || slices.ContainsFunc(gap.Listed, isUsed)
+	})
 	for _, item := range changed {
-		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || users.mayNeed(item.Object) {
+		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || users.mayNeed(item.Object, servesPools) {
 			return false
 		}
 	}

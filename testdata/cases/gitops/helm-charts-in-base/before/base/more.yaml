@@ -1,0 +1,1 @@
+machineDeployments: {web: {replicas: 3}}
