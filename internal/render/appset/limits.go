@@ -15,14 +15,16 @@ const (
 	maxBytes        = 128 << 20
 	maxValueBytes   = 8 << 20
 	maxDepth        = 100
-	maxTime         = 8 * time.Second
+	// maxTime is the last defence, against work that no count covers. Real ApplicationSets must stay far
+	// below it, even on a busy machine.
+	maxTime = 60 * time.Second
 	// nodeCost is the number of bytes charged for any value and any loop iteration.
 	nodeCost = 32
 )
 
 var (
 	errTooMany  = fmt.Errorf("generates more than %d Applications; split the ApplicationSet", maxApplications)
-	errBudget   = fmt.Errorf("exceeds the limit of %d MiB or %s; look for a runaway loop or split the ApplicationSet", maxBytes>>20, maxTime)
+	errBudget   = fmt.Errorf("exceeds the limit of %d MiB or %.0f seconds; look for a runaway loop or split the ApplicationSet", maxBytes>>20, maxTime.Seconds())
 	errTooLarge = fmt.Errorf("a value exceeds the limit of %d MiB or %d levels", maxValueBytes>>20, maxDepth)
 )
 

@@ -30,7 +30,7 @@ const (
 
 // maxCPU is the last defence, against work that no count covers. Real charts must stay far below it, even
 // on a slow machine.
-const maxCPU = 15 * time.Second
+const maxCPU = 60 * time.Second
 
 // ErrRefused is the cause of every error that says why a template was refused or stopped.
 var ErrRefused = errors.New("the template is refused")
@@ -127,7 +127,7 @@ func (b *Budget) checkTime() {
 	}
 	left := maxCPU - (threadCPUTime() - b.cpuAtStart)
 	if left <= 0 {
-		b.Exceed("rendering exceeds the limit of %s of CPU time", maxCPU)
+		b.Exceed("rendering exceeds the limit of %.0f seconds of CPU time", maxCPU.Seconds())
 	}
 	b.nextCPUCheck = time.Now().Add(left)
 }

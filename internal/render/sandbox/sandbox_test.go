@@ -46,7 +46,7 @@ func TestCPUTimeIsTheLastDefence(t *testing.T) {
 				}
 				return nil
 			})
-			assert.ErrorContains(t, err, "the limit of 15s of CPU time")
+			assert.ErrorContains(t, err, "the limit of 60 seconds of CPU time")
 		})
 	}
 }
