@@ -102,6 +102,7 @@ var meteredFunctions = sync.OnceValue(func() template.FuncMap {
 	for _, name := range []string{"env", "expandenv", "getHostByName", "fail", "toJson", "mustToJson", "fromJson"} {
 		delete(functions, name)
 	}
+	functions["deepCopy"], functions["mustDeepCopy"] = deepCopy, mustDeepCopy
 	return functions
 })
 
