@@ -1,51 +1,20 @@
 package desired
 
 import (
-	"cmp"
-	"sync"
-
 	"go.yaml.in/yaml/v3"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/snapshot/format"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// restoreTokenKeys puts back the tokens that base has as keys too. Any other digest stays, and so
-// compares as a new key.
-func restoreTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
-	originals := sync.OnceValue(func() map[string]string { return tokenKeysByDigest(base) })
-	var restored []*model.Object
-	for _, o := range wanted.All() {
-		if !o.Mentions(mask.TokenDigestPrefix) {
-			continue
-		}
-		root := o.Node()
-		format.Keys(root, func(_ string, key *yaml.Node) { key.Value = cmp.Or(originals()[key.Value], key.Value) })
-		edited := model.NewObject(root, o.Origin)
-		edited.Namespace = o.Namespace
-		restored = append(restored, edited)
-	}
-	if len(restored) == 0 {
-		return wanted
-	}
-	return wanted.With(restored...)
-}
+// keyPlace is what stands for a hidden key, with the path of its map. A checksum alone is too short to identify
+// a key. The digest of a token is long enough, and so has anyParent.
+type keyPlace struct{ parent, hidden string }
 
-func tokenKeysByDigest(s *model.Snapshot) map[string]string {
-	originals := map[string]string{}
-	for _, o := range s.All() {
-		format.Keys(o.Node(), func(_ string, key *yaml.Node) {
-			if digest := mask.DigestTokens(key.Value); digest != key.Value {
-				originals[digest] = key.Value
-			}
-		})
-	}
-	return originals
-}
-
-// keyPlace is the checksum of a key, with the path of its map. The checksum alone is too short to identify a key.
-type keyPlace struct{ parent, checksum string }
+// anyParent is the path of no map.
+const anyParent = "\x00any"
 
 // keyIndex has the keys of some objects of the base.
 type keyIndex map[keyPlace]string
@@ -60,12 +29,45 @@ func keysOf(objects ...*model.Object) keyIndex {
 	return index
 }
 
-// restoreKeys replaces the checksums of keys by the keys that the index has at the same place.
+func tokenKeysOf(objects ...*model.Object) keyIndex {
+	index := keyIndex{}
+	for _, o := range objects {
+		format.Keys(o.Node(), func(_ string, key *yaml.Node) {
+			if digest := mask.DigestTokens(key.Value); digest != key.Value {
+				index[keyPlace{anyParent, digest}] = key.Value
+			}
+		})
+	}
+	return index
+}
+
+// restoreKeys puts back the hidden keys that the index has. Any other stays, and so compares as a new key.
 func (c *editedCopy) restoreKeys(index keyIndex) {
 	format.Keys(c.root, func(parent string, key *yaml.Node) {
-		if original, found := index[keyPlace{parent, key.Value}]; found {
+		original, found := index[keyPlace{parent, key.Value}]
+		if !found {
+			original, found = index[keyPlace{anyParent, key.Value}]
+		}
+		if found {
 			key.Value = original
 			c.restored = true
 		}
 	})
+}
+
+// withTokenKeys restores the keys that have tokens. Unlike a checksum, a matching digest proves that the key
+// is unchanged, so RestoreMatching does not list these objects.
+func withTokenKeys(wanted, base *model.Snapshot) *model.Snapshot {
+	objects := lists.Filter(wanted.All(), func(o *model.Object) bool { return o.Mentions(mask.TokenDigestPrefix) })
+	if len(objects) == 0 {
+		return wanted
+	}
+	index := tokenKeysOf(base.All()...)
+	return wanted.With(lists.Map(objects, func(o *model.Object) *model.Object {
+		c := editedCopy{original: o, root: o.Node()}
+		c.restoreKeys(index)
+		edited := model.NewObject(c.root, o.Origin)
+		edited.Namespace = o.Namespace
+		return edited
+	})...)
 }

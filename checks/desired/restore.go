@@ -21,7 +21,7 @@ func Restore(wanted, base *model.Snapshot) *model.Snapshot {
 // RestoreMatching is Restore, and also lists the objects in which a checksum matched. A
 // checksum is too short to prove that their texts are unchanged.
 func RestoreMatching(wanted, base *model.Snapshot) (*model.Snapshot, []*model.ObjectRef) {
-	wanted = restoreTokenKeys(wanted, base)
+	wanted = withTokenKeys(wanted, base)
 
 	var copies []*editedCopy
 	unresolvedByKind := map[kindInNamespace]checksumIndex{}

@@ -142,19 +142,6 @@ func isSelected(u *render.Unit) bool { return u.Selected }
 
 func needsBuild(u *render.Unit) bool { return u.Kind != string(discover.Manifests) }
 
-// FromSnapshot makes a side of objects that belong to no repository.
-func FromSnapshot(ctx context.Context, o Options, s *model.Snapshot) (*Side, error) {
-	if !definesUnits(s) {
-		return &Side{Plain: s}, nil
-	}
-	g, err := o.Renderer().Graph(ctx, inputWithoutFiles(s.Every()))
-	if err != nil {
-		return nil, err
-	}
-	side := &Side{Graphs: []*render.Graph{g}, ctx: ctx}
-	return side, side.Render(func(*render.Unit) bool { return true })
-}
-
 // definesUnits reports whether the manifests include a unit, such as a HelmRelease, that must be rendered.
 func definesUnits(s *model.Snapshot) bool {
 	return slices.ContainsFunc(unitDefinitions(s), isUnitToRender)

@@ -108,9 +108,11 @@ func TestWhichObjectsWithoutARepositoryAreRendered(t *testing.T) {
 		"nor does a pool":              {pool("loose", ""), []string{"loose"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			options := pipelinetest.Options()
+			piped := named("-")
+			piped.Stdin = strings.NewReader(tc.objects)
+			options, in := piped.Pipeline()
 			options.Remote = pipelinetest.Published(t, map[string]string{"pool": workers})
-			side, err := pipeline.FromSnapshot(t.Context(), options, dump(t, tc.objects).Plain)
+			side, err := pipeline.Load(t.Context(), options, in)
 			require.NoError(t, err)
 			assert.Equal(t, tc.plain, side.Plain != nil)
 			assert.Equal(t, tc.pools, names(side.Snapshot().Every(pipelinetest.Pool)))

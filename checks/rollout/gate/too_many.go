@@ -6,13 +6,12 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-const tooManyID = "rollout/too-many"
-
 var tooMany = Rule{Meta: model.Meta{
-	ID: tooManyID, Severity: model.Error, Assumes: model.AssumesNothing,
+	ID: ruleid.TooMany, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
 	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
 	Fix:    "Split the change into smaller changes, or raise --max-machines for this change.",
@@ -55,9 +54,9 @@ func (in *Input) excess() (_ model.Finding, exceeds bool) {
 // limitFinding returns a finding about the whole change, which is placed at one of its pools.
 func (in *Input) limitFinding(r rollout.Rollout, message string) model.Finding {
 	f := in.newFinding(r, message)
-	f.Rule, f.Subject, f.Folder = tooManyID, "", r.Folder
+	f.Rule, f.Subject, f.Folder = ruleid.TooMany, "", r.Folder
 	for _, former := range in.formerFindings(r) {
-		former.Rule, former.Subject = tooManyID, ""
+		former.Rule, former.Subject = ruleid.TooMany, ""
 		f.Former = append(f.Former, former)
 	}
 	return f

@@ -16,8 +16,14 @@ import (
 func (e *excerpt) withoutTokens() *excerpt {
 	out := *e
 	out.fields = make(map[string]field, len(e.fields))
+	hasToken := false
 	for path, f := range e.fields {
-		out.fields[replaceKeys(path, mask.DigestTokens)] = f
+		masked := replaceKeys(path, mask.DigestTokens)
+		out.fields[masked] = f
+		hasToken = hasToken || masked != path
+	}
+	if !hasToken {
+		return e // The caller can reuse the digests that it has.
 	}
 	if hasTokenAndItsDigest := len(out.fields) < len(e.fields); hasTokenAndItsDigest {
 		return e // Merging the two would hide an edit.

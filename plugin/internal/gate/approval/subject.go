@@ -123,7 +123,11 @@ func (s Subject) Entry() Entry {
 	parts := []string{s.ID, string(s.Action), s.unitDigest}
 	for _, excerpt := range s.excerpts() {
 		source := excerpt.source()
-		e.Sources = append(e.Sources, excerpt.withoutTokens().source())
+		stored := source
+		if masked := excerpt.withoutTokens(); masked != excerpt {
+			stored = masked.source()
+		}
+		e.Sources = append(e.Sources, stored)
 		if excerpt.outsideEntryDigest {
 			continue
 		}
