@@ -13,8 +13,9 @@ import (
 
 // WithUntracedAddOns returns options with which add-ons are rendered without tracing their hidden inputs. The
 // caller must compare again, with Tracing, if anything uses the objects of such an add-on.
-func WithUntracedAddOns(o Options) Options {
-	o.allowsUntracedAddOns = true
+// A release that mentions one of textsToTrace is traced anyway.
+func WithUntracedAddOns(o Options, textsToTrace ...string) Options {
+	o.allowsUntracedAddOns, o.textsToTrace = true, textsToTrace
 	return o
 }
 

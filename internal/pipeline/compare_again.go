@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -30,7 +29,12 @@ func CompareAgain(c *Change, rebuild Rebuild) (*Change, error) {
 		return (&Revisions{Head: head, Base: base, Files: files, ref: c.baseRef}).Compare(c.Mode)
 	}
 
-	if err := cmp.Or(base.Render(isSelected), head.Render(isSelected)); err != nil {
+	if base != nil {
+		if err := base.Render(isSelected); err != nil {
+			return nil, err
+		}
+	}
+	if err := head.Render(isSelected); err != nil {
 		return nil, err
 	}
 	second, err := Compare(head, base, c.Mode)
@@ -51,6 +55,9 @@ func RenderHeadAgain(c *Change, rebuild Rebuild) (*Side, error) {
 }
 
 func (s *Side) rebuilt(rebuild Rebuild) (*Side, error) {
+	if s == nil {
+		return nil, nil // There is no base.
+	}
 	second := *s
 	second.Graphs = nil
 	for _, g := range s.Graphs {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/units"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -52,15 +53,25 @@ type Options struct {
 	// with ChangedOnly.
 	Summaries *render.Summaries
 
-	// allowsUntracedAddOns is set by WithUntracedAddOns.
+	// allowsUntracedAddOns and textsToTrace are set by WithUntracedAddOns.
 	allowsUntracedAddOns bool
+	textsToTrace         []string
+	// chartCache is set by WithChartCache.
+	chartCache *helm.Cache
+}
+
+// WithChartCache returns options whose renderers reuse the renders of charts in a cache.
+func WithChartCache(o Options, cache *helm.Cache) Options {
+	o.chartCache = cache
+	return o
 }
 
 // Renderer makes a renderer for one repository.
 func (o Options) Renderer() *render.Renderer {
 	r := &render.Renderer{Planner: units.Planner{}, Parse: o.Parse, Namespace: o.Namespace, Unrelated: o.Unrelated, Remote: o.Remote, Conceal: o.Conceal, Summaries: o.Summaries}
+	render.UseChartCache(r, o.chartCache)
 	if o.allowsUntracedAddOns {
-		render.AllowUntracedAddOns(r)
+		render.AllowUntracedAddOns(r, o.textsToTrace)
 	}
 	return r
 }

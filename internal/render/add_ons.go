@@ -17,7 +17,12 @@ import (
 // The functions of this file are no methods, because those would become part of the public API.
 
 // AllowUntracedAddOns turns the first round on. The caller is responsible for the second.
-func AllowUntracedAddOns(r *Renderer) { r.allowsUntracedAddOns = true }
+func AllowUntracedAddOns(r *Renderer, textsToTrace []string) {
+	r.allowsUntracedAddOns, r.textsToTrace = true, textsToTrace
+}
+
+// TextsToTrace lists the texts for which a release is traced at once, if its chart or its values have one.
+func TextsToTrace(g *Graph) []string { return g.textsToTrace }
 
 // MaySkipTracing reports whether a unit's charts may be rendered as untraced add-ons. That excludes a chart
 // that nothing installs, because its approvals store the digests of its gaps.

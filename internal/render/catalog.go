@@ -77,6 +77,7 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 		Remote:     g.Remote,
 		GitDir:     g.GitDir,
 		RemoteURLs: g.RemoteURLs,
+		chartCache: g.chartCache,
 		isCatalog:  true,
 	}
 	catalog, err := r.Graph(g.ctx, g.Input)

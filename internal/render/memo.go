@@ -1,5 +1,13 @@
 package render
 
+import "github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+
+// UseChartCache lets a renderer share the renders of charts with the other renderers of its command.
+func UseChartCache(r *Renderer, cache *helm.Cache) { r.chartCache = cache }
+
+// ChartCache returns the cache through which charts are rendered. It works even if it is nil.
+func ChartCache(g *Graph) *helm.Cache { return g.chartCache }
+
 // OncePerRenderer computes the value of a key once for all revisions. Each use has a key type of its own.
 func OncePerRenderer[K comparable, V any](g *Graph, key K, compute func() V) V {
 	return g.Renderer.memo.Get(key, func() any { return compute() }).(V)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
@@ -37,8 +38,11 @@ type Renderer struct {
 	GitDir     string
 	RemoteURLs []string
 
-	// allowsUntracedAddOns is set by AllowUntracedAddOns.
+	// allowsUntracedAddOns and textsToTrace are set by AllowUntracedAddOns.
 	allowsUntracedAddOns bool
+	textsToTrace         []string
+	// chartCache is set by UseChartCache.
+	chartCache *helm.Cache
 
 	store        *manifest.Store
 	builds       manifest.Memo[string, *Output]

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
@@ -35,7 +36,7 @@ func findAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Relea
 		return addOn{}, false
 	}
 
-	rendered, ok := c.RenderUntraced(r.Graph.Context(), options)
+	rendered, ok := render.ChartCache(r.Graph).RenderUntraced(r.Graph.Context(), c, options)
 	hidden := standIns{assumed: helm.AssumedTexts(options)}
 	if !ok || text.mayPrintLookup(rendered) || !hidden.leaveTypesKnown(rendered.Manifests) {
 		return addOn{}, false
@@ -76,6 +77,9 @@ func renderAsAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.R
 	if !rel.HasUnknownValues || !render.MaySkipTracing(r.UnitInfo) || r.Definition().GroupKind() == manifest.ClusterDeployment {
 		return false
 	}
+	if mentionsTextToTrace(r, rel, c, options) {
+		return false
+	}
 	// The calls of `lookup` enter the digests of the release, so a discarded render must leave none behind.
 	trial := new(render.Output)
 	if rel.CanLookUp {
@@ -93,6 +97,15 @@ func renderAsAddOn(r *render.Recipe, rel *Release, c *helm.Chart, options helm.R
 	gap.Bounds = found.bounds
 	out.Gaps = append(out.Gaps, gap)
 	return true
+}
+
+func mentionsTextToTrace(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) bool {
+	texts := render.TextsToTrace(r.Graph)
+	if len(texts) == 0 {
+		return false
+	}
+	ofRelease := strings.Join(append(visibleTexts(rel, options), manifest.Canonical(r.Definition().Find("spec"))), "\n")
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(ofRelease, text) || c.Mentions(text) })
 }
 
 // AddOnBounds returns the bounds of a release that an ApplicationSet may generate, which always has a hidden

@@ -49,22 +49,21 @@ func isMachineAPI(apiVersion string) bool { return machineAPI.MatchString(apiVer
 // but a pool inside `{{ if .Capabilities.APIVersions.Has "example.com/v1" }}` would then never be
 // compared. In that case the chart is rendered again, as if all such APIs were served.
 func renderAssumingAPIs(g *render.Graph, c *helm.Chart, options helm.Release) renderResult {
-	rendered, err := c.Render(g.Context(), options)
+	rendered, err := render.ChartCache(g).Render(g.Context(), c, options)
 	if err != nil {
 		return renderResult{err: err}
 	}
-	var limit string
 	if options.OtherAPIs == helm.ProbablyNotServed && countMachinesNeedingAPIs(rendered) > 0 {
 		served := options
 		served.OtherAPIs = helm.ProbablyServed
-		if other, err := c.Render(g.Context(), served); isLimit(err) {
-			limit = err.Error()
+		if other, err := render.ChartCache(g).Render(g.Context(), c, served); helm.IsLimit(err) {
+			rendered.Failures.WithAllAPIs = err.Error()
 		} else if err == nil && countMachinesNeedingAPIs(other) < countMachinesNeedingAPIs(rendered) {
 			options, rendered = served, other
 		}
 	}
 	dropUnparsed(g, rendered) // a stand-in for an unknown value may have made a document invalid YAML
-	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs, limitWithAllAPIs: limit}
+	return renderResult{rendered: rendered, otherAPIs: options.OtherAPIs}
 }
 
 // countMachinesNeedingAPIs counts the machine-related objects that only further APIs would render.

@@ -22,8 +22,8 @@ func markRandomFields(r *render.Recipe, rel *Release, rendered *helm.Output, out
 		})
 		out.MarkDifferences(others, mark)
 	}
-	if rendered.VariantLimit != "" {
-		mark.Reason = wording.New(mark.Reason.Key(), "may depend on a random value or the clock ("+rendered.VariantLimit+")")
+	if limit := rendered.Failures.WithOtherRandomValues; limit != "" {
+		mark.Reason = wording.New(mark.Reason.Key(), "may depend on a random value or the clock ("+limit+")")
 	}
 	for _, m := range rendered.Manifests {
 		for _, o := range out.Objects {

@@ -79,12 +79,6 @@ func gapForChartFault(rel *Release, fault *manifest.Error) render.Gap {
 	return gap
 }
 
-// isLimit reports whether a render ended at a limit of the sandbox or of the evaluator.
-func isLimit(err error) bool {
-	_, isUntraced := errors.AsType[*helm.UntracedError](err)
-	return isUntraced || errors.Is(err, helm.ErrLimit)
-}
-
 const renderWithHelm = "if Helm can render the chart, " + render.RenderIt
 
 // gapForUntraced is for a chart that fails with stand-ins, and that the evaluator could not follow. The gap

@@ -36,7 +36,7 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 	if result.err != nil {
 		return result.err
 	}
-	rendered := result.rendered
+	rendered := new(*result.rendered) // Releases may share the result, but each has its own Failures.
 	// Rendering had to assume whether the cluster serves the APIs that it is not known to serve. markVersion
 	// renders again, and must assume the same.
 	options.OtherAPIs = result.otherAPIs
@@ -52,14 +52,13 @@ func renderRelease(r *render.Recipe, rel *Release, out *render.Output) error {
 		return err
 	}
 	markRandomFields(r, rel, rendered, out)
-	failures := extraRenderFailures{withAllAPIs: result.limitWithAllAPIs}
-	if failures.withVersionSuffix, err = markVersion(r, rel, c, options, out); err != nil {
+	if rendered.Failures.WithVersionSuffix, err = markVersion(r, rel, c, options, out); err != nil {
 		return err
 	}
 	if rel.afterRender != nil {
 		rel.afterRender(c, rendered, out)
 	}
-	markUnknown(r, rel, c, options, rendered, failures, out)
+	markUnknown(r, rel, c, options, rendered, out)
 	return nil
 }
 

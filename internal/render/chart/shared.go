@@ -19,9 +19,7 @@ type renderResult struct {
 	rendered *helm.Output
 	// otherAPIs is what was assumed about the APIs that the cluster is not known to serve.
 	otherAPIs helm.Availability
-	// limitWithAllAPIs, if set, names the limit that ended the attempt to render as if they were served.
-	limitWithAllAPIs string
-	err              error
+	err       error
 }
 
 // firstRelease is the one release of a chart whose result is kept. Keeping all would hold the

@@ -36,7 +36,6 @@ type unknownMarker struct {
 	rel    *Release
 	// rendered is Helm's text, with the causes of each field of each document.
 	rendered *helm.Output
-	failures extraRenderFailures
 	// bounds says which kinds the text of the chart can produce at most.
 	bounds func() outputBounds
 	// alternatives pairs rendered pools with their other forms, in branches that were not taken.
@@ -45,14 +44,6 @@ type unknownMarker struct {
 	// out has the parsed objects, and gets the marks and gaps.
 	out   *render.Output
 	risks rolloutRisks
-}
-
-// extraRenderFailures say why a further render of a release is incomplete. Each is empty if it is not.
-type extraRenderFailures struct {
-	// withAllAPIs names the limit that ended the render for a cluster that serves every API.
-	withAllAPIs string
-	// withVersionSuffix says why the evaluator gave up once the chart's version had Flux's suffix.
-	withVersionSuffix string
 }
 
 // rolloutRisks sums up the unknown fields and unrendered objects that can replace machines.
@@ -65,12 +56,11 @@ type rolloutRisks struct {
 }
 
 // markUnknown marks the unknown fields in out, and adds a gap for each way in which they may roll a pool.
-func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, failures extraRenderFailures, out *render.Output) {
+func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release, rendered *helm.Output, out *render.Output) {
 	u := &unknownMarker{
 		recipe:       r,
 		rel:          rel,
 		rendered:     rendered,
-		failures:     failures,
 		bounds:       sync.OnceValue(func() outputBounds { return boundsOf(r.Graph, c, visibleTexts(rel, options)) }),
 		alternatives: findAlternativeForms(out.Objects, rendered.Manifests),
 		out:          out,
@@ -87,7 +77,7 @@ func markUnknown(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	if u.risks.hasEncryptedValue {
 		out.Gaps = append(out.Gaps, u.encryptedValuesGap(options.Values))
 	}
-	if failure := cmp.Or(rendered.Undetermined, failures.withVersionSuffix); failure != "" {
+	if failure := cmp.Or(rendered.Undetermined, rendered.Failures.WithVersionSuffix); failure != "" {
 		u.addObjectGap(u.failedEvaluationGap(options, failure))
 	}
 }

@@ -28,7 +28,7 @@ func (u *unknownMarker) addUnrenderedGap(template string, d partial.Document, su
 		Cause:   render.MattersIfChanged,
 		Digests: render.GapDigests{Inputs: u.unrenderedDigest(summary)},
 	}
-	if limit := u.failures.withAllAPIs; limit != "" && isMachineNeedingAPIs(d) {
+	if limit := u.rendered.Failures.WithAllAPIs; limit != "" && isMachineNeedingAPIs(d) {
 		gap.Reason += " (with all APIs served, " + limit + ")"
 		gap.Advice = render.Advice{Remedy: render.ReviewIt + "; if the cluster lacks those APIs, list its own with --api-versions instead"}
 	}

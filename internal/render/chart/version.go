@@ -27,7 +27,7 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 	// which are inputs of the release, and a reason to drop a document that does not parse.
 	options.TextOnly = shortcut.Allowed() && !rel.answers.hasKnown()
 	others, undetermined, err := renderObjects(r, rel, c, options)
-	if options.TextOnly && !isLimit(err) && (err != nil || rel.answers.hasKnown()) {
+	if options.TextOnly && !helm.IsLimit(err) && (err != nil || rel.answers.hasKnown()) {
 		options.TextOnly = false
 		others, undetermined, err = renderObjects(r, rel, c, options)
 	}
@@ -51,7 +51,7 @@ func markVersion(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Rel
 }
 
 func renderObjects(r *render.Recipe, rel *Release, c *helm.Chart, options helm.Release) (objects []*model.Object, undetermined string, err error) {
-	rendered, err := c.Render(r.Graph.Context(), options)
+	rendered, err := render.ChartCache(r.Graph).Render(r.Graph.Context(), c, options)
 	if err != nil {
 		return nil, "", err
 	}

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 
 	"helm.sh/helm/v4/pkg/chart/common"
@@ -26,6 +27,14 @@ type Chart struct {
 	// files is keyed by pointer because Helm copies and renames aliased charts,
 	// but shares their files.
 	files map[*common.File]*sourceFile
+	// identity changes with the content or the path of any file.
+	identity func() string
+}
+
+func newChart(root *chart.Chart, files map[*common.File]*sourceFile) *Chart {
+	c := &Chart{root: root, files: files}
+	c.identity = sync.OnceValue(func() string { return c.Digest() + c.digestOfFolders(root) })
+	return c
 }
 
 // sourceFile is what Helm does not record about a file of a chart.
@@ -167,6 +176,17 @@ func (c *Chart) Data() (texts [][]byte) {
 		}
 	}
 	return texts
+}
+
+// Mentions reports whether the path or the content of a file has a text. That includes the dependencies, and
+// leaves out Markdown.
+func (c *Chart) Mentions(text string) bool {
+	for f, source := range c.files {
+		if (strings.Contains(source.path, text) || bytes.Contains(f.Data, []byte(text))) && !markdownFile.MatchString(f.Name) {
+			return true
+		}
+	}
+	return false
 }
 
 var markdownFile = regexp.MustCompile(`\.md(?:\.gotmpl)?$`)

@@ -40,6 +40,12 @@ func (e *UntracedError) Error() string { return e.Limit.Error() }
 // Unwrap returns Helm's error, which decides whether other values may render.
 func (e *UntracedError) Unwrap() error { return e.WithStandIns }
 
+// IsLimit reports whether a render ended at a limit of the sandbox or of the evaluator.
+func IsLimit(err error) bool {
+	_, isUntraced := errors.AsType[*UntracedError](err)
+	return isUntraced || errors.Is(err, ErrLimit)
+}
+
 // NewFault reports a problem of a file of a chart.
 func NewFault(file, problem string) *manifest.Error {
 	return &manifest.Error{Position: model.Position{File: file}, Problem: problem, Err: ErrChart}

@@ -85,7 +85,7 @@ func (l *chartLoader) finish(root *chart.Chart) (*Chart, error) {
 	if countInstances(root) > maxSubcharts {
 		return nil, limitError(l.files[rawFile(root, "Chart.yaml")].path, "the chart has more than %d subcharts", maxSubcharts)
 	}
-	return &Chart{root: root, files: l.files}, nil
+	return newChart(root, l.files), nil
 }
 
 // addToSize adds a file or folder to the size of the chart.

@@ -83,10 +83,21 @@ type Output struct {
 	Unanswered []partial.Call
 	// Undetermined, if set, says why it is not known what depends on the unknown inputs.
 	Undetermined string
-	// VariantLimit, if set, names the limit because of which manifests are Uncertain.
-	VariantLimit string
+	// Failures are those of the runs after the first.
+	Failures ExtraRunFailures
 	// MayDifferInHelm3 is false if Release.Helm3 is certain to change no object.
 	MayDifferInHelm3 bool
+}
+
+// ExtraRunFailures say why a further run of a release's templates is incomplete. Each is empty if it is not.
+// Render sets the first, and a caller that renders again sets the others.
+type ExtraRunFailures struct {
+	// WithOtherRandomValues names the limit because of which manifests are Uncertain.
+	WithOtherRandomValues string
+	// WithAllAPIs names the limit that ended the run for a cluster that serves every API.
+	WithAllAPIs string
+	// WithVersionSuffix says why the evaluator gave up once the chart's version had Flux's suffix.
+	WithVersionSuffix string
 }
 
 // Manifest is the output of one template: any number of YAML documents.

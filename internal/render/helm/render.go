@@ -46,7 +46,7 @@ func (c *Chart) Render(ctx context.Context, release Release) (*Output, error) {
 		Credentials:      mask.Credentials([]any{release.Values, release.Defaults, c.root.Values}),
 		Unanswered:       run.result.unanswered,
 		Undetermined:     run.evaluationFailure,
-		VariantLimit:     variantLimit,
+		Failures:         ExtraRunFailures{WithOtherRandomValues: variantLimit},
 		MayDifferInHelm3: c.mayDifferInHelm3(release, run.result),
 	}, nil
 }

@@ -236,7 +236,7 @@ func TestLimitWithOtherRandomValuesIsNamed(t *testing.T) {
 	out, err := load(t, files{"templates/a.yaml": `v: {{ until (randInt 1 999999999) }}`}).Render(t.Context(), Release{})
 	require.NoError(t, err)
 	assert.True(t, out.Manifests[0].Uncertain)
-	assert.Contains(t, out.VariantLimit, "the limit of 16 MiB")
+	assert.Contains(t, out.Failures.WithOtherRandomValues, "the limit of 16 MiB")
 }
 
 func TestExponentialSchemaIsRefused(t *testing.T) {

@@ -18,10 +18,9 @@ type UntracedOutput struct {
 	LacksLookups map[string]bool
 }
 
-// RenderUntraced runs Helm's engine once, with stand-ins for the hidden values. Unlike Render, it does not find
-// out what depends on them. The real values may satisfy the chart's schema, `required` and `fail`, so none of
-// those ends the run. ok is false after any other error, which Render explains.
-func (c *Chart) RenderUntraced(ctx context.Context, release Release) (_ UntracedOutput, ok bool) {
+// renderUntraced does the work of Cache.RenderUntraced. The real values may satisfy the chart's schema, `required`
+// and `fail`, so none of those ends the run. Its error may quote a secret, and must not be shown.
+func (c *Chart) renderUntraced(ctx context.Context, release Release) (UntracedOutput, error) {
 	credentials := mask.Credentials([]any{release.Values, release.Defaults, c.root.Values})
 	release.SkipSchema = true
 	release.Values = replaceHidden(release.Values, func(_ string, standIn any, _ bool) any {
@@ -33,10 +32,10 @@ func (c *Chart) RenderUntraced(ctx context.Context, release Release) (_ Untraced
 
 	result, err := c.runEngine(ctx, release, runOptions{skipsValueChecks: true})
 	if err != nil {
-		return UntracedOutput{}, false
+		return UntracedOutput{}, err
 	}
 	output := Output{Manifests: c.manifests(release, result, result), Credentials: credentials, MayDifferInHelm3: c.mayDifferInHelm3(release, result)}
-	return UntracedOutput{Output: output, LacksLookups: result.lacksLookups}, true
+	return UntracedOutput{Output: output, LacksLookups: result.lacksLookups}, nil
 }
 
 // skippedValueChecks replace the functions with which a chart rejects its values.

@@ -80,7 +80,7 @@ func renderHelmChart(r *render.Recipe, t *revision.Tree, entry *kustomize.Chart,
 		apiVersions = chart.MachineAPIs(r.Graph, loaded)
 	}
 
-	rendered, err := loaded.Render(r.Graph.Context(), helm.Release{
+	rendered, err := render.ChartCache(r.Graph).Render(r.Graph.Context(), loaded, helm.Release{
 		Name:        spec.Find("releaseName").Text(),
 		Namespace:   entry.Namespace,
 		Values:      values,

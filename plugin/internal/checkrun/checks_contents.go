@@ -15,9 +15,9 @@ import (
 
 // contentSource is a Source that supports --checks.
 type contentSource interface {
-	// contents reads the source again, with a reader that keeps every kind. firstRead is the result of
+	// contents reads the source again, with a reader that keeps every kind. first is the result of
 	// the earlier read for the rollout check, and is used if the input cannot be read twice.
-	contents(ctx context.Context, r reader, firstRead *comparison) (*contents, error)
+	contents(ctx context.Context, r reader, first *comparison) (*contents, error)
 }
 
 // contents is the input of `--checks render,lint,explain`. The rollout check reads only the kinds that affect
@@ -40,18 +40,18 @@ func (c *contents) manifests() []*model.Object {
 	return lists.Map(c.objects, func(o objectChange) *model.Object { return o.head.Object })
 }
 
-func (s Revisions) contents(ctx context.Context, r reader, _ *comparison) (*contents, error) {
-	again, err := s.compare(ctx, r)
+func (Revisions) contents(ctx context.Context, r reader, _ *comparison) (*contents, error) {
+	again, err := r.readChange(ctx)
 	if err != nil {
 		return nil, err
 	}
-	all := r.contentsOf(again.change)
+	all := r.contentsOf(again)
 	all.folders, err = r.repositories(ctx)
 	return all, err
 }
 
 func (s Files) contents(ctx context.Context, r reader, first *comparison) (*contents, error) {
-	all, err := s.objectContents(ctx, r, first)
+	all, err := r.objectContents(ctx, first)
 	if err != nil {
 		return nil, err
 	}
@@ -64,23 +64,23 @@ func (s Files) contents(ctx context.Context, r reader, first *comparison) (*cont
 	return all, err
 }
 
-func (s Files) objectContents(ctx context.Context, r reader, first *comparison) (*contents, error) {
+func (r reader) objectContents(ctx context.Context, first *comparison) (*contents, error) {
 	if !r.canReadAgain() {
 		all := r.contentsOf(first.change)
 		all.unreadParts = []unreadPart{{"the objects of a named pipe, except ConfigMaps and machine-related ones", "pass files or standard input"}}
 		return all, nil
 	}
 
-	again, err := s.compare(ctx, r)
+	again, err := r.readChange(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return r.contentsOf(again.change), nil
+	return r.contentsOf(again), nil
 }
 
 // contents reads only the proposed manifests. Each group asks the cluster for what it needs.
 func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*contents, error) {
-	all, err := Files{chartCluster: r.Cluster}.contents(ctx, r, first)
+	all, err := Files{}.contents(ctx, r, first)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,8 @@ func (Cluster) contents(ctx context.Context, r reader, first *comparison) (*cont
 	return all, nil
 }
 
-// contents renders the revision that Flux or Argo CD is about to apply.
+// contents renders the revision that Flux or Argo CD is about to apply. Its plan cannot render single units
+// again, so every add-on is traced.
 func (s *Sync) contents(ctx context.Context, r reader, _ *comparison) (*contents, error) {
 	rendering, err := r.newRenderer(ctx, r.Cluster)
 	if err != nil {

@@ -15,11 +15,21 @@
 // Package gate/evaluate explains the terms unit, gap, scope and verdict.
 //
 // A fleet is large, so the first read keeps only the kinds that can affect machines, and with
-// --changed-only it skips unchanged units. The input is read again only to answer a question:
+// --changed-only it skips unchanged units. It does not trace the hidden inputs of add-ons. Every read goes
+// through reader.read, and all share the renders of charts (helm.Cache).
 //
-//   - A pool refers to a kind that was dropped (source.go).
+// There are seven reasons to compare a change again. Four of them read more:
+//
+//   - A pool refers to a kind that was dropped (read.go).
+//   - A pool or a group of --checks may use the objects of an add-on (add_ons.go).
 //   - A selector matches nothing, or there is no verdict, which may be the user's mistake (whole_input.go).
 //   - --checks needs every kind (checks_contents.go).
+//
+// The others are trials. Each has its own test of whether its result counts:
+//
+//   - A unit that --unrelated names has changed, and its chart may refute that claim (unrelated.go).
+//   - A server is down, and the cache of downloads can answer (outage.go).
+//   - The approve command imitates a CI job that lacks some charts (without_downloads.go).
 //
 // README.md describes the special cases of approvals, settings and further checks.
 package checkrun

@@ -34,7 +34,7 @@ func (r reader) retryWithCache(ctx context.Context, first *comparison, firstResu
 	// An error may come from the outdated content, so it is no reason to fail the run.
 	r.usesCacheInOutage = true
 	r.referencedKinds = nil
-	second, secondReader, err := r.compareWithReferencedKinds(ctx)
+	second, secondReader, err := r.read(ctx)
 	if err != nil {
 		return cachedEvaluation{}, false
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -48,7 +49,7 @@ type reader struct {
 	// rendersEveryUnit overrides --changed-only. A unit is what is rendered as a whole, such as a
 	// Kustomization.
 	rendersEveryUnit bool
-	// allowsUntracedAddOns is set only for a comparison whose add-ons compareSource then checks.
+	// allowsUntracedAddOns is set only for a comparison whose add-ons read then checks.
 	allowsUntracedAddOns bool
 	// offline forbids downloads, also with --fetch.
 	offline bool
@@ -57,14 +58,27 @@ type reader struct {
 	// outages are shared by all reads, and usesCacheInOutage is set by retryWithCache.
 	outages           *fetch.Outages
 	usesCacheInOutage bool
+	// chartCache is shared by all reads too.
+	chartCache *helm.Cache
 }
 
 func newReader(req *Request) reader {
-	r := reader{Request: req, pipedFiles: newPipedFiles(req.Input), baseHosts: new(sync.Map), outages: new(fetch.Outages)}
+	r := reader{Request: req, pipedFiles: newPipedFiles(req.Input), baseHosts: new(sync.Map), outages: new(fetch.Outages), chartCache: chartCacheFor(req)}
 	if _, inMemory := req.Source.(Items); !inMemory {
 		r.hasPipe = slices.ContainsFunc(r.filenames(), isPipe)
 	}
 	return r
+}
+
+// chartCacheFor spends memory on rendered charts only if the run is likely to need them again.
+func chartCacheFor(req *Request) *helm.Cache {
+	switch {
+	case req.sharedChartCache != nil:
+		return req.sharedChartCache
+	case req.runsExtraChecks(), len(req.Policy.options.Unrelated) > 0:
+		return helm.NewCache(helm.KeepAll)
+	}
+	return helm.NewCache(helm.KeepLimits)
 }
 
 // filenames returns the paths of both sides.

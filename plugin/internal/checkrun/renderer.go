@@ -34,8 +34,9 @@ func (r reader) newRenderer(ctx context.Context, cluster *live.Connection) (rend
 	}
 	options, _ := r.sourceOptions().Pipeline() // The second result describes the files to read.
 	options.Unrelated = r.Policy.options.Unrelated
+	options = pipeline.WithChartCache(options, r.chartCache)
 	if r.allowsUntracedAddOns {
-		options = pipeline.WithUntracedAddOns(options)
+		options = pipeline.WithUntracedAddOns(options, r.textsThatChecksRead()...)
 	}
 
 	sourcesAsWritten, resolvedSources, err := localSources(r.Input.Sources)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
@@ -58,8 +59,9 @@ type Request struct {
 	// Log takes warnings and progress.
 	Log io.Writer
 
-	// downloadFilter is set only by RunWithoutDownloadsOf.
-	downloadFilter *downloadFilter
+	// downloadFilter and sharedChartCache are set only by RunWithoutDownloadsOf, for all of its rounds.
+	downloadFilter   *downloadFilter
+	sharedChartCache *helm.Cache
 }
 
 // Result is the outcome of Run.
@@ -94,13 +96,13 @@ func (req *Request) run(ctx context.Context) (Result, error) {
 	}
 
 	// Render the states before and after the change, and find what is created, updated and deleted.
-	compared, inputReader, err := compare(ctx, req)
+	compared, inputReader, err := firstRead(ctx, req)
 	if err != nil {
 		return Result{}, err
 	}
 
 	// Decide whether each pool rolls, and check that against the limits of the policy.
-	compared, evaluation, err := req.evaluateTryingUnrelated(ctx, compared)
+	compared, evaluation, err := inputReader.evaluateTryingUnrelated(ctx, compared)
 	if err != nil {
 		return Result{}, err
 	}

@@ -2,14 +2,10 @@ package checkrun
 
 import (
 	"context"
-	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -17,7 +13,7 @@ import (
 // Source says where the two sides of a change come from: the base, and the state that replaces it. It
 // is one of Revisions, Files, Cluster, Items, Sync and Commit.
 type Source interface {
-	// compare renders both sides, and computes the change between them.
+	// compare renders both sides, and computes the change between them. Only reader.read calls it.
 	compare(context.Context, reader) (*comparison, error)
 	// finish adds to a complete report what only this source knows.
 	finish(*Request, *report.Check, *comparison, *evaluate.Result)
@@ -59,44 +55,3 @@ const (
 	// readOnce is for a Flux or Argo CD hook, whose role permits only the kinds of the first read.
 	readOnce
 )
-
-// compare returns the comparison and the reader that made it. The first read drops the kinds that no
-// rule needs. If the input refers to one of them, a second read keeps it.
-func compare(ctx context.Context, req *Request) (*comparison, reader, error) {
-	r, err := newReader(req).withStdinCopy()
-	if err != nil {
-		return nil, r, err
-	}
-	return r.compareWithReferencedKinds(ctx)
-}
-
-func (r reader) compareWithReferencedKinds(ctx context.Context) (*comparison, reader, error) {
-	first, err := r.compareSource(ctx)
-	if err != nil {
-		return nil, r, err
-	}
-	if !first.change.HasBase() || first.rereading == readOnce {
-		return first, r, nil
-	}
-
-	r.referencedKinds = evaluate.UnreadKinds(first.change, r.readsKind)
-	if len(r.referencedKinds) == 0 {
-		return first, r, nil
-	}
-	if first.rereading == piped {
-		first.missingInput = slices.Insert(first.missingInput, 0, unreadKindsProblem(r.referencedKinds))
-		return first, r, nil
-	}
-
-	second, err := r.compareSource(ctx)
-	return second, r, err
-}
-
-func unreadKindsProblem(unread []kinds.Link) model.Problem {
-	names := lists.Map(unread, func(l kinds.Link) string { return strings.TrimPrefix(l.Kind+"."+l.Group, ".") })
-	return model.Problem{
-		Evidence: "input",
-		Message:  "a pool, a Cluster, or an unrendered Flux or Argo CD object depends on objects of " + lists.JoinAtMost(names, maxNamesInMessage) + ", which were not read from the pipe",
-		How:      "name these kinds in the setting machineKinds, or pass files instead of a pipe",
-	}
-}

@@ -20,13 +20,13 @@ import (
 //  3. The second result is returned only if it shows more about machines, such as a rollout.
 //
 // So a failed download, or a finding about the add-on itself, does not fail the check.
-func (req *Request) evaluateTryingUnrelated(ctx context.Context, c *comparison) (*comparison, *evaluate.Result, error) {
-	result, err := req.evaluate(ctx, c)
+func (r reader) evaluateTryingUnrelated(ctx context.Context, c *comparison) (*comparison, *evaluate.Result, error) {
+	result, err := r.evaluate(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	chosen, err := req.chooseAttempt(ctx, attempt{comparison: c, result: result})
+	chosen, err := r.chooseAttempt(ctx, attempt{comparison: c, result: result})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -45,13 +45,13 @@ type attempt struct {
 
 // chooseAttempt returns the attempt that downloads only the units which affect machines, so that the
 // true add-ons stay unchecked. withNone is the evaluation without any of these downloads.
-func (req *Request) chooseAttempt(ctx context.Context, withNone attempt) (attempt, error) {
+func (r reader) chooseAttempt(ctx context.Context, withNone attempt) (attempt, error) {
 	candidates := withNone.unitsToTry()
 	if len(candidates) == 0 {
 		return withNone, nil
 	}
 
-	withAll, err := req.tryUnits(ctx, withNone, candidates)
+	withAll, err := r.tryUnits(ctx, withNone, candidates)
 	if err != nil {
 		return attempt{}, err
 	}
@@ -61,7 +61,7 @@ func (req *Request) chooseAttempt(ctx context.Context, withNone attempt) (attemp
 
 	withSome := withNone
 	if len(candidates) > 1 {
-		if withSome, err = req.tryDecisiveUnits(ctx, withNone, withAll, candidates); err != nil {
+		if withSome, err = r.tryDecisiveUnits(ctx, withNone, withAll, candidates); err != nil {
 			return attempt{}, err
 		}
 	}
@@ -73,11 +73,11 @@ func (req *Request) chooseAttempt(ctx context.Context, withNone attempt) (attemp
 
 // tryDecisiveUnits tries each candidate alone, and returns the attempt with all those that made a
 // difference. The error of one add-on thus cannot hide a deletion by another.
-func (req *Request) tryDecisiveUnits(ctx context.Context, withNone, withAll attempt, candidates []render.ID) (attempt, error) {
+func (r reader) tryDecisiveUnits(ctx context.Context, withNone, withAll attempt, candidates []render.ID) (attempt, error) {
 	var decisive []render.ID
 	var lastDecisive attempt
 	for _, id := range candidates {
-		alone, err := req.tryUnits(ctx, withNone, []render.ID{id})
+		alone, err := r.tryUnits(ctx, withNone, []render.ID{id})
 		if err != nil {
 			return attempt{}, err
 		}
@@ -94,7 +94,7 @@ func (req *Request) tryDecisiveUnits(ctx context.Context, withNone, withAll atte
 	case len(candidates):
 		return withAll, nil
 	}
-	return req.tryUnits(ctx, withNone, decisive)
+	return r.tryUnits(ctx, withNone, decisive)
 }
 
 // unitsToTry lists the changed units whose download was skipped. It omits those whose change is approved,
@@ -123,7 +123,7 @@ func (a attempt) skippedUnits() []*render.Unit {
 
 // tryUnits evaluates the change with downloads for the given units. A downloaded chart may itself render
 // HelmReleases that are skipped, so the downloads continue until no new one appears.
-func (req *Request) tryUnits(ctx context.Context, withNone attempt, ids []render.ID) (attempt, error) {
+func (r reader) tryUnits(ctx context.Context, withNone attempt, ids []render.ID) (attempt, error) {
 	if len(ids) == 0 {
 		return withNone, nil
 	}
@@ -136,7 +136,7 @@ func (req *Request) tryUnits(ctx context.Context, withNone attempt, ids []render
 	for {
 		units := lists.Filter(next.skippedUnits(), func(u *render.Unit) bool { return !staysSkipped[u.ID] && !next.tried[u.ID] })
 		if len(units) == 0 {
-			next.result, next.evaluationErr = req.evaluate(ctx, next.comparison)
+			next.result, next.evaluationErr = r.evaluate(ctx, next.comparison)
 			return next, nil
 		}
 		for _, u := range units {
@@ -147,7 +147,7 @@ func (req *Request) tryUnits(ctx context.Context, withNone attempt, ids []render
 		if next.comparison, err = next.comparison.repeat(pipeline.Downloading(units)); err != nil {
 			return attempt{}, err
 		}
-		if next.comparison, err = req.traceUsedAddOns(next.comparison); err != nil {
+		if next.comparison, err = r.traceUsedAddOns(next.comparison); err != nil {
 			return attempt{}, err
 		}
 	}

@@ -37,10 +37,11 @@ func newWholeInput(ctx context.Context, r reader, first *comparison) *wholeInput
 	}
 
 	// The second read adds the unchanged units, and the third all other kinds.
+	r.rendersEveryUnit = true
 	if first.change.ChangedOnly {
 		offlineReader := r
 		offlineReader.offline = true
-		in.compareAllOffline = func() (*pipeline.Change, error) { return offlineReader.compareAll(ctx) }
+		in.compareAllOffline = func() (*pipeline.Change, error) { return offlineReader.readChange(ctx) }
 		in.addReadOfAllUnits(ctx, r)
 	}
 	allKindsReader := r
@@ -55,7 +56,7 @@ func (in *wholeInput) add(read func() ([]*model.Object, error)) {
 
 func (in *wholeInput) addReadOfAllUnits(ctx context.Context, r reader) {
 	in.add(func() ([]*model.Object, error) {
-		change, err := r.compareAll(ctx)
+		change, err := r.readChange(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -85,21 +86,6 @@ func (in *wholeInput) withCluster(ctx context.Context, cluster *live.Connection)
 		wider.add(func() ([]*model.Object, error) { return cluster.Names(ctx) })
 	}
 	return wider
-}
-
-// compareAll repeats the comparison without --changed-only. It does not read a live base again.
-func (r reader) compareAll(ctx context.Context) (*pipeline.Change, error) {
-	from := r.Source
-	if _, isLive := from.(Cluster); isLive {
-		from = Files{chartCluster: r.Cluster}
-	}
-
-	r.rendersEveryUnit = true
-	again, err := from.compare(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	return again.change, nil
 }
 
 // objectsOf returns every object that was read or rendered, before and after the change, with repetitions.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 )
 
 // RunWithoutDownloadsOf evaluates a change as a CI job does that cannot get the remote charts and sources of
@@ -25,9 +26,10 @@ func RunWithoutDownloadsOf(ctx context.Context, req Request, units []string) (Re
 
 	filter := &downloadFilter{repository: req.Policy.Repository(), states: map[download]downloadState{}}
 	req.downloadFilter = filter
+	req.sharedChartCache = helm.NewCache(helm.KeepAll)
 	req.Log = io.Discard
 	for {
-		compared, _, err := compare(ctx, &req)
+		compared, _, err := firstRead(ctx, &req)
 		if err != nil {
 			return Result{}, req.MaskError(err)
 		}
