@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 )
 
-const templateBothVersions = `for chart in charts/*.tgz; do
+const templateEachArchive = `for chart in charts/*.tgz; do
   "$0" template addon "$chart" || exit 2
 done`
 
@@ -25,7 +25,7 @@ func (s suite) checksWork() work {
 	ours.dir, ours.exits, ours.prepare = repository, []int{0}, prepare
 	return work{
 		id: "addons/checks", name: "next version of an add-on with a values Secret, `--checks render`; `helm template` of both versions", ratio: 2.5,
-		ours: ours, peer: command{dir: dir, args: []string{"sh", "-c", templateBothVersions, s.helm}, exits: []int{0}, prepare: prepare},
+		ours: ours, peer: command{dir: dir, args: []string{"sh", "-c", templateEachArchive, s.helm}, exits: []int{0}, prepare: prepare},
 	}
 }
 
