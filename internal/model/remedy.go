@@ -91,11 +91,6 @@ func CutCommand(fix *Fix) (prose, command string) {
 	return NewFix(remedies[:last]...).Description + ":", strings.Trim(remedies[last].Text, "`")
 }
 
-// ReplaceRemedy returns advice in which the remedies of a kind have another text.
-func ReplaceRemedy(fix *Fix, kind RemedyKind, text string) *Fix {
-	return SubstituteRemedy(fix, kind, Remedy{Kind: kind, Text: text})
-}
-
 // SubstituteRemedy returns advice that has another remedy in place of those of a kind.
 func SubstituteRemedy(fix *Fix, kind RemedyKind, substitute Remedy) *Fix {
 	remedies := slices.Clone(fix.remedies())

@@ -9,7 +9,7 @@ import (
 func TestRemediesAreReplacedByKindAndNotByText(t *testing.T) {
 	fix := NewFix(Remedy{Text: "revert approve.yaml"}, Remedy{Kind: RemedyApprove, Text: "approve"}, Remedy{Kind: RemedyCaveat, Text: "annotations are ignored"})
 
-	edited := ReplaceRemedy(PrependRemedy(fix, "use --fetch"), RemedyApprove, "see below")
+	edited := SubstituteRemedy(PrependRemedy(fix, "use --fetch"), RemedyApprove, Remedy{Text: "see below"})
 
 	assert.Equal(t, "use --fetch, or revert approve.yaml, or see below; annotations are ignored", edited.Description)
 	assert.Equal(t, "approve", fix.Remedies[1].Text, "other formats still read the original")
@@ -18,6 +18,6 @@ func TestRemediesAreReplacedByKindAndNotByText(t *testing.T) {
 func TestAdviceWithoutRemediesKeepsItsDescription(t *testing.T) {
 	fix := &Fix{Description: "sync again"}
 
-	assert.Equal(t, "sync again", ReplaceRemedy(fix, RemedyApprove, "see below").Description)
+	assert.Equal(t, "sync again", SubstituteRemedy(fix, RemedyApprove, Remedy{Text: "see below"}).Description)
 	assert.Equal(t, "use --fetch, or sync again", PrependRemedy(fix, "use --fetch").Description)
 }
