@@ -19,6 +19,7 @@ func TestTimeIsTheLastDefence(t *testing.T) {
 func TestACountEndsARunawayLoop(t *testing.T) {
 	r, err := newRenderer(true, nil)
 	require.NoError(t, err)
+	r.deadline = r.deadline.AddDate(1, 0, 0) // so that a slow machine changes nothing
 
 	_, err = r.render("{{ range 99999999999 }}{{ end }}", nil)
 	require.ErrorIs(t, err, errBudget)
