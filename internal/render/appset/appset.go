@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"runtime"
 	"slices"
 	"strings"
 )
@@ -90,6 +91,9 @@ func newExpansion(set []byte, env Env) (*expansion, error) {
 // If a generator needs outside data, it returns the Applications of the other
 // generators together with an *ExternalError.
 func Generate(set []byte, env Env) ([]Application, error) {
+	runtime.LockOSThread() // The budget measures the CPU time of this thread.
+	defer runtime.UnlockOSThread()
+
 	e, err := newExpansion(set, env)
 	if err != nil {
 		return nil, err

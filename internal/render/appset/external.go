@@ -2,6 +2,7 @@ package appset
 
 import (
 	"fmt"
+	"runtime"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -15,6 +16,9 @@ import (
 // That still shows which files they may deploy. Generate returns the other Applications.
 // An error means that nothing can be said about them.
 func GenerateOpaque(set []byte, env Env) ([]Application, error) {
+	runtime.LockOSThread() // The budget measures the CPU time of this thread.
+	defer runtime.UnlockOSThread()
+
 	e, err := newExpansion(set, env)
 	if err != nil {
 		return nil, err

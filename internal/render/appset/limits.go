@@ -3,10 +3,11 @@ package appset
 import (
 	"fmt"
 	"reflect"
-	"time"
 
 	yamlv3 "go.yaml.in/yaml/v3"
 	"sigs.k8s.io/yaml"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
 )
 
 // The limits of one ApplicationSet.
@@ -15,32 +16,40 @@ const (
 	maxBytes        = 128 << 20
 	maxValueBytes   = 8 << 20
 	maxDepth        = 100
-	// maxTime is the last defence, against work that no count covers. Real ApplicationSets must stay far
-	// below it, even on a busy machine.
-	maxTime = 60 * time.Second
+	maxRead         = 2 << 30 // all arguments of functions
 	// nodeCost is the number of bytes charged for any value and any loop iteration.
 	nodeCost = 32
 )
 
 var (
-	errTooMany  = fmt.Errorf("generates more than %d Applications; split the ApplicationSet", maxApplications)
-	errBudget   = fmt.Errorf("exceeds the limit of %d MiB or %.0f seconds; look for a runaway loop or split the ApplicationSet", maxBytes>>20, maxTime.Seconds())
-	errTooLarge = fmt.Errorf("a value exceeds the limit of %d MiB or %d levels", maxValueBytes>>20, maxDepth)
+	errTooMany     = fmt.Errorf("generates more than %d Applications; split the ApplicationSet", maxApplications)
+	errBudget      = fmt.Errorf("exceeds the limit of %d MiB or %.0f seconds of CPU time; look for a runaway loop or split the ApplicationSet", maxBytes>>20, sandbox.MaxCPU.Seconds())
+	errTooMuchRead = fmt.Errorf("the arguments of functions exceed the limit of %d GiB; look for a runaway loop or split the ApplicationSet", maxRead>>30)
+	errTooLarge    = fmt.Errorf("a value exceeds the limit of %d MiB or %d levels", maxValueBytes>>20, maxDepth)
 )
 
 // budget limits the memory and time for one ApplicationSet, since it may come from an untrusted pull
 // request.
 type budget struct {
-	spent    int
-	deadline time.Time
+	spent int
+	read  int64
+	cpu   sandbox.CPUTimer
 }
 
-func newBudget() *budget { return &budget{deadline: time.Now().Add(maxTime)} }
+func newBudget() *budget { return &budget{cpu: sandbox.NewCPUTimer(sandbox.MaxCPU)} }
 
 func (b *budget) charge(bytes int) error {
 	b.spent += bytes
-	if b.spent > maxBytes || time.Now().After(b.deadline) {
+	if b.spent > maxBytes || b.cpu.Expired() {
 		return errBudget
+	}
+	return nil
+}
+
+// chargeRead counts the bytes that a function goes through. They take time even if the result is small.
+func (b *budget) chargeRead(bytes int) error {
+	if b.read += int64(bytes); b.read > maxRead {
+		return errTooMuchRead
 	}
 	return nil
 }

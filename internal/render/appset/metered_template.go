@@ -85,6 +85,9 @@ func (b *budget) meter(name string, function reflect.Value) any {
 		if size > maxValueBytes || estimateGrowth(name, args) > maxValueBytes {
 			panic(errTooLarge)
 		}
+		if err := b.chargeRead(size); err != nil {
+			panic(err)
+		}
 		results := call(args)
 		if err := b.chargeValue(results[0].Interface()); err != nil {
 			panic(err)

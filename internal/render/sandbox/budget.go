@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -27,10 +26,6 @@ const (
 	maxOutputNodes = 400_000
 	maxRead        = 2 << 30 // all arguments of functions
 )
-
-// maxCPU is the last defence, against work that no count covers. Real charts must stay far below it, even
-// on a slow machine.
-const maxCPU = 60 * time.Second
 
 // ErrRefused is the cause of every error that says why a template was refused or stopped.
 var ErrRefused = errors.New("the template is refused")
@@ -62,8 +57,7 @@ type Budget struct {
 	steps, nesting, output, outputNodes, allocated int
 	workSinceTimeCheck                             int
 	read                                           int64
-	cpuAtStart                                     time.Duration
-	nextCPUCheck                                   time.Time
+	cpu                                            CPUTimer
 }
 
 // Run runs f on a goroutine of its own, which the budget ends with ErrRefused or with the
@@ -81,8 +75,7 @@ func Run(ctx context.Context, f func(*Budget) error) error {
 		}()
 		runtime.LockOSThread() // CPU time is measured by thread
 		defer runtime.UnlockOSThread()
-		b.cpuAtStart = threadCPUTime()
-		b.nextCPUCheck = time.Now().Add(maxCPU)
+		b.cpu = NewCPUTimer(MaxCPU)
 		b.checkTime()
 		b.err = f(b)
 	}()
@@ -116,20 +109,13 @@ func (b *Budget) Exceed(format string, args ...any) {
 	b.abort(err)
 }
 
-// checkTime reads the CPU clock only when the limit may have been reached: the CPU time of one thread
-// cannot grow faster than the wall clock.
 func (b *Budget) checkTime() {
 	if err := b.ctx.Err(); err != nil {
 		b.abort(err)
 	}
-	if time.Until(b.nextCPUCheck) > 0 {
-		return
+	if b.cpu.Expired() {
+		b.Exceed("rendering exceeds the limit of %.0f seconds of CPU time", MaxCPU.Seconds())
 	}
-	left := maxCPU - (threadCPUTime() - b.cpuAtStart)
-	if left <= 0 {
-		b.Exceed("rendering exceeds the limit of %.0f seconds of CPU time", maxCPU.Seconds())
-	}
-	b.nextCPUCheck = time.Now().Add(left)
 }
 
 // Step charges one iteration or call.

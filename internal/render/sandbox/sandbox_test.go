@@ -40,7 +40,7 @@ func TestCPUTimeIsTheLastDefence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := Run(t.Context(), func(b *Budget) error {
-				b.cpuAtStart, b.nextCPUCheck = b.cpuAtStart-maxCPU, time.Time{} // as if the time were used up
+				b.cpu = NewCPUTimer(-time.Second) // as if the time were used up
 				for range 1000 {
 					charge(b)
 				}
