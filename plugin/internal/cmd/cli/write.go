@@ -24,6 +24,10 @@ func (o *OutputOptions) WriteReports(doc report.Document) error {
 	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
 		check.Mask(o.Variables.Mask)
 	}
+	catalog.CompleteFixes(doc.Findings())
+	if withVerdict, ok := doc.(coverage.Report); ok {
+		o.policy().StoreIn(withVerdict)
+	}
 	doc.Seal()
 	for _, t := range o.Destinations {
 		if err := o.writeReport(t, doc); err != nil {
@@ -100,6 +104,9 @@ func (o *OutputOptions) printSummary(doc report.Document) {
 			lines := lists.Map(strings.Split(summary, "\n"), func(line string) string { return o.Style().Wrap(line, "", "  ") })
 			summary = strings.Join(lines, "\n")
 		}
+		if o.Format != "github" {
+			fmt.Fprintln(o.ErrOut)
+		}
 		o.warnOfAssumption(doc)
 		fmt.Fprintln(o.ErrOut, summary)
 	}
@@ -148,8 +155,11 @@ func (o *OutputOptions) Style() report.Style {
 
 // Outcome applies --fail-on and --require-complete to doc.
 func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
-	policy := coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
-	return policy.Decide(doc.Findings(), doc.NotEvaluated())
+	return o.policy().Decide(doc.Findings(), doc.NotEvaluated())
+}
+
+func (o *OutputOptions) policy() coverage.Policy {
+	return coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
 }
 
 // ExitCode returns the exit code for the outcome of doc.

@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -55,40 +54,23 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 // Without that, every pool looks new, so the headline speaks only of errors and of what was checked.
 func (c *invocation) verdict(doc *report.Check, outcome coverage.Outcome) (string, []model.NotEvaluated) {
 	notes := doc.NotEvaluated()
-	failure := failureText(doc, outcome)
-	switch {
+	result := coverage.Policy{FailOn: doc.FailOn, RequireComplete: doc.RequireComplete}.Describe(doc.Findings(), notes)
+	switch caveat := coverage.Of(doc).Caveat(); {
 	case c.hasBase() && doc.Verdict() != "":
 		return doc.Verdict(), notes
 	case slices.ContainsFunc(doc.Findings(), c.blocksForLackOfBase):
-		return withIncompleteChecks(failure, doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
-	case failure != "": // A missing base is not why the build fails, so only the notes mention it.
-		return withIncompleteChecks(failure, doc), notes
+		return withIncompleteChecks(result, doc) + ". The gate has no previous state to compare the build with: set spec.base.", notes
+	case doc.Summary.Errors > 0, len(outcome.Findings) > 0: // A missing base is not why the build fails, so only the notes mention it.
+		return withIncompleteChecks(result, doc), notes
 	case c.passesWithoutBase(doc):
-		return c.verdictWithoutBase(doc)
-	default:
-		return incompleteChecksText(doc, outcome), notes
+		checked, otherNotes := c.verdictWithoutBase(doc)
+		return result + ": " + checked, otherNotes
+	case caveat != "":
+		return result + ": " + caveat, notes
+	case outcome.Status != coverage.Passed:
+		return result, notes
 	}
-}
-
-// incompleteChecksText says which checks could not examine all of their input, or returns "".
-func incompleteChecksText(doc *report.Check, outcome coverage.Outcome) string {
-	text := coverage.Of(doc).Caveat()
-	if text == "" && outcome.Status != coverage.Passed {
-		return "not everything was evaluated"
-	}
-	return text
-}
-
-// failureText counts the errors or, without any, the other findings that fail the run. It returns "" if
-// there are none.
-func failureText(doc *report.Check, outcome coverage.Outcome) string {
-	switch {
-	case doc.Summary.Errors > 0:
-		return "the build has " + plural.Count(doc.Summary.Errors, "error")
-	case len(outcome.Findings) > 0:
-		return "the build has " + plural.Count(len(outcome.Findings), "finding") + " that failOn does not allow"
-	}
-	return ""
+	return "", notes
 }
 
 func (c *invocation) findingLine(f *model.Finding) string {
@@ -112,16 +94,11 @@ const giveValues = "give the values under set or setFrom in the functionConfig"
 
 // fixOf returns the finding's advice or, for an error or warning without any, its rule's.
 func fixOf(f *model.Finding) string {
-	rule, _ := catalog.Lookup(f.Rule)
-	var fix string
-	switch {
-	case f.Fix != nil && f.Fix.Description != "":
-		fix = f.Fix.Description
-	case f.Severity != model.Info:
-		fix = rule.Fix
+	if f.Severity == model.Info && f.Fix == nil {
+		return ""
 	}
-
-	if f.Rule == "config/placeholder" && fix == rule.Fix { // The rule's advice names flags that a function lacks.
+	fix := catalog.FixOf(f)
+	if rule, _ := catalog.Lookup(f.Rule); f.Rule == "config/placeholder" && fix == rule.Fix { // The rule's advice names flags that a function lacks.
 		return giveValues
 	}
 	return fix

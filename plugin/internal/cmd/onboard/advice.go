@@ -37,11 +37,8 @@ func (outcome CheckOutcome) remedyFor(f *model.Finding) string {
 		return "if you want to replace or delete these machines, " + approveAdvice
 	case isUnknownEffect(f) && (outcome.isCausedByParent(f) || f.Fix == nil):
 		return "review the change, and " + approveAdvice // No known edit of the commit would help.
-	case f.Fix != nil && f.Fix.Description != "":
-		return f.Fix.Description
 	}
-	rule, _ := catalog.Lookup(f.Rule)
-	return rule.Fix
+	return catalog.FixOf(f)
 }
 
 // isCausedByParent reports whether a finding exists because the parent commit could not be rendered.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -15,7 +16,8 @@ import (
 // CheckOutcome is the raw result of running `check` on a commit.
 type CheckOutcome struct {
 	// Err is set if the run would have ended with exit code 2.
-	Err     error
+	Err error
+	// Verdict says what the commit does to machines, without whether the run passes.
 	Verdict string
 	// Rolls is true if a pool is certain to be replaced or deleted.
 	Rolls bool
@@ -39,6 +41,9 @@ type CheckOutcome struct {
 func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
 	c.Result = outcome.result()
 	c.Verdict = mask(outcome.Verdict)
+	if slices.ContainsFunc(outcome.Failing, func(f *model.Finding) bool { return gate.Enforces(f.Rule) }) {
+		c.Verdict = "not allowed: " + c.Verdict // Only JSON has this field, and programs may rely on the prefix.
+	}
 	c.NewHosts = lists.Map(outcome.NewHosts, mask)
 	if outcome.Err != nil {
 		c.Reasons = []string{mask(outcome.Err.Error())}

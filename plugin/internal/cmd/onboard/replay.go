@@ -75,7 +75,7 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 		doc.Mask(req.Mask)
 	}
 	doc.Seal()
-	outcome := CheckOutcome{Verdict: doc.Verdict(), Unrendered: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
+	outcome := CheckOutcome{Verdict: doc.Effect(), Unrendered: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
 	outcome.UnusedValuesFiles = evaluate.UndeclaredValues(doc.Changes)
 	outcome.ClusterctlTemplates = evaluate.ClusterctlTemplates(result.Change)
 	outcome.NotEvaluated = doc.Result.NotEvaluated

@@ -22,8 +22,7 @@ func writeChangeList(p *display.Page, d *Check) {
 	if !p.Wide || len(d.Changes) == 0 {
 		return
 	}
-	p.BlankLine()
-	p.Line(p.Bold("Changes"))
+	p.Heading("Changes")
 	for _, same := range lists.GroupBy(d.Changes, func(c evaluate.Change) evaluate.Disposition { return c.Disposition }) {
 		p.Line("  " + dispositionText(same[0].Disposition))
 		for _, c := range same {

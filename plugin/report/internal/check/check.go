@@ -3,6 +3,7 @@ package check
 import (
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -55,6 +56,10 @@ type Check struct {
 	VerdictShown bool
 	// gated is true if a limit such as --no-rollout is set.
 	gated bool
+	// hasApprovedUnits is true if a change that could not be evaluated has an approval.
+	hasApprovedUnits bool
+	// windowStarts are the times at which the windows of the approvals open, if they have not yet.
+	windowStarts []time.Time
 
 	// deletionsUnchecked is true if the base is a cluster, and it is not known which of its objects
 	// came from the input.
@@ -83,6 +88,8 @@ func Of(profile string, r *evaluate.Result) *Check {
 		Profile:            profile,
 		Changes:            r.Changes,
 		gated:              len(r.Gate.Targets) > 0,
+		hasApprovedUnits:   len(r.Gate.ApprovedUnits) > 0,
+		windowStarts:       r.Gate.Windows,
 		deletionsUnchecked: r.DeletionsUnchecked,
 		refusedReads:       evaluate.RefusedReads(r),
 		onlyInBase:         len(r.OnlyInBase),
@@ -115,17 +122,25 @@ func (d *Check) Seal() {
 	d.cachedVerdict = sync.OnceValue(d.computeVerdict) // lazy, since JSON and similar formats do not use it
 }
 
-// Verdict says in one line what the change does to machines, and whether the gate refuses
-// it. It is empty when the input has no pools.
-func (d *Check) Verdict() string { return VerdictOf(d).String() }
+// Verdict says in one line whether the run passes, and what the change does to machines. It is empty when
+// the input has no pools.
+func (d *Check) Verdict() string {
+	if d.Effect() == "" {
+		return ""
+	}
+	return VerdictOf(d).String()
+}
 
 // Assumption returns what the Verdict assumes and the input cannot show, or "".
 func (d *Check) Assumption() string { return VerdictOf(d).Assumption() }
 
-// Effect returns the Verdict without the prefix that says whether the gate allows the change.
-func (d *Check) Effect() string { return VerdictOf(d).summary(MachinesAndPoolsText) }
+// Effect says what the change does to machines, for a text that does not begin with the outcome of the run.
+func (d *Check) Effect() string {
+	v := VerdictOf(d)
+	return v.summary(phrasing{describePools: MachinesAndPoolsText, failure: v.failureText(), mayRoll: v.mayRollText()})
+}
 
-// SummaryLine returns the end of the output: what rolls, and then a line that counts objects and
+// SummaryLine returns the end of the output: the verdict, and then a line that counts objects and
 // findings.
 func (d *Check) SummaryLine() string {
 	groups := lists.Map(groupByRule(d.Findings()), func(g RuleGroup) []*model.Finding { return g })
@@ -133,8 +148,8 @@ func (d *Check) SummaryLine() string {
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
 	}
-	if text := VerdictOf(d).lastLine(); text != "" && !d.VerdictShown {
-		return display.Clean(text) + "\n" + line
+	if !d.VerdictShown {
+		return display.Clean(VerdictOf(d).lastLine()) + "\n" + line
 	}
 	return line
 }

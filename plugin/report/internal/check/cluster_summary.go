@@ -141,3 +141,21 @@ func (s ClusterSummary) isRefused() bool { return s.Change != nil && s.Change.Re
 func (s ClusterSummary) isNewCluster() bool {
 	return s.Change != nil && s.Change.Kind == topology.Create
 }
+
+// isUnaffected reports whether there is nothing to say about the Cluster but "nothing rolls".
+func (s ClusterSummary) isUnaffected() bool {
+	switch {
+	case s.rollsIfAccepted, slices.ContainsFunc(s.Rollouts, hasNews):
+		return false
+	case s.Change == nil:
+		return true
+	case s.isNewCluster(), s.WhyNotPlanned() != "", len(s.Change.Steps()) > 0:
+		return false
+	}
+	return !s.isChanged() || (!s.Change.Paused() && len(s.Remarks()) == 0)
+}
+
+// hasNews reports whether a pool rolls, may roll, is created or loses machines.
+func hasNews(r rollout.Rollout) bool {
+	return !noneAffected(r) || r.New || hasGatedScaleDown(r) || r.ScaledDown > 0
+}

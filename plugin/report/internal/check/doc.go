@@ -11,5 +11,6 @@
 //   - [Verdict] reduces those results to the one line with which each format for people begins.
 //   - Below that line, the pools are listed by Cluster ([ClusterSummary]) or by cause ([Section]).
 //
-// A report says each thing once, so its notes and findings pass through [Verdict.Record].
+// Each format for people has one order: the verdict, the pools, the findings, what was not evaluated, the
+// notes, and [NextSteps]. No line refers to another.
 package check

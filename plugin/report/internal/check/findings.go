@@ -8,6 +8,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // RuleGroup holds the findings of one rule, with the same severity. Many Clusters repeat the same
@@ -34,6 +36,15 @@ func groupByRule(findings []*model.Finding) []RuleGroup {
 // repeatsListedRollouts reports whether the findings only repeat rollouts that the report lists anyway.
 func (g RuleGroup) repeatsListedRollouts() bool {
 	return gate.Approvable(g[0].Rule) || g[0].Rule == "rollout/stale-approval" || g[0].Severity == model.Info
+}
+
+// FirstBlocks returns the blocks with the first few fixes, and counts the findings of the others.
+func (g RuleGroup) FirstBlocks(style display.Style) (blocks []document.Block, omitted int) {
+	blocks = document.Blocks(g, style)
+	if style.Limit == 0 || len(blocks) <= style.Limit {
+		return blocks, 0
+	}
+	return blocks[:style.Limit], len(slices.Concat(blocks[style.Limit:]...))
 }
 
 // Examples picks up to limit findings, preferring different causes. Limit 0 picks all.

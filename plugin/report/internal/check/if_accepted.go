@@ -89,9 +89,9 @@ func (c consequences) clause(describePools func([]rollout.Rollout) string) strin
 	return ifAcceptedText + ", the change " + display.Clean(strings.Join(effects, ", and "))
 }
 
-// Sections is Impact.LargestSections for a report that also has SectionsIfAccepted. A refused pool that those
-// list is not listed here too, unless there is a cause to give for its refusal.
-func (v *Verdict) Sections(limit int) (shown []Section, omitted []string) {
+// Sections lists the affected pools by outcome and cause. A refused pool that SectionsIfAccepted
+// lists is not listed here too, unless there is a cause to give for its refusal.
+func (v *Verdict) Sections(limit int) []Section {
 	nameOf := func(r rollout.Rollout) string { return r.Kind + " " + fullName(r) }
 	listedIfAccepted := map[string]bool{}
 	for _, pools := range v.ifAccepted.impact {
@@ -104,17 +104,24 @@ func (v *Verdict) Sections(limit int) (shown []Section, omitted []string) {
 	impact[rollout.Refused] = lists.Filter(impact[rollout.Refused], func(r rollout.Rollout) bool {
 		return r.Why != "" || len(r.Because) > 0 || !listedIfAccepted[nameOf(r)]
 	})
-	return impact.LargestSections(limit)
+	sections := largestSections(impact.sections(), limit)
+	if len(v.gatedScaleDowns) > 0 {
+		sections = append(sections, Section{Pools: v.gatedScaleDowns, isScaleDown: true})
+	}
+	for i := range sections {
+		sections[i].pending = v.pending
+	}
+	return sections
 }
 
-// SectionsIfAccepted is like Impact.LargestSections, for what follows if the user accepts the errors.
+// SectionsIfAccepted is like Sections, for what follows if the user accepts the errors.
 func (v *Verdict) SectionsIfAccepted(limit int) (shown []Section, remarks []string) {
 	c := v.ifAccepted
 	sections := c.impact.sections()
 	for i := range sections {
 		sections[i].heading += " " + ifAcceptedText
 	}
-	shown, remarks = largestSections(sections, limit)
+	shown = largestSections(sections, limit)
 
 	if len(c.scaledDown) > 0 {
 		pools := display.FirstFew(lists.Map(c.scaledDown, nameWithReduction), limit)

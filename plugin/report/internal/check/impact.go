@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
 // Impact groups the affected pools, NodePools included, by what happens to their machines.
@@ -31,23 +30,15 @@ func impactOf(all []verdict.Pool) Impact {
 	return out
 }
 
-// LargestSections summarizes a change that affects too many Clusters to list them one by one. A section
-// holds the pools with one outcome and one cause. It returns the limit largest of each outcome, and
-// sentences that count the others. Limit 0 returns all.
-func (m Impact) LargestSections(limit int) (shown []Section, omitted []string) {
-	return largestSections(m.sections(), limit)
-}
-
-func largestSections(all []Section, limit int) (shown []Section, omitted []string) {
-	for _, same := range lists.GroupBy(all, func(s Section) string { return s.heading }) {
-		if limit > 0 && len(same) > limit+1 {
-			pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
-			omitted = append(omitted, same[0].heading+" for "+display.Count(len(same)-limit, "more cause")+": "+MachinesAndPoolsText(pools)+" (--limit 0 lists all).")
-			same = same[:limit]
+// largestSections keeps the limit largest sections of each outcome, and joins the others. Limit 0 keeps all.
+func largestSections(all []Section, limit int) []Section {
+	return lists.FlatMap(lists.GroupBy(all, func(s Section) string { return s.heading }), func(same []Section) []Section {
+		if limit == 0 || len(same) <= limit+1 {
+			return same
 		}
-		shown = append(shown, same...)
-	}
-	return shown, omitted
+		pools := lists.FlatMap(same[limit:], func(s Section) []rollout.Rollout { return s.Pools })
+		return append(same[:limit:limit], Section{heading: same[0].heading, Pools: pools, omittedCauses: len(same) - limit})
+	})
 }
 
 // sections groups the pools by outcome and cause, the largest cause first.
@@ -57,7 +48,7 @@ func (m Impact) sections() []Section {
 		groups := lists.FlatMap(groupPools(m[o.Answer], OutcomeHeading), groupByCause)
 		slices.SortStableFunc(groups, func(a, b []rollout.Rollout) int { return len(b) - len(a) })
 		for _, pools := range groups {
-			out = append(out, Section{OutcomeHeading(pools[0]), pools})
+			out = append(out, Section{heading: OutcomeHeading(pools[0]), Pools: pools})
 		}
 	}
 	return out

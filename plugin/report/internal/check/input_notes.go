@@ -74,7 +74,7 @@ func (d *Check) notesBySeries(withSchemaNotes bool) [][]string {
 		case noteLikePrevious:
 			last := len(groups) - 1
 			groups[last] = append(groups[last], note)
-		case noteAboutUnpruned: // ManualSteps has it.
+		case noteAboutUnpruned: // NextSteps has it.
 		case noteAboutSchema:
 			if withSchemaNotes {
 				groups = append(groups, []string{note})

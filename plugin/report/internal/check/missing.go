@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
@@ -20,7 +19,7 @@ import (
 func (d *Check) findMissing(unknownPools []rollout.Rollout, unevaluated []evaluate.Change) missingInput {
 	for _, u := range d.unapprovedFirst(d.changedUnrenderedUnits()) {
 		if note, found := d.noteOfUnit(u); found {
-			return missingInput{scope: missingForUnit, unit: u, description: u.briefFailure(), remedy: display.Clean(note.How)}
+			return missingInput{scope: missingForUnit, unit: u, description: u.briefFailure(), note: note}
 		}
 	}
 	if note, found := d.noteOfFirstPool(unknownPools); found {
@@ -39,16 +38,16 @@ func (d *Check) findMissing(unknownPools []rollout.Rollout, unevaluated []evalua
 
 // unapprovedFirst moves the units that fail the check for lack of an approval to the front.
 func (d *Check) unapprovedFirst(units []Unit) []Unit {
-	needsApproval := map[model.ObjectRef]bool{}
+	isUnapproved := map[model.ObjectRef]bool{}
 	for _, f := range d.Findings() {
 		if f.Object != nil && f.Suppressed == nil && gate.Approvable(f.Rule) {
-			needsApproval[objectKey(f.Object)] = true
+			isUnapproved[objectKey(f.Object)] = true
 		}
 	}
 
 	var first, rest []Unit
 	for _, u := range units {
-		if needsApproval[u.objectKey()] {
+		if isUnapproved[u.objectKey()] {
 			first = append(first, u)
 		} else {
 			rest = append(rest, u)

@@ -8,11 +8,11 @@ import (
 )
 
 // missingInput is the first missing input that leaves it unknown whether machines roll. The verdict
-// line names only this one, and the "not evaluated" notes list the others.
+// line names only this one, and the "not evaluated" notes list all.
 type missingInput struct {
 	scope missingScope
-	// description names the file, unit or object, and remedy says how to supply it.
-	description, remedy string
+	// description names the file, unit or object.
+	description string
 	// note is the "not evaluated" note that the description is taken from, if any. isShortened is true
 	// if the description lacks a part of it.
 	note        model.NotEvaluated
@@ -32,13 +32,13 @@ const (
 	missingForAllPools              // Any pool may depend on the input.
 )
 
-// longestReason keeps the error of a patch from filling the verdict or its next step.
+// longestReason keeps the error of a patch from filling the verdict.
 const longestReason = 240
 
 func newMissingInput(scope missingScope, n model.NotEvaluated) missingInput {
 	whole := display.Clean(n.Because)
 	description := shortenReason(whole)
-	return missingInput{scope: scope, description: description, remedy: display.Clean(n.How), note: n, isShortened: description != whole}
+	return missingInput{scope: scope, description: description, note: n, isShortened: description != whole}
 }
 
 // shortenReason drops the details that follow a long reason's statement, since its note has them all.

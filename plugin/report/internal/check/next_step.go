@@ -1,30 +1,100 @@
 package check
 
 import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
-// NextStep says how to supply the first input that an unknown verdict lacks, and names that input if
-// the verdict does not. It is empty for any other verdict, and once the change is approved.
-func (v *Verdict) NextStep() string {
-	if v.run.status == statusAllowed || v.quotesPoolReason() {
-		return v.nextRemedy()
-	}
-	return display.JoinNonEmpty("; ", v.unknown.firstMissing.descriptionFor(missingForPool), v.nextRemedy())
+// Step is a paragraph of the section "Next". A command to copy, or a numbered list of edits, may follow its text.
+type Step struct {
+	Text, Command string
+	Edits         []string
 }
 
-// quotesPoolReason reports whether the verdict has room for the reason why a pool is unknown.
-func (v *Verdict) quotesPoolReason() bool {
-	missing := v.unknown.firstMissing
-	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason
+// NextSteps returns what the user should do, with the approval last.
+func NextSteps(d *Check, style display.Style) []Step {
+	v := VerdictOf(d)
+	var steps []Step
+	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
+		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
+		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because an approval of the rollout does not."})
+	}
+	steps = append(steps, d.editSteps(style)...)
+	for _, text := range d.manualSteps(style) {
+		steps = append(steps, Step{Text: text})
+	}
+	if text := d.inputStep(); text != "" {
+		steps = append(steps, Step{Text: text})
+	}
+	for i, command := range d.Approve {
+		text := "Or run this, to approve exactly the changes that this report lists:"
+		if i == 0 {
+			text = v.alternativeToApproval() + " To approve it, run this with your reason, and commit the files that it writes:"
+		}
+		steps = append(steps, Step{Text: text, Command: command})
+	}
+	return steps
 }
 
-func (v *Verdict) nextRemedy() string {
-	if v.run.status == statusAllowed {
-		return ""
+func (d *Check) inputStep() string {
+	switch v := VerdictOf(d); {
+	case len(v.unknown.refusedReads) > 0:
+		return display.Sentence(v.unknown.refusedReads.remedy())
+	case d.isIncomplete():
+		return "Supply the input of each check that was not evaluated, because --require-complete fails without it."
+	case v.lacksInput() && v.run.status != statusAllowed:
+		return "Supply the missing input and run the check again, to learn what rolls."
 	}
-	return v.unknown.firstMissing.remedy
+	return ""
+}
+
+func (v *Verdict) alternativeToApproval() string {
+	switch {
+	case v.breaksBuild:
+		return "Correct the change so that it builds, or revert it."
+	case v.knowsOfRollouts(), !v.unknown.mayRoll():
+		return "If you do not intend this, revert the change."
+	case v.lacksInput():
+		return "If you cannot, review the change yourself."
+	}
+	return "Review what the change does to machines."
+}
+
+// editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the
+// findings have them all.
+func (d *Check) editSteps(style display.Style) []Step {
+	var steps []Step
+	for _, c := range d.Clusters {
+		if !slices.ContainsFunc(c.nextEdits(), func(edit string) bool { return !d.advises(edit) }) {
+			continue
+		}
+		if len(steps) == shownExamples && style.Limit > 0 && !style.Wide {
+			return append(steps, Step{Text: "-o wide lists the edits for the other Clusters."})
+		}
+		name := display.JoinNonEmpty(" in ", document.About(c.New.Ref(), ""), c.Folder)
+		steps = append(steps, Step{Text: "What to do instead for " + name + ", in this order:", Edits: c.nextEdits()})
+	}
+	return steps
+}
+
+// advises reports whether an edit, such as "fix pin/downgrade: pin the pool to a newer version", ends in a
+// whole fix or remedy of a finding.
+func (d *Check) advises(edit string) bool {
+	endsIn := func(r model.Remedy) bool { return r.Text != "" && strings.HasSuffix(edit, r.Text) }
+	for i := range d.Result.Findings {
+		f := &d.Result.Findings[i]
+		if f.Fix != nil && f.Suppressed == nil && (endsIn(model.Remedy{Text: f.Fix.Description}) || slices.ContainsFunc(f.Fix.Remedies, endsIn)) {
+			return true
+		}
+	}
+	return false
 }
 
 // Guide returns the address of the help page if the gate blocks the change, or else "".
@@ -33,4 +103,23 @@ func (v *Verdict) Guide() string {
 		return ""
 	}
 	return project.FileURL("docs/guides/blocked.md")
+}
+
+func writeNext(p *display.Page, d *Check) {
+	steps := NextSteps(d, p.Style)
+	if guide := VerdictOf(d).Guide(); guide != "" {
+		steps = append(steps, Step{Text: "Help: " + guide})
+	}
+	if len(steps) > 0 {
+		p.Heading("Next")
+	}
+	for _, step := range steps {
+		p.Line(p.Wrap(display.Clean(step.Text), "  ", "  "))
+		for i, edit := range step.Edits {
+			p.Line(p.Wrap(display.Clean(edit), "    "+strconv.Itoa(i+1)+". ", "       "))
+		}
+		if step.Command != "" {
+			p.Line("    " + p.Cyan(display.Clean(step.Command))) // A wrapped command could not be pasted.
+		}
+	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // writeNodePool writes the paragraph about a HyperShift NodePool in the text report. It says whether the pool
@@ -25,22 +24,15 @@ import (
 //	  - spec.taints changes, which does not roll nodes
 //
 // pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
-func writeNodePool(p *display.Page, record *said.Record, pool verdict.Pool, proviso string) {
+func writeNodePool(p *display.Page, pending pendingApprovals, pool verdict.Pool, proviso string) {
 	n := pool.NodePool()
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
 	p.Line("  " + NodePoolVerdictText(pool, proviso))
-	subject := document.About(&model.ObjectRef{Kind: pool.Kind, Namespace: pool.Namespace, Name: pool.Name}, "")
-	shown := n
-	shown.Reasons = lists.Map(n.Reasons, func(reason string) string {
-		return record.Fact(subject, record.Abbreviated(reason), said.PoolCause())
-	})
-	for _, reason := range reasonsWithApproval(document.Context{Style: p.Style}, shown) {
+	for _, reason := range reasonsWithPlaces(document.Context{Style: p.Style}, n) {
 		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
 	}
-	if mayBeDeleted(*pool.Rollout) {
-		record.Cover(said.PoolCause(), n.Reasons...)
-	}
+	writeApprovals(p, pending, []rollout.Rollout{*pool.Rollout}, "  ")
 	if AnswerOf(*pool.Rollout) != Deleted {
 		writeForecast(p, n.Forecast)
 	}
@@ -115,14 +107,11 @@ func relativePlaceSuffix(c document.Context, at model.Position) string {
 	return document.PlaceSuffix(at)
 }
 
-// reasonsWithApproval returns why a NodePool rolls or not, and why that is allowed.
-func reasonsWithApproval(c document.Context, n predict.Change) []string {
+// reasonsWithPlaces returns why a NodePool rolls or not.
+func reasonsWithPlaces(c document.Context, n predict.Change) []string {
 	var reasons []string
 	for i := range n.Reasons {
 		reasons = append(reasons, reasonWithPlace(c, n, i))
-	}
-	if n.Allowed != "" {
-		reasons = append(reasons, allowedPrefix+n.Allowed)
 	}
 	return reasons
 }
@@ -133,7 +122,7 @@ func OtherReasons(c document.Context, pool verdict.Pool) []string {
 	n := pool.NodePool()
 	switch {
 	case AnswerOf(*pool.Rollout) == rollout.No:
-		return reasonsWithApproval(c, n)
+		return reasonsWithPlaces(c, n)
 	case n.Cause == "": // without a main cause, all reasons are shown as causes
 		return nil
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Notes is the "not evaluated" section of a report: the checks that lacked input.
@@ -37,13 +36,13 @@ func notesToShow(d *Check, style display.Style) Notes {
 	}
 
 	important, routine := evidence.Fold(slices.DeleteFunc(slices.Clone(all), VerdictOf(d).isAboutUnpruned), d.NodePools)
+	explainsVerdict := func(n model.NotEvaluated) bool { return n.ID == VerdictOf(d).unknown.firstMissing.note.ID }
+	important = append(important, lists.Filter(routine, explainsVerdict)...)
+	routine = slices.DeleteFunc(routine, explainsVerdict)
+
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
-	top := VerdictOf(d).Record()
-	isNews := func(n document.Note) bool {
-		isInVerdict := isAboutAbsentAPI(n.NotEvaluated) || top.Covers(n.Because, n.How)
-		return len(n.Places) > 0 || !isInVerdict
-	}
+	isNews := func(n document.Note) bool { return len(n.Places) > 0 || !isAboutAbsentAPI(n.NotEvaluated) }
 	return Notes{
 		Shown:             lists.Filter(grouped, isNews),
 		routine:           routine,
@@ -121,14 +120,13 @@ func (n Notes) foldedLine() string {
 	return subject + ": " + advice
 }
 
-func writeNotes(p *display.Page, record *said.Record, notes Notes) {
-	document.WriteNotes(p, record, notes.Shown)
+func writeNotes(p *display.Page, notes Notes) {
+	document.WriteNotes(p, notes.Shown)
 	switch {
 	case len(notes.routine) == 0: // nothing is folded
 	case len(notes.Shown) > 0:
 		p.Line(p.Wrap(notes.foldedLine(), "  ", "    "))
 	default:
-		p.BlankLine()
-		p.Line(p.Wrap(p.Yellow("not evaluated")+": "+notes.foldedLine(), "", "  "))
+		document.WriteSection(p, document.NotEvaluatedTitle, notes.foldedLine())
 	}
 }

@@ -4,12 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Text returns the report for a terminal: the verdict, what happens to machines, the findings and how to
@@ -25,7 +22,7 @@ type layout struct {
 	owners []ownerParagraph
 	// unaffectedLine counts those that were left out of owners, if any.
 	unaffectedLine string
-	// findingsByRule gives a paragraph to each rule, instead of to each finding.
+	// findingsByRule shows only examples of the findings and notes of each rule.
 	findingsByRule bool
 	// poolsByCause gives a paragraph to each cause, instead of to each of the owners.
 	poolsByCause bool
@@ -40,12 +37,12 @@ func (d *Check) chooseLayout(style display.Style) layout {
 
 	affected := lists.Filter(chosen.owners, func(o ownerParagraph) bool { return !o.isUnaffected })
 	unaffected := len(chosen.owners) - len(affected)
-	if unaffected > display.Few || (unaffected > 0 && !d.fitsScreen(style, chosen)) {
+	if unaffected > 0 {
 		chosen.owners = affected
 		proviso := VerdictOf(d).Proviso() // " as far as is known", or ""
 		chosen.unaffectedLine = "Not affected" + proviso + ": " + d.ownerCountText(unaffected) + " (-o wide lists them)."
 	}
-	if !d.repeatsCause(style.Limit) && d.fitsScreen(style, chosen) {
+	if d.fitsScreen(style, chosen) {
 		return chosen
 	}
 
@@ -70,71 +67,39 @@ func (d *Check) countCauses() int {
 	return len(lists.FlatMap(VerdictOf(d).Impact.sections(), Section.sharedCauses))
 }
 
-// repeatsCause reports whether one edited line causes several findings that need an approval, so that
-// grouping by cause is clearer. It is false if limit (--limit) is 0, which asks for every finding.
-func (d *Check) repeatsCause(limit int) bool {
-	if limit <= 0 {
-		return false
-	}
-	unapproved := lists.Filter(d.Findings(), func(f *model.Finding) bool { return gate.Approvable(f.Rule) && f.Line > 0 && f.Suppressed == nil })
-	byPosition := lists.GroupBy(unapproved, func(f *model.Finding) model.Position { return f.Position })
-	return len(byPosition) < len(unapproved)
-}
-
 // layoutText returns the whole report in the given layout.
 func (d *Check) layoutText(style display.Style, l layout) string {
 	p := &display.Page{Style: style}
-	opening := OpeningOf(d)
-	record := opening.Record
-	if verdict := d.Verdict(); verdict != "" {
-		p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
-		p.Labelled("assumes", d.Assumption())
-		p.Labelled("next", opening.Next)
-	}
+	v := VerdictOf(d)
+	document.WriteVerdict(p, v.String())
+	p.Labelled("assumes", v.Assumption())
 
-	for _, step := range ManualSteps(d, record, style) {
-		p.Labelled("to do", step)
-	}
-	findings := d.shortenedFindings()
-	p.WriteString(l.findingsText(style, record, lists.Filter(findings, opening.Leads)))
-
+	remarks := append(OmissionTexts(d, style), document.HiddenText(d.Findings(), style))
 	if l.poolsByCause {
-		writeSections(p, record, d)
+		writeSections(p, v.Sections(p.Limit))
+		writeParagraph(p, CreatedLines(d)...)
+		remarks = append(remarks, "-o wide shows each Cluster and NodePool, with the order of the steps.")
 	} else {
 		for _, owner := range l.owners {
-			owner.write(p, record)
+			owner.write(p)
 		}
-		writeParagraph(p, l.unaffectedLine)
 	}
+	writeParagraph(p, l.unaffectedLine)
+	sections, alsoIfAccepted := v.SectionsIfAccepted(p.Limit)
+	writeSections(p, sections)
+	writeParagraph(p, alsoIfAccepted...)
 
-	sections, remarks := VerdictOf(d).SectionsIfAccepted(p.Limit)
-	writeEachSection(p, record, sections)
-	writeParagraph(p, remarks...)
-
-	if text := l.findingsText(style, record, slices.DeleteFunc(findings, opening.Leads)); text != "" {
-		p.BlankLine()
-		p.WriteString(text)
+	if l.findingsByRule {
+		writeBriefFindings(p, d)
+		writeNotes(p, BriefNotes(d, style))
+	} else {
+		document.WriteFindings(p, d.shortenedFindings())
+		writeNotes(p, notesToShow(d, style))
 	}
-	writeNotes(p, record, l.notes(d, style))
-
 	writeChangeList(p, d)
-	writeParagraph(p, OmissionTexts(d, style)...)
-	if guide := VerdictOf(d).Guide(); guide != "" {
-		writeParagraph(p, "Help: "+guide)
-	}
-	for i, command := range d.Approve {
-		writeParagraph(p, ApproveIntro(i))
-		p.Line("  " + p.Cyan(display.Clean(command))) // never wrapped: it is for copying
-	}
+	document.WriteSection(p, "Notes", remarks...)
+	writeNext(p, d)
 	return p.String()
-}
-
-// ApproveIntro returns the sentence before the approve command with the given index.
-func ApproveIntro(alternative int) string {
-	if alternative > 0 {
-		return "Or run this, to approve exactly the changes that this report lists:"
-	}
-	return "To approve, run this and commit the files that it writes:"
 }
 
 // writeParagraph writes the lines that are not empty.
@@ -152,28 +117,26 @@ type ownerParagraph struct {
 	// rank is the OutcomeRank of its pools.
 	rank         int
 	isUnaffected bool
-	write        func(*display.Page, *said.Record)
+	write        func(*display.Page)
 }
 
 // ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
 func (d *Check) ownerParagraphs() []ownerParagraph {
+	v := VerdictOf(d)
 	var paragraphs []ownerParagraph
 	for _, s := range ClusterSummaries(d) {
-		topologyChanges := s.Change != nil && s.isChanged()
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(s.Rollouts...),
-			isUnaffected: !topologyChanges && noneAffected(s.Rollouts...),
-			write:        func(p *display.Page, record *said.Record) { writeClusterSummary(p, record, s) },
+			isUnaffected: s.isUnaffected(),
+			write:        func(p *display.Page) { writeClusterSummary(p, v.pending, s) },
 		})
 	}
-
-	proviso := VerdictOf(d).Proviso()
 	for _, pool := range NodePools(d) {
 		prediction := pool.NodePool()
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(*pool.Rollout),
-			isUnaffected: noneAffected(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
-			write:        func(p *display.Page, record *said.Record) { writeNodePool(p, record, pool, proviso) },
+			isUnaffected: !hasNews(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
+			write:        func(p *display.Page) { writeNodePool(p, v.pending, pool, v.Proviso()) },
 		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })
@@ -194,20 +157,17 @@ func (d *Check) ownerCountText(n int) string {
 }
 
 // writeSections writes one paragraph for each cause.
-func writeSections(p *display.Page, record *said.Record, d *Check) {
-	sections, omitted := VerdictOf(d).Sections(p.Limit)
-	writeEachSection(p, record, sections)
-	writeParagraph(p, slices.Concat(omitted, CreatedLines(d), []string{"-o wide shows each Cluster and NodePool, with the order of the steps."})...)
-}
-
-func writeEachSection(p *display.Page, record *said.Record, sections []Section) {
+func writeSections(p *display.Page, sections []Section) {
 	for _, s := range sections {
 		p.BlankLine()
 		p.Line(p.Yellow(p.Wrap(s.Title(), "", "  ")))
 		for _, f := range s.Facts(document.Context{Style: p.Style}) {
-			p.Labelled(f.Label, record.Abbreviated(f.Text))
+			if f.Label == "" {
+				writeState(p, f, "  ")
+			} else {
+				p.Labelled(f.Label, f.Text)
+			}
 		}
-		s.RecordIn(record)
 	}
 }
 

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
@@ -13,6 +14,10 @@ import (
 // with a mistake must be corrected, while a rollout that a limit such as --no-rollout blocks can be approved.
 type runResult struct {
 	status runStatus
+	// actual decides the exit code. Its findings are split into those that the printed approve command resolves,
+	// and the others.
+	actual                   coverage.Outcome
+	approvable, unapprovable []*model.Finding
 	// failureWaived is true if the run passes only because of --fail-on never.
 	failureWaived bool
 	// severity is the worst that fails the run. failingCount counts the mistakes of that severity.
@@ -43,7 +48,9 @@ func (d *Check) runResult(findings []*model.Finding) runResult {
 	}
 	outcome := d.outcome(failOn)
 
-	result := runResult{status: d.runStatus(findings, outcome)}
+	result := runResult{status: d.runStatus(findings, outcome), actual: d.outcome(d.FailOn)}
+	result.approvable = lists.Filter(result.actual.Findings, d.isResolvedByApproval)
+	result.unapprovable = slices.DeleteFunc(slices.Clone(result.actual.Findings), d.isResolvedByApproval)
 	if failing := outcome.Findings; len(failing) > 0 {
 		// Error has the lowest rank.
 		worst := slices.MinFunc(failing, func(a, b *model.Finding) int { return a.Severity.Rank() - b.Severity.Rank() })
@@ -54,7 +61,7 @@ func (d *Check) runResult(findings []*model.Finding) runResult {
 
 	// Now apply the real --fail-on never. It waives the findings, but --require-complete can still fail the run.
 	if d.FailOn == "never" && result.status.isCausedByFinding() {
-		result.failureWaived = d.outcome(d.FailOn).Status == coverage.Passed
+		result.failureWaived = result.actual.Status == coverage.Passed
 	}
 	return result
 }
@@ -79,15 +86,14 @@ func isAboutLimit(f *model.Finding) bool { return gate.Enforces(f.Rule) }
 
 // outcome applies the policy behind the exit code. The result lists the findings that fail the run.
 func (d *Check) outcome(failOn string) coverage.Outcome {
-	return coverage.Policy{FailOn: failOn, RequireComplete: d.RequireComplete}.Decide(d.Findings(), d.NotEvaluated())
+	return d.policy(failOn).Decide(d.Findings(), d.NotEvaluated())
+}
+
+func (d *Check) policy(failOn string) coverage.Policy {
+	return coverage.Policy{FailOn: cmp.Or(failOn, string(model.Error)), RequireComplete: d.RequireComplete}
 }
 
 // failsByFinding reports whether a finding makes the run fail.
 func (v *Verdict) failsByFinding() bool {
 	return v.run.status.isCausedByFinding() && !v.run.failureWaived
-}
-
-// isWorst reports whether a finding has the worst severity that fails the run.
-func (r runResult) isWorst(f *model.Finding) bool {
-	return f.Suppressed == nil && f.Severity == r.severity
 }

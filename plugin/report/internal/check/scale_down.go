@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // hasGatedScaleDown reports whether a pool shrinks, and the setting gateScaleDown demands an approval for
@@ -52,15 +53,15 @@ func nodePoolScaleDownText(r rollout.Rollout) string {
 	return "is scaled down to " + strconv.Itoa(*r.GatedScaleDown.To)
 }
 
-// writeScaleDowns writes a line for each gated scale-down, and the reasons for which they are allowed.
-func writeScaleDowns(p *display.Page, pools []rollout.Rollout) {
-	gated := lists.Filter(pools, hasGatedScaleDown)
-	for i := range gated {
-		p.Line(p.Wrap(p.Yellow(scaleDownText(gated[i:i+1])), "  ", "    "))
-	}
-
-	// The reason for a pool that also rolls is written with its rollout.
-	for _, text := range approvalLines(filterByAnswer(gated, rollout.No)) {
-		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
+// writeScaleDowns writes a line for each pool that shrinks, with the state of its approval.
+func writeScaleDowns(p *display.Page, pending pendingApprovals, pools []rollout.Rollout) {
+	for i, r := range pools {
+		switch only := pools[i : i+1]; {
+		case hasGatedScaleDown(r):
+			p.Line(p.Wrap(p.Yellow(scaleDownText(only))+document.PlaceSuffix(r.GatedScaleDown.Position), "  ", "    "))
+			writeApprovals(p, pending, filterByAnswer(only, rollout.No), "    ") // A pool that also rolls has its state there.
+		case r.ScaledDown > 0:
+			p.Line(p.Wrap("scales down "+display.Clean(r.Label())+" by "+display.Count(r.ScaledDown, "machine"), "  ", "    "))
+		}
 	}
 }

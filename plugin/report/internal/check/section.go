@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Section is a paragraph about the pools that have the same outcome and cause, in any Cluster. It has a
@@ -20,34 +19,59 @@ import (
 type Section struct {
 	heading string
 	Pools   []rollout.Rollout
+	pending pendingApprovals
+	// omittedCauses is set if the section stands for that many sections, for which the report has no room.
+	omittedCauses int
+	// isScaleDown is true for the section about the pools whose lower size needs an approval.
+	isScaleDown bool
 }
 
 // Title says what happens to how many machines.
 func (s Section) Title() string {
+	if s.isScaleDown {
+		return "Scale-down: " + PoolCountText(s.Pools)
+	}
+	if s.omittedCauses > 0 {
+		return s.heading + " for " + display.Count(s.omittedCauses, "more cause") + ": " + MachinesAndPoolsText(s.Pools) + " (--limit 0 lists all)"
+	}
 	if AnswerOf(s.Pools[0]) == rollout.Refused { // A bare count would read as if these machines rolled.
 		return "Not replaced, because the change is refused: " + MachinesAndPoolsText(s.Pools)
 	}
 	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }
 
-// Fact is a labelled line of a section.
-type Fact struct{ Label, Text string }
+// Fact is a line of a section. The state of an approval has no label, and may have a tag.
+type Fact struct {
+	Label, Text string
+	Tag         Tag
+}
+
+// String returns the line without its label.
+func (f Fact) String() string { return f.Text + f.Tag.Suffix() }
 
 // shownExamples is how many different values of a fact are shown.
 const shownExamples = 3
 
-// Facts returns the lines of a section: the edits, their effect on the machine templates, the
-// approvals, and the pools.
+// Facts returns the lines of a section: the edits, their effect on the machine templates, the pools, and
+// their approvals.
 func (s Section) Facts(c document.Context) []Fact {
-	trace := s.traceCauses(c)
 	limit := min(c.Style.Limit, shownExamples)
-	return slices.Concat(
-		firstFacts("cause", trace.edits, limit),
-		firstFacts("through", trace.carriers, limit),
-		firstFacts("template", effectTexts(trace.effects), limit),
-		firstFacts("allowed", s.approvalReasons(), limit),
-		[]Fact{{Label: "where", Text: s.poolNamesText(c.Style.Limit)}},
-	)
+	var facts []Fact
+	where := s.poolNamesText(c.Style.Limit)
+	switch {
+	case s.isScaleDown:
+		where = strings.Join(display.FirstFew(lists.Map(s.Pools, func(r rollout.Rollout) string {
+			return nameWithReduction(r) + relativePlaceSuffix(c, r.GatedScaleDown.Position)
+		}), c.Style.Limit), "; ")
+	case s.omittedCauses == 0:
+		trace := s.traceCauses(c)
+		facts = slices.Concat(
+			firstFacts("cause", trace.edits, limit),
+			firstFacts("through", trace.carriers, limit),
+			firstFacts("template", effectTexts(trace.effects), limit),
+		)
+	}
+	return slices.Concat(facts, []Fact{{Label: "where", Text: where}}, s.approvalFacts(limit))
 }
 
 func firstFacts(label string, texts []string, limit int) []Fact {
@@ -74,7 +98,7 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 			continue
 		}
 		if !hasEditedFields && r.Why != "" { // such as "HelmRelease prod/batch is removed"
-			trace.edits = append(trace.edits, r.Why)
+			trace.edits = append(trace.edits, r.Why+relativePlaceSuffix(c, s.pending.positionOf(r)))
 		}
 
 		for _, edit := range r.Edits() {
@@ -93,7 +117,7 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 			text = templateName + " " + text + relativePlaceSuffix(c, difference.Position)
 			trace.effects = append(trace.effects, templateEffect{field: difference.Path, text: text})
 		}
-		trace.effects = append(trace.effects, templateEffects(r)...)
+		trace.effects = append(trace.effects, templateEffects(r, r.Edits())...)
 	}
 	return trace
 }
@@ -101,9 +125,15 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 // templateEffect is a changed field of a machine template.
 type templateEffect struct{ field, text string }
 
-// templateEffects returns the changes in the templates that a Cluster's topology generates for the pool.
-func templateEffects(r rollout.Rollout) []templateEffect {
-	return lists.Map(r.TemplateChanges, func(c rollout.TemplateChange) templateEffect { return templateEffect{c.Kind + c.Path, c.String()} })
+// templateEffects returns the changes in the templates that a Cluster's topology generates for the pool. An edit
+// of a ClusterClass's template is its own effect, and is left out if the report shows that edit.
+func templateEffects(r rollout.Rollout, shownEdits []rollout.Cause) []templateEffect {
+	return lists.FilterMap(r.TemplateChanges, func(c rollout.TemplateChange) (templateEffect, bool) {
+		isShown := slices.ContainsFunc(shownEdits, func(edit rollout.Cause) bool {
+			return (edit.Path == c.Path || edit.Field == c.Path) && edit.From == c.From && edit.To == c.To
+		})
+		return templateEffect{c.Kind + c.Path, c.String()}, !isShown
+	})
 }
 
 // effectTexts returns one example for each changed field.
@@ -116,16 +146,17 @@ func effectTexts(effects []templateEffect) []string {
 	})
 }
 
-// approvalReasons returns why the pools may roll. A reason that covers only some pools says how many.
-func (s Section) approvalReasons() []string {
-	return lists.FilterMap(groupPools(s.Pools, func(r rollout.Rollout) string { return r.Allowed }), func(same []rollout.Rollout) (string, bool) {
-		text := same[0].Allowed
-		if len(same) < len(s.Pools) {
-			text += " (" + display.Thousands(len(same)) + " of " + display.Count(len(s.Pools), "pool") + ")"
-		}
-		return text, same[0].Allowed != ""
+// approvalFacts says which pools have or need an approval. Each tag is shown, however many states there are.
+func (s Section) approvalFacts(limit int) []Fact {
+	states := s.pending.states(s.Pools, func(some []rollout.Rollout) string { return display.SomeOf(some, limit, fullName) })
+	return lists.FlatMap(lists.GroupBy(states, func(f Fact) Tag { return f.Tag }), func(same []Fact) []Fact {
+		texts := display.FirstFew(lists.Map(same, func(f Fact) string { return f.Text }), limit)
+		return lists.Map(texts, func(text string) Fact { return Fact{Text: text, Tag: same[0].Tag} })
 	})
 }
+
+// OmitsNames reports whether Facts names only some of the pools.
+func (s Section) OmitsNames(limit int) bool { return s.poolNamesText(limit) != s.poolNamesText(0) }
 
 // poolNamesText names the pools by Cluster. If there are many, it names only the Clusters.
 func (s Section) poolNamesText(limit int) string {
@@ -143,15 +174,3 @@ func (s Section) poolNamesText(limit int) string {
 }
 
 func (s Section) sharedCauses() []sharedCause { return sharedCausesOf(s.Pools) }
-
-// RecordIn records a printed section. One with several causes does not say which pool has which, so nothing may
-// refer to them.
-func (s Section) RecordIn(record *said.Record) {
-	if !mayBeDeleted(s.Pools[0]) {
-		return
-	}
-	causes := s.sharedCauses()
-	if !slices.ContainsFunc(causes, func(c sharedCause) bool { return c.edit.text != causes[0].edit.text }) {
-		causes[0].recordIn(record)
-	}
-}

@@ -9,7 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // sharedCause is an edit with all pools that roll mainly because of it. The report prints it once, below
@@ -70,7 +69,13 @@ func (c sharedCause) lines(style display.Style) []string {
 		lines = append(lines, lists.Map(c.editsAfterFirst(), display.Clean)...)
 	}
 
-	effects := effectTexts(lists.FlatMap(c.pools, templateEffects))
+	effects := effectTexts(lists.FlatMap(c.pools, func(r rollout.Rollout) []templateEffect {
+		shown := r.Edits()
+		if !style.Wide {
+			shown = shown[:min(1, len(shown))]
+		}
+		return templateEffects(r, shown)
+	}))
 	if !style.Wide {
 		effects = display.FirstFew(effects, shownExamples)
 	}
@@ -120,11 +125,4 @@ func (s ClusterSummary) isShownInPlan(cause sharedCause) bool {
 	}
 	path := cause.pools[0].Because[0].Path
 	return strings.HasPrefix(path, "spec.topology.") && strings.HasSuffix(path, ".version")
-}
-
-// recordIn records a printed cause of a possible deletion, which a "not evaluated" note repeats for each pool.
-func (c sharedCause) recordIn(record *said.Record) {
-	if mayBeDeleted(c.pools[0]) {
-		record.Cover(said.PoolCause(), c.edit.text)
-	}
 }

@@ -1,16 +1,14 @@
 package check
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // writeClusterSummary writes the paragraph about one Cluster in the text report of `check`:
@@ -22,19 +20,16 @@ import (
 //	    spec.template.spec.type cx23 -> cx33 (values.yaml:3:7)
 //	  creates: gpu (3)
 //	  does not roll: db (3)
-func writeClusterSummary(p *display.Page, record *said.Record, s ClusterSummary) {
+func writeClusterSummary(p *display.Page, pending pendingApprovals, s ClusterSummary) {
 	p.BlankLine()
 	p.Line(strings.TrimRight(p.Bold(display.Clean(s.Title()))+"  "+display.Clean(s.ChangeText()), " "))
-	writeClusterDetails(p, record, s)
-	if s.Change != nil {
-		writeNextEdits(p, record, s)
-	}
+	writeClusterDetails(p, pending, s)
 }
 
 // writeClusterDetails writes what rolls, in which order, and what does not.
-func writeClusterDetails(p *display.Page, record *said.Record, s ClusterSummary) {
+func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSummary) {
 	if s.Change == nil { // Without a topology, there is no upgrade plan.
-		writePoolOutcomes(p, record, s)
+		writePoolOutcomes(p, pending, s)
 		return
 	}
 	c := *s.Change
@@ -42,15 +37,12 @@ func writeClusterDetails(p *display.Page, record *said.Record, s ClusterSummary)
 		p.Line(p.Wrap("the Cluster is paused: the change takes effect only after you unpause the Cluster", "  ", "  "))
 	}
 	whyNotPlanned := display.Clean(s.WhyNotPlanned())
-	if c.Stuck != "" && record.HasStated(document.About(c.New.Ref(), ""), c.Stuck) {
-		whyNotPlanned = "accepted, but the upgrade cannot be planned (see the error above)"
-	}
 	if c.Refused {
 		p.Line(p.Red(p.Wrap(whyNotPlanned, "  ", "    ")))
 	} else if whyNotPlanned != "" {
 		p.Line(p.Wrap(whyNotPlanned, "  ", "    "))
 	}
-	writePoolOutcomes(p, record, s)
+	writePoolOutcomes(p, pending, s)
 	for i, step := range s.NumberedSteps() {
 		if i == 0 && !s.isNewCluster() {
 			p.Line("  in this order:")
@@ -66,33 +58,34 @@ func writeClusterDetails(p *display.Page, record *said.Record, s ClusterSummary)
 }
 
 // writePoolOutcomes says which machines are replaced, how many and why, then which are not.
-func writePoolOutcomes(p *display.Page, record *said.Record, s ClusterSummary) {
+func writePoolOutcomes(p *display.Page, pending pendingApprovals, s ClusterSummary) {
 	hasNoEffect := s.isRefused() && !s.anyPoolRolls()
 	if hasNoEffect || s.isNewCluster() {
+		writeApprovals(p, pending, s.Rollouts, "  ")
 		return
 	}
 
-	writeScaleDowns(p, s.Rollouts)
+	writeScaleDowns(p, pending, s.Rollouts)
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
 	if noneAffected(s.Rollouts...) {
 		p.Line("  nothing rolls" + s.Proviso)
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}
-	writePoolsByCause(p, record, "deletes ", s.PoolsWithAnswer(Deleted))
-	writePoolsByCause(p, record, "may delete ", slices.DeleteFunc(lists.Filter(unknown, mayBeDeleted), isUnpruned))
-	writePoolsByCause(p, record, "may delete ", lists.Filter(unknown, isUnpruned))
-	writePoolsByCause(p, record, "rolls ", rolling)
-	writePoolsByCause(p, record, "rolls later ", later)
+	writePoolsByCause(p, pending, "deletes ", s.PoolsWithAnswer(Deleted))
+	writePoolsByCause(p, pending, "may delete ", slices.DeleteFunc(lists.Filter(unknown, mayBeDeleted), isUnpruned))
+	writePoolsByCause(p, pending, "may delete ", lists.Filter(unknown, isUnpruned))
+	writePoolsByCause(p, pending, "rolls ", rolling)
+	writePoolsByCause(p, pending, "rolls later ", later)
 	writePoolLine(p, "refused", s.PoolsWithAnswer(rollout.Refused))
-	writePoolLine(p, "unknown whether it rolls", slices.DeleteFunc(unknown, mayBeDeleted))
+	writeUnknownPools(p, pending, slices.DeleteFunc(unknown, mayBeDeleted))
 	unaffected := s.PoolsWithAnswer(rollout.No)
 	writePoolLine(p, "creates", lists.Filter(unaffected, isNew))
 	writePoolLine(p, "does not roll"+s.Proviso, slices.DeleteFunc(unaffected, isNew))
 }
 
 // writePoolsByCause writes a line for the pools of each cause, with their machines, and the cause below it.
-func writePoolsByCause(p *display.Page, record *said.Record, label string, list []rollout.Rollout) {
+func writePoolsByCause(p *display.Page, pending pendingApprovals, label string, list []rollout.Rollout) {
 	for _, cause := range sharedCausesOf(list) {
 		pools := cause.pools
 		names := PoolList(pools, p.Wide)
@@ -115,41 +108,28 @@ func writePoolsByCause(p *display.Page, record *said.Record, label string, list 
 			text = p.Yellow(label + labelWithSize(pools[0]) + ", with its control plane")
 		}
 		p.Line(p.Wrap(text, "  ", "      "))
-		for _, line := range cause.lines(p.Style) {
-			p.Line(p.Wrap(record.Abbreviated(line), "    ", "      "))
-		}
-		cause.recordIn(record)
-	}
-	for _, text := range approvalLines(list) {
-		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
+		writeCause(p, pending, cause)
 	}
 }
 
-// allowedPrefix introduces the reason that a user gave in an approval or an annotation.
-const allowedPrefix = "allowed, with the reason: "
+func writeUnknownPools(p *display.Page, pending pendingApprovals, list []rollout.Rollout) {
+	for _, cause := range sharedCausesOf(list) {
+		writePoolLine(p, "unknown whether it rolls", cause.pools)
+		writeCause(p, pending, cause)
+	}
+}
 
-// approvalLines returns the distinct reasons for which the rollouts are allowed.
-func approvalLines(list []rollout.Rollout) []string {
-	approved := lists.Filter(list, func(r rollout.Rollout) bool { return r.Allowed != "" })
-	return lists.Distinct(lists.Map(approved, func(r rollout.Rollout) string { return allowedPrefix + r.Allowed }))
+// writeCause writes why some pools are affected, and whether they have or need an approval.
+func writeCause(p *display.Page, pending pendingApprovals, cause sharedCause) {
+	cause.edit.at = cmp.Or(cause.edit.at, pending.positionOf(cause.pools[0]))
+	for _, line := range cause.lines(p.Style) {
+		p.Line(p.Wrap(line, "    ", "      "))
+	}
+	writeApprovals(p, pending, cause.pools, "    ")
 }
 
 func writePoolLine(p *display.Page, label string, list []rollout.Rollout) {
 	if len(list) > 0 {
 		p.Line(p.Wrap(label+": "+display.Clean(PoolList(list, p.Wide)), "  ", "    "))
-	}
-}
-
-// writeNextEdits writes nothing if the fixes of the errors above have all the steps.
-func writeNextEdits(p *display.Page, record *said.Record, s ClusterSummary) {
-	edits := s.NextEdits()
-	if !slices.ContainsFunc(edits, func(step string) bool { return !record.HasAdvised(step) }) {
-		return
-	}
-
-	p.Line("  " + p.Cyan("what to do instead, in this order:"))
-	for i, text := range edits {
-		text = record.Advice(text, said.Step(i+1, s.namespace+"/"+s.name))
-		p.Line(p.Wrap(display.Clean(text), "    "+strconv.Itoa(i+1)+". ", "       "))
 	}
 }

@@ -46,7 +46,6 @@ func (d *Check) unknowns(unknownPools []rollout.Rollout, findings []*model.Findi
 	// grant the permissions, unless something failed to render.
 	if d.refusedReads.causeAnyOf(essential) && u.firstMissing.scope != missingForUnit {
 		u.refusedReads = d.refusedReads
-		u.firstMissing.remedy = d.refusedReads.remedy()
 	}
 	return u
 }

@@ -169,6 +169,3 @@ func stayText(s topology.Stay) string {
 	}
 	return display.Clean(text)
 }
-
-// NextEdits returns the edits to make instead of a refused change of the Cluster.
-func (s ClusterSummary) NextEdits() []string { return s.Change.nextEdits() }

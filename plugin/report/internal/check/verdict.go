@@ -18,12 +18,15 @@ import (
 // Verdict holds the facts behind the first line of the `check` report, which says what a change does to
 // machines, and whether the run passes:
 //
-//	not allowed: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool
+//	needs an approval: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool
 //
 // All formats take their wording from this value, so that they agree.
 type Verdict struct {
 	// Impact holds the affected pools.
-	Impact  Impact
+	Impact Impact
+	// outcome says whether the run passes, as in "needs an approval".
+	outcome string
+	pending pendingApprovals
 	run     runResult
 	refused admissionRefusals
 	unknown unknowns
@@ -114,6 +117,8 @@ func (d *Check) computeVerdict() *Verdict {
 			v.scaledDown += p.ScaledDown
 		}
 	}
+	v.pending = d.pendingApprovals(pools)
+	v.outcome = d.outcomeText(v)
 	return v
 }
 

@@ -11,25 +11,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// String returns the overall verdict of `check` in one line, or "" if there is nothing to report. The line
-// is a list of clauses, with "not allowed" in front if a limit such as --no-rollout blocks the change:
+// String returns the overall verdict of `check` in one line: the outcome of the run, and a list of clauses.
 //
-//	not allowed: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool; 38 pools could not be evaluated
-func (v *Verdict) String() string {
-	text := v.summary(MachinesAndPoolsText)
-	if v.run.status == statusBlocked {
-		text = display.JoinNonEmpty(": ", "not allowed", text)
+//	needs an approval: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool; 38 pools could not be evaluated
+func (v *Verdict) String() string { return v.withOutcome(MachinesAndPoolsText) }
+
+func (v *Verdict) withOutcome(describePools func([]rollout.Rollout) string) string {
+	words := phrasing{describePools: describePools, mayRoll: unknownWhetherRolls}
+	if v.run.actual.Status == coverage.Passed {
+		words.mayRoll = "machines may roll, because "
 	}
-	if v.run.failureWaived && text != "" {
-		text += "; passes only because of --fail-on never"
-	}
-	return text
+	return v.outcome + ": " + cmp.Or(v.summary(words), "no pool was compared")
+}
+
+const unknownWhetherRolls = "unknown whether anything rolls, because "
+
+// phrasing has the words of a summary that depend on where it is printed.
+type phrasing struct {
+	describePools func([]rollout.Rollout) string
+	// failure says why the run fails. It is empty after an outcome, which has said so.
+	failure string
+	// mayRoll introduces what could not be evaluated.
+	mayRoll string
 }
 
 // lastLine returns the verdict for the end of the output. It names the pools if they are few: "rolls 6
 // machines: shop/control-plane (3), shop/md-0 (3)".
 func (v *Verdict) lastLine() string {
-	text := v.summary(func(list []rollout.Rollout) string {
+	return v.withOutcome(func(list []rollout.Rollout) string {
 		switch {
 		case len(list) > maxListed:
 			return MachinesAndPoolsText(list)
@@ -40,10 +49,6 @@ func (v *Verdict) lastLine() string {
 		}
 		return machineCountText(list) + ": " + namesWithSizes(list)
 	})
-	if v.run.status == statusBlocked {
-		return display.JoinNonEmpty(": ", "not allowed", text)
-	}
-	return text
 }
 
 // knowsOfRollouts reports whether the change is certain to roll or to delete some pool.
@@ -83,8 +88,8 @@ func (v *Verdict) headline() headline {
 
 // summary joins the clauses of the verdict, as in "rolls 6 machines in 2 pools; 1 change excluded".
 // Failures of lint and render-version come first, because no approval overrides them.
-func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
-	parts := v.headlineTexts(describePools)
+func (v *Verdict) summary(words phrasing) string {
+	parts := v.headlineTexts(words)
 	if earlier := lists.Filter(v.Impact[rollout.Yes], isUnderWay); len(earlier) > 0 {
 		parts = append(parts, "an earlier change still rolls "+MachinesAndPoolsText(earlier))
 	}
@@ -98,7 +103,7 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 	if v.risks.cannotDrain {
 		parts = append(parts, "a drain cannot finish")
 	}
-	parts = append(parts, v.ifAccepted.clause(describePools))
+	parts = append(parts, v.ifAccepted.clause(words.describePools))
 	return display.JoinNonEmpty("; ", parts...)
 }
 
@@ -106,31 +111,31 @@ func (v *Verdict) summary(describePools func([]rollout.Rollout) string) string {
 func (v *Verdict) failsAsIncomplete() bool { return v.run.status == statusIncomplete }
 
 // headlineTexts returns the parts that say whether anything rolls. Some may be empty.
-func (v *Verdict) headlineTexts(describePools func([]rollout.Rollout) string) []string {
+func (v *Verdict) headlineTexts(words phrasing) []string {
 	later := ""
 	if list := v.Impact[Later]; len(list) > 0 {
-		later = "rolls later " + describePools(list)
+		later = "rolls later " + words.describePools(list)
 	}
 	refusal := v.refused.String() // what the API server would refuse
 
 	// "nothing rolls" sounds like a pass. So it follows the reason for a failure, if there is one, and is
 	// qualified by a clause such as "1 changed file was not read".
-	refusalOrFailure := cmp.Or(refusal, v.failureText())
+	refusalOrFailure := cmp.Or(refusal, words.failure)
 	unreadFiles := v.unreadText()
 
 	switch v.headline() {
 	case headlineRolls:
-		return slices.Concat([]string{refusal}, v.rollsNowTexts(describePools), []string{later, v.unknownText(), v.unprunedText()})
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(words.describePools), []string{later, v.unknownText(), v.unprunedText()})
 	case headlineMayRoll:
-		return []string{refusal, v.mayRollText() + v.unknownText()}
+		return []string{refusal, words.mayRoll + v.unknownText()}
 	case headlineRollsLater:
-		if v.run.status == statusBlocked { // "not allowed" must be followed by what is not allowed.
+		if v.run.status == statusBlocked { // "needs an approval" must be followed by what needs it.
 			return []string{refusalOrFailure, later, unreadFiles}
 		}
 		return []string{refusalOrFailure, "nothing rolls now", later, unreadFiles}
 	case headlineNothingRolls:
 		text := v.nothingRollsText()
-		if text == nothingRolls && v.ifAccepted.clause(describePools) != "" { // That would read as if accepting were harmless.
+		if text == nothingRolls && v.ifAccepted.clause(words.describePools) != "" { // That would read as if accepting were harmless.
 			return []string{refusalOrFailure, unreadFiles}
 		}
 		if slices.ContainsFunc(v.Impact[rollout.Yes], isUnderWay) {
@@ -192,7 +197,7 @@ func (v *Verdict) mayRollText() string {
 	case v.run.failureWaived:
 		return "machines may roll: "
 	}
-	return "unknown whether anything rolls, because "
+	return unknownWhetherRolls
 }
 
 // failureText says why the run fails although nothing rolls now. It returns "" if the run passes, or if the

@@ -54,7 +54,7 @@ func (v *Verdict) onlyControllerMakesPoolsUnknown() bool {
 	if len(v.changedControllers) != 1 || len(v.unknown.pools) == 0 {
 		return false
 	}
-	if v.unknown.firstMissing.note.ID != unevaluatedChangeNoteID {
+	if missing := v.unknown.firstMissing; missing.scope == missingForUnit || missing.note.ID != unevaluatedChangeNoteID {
 		return false // The user is asked to supply some input, so the verdict must not blame the controller.
 	}
 
@@ -139,4 +139,10 @@ func sharedUnitsOnce(units []Unit) []Unit {
 func (u Unit) withoutTarget() Unit {
 	u.Target = ""
 	return u
+}
+
+// quotesPoolReason reports whether the verdict has room for the reason why a pool is unknown.
+func (v *Verdict) quotesPoolReason() bool {
+	missing := v.unknown.firstMissing
+	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -14,15 +13,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/lint"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/merge"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/renderversion"
 )
 
 // Markdown writes a section for a pull request or a job summary.
 func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	unsuppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed == nil })
 	suppressed := lists.Filter(doc.Findings(), func(f *model.Finding) bool { return f.Suppressed != nil })
-	m := &markdown{Context: c, record: said.New()}
+	m := &markdown{Context: c}
 	m.printf("### rollout-pin %s\n\n", escapeMarkdown(doc.Command()))
 	if d, ok := doc.(*check.Check); ok {
 		m.writeCheck(d)
@@ -32,10 +32,17 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	switch d := doc.(type) {
 	case *explain.Explain:
 		m.writeExplain(d)
+		m.writeCounts(doc.Findings())
 	case *merge.Joined:
 		m.writeExplain(&d.Explain)
+		m.writeCounts(doc.Findings())
+	case *lint.Lint:
+		m.writeVerdict(lint.Verdict(d))
+	case *renderversion.Render:
+		m.writeVerdict(renderversion.Verdict(d))
+	default:
+		m.writeCounts(doc.Findings())
 	}
-	m.writeCounts(doc.Findings())
 	m.writeFindings(unsuppressed)
 	m.writeNotEvaluated(doc.NotEvaluated())
 	m.writeSuppressed(suppressed)
@@ -46,7 +53,6 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 type markdown struct {
 	strings.Builder
 	document.Context
-	record *said.Record
 }
 
 func (m *markdown) printf(format string, args ...any) { fmt.Fprintf(m, format, args...) }
@@ -69,18 +75,44 @@ func (m *markdown) writeCounts(findings []*model.Finding) {
 	}
 }
 
+func (m *markdown) writeVerdict(verdict string) {
+	m.printf("**Verdict: %s**\n", escapeMarkdown(verdict))
+}
+
 func (m *markdown) writeFindings(unsuppressed []*model.Finding) {
 	if len(unsuppressed) == 0 {
 		return
 	}
-	m.printf("\n| Severity | Rule | Where | Finding |\n|---|---|---|---|\n")
-	for _, e := range document.Entries(unsuppressed, m.Style) {
-		e = document.SayFinding(m.record, e)
-		if e.Rule == hazards.UndeterminedRule { // Its message ends in the advice of a note.
-			m.record.Mention(e.Message, document.SourceOf(&e.Finding))
-		}
-		m.printf("| %s | %s | %s | %s |\n", markdownSeverity(e.Severity), m.ruleLink(e.Rule), m.entryLocationCell(e), m.messageCell(&e.Finding))
+	m.printf("\n%s", findingsHead)
+	for _, b := range document.Blocks(unsuppressed, m.Style) {
+		cells := lists.Map(document.Entries(b, m.Style), func(e document.Entry) findingCells {
+			return findingCells{where: m.entryLocationCell(e), what: m.messageCell(&e.Finding)}
+		})
+		m.WriteString(strings.Join(m.blockRows(b, cells, escapeMarkdown), ""))
 	}
+}
+
+type findingCells struct{ where, what string }
+
+// blockRows returns the rows of a block. The first names the rule, and the last has the fix.
+func (m *markdown) blockRows(b document.Block, cells []findingCells, escape func(string) string) []string {
+	last := &cells[len(cells)-1]
+	if accepted := b[0].Suppressed; accepted != nil {
+		last.what += "<br>**Suppressed** " + escape(document.SuppressedText(accepted))
+	} else if fix := b.Fix(); fix != nil {
+		label := "Fix"
+		if len(cells) > 1 {
+			label = "Fix for each"
+		}
+		prose, command := model.CutCommand(fix)
+		last.what += "<br>**" + label + ":** " + escape(prose) + commandInCell(command)
+	}
+
+	rows := []string{tableRow(markdownSeverity(b[0].Severity), m.ruleLink(b[0].Rule), cells[0].where, cells[0].what)}
+	for _, c := range cells[1:] {
+		rows = append(rows, tableRow("", "", c.where, c.what))
+	}
+	return rows
 }
 
 func markdownSeverity(s model.Severity) string {
@@ -135,9 +167,6 @@ func (m *markdown) messageCell(f *model.Finding) string {
 	if len(f.Path) > 0 {
 		out += "<br>Flow: " + escapeMarkdown(strings.Join(f.Path, " → "))
 	}
-	if f.Fix != nil && f.Fix.Description != "" {
-		out += "<br>**Fix:** " + escapeMarkdown(f.Fix.Description)
-	}
 	return out
 }
 
@@ -147,7 +176,6 @@ func (m *markdown) writeNotEvaluated(list []model.NotEvaluated) {
 	}
 	m.printf("\n#### Not evaluated\n\n| Check | Where | Why | What to do |\n|---|---|---|---|\n")
 	for _, n := range document.Notes(list, m.Style) {
-		n = document.SayNote(m.record, n)
 		m.printf("| %s | %s | %s | %s |\n", escapeMarkdown(n.ID), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeMarkdown(n.Because), escapeMarkdown(n.How))
 	}
 }
@@ -173,16 +201,11 @@ func (m *markdown) writeExplain(d *explain.Explain) {
 	unhealthy := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
 	for _, pool := range unhealthy[:min(len(unhealthy), explain.ManyPools)] {
 		why, next := pool.WhyAndNext()
-		next = lists.Map(next, func(text string) string {
-			return display.Sentence(m.record.Advice(text, said.Entry(pool.Namespace+"/"+pool.Name, "")))
-		})
+		next = lists.Map(next, display.Sentence)
 		for _, cell := range []string{pool.Kind + " " + pool.Namespace + "/" + pool.Name, string(pool.Health), pool.State + " (" + pool.Rollout + ")"} {
 			rows.WriteString("| " + escapeMarkdown(cell) + " ")
 		}
 		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")
-	}
-	if len(unhealthy) == 1 { // With several rows, a reference would not say which is meant.
-		unhealthy[0].RecordCause(m.record)
 	}
 	if more := len(unhealthy) - explain.ManyPools; more > 0 {
 		rows.WriteString("| and " + display.Thousands(more) + " more | | | | |\n")

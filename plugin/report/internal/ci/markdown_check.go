@@ -2,6 +2,7 @@ package ci
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -12,75 +13,57 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
 // part can push another one out; together they leave room for headings and for what a workflow adds.
 const (
-	stepsBudget        = 1500 // for the next step, and again for the manual steps
+	stepsBudget        = 3000
 	causesBudget       = 18000
 	errorsBudget       = 12000
-	notEvaluatedBudget = 6000
+	notEvaluatedBudget = 9000
 	coverageBudget     = 2000
 	commandBudget      = 4000
 	collapsedBudget    = 3750 // for each of the four collapsed sections
-	longestMessage     = 600
+	longestMessage     = 900
 )
 
-// writeCheck writes the report of `check` as the body of a pull request comment. What a reviewer must act on
-// comes first, and the details are collapsed at the end.
+// writeCheck writes the report of `check` as the body of a pull request comment. It has the order of the text
+// report, with the details collapsed.
 func (m *markdown) writeCheck(d *check.Check) {
 	v := check.VerdictOf(d)
-	opening := check.OpeningOf(d)
-	m.writeVerdict(v, opening.Next)
-	m.record = opening.Record
-	steps := lists.Map(check.ManualSteps(d, m.record, m.Style), func(step string) string { return "To do: " + step })
-	m.writeWithinBudget(stepsBudget, paragraphs(steps))
+	m.writeVerdict(v.String())
+	if assumption := v.Assumption(); assumption != "" {
+		m.printf("\nAssumes: %s\n", escapeMarkdown(assumption))
+	}
+	m.writePools(d)
 
 	findings := findingTablesOf(d)
-	isLeading := func(g check.RuleGroup) bool { return opening.Leads(g[0]) }
-	if leading := lists.Filter(findings.errorsAndWarnings, isLeading); len(leading) > 0 {
-		m.writeCounts(d.Findings())
-		m.writeErrorsAndWarnings(append(leading, slices.DeleteFunc(findings.errorsAndWarnings, isLeading)...))
-		m.printf("\n")
-		m.writeCauses(d)
-	} else {
-		m.writeCauses(d)
-		m.writeCounts(d.Findings())
-		m.writeErrorsAndWarnings(findings.errorsAndWarnings)
-	}
+	m.writeErrorsAndWarnings(findings.errorsAndWarnings)
+	m.writeCollapsedTable(display.Count(len(slices.Concat(findings.infos...)), "info"), findingsHead, lists.FlatMap(findings.infos, m.findingRows))
+	m.writeCollapsedTable(display.Count(len(slices.Concat(findings.suppressed...)), "finding")+" suppressed", findingsHead, lists.FlatMap(findings.suppressed, m.findingRows))
 
 	notes := check.BriefNotes(d, m.Style)
-	m.writeTable("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
-	m.printf("\n")
-	m.writeWithinBudget(coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
-
-	if guide := v.Guide(); guide != "" {
-		m.printf("Help: [My pull request is blocked](%s)\n\n", guide)
-	}
-	m.writeWithinBudget(commandBudget, approveCommands(d))
-
-	m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", append(clusterRows(d), nodePoolRows(d, m.Context)...))
+	m.writeSection("#### Not evaluated\n\n"+notesHead, notEvaluatedBudget, lists.Map(notes.Shown, m.noteRow))
 	m.writeCollapsedTable("Not evaluated: "+notes.FoldedTitle(), notesHead, lists.Map(notes.Folded(), m.noteRow))
-	m.writeCollapsedTable(display.Count(d.Summary.Infos, "info"), findingsHead, lists.FlatMap(findings.infos, m.findingRows))
-	m.writeCollapsedTable(display.Count(d.Summary.Suppressed, "finding")+" suppressed", findingsHead, lists.FlatMap(findings.suppressed, m.findingRows))
+	m.writeSection("#### Notes\n", coverageBudget, paragraphs(check.OmissionTexts(d, m.Style)))
+	m.writeNext(check.NextSteps(d, m.Style), v.Guide())
 }
 
-// writeCauses writes what happens to machines, and why.
-func (m *markdown) writeCauses(d *check.Check) {
+// writePools writes what happens to machines, and why.
+func (m *markdown) writePools(d *check.Check) {
 	v := check.VerdictOf(d)
-	causes, omittedCauses := v.Sections(m.Style.Limit)
+	causes := v.Sections(m.Style.Limit)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(m.Style.Limit)
 	written := m.writeWithinBudget(causesBudget, slices.Concat(
 		lists.Map(causes, m.sectionText),
-		paragraphs(omittedCauses),
+		paragraphs(check.CreatedLines(d)),
 		lists.Map(ifAccepted, m.sectionText),
 		paragraphs(remarksIfAccepted),
-		paragraphs(check.CreatedLines(d)),
 	))
-
-	for _, s := range causes[:min(written, len(causes))] {
-		s.RecordIn(m.record)
+	if written < len(causes) || slices.ContainsFunc(causes, func(s check.Section) bool { return s.OmitsNames(m.Style.Limit) }) {
+		m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", append(clusterRows(d), nodePoolRows(d, m.Context)...))
 	}
 }
 
@@ -89,25 +72,30 @@ const (
 	notesHead    = "| Check | Where | Why | What to do |\n|---|---|---|---|\n"
 )
 
-func (m *markdown) writeVerdict(v *check.Verdict, step string) {
-	if line := v.String(); line != "" {
-		m.printf("**Verdict: %s**\n\n", escapeMarkdown(line))
+// writeNext gives the commands their own budget, so that other steps cannot push them out.
+func (m *markdown) writeNext(steps []check.Step, guide string) {
+	if len(steps) == 0 && guide == "" {
+		return
 	}
-	if step != "" {
-		m.printf("Next: %s\n\n", escapeMarkdown(clipTo(step, stepsBudget))) // Later advice refers to all of it.
+	var advice, commands []string
+	for _, step := range steps {
+		text := "\n" + escapeAndClip(step.Text) + "\n"
+		for i, edit := range step.Edits {
+			text += strconv.Itoa(i+1) + ". " + escapeAndClip(edit) + "\n"
+		}
+		if step.Command == "" {
+			advice = append(advice, text)
+		} else { // The command is one line that begins with a word, so it cannot close the fence.
+			commands = append(commands, text+"\n```sh\n"+display.Clean(step.Command)+"\n```\n")
+		}
 	}
-	if assumption := v.Assumption(); assumption != "" {
-		m.printf("Assumes: %s\n\n", escapeMarkdown(assumption))
-	}
-}
 
-func approveCommands(d *check.Check) []string {
-	var commands []string
-	for i, command := range d.Approve {
-		// The command is one line that begins with a word, so it cannot close the fence.
-		commands = append(commands, check.ApproveIntro(i)+"\n\n```sh\n"+display.Clean(command)+"\n```\n\n")
+	m.printf("\n#### Next\n")
+	m.writeWithinBudget(stepsBudget, advice)
+	m.writeWithinBudget(commandBudget, commands)
+	if guide != "" {
+		m.printf("\nHelp: [My pull request is blocked](%s)\n", guide)
 	}
-	return commands
 }
 
 // findingTables has the findings of each of the three tables.
@@ -133,56 +121,51 @@ func (m *markdown) writeErrorsAndWarnings(groups []check.RuleGroup) {
 	if len(groups) == 0 {
 		return
 	}
-	m.printf("\n%s", findingsHead)
-	rows := lists.FlatMap(groups, m.findingRows)
-	written := m.writeWithinBudget(errorsBudget, rows)
-	if written == len(rows) {
-		return
-	}
-
-	for _, g := range groups {
-		examples := len(g.Examples(m.Style.Limit))
-		if written < examples {
-			m.record.Show(g[0], written)
-			break
+	m.printf("\n#### Findings\n\n%s", findingsHead)
+	rows := lists.Map(groups, m.findingRows)
+	written := m.writeWithinBudget(errorsBudget, slices.Concat(rows...))
+	for i := range groups {
+		if written -= len(rows[i]); written < 0 {
+			m.printf("\nNot listed in full: %s.\n", escapeAndClip(said.Counts(slices.Concat(groups[i:]...))))
+			return
 		}
-		m.record.Show(g[0], len(g)) // The last row of a rule counts its other findings.
-		written -= examples
-	}
-	if remainder := m.record.Remainder(slices.Concat(groups...)); remainder != "" {
-		m.printf("%s\n", escapeAndClip(remainder))
 	}
 }
 
 func (m *markdown) noteRow(n document.Note) string {
-	n.How = clip(n.How)
-	n = document.SayNote(m.record, n)
-	return tableRow(escapeMarkdown(n.Label()), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeAndClip(n.Because), escapeMarkdown(n.How))
+	return tableRow(escapeMarkdown(n.Label()), m.locationsCell(n.Places, n.Object, "", model.Position{}), escapeAndClip(n.Because), escapeAndClip(n.How))
 }
 
 func (m *markdown) sectionText(s check.Section) string {
-	lines := lists.Map(s.Facts(m.Context), func(f check.Fact) string {
-		return "- " + f.Label + ": " + escapeAndClip(m.record.Abbreviated(f.Text)) + "\n"
-	})
-	return "#### " + s.Title() + "\n\n" + strings.Join(display.FirstFew(lines, check.ScreenLines), "") + "\n"
+	var facts, approvals []string
+	for _, f := range s.Facts(m.Context) {
+		switch text := escapeAndClip(f.Text); {
+		case f.Label != "":
+			facts = append(facts, f.Label+": "+text)
+		case f.Tag.Rule != "":
+			approvals = append(approvals, "**"+text+`** \[`+string(f.Tag.Severity)+" "+m.ruleLink(f.Tag.Rule)+`\]`)
+		default:
+			approvals = append(approvals, text)
+		}
+	}
+	lines := slices.Concat(display.FirstFew(facts, check.ScreenLines), display.FirstFew(approvals, check.ScreenLines))
+	return "\n#### " + escapeMarkdown(s.Title()) + "\n\n- " + strings.Join(lines, "\n- ") + "\n"
 }
 
 // findingRows returns table rows for a few examples of one rule's findings.
 func (m *markdown) findingRows(g check.RuleGroup) []string {
-	shown := g.Examples(m.Style.Limit)
-	rows := make([]string, len(shown))
-	for i, f := range shown {
-		where, what := m.findingLocationCell(f), escapeAndClip(wording.QualifiedMessage(f))
-		if more := len(g) - len(shown); more > 0 && i == len(shown)-1 {
-			where += "<br>**and " + display.Thousands(more) + " more**"
+	blocks, omitted := g.FirstBlocks(m.Style)
+	rows := lists.FlatMap(blocks, func(b document.Block) []string {
+		cells := lists.Map(check.RuleGroup(b).Examples(m.Style.Limit), func(f *model.Finding) findingCells {
+			return findingCells{where: m.findingLocationCell(f), what: escapeAndClip(wording.QualifiedMessage(f))}
+		})
+		if more := len(b) - len(cells); more > 0 {
+			cells[len(cells)-1].where += "<br>**and " + display.Thousands(more) + " more**"
 		}
-		if f.Suppressed != nil {
-			what += "<br>**Suppressed** " + escapeAndClip(document.SuppressedText(f.Suppressed))
-		} else if f.Fix != nil && f.Fix.Description != "" {
-			prose, command := model.CutCommand(m.record.Fix(clipFix(f.Fix), document.SourceOf(f)))
-			what += "<br>**Fix:** " + escapeMarkdown(prose) + commandInCell(command)
-		}
-		rows[i] = tableRow(markdownSeverity(f.Severity), m.ruleLink(f.Rule), where, what)
+		return m.blockRows(b, cells, escapeAndClip)
+	})
+	if omitted > 0 {
+		rows = append(rows, tableRow("", "", "**and "+display.Thousands(omitted)+" more**", "`--limit 0` lists all."))
 	}
 	return rows
 }
@@ -227,38 +210,25 @@ func nodePoolRows(d *check.Check, c document.Context) []string {
 func tableRow(cells ...string) string { return "| " + strings.Join(cells, " | ") + " |\n" }
 
 func paragraphs(texts []string) []string {
-	return lists.FilterMap(texts, func(text string) (string, bool) { return escapeAndClip(text) + "\n\n", text != "" })
+	return lists.FilterMap(texts, func(text string) (string, bool) { return "\n" + escapeAndClip(text) + "\n", text != "" })
 }
 
 func escapeAndClip(text string) string { return escapeMarkdown(clip(text)) }
 
 // clip masks and shortens a text of any length. It cuts between words, since half of a secret would not be
 // recognized and masked.
-func clip(text string) string { return clipTo(text, longestMessage) }
-
-func clipTo(text string, length int) string {
-	if text = mask.Text(text); len(text) > length {
-		return text[:strings.LastIndexByte(text[:length], ' ')+1] + "…"
+func clip(text string) string {
+	if text = mask.Text(text); len(text) > longestMessage {
+		return text[:strings.LastIndexByte(text[:longestMessage], ' ')+1] + "…"
 	}
 	return text
-}
-
-// clipFix shortens advice, but not its command. That comes before the advice is recorded, so that nothing
-// refers to the part that is cut off.
-func clipFix(fix *model.Fix) *model.Fix {
-	prose, command := model.CutCommand(fix)
-	if command == "" {
-		return &model.Fix{Description: clip(prose)}
-	}
-	return model.NewFix(model.Remedy{Text: clip(strings.TrimSuffix(prose, ":"))}, fix.Remedies[len(fix.Remedies)-1])
 }
 
 // writeWithinBudget writes the parts that fit into budget bytes, and counts the others.
 func (m *markdown) writeWithinBudget(budget int, parts []string) (written int) {
 	for i, part := range parts {
 		if budget -= len(part); budget < 0 {
-			m.printf("\n%s more did not fit; `-o json` has everything.\n\n", display.Thousands(len(parts)-i))
-			m.record.ForgetAdvice()
+			m.printf("\n%s more did not fit; `-o json` has everything.\n", display.Thousands(len(parts)-i))
 			return i
 		}
 		m.WriteString(part)
@@ -266,7 +236,7 @@ func (m *markdown) writeWithinBudget(budget int, parts []string) (written int) {
 	return len(parts)
 }
 
-func (m *markdown) writeTable(head string, budget int, rows []string) {
+func (m *markdown) writeSection(head string, budget int, rows []string) {
 	if len(rows) > 0 {
 		m.printf("\n%s", head)
 		m.writeWithinBudget(budget, rows)
@@ -275,8 +245,8 @@ func (m *markdown) writeTable(head string, budget int, rows []string) {
 
 func (m *markdown) writeCollapsedTable(summary, head string, rows []string) {
 	if len(rows) > 0 {
-		m.printf("<details><summary>%s</summary>\n", summary)
-		m.writeTable(head, collapsedBudget, rows)
+		m.printf("\n<details><summary>%s</summary>\n", summary)
+		m.writeSection(head, collapsedBudget, rows)
 		m.printf("\n</details>\n")
 	}
 }

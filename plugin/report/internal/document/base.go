@@ -5,7 +5,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Summary counts the findings and objects of a report. Suppressed findings are not counted by severity.
@@ -25,8 +24,6 @@ type Base struct {
 	Result  model.Result
 	Summary Summary
 	Name    string
-	// groups caches findingGroups.
-	groups [][]*model.Finding
 
 	covered //nolint:unused // coverage.Of calls its method
 }
@@ -78,26 +75,14 @@ func (b *Base) Seal() {
 // Recount fills in the counts of the summary.
 func Recount(b *Base) {
 	s, findings := &b.Summary, b.Result.Findings
-	b.groups = nil
 	s.Errors, s.Warnings, s.Infos = model.CountBySeverity(findings)
 	s.Suppressed = len(findings) - s.Errors - s.Warnings - s.Infos
 	s.NotEvaluated = len(b.Result.NotEvaluated)
 }
 
-// findingGroups groups the findings that differ only in their object.
-func (b *Base) findingGroups() [][]*model.Finding {
-	if b.groups == nil {
-		b.groups = GroupByKey(b.Findings(), FindingKey)
-	}
-	return b.groups
-}
-
 // BaseText returns the findings and notes as text, which ends a text report.
 func BaseText(b *Base, style display.Style) string {
-	if style.Wide {
-		return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
-	}
-	return GroupsText(said.New(), b.findingGroups(), b.Result.NotEvaluated, style)
+	return FindingsText(b.Findings(), b.Result.NotEvaluated, style)
 }
 
 // Pointers returns a pointer to each element.
@@ -120,4 +105,14 @@ func NonNil[T any](list []T) []T {
 		return []T{}
 	}
 	return list
+}
+
+// OutcomeText says whether the run passes, in the words with which a verdict begins.
+func OutcomeText(b *Base) string {
+	return coverage.PolicyOf(b).Describe(b.Findings(), b.NotEvaluated())
+}
+
+// WriteVerdict writes the first line of a report.
+func WriteVerdict(p *display.Page, verdict string) {
+	p.Line(p.Bold(p.Wrap("Verdict: "+verdict, "", "  ")))
 }

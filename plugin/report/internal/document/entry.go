@@ -9,15 +9,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// Entry is a finding as a report shows it. A fleet has the same finding for many objects, so one entry can
-// stand for all of them. It then has the texts of the first, and lists the objects in Places:
-//
-//	warning  pin/ceiling  12 MachineDeployments
-//	  md-0 of team-0/c00000 is pinned (and 11 more like it)
-//	  fix: edit c00000 (likewise for the others)
-//	  - Cluster team-0/c00000, MachineDeployment/md-0 (all.yaml:1)
-//	  - Cluster team-0/c00003, MachineDeployment/md-0 (all.yaml:4)
-//	  ...
+// Entry is a finding as a table or compact JSON shows it. A fleet has the same finding for many objects, so one entry can
+// stand for all of them. It then has the texts of the first, and lists the objects in Places.
 type Entry struct {
 	model.Finding
 	Places Places `json:"places,omitempty"`

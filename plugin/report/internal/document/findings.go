@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
@@ -12,77 +13,69 @@ import (
 // FindingsText returns the findings and the "not evaluated" notes as text, in the given order.
 // Suppressed findings are only counted, unless the style is wide.
 func FindingsText(findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
-	return FindingsTextAfter(said.New(), findings, notEvaluated, style)
-}
-
-// FindingsTextAfter is FindingsText for a report that has already said something.
-func FindingsTextAfter(record *said.Record, findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
-	return GroupsText(record, GroupByKey(findings, UnlessWide(style, FindingKey)), notEvaluated, style)
-}
-
-// GroupsText is FindingsTextAfter for findings that are grouped already.
-func GroupsText(record *said.Record, groups [][]*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
 	p := &display.Page{Style: style}
-	suppressed := 0
-	for _, same := range groups {
-		if IsHidden(same[0]) && !style.Wide {
-			suppressed += len(same)
-			continue
-		}
-		WriteFinding(p, SayFinding(record, joinedEntry(same)))
-	}
-	if suppressed > 0 {
-		p.BlankLine()
-		p.Line(style.Faint(fmt.Sprintf("%s suppressed; -o wide shows them", display.Count(suppressed, "finding"))))
-	}
-	WriteNotes(p, record, Notes(notEvaluated, style))
+	WriteFindings(p, findings)
+	WriteNotes(p, Notes(notEvaluated, style))
+	WriteSection(p, "Notes", HiddenText(findings, style))
 	return p.String()
 }
 
-// WriteFinding writes the paragraph of a finding:
+// FindingsTextAfter is FindingsText for a report that keeps count of the findings that it shows.
+func FindingsTextAfter(record *said.Record, findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
+	for _, f := range findings {
+		record.Show(f, 1)
+	}
+	return FindingsText(findings, notEvaluated, style)
+}
+
+// WriteFindings writes the blocks of the findings, except those that HiddenText counts.
+func WriteFindings(p *display.Page, findings []*model.Finding) {
+	for _, b := range Blocks(findings, p.Style) {
+		if p.Wide || !IsHidden(b[0]) {
+			WriteBlock(p, b, b.Examples(p.Limit))
+		}
+	}
+}
+
+// HiddenText counts the findings that only -o wide shows, or returns "".
+func HiddenText(findings []*model.Finding, style display.Style) string {
+	hidden := len(lists.Filter(findings, IsHidden))
+	if hidden == 0 || style.Wide {
+		return ""
+	}
+	return display.Count(hidden, "finding") + " suppressed; -o wide shows them."
+}
+
+// WriteSection writes a heading and the lines that are not empty. Without such lines, it writes nothing.
+func WriteSection(p *display.Page, title string, lines ...string) {
+	for i, text := range lists.Filter(lines, func(text string) bool { return text != "" }) {
+		if i == 0 {
+			p.Heading(title)
+		}
+		p.Line(p.Wrap(display.Clean(text), "  ", "    "))
+	}
+}
+
+// writeFinding writes a finding that has a block to itself, up to its fix:
 //
 //	error  pool/bootstrap-rolls  modules/pool/main.tf:41:3
 //	  aws_autoscaling_group.g
 //	  the bootstrap input reaches the launch template and starts an instance refresh
-//	  fix: ignore changes of user_data in the refresh
 //	  flow: var.node_bootstrap (modules/pool/variables.tf:3)
-//	     -> local.user_data (modules/pool/locals.tf:2)
 //	     -> aws_launch_template.lt.user_data (line 12)
 //	     -> instance refresh
-//	  see: aws_autoscaling_group.g (pool/unexpected-roll): has the same cause
-//
-// If the entry stands for the same finding on several objects, their list follows.
-func WriteFinding(p *display.Page, e Entry) {
-	f := &e.Finding
-	p.BlankLine()
-	p.Line(findingHeading(p.Style, e))
+func writeFinding(p *display.Page, f *model.Finding) {
+	p.Line(findingHeading(p.Style, f))
 	if about := SubjectUnlessInMessage(f); about != "" {
 		p.Line(p.Wrap(about, "  ", "  "))
 	}
-	if f.Message != "" { // The verdict may have said it all.
+	if f.Message != "" {
 		p.Line(p.Wrap(Message(f), "  ", "  "))
 	}
 	if p.Wide {
 		p.Labelled("field", f.Field)
 	}
-	if f.Fix != nil && !model.IsSuppressedBy(f, model.ByApproval) {
-		WriteFix(p, f.Fix)
-	}
-
-	// Related begins with the position of each step of the flow. The rest are cross-references.
-	for i, step := range f.Path {
-		writeStep(p, i, step+stepPlace(f, i))
-	}
-	for _, r := range f.Related[min(len(f.Path), len(f.Related)):] {
-		p.Labelled("see", RelatedText(r))
-	}
-
-	if f.Suppressed != nil {
-		p.Labelled("suppressed", SuppressedText(f.Suppressed))
-	}
-	for _, text := range e.Places.Named(p.Limit) {
-		p.Line(p.Wrap(text, "  - ", "    "))
-	}
+	writeEvidence(p, f, "  ")
 }
 
 // IsHidden reports whether only -o wide shows a finding. An approved error comes with the change, so its
@@ -101,15 +94,11 @@ func WriteFix(p *display.Page, fix *model.Fix) {
 }
 
 // findingHeading returns the severity, rule and position. A position that does not fit gets its own line.
-func findingHeading(s display.Style, e Entry) string {
+func findingHeading(s display.Style, f *model.Finding) string {
 	const gap = "  "
-	heading := s.Severity(e.Severity) + gap + s.Bold(display.Clean(e.Rule))
-	if len(e.Places) > 0 {
-		heading += gap + e.Places.String()
-	}
-
-	position := Place(e.Position)
-	width := len(e.Severity) + len(e.Rule) + len(position) + 2*len(gap)
+	heading := s.Severity(f.Severity) + gap + s.Bold(display.Clean(f.Rule))
+	position := Place(f.Position)
+	width := len(f.Severity) + len(f.Rule) + len(position) + 2*len(gap)
 	switch {
 	case position == "":
 		return heading
@@ -119,13 +108,20 @@ func findingHeading(s display.Style, e Entry) string {
 	return heading + gap + position
 }
 
-// writeStep writes one step of the data flow that proves a finding.
-func writeStep(p *display.Page, i int, text string) {
-	if i == 0 {
-		p.Labelled("flow", text)
-		return
+// writeEvidence writes the data flow that proves a finding, and the other places that it concerns.
+func writeEvidence(p *display.Page, f *model.Finding, indent string) {
+	for i, step := range f.Path {
+		text := display.Clean(step + stepPlace(f, i))
+		if i == 0 {
+			p.Line(p.Wrap(p.Cyan("flow:")+" "+text, indent, indent+"  "))
+		} else {
+			p.Line(p.Wrap(text, indent+"   -> ", indent+"      "))
+		}
 	}
-	p.Line(p.Wrap(display.Clean(text), "     -> ", "        "))
+	// Related begins with the position of each step of the flow.
+	for _, r := range f.Related[min(len(f.Path), len(f.Related)):] {
+		p.Line(p.Wrap(p.Cyan("see:")+" "+display.Clean(RelatedText(r)), indent, indent+"  "))
+	}
 }
 
 // stepPlace returns the position of step i of the data flow, without what the finding's own position
@@ -142,15 +138,16 @@ func stepPlace(f *model.Finding, i int) string {
 	return " (" + Place(at) + ")"
 }
 
+// NotEvaluatedTitle is the heading of the checks that lacked input.
+const NotEvaluatedTitle = "Not evaluated"
+
 // WriteNotes writes the "not evaluated" section.
-func WriteNotes(p *display.Page, record *said.Record, list []Note) {
+func WriteNotes(p *display.Page, list []Note) {
 	if len(list) == 0 {
 		return
 	}
-	p.BlankLine()
-	p.Line(p.Yellow("not evaluated"))
+	p.Heading(NotEvaluatedTitle)
 	for _, n := range list {
-		n = SayNote(record, n)
 		head := "  " + p.Bold(n.Label())
 		if about := About(n.Object, "") + n.Places.String(); about != "" {
 			head += "  " + about

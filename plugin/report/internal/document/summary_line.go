@@ -9,7 +9,7 @@ import (
 )
 
 // SummaryLine says in one line what was looked at and found.
-func (b *Base) SummaryLine() string { return SummaryLine(b, b.findingGroups()) }
+func (b *Base) SummaryLine() string { return SummaryLine(b, GroupByKey(b.Findings(), FindingKey)) }
 
 // SummaryLine returns a line such as "9 errors of 2 kinds, 0 warnings, 0 infos in 30 objects". A fleet repeats
 // the same finding for many objects, so the line also says how many different problems there are. Each of the

@@ -1,7 +1,6 @@
 package html
 
 import (
-	"cmp"
 	_ "embed"
 	"html/template"
 	"slices"
@@ -20,8 +19,7 @@ type checkPage struct {
 	Style   template.CSS
 
 	VerdictLine string
-	// Next says how to supply the input that an unknown verdict lacks.
-	Next string
+	Next        []check.Step
 	// Guide is the address of the help page, if the change is blocked.
 	Guide string
 
@@ -29,6 +27,8 @@ type checkPage struct {
 	// NodePool that has such pools.
 	Causes   []checkCause
 	Affected []affectedRow
+	// IfAccepted says what else follows if the user accepts the errors.
+	IfAccepted []string
 	// Script sorts that table. The page's security policy allows only the script with this Hash.
 	Script template.JS
 	Hash   string
@@ -67,19 +67,20 @@ type nodePoolEntry struct {
 
 func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	v := check.VerdictOf(d)
-	sections, omitted := v.Sections(c.Style.Limit)
+	sections := v.Sections(c.Style.Limit)
 	ifAccepted, remarksIfAccepted := v.SectionsIfAccepted(c.Style.Limit)
 	sections = append(sections, ifAccepted...)
 	p := &checkPage{
 		Check:       d,
 		Version:     c.Version,
 		Style:       htmlStyle + checkStyle,
-		VerdictLine: cmp.Or(v.String(), "the input has no pools"),
-		Next:        v.NextStep(),
+		VerdictLine: v.String(),
+		Next:        check.NextSteps(d, c.Style),
 		Guide:       v.Guide(),
 		Causes:      lists.Map(sections, func(s check.Section) checkCause { return checkCause{Title: s.Title(), Facts: s.Facts(c)} }),
 		Affected:    affectedRows(v.Impact),
-		Remarks:     slices.Concat(check.ManualSteps(d, v.Record(), c.Style), omitted, remarksIfAccepted, check.OmissionTexts(d, c.Style)),
+		Remarks:     check.OmissionTexts(d, c.Style),
+		IfAccepted:  remarksIfAccepted,
 		Missing:     check.BriefNotes(d, c.Style),
 	}
 	if len(p.Affected) > 1 {
@@ -88,9 +89,6 @@ func newCheckPage(d *check.Check, c document.Context) *checkPage {
 	for _, findings := range check.RuleGroups(d) {
 		p.Examples = append(p.Examples, examplesOf(findings, c.Style)...)
 	}
-	record := v.Record()
-	p.Examples = lists.Map(p.Examples, func(e document.Entry) document.Entry { return document.SayFinding(record, e) })
-	p.Missing.Shown = lists.Map(p.Missing.Shown, func(n document.Note) document.Note { return document.SayNote(record, n) })
 
 	for _, nodePool := range check.NodePools(d) {
 		p.NodePools = append(p.NodePools, nodePoolEntry{

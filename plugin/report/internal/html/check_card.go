@@ -21,8 +21,6 @@ type checkCard struct {
 	Rows         []checkRow
 	// Steps are the upgrade plan, and Notes say which pools stay behind and where the plan stops.
 	Steps, Notes []string
-	// Edits are what to do instead of a change that Cluster API refuses.
-	Edits []string
 }
 
 // checkRow is one pool of a card. Tone is the CSS class for its color.
@@ -68,7 +66,7 @@ func newCheckCard(i int, s check.ClusterSummary) checkCard {
 
 	if hasTopology := s.Change != nil; hasTopology {
 		card.Answer = cmp.Or(s.WhyNotPlanned(), card.Answer)
-		card.Steps, card.Notes, card.Edits = s.Steps(), s.Remarks(), s.NextEdits()
+		card.Steps, card.Notes = s.Steps(), s.Remarks()
 	}
 	return card
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"path"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/planned"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -87,61 +86,55 @@ func (d *Lint) MarshalJSON() ([]byte, error) {
 	}{document.HeadOf(&d.Base), document.NonNil(d.Modules), d.Planned, document.TailOf(&d.Base)})
 }
 
-// Text returns a table of the modules if there are several, and then the findings.
-func (d *Lint) Text(style display.Style) string {
-	text := ""
-	if caveat := coverage.Of(d).Caveat(); caveat != "" {
-		text = style.Bold("Verdict: "+caveat) + "\n\n"
-	}
-	if len(d.Modules) > 1 {
-		text += d.modulesText(style)
-	}
-	if d.Planned != nil {
-		text += d.plannedText(style)
-	}
-	if d.ShowUnknown || style.Wide {
-		return text + document.BaseText(&d.Base, style)
-	}
-	return text + document.FindingsText(d.Findings(), nil, style) + d.undecidedText(style)
+// Verdict says whether the run passes, and what it could not examine.
+func Verdict(d *Lint) string {
+	return display.JoinNonEmpty(": ", document.OutcomeText(&d.Base), coverage.Of(d).Caveat())
 }
 
-// undecidedText says in one line each what was not decided, or was assumed.
-func (d *Lint) undecidedText(style display.Style) string {
-	if len(d.Result.NotEvaluated) == 0 {
-		return ""
-	}
+// Text returns the verdict, a table of the modules if there are several, and the findings.
+func (d *Lint) Text(style display.Style) string {
 	p := &display.Page{Style: style}
-	if len(d.Result.Findings) > 0 {
-		p.Line("")
+	document.WriteVerdict(p, Verdict(d))
+	if len(d.Modules) > 1 {
+		d.writeModules(p)
 	}
-	for _, n := range d.Result.NotEvaluated {
-		p.Line(style.Yellow("not evaluated") + "  " + display.Clean(n.Because))
+	if d.Planned != nil {
+		d.writePlanned(p)
 	}
-	p.Line(style.Faint("--show-unknown lists the affected rules and how to resolve them"))
+	document.WriteFindings(p, d.Findings())
+	d.writeUndecided(p)
+	document.WriteSection(p, "Notes", document.HiddenText(d.Findings(), style))
 	return p.String()
 }
 
-func (d *Lint) modulesText(style display.Style) string {
+// writeUndecided says what was not decided, or was assumed. By default, each gets one line.
+func (d *Lint) writeUndecided(p *display.Page) {
+	switch notes := d.Result.NotEvaluated; {
+	case d.ShowUnknown, p.Wide:
+		document.WriteNotes(p, document.Notes(notes, p.Style))
+	case len(notes) > 0:
+		lines := lists.Map(notes, func(n model.NotEvaluated) string { return n.Because })
+		document.WriteSection(p, document.NotEvaluatedTitle, append(lines, "--show-unknown lists the affected rules and how to resolve them")...)
+	}
+}
+
+func (d *Lint) writeModules(p *display.Page) {
 	width := len("MODULE")
 	for _, m := range d.Modules {
 		width = max(width, len(display.Clean(m.Dir)))
 	}
-	lines := []string{fmt.Sprintf("%-*s  %-9s  %6s  %8s  %5s  %7s", width, "MODULE", "RUNTIME", "ERRORS", "WARNINGS", "INFOS", "UNKNOWN")}
+	p.Heading("Modules")
+	p.Line(fmt.Sprintf("  %-*s  %-9s  %6s  %8s  %5s  %7s", width, "MODULE", "RUNTIME", "ERRORS", "WARNINGS", "INFOS", "UNKNOWN"))
 	for _, m := range d.Modules {
 		line := fmt.Sprintf("%-*s  %-9s  %6d  %8d  %5d  %7d", width, display.Clean(m.Dir), m.Runtime, m.Errors, m.Warnings, m.Infos, m.Unknown)
 		switch {
 		case m.Errors > 0:
-			line = style.Red(line)
+			line = p.Red(line)
 		case m.Warnings > 0:
-			line = style.Yellow(line)
+			line = p.Yellow(line)
 		}
-		lines = append(lines, line)
+		p.Line("  " + line)
 	}
-	end := "\n"
-	if len(d.Result.Findings) > 0 {
-		end = "\n\n"
-	}
-	return strings.Join(lines, "\n") + end
 }
 
 // SummaryLine says in one line what was looked at and found.

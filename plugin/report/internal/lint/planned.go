@@ -8,13 +8,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// plannedText lists each resource that the Terraform plans change, and says whether the pool rolls.
-func (d *Lint) plannedText(style display.Style) string {
-	p := &display.Page{Style: style}
+// writePlanned lists each resource that the Terraform plans change, and says whether the pool rolls.
+func (d *Lint) writePlanned(p *display.Page) {
+	p.Heading("Terraform plan")
 	for _, r := range d.Planned.Resources {
-		line := fmt.Sprintf("%-7s  %s", r.Verdict, display.Clean(r.Address))
+		line := fmt.Sprintf("  %-7s  %s", r.Verdict, display.Clean(r.Address))
 		if about := aboutPlanned(r); about != "" {
-			line += "  " + style.Faint(display.Clean(about))
+			line += "  " + p.Faint(display.Clean(about))
 		}
 		p.Line(line)
 	}
@@ -22,11 +22,7 @@ func (d *Lint) plannedText(style display.Style) string {
 	if len(d.Planned.Plans) == 2 {
 		question = "a renewed join token rolls the pool: "
 	}
-	p.Line(question + style.Bold(d.Planned.Rolls))
-	if len(d.Result.Findings) > 0 {
-		p.Line("")
-	}
-	return p.String()
+	p.Line("  " + question + p.Bold(d.Planned.Rolls))
 }
 
 // aboutPlanned names the arguments behind a verdict, or why there is none.

@@ -41,10 +41,13 @@ func (r *Render) writeChanges(p *display.Page) {
 			hintWritten = true
 		}
 	}
-	if slices.ContainsFunc(r.Changes, hasHiddenValue) {
-		p.BlankLine()
-		p.Line(p.Wrap("No flag shows a hidden value. To review one, run `git diff` on its source.", "", ""))
+}
+
+func (r *Render) hiddenValuesText() string {
+	if !slices.ContainsFunc(r.Changes, hasHiddenValue) {
+		return ""
 	}
+	return "No flag shows a hidden value. To review one, run `git diff` on its source."
 }
 
 // changeSection is a list of changes, each of which occurs in all of the documents.

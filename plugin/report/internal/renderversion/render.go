@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	rendering "github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -13,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Render is the report of `render-version check`, `diff` and `pin`.
@@ -93,97 +91,56 @@ func (r *Render) Names() []string {
 	return lists.Map(lists.Distinct(lists.Map(r.Changes, documentTitle)), display.Clean)
 }
 
-// Text returns the verdict and the findings behind it, and then the details. Without such a finding, the effect on
-// machines follows the verdict.
+// Text returns the verdict, the changes and their effect, and the findings:
 //
-//	verdict: the output changed without a version bump
-//	error  render/missing-bump  head.yaml
-//	  fix: raise the version
+//	Verdict: fails with an error: the output changed without a version bump
 //
 //	ConfigMap/kube-system/kubelet
 //	  ~ /data/maxPods  110 -> 250
 //
-//	effect on machines
+//	Effect on machines
 //	  Machines that are updated only when the version changes keep the old output.
 //
-//	version: 3 (unchanged)
-//	fingerprint: sha256:918e0e534549 -> sha256:711be033b671
+//	Rendered output
+//	  version: 3 (unchanged)
+//	  fingerprint: sha256:918e0e534549 -> sha256:711be033b671
+//
+//	error  render/missing-bump  head.yaml
+//	  ...
 func (r *Render) Text(style display.Style) string {
 	p := &display.Page{Style: style}
-	p.Line(p.Bold("verdict: ") + r.verdictText(p.Style))
-	record := r.verdictRecord(style)
-	if leading := lists.Filter(r.Findings(), r.explainsVerdict); len(leading) > 0 {
-		p.WriteString(document.FindingsTextAfter(record, leading, nil, style))
-		r.writeChanges(p)
-		r.writeEffect(p)
-	} else {
-		r.writeEffect(p)
-		r.writeChanges(p)
-	}
-
-	r.writeVersions(p)
-	if r.Pinned != "" {
-		p.BlankLine()
-		p.Line("pinned in " + display.Clean(r.Pinned))
-	}
-	if text := document.FindingsTextAfter(record, slices.DeleteFunc(r.Findings(), r.explainsVerdict), r.Result.NotEvaluated, style); text != "" {
-		p.BlankLine()
-		p.WriteString(text)
-	}
+	document.WriteVerdict(p, Verdict(r))
+	r.writeChanges(p)
+	document.WriteSection(p, "Effect on machines", r.machineEffectText())
+	document.WriteSection(p, "Rendered output", r.versionLines(style)...)
+	document.WriteNotes(p, document.Notes(r.Result.NotEvaluated, style))
+	document.WriteSection(p, "Notes", r.hiddenValuesText(), document.HiddenText(r.Findings(), style))
+	document.WriteFindings(p, r.Findings())
 	return p.String()
 }
 
-// explainsVerdict reports whether a finding is an error, or of the rule that is named after the verdict.
-func (r *Render) explainsVerdict(f *model.Finding) bool {
-	return f.Suppressed == nil && (f.Severity == model.Error || f.Rule == ruleOf(r.Verdict))
-}
-
-func ruleOf(v rendering.Verdict) string { return "render/" + string(v) }
-
-// verdictRecord returns the record of a report that has a verdict and a list of changes. The message of a missing
-// bump says no more than those.
-func (r *Render) verdictRecord(style display.Style) *said.Record {
-	record := said.New()
-	if style.Wide || r.Verdict != rendering.MissingBump || len(r.Changes) == 0 {
-		return record
-	}
-	for _, f := range r.Findings() {
-		if f.Rule == ruleOf(rendering.MissingBump) && f.Fix != nil {
-			record.Imply(f.Message)
-		}
-	}
-	return record
-}
-
-func (r *Render) writeEffect(p *display.Page) {
-	p.BlankLine()
-	p.Line(p.Bold("effect on machines"))
-	p.Line(p.Wrap(r.machineEffectText(), "  ", "  "))
-}
-
-func (r *Render) writeVersions(p *display.Page) {
-	base, head := r.versions()
-	if head != "" || r.HeadFingerprint != "" {
-		p.BlankLine()
-	}
-	if head != "" {
-		p.Line("version: " + r.transitionText(base, head))
+func (r *Render) versionLines(style display.Style) []string {
+	var lines []string
+	if base, head := r.versions(); head != "" {
+		lines = append(lines, "version: "+r.transitionText(base, head))
 	}
 	if r.HeadFingerprint != "" {
-		p.Line(p.Wrap("fingerprint: "+r.transitionText(shortFingerprint(r.BaseFingerprint, p.Style), shortFingerprint(r.HeadFingerprint, p.Style)), "", "  "))
+		lines = append(lines, "fingerprint: "+r.transitionText(shortFingerprint(r.BaseFingerprint, style), shortFingerprint(r.HeadFingerprint, style)))
 	}
+	if r.Pinned != "" {
+		lines = append(lines, "pinned in "+r.Pinned)
+	}
+	return lines
 }
 
-// verdictText adds to the verdict what could not be examined. If that is everything, there is no verdict.
-func (r *Render) verdictText(s display.Style) string {
-	caveat := coverage.Of(r).Caveat()
-	switch {
-	case caveat == "":
-		return r.coloredVerdict(s)
-	case coverage.Of(r).ExaminedNothing(coverage.RenderVersions):
-		return s.Yellow(caveat)
+// Verdict says whether the run passes, what the comparison found, and what it could not examine.
+func Verdict(r *Render) string {
+	found, caveat := cmp.Or(verdictTexts[r.Verdict], string(r.Verdict)), coverage.Of(r).Caveat()
+	isOKButFails := r.Verdict == rendering.OK && coverage.PolicyOf(r).Decide(r.Findings(), r.NotEvaluated()).Status != coverage.Passed
+	if isOKButFails || coverage.Of(r).ExaminedNothing(coverage.RenderVersions) {
+		found = ""
 	}
-	return r.coloredVerdict(s) + "; " + caveat
+	return display.JoinNonEmpty(": ", document.OutcomeText(&r.Base), display.JoinNonEmpty("; ", found, caveat))
 }
 
 // verdictTexts word the verdicts, whose JSON values are ids.
@@ -195,17 +152,6 @@ var verdictTexts = map[rendering.Verdict]string{
 	rendering.VersionLowered:    "the version is lower than before",
 	rendering.VersionUnreadable: "the version cannot be read",
 	rendering.UnequalBundles:    "renders of the same inputs contain different documents",
-}
-
-func (r *Render) coloredVerdict(s display.Style) string {
-	text := cmp.Or(verdictTexts[r.Verdict], string(r.Verdict))
-	switch r.Verdict {
-	case rendering.OK:
-		return s.Green(text)
-	case rendering.NeedlessBump, rendering.Unpinned:
-		return s.Yellow(text)
-	}
-	return s.Red(text)
 }
 
 func (r *Render) versions() (base, head string) {

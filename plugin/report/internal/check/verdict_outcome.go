@@ -1,0 +1,94 @@
+package check
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+)
+
+const needsApproval = "needs an approval"
+
+// outcomeText returns the start of the verdict, which agrees with the exit code.
+func (d *Check) outcomeText(v *Verdict) string {
+	switch run := v.run; {
+	case run.actual.Status == coverage.Passed:
+		return d.passText(v)
+	case run.actual.Status != coverage.Failed, len(run.approvable) == 0:
+		return d.policy(d.FailOn).Describe(d.Findings(), d.NotEvaluated())
+	case len(run.unapprovable) > 0:
+		return coverage.FailsWith(run.unapprovable) + " and " + needsApproval
+	case d.isIncomplete():
+		return needsApproval + " and more input"
+	case v.inputMayReplaceApproval():
+		return "needs more input or an approval"
+	}
+	return needsApproval
+}
+
+func (d *Check) passText(v *Verdict) string {
+	lacksGate := !d.gated && v.run.status != statusBlocked && v.headline() != headlineNothingRolls && v.headline() != headlineNoPools
+	switch {
+	case v.run.failureWaived && lacksGate:
+		return "passes without a gate, and " + coverage.OnlyByWaiver
+	case v.run.failureWaived:
+		return "passes " + coverage.OnlyByWaiver
+	case len(d.windowStarts) > 0:
+		return "approved from " + slices.MaxFunc(d.windowStarts, time.Time.Compare).UTC().Format(time.RFC3339)
+	case d.usesApproval():
+		return "approved"
+	case lacksGate:
+		return "passes without a gate"
+	}
+	return "passes"
+}
+
+func (d *Check) usesApproval() bool {
+	return d.hasApprovedUnits ||
+		slices.ContainsFunc(d.pools(), func(p verdict.Pool) bool { return p.Allowed != "" }) ||
+		slices.ContainsFunc(d.Findings(), func(f *model.Finding) bool { return model.IsSuppressedBy(f, model.ByApproval) })
+}
+
+// isIncomplete reports whether --require-complete would fail the run even without any finding.
+func (d *Check) isIncomplete() bool {
+	return d.policy(d.FailOn).Decide(nil, d.NotEvaluated()).Status == coverage.Incomplete
+}
+
+// isResolvedByApproval is false for a pool whose approval only waits for its window, and for an unreadable
+// file, which has nothing that an approval could name.
+func (d *Check) isResolvedByApproval(f *model.Finding) bool {
+	if len(d.Approve) == 0 || f.Suppressed != nil || !gate.Approvable(f.Rule) {
+		return false
+	}
+	isAboutUnit := f.RepeatedNote != "" && (f.Object != nil || f.Subject != "")
+	return isAboutUnit || hasRemedy(f, model.RemedyApprove)
+}
+
+func hasRemedy(f *model.Finding, kind model.RemedyKind) bool {
+	return f.Fix != nil && slices.ContainsFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == kind })
+}
+
+// inputMayReplaceApproval reports whether the run might pass with more input, and without an approval.
+func (v *Verdict) inputMayReplaceApproval() bool {
+	return v.lacksInput() && !slices.ContainsFunc(v.run.approvable, func(f *model.Finding) bool {
+		return !isUnknownRolloutFinding(f) || hasRemedy(f, model.RemedyKeepPool)
+	})
+}
+
+// lacksInput reports whether the user can supply something that would show whether machines roll.
+func (v *Verdict) lacksInput() bool {
+	missing := v.unknown.firstMissing
+	switch {
+	case len(v.unknown.refusedReads) > 0, slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize):
+		return true
+	case missing.scope == nothingMissing, v.breaksBuild:
+		return false
+	}
+	return !slices.Contains(notesWithoutMissingInput, missing.note.ID)
+}
+
+// notesWithoutMissingInput are about an effect that the plugin cannot predict from any input.
+var notesWithoutMissingInput = []string{unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "provider", "topology"}
