@@ -3,12 +3,10 @@ package ci
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -31,9 +29,9 @@ func Markdown(w io.Writer, doc document.Document, c document.Context) error {
 	}
 	switch d := doc.(type) {
 	case *explain.Explain:
-		m.writeExplain(d)
+		unsuppressed = m.writeExplain(d, unsuppressed)
 	case *merge.Joined:
-		m.writeExplain(&d.Explain)
+		unsuppressed = m.writeExplain(&d.Explain, unsuppressed)
 	}
 	m.writeCounts(doc.Findings())
 	m.writeFindings(unsuppressed)
@@ -161,33 +159,4 @@ func (m *markdown) writeSuppressed(list []*model.Finding) {
 		m.printf("| %s | %s | %s | %s |\n", m.ruleLink(f.Rule), m.findingLocationCell(f), escapeMarkdown(document.Message(f)), escapeMarkdown(document.SuppressedText(f.Suppressed)))
 	}
 	m.printf("\n</details>\n")
-}
-
-// writeExplain writes a table of the pools that are not Healthy, with the cause and the next step.
-func (m *markdown) writeExplain(d *explain.Explain) {
-	if d.Count() == 0 {
-		return
-	}
-	m.printf("**%s**\n\n", escapeMarkdown(explain.HealthCountsText(d)))
-	var rows strings.Builder
-	unhealthy := slices.DeleteFunc(explain.Views(d), func(l explain.View) bool { return l.Health == health.Healthy })
-	for _, pool := range unhealthy[:min(len(unhealthy), explain.ManyPools)] {
-		why, next := pool.WhyAndNext()
-		next = lists.Map(next, func(text string) string {
-			return display.Sentence(m.record.Advice(text, said.Entry(pool.Namespace+"/"+pool.Name, "")))
-		})
-		for _, cell := range []string{pool.Kind + " " + pool.Namespace + "/" + pool.Name, string(pool.Health), pool.State + " (" + pool.Rollout + ")"} {
-			rows.WriteString("| " + escapeMarkdown(cell) + " ")
-		}
-		rows.WriteString("| " + markdownLines(why) + " | " + markdownLines(next) + " |\n")
-	}
-	if len(unhealthy) == 1 { // With several rows, a reference would not say which is meant.
-		unhealthy[0].RecordCause(m.record)
-	}
-	if more := len(unhealthy) - explain.ManyPools; more > 0 {
-		rows.WriteString("| and " + display.Thousands(more) + " more | | | | |\n")
-	}
-	if rows.Len() > 0 {
-		m.printf("| Pool | Health | State | Cause | Next |\n|---|---|---|---|---|\n%s\n", rows.String())
-	}
 }

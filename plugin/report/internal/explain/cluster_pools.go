@@ -12,7 +12,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // clusterPoolLine returns the table row of a Cluster API pool. Cells that only NodePools have are "-".
@@ -88,14 +87,13 @@ func ClusterVersion(p *pools.Pool) string {
 	return strings.Join(otherVersions, ", ") + " to " + p.Versions.Wanted
 }
 
-// clusterPoolDetails returns what -o wide adds to the page of a Cluster API pool. A controller's message that
-// the page has already shown becomes "(see above)".
-func clusterPoolDetails(p *pools.Pool, shown *said.Record, style display.Style) string {
+// clusterPoolDetails returns what -o wide adds to the page of a Cluster API pool.
+func clusterPoolDetails(p *pools.Pool, shown quotations, style display.Style) string {
 	s := &display.Page{Style: style}
 	s.Heading("Details")
 	s.Line(s.Wrap(display.Clean(clusterPoolIntro(p))+".", "  ", "    "))
 	s.Line(s.Wrap(display.Clean("State "+StateText(string(p.State))+". "+p.Headline()), "  ", "    "))
-	writeBullets(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return shown.Message(blockText(b)) })
+	writeBullets(s, "Blocked by", p.BlockedBy, func(b pools.Block) string { return shown.omitFrom(blockText(b)) })
 	if p.State == pools.Undetermined {
 		writeBullets(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}

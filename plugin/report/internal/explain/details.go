@@ -6,10 +6,8 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/flowchart"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // nodePoolDetails returns what -o wide adds to the page of a NodePool. It retraces how the HyperShift operator
@@ -21,13 +19,11 @@ import (
 //	  Does the deployed payload differ from the current one? no
 //	    deployed 1fae70fb equals current 1fae70fb
 //	  => NewRollout, so the operator maintains the Secrets of payload 1fae70fb
-//
-// Controller messages that the page has already shown become "(see above)".
-func nodePoolDetails(p *nodepool.Pool, shown *said.Record, style display.Style) string {
+func nodePoolDetails(p *nodepool.Pool, shown quotations, style display.Style) string {
 	s := &nodePoolDetailsWriter{Page: display.Page{Style: style}, pool: p, shown: shown}
 	s.writeIntro()
 	s.writeDecision()
-	s.Bullets("What the HyperShift operator does next", lists.Map(p.Next, shown.Message))
+	s.Bullets("What the HyperShift operator does next", p.Next)
 	s.writeRollout()
 	s.writeEvidence()
 	return s.String()
@@ -37,7 +33,7 @@ func nodePoolDetails(p *nodepool.Pool, shown *said.Record, style display.Style) 
 type nodePoolDetailsWriter struct {
 	display.Page
 	pool  *nodepool.Pool
-	shown *said.Record
+	shown quotations
 }
 
 // ShortenAndClean removes HyperShift's prefix from annotation names, and makes the text safe to print.
@@ -51,7 +47,7 @@ func (s *nodePoolDetailsWriter) writeIntro() {
 	about := fmt.Sprintf("HostedCluster %s on %s, upgrade type %s, control plane in %s.", p.ClusterName, cmp.Or(p.Platform, "?"), p.UpgradeType, p.ControlPlaneNamespace)
 	operatorBehavior := p.Operator.Value.Meaning() + " Evidence: " + p.Operator.Basis + "."
 	for _, text := range []string{about, operatorBehavior, p.Headline()} {
-		s.Line(s.Wrap(ShortenAndClean(s.shown.Message(text)), "  ", "    "))
+		s.Line(s.Wrap(ShortenAndClean(text), "  ", "    "))
 	}
 }
 

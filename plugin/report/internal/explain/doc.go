@@ -3,7 +3,7 @@
 //
 // A pool is a HyperShift NodePool, or a MachineDeployment, MachinePool or control plane of Cluster API.
 // Each becomes a [Line], which has what the kinds share. Several lines are printed as a table. A single one
-// is printed as a poolPage, whose sections are shortened until they fit on a screen.
+// is printed as a poolPage, whose sections always have the same order, and are shortened if the page is long.
 //
 // A pool has a health, such as Stuck, and a state. The state of a NodePool, such as NewRollout, is the branch
 // that the HyperShift operator takes when it reconciles the pool. It decides for which ignition payload, the

@@ -1,14 +1,15 @@
 package explain
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// machineSections returns a section for each machine that the user named. They leave out what the
-// pool's cause says below.
-func (p poolPage) machineSections(s display.Style) []pageSection {
+// namedMachineSections returns a section for each machine that the user named. They leave out what the
+// pool's cause says.
+func (p poolPage) namedMachineSections() []pageSection {
 	var sections []pageSection
 	for _, m := range p.machines {
 		texts := []string{display.Sentence(m.Summary)}
@@ -18,8 +19,7 @@ func (p poolPage) machineSections(s display.Style) []pageSection {
 			texts = append(texts, p.machineDetails(m)...)
 		}
 
-		title := s.Cyan("Machine " + display.Clean(m.Name))
-		sections = append(sections, pageSection{title: title, entries: quotingParagraphs(texts...), priority: priorityHead})
+		sections = append(sections, newSection("Machine "+m.Name, priorityHead, quotingParagraphs(texts...)))
 	}
 	return sections
 }
@@ -41,8 +41,18 @@ func (p poolPage) machineDetails(m health.Machine) []string {
 	if m.Step == "" {
 		return nil
 	}
+	return []string{display.Sentence(m.Step), m.Chain[0].String()}
+}
 
-	texts := []string{display.Sentence(m.Step), m.Chain[0].String()}
-	advice := p.stepsRecord().Uncovered(m.Advice)
-	return append(texts, lists.Map(advice, display.Sentence)...)
+// namedMachineAdvice returns the advice for the named machines that have a problem of their own.
+func (p poolPage) namedMachineAdvice() []string {
+	var advice []string
+	for _, m := range p.machines {
+		for _, text := range m.Advice {
+			if !p.isPoolBlockedBy(m) && !slices.Contains(p.Advice, text) {
+				advice = append(advice, "for Machine "+m.Name+": "+text)
+			}
+		}
+	}
+	return advice
 }

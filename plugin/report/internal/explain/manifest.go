@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
 // manifestFacts describe a pool that has no status, as in a git repository. Its health is unknown, so its
@@ -50,14 +49,14 @@ func (m *manifestFacts) spec() []string {
 }
 
 // sections returns the page's sections.
-func (m *manifestFacts) sections(s display.Style) []pageSection {
+func (m *manifestFacts) sections() []pageSection {
 	out := []pageSection{
-		{title: s.Cyan("Spec"), entries: quotingParagraphs(m.spec()...), priority: priorityCause},
-		{title: s.Cyan("Changing any of these rolls the pool"), entries: plainParagraphs(m.triggers...), priority: priorityAdvice},
-		{title: s.Cyan("Not in the input"), entries: plainParagraphs(m.missingObjects...), priority: priorityEdits},
+		newSection("Spec", priorityCause, quotingParagraphs(m.spec()...)),
+		newSection("Changing any of these rolls the pool", priorityAdvice, plainParagraphs(m.triggers...)),
+		newSection("Not in the input", priorityEdits, plainParagraphs(m.missingObjects...)),
 	}
 	if m.secrets != "" {
-		out = append(out, pageSection{title: s.Cyan("Secrets") + "  unknown", entries: plainParagraphs(m.secrets)})
+		out = append(out, pageSection{title: secretsTitle, leadSentence: "unknown", entries: plainParagraphs(m.secrets)})
 	}
 	return out
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // observationsText lists abnormal conditions and Events with their ages, or returns "" if there are none.
@@ -18,7 +17,7 @@ import (
 //
 //	Other abnormal conditions and Events
 //	  30m     NodePool drained: UpdatingConfig is True: Updating config in progress. Target config: fef19729
-func observationsText(title string, all []health.Observation, shown *said.Record, now time.Time, style display.Style) string {
+func observationsText(title string, all []health.Observation, now time.Time, style display.Style) string {
 	if len(all) == 0 {
 		return ""
 	}
@@ -27,7 +26,7 @@ func observationsText(title string, all []health.Observation, shown *said.Record
 	page.Heading(display.Clean(title))
 	for _, o := range all {
 		first := fmt.Sprintf("  %-6s  ", cmp.Or(age(o.At, now), "-"))
-		page.Line(page.Wrap(display.Clean(shown.Message(o.String())), first, strings.Repeat(" ", len(first))))
+		page.Line(page.Wrap(display.Clean(o.String()), first, strings.Repeat(" ", len(first))))
 	}
 	return "\n" + page.String()
 }
@@ -37,12 +36,13 @@ const observationsTitle = "Other abnormal conditions and Events"
 // otherObservations returns the observations that the top of the page does not quote.
 func (l *Line) otherObservations() []health.Observation {
 	page, _ := l.page()
-	record := said.New()
-	for _, line := range page.quotedLines() {
-		kind, _, _ := strings.Cut(line, " ") // A line speaks for all objects of its kind, as in "Machine a and 2 more".
-		record.State(kind, line, said.Section("Cause"))
-	}
-	return lists.Filter(l.Observations, func(o health.Observation) bool { return !record.HasStated(o.Object.Kind, quotedText(o)) })
+	quoted := page.quotedLines()
+	return lists.Filter(l.Observations, func(o health.Observation) bool {
+		// A line speaks for all objects of its kind, as in "Machine a and 2 more".
+		return !slices.ContainsFunc(quoted, func(line string) bool {
+			return strings.HasPrefix(line, o.Object.Kind+" ") && strings.Contains(line, quotedText(o))
+		})
+	})
 }
 
 // quotedText leaves out the reason of an Event or a failure field, as a cause does.
@@ -81,15 +81,15 @@ func (p poolPage) quotedCauses() []string {
 }
 
 // allPoolObservations lists the observations of each pool, for the text below a wide table.
-func (d *Explain) allPoolObservations(record *said.Record, style display.Style) string {
+func (d *Explain) allPoolObservations(style display.Style) string {
 	var text strings.Builder
 	for _, l := range d.sortedLines() {
 		title := "Abnormal conditions and Events of " + display.JoinNonEmpty(" in ", l.ID.String(), l.Context)
-		text.WriteString(observationsText(title, l.Observations, record, l.now, style))
+		text.WriteString(observationsText(title, l.Observations, l.now, style))
 	}
 	return text.String()
 }
 
 func (d *Explain) observationsOutsidePools(style display.Style) string {
-	return observationsText("Abnormal conditions and Events outside the pools", d.Others, said.New(), d.At, style)
+	return observationsText("Abnormal conditions and Events outside the pools", d.Others, d.At, style)
 }

@@ -22,11 +22,13 @@ import (
 //
 //	NodePool clusters/infra  Progressing for 30m
 //	3 of 3 machines are available; 4 exist (1 extra): 1 up to date, 3 outdated.
-//	Nothing is overdue yet, so you can wait, unless the message below shows a lasting fault.
-//	Waiting  Machine infra-5c8b1-a has no ready instance.
+//	Nothing is overdue yet, so you can wait, unless a controller reports a lasting fault.
+//
+//	Waiting
+//	  Machine infra-5c8b1-a has no ready instance.
 //	  Machine infra-5c8b1-a: it is in phase Provisioning and has no node
 //
-//	Cause
+//	What changed
 //	  payload 3fe4df1c -> e314aaed
 //
 //	What happens next
@@ -89,29 +91,25 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 // text returns the page without the findings.
 func (p poolPage) text(s display.Style) string { return layOutPage(s, p.sections(s)) }
 
+// These sections can stand in for a finding.
+const causeTitle, secretsTitle = "Cause", "Secrets"
+
 func (p poolPage) sections(s display.Style) []pageSection {
 	sections := []pageSection{p.head(s)}
 	if p.manifest != nil {
-		return append(sections, p.manifest.sections(s)...)
+		return append(sections, p.manifest.sections()...)
 	}
-	sections = append(sections, p.machineSections(s)...)
+	sections = append(sections, p.namedMachineSections()...)
 
-	waiting := newSection(s, "Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
+	waiting := newSection("Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
 	waiting.leadSentence = p.waitSentence()
-	cause := p.causeSection(s)
-	advice := newSection(s, adviceTitle, priorityAdvice, plainParagraphs(p.whatToDo()...))
-	edits := newSection(s, "What changed", priorityEdits, quotingParagraphs(p.editsBesidesCause()...))
-
-	// In a normal rollout, the user knows the cause, and wants to know what takes the time.
-	if p.isNormalRollout() {
-		sections = append(sections, waiting, cause, advice, edits)
-	} else {
-		sections = append(sections, cause, advice, edits, waiting)
-	}
-
 	sections = append(sections,
-		newSection(s, "What happens next", priorityNext, plainParagraphs(p.whatNext()...)),
-		newSection(s, "Notes", priorityAdvice, quotingParagraphs(p.notes()...)),
+		p.causeSection(s),
+		waiting,
+		newSection("What to do", priorityAdvice, plainParagraphs(p.whatToDo()...)),
+		newSection("What changed", priorityEdits, quotingParagraphs(p.edits...)),
+		newSection("What happens next", priorityNext, plainParagraphs(p.whatNext()...)),
+		newSection("Notes", priorityAdvice, quotingParagraphs(p.notes()...)),
 	)
 	if p.nodePool != nil {
 		sections = append(sections, secretsSection(s, p.nodePool), payloadSection(s, p.nodePool))
@@ -127,9 +125,7 @@ func (p poolPage) head(s display.Style) pageSection {
 	}
 	head := pageSection{entries: []paragraph{preformatted(title), {text: p.summary()}}, priority: priorityHead}
 	if action := p.needForAction(); action != "" && p.manifest == nil {
-		// This takes the place of a blank line, so that the cause stays within the first ten lines.
 		head.entries = []paragraph{preformatted(title), {text: p.Summary}, {text: action}}
-		head.joinsNext = true
 	}
 	return head
 }
@@ -155,7 +151,7 @@ func (p poolPage) needForAction() string {
 		return ""
 	}
 	if errors := p.rulesWithSeverity(model.Error); errors != "" {
-		return "The pool needs attention: see error " + errors + " below."
+		return "The pool needs attention because of error " + errors + "."
 	}
 	if len(p.Advice) > 0 {
 		return ""
@@ -164,13 +160,13 @@ func (p poolPage) needForAction() string {
 	isBusy := p.Health == health.Progressing || p.Health == health.Deleting
 	switch warnings := p.rulesWithSeverity(model.Warning); {
 	case isBusy && warnings != "":
-		return "Nothing is overdue yet, but see warning " + warnings + " below."
+		return "Nothing is overdue yet, but the pool needs attention because of warning " + warnings + "."
 	case warnings != "":
-		return "See warning " + warnings + " below."
+		return "The pool needs attention because of warning " + warnings + "."
 	case isBusy && len(p.notes()) > 0: // A note may say that the input has no times.
-		return "Before you wait, see the notes below."
+		return "Nothing is known to be overdue, but waiting may not be enough."
 	case isBusy && p.wait.Report.Message != "": // Only a person can tell from a provider's words that a retry is futile.
-		return "Nothing is overdue yet, so you can wait, unless the message below shows a lasting fault."
+		return "Nothing is overdue yet, so you can wait, unless a controller reports a lasting fault."
 	case isBusy:
 		return "The input shows nothing overdue, so you can wait."
 	}
@@ -183,9 +179,6 @@ func (p poolPage) rulesWithSeverity(severity model.Severity) string {
 	return strings.Join(lists.Distinct(rules), " and ")
 }
 
-// isNormalRollout reports whether the only cause of the pool's state is an edit of its spec.
-func (p poolPage) isNormalRollout() bool { return p.Reason() == health.SpecChanged }
-
 // waitSentence says what the pool waits for. That is worded as the fault which it becomes at its time limit. A
 // Healthy pool has no fault yet, so its page only introduces the condition, which waitDetails quotes.
 func (p poolPage) waitSentence() string {
@@ -195,30 +188,30 @@ func (p poolPage) waitSentence() string {
 	return display.Sentence(p.wait.Sentence)
 }
 
-// waitDetails returns what the awaited object reports about itself, and the advice for a longer wait.
+// waitDetails returns what the awaited object reports about itself.
 func (p poolPage) waitDetails() []string {
 	if p.wait.Sentence == "" {
 		return nil
 	}
-
-	details := []string{p.wait.Report.String()}
-	if p.wait.Fix != "" {
-		details = append(details, display.Sentence("if the wait continues, "+p.wait.Fix))
-	}
-	return details
+	return []string{p.wait.Report.String()}
 }
 
-func (p poolPage) notes() []string { return p.stepsRecord().Uncovered(p.Notes) }
+// notes returns the notes that no other section has.
+func (p poolPage) notes() []string {
+	return lists.Filter(p.Notes, func(note string) bool { return note != p.wait.Sentence && !slices.Contains(p.Advice, note) })
+}
 
-func (p poolPage) editsBesidesCause() []string {
-	if p.isNormalRollout() {
-		return nil
+// advice returns the steps for the pool, for what it waits for, and for the machines that the user named.
+func (p poolPage) advice() []string {
+	advice := slices.Clone(p.Advice)
+	if p.wait.Sentence != "" && p.wait.Fix != "" {
+		advice = append(advice, "if the wait continues, "+p.wait.Fix)
 	}
-	return p.edits
+	return lists.Map(append(advice, p.namedMachineAdvice()...), display.Sentence)
 }
 
 func (p poolPage) whatToDo() []string {
-	advice := lists.Map(p.Advice, display.Sentence)
+	advice := p.advice()
 	if !p.WantsWorkload {
 		return advice
 	}
@@ -255,6 +248,6 @@ func (l *Line) whyAndNext() (why, next []string) {
 		return append([]string{p.summary()}, p.manifest.spec()...), nil
 	}
 	summary := display.JoinNonEmpty(" ", p.summary(), p.waitSentence())
-	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.editsBesidesCause(), p.notes())
-	return why, append(lists.Map(p.Advice, display.Sentence), p.whatNext()...)
+	why = slices.Concat([]string{summary}, p.waitDetails(), p.causeLines(), p.edits, p.notes())
+	return why, append(p.advice(), p.whatNext()...)
 }

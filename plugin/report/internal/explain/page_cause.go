@@ -7,13 +7,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
-// causeSection says why a pool is not healthy. Its heading has the root cause in our words, and the entries
-// quote the controllers:
+// causeSection says why a pool is not healthy. It begins with the root cause in our words, and then quotes the
+// controllers:
 //
-//	Cause  A PodDisruptionBudget blocks the drain of drained-7d9f4-a.
+//	Cause
+//	  A PodDisruptionBudget blocks the drain of drained-7d9f4-a.
 //	  Machine drained-7d9f4-a: Deleting is True (DrainingNode): Drain not completed
 //	    yet: cannot evict pod shop/cart-0: violates PodDisruptionBudget cart
 //
@@ -24,20 +24,12 @@ func (p poolPage) causeSection(s display.Style) pageSection {
 	if !s.Wide {
 		consequences = shortenChain(p.Chain, maxEntriesAfterRootCause-len(p.Also))
 	}
-	section := newSection(s, p.causeHeading(), priorityCause, p.causeParagraphs(consequences))
+	section := newSection(causeTitle, priorityCause, p.causeParagraphs(consequences))
 	section.leadSentence = p.causeSummary()
 	return section
 }
 
-// causeHeading keeps the word "Cause" for problems, so that edits have the same heading on every page.
-func (p poolPage) causeHeading() string {
-	if p.isNormalRollout() {
-		return "What changed"
-	}
-	return "Cause"
-}
-
-// maxEntriesAfterRootCause keeps the section within the first ten lines of the page.
+// maxEntriesAfterRootCause keeps a long chain from burying the root cause.
 const maxEntriesAfterRootCause = 2
 
 // shortenChain drops conditions without a message while the chain is longer than wanted. It begins at the
@@ -54,46 +46,44 @@ func shortenChain(chain []pool.Cause, wanted int) []pool.Cause {
 
 // causeSummary returns this program's wording of the cause, as opposed to the controller's, or "".
 func (p poolPage) causeSummary() string {
-	if p.Cause == nil {
+	if !p.hasCause() {
 		return ""
 	}
 	return display.Sentence(p.Cause.Summary)
 }
 
-// causeParagraphs returns the entries of the section. Controllers copy a message from one object's condition
-// to the next, so each repetition becomes "(see above)".
+// hasCause is false in a normal rollout. Nothing has failed there, and "What changed" has the user's edits.
+func (p poolPage) hasCause() bool { return p.Cause != nil && p.Reason() != health.SpecChanged }
+
+// causeParagraphs returns the entries of the section.
 func (p poolPage) causeParagraphs(consequences []pool.Cause) []paragraph {
-	if p.isNormalRollout() { // Nothing has failed, so the user's edits are the cause.
-		return quotingParagraphs(p.edits...)
+	if !p.hasCause() {
+		return nil
 	}
 
-	var out []paragraph
-	shown := said.New()
-	if p.Cause != nil {
-		out = append(out, p.causeParagraph("", *p.Cause, quoteLength, shown))
-		recordQuotation(shown, *p.Cause)
-	}
+	out := []paragraph{p.causeParagraph("", *p.Cause, quoteLength, nil)}
+	shown := quotations{p.Cause.Message}
 	for _, c := range consequences {
 		if c.Reason != health.SpecChanged { // The section "What changed" has the edits.
 			out = append(out, p.causeParagraph("so ", c, minorQuoteLength, shown))
-			recordQuotation(shown, c)
+			shown = append(shown, c.Message)
 		}
 	}
 	for _, c := range p.Also {
 		out = append(out, p.causeParagraph("also ", c, minorQuoteLength, shown))
-		recordQuotation(shown, c)
+		shown = append(shown, c.Message)
 	}
 	return out
 }
 
 // causeParagraph returns one entry. If the page is too long, the quoted message of a condition is cut until
 // the entry has shortLength. A cause that is no condition is in our own words, so it gets the full length.
-func (p poolPage) causeParagraph(prefix string, c pool.Cause, shortLength int, shown *said.Record) paragraph {
-	text := prefix + shown.Message(p.causeLine(c))
+func (p poolPage) causeParagraph(prefix string, c pool.Cause, shortLength int, shown quotations) paragraph {
+	text := prefix + p.causeLine(c)
 	if c.Condition == "" {
 		return paragraph{text: text, shortLength: quoteLength, quote: quotedPart(text)}
 	}
-	return paragraph{text: text, shortLength: shortLength, quote: shown.Message(c.Message)}
+	return paragraph{text: shown.omitFrom(text), shortLength: shortLength, quote: c.Message}
 }
 
 // causeLine returns c.Line, which is c.Text with the name of its object in front. It does not repeat the name
@@ -105,7 +95,7 @@ func (p poolPage) causeLine(c pool.Cause) string {
 	return c.Line
 }
 
-// causeLines returns the unabridged section as plain sentences, for HTML and Markdown.
+// causeLines returns the unabridged section as plain sentences, for a table in Markdown.
 func (p poolPage) causeLines() []string {
 	lines := lists.Map(p.causeParagraphs(p.Chain), func(e paragraph) string { return e.text })
 	if plain := p.causeSummary(); plain != "" {

@@ -4,39 +4,76 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
-// findingSections returns the end of a pool's page:
+// withFindings completes the sections of a pool's page. A finding that a section has told becomes a tag of that
+// section, and the others follow:
+//
+//	Cause
+//	  A PodDisruptionBudget blocks the drain of drained-7d9f4-a.
+//	  [warning nodepool/drain-blocked]
 //
 //	Findings
-//	  warning  nodepool/drain-blocked  see "Cause" above
+//	  info  nodepool/leftover-secrets  ...
 //
 //	Add -o wide to see the evidence and 1 more abnormal condition or Event.
-func (l *Line) findingSections(record *said.Record, s display.Style) []pageSection {
+func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSection {
 	var entries []paragraph
 	suppressed := 0
-	for _, f := range l.findings {
-		if f.Suppressed != nil {
+	for _, f := range document.Pointers(l.findings) {
+		telling := slices.IndexFunc(sections, func(section pageSection) bool { return !section.isEmpty() && l.tells(section.title, f) })
+		switch {
+		case f.Suppressed != nil:
 			suppressed++
-			continue
+		case telling >= 0:
+			sections[telling].tags = append(sections[telling].tags, f)
+		default:
+			entries = append(entries, findingParagraph(*f, findingMessage(f), s))
 		}
-		entries = append(entries, findingParagraph(f, findingMessage(record, f), s))
 	}
 
-	footer := pageSection{entries: faintParagraph(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".")}
-	return []pageSection{newSection(s, "Findings", priorityFindings, entries), footer}
+	hint := preformatted(faintText(s, "Add -o wide to see "+l.whatWideAdds(suppressed)+".", ""))
+	return append(sections, newSection("Findings", priorityFindings, entries), pageSection{entries: []paragraph{hint}})
 }
 
-func findingMessage(record *said.Record, f model.Finding) string {
+// tells reports whether the section with the given title says all that a finding does.
+func (l *Line) tells(title string, f *model.Finding) bool {
+	needsItsOwnFix := f.Severity == model.Error && len(l.Advice) == 0
+	switch {
+	case needsItsOwnFix, f.Suppressed != nil:
+		return false
+	case title == secretsTitle:
+		return f.Rule == hazards.UndeterminedRule
+	case title == causeTitle && l.Cause != nil:
+		return f.Message == l.Cause.Message || l.isAboutCause(f.Rule)
+	}
+	return false
+}
+
+func findingMessage(f *model.Finding) string {
 	if strings.HasPrefix(f.Rule, "config/") { // It is about the user's settings, so it says where they are.
 		return display.JoinNonEmpty(": ", document.Place(f.Position), f.Message)
 	}
-	return record.Message(f.Message)
+	return f.Message
+}
+
+// fixLines returns the fix of an error or warning. A command gets a line of its own, which is never wrapped.
+func fixLines(s display.Style, f *model.Finding) []string {
+	if f.Fix == nil || f.Severity == model.Info {
+		return nil
+	}
+
+	const indent, hanging = "    ", "      "
+	prose, command := model.CutCommand(f.Fix)
+	lines := []string{s.Wrap(s.Cyan("fix:")+" "+display.Clean(prose), indent, hanging)}
+	if command != "" {
+		lines = append(lines, hanging+display.Clean(command))
+	}
+	return lines
 }
 
 func (l *Line) isAboutCause(rule string) bool {
@@ -81,10 +118,4 @@ func findingParagraph(f model.Finding, text string, s display.Style) paragraph {
 		quote:       quotedPart(text),
 		finding:     &f,
 	}
-}
-
-// faintParagraph paints a text line by line, because terminals end colours at line breaks.
-func faintParagraph(s display.Style, text string) []paragraph {
-	lines := strings.Split(s.Wrap(text, "", ""), "\n")
-	return []paragraph{preformatted(strings.Join(lists.Map(lines, s.Faint), "\n"))}
 }

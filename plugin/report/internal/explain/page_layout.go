@@ -9,16 +9,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
-// layOutPage returns the page of a pool as text. The answer is at its top, so the page is shortened until it
-// fits on one screen. With -o wide, nothing is shortened.
+// layOutPage returns the page of a pool as text. The answer is at its top, so a long page is shortened. With
+// -o wide, nothing is shortened.
 func layOutPage(s display.Style, sections []pageSection) string {
-	sections = slices.DeleteFunc(sections, func(section pageSection) bool { return section.title != "" && len(section.entries) == 0 })
-	if len(sections) > 1 && sections[0].joinsNext {
-		sections[1].joinsPrevious = true
-	}
+	sections = slices.DeleteFunc(sections, pageSection.isEmpty)
 	if !s.Wide {
 		for i, section := range sections {
 			sections[i].entries = lists.Map(section.entries, paragraph.withShortSeparators)
@@ -28,20 +24,9 @@ func layOutPage(s display.Style, sections []pageSection) string {
 
 	p := &display.Page{Style: s}
 	for _, section := range sections {
-		if !section.joinsPrevious {
-			p.BlankLine()
-		}
-		indent := section.indent()
-		if section.title != "" {
-			p.Line(section.heading(s))
-		}
-		for _, e := range section.entries {
-			p.Line(paragraphText(s, e, indent))
-		}
-		if section.omitted > 0 {
-			for _, line := range section.omittedLines(s) {
-				p.Line(indent + s.Faint(strings.TrimPrefix(line, indent)))
-			}
+		p.BlankLine()
+		for _, text := range section.texts(s) {
+			p.Line(text)
 		}
 	}
 	return p.String()
@@ -49,14 +34,13 @@ func layOutPage(s display.Style, sections []pageSection) string {
 
 // pageSection is a titled part of a pool's page.
 type pageSection struct {
-	// title may contain color codes. It is empty for the head of the page.
+	// title is empty for the head and the footer of the page.
 	title string
-	// leadSentence is a sentence on the line of the title, whose width on the screen is titleWidth.
+	// leadSentence comes before the entries, and is never cut or dropped.
 	leadSentence string
-	titleWidth   int
 	entries      []paragraph
-	// joinsPrevious is true if no blank line comes before the section. joinsNext is the same for after the head.
-	joinsPrevious, joinsNext bool
+	// tags are the findings that the section stands in for.
+	tags []*model.Finding
 	// priority decides which section loses entries first if the page is too long: the lowest.
 	priority int
 	// omitted counts the entries that were dropped.
@@ -77,33 +61,47 @@ const (
 	priorityHead
 )
 
-func newSection(s display.Style, title string, priority int, entries []paragraph) pageSection {
-	return pageSection{title: s.Cyan(title), titleWidth: len(title), entries: entries, priority: priority}
+func newSection(title string, priority int, entries []paragraph) pageSection {
+	return pageSection{title: title, entries: entries, priority: priority}
 }
 
-func (section *pageSection) heading(s display.Style) string {
-	if section.leadSentence == "" {
-		return section.title
-	}
+func (section pageSection) isEmpty() bool { return len(section.entries) == 0 }
 
-	indent := strings.Repeat(" ", section.titleWidth+2)
-	return section.title + "  " + strings.TrimPrefix(s.Wrap(display.Clean(section.leadSentence), indent, indent), indent)
-}
+const sectionIndent = "  "
 
-func (section *pageSection) indent() string {
+// texts returns the heading and the paragraphs, wrapped and indented.
+func (section pageSection) texts(s display.Style) []string {
 	if section.title == "" {
-		return ""
+		return lists.Map(section.entries, func(e paragraph) string { return paragraphText(s, e, "") })
 	}
-	return "  "
+
+	texts := []string{s.Cyan(display.Clean(section.title))}
+	if section.leadSentence != "" {
+		texts = append(texts, paragraphText(s, paragraph{text: section.leadSentence}, sectionIndent))
+	}
+	for _, e := range section.entries {
+		texts = append(texts, paragraphText(s, e, sectionIndent))
+		if e.finding != nil {
+			texts = append(texts, fixLines(s, e.finding)...)
+		}
+	}
+	if section.omitted > 0 {
+		more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", findingCounts(section.omittedFindings))
+		texts = append(texts, faintText(s, "and "+more+"; -o wide shows all", sectionIndent))
+	}
+	return append(texts, lists.Distinct(lists.Map(section.tags, func(f *model.Finding) string {
+		return sectionIndent + "[" + s.Severity(f.Severity) + " " + display.Clean(f.Rule) + "]"
+	}))...)
 }
 
-func (section *pageSection) omittedLines(s display.Style) []string {
-	more := display.JoinNonEmpty(": ", display.Thousands(section.omitted)+" more", said.Counts(section.omittedFindings))
-	return strings.Split(s.Wrap("and "+more+"; -o wide shows all", section.indent(), section.indent()), "\n")
+// faintText wraps a text and paints it line by line, because terminals end colours at line breaks.
+func faintText(s display.Style, text, indent string) string {
+	lines := strings.Split(s.Wrap(text, indent, indent), "\n")
+	return strings.Join(lists.Map(lines, s.Faint), "\n")
 }
 
 // pageLines is the height that a pool's page should not exceed.
-const pageLines = 40
+const pageLines = 50
 
 // fitToPage shortens the sections until they fit into pageLines. It first cuts long quotes, and then
 // drops whole entries. Both begin at the section with the lowest priority.
@@ -162,20 +160,11 @@ func withScreenWidth(s display.Style) display.Style {
 // than itself.
 func pageHeight(s display.Style, sections []pageSection) int {
 	s = withScreenWidth(s)
+	s.Color = false
 	n := len(sections) - 1 // the blank lines between them
 	for _, section := range sections {
-		if section.joinsPrevious {
-			n--
-		}
-		if section.title != "" {
-			n += 1 + strings.Count(section.heading(s), "\n")
-		}
-		if section.omitted > 0 {
-			n += len(section.omittedLines(s))
-		}
-		for _, e := range section.entries {
-			wrapped := 1 + strings.Count(paragraphText(s, e, section.indent()), "\n")
-			n += max(wrapped, utf8.RuneCountInString(e.text)/s.Width)
+		for _, text := range section.texts(s) {
+			n += max(1+strings.Count(text, "\n"), utf8.RuneCountInString(text)/s.Width)
 		}
 	}
 	return n

@@ -22,5 +22,5 @@ func payloadSection(s display.Style, pool *nodepool.Pool) pageSection {
 		}
 		texts = append(texts, p.Notes...)
 	}
-	return pageSection{title: s.Cyan("Payload"), entries: plainParagraphs(texts...), priority: priorityPayload}
+	return newSection("Payload", priorityPayload, plainParagraphs(texts...))
 }

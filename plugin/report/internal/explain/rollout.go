@@ -13,7 +13,7 @@ import (
 //	complete: no (3 desired, replicas 4); machines are being replaced: yes
 //	replicas: 3 desired, 1 updated, 3 available, 4 in total
 //	the next reconcile does not update the pool's MachineDeployment or MachineSet
-//	blocked by: Machine/drained-7d9f4-a is waiting for its node to drain: (see above)
+//	blocked by: Machine/drained-7d9f4-a is waiting for its node to drain
 func (s *nodePoolDetailsWriter) writeRollout() {
 	if s.pool.State == nodepool.Deleting || s.pool.State == nodepool.Unsupported {
 		return
@@ -27,7 +27,7 @@ func (s *nodePoolDetailsWriter) writeRollout() {
 	s.Line(s.Wrap(WorkloadUpdateText(s.pool), "  ", "    "))
 	for _, b := range r.BlockedBy {
 		const label = "blocked by: "
-		wrapped := s.Wrap(display.Clean(label+s.shown.Message(b)), "  ", "    ")
+		wrapped := s.Wrap(display.Clean(label+s.shown.omitFrom(b)), "  ", "    ")
 		s.Line(s.Yellow("  "+label) + strings.TrimPrefix(wrapped, "  "+label))
 	}
 }

@@ -17,18 +17,19 @@ import (
 // For each payload (a version of the nodes' boot configuration, named by its hash), the HyperShift operator
 // creates a token Secret and a user-data Secret. The pool's state, here NewRollout, decides the fate of each:
 //
-//	Secrets  kept for payload 1fae70fb; b84b74e5 expires (NewRollout)
+//	Secrets
+//	  kept for payload 1fae70fb; b84b74e5 expires (NewRollout)
 //	  A requested change is starting or rolling out.
 //	  token-drained-1fae70fb      kept
 //	  user-data-drained-1fae70fb  kept
 //	  token-drained-b84b74e5      expiring at 2026-09-20T11:40:00Z
 //	  user-data-drained-b84b74e5  deleted
 //
-// If the input allows several states, the summary in the heading says what they agree on.
+// If the input allows several states, the first line says what they agree on.
 func secretsSection(s display.Style, p *nodepool.Pool) pageSection {
 	summary := secretstate.Of(p)
 	entries := slices.Concat(plainParagraphs(stateSentences(p, summary, s.Wide)...), secretRows(s, p, summary))
-	section := newSection(s, "Secrets", prioritySecrets, entries)
+	section := newSection(secretsTitle, prioritySecrets, entries)
 	section.leadSentence = summary.String()
 	return section
 }

@@ -29,15 +29,9 @@ func HealthCountsText(d *Explain) string {
 	return display.Count(d.Count(), "pool") + ": " + strings.Join(parts, ", ")
 }
 
-// footer returns the paragraphs below the table: counts by health, summaries of many pools, and what
-// was not evaluated.
-func (d *Explain) footer(lines []*Line, style display.Style) []string {
-	counts := HealthCountsText(d) + ". Specify a pool name for details."
-	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines) {
-		counts += " If several pools have the same name, pass the folder of the one that you mean to -f."
-	}
-
-	out := slices.Concat(stateFootnotes(lines), uncertainSecretsWarning(lines, style.Limit), []string{counts})
+// footer returns the paragraphs below the table: footnotes, summaries of many pools, and the totals.
+func (d *Explain) footer(lines []*Line, unlisted []*model.Finding, style display.Style) []string {
+	out := slices.Concat(stateFootnotes(lines), uncertainSecretsWarning(lines, style.Limit))
 	if len(lines) > ManyPools {
 		out = append(out,
 			"Clusters with issues: "+cmp.Or(clustersWithIssues(lines, style.Limit), "none"),
@@ -49,10 +43,42 @@ func (d *Explain) footer(lines []*Line, style display.Style) []string {
 	if notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
 	}
+	return append(out, d.totalsText(lines, unlisted, style))
+}
+
+// totalsText counts the pools, the findings that no row names and the checks that lacked input, and says how to
+// see more.
+func (d *Explain) totalsText(lines []*Line, unlisted []*model.Finding, style display.Style) string {
+	sentences := []string{HealthCountsText(d) + ".", unlistedFindingsText(unlisted)}
 	if n := len(d.NotEvaluated()); n > 0 && !style.Wide && !allManifests(lines) {
-		out = append(out, "Not evaluated: "+display.Count(n, "check")+" lacked input. Use -o wide to see what to add.")
+		sentences = append(sentences, "Not evaluated: "+display.Count(n, "check")+" lacked input; -o wide shows what to add.")
 	}
-	return out
+	sentences = append(sentences, "Specify a pool name for details.")
+	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines) {
+		sentences = append(sentences, "If several pools have the same name, pass the folder of the one that you mean to -f.")
+	}
+	return display.JoinNonEmpty(" ", sentences...)
+}
+
+// unlistedFindingsText accounts for findings that the summary counts and the report does not name, or returns "".
+func unlistedFindingsText(findings []*model.Finding) string {
+	counted := lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed == nil })
+	if len(counted) == 0 {
+		return ""
+	}
+	return "Not shown: " + findingCounts(counted) + "."
+}
+
+// findingCounts returns a text such as "1 warning (nodepool/paused), 2 infos (nodepool/undetermined)".
+func findingCounts(findings []*model.Finding) string {
+	const namedRules = 3
+	groups := lists.GroupBy(findings, func(f *model.Finding) model.Severity { return f.Severity })
+	slices.SortFunc(groups, func(a, b []*model.Finding) int { return a[0].Severity.Rank() - b[0].Severity.Rank() })
+
+	return strings.Join(lists.Map(groups, func(same []*model.Finding) string {
+		rules := lists.SortedUnique(lists.Map(same, func(f *model.Finding) string { return f.Rule }))
+		return display.Count(len(same), string(same[0].Severity)) + " (" + display.Some(rules, namedRules) + ")"
+	}), ", ")
 }
 
 // clustersWithIssues names the clusters whose pools have errors or warnings, the worst first.

@@ -5,31 +5,35 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // tableText lists the pools. A terminal gets the few columns that fit it; pipes and -o wide get all.
-func (d *Explain) tableText(record *said.Record, style display.Style) string {
+func (d *Explain) tableText(style display.Style) string {
 	t := table{report: d, lines: d.sortedLines(), style: style}
 	t.hasNodePools, t.hasClusterAPIPools = d.hasPoolKinds()
 
 	var text string
+	var unlisted []*model.Finding
 	switch {
 	case d.NoHeaders:
 		return t.fullLayout()
-	case style.Wide, style.Width == 0:
+	case style.Wide: // All findings follow the table.
 		text = t.fullLayout()
-		t.recordFindings(record, worstFinding)
+	case style.Width == 0:
+		text = t.fullLayout()
+		unlisted = t.findingsBesides(worstFinding)
 	case allManifests(t.lines):
 		text = t.manifestLayout()
-		t.recordFindings(record, worstIssue)
+		unlisted = t.findingsBesides(worstIssue)
 	default:
 		text = t.briefLayout()
-		t.recordFindings(record, issueInCauseCell)
+		unlisted = t.findingsBesides(issueInCauseCell)
 	}
-	for _, line := range d.footer(t.lines, style) {
-		text += "\n" + style.Wrap(line, "", "") + "\n"
+	for _, line := range d.footer(t.lines, unlisted, style) {
+		text += paragraphBelow(line, style)
 	}
 	return text
 }
@@ -44,13 +48,12 @@ type table struct {
 	hasNodePools, hasClusterAPIPools bool
 }
 
-// recordFindings records the one finding that a layout shows in each row.
-func (t table) recordFindings(record *said.Record, shownOf func(*Line) *model.Finding) {
-	for _, l := range t.lines {
-		if f := shownOf(l); f != nil {
-			record.Show(f, 1)
-		}
-	}
+// findingsBesides returns the pools' findings, except the one that a layout shows in each row.
+func (t table) findingsBesides(shownOf func(*Line) *model.Finding) []*model.Finding {
+	return lists.FlatMap(t.lines, func(l *Line) []*model.Finding {
+		shown := shownOf(l)
+		return lists.Filter(document.Pointers(l.findings), func(f *model.Finding) bool { return f != shown })
+	})
 }
 
 // column describes a column that a layout may show.

@@ -11,7 +11,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // View is a pool of any kind for the HTML and Markdown formats. Their templates cannot reach unexported
@@ -82,17 +81,14 @@ func (v View) BriefCause() string {
 // WhyAndNext returns the sentences that say why the pool has its health, and what comes next.
 func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
 
-// RecordCause records the message that WhyAndNext quotes as the root cause.
-func (v View) RecordCause(record *said.Record) {
-	if v.Cause != nil && strings.Contains(v.Cause.Line, v.Cause.Message) {
-		record.Cover(said.Section("Cause"), v.Cause.Message)
-		recordQuotation(record, *v.Cause)
-	}
+// CauseFindings returns the findings that say no more than the pool's cause.
+func (v View) CauseFindings() []*model.Finding {
+	return lists.Filter(document.Pointers(v.findings), func(f *model.Finding) bool { return v.tells(causeTitle, f) })
 }
 
 // PageText returns the pool's page with its findings, without line wrapping.
 func (v View) PageText() string {
-	return v.pageText(display.Style{}) + findingsBelow(said.New(), document.Pointers(v.findings), v.notEvaluated, display.Style{})
+	return v.pageText(display.Style{}) + findingsBelow(document.Pointers(v.findings), v.notEvaluated, display.Style{})
 }
 
 // PageValues returns the names and hashes that occur in PageText.
@@ -116,7 +112,7 @@ func (v View) Answer() []List {
 		return manifest
 	}
 	p, _ := v.page()
-	return []List{{p.causeHeading(), p.causeLines()}, {adviceTitle, p.whatToDo()}, {"Notes", p.Notes}}
+	return []List{{causeTitle, p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
 }
 
 // Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a
