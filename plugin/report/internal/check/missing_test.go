@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
 
@@ -30,7 +31,7 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 			Because: "the class of " + cluster + " is not in the base, so its effect is unknown", How: "use --base live; or add the class",
 		}
 	}
-	const unknown = "not allowed: unknown whether anything rolls, because "
+	const unknown = "unknown whether anything rolls, because "
 
 	for name, c := range map[string]struct {
 		rolls   rollout.Answer
@@ -52,12 +53,12 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 		},
 		"approved": {
 			rolls: rollout.No, units: []check.Unit{release("dns")}, notes: []model.NotEvaluated{remote("dns")},
-			verdict: "machines may roll, which is allowed: HelmRelease prod/dns could not be evaluated: its chart is remote",
+			verdict: "machines may roll, which is allowed: HelmRelease prod/dns could not be evaluated: its chart is remote", step: remote("dns").How,
 		},
 		"class of the pool's own Cluster": {
 			rolls: rollout.Unknown, notes: []model.NotEvaluated{class("other"), class("shop")},
 			refused: class("shop").Object,
-			verdict: unknown + "1 pool could not be evaluated", step: class("shop").Because + "; " + class("shop").How,
+			verdict: unknown + "1 pool could not be evaluated", step: class("shop").Because + "\n    -> " + class("shop").How,
 		},
 		"pool without a status": {
 			rolls: rollout.Unknown, refused: class("shop").Object,
@@ -66,7 +67,7 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 		},
 		"a note that leaves no pool unknown": {
 			rolls: rollout.No, notes: []model.NotEvaluated{class("shop")},
-			verdict: "nothing rolls",
+			verdict: "nothing rolls", step: class("shop").How,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -81,8 +82,8 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 			d.Units = c.units
 			d.Seal()
 
-			assert.Equal(t, c.verdict, d.Verdict())
-			assert.Equal(t, c.step, check.VerdictOf(d).NextStep())
+			assert.Equal(t, c.verdict, d.Effect())
+			assert.Contains(t, d.Text(display.Style{}), c.step)
 		})
 	}
 }
@@ -100,5 +101,4 @@ func TestUnknownVerdictTakesTheNoteOfItsOwnChart(t *testing.T) {
 	d.Mask(func(text string) string { return strings.ReplaceAll(text, "hunter2", "(hidden)") })
 
 	assert.Contains(t, d.Verdict(), "Chart pools could not be evaluated: it fails with (hidden)")
-	assert.Equal(t, "give the values of pools", check.VerdictOf(d).NextStep())
 }

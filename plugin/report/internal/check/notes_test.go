@@ -38,7 +38,7 @@ func TestRoutineNotesTakeOneLine(t *testing.T) {
 	d := withNotes(rollout.Yes, note("persisted-is-live"), note("cluster-stability"))
 
 	text := d.Text(display.Style{})
-	assert.Contains(t, text, "not evaluated: 2 checks need the cluster: use --base live to read the cluster, or use -o wide to list the checks\n")
+	assert.Contains(t, text, "\n\nNot evaluated\n  2 checks need the cluster: use --base live to read the cluster, or use -o wide to list the checks\n")
 	assert.NotContains(t, text, "it lacks")
 
 	for _, style := range []display.Style{{Wide: true}, {Complete: true}} {
@@ -79,8 +79,8 @@ func TestNotesThatAreNeverFolded(t *testing.T) {
 	}
 }
 
-func TestNoteInTheVerdictIsNotRepeated(t *testing.T) {
-	for id, rolls := range map[string]rollout.Answer{"cluster-class": rollout.Unknown, "empty-input": rollout.No} {
+func TestNoteBehindTheVerdictSaysHowToSupplyTheInput(t *testing.T) {
+	for id, rolls := range map[string]rollout.Answer{"cluster-class": rollout.Unknown, "feature-gate-state": rollout.Unknown, "empty-input": rollout.No} {
 		n := note(id)
 		d := withNotes(rolls, n)
 		if id == "empty-input" {
@@ -92,9 +92,9 @@ func TestNoteInTheVerdictIsNotRepeated(t *testing.T) {
 		}
 		text := d.Text(display.Style{})
 
-		assert.Equal(t, 1, strings.Count(text, n.Because), text)
+		assert.Contains(t, text, n.Because+"\n    -> "+n.How)
 		assert.Equal(t, 1, strings.Count(text, n.How), text)
-		assert.NotContains(t, text, "not evaluated")
+		assert.Contains(t, text, "\nNext\n  Supply the missing input")
 	}
 }
 

@@ -54,7 +54,7 @@ func TestNodePoolsAreGroupedByTheEditedField(t *testing.T) {
 		d.NodePools = append(d.NodePools, workers)
 	}
 	d.Seal()
-	sections, _ := check.VerdictOf(d).Impact.LargestSections(0)
+	sections := check.VerdictOf(d).Sections(0)
 	require.Len(t, sections, 2)
 	assert.Len(t, sections[0].Pools, 2)
 }
@@ -78,7 +78,8 @@ func TestBlockedChangeIsToldOnce(t *testing.T) {
 
 	assert.Equal(t, 1, strings.Count(page, "rolls 3 machines"))
 	assert.Equal(t, 1, strings.Count(page, "rollout-pin approve"))
-	assert.Contains(t, page, "MachineDeployment prod/web needs an approval")
+	assert.Contains(t, page, "templates/pool.yaml)\n    needs an approval [error rollout/not-allowed]\n")
+	assert.NotContains(t, page, "error  rollout/not-allowed")
 	assert.NotRegexp(t, `\([^)\n]*\(`, page)
 	assert.NotContains(t, d.SummaryLine(), "machines")
 }

@@ -65,10 +65,10 @@ func TestSeveralUnknownUnitsKeepTheirReasonsAndShareTheFix(t *testing.T) {
 	text := unrenderedCharts(true, "cni", "csi", "dns").Text(display.Style{})
 
 	for _, name := range []string{"cni", "csi", "dns"} {
-		assert.Contains(t, text, "\n  "+name+" has a remote chart\n")
+		assert.Contains(t, text, "\n  - HelmRelease prod/"+name+": "+name+" has a remote chart\n")
 	}
 	assert.Equal(t, 1, strings.Count(text, alternative), text)
-	assert.Equal(t, 2, strings.Count(text, "fix: as above"), text)
+	assert.Contains(t, text, "dns has a remote chart\n  fix: "+longStep)
 }
 
 func TestOnlyPassingAndWideReportsNameMissingSchemas(t *testing.T) {

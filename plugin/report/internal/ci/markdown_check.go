@@ -13,7 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
@@ -126,7 +125,10 @@ func (m *markdown) writeErrorsAndWarnings(groups []check.RuleGroup) {
 	written := m.writeWithinBudget(errorsBudget, slices.Concat(rows...))
 	for i := range groups {
 		if written -= len(rows[i]); written < 0 {
-			m.printf("\nNot listed in full: %s.\n", escapeAndClip(said.Counts(slices.Concat(groups[i:]...))))
+			counts := lists.Map(groups[i:], func(g check.RuleGroup) string {
+				return display.Count(len(g), string(g[0].Severity)) + " (" + g[0].Rule + ")"
+			})
+			m.printf("\nNot listed in full: %s.\n", escapeAndClip(strings.Join(counts, ", ")))
 			return
 		}
 	}

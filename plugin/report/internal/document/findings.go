@@ -7,7 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // FindingsText returns the findings and the "not evaluated" notes as text, in the given order.
@@ -18,14 +17,6 @@ func FindingsText(findings []*model.Finding, notEvaluated []model.NotEvaluated, 
 	WriteNotes(p, Notes(notEvaluated, style))
 	WriteSection(p, "Notes", HiddenText(findings, style))
 	return p.String()
-}
-
-// FindingsTextAfter is FindingsText for a report that keeps count of the findings that it shows.
-func FindingsTextAfter(record *said.Record, findings []*model.Finding, notEvaluated []model.NotEvaluated, style display.Style) string {
-	for _, f := range findings {
-		record.Show(f, 1)
-	}
-	return FindingsText(findings, notEvaluated, style)
 }
 
 // WriteFindings writes the blocks of the findings, except those that HiddenText counts.
