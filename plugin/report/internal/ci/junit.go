@@ -83,6 +83,6 @@ func junitClass(o *model.ObjectRef, file string) string {
 // junitText returns the finding as -o wide prints it.
 func junitText(f *model.Finding) string {
 	p := &display.Page{Style: display.Style{Wide: true}}
-	document.WriteFinding(p, document.Entry{Finding: *f})
+	document.WriteFinding(p, f)
 	return strings.TrimSuffix(p.String(), "\n")
 }

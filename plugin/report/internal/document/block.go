@@ -78,13 +78,22 @@ func (b Block) Examples(limit int) []*model.Finding {
 func WriteBlock(p *display.Page, b Block, shown []*model.Finding) {
 	p.BlankLine()
 	if len(b) == 1 {
-		writeFinding(p, b[0])
+		writeStatement(p, b[0])
+		writeEvidence(p, b[0], "  ")
 	} else {
 		writeSubjects(p, b, shown)
 	}
+	b.writeFix(p)
+	b.writeSuppression(p)
+}
+
+func (b Block) writeFix(p *display.Page) {
 	if fix := b.Fix(); fix != nil {
 		WriteFix(p, fix)
 	}
+}
+
+func (b Block) writeSuppression(p *display.Page) {
 	if accepted := b[0].Suppressed; accepted != nil {
 		p.Labelled("suppressed", SuppressedText(accepted))
 	}

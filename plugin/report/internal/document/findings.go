@@ -47,15 +47,12 @@ func WriteSection(p *display.Page, title string, lines ...string) {
 	}
 }
 
-// writeFinding writes a finding that has a block to itself, up to its fix:
+// writeStatement begins a finding that has a block to itself:
 //
 //	error  pool/bootstrap-rolls  modules/pool/main.tf:41:3
 //	  aws_autoscaling_group.g
 //	  the bootstrap input reaches the launch template and starts an instance refresh
-//	  flow: var.node_bootstrap (modules/pool/variables.tf:3)
-//	     -> aws_launch_template.lt.user_data (line 12)
-//	     -> instance refresh
-func writeFinding(p *display.Page, f *model.Finding) {
+func writeStatement(p *display.Page, f *model.Finding) {
 	p.Line(findingHeading(p.Style, f))
 	if about := SubjectUnlessInMessage(f); about != "" {
 		p.Line(p.Wrap(about, "  ", "  "))
@@ -66,7 +63,15 @@ func writeFinding(p *display.Page, f *model.Finding) {
 	if p.Wide {
 		p.Labelled("field", f.Field)
 	}
+}
+
+// WriteFinding writes one finding for JUnit. Programs read that format, so its fix stays before the evidence.
+func WriteFinding(p *display.Page, f *model.Finding) {
+	p.BlankLine()
+	writeStatement(p, f)
+	Block{f}.writeFix(p)
 	writeEvidence(p, f, "  ")
+	Block{f}.writeSuppression(p)
 }
 
 // IsHidden reports whether only -o wide shows a finding. An approved error comes with the change, so its
