@@ -136,7 +136,7 @@ func TestReportPointsAtTheEdit(t *testing.T) {
 			edit: []string{editedPool, halfDone}, want: []string{"admission/refused", "v1beta2 requires apiGroup"},
 		},
 		"their repair rolls nothing": {
-			files: map[string]string{"pools/web.yaml": halfDone}, edit: []string{halfDone, editedPool}, want: []string{"Verdict: nothing rolls"},
+			files: map[string]string{"pools/web.yaml": halfDone}, edit: []string{halfDone, editedPool}, want: []string{"Verdict: passes: nothing rolls"},
 		},
 		"an edit beside their repair rolls": {
 			files: map[string]string{"pools/web.yaml": halfDone}, edit: []string{halfDone, strings.Replace(editedPool, "v1.33.4", "v1.33.5", 1)},

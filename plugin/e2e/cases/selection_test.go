@@ -40,19 +40,19 @@ metadata: {name: without-namespace}
 		code int
 		says string
 	}{
-		"--no-rollout -n fleet":          {1, "not allowed"},
+		"--no-rollout -n fleet":          {1, "Verdict: needs an approval"},
 		"--no-rollout -n calm":           {0, "1 change excluded"},
 		"--no-rollout -n apps":           {0, "1 change excluded"},
 		"--no-rollout -l team=calm":      {0, "1 change excluded"},
 		"--no-rollout -n felet":          {2, "the input has apps, calm.* fleet"},
 		"--no-rollout -l team=clam":      {2, "team=calm"},
-		"-n felet":                       {0, "^Verdict: rollouts were not evaluated"},
+		"-n felet":                       {0, "^Verdict: passes: rollouts were not evaluated"},
 		"-n felet --require-complete":    {3, "matches no object"},
-		"--workload quiet=dump.txt":      {0, "^Verdict: rolls .*; drains were not evaluated"},
+		"--workload quiet=dump.txt":      {0, "^Verdict: passes without a gate: rolls .*; drains were not evaluated"},
 		"--workload calm/quiet=dump.txt": {0, "drains were not evaluated"},
 		"--workload quite=dump.txt":      {2, "calm/quiet"},
-		"--checks render":                {0, `^Verdict: rolls [^;\n]*\n`},
-		"--checks render,lint":           {0, "^Verdict: rolls [^;]*; pool modules were not evaluated"},
+		"--checks render":                {0, `^Verdict: passes without a gate: rolls [^;\n]*\n`},
+		"--checks render,lint":           {0, "^Verdict: passes without a gate: rolls [^;]*; pool modules were not evaluated"},
 	} {
 		for _, mode := range []string{"--changed-only", "--changed-only=false"} {
 			got, err := pool.run(request{Dir: dir, Args: strings.Fields("check --base-ref HEAD " + mode + " " + flags)})
@@ -73,14 +73,14 @@ func TestAnInputWithoutPoolsIsNoPlainPass(t *testing.T) {
 	dir := commitAndEdit(t, before, before.with("README.md", "new"))
 
 	for flags, want := range map[string]string{
-		"-f dns --base-ref HEAD --changed-only":                 "^Verdict: rollouts were not evaluated",
-		"-f fleet -f values.yaml --base fleet":                  "^Verdict: nothing rolls in what could be read",
-		"-f fleet --base fleet --base other":                    "^Verdict: nothing rolls in the input, which lacks 1 pool",
-		"-f apps --base fleet":                                  "^Verdict: rollouts were not evaluated",
-		"-f apps --base-ref HEAD":                               "^Verdict: rollouts were not evaluated",
-		"-f apps --base-ref HEAD --changed-only":                "^Verdict: rollouts were not evaluated",
-		"-f fleet/template.yaml --base-ref HEAD --changed-only": "^Verdict: nothing rolls\n",
-		"-f fleet --base-ref HEAD --changed-only":               "^Verdict: nothing rolls\n",
+		"-f dns --base-ref HEAD --changed-only":                 "^Verdict: passes: rollouts were not evaluated",
+		"-f fleet -f values.yaml --base fleet":                  "^Verdict: passes: nothing rolls in what could be read",
+		"-f fleet --base fleet --base other":                    "^Verdict: passes: nothing rolls in the input, which lacks 1 pool",
+		"-f apps --base fleet":                                  "^Verdict: passes: rollouts were not evaluated",
+		"-f apps --base-ref HEAD":                               "^Verdict: passes: rollouts were not evaluated",
+		"-f apps --base-ref HEAD --changed-only":                "^Verdict: passes: rollouts were not evaluated",
+		"-f fleet/template.yaml --base-ref HEAD --changed-only": "^Verdict: passes: nothing rolls\n",
+		"-f fleet --base-ref HEAD --changed-only":               "^Verdict: passes: nothing rolls\n",
 	} {
 		got, err := pool.run(request{Dir: dir, Args: strings.Fields("check --no-rollout " + flags)})
 		require.NoError(t, err)
@@ -136,5 +136,5 @@ func TestAPoolWithoutANameIsNoPlainPass(t *testing.T) {
 	got, err := pool.run(request{Dir: dir, Args: strings.Fields("check -f fleet -f more.yaml --base fleet")})
 	require.NoError(t, err)
 	assert.Zero(t, got.Code, string(got.Stderr))
-	assert.Regexp(t, `^Verdict: machines may roll.*POOL`, string(got.Stdout))
+	assert.Regexp(t, `^Verdict: passes without a gate: machines may roll.*POOL`, string(got.Stdout))
 }

@@ -201,7 +201,7 @@ func TestChecksDoNotCallALintedFileUnread(t *testing.T) {
 	fixture.Unpack(t, ".", "-- pool/main.tf --\n"+incompleteModule)
 
 	got := program.RunPiped(t, "", "check --base-ref HEAD --checks lint")
-	assert.Contains(t, got.Stdout, "Verdict: a pool module fails lint; nothing rolls\n")
+	assert.Regexp(t, `Verdict: fails with [a-z ]+: a pool module fails lint; nothing rolls\n`, got.Stdout)
 
 	fixture.Unpack(t, ".", "-- pool/deploy.sh --\ntrue\n")
 	got = program.RunPiped(t, "", "check --base-ref HEAD --checks lint")

@@ -61,7 +61,7 @@ func TestRequireCompleteNeedsOnlyTheReadsOfAVerdict(t *testing.T) {
 		got := program.RunLive(t, s.Kubeconfig(t, "", "east"), "check", "-f", "new.yaml", "--require-complete")
 		assert.Equal(t, test.code, got.Code, "%s: %v", refused, got)
 		assert.Contains(t, got.Stdout, test.note, refused)
-		assert.NotContains(t, got.Stdout, "not everything was evaluated", refused)
+		assert.Equal(t, test.code == program.ExitIncomplete, strings.Contains(got.Stdout, "Verdict: fails as incomplete"), refused)
 	}
 }
 

@@ -93,7 +93,7 @@ spec:
 				gateBothWays(t, program.ExitOK, nothingRolls)
 				return
 			}
-			assert.Contains(t, gateBothWays(t, program.ExitFindings, "not allowed"), c.fails)
+			assert.Contains(t, gateBothWays(t, program.ExitFindings, "an approval: "), c.fails)
 		})
 	}
 }

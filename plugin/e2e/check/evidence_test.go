@@ -54,7 +54,7 @@ func TestGateNeedsLiveReads(t *testing.T) {
 				passes := !needed && status == http.StatusForbidden
 				assert.Equal(t, passes, got.Code == program.ExitOK, "%d on %s: %v", status, resource, got)
 				if !passes {
-					assert.NotRegexp(t, `(?m)^nothing rolls$`, got.Stdout+got.Stderr, resource)
+					assert.NotRegexp(t, `(?m): nothing rolls$`, got.Stdout+got.Stderr, resource)
 				}
 			}
 		}

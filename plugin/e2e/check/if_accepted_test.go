@@ -126,7 +126,7 @@ func TestPipedBaselineAcceptsARefusal(t *testing.T) {
 	require.NoError(t, writer.Close())
 
 	got := program.Run(t, "check", "--base-ref", "HEAD", "--baseline", fmt.Sprintf("/dev/fd/%d", pipe.Fd()))
-	assert.Contains(t, got.Stdout, "Verdict: rolls 8 machines", got.Stderr)
+	assert.Regexp(t, `Verdict: [a-z ]+: rolls 8 machines`, got.Stdout, got.Stderr)
 }
 
 func TestHarmlessRefusalHasNoConsequences(t *testing.T) {

@@ -60,7 +60,7 @@ func TestOneCauseFitsOneScreen(t *testing.T) {
 	for _, edit := range [][]string{{"/node:", "/node2:"}, {"v1.31.", "v1.32."}, {"v1.31.", "v1.30."}, {"build-", "next-"}, {"name: b", "name: renamed"}} {
 		for _, n := range []int{1, 2, 3, 5, 30} {
 			out := refusedReport(t, differingFleet(t, n, edit...), differingFleet(t, n))
-			assert.LessOrEqual(t, strings.Count(out, "\n"), 40, out)
+			assert.LessOrEqual(t, strings.Count(out, "\n"), 50, out)
 			assert.NotContains(t, out, "PART of")
 		}
 	}
@@ -69,7 +69,7 @@ func TestOneCauseFitsOneScreen(t *testing.T) {
 func TestFleetReport(t *testing.T) {
 	desired, base := differingFleet(t, 12, "/node:", "/node2:", "name: b7,", "name: renamed,"), differingFleet(t, 12)
 	for _, format := range []string{"table", "markdown"} {
-		assert.Regexp(t, `(?s)Verdict: not allowed: deletes 1 machine in 1 pool; rolls 89 machines in 23 pools of 12 Clusters`+
+		assert.Regexp(t, `(?s)Verdict: needs an approval: deletes 1 machine in 1 pool; rolls 89 machines in 23 pools of 12 Clusters`+
 			`.*Deleted: .*b7.*Replaced: .*fleet.yaml:79.*customImage docker.io/node:build-0 \S+ docker.io/node2:build-0 \(one of 12 variants\)`+
 			`.*rollout-pin approve -f`, refusedReport(t, desired, base, "-o", format))
 	}

@@ -43,7 +43,7 @@ func TestBothRevisionsGetAPipedFile(t *testing.T) {
 
 			got := program.RunPiped(t, "", "check -f chart --base-ref main --no-rollout "+tc.flag+" "+pipeWith(t, tc.piped))
 
-			assert.Contains(t, got.Stderr, "not allowed: rolls fleet/web (3)", got)
+			assert.Contains(t, got.Stderr, "needs an approval: rolls fleet/web (3)", got)
 		})
 	}
 }
@@ -56,5 +56,5 @@ func TestBothRevisionsGetPipedVariables(t *testing.T) {
 
 	got := program.RunPiped(t, "", "check -f . --base-ref main --no-rollout --set-from "+pipeWith(t, "VERSION=v1.33.1"))
 
-	assert.Contains(t, got.Stderr, "not allowed: rolls fleet/web (3)", got)
+	assert.Contains(t, got.Stderr, "needs an approval: rolls fleet/web (3)", got)
 }

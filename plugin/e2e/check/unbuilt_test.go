@@ -268,7 +268,7 @@ spec:
 			edits{"root/templates/shop.yaml": shop("v1.32.5")}.write(t)
 
 			for _, claim := range everyClaim("root", "argo-cd") {
-				gateBothWays(t, program.ExitFindings, "not allowed", claim...)
+				gateBothWays(t, program.ExitFindings, "an approval: ", claim...)
 			}
 		})
 	}
@@ -422,7 +422,7 @@ func TestUnrelatedHidesNoValuesThatAKustomizationMakes(t *testing.T) {
 		t.Run(name+" for a pool", func(t *testing.T) {
 			enterHistory(t, fleet.and(with("versions", "v1.32.0")))
 			with("versions", "v1.32.5").write(t)
-			report := gateBothWays(t, program.ExitFindings, "not allowed", "--unrelated", "common")
+			report := gateBothWays(t, program.ExitFindings, "an approval: ", "--unrelated", "common")
 			assert.Regexp(t, poolRolls+"|it may change the ConfigMap versions-a", report)
 		})
 		t.Run(name+" for something else", func(t *testing.T) {
@@ -498,7 +498,7 @@ func TestUnrelatedHoldsForEditsBesideTheValuesOfPools(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			enterHistory(t, fleet)
 			files.write(t)
-			gateBothWays(t, program.ExitFindings, "not allowed", "--unrelated", "common")
+			gateBothWays(t, program.ExitFindings, "an approval: ", "--unrelated", "common")
 		})
 	}
 }

@@ -39,7 +39,7 @@ func TestNoFailedRequestBecomesAPass(t *testing.T) {
 				continue
 			}
 			assert.Equal(t, 3, got.Code, got.Stdout)
-			assert.Regexp(t, `^Verdict: drains were not evaluated`, got.Stdout)
+			assert.Regexp(t, `^Verdict: fails as incomplete: drains were not evaluated`, got.Stdout)
 		}
 	}
 	assert.Positive(t, restarts)

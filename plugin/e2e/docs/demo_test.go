@@ -30,7 +30,7 @@ func TestDemoFitsTwoScreens(t *testing.T) {
 		`error +pool/bootstrap-rolls(?s:.*)fix: `,
 		`error +render/missing-bump`,
 		`fn < examples/function.yaml > \S+\n(?s:.*)error pin/above-control-plane(?s:.*)\n  fix: `,
-		`Verdict: not allowed: deletes`,
+		`Verdict: needs an approval: deletes`,
 	} {
 		assert.Regexp(t, answer, string(out))
 	}

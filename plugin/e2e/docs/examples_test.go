@@ -139,7 +139,7 @@ func (s *shell) replay(text string) string {
 
 // shownFailure matches the output of a command that a page expects to fail: an error of the plugin,
 // a kustomize build that the gate stops, or a failed Go test.
-var shownFailure = regexp.MustCompile(`\A(?:error: |Verdict: not allowed)|(?m:^FAIL$)`)
+var shownFailure = regexp.MustCompile(`\A(?:error: |Verdict: (?:needs|fails) )|(?m:^FAIL$)`)
 
 // shownOutput runs a command, and returns its output with the elisions of the shown one.
 func (s *shell) shownOutput(command, shown string) string {

@@ -23,8 +23,8 @@ func TestFnSaysThatSkewHoldsOnlyOfComparedVersions(t *testing.T) {
 			"spec: {clusterName: shop, selector: {}, template: {spec: {clusterName: shop, version: v1.34.0, bootstrap: {dataSecretName: join}, " +
 			"infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DockerMachineTemplate, name: web}}}}}"
 
-		holds  = "Verdict: the versions in this build are within the allowed skew. The change itself was not checked: set spec.base.\n"
-		hedged = "Verdict: this build has no errors, but some of its versions could not be compared. The change itself was not checked: set spec.base.\n"
+		holds  = "Verdict: passes: the versions in this build are within the allowed skew. The change itself was not checked: set spec.base.\n"
+		hedged = "Verdict: passes: this build has no errors, but some of its versions could not be compared. The change itself was not checked: set spec.base.\n"
 	)
 	inOtherNamespace := func(item string) string { return strings.ReplaceAll(item, "namespace: a", "namespace: b") }
 

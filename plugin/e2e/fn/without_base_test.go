@@ -73,7 +73,7 @@ func callWithoutBase(args []string) (*fnInvocation, bool) {
 func assertSpeaksOnlyOfBuild(t *testing.T, verdict string, exitCode int) {
 	t.Helper()
 	const (
-		failed     = `the build has \d+ (errors?|findings? that failOn does not allow)`
+		failed     = `fails with (an? )?(error|warning|info)s?`
 		incomplete = `(some )?rollouts were not evaluated`
 		passed     = `(the versions in this build are within the allowed skew|this build has no errors, but some of its versions could not be compared)` +
 			`\. The change itself was not checked: set spec\.base\.`
@@ -81,10 +81,10 @@ func assertSpeaksOnlyOfBuild(t *testing.T, verdict string, exitCode int) {
 
 	if exitCode == program.ExitOK {
 		// With failOn: never, a build passes although it has errors.
-		assert.Regexp(t, "^Verdict: ("+passed+"|"+incomplete+"|"+failed+")$", verdict)
+		assert.Regexp(t, "^Verdict: passes(: "+passed+"|: "+incomplete+"| only because of --fail-on never)$", verdict)
 		return
 	}
-	assert.Regexp(t, "^Verdict: ("+incomplete+"|"+failed+")$", verdict)
+	assert.Regexp(t, "^Verdict: (fails as incomplete: "+incomplete+"|"+failed+")$", verdict)
 }
 
 func assertNoRuleNeedsBase(t *testing.T, report string) {
@@ -185,9 +185,9 @@ func TestEveryFailureHasVerdict(t *testing.T) {
 		spec, pin   string
 		wantVerdict string
 	}{
-		{name: "an error", pin: "v1.30.0", wantVerdict: "the build has 1 error"},
-		{name: "a warning", spec: "failOn: warning", pin: "v1.33.0", wantVerdict: "the build has 1 finding that failOn does not allow"},
-		{name: "missing input", spec: "requireComplete: true", pin: "v1.34.0", wantVerdict: "rollouts were not evaluated"},
+		{name: "an error", pin: "v1.30.0", wantVerdict: "fails with an error"},
+		{name: "a warning", spec: "failOn: warning", pin: "v1.33.0", wantVerdict: "fails with a warning"},
+		{name: "missing input", spec: "requireComplete: true", pin: "v1.34.0", wantVerdict: "fails as incomplete: rollouts were not evaluated"},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -72,6 +73,8 @@ type Check struct {
 	nothingDiffers bool
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
+	// hasUnrenderablePart is true if the effect of the change stays unknown with any input.
+	hasUnrenderablePart bool
 	// ifAccepted has the further verdicts and changes that follow if the user accepts the errors. It may be nil.
 	ifAccepted *Check
 
@@ -84,17 +87,18 @@ type Check struct {
 // Of returns the report for a finished evaluation.
 func Of(profile string, r *evaluate.Result) *Check {
 	d := &Check{
-		Base:               document.Base{Name: "check", Summary: document.Summary{Objects: r.Objects}},
-		Profile:            profile,
-		Changes:            r.Changes,
-		gated:              len(r.Gate.Targets) > 0,
-		hasApprovedUnits:   len(r.Gate.ApprovedUnits) > 0,
-		windowStarts:       r.Gate.Windows,
-		deletionsUnchecked: r.DeletionsUnchecked,
-		refusedReads:       evaluate.RefusedReads(r),
-		onlyInBase:         len(r.OnlyInBase),
-		breaksBuild:        breaksBuild(r),
-		decided:            true,
+		Base:                document.Base{Name: "check", Summary: document.Summary{Objects: r.Objects}},
+		Profile:             profile,
+		Changes:             r.Changes,
+		gated:               len(r.Gate.Targets) > 0,
+		hasApprovedUnits:    len(r.Gate.ApprovedUnits) > 0,
+		windowStarts:        r.Gate.Windows,
+		deletionsUnchecked:  r.DeletionsUnchecked,
+		refusedReads:        evaluate.RefusedReads(r),
+		onlyInBase:          len(r.OnlyInBase),
+		breaksBuild:         breaksBuild(r),
+		hasUnrenderablePart: slices.ContainsFunc(r.Gaps, isUnrenderable),
+		decided:             true,
 	}
 	d.setVerdicts(&r.Verdicts)
 	if further := evaluate.IfAccepted(r); further != nil {

@@ -30,6 +30,7 @@ func NextSteps(d *Check, style display.Style) []Step {
 	for _, text := range d.manualSteps(style) {
 		steps = append(steps, Step{Text: text})
 	}
+	steps = append(steps, d.unknownNodePoolSteps(style)...)
 	if text := d.inputStep(); text != "" {
 		steps = append(steps, Step{Text: text})
 	}
@@ -41,6 +42,19 @@ func NextSteps(d *Check, style display.Style) []Step {
 		steps = append(steps, Step{Text: text, Command: command})
 	}
 	return steps
+}
+
+func (d *Check) unknownNodePoolSteps(style display.Style) []Step {
+	v := VerdictOf(d)
+	if v.run.status == statusAllowed {
+		return nil
+	}
+	notes := lists.Filter(d.NotEvaluated(), v.repeatsNodePoolCause())
+	advice := lists.Map(lists.GroupBy(notes, func(n model.NotEvaluated) string { return n.How }), func(same []model.NotEvaluated) string {
+		pools := display.SomeOf(same, shownExamples, func(n model.NotEvaluated) string { return document.About(n.Object, "") })
+		return "For " + pools + ": " + same[0].How + "."
+	})
+	return lists.Map(firstOfSeries(advice, style), func(text string) Step { return Step{Text: text} })
 }
 
 func (d *Check) inputStep() string {
@@ -59,12 +73,12 @@ func (v *Verdict) alternativeToApproval() string {
 	switch {
 	case v.breaksBuild:
 		return "Correct the change so that it builds, or revert it."
+	case v.inputMayReplaceApproval():
+		return "If you cannot, review the change yourself."
 	case v.knowsOfRollouts(), !v.unknown.mayRoll():
 		return "If you do not intend this, revert the change."
-	case v.lacksInput():
-		return "If you cannot, review the change yourself."
 	}
-	return "Review what the change does to machines."
+	return "If you do not accept the risk, revert the change."
 }
 
 // editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the

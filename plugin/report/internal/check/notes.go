@@ -40,6 +40,7 @@ func notesToShow(d *Check, style display.Style) Notes {
 	important = append(important, lists.Filter(routine, explainsVerdict)...)
 	routine = slices.DeleteFunc(routine, explainsVerdict)
 
+	important = slices.DeleteFunc(important, VerdictOf(d).repeatsNodePoolCause())
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
 	isNews := func(n document.Note) bool { return len(n.Places) > 0 || !isAboutAbsentAPI(n.NotEvaluated) }
@@ -48,6 +49,18 @@ func notesToShow(d *Check, style display.Style) Notes {
 		routine:           routine,
 		hasImportant:      len(important) > 0,
 		comparedWithFiles: slices.ContainsFunc(routine, assumesBaseIsApplied),
+	}
+}
+
+// repeatsNodePoolCause selects the notes whose reason the report gives as the cause of an unknown NodePool. They
+// get no entry, and NextSteps has their advice.
+func (v *Verdict) repeatsNodePoolCause() func(model.NotEvaluated) bool {
+	causes := map[model.ObjectRef]string{}
+	for _, r := range lists.Filter(v.unknown.pools, isNodePool) {
+		causes[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r.Summary()
+	}
+	return func(n model.NotEvaluated) bool {
+		return n.ID == unevaluatedChangeNoteID && n.Object != nil && causes[objectKey(n.Object)] == n.Because
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 func (d *Check) Text(style display.Style) string { return d.layoutText(style, d.chooseLayout(style)) }
 
 // ScreenLines is one screen of 40 lines, less the summary on standard error.
-const ScreenLines = 38
+const ScreenLines = 37
 
 // layout says in how much detail the text report lists pools and findings.
 type layout struct {

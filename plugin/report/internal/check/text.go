@@ -68,7 +68,11 @@ func writePoolOutcomes(p *display.Page, pending pendingApprovals, s ClusterSumma
 	writeScaleDowns(p, pending, s.Rollouts)
 	rolling, later, unknown := s.PoolsWithAnswer(rollout.Yes), s.PoolsWithAnswer(Later), s.PoolsWithAnswer(rollout.Unknown)
 	if noneAffected(s.Rollouts...) {
-		p.Line("  nothing rolls" + s.Proviso)
+		text := nothingRolls + s.Proviso
+		if s.rollsIfAccepted {
+			text += ", unless you accept the error"
+		}
+		p.Line("  " + text)
 		writePoolLine(p, "creates", lists.Filter(s.Rollouts, isNew))
 		return
 	}

@@ -1,6 +1,11 @@
 package check
 
-import "github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+import (
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+)
 
 // breaksBuild reports whether the change breaks a unit, such as a Kustomization: Flux or Argo CD cannot
 // build it either, it fails the gate, and it did not fail to build in the base revision.
@@ -18,4 +23,10 @@ func breaksBuild(r *evaluate.Result) bool {
 		}
 	}
 	return false
+}
+
+// isUnrenderable reports whether a part fails the gate, and no further input would let the plugin render it.
+func isUnrenderable(g evaluate.Gap) bool {
+	kinds := []render.GapKind{render.ToolNotRun, render.LimitReached, render.FolderRemoved}
+	return g.Blocks() && (g.Cause == render.Broken || slices.Contains(kinds, g.Kind))
 }

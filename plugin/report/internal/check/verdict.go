@@ -53,12 +53,13 @@ type Verdict struct {
 	onlyInBase      int // existing pools that the input lacks
 
 	// These are mentioned even if the run passes.
-	changedControllers []string          // controllers that the change itself upgrades or reconfigures
-	notCovered         []evaluate.Change // changes outside the scope of the rules
-	excluded           int               // changes that the user excluded
-	absentAPIs         []string          // says if the cluster lacks Cluster API or HyperShift
-	deletionsUnchecked bool
-	breaksBuild        bool
+	changedControllers  []string          // controllers that the change itself upgrades or reconfigures
+	notCovered          []evaluate.Change // changes outside the scope of the rules
+	excluded            int               // changes that the user excluded
+	absentAPIs          []string          // says if the cluster lacks Cluster API or HyperShift
+	deletionsUnchecked  bool
+	breaksBuild         bool
+	hasUnrenderablePart bool
 
 	// poolsDependingOnPins are the pools whose answer assumes that a per-pool Kubernetes version is honored.
 	poolsDependingOnPins []string
@@ -100,12 +101,13 @@ func (d *Check) computeVerdict() *Verdict {
 		unreadFiles:     d.countUnreadFiles(),
 		onlyInBase:      d.onlyInBase,
 
-		changedControllers: advisory.Changed(d.Result.Findings),
-		notCovered:         d.changesWithDisposition(evaluate.NotCovered),
-		excluded:           len(d.changesWithDisposition(evaluate.Excluded)),
-		absentAPIs:         d.absentAPIs(),
-		deletionsUnchecked: d.deletionsUnchecked,
-		breaksBuild:        d.breaksBuild,
+		changedControllers:  advisory.Changed(d.Result.Findings),
+		notCovered:          d.changesWithDisposition(evaluate.NotCovered),
+		excluded:            len(d.changesWithDisposition(evaluate.Excluded)),
+		absentAPIs:          d.absentAPIs(),
+		deletionsUnchecked:  d.deletionsUnchecked,
+		breaksBuild:         d.breaksBuild,
+		hasUnrenderablePart: d.hasUnrenderablePart,
 
 		poolsDependingOnPins:      d.poolsDependingOnPins(),
 		assumesClusterMatchesBase: slices.ContainsFunc(findings, assumesClusterMatchesBase),

@@ -84,11 +84,11 @@ func (v *Verdict) lacksInput() bool {
 	switch {
 	case len(v.unknown.refusedReads) > 0, slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize):
 		return true
-	case missing.scope == nothingMissing, v.breaksBuild:
+	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart:
 		return false
 	}
 	return !slices.Contains(notesWithoutMissingInput, missing.note.ID)
 }
 
-// notesWithoutMissingInput are about an effect that the plugin cannot predict from any input.
-var notesWithoutMissingInput = []string{unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "provider", "topology"}
+// notesWithoutMissingInput advise a review or an edit, and name no input for `check`.
+var notesWithoutMissingInput = []string{unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "machines", "provider", "topology"}

@@ -19,7 +19,7 @@ func (v *Verdict) String() string { return v.withOutcome(MachinesAndPoolsText) }
 func (v *Verdict) withOutcome(describePools func([]rollout.Rollout) string) string {
 	words := phrasing{describePools: describePools, mayRoll: unknownWhetherRolls}
 	if v.run.actual.Status == coverage.Passed {
-		words.mayRoll = "machines may roll, because "
+		words.mayRoll = "machines may roll: "
 	}
 	return v.outcome + ": " + cmp.Or(v.summary(words), "no pool was compared")
 }

@@ -80,7 +80,7 @@ func junitClass(o *model.ObjectRef, file string) string {
 	return "rollout-pin"
 }
 
-// junitText returns the finding as -o wide prints it.
+// junitText returns the finding with all its details.
 func junitText(f *model.Finding) string {
 	p := &display.Page{Style: display.Style{Wide: true}}
 	document.WriteFinding(p, f)
