@@ -38,6 +38,9 @@ func (p *Pool) ExplainWith(amendInput func(*Pool, *health.Input)) {
 		in := p.healthInput()
 		amendInput(p, &in)
 		p.health = health.Assess(in, p.rolloutPlan(in.Counts))
+		if in.Workload != nil && in.Strategy != health.InPlace { // Otherwise, Current has all Machines.
+			health.SetComparedMachines(p.health, in.Current)
+		}
 	}
 
 	p.Rollout.BlockedBy = blockedBy(p.Health())

@@ -97,6 +97,7 @@ func (p *Pool) assessHealth() {
 	in := p.healthInput()
 	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
+	health.SetComparedMachines(p.health, p.upToDateByMachine())
 	p.health.Assessment.Notes = append(p.health.Assessment.Notes, p.kubeletNotes()...)
 	if health.NewMachineFailsSilently(p.health) {
 		health.AddSpecFindings(p.health, p.checkNewMachines(), p.missingTemplates())

@@ -33,7 +33,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlane, name: shop-cp, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-cp-r4t7k}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-cp-r4t7k}}
-status: {phase: Running, conditions: [{type: UpToDate, status: "True", reason: UpToDate, lastTransitionTime: "2026-09-20T09:40:00Z"}]}
+status: {phase: Running, nodeRef: {name: ip-10-0-4-47}, conditions: [{type: UpToDate, status: "True", reason: UpToDate, lastTransitionTime: "2026-09-20T09:40:00Z"}]}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -44,7 +44,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlane, name: shop-cp, controller: true}]
 spec: {clusterName: shop, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-cp-8xq2m}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-cp-8xq2m}}
-status: {phase: Running, conditions: [{type: UpToDate, status: "False", reason: NotUpToDate, message: "* Version v1.32.1, v1.33.1 required", lastTransitionTime: "2026-09-20T09:12:10Z"}]}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-84}, conditions: [{type: UpToDate, status: "False", reason: NotUpToDate, message: "* Version v1.32.1, v1.33.1 required", lastTransitionTime: "2026-09-20T09:12:10Z"}]}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -55,7 +55,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlane, name: shop-cp, controller: true}]
 spec: {clusterName: shop, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-cp-zl5vd}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-cp-zl5vd}}
-status: {phase: Running, conditions: [{type: UpToDate, status: "False", reason: NotUpToDate, message: "* Version v1.32.1, v1.33.1 required", lastTransitionTime: "2026-09-20T09:12:10Z"}]}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-32}, conditions: [{type: UpToDate, status: "False", reason: NotUpToDate, message: "* Version v1.32.1, v1.33.1 required", lastTransitionTime: "2026-09-20T09:12:10Z"}]}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -123,7 +123,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-web-7d9fk, controller: true}]
 spec: {clusterName: shop, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-web-7d9fk-q5nwz}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-web-7d9fk-q5nwz}}
-status: {phase: Deleting, conditions: [{type: Deleting, status: "True", reason: DrainingNode, lastTransitionTime: "2026-09-20T09:48:00Z", message: "Drain not completed yet (started at 2026-09-20T09:48:00Z):\n* Pod prod/basket-0: cannot evict pod as it would violate the pod's disruption budget. The disruption budget basket needs 3 healthy pods and has 3 currently"}]}
+status: {phase: Deleting, nodeRef: {name: ip-10-0-4-7}, conditions: [{type: Deleting, status: "True", reason: DrainingNode, lastTransitionTime: "2026-09-20T09:48:00Z", message: "Drain not completed yet (started at 2026-09-20T09:48:00Z):\n* Pod prod/basket-0: cannot evict pod as it would violate the pod's disruption budget. The disruption budget basket needs 3 healthy pods and has 3 currently"}]}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -134,7 +134,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-web-c2x8p, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-web-c2x8p-4jm6s}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-web-c2x8p-4jm6s}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-17}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -145,7 +145,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-web-c2x8p, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-web-c2x8p-b7trc}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-web-c2x8p-b7trc}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-54}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -156,7 +156,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-web-c2x8p, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-web-c2x8p-w9hlf}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-web-c2x8p-w9hlf}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-4-91}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -202,7 +202,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-search-m5k7v, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-search-m5k7v-d2nqx}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-search-m5k7v-d2nqx}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-39}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -213,7 +213,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: shop}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: shop-search-m5k7v, controller: true}]
 spec: {clusterName: shop, version: v1.33.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: shop-search-m5k7v-h8wbz}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: shop-search-m5k7v-h8wbz}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-76}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -274,7 +274,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlane, name: pay-cp, controller: true}]
 spec: {clusterName: pay, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-cp-k3s9x}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-cp-k3s9x}}
-status: {phase: Running, conditions: [{type: UpToDate, status: "True", reason: UpToDate, lastTransitionTime: "2026-09-20T09:40:00Z"}]}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-61}, conditions: [{type: UpToDate, status: "True", reason: UpToDate, lastTransitionTime: "2026-09-20T09:40:00Z"}]}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -340,7 +340,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-batch-2bq4t, controller: true}]
 spec: {clusterName: pay, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-batch-2bq4t-l8dkw}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-batch-2bq4t-l8dkw}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-98}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -351,7 +351,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-batch-x6zrn, controller: true}]
 spec: {clusterName: pay, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-batch-x6zrn-5vhpc}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-batch-x6zrn-5vhpc}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-4-46}, conditions: []}
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: AWSMachineTemplate
@@ -409,7 +409,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-edge-p9g2w, controller: true}]
 spec: {clusterName: pay, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-edge-p9g2w-f4ksx}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-edge-p9g2w-f4ksx}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-83}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -420,7 +420,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-edge-p9g2w, controller: true}]
 spec: {clusterName: pay, version: v1.32.1, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-edge-p9g2w-n7qtb}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-edge-p9g2w-n7qtb}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-31}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDeployment
@@ -469,7 +469,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-ledger-v3c8h, controller: true}]
 spec: {clusterName: pay, version: v1.31.4, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-ledger-v3c8h-j2mzd}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-ledger-v3c8h-j2mzd}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-4-68}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Machine
@@ -480,7 +480,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: pay}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: pay-ledger-v3c8h, controller: true}]
 spec: {clusterName: pay, version: v1.31.4, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: pay-ledger-v3c8h-r5xwk}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: pay-ledger-v3c8h-r5xwk}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-5-16}, conditions: []}
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool
@@ -548,7 +548,7 @@ metadata:
   labels: {cluster.x-k8s.io/cluster-name: old}
   ownerReferences: [{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineSet, name: old-web-s8n4b, controller: true}]
 spec: {clusterName: old, version: v1.30.9, bootstrap: {configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfig, name: old-web-s8n4b-g6lpq}}, infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachine, name: old-web-s8n4b-g6lpq}}
-status: {phase: Running, conditions: []}
+status: {phase: Running, nodeRef: {name: ip-10-0-3-53}, conditions: []}
 ---
 apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
 kind: KubeadmConfig

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -34,6 +35,7 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.Assessment.headline = strings.TrimSpace(text.WorkSentence(analysis, plan) + " " + r.Headline())
 	r.Assessment.next = r.nextSteps(analysis, diagnosis, plan)
 	r.Assessment.wait = newWait(analysis, oldestWait)
+	r.machineSteps = findMachineSteps(analysis.Steps, cmp.Or(diagnosis.Blamed, oldestWait.Blamed))
 
 	// Tell the caller which further objects would explain more, and when a time limit ends next.
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)

@@ -115,6 +115,9 @@ type Report struct {
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
 	chain       []chain.Link
 	hasWorkLeft bool
+	// machineSteps has the step of each Machine that is in one. For comparedMachines, see SetComparedMachines.
+	machineSteps     map[*model.Object]machineStep
+	comparedMachines map[*model.Object]bool
 	// newMachineFailsSilently is true if a new machine is overdue, and no object reports an error.
 	// specFindings are then what check finds about the pool's new machines.
 	newMachineFailsSilently bool

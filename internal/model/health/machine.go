@@ -27,7 +27,7 @@ func AssessMachine(r *Report, machine *model.Object) {
 	t := r.fullTree()
 	analysis, _ := in.findUnmet(t)
 	m := t.ObjectFor(machine)
-	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, analysis.Input.ChainReader())}
+	assessed := Machine{Name: m.Name, Summary: text.MachineSentence(m, r.upToDateByMachine()[machine], analysis.Input.ChainReader())}
 
 	if diagnosis := cause.DiagnoseMachine(analysis, m); diagnosis.Blamed != nil {
 		assessed.Step = text.SummarizeCause(t, diagnosis).Sentence

@@ -1,14 +1,21 @@
 package poolname
 
-import "strings"
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
 
 // A user can name an object of these kinds to select the pool that it belongs to.
 const (
 	Machine = "Machine"
+	Node    = "Node"
 	Secret  = "Secret"
 )
 
-// Part names a Machine or a Secret.
+// Part names a Machine, a Node or a Secret.
 type Part struct {
 	Kind, Namespace, Name string
 	// Words are the arguments that the part was parsed from. If they also name a pool, the pool wins:
@@ -19,7 +26,29 @@ type Part struct {
 var partKinds = map[string]string{
 	"ma": Machine, "machine": Machine, "machines": Machine,
 	"machine.cluster.x-k8s.io": Machine, "machines.cluster.x-k8s.io": Machine,
+	"no": Node, "node": Node, "nodes": Node,
 	"secret": Secret, "secrets": Secret,
+}
+
+// PartKind returns the kind of part that a word such as "nodes" names, or "".
+func PartKind(word string) string { return partKinds[strings.ToLower(word)] }
+
+// Matches reports whether an object has the part's name. Nodes are in the workload cluster, so a Node matches
+// the Machine or MachinePool that refers to it.
+func (p Part) Matches(o *model.Object) bool {
+	if p.Kind == Node {
+		return slices.Contains(NodesOf(o), p.Name)
+	}
+	return o.Name == p.Name
+}
+
+// NodesOf returns the names of the Nodes of a Machine or MachinePool.
+func NodesOf(o *model.Object) []string {
+	refs := slices.Concat([]model.Value{o.Find("status", "nodeRef")}, o.Find("status", "nodeRefs").Items())
+	return lists.FilterMap(refs, func(ref model.Value) (string, bool) {
+		name := ref.Find("name").Text()
+		return name, name != ""
+	})
 }
 
 // Parts parses the arguments of the forms KIND/[NAMESPACE/]NAME and KIND [NAMESPACE/]NAME...

@@ -59,7 +59,11 @@ func TestCompletionOfKindsAndNames(t *testing.T) {
 		directive string
 	}{
 		{[]string{"sh"}, []string{"shop-cp", "shop-search", "shop-spot", "shop-web"}, ":4"},
-		{[]string{"m"}, []string{"migrated", "mystery", "md/", "mp/"}, ":6"},
+		{[]string{"m"}, []string{"migrated", "mystery", "md/", "mp/", "machine/"}, ":6"},
+		{[]string{"no"}, []string{"node/"}, ":6"},
+		{[]string{"node/ip-10-0-1-"}, []string{"node/ip-10-0-1-17"}, ":4"},
+		{[]string{"nodes", "gpu"}, []string{"gpu-7d9f4-a", "gpu-7d9f4-b"}, ":4"},
+		{[]string{"machine/shop-web-7"}, []string{"machine/shop-web-7d9fk-q5nwz"}, ":4"},
 		{[]string{"k"}, []string{"kiosk", "kcp/"}, ":6"},
 		{[]string{"kcp/"}, []string{"kcp/pay-cp", "kcp/shop-cp"}, ":4"},
 		{[]string{"machinedeployments/shop"}, []string{"machinedeployments/shop-search", "machinedeployments/shop-spot", "machinedeployments/shop-web"}, ":4"},

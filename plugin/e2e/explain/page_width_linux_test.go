@@ -41,7 +41,7 @@ func TestPagesCutOnlyQuotedText(t *testing.T) {
 
 				pages++
 				page, _, _ := strings.Cut(report, "Add -o wide to see")
-				assert.Less(t, strings.Count(page, "\n"), 40, report)
+				assert.Less(t, strings.Count(page, "\n"), 50, report)
 				for _, cut := range cutText.FindAllStringSubmatch(page, -1) {
 					assert.True(t, isInInput(t, c, cut[1]) && isInInput(t, c, cut[2]), "%q is cut:\n%s", cut[0], report)
 				}
@@ -84,7 +84,7 @@ status:
 
 			page := onTerminal(t, 80, "explain", "-f", file)
 			assert.Regexp(t, `(?s)OuterError.*\.\.\..*RootCause.*What to do`, page)
-			assert.Less(t, len(page), 40*80)
+			assert.Less(t, len(page), 50*80)
 		})
 	}
 }

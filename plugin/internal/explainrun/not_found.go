@@ -83,12 +83,19 @@ func notFound(names []poolname.Ref, where string) error {
 	return fmt.Errorf("%s %w %s", strings.Join(texts, ", "), errNotFound, where)
 }
 
-// checkNamedMachinesAndSecrets fails if a named Machine or Secret is missing, a Machine has no pool, or
-// both Secrets and pools are named.
+// checkNamedMachinesAndSecrets fails if a named Machine, Node or Secret is missing, a Node is ambiguous, a
+// Machine has no pool, or both Secrets and pools are named.
 func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
 	if len(sc.machinesAndSecrets.missing) > 0 {
 		part := sc.machinesAndSecrets.missing[0]
-		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(part.Kind), part.Name, placeSearchedFor(req, part), refusalHint(sc.snapshot))
+		where := placeSearchedFor(req, part)
+		if part.Kind == poolname.Node { // The Node itself may well be in the input.
+			where = "in the status.nodeRef of any selected Machine " + where
+		}
+		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(part.Kind), part.Name, where, refusalHint(sc.snapshot))
+	}
+	if err := checkNodesAreUnique(sc.machinesAndSecrets.found); err != nil {
+		return err
 	}
 
 	var secretArgs []string // the command's arguments that name Secrets

@@ -53,15 +53,20 @@ func (q query) passesFilters(o *model.Object, cluster string) bool {
 	if q.namespace != "" && q.namespace != o.Namespace {
 		return false
 	}
-	for _, wanted := range []string{q.hostedCluster, q.cluster} {
-		if wanted != "" && wanted != cluster && wanted != o.Namespace+"/"+cluster {
-			return false
-		}
-	}
-	if !q.shard.includesCluster(o.Namespace, cluster) {
+	if !q.matchesCluster(o.Namespace, cluster) || !q.shard.includesCluster(o.Namespace, cluster) {
 		return false
 	}
 	return q.matchesSelectors == nil || q.matchesSelectors(o)
+}
+
+// matchesCluster applies --cluster and --hosted-cluster.
+func (q query) matchesCluster(namespace, cluster string) bool {
+	for _, wanted := range []string{q.hostedCluster, q.cluster} {
+		if wanted != "" && wanted != cluster && wanted != namespace+"/"+cluster {
+			return false
+		}
+	}
+	return true
 }
 
 // isOpenEnded reports whether the query would also select the pools of a Cluster that is created later.

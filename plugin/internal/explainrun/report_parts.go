@@ -8,11 +8,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolname"
 )
 
-// assessNamedMachines handles `explain machine/NAME`. A Machine is explained as a part of its pool, so
+// assessNamedMachines handles machine/NAME and node/NAME. A Machine is explained as a part of its pool, so
 // it is added to that pool's health report.
 func assessNamedMachines(explained explanation) {
 	for _, part := range explained.scope.machinesAndSecrets.found {
-		if part.Kind != poolname.Machine {
+		if part.Kind == poolname.Secret || part.object == nil {
 			continue
 		}
 

@@ -30,10 +30,10 @@ func selectPools(req *Request, q query, s *model.Snapshot) selection {
 	}
 	isSelected, unmatched := matchPools(q, sc.resolvedNames, all, namedByDeployment)
 
-	// A name that matches no pool may be that of a Machine, a Secret or a cluster without pools.
+	// A name that matches no pool may be that of a Machine, a Node, a Secret or a cluster without pools.
 	var emptyClusters []*model.Object
 	if q.isSingleReport {
-		finder := partFinder{snapshot: s, pools: all, namespace: req.Selection.Namespace}
+		finder := partFinder{snapshot: s, pools: all, query: q, namespace: req.Selection.Namespace}
 		sc.machinesAndSecrets, unmatched = findNamedParts(finder, q.args, unmatched)
 		for _, part := range sc.machinesAndSecrets.found {
 			isSelected[part.pool] = true

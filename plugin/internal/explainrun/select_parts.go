@@ -22,10 +22,11 @@ type namedParts struct {
 	missing []poolname.Part
 }
 
-// namedPart is a Machine or Secret that the user named.
+// namedPart is a Machine, Node or Secret that the user named.
 type namedPart struct {
 	poolname.Part
-	// object is nil for a Secret that is not in the input, but whose name matches a pool.
+	// object is the Secret, the Machine, or the Node's Machine. It is nil for a Secret that is not in the input,
+	// but whose name matches a pool, and for a Node without a Machine.
 	object *model.Object
 	// pool is nil if the input lacks it, or if there is none.
 	pool *model.Object
@@ -75,6 +76,7 @@ func findNamedParts(finder partFinder, args []string, unmatched []poolname.Ref) 
 type partFinder struct {
 	snapshot *model.Snapshot
 	pools    poolSet
+	query    query
 	// namespace is the value of -n. It applies to a part that is named without one.
 	namespace string
 }
@@ -83,12 +85,16 @@ type partFinder struct {
 func (f partFinder) find(part poolname.Part) []namedPart {
 	var found []namedPart
 	for _, o := range f.snapshot.List(kindOfPart(part), "") {
-		if o.Name != part.Name {
+		if !part.Matches(o) {
 			continue
 		}
 		if pool := f.poolOf(o); f.matchesNamespace(part, o.Namespace, pool) {
 			found = append(found, namedPart{Part: part, object: o, pool: pool})
 		}
+	}
+	if part.Kind == poolname.Node {
+		found = append(found, f.findNodeInMachinePools(part, found)...)
+		return lists.Filter(found, func(node namedPart) bool { return f.query.matchesCluster(node.cluster()) })
 	}
 	if len(found) == 0 && part.Kind == poolname.Secret {
 		return f.inferSecretFromName(part)

@@ -66,9 +66,9 @@ func resourceOfKind(gk model.GroupKind) source.Resource {
 	return source.Resource{Group: gk.Group, Name: "*", Matches: func(kind string) bool { return kind == gk.Kind }, Optional: true}
 }
 
-// ListByName finds the objects of a name in a namespace, or in all if that is "". It lists, because our
+// ListMatching finds the objects that match in a namespace, or in all if that is "". It lists, because our
 // roles may not allow get. Of Secrets it reads only metadata. If the list is refused, the problems say so.
-func ListByName(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace, name string) ([]*model.Object, []model.Problem, error) {
+func ListMatching(ctx context.Context, c *source.Cluster, gk model.GroupKind, namespace string, matches func(*model.Object) bool) ([]*model.Object, []model.Problem, error) {
 	resource := resourceOfKind(gk)
 	if secrets := source.SecretResource(); gk.Group == secrets.Group && gk.Kind == secrets.Kind {
 		resource = secrets
@@ -82,8 +82,7 @@ func ListByName(ctx context.Context, c *source.Cluster, gk model.GroupKind, name
 	if err != nil {
 		return nil, nil, err
 	}
-	named := lists.Filter(r.Objects(gk), func(o *model.Object) bool { return o.Name == name })
-	return named, r.Snapshot().Problems(), nil
+	return lists.Filter(r.Objects(gk), matches), r.Snapshot().Problems(), nil
 }
 
 // Providers lists clusterctl's inventory.

@@ -59,9 +59,9 @@ func TestPagesFitAScreen(t *testing.T) {
 	for _, name := range doc.Names() {
 		for _, width := range []int{80, 120} {
 			page := demoReport(t, name).Text(report.Style{Width: width})
-			assert.LessOrEqual(t, strings.Count(page, "\n"), 40, page)
+			assert.LessOrEqual(t, strings.Count(page, "\n"), 50, page)
 			if strings.HasPrefix(name, "nodepool") {
-				assert.Contains(t, page, "\nSecrets  ", name)
+				assert.Contains(t, page, "\nSecrets\n", name)
 			}
 		}
 	}

@@ -50,6 +50,7 @@ Copy a pool's name from a report, or use one of these forms:
   np/NAME       a HyperShift NodePool
   cluster/NAME  all pools of a Cluster
   machine/NAME  the pool that a Machine belongs to
+  node/NAME     the pool that a Node belongs to
   secret/NAME   a NodePool's Secret, and whether it is safe to delete
 
 explain reads the management cluster, or saved objects that you pass with -f. Manifests from git
@@ -81,6 +82,7 @@ have no status, so for them explain shows only which edits would replace each po
 	fs := cmd.Flags()
 	o.InputOptions.AddFlags(fs)
 	o.AddSelectionFlags(cmd)
+	cmd.ValidArgsFunction = o.CompletePoolsAndParts
 	o.OutputOptions.AddFlags(fs)
 	addFilterFlags(&o.filter, fs)
 	fs.StringVar(&o.Generation, "operator-generation", "auto", cli.GenerationUsage)

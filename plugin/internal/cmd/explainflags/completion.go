@@ -48,13 +48,7 @@ func completedKinds() []completedKind {
 //	explain NAMESPACE/<tab> nothing
 func (o *Options) completePools(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 	offer := func(kinds []completedKind, prefix string) []string {
-		var out []string
-		for _, name := range o.objectNames(cmd.Context(), kinds) {
-			if strings.HasPrefix(prefix+name, typed) && !slices.Contains(args, prefix+name) {
-				out = append(out, prefix+name)
-			}
-		}
-		return out
+		return offers(prefix, o.objectNames(cmd.Context(), kinds), args, typed)
 	}
 
 	directive := cobra.ShellCompDirectiveNoFileComp
@@ -76,6 +70,13 @@ func (o *Options) completePools(cmd *cobra.Command, args []string, typed string)
 		}
 	}
 	return out, directive
+}
+
+// offers puts the prefix before each name, and returns those that fit what is typed and are not yet arguments.
+func offers(prefix string, names, args []string, typed string) []string {
+	return lists.FilterMap(names, func(name string) (string, bool) {
+		return prefix + name, strings.HasPrefix(prefix+name, typed) && !slices.Contains(args, prefix+name)
+	})
 }
 
 func kindsNamedBy(word string) (kinds []completedKind, isKind bool) {
@@ -105,12 +106,14 @@ func (o *Options) objectNames(ctx context.Context, kinds []completedKind) []stri
 		})
 		out = slices.Concat(found...)
 	} else {
-		out = o.objectNamesInFiles(ctx, kinds)
+		out = lists.Map(o.objectsInFiles(ctx, kinds), nameOf)
 	}
 	return lists.SortedUnique(out)
 }
 
-func (o *Options) objectNamesInFiles(ctx context.Context, kinds []completedKind) []string {
+func nameOf(o *model.Object) string { return o.Name }
+
+func (o *Options) objectsInFiles(ctx context.Context, kinds []completedKind) []*model.Object {
 	ctx, cancel := context.WithTimeout(ctx, completion.Timeout)
 	defer cancel()
 	opts := o.FileOptions()
@@ -128,5 +131,5 @@ func (o *Options) objectNamesInFiles(ctx context.Context, kinds []completedKind)
 	if err != nil {
 		return nil
 	}
-	return lists.Map(s.All(), func(object *model.Object) string { return object.Name })
+	return s.All()
 }

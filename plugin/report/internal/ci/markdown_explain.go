@@ -11,14 +11,56 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
-// writeExplain writes the pools. It returns those of the findings that it has not shown as the tag of a cause.
+// writeExplain writes the pools. It returns those of the findings that it has not shown as a tag.
 func (m *markdown) writeExplain(d *explain.Explain, findings []*model.Finding) []*model.Finding {
 	if d.Count() == 0 {
 		return findings
 	}
-	m.printf("**%s**\n\n", escapeMarkdown(explain.HealthCountsText(d)))
-	tagged := m.writeUnhealthyPools(explain.Views(d))
+	tagged := m.writeExplainedPools(d)
 	return lists.Filter(findings, func(f *model.Finding) bool { return !slices.Contains(tagged, f) })
+}
+
+// writeExplainedPools writes the page of one pool, or the table of several.
+func (m *markdown) writeExplainedPools(d *explain.Explain) (tagged []*model.Finding) {
+	pools := explain.Views(d)
+	if len(pools) == 1 {
+		if page := pools[0].Page(); page != nil {
+			return m.writePoolPage(page[0], page[1:])
+		}
+	}
+	m.printf("**%s**\n\n", escapeMarkdown(explain.HealthCountsText(d)))
+	return m.writeUnhealthyPools(pools)
+}
+
+func (m *markdown) writePoolPage(head explain.List, sections []explain.List) (tagged []*model.Finding) {
+	m.printf("**%s**\n\n%s\n\n", escapeMarkdown(head.Title), markdownLines(head.Items))
+	for _, section := range sections {
+		m.printf("#### %s\n\n", escapeMarkdown(section.Title))
+		for _, item := range section.Items {
+			m.printf("- %s\n", escapeMarkdown(item))
+		}
+		m.writeMachines(section.Machines)
+		if len(section.Tags) > 0 {
+			m.printf("\n%s\n", m.explainTags(section.Tags))
+		}
+		m.printf("\n")
+		tagged = append(tagged, section.Tags...)
+	}
+	return tagged
+}
+
+func (m *markdown) writeMachines(t explain.MachineTable) {
+	if len(t.Rows) == 0 {
+		return
+	}
+	m.printf("| Name | Node | Version | Up to date | Status | Age |\n|---|---|---|---|---|---|\n")
+	for _, r := range t.Rows {
+		cells := []string{r.Name, r.Node, r.Version, r.UpToDate, r.Status, r.Age}
+		m.printf("| %s |\n", strings.Join(lists.Map(cells, escapeMarkdown), " | "))
+	}
+	if t.More > 0 {
+		m.printf("| and %s more | | | | | |\n", display.Thousands(t.More))
+	}
 }
 
 // writeUnhealthyPools writes a table with the cause and the next step of each pool that is not Healthy.
@@ -35,7 +77,7 @@ func (m *markdown) writeUnhealthyPools(all []explain.View) (tagged []*model.Find
 		}
 		why, next := pool.WhyAndNext()
 		findings := pool.CauseFindings()
-		m.printf("| %s | %s |\n", display.JoinNonEmpty("<br>", markdownLines(why), m.causeTags(findings)), markdownLines(next))
+		m.printf("| %s | %s |\n", display.JoinNonEmpty("<br>", markdownLines(why), m.explainTags(findings)), markdownLines(next))
 		tagged = append(tagged, findings...)
 	}
 	if more := len(unhealthy) - explain.ManyPools; more > 0 {
@@ -45,8 +87,8 @@ func (m *markdown) writeUnhealthyPools(all []explain.View) (tagged []*model.Find
 	return tagged
 }
 
-// causeTags returns a tag such as "[warning rollout/blocked]" for each rule, with a link to it.
-func (m *markdown) causeTags(findings []*model.Finding) string {
+// explainTags returns a tag such as "[warning rollout/blocked]" for each rule, with a link to it.
+func (m *markdown) explainTags(findings []*model.Finding) string {
 	return strings.Join(lists.Distinct(lists.Map(findings, func(f *model.Finding) string {
 		return `\[` + markdownSeverity(f.Severity) + " " + m.ruleLink(f.Rule) + `\]`
 	})), " ")

@@ -97,9 +97,11 @@ func clusterPoolDetails(p *pools.Pool, shown quotations, style display.Style) st
 	if p.State == pools.Undetermined {
 		writeBullets(s, "Possible states", p.Candidates, func(c pools.State) string { return string(c) })
 	}
-	writeBullets(s, "Machines", p.Versions.Running, func(r pools.Running) string {
-		return display.Count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
-	})
+	if len(p.Health().Machines) == 0 { // Most MachinePools have no Machines that the page could list.
+		writeBullets(s, "Versions", p.Versions.Running, func(r pools.Running) string {
+			return display.Count(r.Machines, "machine") + " with " + cmp.Or(r.Version, "no version")
+		})
+	}
 	writeBullets(s, "History", p.History, func(r pools.Revision) string {
 		return display.JoinNonEmpty("  ", r.At, r.Object, r.Version, display.Count(r.Replicas, "machine"))
 	})

@@ -36,6 +36,7 @@ import (
 type poolPage struct {
 	// Status has the pool's name, Health, Summary, Cause, Advice and Notes.
 	pool.Status
+	report   *health.Report
 	now      time.Time
 	findings []model.Finding
 	// edits are the changes for which the pool rolls, and next is what the controllers do next.
@@ -54,6 +55,7 @@ func nodePoolPage(p *nodepool.Pool) poolPage {
 	assessment := p.Health().Assessment
 	page := poolPage{
 		Status:   nodePoolStatus(p),
+		report:   p.Health(),
 		now:      p.Now(),
 		findings: p.Findings,
 		edits:    CauseTexts(pools.WhyOfNodePool(p)),
@@ -72,6 +74,7 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 	assessment := p.Health().Assessment
 	page := poolPage{
 		Status:   clusterPoolStatus(p),
+		report:   p.Health(),
 		now:      p.Now(),
 		findings: p.Findings,
 		edits:    CauseTexts(p.Why),
@@ -91,8 +94,13 @@ func clusterPoolPage(p *pools.Pool) poolPage {
 // text returns the page without the findings.
 func (p poolPage) text(s display.Style) string { return layOutPage(s, p.sections(s)) }
 
-// These sections can stand in for a finding.
-const causeTitle, secretsTitle = "Cause", "Secrets"
+const (
+	causeTitle    = "Cause"
+	adviceTitle   = "What to do"
+	machinesTitle = "Machines"
+	editsTitle    = "What changed"
+	secretsTitle  = "Secrets"
+)
 
 func (p poolPage) sections(s display.Style) []pageSection {
 	sections := []pageSection{p.head(s)}
@@ -101,13 +109,12 @@ func (p poolPage) sections(s display.Style) []pageSection {
 	}
 	sections = append(sections, p.namedMachineSections()...)
 
-	waiting := newSection("Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
-	waiting.leadSentence = p.waitSentence()
 	sections = append(sections,
 		p.causeSection(s),
-		waiting,
-		newSection("What to do", priorityAdvice, plainParagraphs(p.whatToDo()...)),
-		newSection("What changed", priorityEdits, quotingParagraphs(p.edits...)),
+		p.waitingSection(),
+		newSection(adviceTitle, priorityAdvice, plainParagraphs(p.whatToDo()...)),
+		p.machinesSection(s),
+		newSection(editsTitle, priorityEdits, quotingParagraphs(p.edits...)),
 		newSection("What happens next", priorityNext, plainParagraphs(p.whatNext()...)),
 		newSection("Notes", priorityAdvice, quotingParagraphs(p.notes()...)),
 	)
@@ -177,6 +184,12 @@ func (p poolPage) needForAction() string {
 func (p poolPage) rulesWithSeverity(severity model.Severity) string {
 	rules := lists.FilterMap(p.findings, func(f model.Finding) (string, bool) { return f.Rule, f.Severity == severity && f.Suppressed == nil })
 	return strings.Join(lists.Distinct(rules), " and ")
+}
+
+func (p poolPage) waitingSection() pageSection {
+	waiting := newSection("Waiting", priorityCause, quotingParagraphs(p.waitDetails()...))
+	waiting.leadSentence = p.waitSentence()
+	return waiting
 }
 
 // waitSentence says what the pool waits for. That is worded as the fault which it becomes at its time limit. A

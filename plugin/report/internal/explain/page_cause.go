@@ -95,7 +95,7 @@ func (p poolPage) causeLine(c pool.Cause) string {
 	return c.Line
 }
 
-// causeLines returns the unabridged section as plain sentences, for a table in Markdown.
+// causeLines returns the unabridged section as plain sentences, for HTML and for a table in Markdown.
 func (p poolPage) causeLines() []string {
 	lines := lists.Map(p.causeParagraphs(p.Chain), func(e paragraph) string { return e.text })
 	if plain := p.causeSummary(); plain != "" {

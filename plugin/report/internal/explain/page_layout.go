@@ -39,6 +39,8 @@ type pageSection struct {
 	// leadSentence comes before the entries, and is never cut or dropped.
 	leadSentence string
 	entries      []paragraph
+	// machines is set if the section is their table, for the formats that have tables of their own.
+	machines MachineTable
 	// tags are the findings that the section stands in for.
 	tags []*model.Finding
 	// priority decides which section loses entries first if the page is too long: the lowest.

@@ -100,10 +100,8 @@ func TestManifests(t *testing.T) {
 
 func TestPageQuotesTheCauseOnce(t *testing.T) {
 	for name, message := range map[string]string{"signage": "the disk is full", "drained": "cannot evict pod", "retired": "cannot evict pod", "md/shop-web": "cannot evict pod"} {
-		for _, wide := range []bool{false, true} {
-			text := demo(t, name).Text(display.Style{Wide: wide})
-			assert.Equal(t, 1, strings.Count(text, message), text)
-		}
+		text := demo(t, name).Text(display.Style{})
+		assert.Equal(t, 1, strings.Count(text, message), text)
 	}
 }
 
@@ -165,4 +163,17 @@ func TestAViewSaysBlockedOnce(t *testing.T) {
 	assert.Equal(t, []string{"Blocked", "3/4 up to date", ""}, []string{v.State, v.Progress(), v.Worst()})
 	v = explain.Views(demo(t, "drained"))[0]
 	assert.Equal(t, []string{"NewRollout", "blocked 1/3", "drain-blocked"}, []string{v.State, v.Progress(), v.Worst()})
+}
+
+func TestErrorOnAPageHasItsFix(t *testing.T) {
+	doc := demo(t, "kcp/pay-cp")
+	doc.ClusterPools[0].Findings = []model.Finding{{Rule: "rollout/example", Severity: model.Error, Message: "it is wrong", Fix: &model.Fix{Description: "correct it"}}}
+	assert.Contains(t, doc.Text(display.Style{}), "\nFindings\n  error  rollout/example  it is wrong\n    fix: correct it\n")
+}
+
+func TestPagesWithoutMachines(t *testing.T) {
+	const heading = "\nMachines\n"
+	assert.NotContains(t, demo(t, "kcp/pay-cp").Text(display.Style{}), heading, "no machine changes")
+	assert.Contains(t, demo(t, "kcp/pay-cp").Text(display.Style{Wide: true}), heading)
+	assert.NotContains(t, demo(t, "signage").Text(display.Style{Wide: true}), heading, "it updates in place")
 }

@@ -82,8 +82,10 @@ func (v View) BriefCause() string {
 func (v View) WhyAndNext() (why, next []string) { return v.whyAndNext() }
 
 // CauseFindings returns the findings that say no more than the pool's cause.
-func (v View) CauseFindings() []*model.Finding {
-	return lists.Filter(document.Pointers(v.findings), func(f *model.Finding) bool { return v.tells(causeTitle, f) })
+func (v View) CauseFindings() []*model.Finding { return v.findingsToldBy(causeTitle) }
+
+func (v View) findingsToldBy(title string) []*model.Finding {
+	return lists.Filter(document.Pointers(v.findings), func(f *model.Finding) bool { return v.tells(title, f) })
 }
 
 // PageText returns the pool's page with its findings, without line wrapping.
@@ -100,19 +102,53 @@ func (v View) Summary() string {
 	return p.summary()
 }
 
-// List is a titled part of a pool's page.
+// List is a titled part of a pool's page. It has either Items or Machines.
 type List struct {
-	Title string
-	Items []string
+	Title    string
+	Items    []string
+	Machines MachineTable
+	// Tags are the findings that say no more than this part.
+	Tags []*model.Finding
 }
 
-// Answer returns the main sections of the pool's page: its cause, advice and notes, or else its spec.
-func (v View) Answer() []List {
-	if manifest := v.Manifest(); manifest != nil {
-		return manifest
+// Page returns the pool's page up to its findings. The first list is its head: the pool with its health as the
+// title, and the summary. It returns nil if the pool's details were dropped.
+func (v View) Page() []List {
+	p, known := v.page()
+	if !known {
+		return nil
 	}
-	p, _ := v.page()
-	return []List{{causeTitle, p.causeLines()}, {"What to do", p.whatToDo()}, {"Notes", p.Notes}}
+
+	page := lists.Map(slices.DeleteFunc(p.sections(display.Style{}), pageSection.isEmpty), v.listOf)
+	page[0] = List{Title: display.JoinNonEmpty(" for ", p.ID.String()+": "+string(p.Health), age(p.Since, p.now)), Items: []string{p.summary()}}
+	return page
+}
+
+func (v View) listOf(section pageSection) List {
+	if len(section.machines.Rows) > 0 {
+		return List{Title: section.title, Machines: section.machines}
+	}
+	items := lists.Map(section.entries, func(e paragraph) string { return e.label + e.text })
+	if section.leadSentence != "" {
+		items = slices.Insert(items, 0, section.leadSentence)
+	}
+	return List{Title: section.title, Items: items, Tags: v.findingsToldBy(section.title)}
+}
+
+// Answer returns the sections with which the pool's card in HTML begins, or else its spec. Some may be empty.
+func (v View) Answer() []List {
+	p, known := v.page()
+	if !known || p.manifest != nil {
+		return v.Manifest()
+	}
+	return []List{
+		{Title: causeTitle, Items: p.causeLines()},
+		v.listOf(p.waitingSection()),
+		{Title: adviceTitle, Items: p.whatToDo()},
+		{Title: machinesTitle, Machines: p.machineTable(false)},
+		{Title: editsTitle, Items: p.edits},
+		{Title: "Notes", Items: p.notes()},
+	}
 }
 
 // Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a
@@ -123,5 +159,9 @@ func (v View) Manifest() []List {
 	if m == nil {
 		return nil
 	}
-	return []List{{"Spec", m.spec()}, {"Changing any of these rolls the pool", m.triggers}, {"Not in the input", m.missingObjects}}
+	return []List{
+		{Title: "Spec", Items: m.spec()},
+		{Title: "Changing any of these rolls the pool", Items: m.triggers},
+		{Title: "Not in the input", Items: m.missingObjects},
+	}
 }

@@ -7,17 +7,17 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/tree"
 )
 
-// MachineSentence describes a Machine's phase, age and Node.
-func MachineSentence(m *tree.Object, chains chain.Reader) string {
+// MachineSentence describes a Machine's phase, age and Node. upToDate is nil if that is unknown.
+func MachineSentence(m *tree.Object, upToDate *bool, chains chain.Reader) string {
 	sentence := "it is in phase " + cmp.Or(m.Phase(), "Unknown")
 	if !m.CreatedAt.IsZero() {
 		sentence += ", " + chains.Age(m.CreatedAt) + " old"
 	}
 
 	switch {
-	case m.UpToDate:
+	case upToDate != nil && *upToDate:
 		sentence += " and up to date"
-	case m.Condition("UpToDate").False():
+	case upToDate != nil:
 		sentence += " and outdated"
 	}
 

@@ -1,0 +1,80 @@
+package health
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// MachineState is one of a pool's Machines in a list of them.
+type MachineState struct {
+	Object *model.Object
+	Rank   MachineRank
+	// UpToDate is nil if that is unknown.
+	UpToDate *bool
+	// Step is a short name such as "draining", or "". Since is zero if the input does not date the step.
+	Step  string
+	Since time.Time
+}
+
+// MachineRank says how much a Machine matters to its pool's health.
+type MachineRank int
+
+// The ranks, the most important first.
+const (
+	MachineInCause MachineRank = iota
+	MachineInStep
+	MachineOutdated
+	MachineAtRest
+)
+
+// ListMachines returns the pool's Machines by rank and name. It reuses the steps that Assess has found.
+func ListMachines(r *Report) []MachineState {
+	upToDate := r.upToDateByMachine()
+	states := lists.Map(r.Machines, func(m *model.Object) MachineState {
+		step, isInStep := r.machineSteps[m]
+		state := MachineState{Object: m, Rank: MachineAtRest, UpToDate: upToDate[m], Step: step.name, Since: step.since}
+		switch {
+		case step.isBlamed, slices.ContainsFunc(r.Assessment.Chain, func(l Link) bool { return l.Object == m }):
+			state.Rank = MachineInCause
+		case isInStep:
+			state.Rank = MachineInStep
+		case state.UpToDate != nil && !*state.UpToDate:
+			state.Rank = MachineOutdated
+		}
+		return state
+	})
+	slices.SortFunc(states, func(a, b MachineState) int {
+		return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.Object.Name, b.Object.Name))
+	})
+	return states
+}
+
+// SetComparedMachines records for each Machine that the caller could compare with the pool's spec whether it
+// matches. Input.Current cannot tell a user that, because it also has guesses, and all Machines of a MachinePool.
+func SetComparedMachines(r *Report, upToDate map[*model.Object]bool) { r.comparedMachines = upToDate }
+
+// upToDateByMachine has no entry for a Machine of which that is unknown.
+func (r *Report) upToDateByMachine() map[*model.Object]*bool {
+	answers := map[*model.Object]*bool{}
+	matching := 0
+	for _, m := range r.Machines {
+		if matches, isKnown := r.comparedMachines[m]; isKnown {
+			answers[m] = &matches
+			if matches && !conditions.IsDeleting(m) {
+				matching++
+			}
+		}
+	}
+
+	// If the pool counts fewer, some of these differ in a way that their objects do not show.
+	if counted := r.Assessment.Counts.UpToDate; counted != nil && *counted < matching {
+		maps.DeleteFunc(answers, func(_ *model.Object, matches *bool) bool { return *matches })
+	}
+	return answers
+}

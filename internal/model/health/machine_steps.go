@@ -1,0 +1,81 @@
+package health
+
+import (
+	"slices"
+	"time"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/steps"
+)
+
+// machineStep is the step that a Machine is in.
+type machineStep struct {
+	name  string
+	since time.Time
+	// isBlamed is true if the pool fails at this Machine, or has waited longest for it.
+	isBlamed bool
+}
+
+// findMachineSteps picks one step for each Machine that has any: the blamed one, which may be nil, or else an
+// overdue one.
+func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object]machineStep {
+	candidates := slices.Concat(found.OverdueOrBlocking, found.StillWaiting)
+	if blamed != nil {
+		candidates = slices.Insert(candidates, 0, *blamed)
+	}
+
+	byMachine := map[*model.Object]machineStep{}
+	for _, unmet := range candidates {
+		m := unmet.Object
+		// A Machine that is deleted because its instance failed still reports that failure.
+		isPast := m.Deleting && steps.IsCreation(unmet.Step)
+		if _, hasStep := byMachine[m.Object]; m.IsMachine() && !hasStep && !isPast {
+			byMachine[m.Object] = machineStep{name: shortStepName(unmet), since: unmet.Since, isBlamed: blamed != nil && blamed.Object == m}
+		}
+	}
+	return byMachine
+}
+
+// shortStepName returns words that a duration can follow, or "" for a step of the pool as a whole.
+func shortStepName(unmet steps.Unmet) string {
+	switch {
+	case unmet.ReportAs == steps.Looping: // The loop is older than its latest Machine.
+		return ""
+	case unmet.IsTerminalFailure:
+		return "failed"
+	case unmet.SpecialCase == steps.WrongKubelet:
+		return "wrong kubelet"
+	case unmet.Step == steps.CreateInstance && unmet.Object.HasJoined():
+		return "instance not ready"
+	case unmet.Step == steps.JoinNode && unmet.Object.HasJoined():
+		return "Node not ready"
+	case unmet.Step == steps.MachineConditions && unmet.Condition.Role() == conditions.RolloutProgress:
+		return "updating"
+	case unmet.Step == steps.MachineConditions && unmet.Condition.Role() == conditions.Summary:
+		return "not available"
+	}
+	return shortStepNames[unmet.Step]
+}
+
+var shortStepNames = map[Step]string{
+	steps.Unpause:        "paused",
+	steps.UpdateMachines: "updating",
+
+	steps.ClusterInfrastructure:  "awaiting cluster",
+	steps.InitializeControlPlane: "awaiting control plane",
+	steps.BootstrapData:          "awaiting bootstrap data",
+	steps.CreateInstance:         "provisioning",
+	steps.ServePayload:           "awaiting ignition",
+	steps.FetchIgnition:          "awaiting ignition",
+	steps.JoinNode:               "joining",
+	steps.MachineConditions:      "unhealthy",
+	steps.Remediate:              "awaiting remediation",
+
+	steps.DeletionHooks:    "awaiting hook",
+	steps.Drain:            "draining",
+	steps.DetachVolumes:    "detaching volumes",
+	steps.DeleteInstance:   "deleting instance",
+	steps.DeleteNode:       "deleting Node",
+	steps.RemoveFinalizers: "deleting",
+}
