@@ -76,7 +76,7 @@ var (
 
 // Remarks that have no id.
 var (
-	Verdict            = from("plugin/report/internal/check", "Verdict:")
+	Verdict            = from("plugin/report/internal/document", "Verdict:")
 	DeletionsUnchecked = from("plugin/report/internal/check", "deletions were not checked")
 	CanDrain           = from("plugin/internal/gate/drain", "can drain")
 	CompletionCurrent  = from("plugin/internal/cmd/completion", "is up to date")
