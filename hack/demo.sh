@@ -53,13 +53,13 @@ heading "1. Which Secrets does a NodePool keep while it replaces its machines?"
 run 0 1,3 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
 
 heading "2. Do the worker version pins and the version skew of a Cluster hold?"
-run 1 1,2 check -f examples/pins/new.yaml --base examples/pins/base.yaml
+run 1 1,3,7 check -f examples/pins/new.yaml --base examples/pins/base.yaml
 
 heading "3. Does a Terraform MachinePool module keep its contract?"
-run 1 1 lint examples/pool-module
+run 1 1,2 lint examples/pool-module
 
 heading "4. Did node configuration change without a version bump?"
-run 1 1,2 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
+run 1 1,2,5 render-version diff --base examples/render/old.yaml --head examples/render/new.yaml
 
 # The function's standard output is for kustomize, and repeats as YAML what it tells the user.
 heading "As a kustomize (KRM) function, the plugin fails a build that contains an invalid change"

@@ -77,7 +77,7 @@ func TestGroupedFormats(t *testing.T) {
 	}
 	all := string(render(t, "table", reporttest.Fleet(12), limited(0)))
 	assert.NotContains(t, all, "more (")
-	assert.Contains(t, all, "Cluster team-2/c00011, MachineDeployment/md-0 (all.yaml:12)")
+	assert.Contains(t, all, "Cluster team-2/c00011, MachineDeployment/md-0: md-0 of team-2/c00011 is pinned (all.yaml:12)")
 	assert.Equal(t, 13, strings.Count(string(render(t, "wide", reporttest.Fleet(12), limited(3))), "  pin/ceiling"), "the wide page tells them apart")
 	assert.Equal(t, "1 error, 12 warnings of 1 kind, 0 infos, 12 not evaluated of 1 kind", reporttest.Fleet(12).SummaryLine())
 }

@@ -15,5 +15,5 @@ func TestClustersOfOneName(t *testing.T) {
 		return rollout.Rollout{Kind: "MachineDeployment", Namespace: namespace, Cluster: cluster, Pool: "gpu", Rolls: rollout.Yes, Machines: &two}
 	}
 	d := &Check{Rollouts: []rollout.Rollout{pool("a", "berlin"), pool("a", "rome"), pool("b", "berlin")}}
-	assert.Equal(t, "rolls 6 machines: a/berlin/gpu (2), rome/gpu (2), b/berlin/gpu (2)", VerdictOf(d).lastLine())
+	assert.Equal(t, "passes without a gate: rolls 6 machines: a/berlin/gpu (2), rome/gpu (2), b/berlin/gpu (2)", VerdictOf(d).lastLine())
 }

@@ -58,7 +58,7 @@ func TestUnknownVerdictNamesWhatIsMissing(t *testing.T) {
 		"class of the pool's own Cluster": {
 			rolls: rollout.Unknown, notes: []model.NotEvaluated{class("other"), class("shop")},
 			refused: class("shop").Object,
-			verdict: unknown + "1 pool could not be evaluated", step: class("shop").Because + "\n    -> " + class("shop").How,
+			verdict: unknown + "1 pool could not be evaluated", step: class("shop").How,
 		},
 		"pool without a status": {
 			rolls: rollout.Unknown, refused: class("shop").Object,

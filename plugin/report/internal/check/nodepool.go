@@ -1,6 +1,7 @@
 package check
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -24,15 +25,19 @@ import (
 //	  - spec.taints changes, which does not roll nodes
 //
 // pool.Rollout is the answer in the form that all kinds of pools share. pool.NodePool() has the details.
-func writeNodePool(p *display.Page, pending pendingApprovals, pool verdict.Pool, proviso string) {
+func writeNodePool(p *display.Page, v *Verdict, pool verdict.Pool) {
 	n := pool.NodePool()
 	p.BlankLine()
 	p.Line(p.Bold(display.Clean("NodePool "+NodePoolName(pool))) + "  " + NodePoolChangeText(pool))
-	p.Line("  " + NodePoolVerdictText(pool, proviso))
-	for _, reason := range reasonsWithPlaces(document.Context{Style: p.Style}, n) {
+	p.Line("  " + NodePoolVerdictText(pool, v.Proviso()))
+	for i, reason := range reasonsWithPlaces(document.Context{Style: p.Style}, n) {
+		isInError := func(f *model.Finding) bool { return f.Message == n.Reasons[i] }
+		if !p.Wide && slices.ContainsFunc(v.run.unapprovable, isInError) {
+			continue
+		}
 		p.Line(p.Wrap(display.Clean(reason), "  - ", "    "))
 	}
-	writeApprovals(p, pending, []rollout.Rollout{*pool.Rollout}, "  ")
+	writeApprovals(p, v.pending, []rollout.Rollout{*pool.Rollout}, "  ")
 	if AnswerOf(*pool.Rollout) != Deleted {
 		writeForecast(p, n.Forecast)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
@@ -41,6 +42,7 @@ func notesToShow(d *Check, style display.Style) Notes {
 	routine = slices.DeleteFunc(routine, explainsVerdict)
 
 	important = slices.DeleteFunc(important, VerdictOf(d).repeatsNodePoolCause())
+	important = slices.DeleteFunc(important, VerdictOf(d).repeatsBlockedDeletion())
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
 	isNews := func(n document.Note) bool { return len(n.Places) > 0 || !isAboutAbsentAPI(n.NotEvaluated) }
@@ -62,6 +64,16 @@ func (v *Verdict) repeatsNodePoolCause() func(model.NotEvaluated) bool {
 	return func(n model.NotEvaluated) bool {
 		return n.ID == unevaluatedChangeNoteID && n.Object != nil && causes[objectKey(n.Object)] == n.Because
 	}
+}
+
+// repeatsBlockedDeletion selects the notes about pools that may be pruned, and whose findings say how to keep them.
+// The cause of each pool has the note's reason.
+func (v *Verdict) repeatsBlockedDeletion() func(model.NotEvaluated) bool {
+	blocked := objectsOf(lists.Filter(v.unknown.pools, func(r rollout.Rollout) bool {
+		f := v.pending[keyOfPool(&r)]
+		return f != nil && hasRemedy(f, model.RemedyKeepPool)
+	}))
+	return func(n model.NotEvaluated) bool { return n.ID == "removed" && blocked.has(n.Object) }
 }
 
 // assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.

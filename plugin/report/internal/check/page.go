@@ -136,7 +136,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(*pool.Rollout),
 			isUnaffected: !hasNews(*pool.Rollout) && prediction.Change == "unchanged" && len(prediction.Reasons) == 0,
-			write:        func(p *display.Page) { writeNodePool(p, v.pending, pool, v.Proviso()) },
+			write:        func(p *display.Page) { writeNodePool(p, v, pool) },
 		})
 	}
 	slices.SortStableFunc(paragraphs, func(a, b ownerParagraph) int { return a.rank - b.rank })

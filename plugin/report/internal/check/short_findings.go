@@ -34,7 +34,7 @@ func (d *Check) shortenedRemedies(f *model.Finding) []model.Remedy {
 	return lists.FilterMap(f.Fix.Remedies, func(r model.Remedy) (model.Remedy, bool) {
 		switch {
 		case r.Kind == model.RemedyApprove && d.isResolvedByApproval(f):
-			r.Text = "approve the rollout"
+			r.Text = "approve the change"
 		case r.Kind == model.RemedyKeepPool && VerdictOf(d).unprunedObjects.has(f.Object): // Its owner keeps it.
 			r.Text = "revert the change"
 		}
