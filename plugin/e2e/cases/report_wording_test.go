@@ -29,7 +29,7 @@ func TestReportsSayOnce(t *testing.T) {
 		{name: "p02-md-bootstrap-ref", atTop: []string{"rolls 4 machines"}, once: []string{"no new machine can be created"}},
 		{name: "np-invalid-config-a", once: []string{"holds a Tuned"}},
 		{name: "chart-name-before-strategy-a", once: []string{"use separate commits, and let each sync"}},
-		{name: "normal-scaling-without-a-date", once: []string{"waiting may not be enough"}, never: []string{"you can wait"}},
+		{name: "normal-scaling-without-a-date", once: []string{"Before you wait"}, never: []string{"you can wait"}},
 		{name: "approval-owned-pool-fbd96e67", once: []string{"kubectl delete machinedeployment", "kubectl delete nodepool"}},
 		{name: "old-definition-prunes-a", once: []string{"can sync the new files"}},
 		{name: "unknown-names-input-a", once: []string{"behind an HTTPS proxy"}, never: []string{" ... "}},

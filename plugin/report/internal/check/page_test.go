@@ -26,7 +26,7 @@ func TestPage(t *testing.T) {
 func TestPageOfManyClusters(t *testing.T) {
 	d := reporttest.Blocked()
 	for i := range check.ScreenLines {
-		d.Rollouts = append(d.Rollouts, reporttest.Pool("web", rollout.Unknown))
+		d.Rollouts = append(d.Rollouts, reporttest.Pool(fmt.Sprint("web-", i), rollout.Unknown))
 		d.Rollouts[len(d.Rollouts)-1].Cluster = fmt.Sprintf("shop-%02d", i)
 	}
 	d.Seal()
