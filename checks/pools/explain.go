@@ -97,6 +97,7 @@ func (p *Pool) assessHealth() {
 	in := p.healthInput()
 	in.ReportOf = p.input.healthOfAwaitedPool
 	p.health = health.Assess(in, p.rolloutPlan())
+	health.SetComparedMachines(p.health, p.upToDateByMachine())
 	p.health.Assessment.Notes = append(p.health.Assessment.Notes, p.kubeletNotes()...)
 	if health.MayHaveIgnoredRollback(p.health.Assessment) { // The machines may be up to date or not.
 		p.Rollout.UpToDate, p.Rollout.Old, p.health.Assessment.Counts.UpToDate = nil, nil, nil

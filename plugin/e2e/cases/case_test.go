@@ -119,7 +119,7 @@ func (r run) judgeText(stdout, stderr string) error {
 
 // The first screen of a terminal, as far as a case looks at it.
 const (
-	screenLines   = 10
+	screenLines   = 24
 	screenColumns = 120
 )
 

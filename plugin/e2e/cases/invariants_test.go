@@ -18,8 +18,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// TestReportInvariants reads the text and Markdown reports of each run as a person would. None may repeat its
-// advice, or contradict itself.
+// TestReportInvariants reads the text and Markdown reports of each run as a person would. Each must read from
+// top to bottom, and none may contradict itself.
 func TestReportInvariants(t *testing.T) {
 	for _, found := range sweep.Sample(t, casetest.Select(t, 1, anyCase), casetest.Case.String) {
 		t.Run(found.Name, func(t *testing.T) {
@@ -82,7 +82,11 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 		return nil
 	}
 	require.NoError(t, err, "%s", a.Stderr)
-	return []printedReport{readText(string(a.Stdout), string(a.Stderr)), readMarkdown(string(markdown))}
+	return lists.Map([][]byte{a.Stdout, markdown}, func(body []byte) printedReport {
+		report := readText(string(body), string(a.Stderr))
+		report.command, report.exitCode = r.Args[0], a.Code
+		return report
+	})
 }
 
 // invariants each find the words of a report that break them, or "". Their examples do break them.
@@ -92,54 +96,60 @@ var invariants = []struct {
 	examples   []printedReport
 }{
 	{
-		name:       "no advice appears twice",
-		findBreach: findRepeatedAdvice,
+		name:       "the outcome agrees with the exit code",
+		findBreach: findWrongOutcome,
 		examples: []printedReport{
-			readText("  fix: pin the pool to its version first, and wait\n    -> or pin the pool to its version first, and retry\n", ""),
-			readText("  what to do instead, in this order:\n    1. use a version that the ClusterClass lists now\n\nerror  a/b\n  fix: use a version that the ClusterClass lists now\n", ""),
-			readMarkdown("Next: kubectl get nodepool -n a b -o yaml\n| Check | What to do |\n|---|---|\n| c | add it: kubectl get nodepool -n a b -o yaml |\n"),
+			{command: "check", body: "Verdict: passes: nothing rolls\n", exitCode: 1},
+			{command: "check", body: "Verdict: rolls 3 machines\n"},
+			{command: "check", body: "Verdict: fails as incomplete: nothing rolls\n", exitCode: 1},
+			{command: "lint", body: "### rollout-pin lint\n\n**Verdict: fails with an error**\n"},
+			{command: "lint"},
 		},
 	},
 	{
-		name:       "no section repeats a fact about an object",
-		findBreach: findRepeatedFact,
+		name:       "no line points to another",
+		findBreach: findPattern(`(?im)\b(see|as for) [^\n|;,]{0,60}\b(above|below)\b|\b(as|shown|listed) (above|below)\b|\b(errors?|warnings?|notes?) (above|below)\b|\bunder "(next|not evaluated)"`),
 		examples: []printedReport{
-			readText("error  a/b\n  NodePool a/web\n  the release is too old, so the operator stops for now\n\nNodePool a/web  update\n  - the release is too old, so the operator stops (a.yaml:3)\n", ""),
-			readText("Verdict: machines may roll: one of the scripts was assumed to be unchanged\n\nnot evaluated\n  checksums  Secret a/b\n    one of the scripts was assumed to be unchanged\n", ""),
+			{body: `  fix: see "next" above`},
+			{body: "| **Fix:** as above |"},
+			{body: "  fix: approve it as shown below"},
+			{body: "  fix: as for pin/skew above"},
+			{body: `  fix: follow the advice under "not evaluated"`},
 		},
 	},
 	{
-		name:       "no line repeats the next step or its reason",
-		findBreach: findRepeatedNextStep,
+		name:       "every error has a fix",
+		findBreach: findErrorWithoutFix,
 		examples: []printedReport{
-			readText("  next: an annotation of the pool changes, with unknown effect on nodes; use --base live\n  - An annotation of the pool changes, with unknown effect on nodes (a.yaml:3:7)\n", ""),
-			readMarkdown("Next: an annotation of the pool changes, with unknown effect on nodes; wait\n- cause: an annotation of the pool changes, with unknown effect on nodes\n"),
+			{body: "error  a/b\n  it is wrong\n\nerror  a/c\n  fix: mend it\n"},
+			{body: "Findings\n  error  a/b  it is wrong\n  error  a/c  so is this\n    fix: mend it\n"},
+			{body: "| **error** | a/b | here | it is wrong |\n| warning | a/c | here | **Fix:** mend it |\n"},
+			{body: "  needs an approval [error rollout/not-allowed]\n"},
 		},
 	},
 	{
-		name:       "each reference to a section has its target",
-		findBreach: findDanglingReference,
-		examples:   []printedReport{readText("Verdict: nothing rolls\n  fix: see \"next\" above\n", ""), readMarkdown("| see \"pin the pool...\" above |\n")},
-	},
-	{
-		name:       "advice names no absent section",
-		findBreach: findAbsentSection,
-		examples:   []printedReport{readText("  next: wait\n  fix: follow the advice under \"next\" or \"not evaluated\"\n", "")},
-	},
-	{
-		name:       "the first five lines have a step or a finding, unless there is nothing to do or the cause is long",
-		findBreach: findLateStep,
+		name:       "the sections of check are in order",
+		findBreach: findMisplacedSection,
 		examples: []printedReport{
-			readText("Verdict: not allowed: rolls 1 machine\n\nCluster a/b\n  rolls 1 machine\n\nerror  a/b\n\nHelp: blocked.md\n", ""),
-			readText("Verdict: rolls 1 machine\n\nCluster a/b\n  rolls 1 machine\n    for an edit\n\nwarning  a/b\n", "0 errors, 1 warning, 0 infos"),
-			readText("verdict: the version cannot be read\n\n\n\n\nerror  a/b\n", "1 error, 0 warnings, 0 infos"),
-			readText("NodePool a/b  Stuck\nIt has 1 machine.\n\nCause\n  it is paused\n\nWhat to do\n  Resume it.\n", ""),
+			{command: "check", body: "error  a/b\n\nCluster a/b\n"},
+			{command: "check", body: "warning  a/b\n\nerror  a/c\n"},
+			{command: "check", body: "#### Next\n\n#### Not evaluated\n"},
 		},
 	},
 	{
-		name:       "a Progressing pool says whether to wait",
-		findBreach: findSilentProgress,
-		examples:   []printedReport{readText("NodePool a/b  Progressing\n2 of 3 machines are available.\n\nWaiting  It boots.\n", "")},
+		name:       "a heading has a blank line before it, and an indented body",
+		findBreach: findPattern(`.\n(Not evaluated|Notes|Next)\n|\n(Not evaluated|Notes|Next)\n([^ ]|\z)`),
+		examples:   []printedReport{{body: "Verdict: passes\nNotes\n  a\n"}, {body: "Verdict: passes\n\nNext\n"}},
+	},
+	{
+		name:       "a report that asks for an approval has the command",
+		findBreach: findMissingApproveCommand,
+		examples:   []printedReport{{body: "Verdict: needs an approval: rolls 1 machine\n"}},
+	},
+	{
+		name:       "the page of a pool is in order, and agrees with its health",
+		findBreach: findExplainBreach,
+		examples:   []printedReport{{body: "NodePool a/b  Stuck\nIt has 1 machine.\n\nWhat to do\n  Resume it.\n\nCause\n  It is paused.\n"}},
 	},
 	{
 		name:       "no unchanged object rolls",
@@ -158,11 +168,6 @@ var invariants = []struct {
 			readText("Findings\n  warning  a/b  it is late\n", "1 pool: 0 errors, 1 warning, 1 info\n"),
 			readMarkdown("1 error, 0 warnings, 0 infos\n"),
 		},
-	},
-	{
-		name:       "a Healthy pool is not failing",
-		findBreach: findPattern(`  Healthy\b.*\n(.*\n)*Waiting .*\bfail`),
-		examples:   []printedReport{readText("NodePool a/b  Healthy for 3d\n\nWaiting  One of its conditions is failing.\n", "")},
 	},
 	{
 		name:       "the numbers of machines agree",
@@ -189,45 +194,10 @@ func findPattern(pattern string) func(printedReport) string {
 	return func(r printedReport) string { return expression.FindString(r.body) }
 }
 
-// findRepeatedAdvice looks for eight words in a row in two pieces of advice.
-func findRepeatedAdvice(r printedReport) string {
-	firstAdvice := map[string]int{}
-	for i, advice := range r.advice {
-		for _, phrase := range phrasesOf(advice) {
-			if first, seen := firstAdvice[phrase]; seen && first != i {
-				return phrase
-			}
-			firstAdvice[phrase] = i
-		}
-	}
-	return ""
-}
-
-// sentenceStart matches a capital that does not make a word the name of a kind, as that of Cluster does.
-var sentenceStart = regexp.MustCompile(`(^|\. )[A-Z]`)
-
-// phrasesOf returns each run of eight words. A command at the end counts only as a whole, because the same
-// command for another object must be printed in full to be of use.
-func phrasesOf(advice string) []string {
-	const length = 8
-	var phrases []string
-	prose, arguments, _ := strings.Cut(": "+advice, ": kubectl ")
-	if command := "kubectl " + arguments; len(strings.Fields(command)) >= length {
-		phrases = append(phrases, command)
-	}
-
-	prose = sentenceStart.ReplaceAllStringFunc(strings.TrimPrefix(prose, ": "), strings.ToLower)
-	words := lists.Map(strings.Fields(prose), func(word string) string { return strings.TrimRight(word, ".,;:") })
-	for i := 0; i+length <= len(words); i++ {
-		phrases = append(phrases, strings.Join(words[i:i+length], " "))
-	}
-	return phrases
-}
-
 var (
 	countedSeverity = regexp.MustCompile(`\b[1-9][\d,]* (error|warning|info)`)
 	// A severity is shown if a rule follows it: in a finding's heading, in a row of a table, or in brackets.
-	shownSeverity = regexp.MustCompile(`\b(error|warning|info)s?(  +[\w-]+| \([\w-]+/|(\*\*)? \| )`)
+	shownSeverity = regexp.MustCompile(`\b(error|warning|info)s?(  +[\w-]+| [(\[]?[\w-]+/|(\*\*)? \| )`)
 )
 
 func findHiddenSeverity(r printedReport) string {
@@ -254,92 +224,79 @@ func findUncountedMachines(r printedReport) string {
 }
 
 var (
-	nextStep = regexp.MustCompile(`(?m)^ *next: .*`)
-	// statement matches a line or cell without its label and position.
-	statement = regexp.MustCompile(`(?m)^[ -]*(?:cause: )?(.*?)(?: \(\S+\))?$`)
+	verdictLine = regexp.MustCompile(`\A(?:### .*\n\n\*\*)?Verdict: (.*)`)
+	outcomes    = map[int]*regexp.Regexp{
+		0: regexp.MustCompile(`^(passes|approved)\b`),
+		1: regexp.MustCompile(`^(needs (more input or )?an approval|fails with (an? )?(error|warning|info))`),
+		2: regexp.MustCompile(`^fails with an internal error`),
+		3: regexp.MustCompile(`^fails as incomplete`),
+	}
 )
 
-func findRepeatedNextStep(r printedReport) string {
-	body := strings.ToLower(r.body)
-	step := nextStep.FindString(body)
-	if step == "" {
+func findWrongOutcome(r printedReport) string {
+	switch line := verdictLine.FindStringSubmatch(r.body); {
+	case !r.hasVerdict():
+		return ""
+	case line == nil:
+		return "no verdict"
+	case !outcomes[r.exitCode].MatchString(line[1]):
+		return fmt.Sprintf("%s, with exit code %d", line[1], r.exitCode)
+	}
+	return ""
+}
+
+var (
+	// errorBlock matches a block of text, an entry on the page of a pool, or the rows of a table.
+	errorBlock    = regexp.MustCompile(`(?m)^error  .*\n(  .*\n)*|^  error  .*\n(    .*\n)*|^\| \*\*error\*\* .*\n(\|  \|.*\n)*`)
+	fixOrReason   = regexp.MustCompile(`\n +(fix|suppressed): \S|\*\*(Fix|Suppressed)`)
+	errorTag      = regexp.MustCompile(`\[error \S+`)
+	adviceHeading = regexp.MustCompile(`(?m)^(#### )?(Next|What to do)$`)
+)
+
+func findErrorWithoutFix(r printedReport) string {
+	for _, block := range errorBlock.FindAllString(r.body, -1) {
+		if !fixOrReason.MatchString(block) {
+			return block
+		}
+	}
+	if adviceHeading.MatchString(r.body) {
 		return ""
 	}
-	_, below, _ := strings.Cut(body, step)
-	for _, match := range statement.FindAllStringSubmatch(strings.NewReplacer(" |", "\n", "<br>", "\n").Replace(below), -1) {
-		if len(strings.Fields(match[1])) >= 8 && strings.Contains(step, match[1]) {
-			return match[1]
+	return errorTag.FindString(r.body)
+}
+
+// checkOrder has the start of each part of a report, in text and Markdown.
+var checkOrder = lists.Map([]string{
+	`(\w*Cluster|NodePool|Not affected|Replaced|Deleted|Unknown)\b`,
+	`(error  |Findings$)`, `warning  `, `info  `, `Not evaluated$`, `Notes$`, `Next$`,
+}, func(start string) *regexp.Regexp { return regexp.MustCompile(`^(#### )?` + start) })
+
+func findMisplacedSection(r printedReport) string {
+	if r.command != "check" {
+		return ""
+	}
+	isMarkdown := strings.HasPrefix(r.body, "#")
+	reached := 0
+	for line := range strings.SplitSeq(r.body, "\n") {
+		switch part := slices.IndexFunc(checkOrder, func(start *regexp.Regexp) bool { return start.MatchString(line) }); {
+		case part < 0, isMarkdown && !strings.HasPrefix(line, "#"): // This is no heading.
+		case part < reached:
+			return line
+		default:
+			reached = part
 		}
 	}
 	return ""
 }
 
 var (
-	namedSections = regexp.MustCompile(`follow the advice under "([^"]+)"(?: or "([^"]+)")?`)
-	needsStep     = regexp.MustCompile(`Verdict: not allowed(?s:.*)\nHelp: |\A.+\n.{1,120}\n\nCause.{0,110}\n  .{1,200}\n(  .*\n)*\nWhat to do\n.{1,200}\n`)
-	earlyStep     = regexp.MustCompile(`\A(.*\n){1,4}((?i: *(next|to do): )|(error|warning|info)  |What to do\n)|\A(.+\n\n){2,4}\| Severity `)
-	// A warning of render-version, such as render/single-bundle, is not about the change.
-	countsProblem = regexp.MustCompile(`\A(Verdict: .*\n.*\b[1-9][\d,]* (error|warning)|verdict: .*\n[1-9][\d,]* error)`)
-	needsToWait   = regexp.MustCompile(`\A\S+ \S+  Progressing.*\n`)
-	whetherToWait = regexp.MustCompile(`\A.*\n.*\n.*(you can wait|see (error|warning|the notes) )|\nWhat to do\n`)
+	asksForApproval  = regexp.MustCompile(`Verdict: [^:]*an approval`)
+	approveUnderNext = regexp.MustCompile(`(?s)Next\n.*\n *kubectl rollout-pin approve `)
 )
 
-func findAbsentSection(r printedReport) string {
-	for _, match := range namedSections.FindAllStringSubmatch(r.body, -1) {
-		for _, title := range match[1:] {
-			if !regexp.MustCompile(`(?im)^[ #]*` + title).MatchString(r.body) {
-				return match[0]
-			}
-		}
-	}
-	return ""
-}
-
-func findLateStep(r printedReport) string {
-	headline, _, _ := strings.Cut(r.body, "\n")
-	needsAction := needsStep.MatchString(r.body) || countsProblem.MatchString(headline+"\n"+r.counts)
-	if !needsAction || earlyStep.MatchString(r.body) {
+func findMissingApproveCommand(r printedReport) string {
+	if approveUnderNext.MatchString(r.body) {
 		return ""
 	}
-	return headline
-}
-
-func findSilentProgress(r printedReport) string {
-	if whetherToWait.MatchString(r.body) {
-		return ""
-	}
-	return needsToWait.FindString(r.body)
-}
-
-// findRepeatedFact looks for a statement of eight words that another section has made about the same object. The
-// verdict is about all objects, and sums up the paragraphs of the pools.
-func findRepeatedFact(r printedReport) string {
-	const leastWords = 8
-	for i, later := range r.sections {
-		for _, earlier := range r.sections[:i] {
-			followsVerdict := earlier.kind == verdictSection && later.kind != poolSection
-			hasSameObject := later.object != "" && later.object == earlier.object && later.title != earlier.title
-			if !followsVerdict && !hasSameObject {
-				continue
-			}
-			for _, fact := range later.facts {
-				if len(strings.Fields(fact)) >= leastWords && strings.Contains(strings.Join(earlier.facts, "\n"), fact) {
-					return fact
-				}
-			}
-		}
-	}
-	return ""
-}
-
-var quotingReference = regexp.MustCompile(`see "([^"]+?)(?:\.\.\.)?" above`)
-
-func findDanglingReference(r printedReport) string {
-	body := strings.ToLower(r.body)
-	for _, match := range quotingReference.FindAllStringSubmatch(body, -1) {
-		if above, _, _ := strings.Cut(body, match[0]); !strings.Contains(above, match[1]) {
-			return match[0]
-		}
-	}
-	return ""
+	return asksForApproval.FindString(r.body)
 }

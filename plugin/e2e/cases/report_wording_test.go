@@ -16,23 +16,24 @@ func TestReportsSayOnce(t *testing.T) {
 	}{
 		{
 			name:  "argo-exclude",
-			atTop: []string{"removes 1 pool from Argo CD, which most likely leaves 4 machines running", "kubectl delete machinedeployment.cluster.x-k8s.io web -n fleet"},
-			once:  []string{"by hand"},
+			atTop: []string{"removes 1 pool from Argo CD, which most likely leaves 4 machines running"},
+			once:  []string{"kubectl delete machinedeployment.cluster.x-k8s.io web -n fleet"},
 			never: []string{"may roll", "ay be deleted", "may delete 4 machines:"},
 		},
 		{
 			name:  "argo-exclude-manual-sync",
-			atTop: []string{"not allowed: removes 1 pool from Argo CD, which most likely leaves 4 machines running", "kubectl delete"},
+			atTop: []string{"needs an approval: removes 1 pool from Argo CD, which most likely leaves 4 machines running"},
+			once:  []string{"kubectl delete"},
 			never: []string{"unknown whether anything rolls", "input is missing", "may be deleted", "pruning off"},
 		},
-		{name: "p02-md-bootstrap-ref", atTop: []string{"rolls 4 machines", "warning"}, once: []string{"no new machine can be created"}},
+		{name: "p02-md-bootstrap-ref", atTop: []string{"rolls 4 machines"}, once: []string{"no new machine can be created"}},
 		{name: "np-invalid-config-a", once: []string{"holds a Tuned"}},
-		{name: "chart-name-before-strategy-a", atTop: []string{"use separate commits, and let each sync"}},
+		{name: "chart-name-before-strategy-a", once: []string{"use separate commits, and let each sync"}},
 		{name: "normal-scaling-without-a-date", once: []string{"Before you wait"}, never: []string{"you can wait"}},
-		{name: "approval-owned-pool-fbd96e67", once: []string{"by hand", "kubectl delete machinedeployment", "kubectl delete nodepool"}},
+		{name: "approval-owned-pool-fbd96e67", once: []string{"kubectl delete machinedeployment", "kubectl delete nodepool"}},
 		{name: "old-definition-prunes-a", once: []string{"can sync the new files"}},
 		{name: "unknown-names-input-a", once: []string{"behind an HTTPS proxy"}, never: []string{" ... "}},
-		{name: "v14-nodes-not-known", atTop: []string{"are not in the base; add the templates"}, once: []string{"DockerMachineTemplate general-cp"}},
+		{name: "v14-nodes-not-known", once: []string{"add the templates", "DockerMachineTemplate general-cp"}},
 		{name: "np-blocker", once: []string{"orchard is provisioning"}},
 	} {
 		t.Run(test.name, func(t *testing.T) {

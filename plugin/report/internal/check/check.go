@@ -1,8 +1,10 @@
 package check
 
 import (
+	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/predict"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -55,6 +57,10 @@ type Check struct {
 	VerdictShown bool
 	// gated is true if a limit such as --no-rollout is set.
 	gated bool
+	// hasApprovedUnits is true if a change that could not be evaluated has an approval.
+	hasApprovedUnits bool
+	// windowStarts are the times at which the windows of the approvals open, if they have not yet.
+	windowStarts []time.Time
 
 	// deletionsUnchecked is true if the base is a cluster, and it is not known which of its objects
 	// came from the input.
@@ -67,6 +73,8 @@ type Check struct {
 	nothingDiffers bool
 	// breaksBuild is true if a unit stops building with the change.
 	breaksBuild bool
+	// hasUnrenderablePart is true if the effect of the change stays unknown with any input.
+	hasUnrenderablePart bool
 	// ifAccepted has the further verdicts and changes that follow if the user accepts the errors. It may be nil.
 	ifAccepted *Check
 
@@ -79,15 +87,18 @@ type Check struct {
 // Of returns the report for a finished evaluation.
 func Of(profile string, r *evaluate.Result) *Check {
 	d := &Check{
-		Base:               document.Base{Name: "check", Summary: document.Summary{Objects: r.Objects}},
-		Profile:            profile,
-		Changes:            r.Changes,
-		gated:              len(r.Gate.Targets) > 0,
-		deletionsUnchecked: r.DeletionsUnchecked,
-		refusedReads:       evaluate.RefusedReads(r),
-		onlyInBase:         len(r.OnlyInBase),
-		breaksBuild:        breaksBuild(r),
-		decided:            true,
+		Base:                document.Base{Name: "check", Summary: document.Summary{Objects: r.Objects}},
+		Profile:             profile,
+		Changes:             r.Changes,
+		gated:               len(r.Gate.Targets) > 0,
+		hasApprovedUnits:    len(r.Gate.ApprovedUnits) > 0,
+		windowStarts:        r.Gate.Windows,
+		deletionsUnchecked:  r.DeletionsUnchecked,
+		refusedReads:        evaluate.RefusedReads(r),
+		onlyInBase:          len(r.OnlyInBase),
+		breaksBuild:         breaksBuild(r),
+		hasUnrenderablePart: slices.ContainsFunc(r.Gaps, isUnrenderable),
+		decided:             true,
 	}
 	d.setVerdicts(&r.Verdicts)
 	if further := evaluate.IfAccepted(r); further != nil {
@@ -115,17 +126,25 @@ func (d *Check) Seal() {
 	d.cachedVerdict = sync.OnceValue(d.computeVerdict) // lazy, since JSON and similar formats do not use it
 }
 
-// Verdict says in one line what the change does to machines, and whether the gate refuses
-// it. It is empty when the input has no pools.
-func (d *Check) Verdict() string { return VerdictOf(d).String() }
+// Verdict says in one line whether the run passes, and what the change does to machines. It is empty when
+// the input has no pools.
+func (d *Check) Verdict() string {
+	if d.Effect() == "" {
+		return ""
+	}
+	return VerdictOf(d).String()
+}
 
 // Assumption returns what the Verdict assumes and the input cannot show, or "".
 func (d *Check) Assumption() string { return VerdictOf(d).Assumption() }
 
-// Effect returns the Verdict without the prefix that says whether the gate allows the change.
-func (d *Check) Effect() string { return VerdictOf(d).summary(MachinesAndPoolsText) }
+// Effect says what the change does to machines, for a text that does not begin with the outcome of the run.
+func (d *Check) Effect() string {
+	v := VerdictOf(d)
+	return v.summary(phrasing{describePools: MachinesAndPoolsText, failure: v.failureText(), mayRoll: v.mayRollText()})
+}
 
-// SummaryLine returns the end of the output: what rolls, and then a line that counts objects and
+// SummaryLine returns the end of the output: the verdict, and then a line that counts objects and
 // findings.
 func (d *Check) SummaryLine() string {
 	groups := lists.Map(groupByRule(d.Findings()), func(g RuleGroup) []*model.Finding { return g })
@@ -133,8 +152,8 @@ func (d *Check) SummaryLine() string {
 	if len(d.Rollouts) > 0 {
 		line += "; evaluated with Cluster API " + rollout.ClusterAPI
 	}
-	if text := VerdictOf(d).lastLine(); text != "" && !d.VerdictShown {
-		return display.Clean(text) + "\n" + line
+	if !d.VerdictShown {
+		return display.Clean(VerdictOf(d).lastLine()) + "\n" + line
 	}
 	return line
 }

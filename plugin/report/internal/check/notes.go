@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/said"
 )
 
 // Notes is the "not evaluated" section of a report: the checks that lacked input.
@@ -37,19 +37,43 @@ func notesToShow(d *Check, style display.Style) Notes {
 	}
 
 	important, routine := evidence.Fold(slices.DeleteFunc(slices.Clone(all), VerdictOf(d).isAboutUnpruned), d.NodePools)
+	explainsVerdict := func(n model.NotEvaluated) bool { return n.ID == VerdictOf(d).unknown.firstMissing.note.ID }
+	important = append(important, lists.Filter(routine, explainsVerdict)...)
+	routine = slices.DeleteFunc(routine, explainsVerdict)
+
+	important = slices.DeleteFunc(important, VerdictOf(d).repeatsNodePoolCause())
+	important = slices.DeleteFunc(important, VerdictOf(d).repeatsBlockedDeletion())
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
 	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
-	top := VerdictOf(d).Record()
-	isNews := func(n document.Note) bool {
-		isInVerdict := isAboutAbsentAPI(n.NotEvaluated) || top.Covers(n.Because, n.How)
-		return len(n.Places) > 0 || !isInVerdict
-	}
+	isNews := func(n document.Note) bool { return len(n.Places) > 0 || !isAboutAbsentAPI(n.NotEvaluated) }
 	return Notes{
 		Shown:             lists.Filter(grouped, isNews),
 		routine:           routine,
 		hasImportant:      len(important) > 0,
 		comparedWithFiles: slices.ContainsFunc(routine, assumesBaseIsApplied),
 	}
+}
+
+// repeatsNodePoolCause selects the notes whose reason the report gives as the cause of an unknown NodePool. They
+// get no entry, and NextSteps has their advice.
+func (v *Verdict) repeatsNodePoolCause() func(model.NotEvaluated) bool {
+	causes := map[model.ObjectRef]string{}
+	for _, r := range lists.Filter(v.unknown.pools, isNodePool) {
+		causes[model.ObjectRef{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}] = r.Summary()
+	}
+	return func(n model.NotEvaluated) bool {
+		return n.ID == unevaluatedChangeNoteID && n.Object != nil && causes[objectKey(n.Object)] == n.Because
+	}
+}
+
+// repeatsBlockedDeletion selects the notes about pools that may be pruned, and whose findings say how to keep them.
+// The cause of each pool has the note's reason.
+func (v *Verdict) repeatsBlockedDeletion() func(model.NotEvaluated) bool {
+	blocked := objectsOf(lists.Filter(v.unknown.pools, func(r rollout.Rollout) bool {
+		f := v.pending[keyOfPool(&r)]
+		return f != nil && hasRemedy(f, model.RemedyKeepPool)
+	}))
+	return func(n model.NotEvaluated) bool { return n.ID == "removed" && blocked.has(n.Object) }
 }
 
 // assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.
@@ -121,14 +145,13 @@ func (n Notes) foldedLine() string {
 	return subject + ": " + advice
 }
 
-func writeNotes(p *display.Page, record *said.Record, notes Notes) {
-	document.WriteNotes(p, record, notes.Shown)
+func writeNotes(p *display.Page, notes Notes) {
+	document.WriteNotes(p, notes.Shown)
 	switch {
 	case len(notes.routine) == 0: // nothing is folded
 	case len(notes.Shown) > 0:
 		p.Line(p.Wrap(notes.foldedLine(), "  ", "    "))
 	default:
-		p.BlankLine()
-		p.Line(p.Wrap(p.Yellow("not evaluated")+": "+notes.foldedLine(), "", "  "))
+		document.WriteSection(p, document.NotEvaluatedTitle, notes.foldedLine())
 	}
 }

@@ -18,12 +18,15 @@ import (
 // Verdict holds the facts behind the first line of the `check` report, which says what a change does to
 // machines, and whether the run passes:
 //
-//	not allowed: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool
+//	needs an approval: deletes 3 machines in 1 pool; rolls 5 machines in 1 pool and 1 NodePool
 //
 // All formats take their wording from this value, so that they agree.
 type Verdict struct {
 	// Impact holds the affected pools.
-	Impact  Impact
+	Impact Impact
+	// outcome says whether the run passes, as in "needs an approval".
+	outcome string
+	pending pendingApprovals
 	run     runResult
 	refused admissionRefusals
 	unknown unknowns
@@ -50,12 +53,13 @@ type Verdict struct {
 	onlyInBase      int // existing pools that the input lacks
 
 	// These are mentioned even if the run passes.
-	changedControllers []string          // controllers that the change itself upgrades or reconfigures
-	notCovered         []evaluate.Change // changes outside the scope of the rules
-	excluded           int               // changes that the user excluded
-	absentAPIs         []string          // says if the cluster lacks Cluster API or HyperShift
-	deletionsUnchecked bool
-	breaksBuild        bool
+	changedControllers  []string          // controllers that the change itself upgrades or reconfigures
+	notCovered          []evaluate.Change // changes outside the scope of the rules
+	excluded            int               // changes that the user excluded
+	absentAPIs          []string          // says if the cluster lacks Cluster API or HyperShift
+	deletionsUnchecked  bool
+	breaksBuild         bool
+	hasUnrenderablePart bool
 
 	// poolsDependingOnPins are the pools whose answer assumes that a per-pool Kubernetes version is honored.
 	poolsDependingOnPins []string
@@ -97,12 +101,13 @@ func (d *Check) computeVerdict() *Verdict {
 		unreadFiles:     d.countUnreadFiles(),
 		onlyInBase:      d.onlyInBase,
 
-		changedControllers: advisory.Changed(d.Result.Findings),
-		notCovered:         d.changesWithDisposition(evaluate.NotCovered),
-		excluded:           len(d.changesWithDisposition(evaluate.Excluded)),
-		absentAPIs:         d.absentAPIs(),
-		deletionsUnchecked: d.deletionsUnchecked,
-		breaksBuild:        d.breaksBuild,
+		changedControllers:  advisory.Changed(d.Result.Findings),
+		notCovered:          d.changesWithDisposition(evaluate.NotCovered),
+		excluded:            len(d.changesWithDisposition(evaluate.Excluded)),
+		absentAPIs:          d.absentAPIs(),
+		deletionsUnchecked:  d.deletionsUnchecked,
+		breaksBuild:         d.breaksBuild,
+		hasUnrenderablePart: d.hasUnrenderablePart,
 
 		poolsDependingOnPins:      d.poolsDependingOnPins(),
 		assumesClusterMatchesBase: slices.ContainsFunc(findings, assumesClusterMatchesBase),
@@ -114,6 +119,8 @@ func (d *Check) computeVerdict() *Verdict {
 			v.scaledDown += p.ScaledDown
 		}
 	}
+	v.pending = d.pendingApprovals(pools)
+	v.outcome = d.outcomeText(v)
 	return v
 }
 

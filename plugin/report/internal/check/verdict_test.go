@@ -14,7 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/reporttest"
 )
 
-func TestVerdict(t *testing.T) {
+func TestEffect(t *testing.T) {
 	pool := func(rolls rollout.Answer) []rollout.Rollout { return []rollout.Rollout{reporttest.Pool("web", rolls)} }
 	finding := func(rule, kind, name string) model.Finding {
 		return model.Finding{Rule: rule, Severity: model.Error, Object: reporttest.Object(kind, "prod", name)}
@@ -65,7 +65,7 @@ func TestVerdict(t *testing.T) {
 		{
 			name: "everything at once", pools: slices.Concat(pool(rollout.Unknown), pool(rollout.Yes), deleted, pool(rollout.Refused)),
 			findings: []model.Finding{refusal, notKnown}, gated: true,
-			want: "not allowed: the change would be refused for 1 Cluster and DockerMachineTemplate prod/db; deletes 3 machines in 1 pool; " +
+			want: "the change would be refused for 1 Cluster and DockerMachineTemplate prod/db; deletes 3 machines in 1 pool; " +
 				rolls + "; 1 pool could not be evaluated",
 		},
 		{
@@ -79,11 +79,11 @@ func TestVerdict(t *testing.T) {
 		},
 		{
 			name: "refusal and unknown", pools: pool(rollout.Unknown), findings: []model.Finding{refusal, notKnown}, gated: true,
-			want: "not allowed: " + refused + "; unknown whether anything rolls, because 1 pool could not be evaluated",
+			want: refused + "; unknown whether anything rolls, because 1 pool could not be evaluated",
 		},
 		{
 			name: "unknown that cannot fail", pools: pool(rollout.Unknown), findings: []model.Finding{notKnown}, gated: true, failOn: "never",
-			want: "not allowed: machines may roll: 1 pool could not be evaluated; passes only because of --fail-on never",
+			want: "machines may roll: 1 pool could not be evaluated",
 		},
 		{name: "nothing that could fail", pools: pool(rollout.Yes), gated: true, failOn: "never", want: rolls},
 		{name: "unknown passes the gate", pools: pool(rollout.Unknown), gated: true, want: "machines may roll, which is allowed: 1 pool could not be evaluated"},
@@ -98,7 +98,7 @@ func TestVerdict(t *testing.T) {
 		d := check.Of("", &result)
 		d.FailOn = c.failOn
 		d.Seal()
-		assert.Equal(t, c.want, d.Verdict(), c.name)
+		assert.Equal(t, c.want, d.Effect(), c.name)
 		assert.Same(t, check.VerdictOf(d), check.VerdictOf(d), c.name)
 	}
 }
