@@ -30,14 +30,14 @@ func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object
 		m := unmet.Object
 		// A Machine that is deleted because its instance failed still reports that failure.
 		isPast := m.Deleting && steps.IsCreation(unmet.Step)
-		if _, hasStep := byMachine[m.Object]; m.IsMachine() && !hasStep && !isPast {
+		if m.IsMachine() && !isPast && byMachine[m.Object].name == "" {
 			byMachine[m.Object] = machineStep{name: shortStepName(unmet), since: unmet.Since, isBlamed: blamed != nil && blamed.Object == m}
 		}
 	}
 	return byMachine
 }
 
-// shortStepName returns words that a duration can follow, or "" for a step of the pool as a whole.
+// shortStepName returns words that a duration can follow, or "" if the Machine's phase says it better.
 func shortStepName(unmet steps.Unmet) string {
 	switch {
 	case unmet.ReportAs == steps.Looping: // The loop is older than its latest Machine.
@@ -48,12 +48,16 @@ func shortStepName(unmet steps.Unmet) string {
 		return "wrong kubelet"
 	case unmet.Step == steps.CreateInstance && unmet.Object.HasJoined():
 		return "instance not ready"
+	case unmet.Step == steps.JoinNode && unmet.Object.HasJoined() && unmet.Condition.Status == "Unknown":
+		return "Node status unknown"
 	case unmet.Step == steps.JoinNode && unmet.Object.HasJoined():
 		return "Node not ready"
 	case unmet.Step == steps.MachineConditions && unmet.Condition.Role() == conditions.RolloutProgress:
 		return "updating"
 	case unmet.Step == steps.MachineConditions && unmet.Condition.Role() == conditions.Summary:
 		return "not available"
+	case unmet.Step == steps.MachineConditions && unmet.Condition.Role() == conditions.ProviderDefined && !unmet.IsOverdue():
+		return "" // Its meaning is unknown, and the pool may be Healthy.
 	}
 	return shortStepNames[unmet.Step]
 }

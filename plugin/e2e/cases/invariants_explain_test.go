@@ -18,7 +18,7 @@ var (
 	pageHeading  = regexp.MustCompile(`(?m)^(?:#### )?(` + strings.Join(pageOrder, "|") + `)(  .*)?$`)
 	// failingWait matches our own sentence, which comes first in the section.
 	failingWait      = regexp.MustCompile(`\n(#### )?Waiting\n+.*\bfail`)
-	verdictOnWaiting = regexp.MustCompile(`you can wait|waiting may not be enough|needs attention`)
+	verdictOnWaiting = regexp.MustCompile(`you can wait|Before you wait|Nothing is overdue|needs attention`)
 	outdatedRow      = regexp.MustCompile(`(?m)^(  \S+   +\S+   +\S+   +no   |(\| \S+ ){3}\| no \|)`)
 )
 

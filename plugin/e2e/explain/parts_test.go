@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -112,6 +114,28 @@ func TestLivePartsInEitherNamespace(t *testing.T) {
 		}
 		assert.Contains(t, explain(leftover), "Safe to delete: yes", where)
 		assert.Contains(t, explain("machine/workers-x4vzt-b8n5c"), "\nMachine workers-x4vzt-b8n5c\n", where)
+	}
+}
+
+func TestLiveNodeIsFoundThroughItsMachine(t *testing.T) {
+	s := fakekube.New(t)
+	input := strings.ReplaceAll(fixture.Read(t, leftovers), "nodeRef: {name: workers-x4vzt-b8n5c}", "nodeRef: {name: ip-10-0-4-7}")
+	file := filepath.Join(t.TempDir(), "input.yaml")
+	require.NoError(t, os.WriteFile(file, []byte(input), 0o600))
+	s.Add(t, strings.NewReplacer("v1beta2", "v1beta1", "upToDateReplicas", "updatedReplicas").Replace(asDocuments(t, file)))
+	kubeconfig := s.Kubeconfig(t, "", "east")
+
+	for _, where := range []string{"--namespace=clusters", "--namespace=clusters-shop", "-A"} {
+		t.Run(where, func(t *testing.T) {
+			got := program.RunLive(t, kubeconfig, "explain", "node/ip-10-0-4-7", "--now", "2026-09-20T10:30:00Z", where)
+			assert.Contains(t, got.Stdout, "\nMachine workers-x4vzt-b8n5c\n", got.Stderr)
+
+			got = program.Run(t, "__complete", "explain", "--kubeconfig", kubeconfig, "--cache-dir", t.TempDir(), where, "node/ip")
+			assert.Contains(t, got.Stdout, "node/ip-10-0-4-7\n")
+		})
+	}
+	for _, request := range s.Requests() {
+		assert.NotContains(t, request, "/nodes")
 	}
 }
 

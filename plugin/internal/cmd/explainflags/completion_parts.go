@@ -51,11 +51,24 @@ func (o *Options) partNames(ctx context.Context, kind string) []string {
 	return lists.FilterMap(objects, func(m *model.Object) (string, bool) { return m.Name, m.GroupKind() == machineKind })
 }
 
-// livePoolsAndMachines reads as explain does, because the Machines of a NodePool are in another namespace. It
-// ignores errors.
+// livePoolsAndMachines gives up after the timeout. It needs a goroutine, because API discovery takes no context.
 func (o *Options) livePoolsAndMachines(ctx context.Context) []*model.Object {
 	ctx, cancel := context.WithTimeout(ctx, completion.Timeout)
 	defer cancel()
+
+	read := make(chan []*model.Object, 1)
+	go func() { read <- o.readPoolsAndMachines(ctx) }()
+	select {
+	case objects := <-read:
+		return objects
+	case <-ctx.Done():
+		return nil
+	}
+}
+
+// readPoolsAndMachines reads as explain does, because the Machines of a NodePool are in another namespace. It
+// ignores errors.
+func (o *Options) readPoolsAndMachines(ctx context.Context) []*model.Object {
 	c, err := live.Open(o.Config)
 	if err != nil {
 		return nil

@@ -167,11 +167,11 @@ func (p poolPage) needForAction() string {
 	isBusy := p.Health == health.Progressing || p.Health == health.Deleting
 	switch warnings := p.rulesWithSeverity(model.Warning); {
 	case isBusy && warnings != "":
-		return "Nothing is overdue yet, but the pool needs attention because of warning " + warnings + "."
+		return "Nothing is overdue yet, but the pool has warning " + warnings + "."
 	case warnings != "":
-		return "The pool needs attention because of warning " + warnings + "."
+		return "The pool has warning " + warnings + "."
 	case isBusy && len(p.notes()) > 0: // A note may say that the input has no times.
-		return "Nothing is known to be overdue, but waiting may not be enough."
+		return "Before you wait, make sure that the pool is making progress."
 	case isBusy && p.wait.Report.Message != "": // Only a person can tell from a provider's words that a retry is futile.
 		return "Nothing is overdue yet, so you can wait, unless a controller reports a lasting fault."
 	case isBusy:
