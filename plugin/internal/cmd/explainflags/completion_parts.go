@@ -2,6 +2,7 @@ package explainflags
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -85,6 +86,13 @@ func (o *Options) readPoolsAndMachines(ctx context.Context) []*model.Object {
 	s, err := live.Pools(ctx, c, namespaces, nil)
 	if err != nil {
 		return nil
+	}
+
+	// The namespace of a hosted control plane has Machines, but their NodePools are elsewhere.
+	if !o.AllNamespaces && len(s.List(machineKind, "")) == 0 {
+		if machines, err := live.ListKind(ctx, c, machineKind, namespaces[0]); err == nil {
+			return slices.Concat(s.All(), machines.Objects(machineKind))
+		}
 	}
 	return s.All()
 }
