@@ -76,5 +76,9 @@ func (r *Report) upToDateByMachine() map[*model.Object]*bool {
 	if counted := r.Assessment.Counts.UpToDate; counted != nil && *counted < matching {
 		maps.DeleteFunc(answers, func(_ *model.Object, matches *bool) bool { return *matches })
 	}
+	// A Healthy pool counts all as up to date, so a Machine that seems to differ is in doubt too.
+	if r.Assessment.Health == Healthy {
+		maps.DeleteFunc(answers, func(_ *model.Object, matches *bool) bool { return !*matches })
+	}
 	return answers
 }

@@ -90,6 +90,6 @@ func (m *markdown) writeUnhealthyPools(all []explain.View) (tagged []*model.Find
 // explainTags returns a tag such as "[warning rollout/blocked]" for each rule, with a link to it.
 func (m *markdown) explainTags(findings []*model.Finding) string {
 	return strings.Join(lists.Distinct(lists.Map(findings, func(f *model.Finding) string {
-		return `\[` + markdownSeverity(f.Severity) + " " + m.ruleLink(f.Rule) + `\]`
+		return `\[` + escapeMarkdown(string(f.Severity)) + " " + m.ruleLink(f.Rule) + `\]`
 	})), " ")
 }
