@@ -102,9 +102,9 @@ func (s *Scope) namespacesLosingSharedData() map[string]bool {
 	return namespaces
 }
 
-// isAffectedDuringOrAfterSync also counts the mixed states through which a sync may pass.
+// isAffectedDuringOrAfterSync also counts the intermediate states through which a sync may pass.
 func (s *Scope) isAffectedDuringOrAfterSync(ref model.Reference) bool {
-	return s.affected[ref] || s.change.isAffectedInMixedState(ref)
+	return s.affected[ref] || s.change.isAffectedInIntermediateState(ref)
 }
 
 // isInSelectedUnit reports whether a chart, kustomization or file that the user selected outputs the object,

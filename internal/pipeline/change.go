@@ -61,10 +61,10 @@ type Change struct {
 	prerequisites func() prerequisites
 	// oldDefinitionRenders caches renderWithOldDefinition between the rounds of a comparison.
 	oldDefinitionRenders map[string]*render.Unit
-	// mixedStates compare the base with the states through which the sync can pass.
-	mixedStates []MixedState
-	// unrenderedSteps are the units for which such a state could not be rendered here.
-	unrenderedSteps []UnrenderedStep
+	// intermediateStates compare the base with the states through which the sync can pass.
+	intermediateStates []IntermediateState
+	// unrenderedStates are the units for which such a state could not be rendered here.
+	unrenderedStates []UnrenderedState
 	// baseRef is the git revision of the base, if revisions are compared.
 	baseRef string
 }
@@ -118,7 +118,7 @@ func (c *Change) Problems() []model.Problem {
 
 // finish prepares the objects for the rules, once nothing more has to be rendered.
 func (c *Change) finish() {
-	for _, state := range c.mixedStates {
+	for _, state := range c.intermediateStates {
 		state.Change.finish()
 	}
 	c.Stats = c.head.Stats()

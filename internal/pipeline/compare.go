@@ -105,7 +105,7 @@ func (c *Change) compareUnits(headUnits, baseUnits []*render.Unit) error {
 	if err := c.decideOutcomes(options); err != nil {
 		return err
 	}
-	c.mixedStates, c.unrenderedSteps = c.findMixedStates(options, singleCluster)
+	c.intermediateStates, c.unrenderedStates = c.findIntermediateStates(options, singleCluster)
 	c.finish()
 	return nil
 }

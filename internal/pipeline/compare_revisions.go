@@ -45,8 +45,8 @@ func (r *Revisions) Compare(mode Mode) (*Change, error) {
 		}
 
 		// On its way to the head, a unit may sync with only some of its new inputs.
-		c.mixedStates, c.unrenderedSteps = c.findMixedStates(options, singleCluster)
-		needed := c.unitsNeededByMixedStates()
+		c.intermediateStates, c.unrenderedStates = c.findIntermediateStates(options, singleCluster)
+		needed := c.unitsNeededByIntermediateStates()
 		if len(needed) == 0 {
 			break
 		}

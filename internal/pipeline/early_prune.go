@@ -20,8 +20,8 @@ import (
 //  2. It finds other files there, but not the pool workers, and prunes that.
 //  3. Its parent updates the definition, and it creates the pool again.
 //
-// So each such unit of the base is rendered with its old definition and the files of the head. Unlike a
-// mixed state, that needs no rendered base, so it also works against a cluster, and for a removed unit.
+// So each such unit of the base is rendered with its old definition and the files of the head. Unlike an
+// intermediate state, that needs no rendered base, so it also works against a cluster, and for a removed unit.
 func (c *Change) findDroppedByOldDefinitions() error {
 	order := apply.NewSyncOrder(c.Units.Base)
 	for _, baseUnit := range c.Units.Base {

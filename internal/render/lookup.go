@@ -31,8 +31,8 @@ type Found struct {
 // records no input: the caller must do that for what it uses.
 func (r *Recipe) Find(ref model.Reference) []*Object {
 	var found []providedObject
-	if r.node.findInMix != nil {
-		found = r.node.findInMix(ref)
+	if r.node.findInState != nil {
+		found = r.node.findInState(ref)
 	} else {
 		found = r.Graph.findNearest(r.node, ref)
 	}

@@ -40,8 +40,8 @@ type node struct {
 	offline bool
 	// helm3 is true if its charts are rendered as Helm 3 would.
 	helm3 bool
-	// findInMix replaces the lookup of objects in a unit whose inputs are from two revisions; see mixed.go.
-	findInMix func(model.Reference) []providedObject
+	// findInState replaces the lookup of objects in a unit whose inputs are from two revisions; see intermediate_states.go.
+	findInState func(model.Reference) []providedObject
 }
 
 // isSelfOrAncestor reports whether a definition in n's output is that of n or of a unit above it. A

@@ -43,7 +43,7 @@ func ignoredFields(m target.DeliveredObject) [][]string {
 }
 
 // fieldsIgnoredInTime omits the rules that may reach the cluster only after the edit. Between revisions,
-// the step with the old definition is rendered instead, which also shows whether that step has the edit.
+// the state with the old definition is rendered instead, which also shows whether that state has the edit.
 func (options Options) fieldsIgnoredInTime(head target.DeliveredObject) [][]string {
 	base := head.Unit.OtherSide
 	if !options.outdatedInCluster[base] {

@@ -39,18 +39,18 @@ type Acceptance struct {
 // acceptor knows what is accepted in one management cluster.
 type acceptor struct {
 	options    Acceptance
-	plan       *pipeline.Scope
+	scope      *pipeline.Scope
 	basis      approval.Basis
 	rejectedBy map[model.Reference]apiserver.Validator
 	matcher    func() *approval.Matcher
 
-	isPartialSync bool
+	isIntermediateState bool
 }
 
 func newAcceptor(in mgmtInput, options Options) *acceptor {
 	mgmt := in.mgmt
 	return &acceptor{
-		options: options.Acceptance, plan: mgmt.SyncPlan, basis: basisOf(mgmt), rejectedBy: in.rejectedBy, isPartialSync: in.isPartialSync,
+		options: options.Acceptance, scope: mgmt.Scope, basis: basisOf(mgmt), rejectedBy: in.rejectedBy, isIntermediateState: in.isIntermediateState,
 		matcher: sync.OnceValue(func() *approval.Matcher { return predictionMatcher(mgmt, options) }),
 	}
 }
@@ -100,11 +100,11 @@ func (a *acceptor) markSuppressed(findings []*model.Finding) {
 		return
 	}
 	for _, f := range findings {
-		if findingNeedsFolder(f.Object.Reference(), a.plan.Ambiguous) {
-			f.Folder = a.plan.Folder
+		if findingNeedsFolder(f.Object.Reference(), a.scope.Ambiguous) {
+			f.Folder = a.scope.Folder
 		}
 	}
-	pipeline.AssignFindings(findings, a.plan)
+	pipeline.AssignFindings(findings, a.scope)
 	a.options.Suppress(findings)
 }
 

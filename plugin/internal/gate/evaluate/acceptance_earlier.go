@@ -19,14 +19,14 @@ import (
 // newlyForcedAfterRefusal returns the objects for which the change turns on force, and of which an approval
 // or a suppression has accepted a refusal.
 func (a *acceptor) newlyForcedAfterRefusal() map[model.Reference]bool {
-	possible := lists.FlatMap(lists.Filter(a.plan.Outcomes(), apply.IsNewlyForced), a.possibleRejections)
+	possible := lists.FlatMap(lists.Filter(a.scope.Outcomes(), apply.IsNewlyForced), a.possibleRejections)
 	if len(possible) == 0 {
 		return nil
 	}
 
 	accepted := lists.Filter(possible, a.matcher().HasEverAccepted)
 	if a.options.MayHaveSuppressed != nil {
-		pipeline.AssignFindings(possible, a.plan)
+		pipeline.AssignFindings(possible, a.scope)
 		accepted = append(accepted, a.options.MayHaveSuppressed(possible)...)
 	}
 	objects := map[model.Reference]bool{}

@@ -36,7 +36,7 @@ func previewAcceptance(change *pipeline.Change, current []mgmtResult, objects []
 
 	kapp := newKapp(change)
 	withoutOutput, incompleteRevisions := findUnitsWithoutOutput(gaps), revisionsWithUnknownOutput(gaps)
-	partialSyncs, err := evaluatePartialSyncs(change, incompleteRevisions, options)
+	intermediateVerdicts, err := evaluateIntermediateStates(change, incompleteRevisions, options)
 	if err != nil {
 		return nil, err
 	}
@@ -44,22 +44,22 @@ func previewAcceptance(change *pipeline.Change, current []mgmtResult, objects []
 	accepted := slices.Clone(current)
 	var parts []mgmtVerdicts
 	for i, before := range current {
-		if !before.hasAcceptableRefusal() && len(partialSyncs) == 0 {
+		if !before.hasAcceptableRefusal() && len(intermediateVerdicts) == 0 {
 			continue
 		}
 		in := before.input
-		in.partialSyncs = partialSyncs
+		in.intermediateVerdicts = intermediateVerdicts
 		in.accepted = in.accepted.with(newAcceptor(in, options).newlyAdmitted(before, in.accepted), before)
 		accepted[i] = evaluateManagementCluster(in, withoutOutput, incompleteRevisions, kapp, options)
 
-		part := mgmtVerdicts{plan: in.mgmt.SyncPlan}
+		part := mgmtVerdicts{scope: in.mgmt.Scope}
 		part.setPools(furtherHarms(before, accepted[i]))
 		parts = append(parts, part)
 	}
 
 	preview := &Result{Changes: furtherUnevaluated(objects, accountForObjects(change, accepted, gaps, &unitDigests{change: change}, kapp, options))}
 	for _, part := range dropDuplicates(parts) {
-		preview.add(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous)
+		preview.add(&part.Verdicts, part.scope.Folder, part.scope.Ambiguous)
 	}
 	preview.sort()
 	if len(preview.Rollouts)+len(preview.NodePools)+len(preview.Changes) == 0 {

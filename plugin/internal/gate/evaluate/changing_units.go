@@ -17,12 +17,12 @@ import (
 // object that is deleted with its Namespace or CRD, these are the units that delivered that container.
 func unitsCausingChanges(change *pipeline.Change, mgmtFolder string, ref model.Reference) []*target.Unit {
 	var units []*target.Unit
-	for _, plan := range change.Scopes {
-		if o := plan.Outcome(ref); plan.Folder != mgmtFolder || o == nil || !o.DeletedWithContainer() {
+	for _, scope := range change.Scopes {
+		if o := scope.Outcome(ref); scope.Folder != mgmtFolder || o == nil || !o.DeletedWithContainer() {
 			continue
 		}
 
-		for _, container := range plan.Outcomes() {
+		for _, container := range scope.Outcomes() {
 			if syncplan.MayDelete(container) && isContainerOf(container, ref) {
 				units = append(units, unitsInBase(container)...)
 			}
@@ -45,13 +45,13 @@ func isContainerOf(container *apply.Outcome, ref model.Reference) bool {
 // it uses. An entry is nil for a unit that only the head has.
 func unitsDeliveringChanges(change *pipeline.Change, mgmtFolder string, ref model.Reference) []*target.Unit {
 	var units []*target.Unit
-	for _, plan := range change.Scopes {
-		if plan.Folder != mgmtFolder || plan.Outcome(ref) == nil {
+	for _, scope := range change.Scopes {
+		if scope.Folder != mgmtFolder || scope.Outcome(ref) == nil {
 			continue
 		}
 
-		used := plan.Dependencies().Used(ref)
-		for _, o := range plan.Outcomes() {
+		used := scope.Dependencies().Used(ref)
+		for _, o := range scope.Outcomes() {
 			if used[o.Reference] && o.Changes() {
 				units = append(units, unitsInBase(o)...)
 			}

@@ -40,7 +40,7 @@ func withControllerChanges(mgmt management.Cluster, sizes *size.Reader, pools []
 	}
 	unknownSettings := advisory.Uncompared(mgmt.Base.All(), mgmt.Desired.All())
 	out.result.Merge(model.Result{NotEvaluated: unknownSettings})
-	changes := advisory.Changes(mgmt.Base.All(), mgmt.Desired.All(), mgmt.SyncPlan.Deleted()...)
+	changes := advisory.Changes(mgmt.Base.All(), mgmt.Desired.All(), mgmt.Scope.Deleted()...)
 	if len(changes) > 0 && baseIsSnapshotOrDump(mgmt) {
 		// A setting that such a base lacks may only be left out, so it must not be taken for its default.
 		var notes []model.NotEvaluated

@@ -74,7 +74,7 @@ type objectKey struct {
 }
 
 func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
-	if o := mgmt.SyncPlan.Outcome(ref); o != nil {
+	if o := mgmt.Scope.Outcome(ref); o != nil {
 		return objectKey{ref, o.Target}
 	}
 	return objectKey{Reference: ref}
@@ -83,7 +83,7 @@ func objectKeyOf(mgmt management.Cluster, ref model.Reference) objectKey {
 // deletionDeletesMachines reports whether an object is deleted, and is of a kind whose deletion the
 // verdicts count as deleting the machines of its pools.
 func deletionDeletesMachines(mgmt management.Cluster, ref model.Reference) bool {
-	o := mgmt.SyncPlan.Outcome(ref)
+	o := mgmt.Scope.Outcome(ref)
 	if !syncplan.MayDelete(o) {
 		return false
 	}

@@ -26,7 +26,7 @@ import (
 
 // withDefinitionHazards adds each hazardous definition to changed, in place of any entry that it has there.
 func withDefinitionHazards(changed []*objectChange, mgmt management.Cluster, r *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, o := range mgmt.Scope.Outcomes() {
 		if !manifest.DefinesKinds(o.GroupKind) || len(o.RenderedInBase) == 0 {
 			continue
 		}
@@ -121,7 +121,7 @@ func (d kindDefinition) defaultsHazard() *objectChange {
 // instances are the existing objects of the input that the definition defines.
 func (d kindDefinition) instances() []*apply.Outcome {
 	group := manifest.DefinedGroup(d.oldManifest())
-	return lists.Filter(d.mgmt.SyncPlan.Outcomes(), func(o *apply.Outcome) bool {
+	return lists.Filter(d.mgmt.Scope.Outcomes(), func(o *apply.Outcome) bool {
 		return o.Group == group && len(o.Old) > 0 && manifest.Defines(d.oldManifest(), o.GroupKind)
 	})
 }

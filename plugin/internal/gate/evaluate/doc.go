@@ -36,7 +36,7 @@
 //	removed_folders.go, unread_kinds.go               folders that are gone, and kinds to read again
 //	only_in_base.go, without_base.go                  input that lacks one side
 //	latent*.go, hidden_branches.go, variants.go       charts whose output may not show a change
-//	partial_sync*.go                                  a commit that reaches the cluster in steps
+//	intermediate_states*.go                           a commit that reaches the cluster in steps
 //	*verdicts.go, publish.go, duplicates.go           the verdicts of all management clusters
 //	acceptance.go, refusals.go, predictions.go        predicted errors, and the user's exceptions
 //	acceptance_*.go                                   what follows from accepting a refusal

@@ -24,17 +24,17 @@ import (
 //
 // This file drops the verdicts and findings that both give, so that a report prints and counts them once.
 
-// mgmtVerdicts are the verdicts of one scope. plan says what the sync does to each of its objects.
+// mgmtVerdicts are the verdicts of one scope. The field scope says what the sync does to each of its objects.
 type mgmtVerdicts struct {
 	Verdicts
-	plan *pipeline.Scope
+	scope *pipeline.Scope
 }
 
 // dropDuplicates removes from each scope what another scope also reports about the same object.
 func dropDuplicates(scopes []mgmtVerdicts) []mgmtVerdicts {
 	for i := range scopes {
 		for k := range scopes {
-			if i != k && mayBeSameCluster(scopes[i].plan, scopes[k].plan) {
+			if i != k && mayBeSameCluster(scopes[i].scope, scopes[k].scope) {
 				scopes[i] = withoutDuplicatesOf(scopes[i], scopes[k])
 			}
 		}
@@ -53,7 +53,7 @@ func mayBeSameCluster(s, other *pipeline.Scope) bool {
 
 // withoutDuplicatesOf drops the verdicts and findings of s that other has too.
 func withoutDuplicatesOf(s, other mgmtVerdicts) mgmtVerdicts {
-	isShared := func(ref model.Reference) bool { return isSameObject(s.plan, other.plan, ref) }
+	isShared := func(ref model.Reference) bool { return isSameObject(s.scope, other.scope, ref) }
 	s.setPools(withoutDuplicates(s.Pools(), other.Pools(), poolStatement, isShared))
 	s.Clusters = withoutDuplicates(s.Clusters, other.Clusters, clusterStatement, isShared)
 	s.Findings = withoutDuplicates(s.Findings, other.Findings, findingStatement, isShared)

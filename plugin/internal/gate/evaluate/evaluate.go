@@ -27,7 +27,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	incompleteRevisions := revisionsWithUnknownOutput(gaps)
 
 	// A commit arrives in steps, so the cluster may get a state that neither revision has.
-	partialSyncs, err := evaluatePartialSyncs(change, incompleteRevisions, options)
+	intermediateVerdicts, err := evaluateIntermediateStates(change, incompleteRevisions, options)
 	if err != nil {
 		return nil, cmp.Or(buildErr, err)
 	}
@@ -40,7 +40,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		if err != nil {
 			return nil, cmp.Or(buildErr, err)
 		}
-		in.partialSyncs = partialSyncs
+		in.intermediateVerdicts = intermediateVerdicts
 		mgmtResults = append(mgmtResults, evaluateManagementCluster(in, unitsWithoutOutput, incompleteRevisions, kapp, options))
 	}
 
@@ -108,7 +108,7 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 		result.unprunedNotes = append(result.unprunedNotes, evaluated.remarks.UnprunedNotes...)
 		result.MissingEvidence = append(result.MissingEvidence, evaluated.missing.notes...)
 		result.OnlyInBase = append(result.OnlyInBase, evaluated.missing.onlyInBase...)
-		reportedForThisCluster := lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.SyncPlan.Reports)
+		reportedForThisCluster := lists.Filter(evaluated.mgmt.Desired.All(), evaluated.mgmt.Scope.Reports)
 		result.Objects += len(reportedForThisCluster)
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
@@ -134,7 +134,7 @@ func FindingsAsWritten(desired, base *model.Snapshot, mode pipeline.Mode, option
 		Base:            base,
 		Written:         desired,
 		BaseIsComplete:  mode.Live || mode.Prune,
-		SyncPlan:        &pipeline.Scope{Desired: desired, Base: base},
+		Scope:           &pipeline.Scope{Desired: desired, Base: base},
 		Change:          &pipeline.Change{Mode: mode},
 		Selects:         options.Selects,
 		IncludeAffected: options.IncludeAffectedClusters,

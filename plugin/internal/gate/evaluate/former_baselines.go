@@ -14,7 +14,7 @@ import (
 //
 //	Today                                          v0.12.0
 //	A cluster is deleted.                          Its pools are deleted.
-//	A pool may be deleted in a partial sync.       It rolls.
+//	A pool may be deleted during the sync.         It rolls.
 //	A pool rolls, and its maximum is lowered.      It rolls.
 //	A pinned pool may follow an upgrade.           Only the other pools roll.
 func (a approver) formerlyReported(r rollout.Rollout) []rollout.Rollout {

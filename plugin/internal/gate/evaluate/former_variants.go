@@ -22,12 +22,12 @@ import (
 
 // chartDigestsCoveringPool returns the digests with which a stored approval of a chart also approves a pool
 // that only a variant renders. The approval may have been stored for any changed gap of the chart.
-func chartDigestsCoveringPool(plan *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
-	variant := variantDelivering(plan, pool)
+func chartDigestsCoveringPool(scope *pipeline.Scope, digests *unitDigests, pool model.Reference) []string {
+	variant := variantDelivering(scope, pool)
 	if variant == nil {
 		return nil
 	}
-	withDefaults := digests.find(plan.Folder, variant.Chart).unit
+	withDefaults := digests.find(scope.Folder, variant.Chart).unit
 	if withDefaults == nil || !inBothRevisions(withDefaults) {
 		return nil
 	}
@@ -82,8 +82,8 @@ func digestsBeforeVariants(g Gap) []string {
 }
 
 // variantDelivering returns the variant that renders an object, or nil.
-func variantDelivering(plan *pipeline.Scope, ref model.Reference) *render.Variant {
-	o := plan.Outcome(ref)
+func variantDelivering(scope *pipeline.Scope, ref model.Reference) *render.Variant {
+	o := scope.Outcome(ref)
 	if o == nil {
 		return nil
 	}

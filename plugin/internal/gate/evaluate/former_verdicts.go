@@ -17,11 +17,11 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// v0.12.0 knew only the partial syncs of a chart in git. It approved a rollout for a commit that raises the
+// v0.12.0 knew only the intermediate states of a chart in git. It approved a rollout for a commit that raises the
 // tag of an OCIRepository and renames a value, where the pool is now known to be deleted on the way. Such an
 // approval must keep matching. One with the marker of later releases covers only what its report showed.
 
-// formerVerdict is the verdict about a pool without the partial syncs that v0.12.0 did not know.
+// formerVerdict is the verdict about a pool without the intermediate states that v0.12.0 did not know.
 type formerVerdict struct {
 	rollout      rollout.Rollout
 	mayBeDeleted bool
@@ -40,18 +40,18 @@ func (v formerVerdicts) find(r rollout.Rollout) (_ formerVerdict, found bool) {
 	return former, found
 }
 
-func (partial partialSyncVerdict) wasFormerlyKnown() bool {
-	return partial.Order != pipeline.OtherOrder && !partial.Indirect
+func (intermediate intermediateVerdict) wasFormerlyKnown() bool {
+	return intermediate.Order != pipeline.OtherOrder && !intermediate.Indirect
 }
 
 // findFormerVerdicts completes copies of the verdicts about the head as v0.12.0 did. It returns nothing if
-// that release knew every partial sync of the change.
+// that release knew every intermediate state of the change.
 func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator, head []verdict.Pool, remarks delivered.Remarks, options Options) formerVerdicts {
-	known := lists.Filter(in.partialSyncs, partialSyncVerdict.wasFormerlyKnown)
-	if len(known) == len(in.partialSyncs) {
+	known := lists.Filter(in.intermediateVerdicts, intermediateVerdict.wasFormerlyKnown)
+	if len(known) == len(in.intermediateVerdicts) {
 		return formerVerdicts{}
 	}
-	in.partialSyncs = known
+	in.intermediateVerdicts = known
 
 	// The later stages edit the verdicts and remarks, so they are copied now.
 	remarks.MayBeDeleted, remarks.DeletionRemedies = maps.Clone(remarks.MayBeDeleted), maps.Clone(remarks.DeletionRemedies)
@@ -68,9 +68,9 @@ func findFormerVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locato
 // completeVerdicts repeats the last stages of judgePools, and returns the verdicts that need an approval.
 func completeVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator, pools []verdict.Pool, remarks delivered.Remarks, options Options) map[verdict.Key]formerVerdict {
 	rollouts, scaleDowns := worseThanHead(in, sizes, pools)
-	pools, _ = withPartialSyncRollouts(in, rollouts, pools, remarks, nil)
+	pools, _ = withIntermediateRollouts(in, rollouts, pools, remarks, nil)
 	pools, _ = withSizeChanges(in.mgmt, sizes, locator, pools, nil, options)
-	pools, _ = withPartialSyncScaleDowns(in.mgmt, scaleDowns, pools)
+	pools, _ = withIntermediateScaleDowns(in.mgmt, scaleDowns, pools)
 
 	former := map[verdict.Key]formerVerdict{}
 	for _, r := range withScaleDownsAsDeletions(lists.Map(pools, func(p verdict.Pool) rollout.Rollout { return *p.Rollout })) {
@@ -81,7 +81,7 @@ func completeVerdicts(in mgmtInput, sizes *size.Reader, locator *locate.Locator,
 	return former
 }
 
-// withFormerOfBoth prepares the scale-down of a partial sync to replace a milder one, which may be nil. If
+// withFormerOfBoth prepares the scale-down of an intermediate state to replace a milder one, which may be nil. If
 // v0.12.0 reported only the milder one, its approvals record that size.
 func withFormerOfBoth(smaller poolspec.ScaleDown, milder *poolspec.ScaleDown) poolspec.ScaleDown {
 	if smaller.Former == nil || milder == nil || milder.To == nil {

@@ -41,7 +41,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 
 	f.collectFromHead()
 	f.collectFromBase()
-	f.collectFromPartialSyncs()
+	f.collectFromIntermediateStates()
 	return f.found, f.buildErr
 }
 
@@ -109,16 +109,16 @@ func (f *gapFinder) collectFromBase() {
 	}
 }
 
-// collectFromPartialSyncs adds the states between base and head that could not be rendered. It runs last, so
+// collectFromIntermediateStates adds the states between base and head that could not be rendered. It runs last, so
 // that a unit which fails the gate anyway keeps its one approval.
-func (f *gapFinder) collectFromPartialSyncs() {
-	for _, step := range pipeline.UnrenderedSteps(f.change) {
-		u := step.Unit
+func (f *gapFinder) collectFromIntermediateStates() {
+	for _, state := range pipeline.UnrenderedStates(f.change) {
+		u := state.Unit
 		gap := render.Gap{
-			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: step.Gap.Bounds, Excluded: u.Excluded || step.Gap.Excluded,
-			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + step.Gap.Reason,
+			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: state.Gap.Bounds, Excluded: u.Excluded || state.Gap.Excluded,
+			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + state.Gap.Reason,
 			Advice:  render.FinalAdvice(stepsAdvice),
-			Digests: render.GapDigests{Inputs: partialSyncID},
+			Digests: render.GapDigests{Inputs: intermediateStateID},
 		}
 		coversIt := func(g Gap) bool {
 			isRepetition := g.Reason == gap.Reason && g.Extent == gap.Extent

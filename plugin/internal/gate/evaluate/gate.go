@@ -114,11 +114,11 @@ func (g *gatekeeper) gateEachCluster(mgmtResults []mgmtResult) (gatedVerdicts, e
 			return gatedVerdicts{}, err
 		}
 		joined.approvals.merge(gated.approvals)
-		parts = append(parts, mgmtVerdicts{Verdicts: gated.Verdicts, plan: evaluated.mgmt.SyncPlan})
+		parts = append(parts, mgmtVerdicts{Verdicts: gated.Verdicts, scope: evaluated.mgmt.Scope})
 	}
 
 	for _, part := range dropDuplicates(parts) {
-		joined.add(&part.Verdicts, part.plan.Folder, part.plan.Ambiguous) // pools with equal names get their folder
+		joined.add(&part.Verdicts, part.scope.Folder, part.scope.Ambiguous) // pools with equal names get their folder
 	}
 	joined.sort()
 	return joined, nil
@@ -129,7 +129,7 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 	first := g.change.Scopes[0]
 	total := &gate.Input{Limits: gate.Limits{MaxMachines: g.limits.MaxMachines}, New: first.Desired, Base: first.Base}
 	if total.Active() { // --max-machines is set
-		ownObjects := func(plan *pipeline.Scope) []*model.Object { return lists.Filter(plan.Desired.All(), plan.Reports) }
+		ownObjects := func(scope *pipeline.Scope) []*model.Object { return lists.Filter(scope.Desired.All(), scope.Reports) }
 		total.New = total.New.With(lists.FlatMap(g.change.Scopes, ownObjects)...)
 	}
 	pools := joined.allPools(total.New, total.Base)
@@ -148,31 +148,31 @@ func (g *gatekeeper) limitMachines(joined Verdicts) model.Result {
 // unreadable input. Approvals are compared with the manifests, without what a server adds to them.
 func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unaccounted []approvalRequest, unreadable []model.Problem) (gatedVerdicts, error) {
 	mgmt := evaluated.mgmt
-	plan := mgmt.SyncPlan
+	scope := mgmt.Scope
 	pools := evaluated.allPools(mgmt.Desired, mgmt.Base)
 	in := &gate.Input{
 		Limits:     limits,
 		New:        mgmt.Written,
-		Base:       plan.Base,
-		Target:     plan.Folder,
-		Removed:    plan.Deleted(),
+		Base:       scope.Base,
+		Target:     scope.Folder,
+		Removed:    scope.Deleted(),
 		Rollouts:   withScaleDownsAsDeletions(pools),
 		Units:      unaccounted,
 		Suppress:   evaluated.acceptor.markSuppressed,
-		UnitDigest: func(key string) string { return g.digests.digestOf(plan.Folder, key) },
+		UnitDigest: func(key string) string { return g.digests.digestOf(scope.Folder, key) },
 		Unseen:     slices.Concat(unreadable, evaluated.missing.blocking),
 	}
 
 	// The matcher finds the stored approval of each pool. These callbacks give it what only rendering knows.
 	matcher := g.newMatcher(in)
 	matcher.WrittenManifest = func(ref model.Reference) approval.Written { return writtenManifest(mgmt, ref) }
-	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(plan, ref) }
+	matcher.WrittenInBase = func(ref model.Reference) approval.Written { return writtenInBase(scope, ref) }
 	matcher.Verdicts = pools
 	matcher.PassesRule = evaluated.passesRule
 	matcher.FormerUpgrade = evaluated.controllers.FormerUpgrade
 	matcher.MayDelete = func(r rollout.Rollout) bool { return evaluated.remarks.MayBeDeleted[verdict.KeyOf(&r)] }
 	matcher.OwnerState = func(r rollout.Rollout) approval.OwnerState { return evaluated.remarks.Owners[verdict.KeyOf(&r)] }
-	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(plan, g.digests, pool) }
+	matcher.ChartDigests = func(pool model.Reference) []string { return chartDigestsCoveringPool(scope, g.digests, pool) }
 	out, err := g.enforce(evaluated.Verdicts, in, matcher, evaluated.former)
 	if err != nil {
 		return gatedVerdicts{}, err
@@ -182,16 +182,16 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
 	out.Findings = withRemedies(out.Findings, evaluated.remarks)
 	// One sync needs all its approvals at once, so their time windows must overlap.
-	out.Findings = append(out.Findings, disjointWindows(windowsOf(plan, in, matcher))...)
+	out.Findings = append(out.Findings, disjointWindows(windowsOf(scope, in, matcher))...)
 	if in.Active() {
 		out.Findings = append(out.Findings, voidedApprovals(matcher)...)
 	}
-	pipeline.AssignFindings(pointersTo(out.Findings), plan)
+	pipeline.AssignFindings(pointersTo(out.Findings), scope)
 	return out, nil
 }
 
 func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Written {
-	object, digestsOfUnreadableFields := mgmt.SyncPlan.AsRendered(ref)
+	object, digestsOfUnreadableFields := mgmt.Scope.AsRendered(ref)
 	return approval.Written{
 		Object:       cmp.Or(object, management.Find(ref, mgmt.Written)),
 		Tokens:       digestsOfUnreadableFields,
@@ -199,8 +199,8 @@ func writtenManifest(mgmt management.Cluster, ref model.Reference) approval.Writ
 	}
 }
 
-func writtenInBase(plan *pipeline.Scope, ref model.Reference) approval.Written {
-	o := plan.Outcome(ref)
+func writtenInBase(scope *pipeline.Scope, ref model.Reference) approval.Written {
+	o := scope.Outcome(ref)
 	if o == nil || len(o.RenderedInBase) == 0 {
 		return approval.Written{}
 	}

@@ -21,7 +21,7 @@ import (
 // leave the approval valid. So the approval also stores a digest of all inputs of the chart. It cannot
 // store the digests of the computed fields, which may be digests of secrets.
 func hiddenBranchSupplements(mgmt management.Cluster, ref model.Reference) []approval.Supplement {
-	outcome := mgmt.SyncPlan.Outcome(ref)
+	outcome := mgmt.Scope.Outcome(ref)
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return nil
 	}

@@ -12,20 +12,20 @@ import (
 )
 
 // prepare brings the base and the desired state into the form in which the controllers see them. It also
-// collects what the input fails to show. plan has the objects of one management cluster.
-func prepare(change *pipeline.Change, plan *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
+// collects what the input fails to show. scope has the objects of one management cluster.
+func prepare(change *pipeline.Change, scope *pipeline.Scope, kapp *kapp, options Options) (mgmtInput, error) {
 	// The input may be a file that the snapshot command saved, which holds only a part of each object.
 	// Open makes assumptions about the rest. It lists them in NotEvaluated, and the unsafe ones in Unproven.
-	opened, err := snapshot.Open(plan.Desired, plan.Base)
+	opened, err := snapshot.Open(scope.Desired, scope.Base)
 	if err != nil {
 		return mgmtInput{}, err
 	}
-	baseIsComplete := change.BaseIsComplete() && len(blockingReadFailures(plan.Desired, plan.Base, options.MachineKinds)) == 0
+	baseIsComplete := change.BaseIsComplete() && len(blockingReadFailures(scope.Desired, scope.Base, options.MachineKinds)) == 0
 	mgmt := management.Cluster{
 		Desired:         opened.Objects,
 		Base:            opened.Base,
 		BaseIsComplete:  baseIsComplete,
-		SyncPlan:        plan,
+		Scope:           scope,
 		Change:          change,
 		Selects:         options.Selects,
 		IncludeAffected: options.IncludeAffectedClusters,
@@ -73,10 +73,10 @@ type mgmtInput struct {
 	// mayBeStuck are objects whose manifest the cluster may keep refusing, although the user has accepted that error.
 	mayBeStuck map[model.Reference]bool
 	missing    missingInput
-	// isPartialSync is true if the desired state is a step on the way to the head.
-	isPartialSync bool
-	// partialSyncs are the pools, of any management cluster, that suffer if the commit arrives in steps.
-	partialSyncs []partialSyncVerdict
+	// isIntermediateState is true if the desired state lies on the way to the head.
+	isIntermediateState bool
+	// intermediateVerdicts are the pools, of any management cluster, that suffer if the commit arrives in steps.
+	intermediateVerdicts []intermediateVerdict
 }
 
 // missingInput is what the input of a management cluster does not show.
@@ -100,7 +100,7 @@ func apiServerChange(mgmt management.Cluster, kapp *kapp) apiserver.Change {
 		ShouldValidate: mgmt.ShouldReport,
 		IsRenamed:      func(o *model.Object) bool { return kapp.isRenamed(mgmt.Base, o) },
 		UsesServerSideApply: func(o *model.Object) bool {
-			outcome := mgmt.SyncPlan.Outcome(o.Reference())
+			outcome := mgmt.Scope.Outcome(o.Reference())
 			return outcome != nil && outcome.UsesServerSideApply()
 		},
 	}

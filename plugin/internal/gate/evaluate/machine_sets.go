@@ -84,7 +84,7 @@ func adoptionHazard(mgmt management.Cluster, c *objectChange) string {
 func objectsAfterChange(mgmt management.Cluster, gk model.GroupKind, namespace string) []*model.Object {
 	out := slices.Clip(mgmt.Desired.List(gk, namespace))
 	for _, o := range mgmt.Base.List(gk, namespace) {
-		outcome := mgmt.SyncPlan.Outcome(o.Reference())
+		outcome := mgmt.Scope.Outcome(o.Reference())
 		gone := syncplan.Deletes(outcome)
 		if !gone && mgmt.FindInDesired(o.Reference()) == nil {
 			out = append(out, o)
@@ -139,7 +139,7 @@ func shrinkingMachineSets(mgmt management.Cluster, sizes *size.Reader) []verdict
 		if !isStandaloneSet(o) || management.CameFromAPIServer(o) {
 			continue
 		}
-		if outcome := mgmt.SyncPlan.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
+		if outcome := mgmt.Scope.Outcome(o.Reference()); outcome != nil && !isVisibleUpdate(outcome) {
 			continue
 		}
 

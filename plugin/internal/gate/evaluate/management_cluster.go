@@ -32,9 +32,9 @@ type mgmtResult struct {
 	admitted map[model.Reference]bool
 	acceptor *acceptor
 
-	// harmfulSyncs are the partial syncs that do more to a pool than the head.
-	harmfulSyncs []partialSyncVerdict
-	former       formerVerdicts
+	// harmfulStates are the intermediate states that do more to a pool than the head.
+	harmfulStates []intermediateVerdict
+	former        formerVerdicts
 
 	// templates and locator cache their results for the later stages.
 	templates func() *templateUse
@@ -75,7 +75,7 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 		Config:    options.rulesConfig(),
 		Admission: in.admission,
 		Admitted:  in.accepted.objects,
-		Deleted:   slices.Concat(withoutMovedIntoWrappers(mgmt.SyncPlan.RemovedTemplates, templates), delivered.DeletedRequirements(mgmt.SyncPlan, withoutOutput)),
+		Deleted:   slices.Concat(withoutMovedIntoWrappers(mgmt.Scope.RemovedTemplates, templates), delivered.DeletedRequirements(mgmt.Scope, withoutOutput)),
 		Renamed:   kapp.isRenamed,
 		Resize:    sizes.Resize,
 	})
@@ -113,14 +113,14 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	// The verdicts about the head are complete, so they can be compared with what happens if a unit
 	// syncs with only some of its new inputs.
 	former := findFormerVerdicts(in, sizes, locator, upgraded.pools, amended.Remarks, options)
-	partialRollouts, partialScaleDowns := worseThanHead(in, sizes, upgraded.pools)
-	pools, notes := withPartialSyncRollouts(in, partialRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
+	intermediateRollouts, intermediateScaleDowns := worseThanHead(in, sizes, upgraded.pools)
+	pools, notes := withIntermediateRollouts(in, intermediateRollouts, upgraded.pools, amended.Remarks, result.NotEvaluated)
 	result.NotEvaluated = notes
 
 	// A pool that is deleted or refused is not scaled, so sizes are compared once the verdicts are final.
 	pools, warnings := withSizeChanges(mgmt, sizes, locator, pools, result.Findings, options)
 	result.Merge(warnings)
-	pools, warnings = withPartialSyncScaleDowns(mgmt, partialScaleDowns, pools)
+	pools, warnings = withIntermediateScaleDowns(mgmt, intermediateScaleDowns, pools)
 	result.Merge(warnings)
 
 	// All causes are known now. The rest only finds their positions in the files.
@@ -136,16 +136,16 @@ func judgePools(in mgmtInput, withoutOutput delivered.UnitsWithoutOutput, unrend
 	verdicts := toVerdicts(mgmt, ruleResult.Clusters, pools, result)
 	verdicts.Merge(in.missing.report)
 	return mgmtResult{
-		Verdicts:     verdicts,
-		mgmt:         mgmt,
-		missing:      in.missing,
-		remarks:      amended.Remarks,
-		controllers:  upgraded.assessment,
-		refusedPools: refusedPools,
-		templates:    templates,
-		locator:      locator,
-		harmfulSyncs: slices.Concat(partialRollouts, partialScaleDowns),
-		former:       former,
+		Verdicts:      verdicts,
+		mgmt:          mgmt,
+		missing:       in.missing,
+		remarks:       amended.Remarks,
+		controllers:   upgraded.assessment,
+		refusedPools:  refusedPools,
+		templates:     templates,
+		locator:       locator,
+		harmfulStates: slices.Concat(intermediateRollouts, intermediateScaleDowns),
+		former:        former,
 	}
 }
 

@@ -30,7 +30,7 @@ func (r objectReporter) digest(mgmt management.Cluster, c *objectChange) string 
 		}
 	}
 	parts = append(parts, lists.SortedUnique(metadata)...)
-	_, inputDigests := mgmt.SyncPlan.AsRendered(ref)
+	_, inputDigests := mgmt.Scope.AsRendered(ref)
 	for _, path := range slices.Sorted(maps.Keys(inputDigests)) {
 		parts = append(parts, path, inputDigests[path])
 	}
@@ -52,7 +52,7 @@ func digestAsUnit(mgmt management.Cluster, c *objectChange) string {
 // asWritten returns a desired object without what the API server adds to it.
 func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	ref := desired.Reference()
-	if o := mgmt.SyncPlan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
 		return o.RenderedInHead[0].Object
 	}
 	return &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), desired)}

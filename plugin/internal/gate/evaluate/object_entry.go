@@ -28,8 +28,8 @@ type objectReporter struct {
 func (r objectReporter) toChange(c *objectChange, evaluated mgmtResult) Change {
 	mgmt := evaluated.mgmt
 	o := c.object()
-	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.SyncPlan.Folder, Position: c.position(), object: o}
-	out.managementCluster = pipeline.ClusterName(mgmt.Change, mgmt.SyncPlan.Outcome(o.Reference()))
+	out := Change{Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: mgmt.Scope.Folder, Position: c.position(), object: o}
+	out.managementCluster = pipeline.ClusterName(mgmt.Change, mgmt.Scope.Outcome(o.Reference()))
 	if c.isKnownChangeOfData(mgmt.Change.BaseIsPlain()) {
 		out.dataChange = c
 	}
@@ -53,7 +53,7 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		coveredBy: r.requestOfDeliveringUnit(mgmt, o),
 		request: approvalRequest{
 			Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Object: o, Position: entry.Position,
-			Target:  mgmt.SyncPlan.Folder, // A management cluster is named by its folder in the repository.
+			Target:  mgmt.Scope.Folder, // A management cluster is named by its folder in the repository.
 			Message: entry.Title() + ": " + entry.Reason,
 			Note:    entry.Reason,
 			How:     c.advice(),
@@ -69,8 +69,8 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		needed.formerDigests = append(needed.formerDigests, digestAsUnit(mgmt, c))
 	}
 	// The finding shows that folder only if another management cluster may have an object of this name.
-	if findingNeedsFolder(o.Reference(), mgmt.SyncPlan.Ambiguous) {
-		needed.request.Folder = mgmt.SyncPlan.Folder
+	if findingNeedsFolder(o.Reference(), mgmt.Scope.Ambiguous) {
+		needed.request.Folder = mgmt.Scope.Folder
 	}
 	if c.new != nil {
 		needed.annotation, _ = c.new.Annotation(gate.AllowAnnotation)
@@ -132,7 +132,7 @@ func wrongNamespaceHint(mgmt management.Cluster, clusters []upgrade.Judged, clas
 // requestOfDeliveringUnit names the HelmRelease, Kustomization or Application that applies an object, if any.
 // An earlier run that could not render it may have had it approved as a whole, which also covers the object.
 func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, object *model.Object) []approvalRequest {
-	o := mgmt.SyncPlan.Outcome(object.Reference())
+	o := mgmt.Scope.Outcome(object.Reference())
 	if o == nil {
 		return nil
 	}
@@ -141,5 +141,5 @@ func (r objectReporter) requestOfDeliveringUnit(mgmt management.Cluster, object 
 		return nil
 	}
 	u := rendered[0].Unit
-	return []approvalRequest{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: r.digests.digestOf(mgmt.SyncPlan.Folder, u.Key())}}
+	return []approvalRequest{{Kind: u.Kind, Namespace: u.Namespace, Name: u.Name, Target: u.Environment, Digest: r.digests.digestOf(mgmt.Scope.Folder, u.Key())}}
 }

@@ -61,7 +61,7 @@ func accountForObjects(change *pipeline.Change, mgmtResults []mgmtResult, gaps [
 // changedObjects lists the objects that differ in one management cluster.
 func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput delivered.UnitsWithoutOutput) []*objectChange {
 	var out []*objectChange
-	if len(mgmt.SyncPlan.Outcomes()) == 0 { // plain manifests, which no unit delivers
+	if len(mgmt.Scope.Outcomes()) == 0 { // plain manifests, which no unit delivers
 		for _, o := range mgmt.Desired.All() {
 			if c := compareObjects(mgmt.FindInBase(o.Reference()), o, ""); c != nil {
 				out = append(out, c)
@@ -69,7 +69,7 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 		}
 		return out
 	}
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, o := range mgmt.Scope.Outcomes() {
 		if c := reportableChange(mgmt, o, relations, withoutOutput); c != nil {
 			out = append(out, c)
 		}
@@ -80,7 +80,7 @@ func changedObjects(mgmt management.Cluster, relations *relations, withoutOutput
 // reportableChange is changeOf, but returns nil for an object that gets no entry of its own in the report.
 func reportableChange(mgmt management.Cluster, o *apply.Outcome, relations *relations, withoutOutput delivered.UnitsWithoutOutput) *objectChange {
 	object := syncplan.LastManifest(o)
-	if !o.Changes() || object == nil || !mgmt.SyncPlan.Reports(object) {
+	if !o.Changes() || object == nil || !mgmt.Scope.Reports(object) {
 		return nil
 	}
 	if withoutOutput.ExplainsAbsence(o) {

@@ -19,7 +19,7 @@ func findRequired(mgmtResults []mgmtResult) *kinds.Required {
 	var referrers []*model.Object
 	for _, evaluated := range mgmtResults {
 		referrers = append(referrers, kinds.ObjectsWithParts(evaluated.mgmt.Desired, evaluated.mgmt.Base)...)
-		referrers = append(referrers, evaluated.mgmt.SyncPlan.RemovedPools...)
+		referrers = append(referrers, evaluated.mgmt.Scope.RemovedPools...)
 	}
 	return kinds.NewRequired(referrers)
 }
@@ -43,13 +43,13 @@ func prunedCRDHazard(mgmt management.Cluster, c *objectChange) string {
 		return ""
 	}
 
-	crd := mgmt.SyncPlan.Outcome(c.old.Reference())
+	crd := mgmt.Scope.Outcome(c.old.Reference())
 	wasAppliedByFluxOrArgo := len(crd.RenderedInBase) > 0 && isControllerManaged(crd.RenderedInBase[0].Unit)
 	if !wasAppliedByFluxOrArgo {
 		return "" // kubectl does not prune a CRD that was only removed from a folder
 	}
 
-	mayBeDeleted := func(ref model.Reference) bool { return syncplan.MayDelete(mgmt.SyncPlan.Outcome(ref)) }
+	mayBeDeleted := func(ref model.Reference) bool { return syncplan.MayDelete(mgmt.Scope.Outcome(ref)) }
 	remainingReferrers := slices.DeleteFunc(kinds.ObjectsWithParts(mgmt.Desired), func(o *model.Object) bool { return mayBeDeleted(o.Reference()) })
 	neededParts := kinds.NewRequired(remainingReferrers)
 	for _, part := range neededParts.DefinedBy(crd.Reference) {

@@ -18,7 +18,7 @@ func reportPlaceholders(mgmt management.Cluster) model.Result {
 	hasNodePools := len(mgmt.Desired.List(manifest.NodePool, "")) > 0
 	var objects []*model.Object
 	for _, o := range mgmt.Desired.All() {
-		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && mgmt.SyncPlan.Used(o) }
+		isPoolConfig := func() bool { return hasNodePools && o.GroupKind() == manifest.ConfigMap && mgmt.Scope.Used(o) }
 		if len(o.Placeholders) == 0 || !mgmt.ShouldReport(o) {
 			continue
 		}
@@ -35,7 +35,7 @@ func withoutUnchangedEncrypted(mgmt management.Cluster, o *model.Object) *model.
 	if !mgmt.Change.ComparesRevisions() {
 		return o
 	}
-	outcome := mgmt.SyncPlan.Outcome(o.Reference())
+	outcome := mgmt.Scope.Outcome(o.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return o
 	}

@@ -37,9 +37,9 @@ func AddPredictions(r *Result, findings []model.Finding) {
 }
 
 func (a *acceptor) isAboutOwnObject(f *model.Finding) bool {
-	o := management.Find(f.Object.Reference(), a.plan.Desired, a.plan.Base)
-	isDeleted := o == nil && a.plan.Outcome(f.Object.Reference()) != nil
-	return (f.Folder == "" || f.Folder == a.plan.Folder) && (isDeleted || o != nil && a.plan.Reports(o))
+	o := management.Find(f.Object.Reference(), a.scope.Desired, a.scope.Base)
+	isDeleted := o == nil && a.scope.Outcome(f.Object.Reference()) != nil
+	return (f.Folder == "" || f.Folder == a.scope.Folder) && (isDeleted || o != nil && a.scope.Reports(o))
 }
 
 // passesRule reports whether a rule has examined an object, and has found no error. Drains are examined only
@@ -52,7 +52,7 @@ func (r mgmtResult) passesRule(rule string, o *model.Object) bool {
 }
 
 func basisOf(mgmt management.Cluster) approval.Basis {
-	base := mgmt.SyncPlan.Base
+	base := mgmt.Scope.Base
 	switch {
 	case mgmt.Change.Live:
 		return approval.LiveCluster
@@ -68,7 +68,7 @@ func predictionMatcher(mgmt management.Cluster, options Options) *approval.Match
 		approvals = options.Acceptance.Approvals()
 	}
 	approvals.Ledger = cmp.Or(approvals.Ledger, approval.NewLedger())
-	in := &gate.Input{New: mgmt.Written, Base: mgmt.SyncPlan.Base, Target: mgmt.SyncPlan.Folder}
+	in := &gate.Input{New: mgmt.Written, Base: mgmt.Scope.Base, Target: mgmt.Scope.Folder}
 	_ = approvals.load(in) // A damaged approval accepts nothing, and the gate reports it.
 
 	return &approval.Matcher{
@@ -102,13 +102,13 @@ func (a *acceptor) markApproved(findings []*model.Finding) []predictedErrors {
 	var out []predictedErrors
 	for _, same := range lists.GroupBy(lists.Filter(findings, a.isPrediction), ruleAndObjectOf) {
 		rule := a.options.Rules[same[0].Rule]
-		p := Prediction{Prediction: a.matcher().Prediction(rule, same, a.basis), Desired: a.plan.Desired}
+		p := Prediction{Prediction: a.matcher().Prediction(rule, same, a.basis), Desired: a.scope.Desired}
 		p.Approval = a.matcher().Accepts(p.Prediction)
 		out = append(out, predictedErrors{p, same})
 
 		isNamed := a.options.Approves != nil && a.options.Approves(rule.ID)
-		// An entry has the digest of the head's manifest. If the cluster takes that, it may take a step before it.
-		isAcceptedInHead := a.isPartialSync && a.matcher().HasEntryFor(p.Prediction)
+		// An entry has the digest of the head's manifest. If the cluster takes that, it may take a state before it.
+		isAcceptedInHead := a.isIntermediateState && a.matcher().HasEntryFor(p.Prediction)
 		if isNamed || isAcceptedInHead || isApproved(p.Approval) {
 			for _, f := range same {
 				f.Suppressed = &model.Suppression{By: model.ByApproval, Reason: p.Approval.Reason}

@@ -52,7 +52,7 @@ type releaseInput struct {
 func newRelations(change *pipeline.Change, mgmtResults []mgmtResult, machineKinds []kinds.Link) *relations {
 	r := &relations{machineKinds: machineKinds, nodeContent: map[model.Reference]bool{}, unitKeys: map[string]bool{}}
 	for _, evaluated := range mgmtResults {
-		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.SyncPlan))
+		maps.Copy(r.nodeContent, nodeContent(evaluated.mgmt.Scope))
 	}
 
 	units := headAndBaseUnits(change)
@@ -88,7 +88,7 @@ func existingObjects(mgmtResults []mgmtResult) []*model.Object {
 	var out []*model.Object
 	for _, evaluated := range mgmtResults {
 		out = append(out, evaluated.mgmt.Existing().All()...)
-		out = append(out, evaluated.mgmt.SyncPlan.Deleted()...)
+		out = append(out, evaluated.mgmt.Scope.Deleted()...)
 	}
 	return out
 }

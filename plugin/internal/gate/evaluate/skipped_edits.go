@@ -10,7 +10,7 @@ import (
 func skippedEdits(mgmtResults []mgmtResult, machineKinds []kinds.Link) []Change {
 	var out []Change
 	for _, evaluated := range mgmtResults {
-		for _, outcome := range evaluated.mgmt.SyncPlan.Outcomes() {
+		for _, outcome := range evaluated.mgmt.Scope.Outcomes() {
 			setting := apply.SettingThatSkipsEdit(outcome)
 			if setting == "" {
 				continue
@@ -24,7 +24,7 @@ func skippedEdits(mgmtResults []mgmtResult, machineKinds []kinds.Link) []Change 
 			}
 
 			out = append(out, Change{
-				Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: evaluated.mgmt.SyncPlan.Folder,
+				Type: Object, Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Target: evaluated.mgmt.Scope.Folder,
 				Position: o.At(o.Get("metadata", "name")), object: o,
 				Disposition: NoEffect,
 				Reason:      edited.Unit.String() + " does not apply edits while the object is marked with `" + setting + "`",

@@ -65,9 +65,9 @@ func editedSyncs(change *pipeline.Change) map[syncID]bool {
 	if isPlainInput := change.BaseIsPlain() && len(change.Units.Head) == 0; isPlainInput && editsAnySpec(change.Scopes[0]) {
 		edited[syncOfHeadUnit(plainUnit(nil))] = true
 	}
-	for _, plan := range change.Scopes {
-		for _, o := range plan.Outcomes() {
-			isReportedManifest := func(object *model.Object) bool { return plan.Reports(object) && !approval.IsManifest(object) }
+	for _, scope := range change.Scopes {
+		for _, o := range scope.Outcomes() {
+			isReportedManifest := func(object *model.Object) bool { return scope.Reports(object) && !approval.IsManifest(object) }
 			if o.Changes() && slices.ContainsFunc(slices.Concat(o.Desired, o.Old), isReportedManifest) {
 				edited[syncOfOutcome(o)] = true
 			}
@@ -88,9 +88,9 @@ func plainUnit(objects []*model.Object) *target.Unit {
 	return &target.Unit{Unit: render.Plain(objects)}
 }
 
-func editsAnySpec(plan *pipeline.Scope) bool {
-	return slices.ContainsFunc(plan.Desired.All(), func(o *model.Object) bool {
-		old, existed := plan.Base.Get(o.GroupKind(), o.Namespace, o.Name)
+func editsAnySpec(scope *pipeline.Scope) bool {
+	return slices.ContainsFunc(scope.Desired.All(), func(o *model.Object) bool {
+		old, existed := scope.Base.Get(o.GroupKind(), o.Namespace, o.Name)
 		return !approval.IsManifest(o) && (!existed || !hasEqualSpec(old, o))
 	})
 }

@@ -15,10 +15,10 @@ type dependencies struct {
 }
 
 func findDependencies(mgmt management.Cluster) dependencies {
-	before := slices.Concat(mgmt.Base.All(), mgmt.SyncPlan.Deleted())
+	before := slices.Concat(mgmt.Base.All(), mgmt.Scope.Deleted())
 	after := mgmt.Desired.All()
 	for _, o := range mgmt.Base.All() {
-		outcome := mgmt.SyncPlan.Outcome(o.Reference())
+		outcome := mgmt.Scope.Outcome(o.Reference())
 		gone := syncplan.MayDelete(outcome)
 		if !gone && mgmt.FindInDesired(o.Reference()) == nil {
 			after = append(after, o)

@@ -52,8 +52,8 @@ func newSubjectIndex(change *pipeline.Change, waiting []approval.Entry, isReleva
 		base:               indexObjectsByName(change.Units.Base, change.Scopes[0].Base),
 		managementClusters: map[string]bool{},
 	}
-	for _, plan := range change.Scopes {
-		x.managementClusters[plan.Folder] = true
+	for _, scope := range change.Scopes {
+		x.managementClusters[scope.Folder] = true
 	}
 
 	missingClusters := lists.Distinct(lists.FilterMap(waiting, func(e approval.Entry) (model.Reference, bool) {

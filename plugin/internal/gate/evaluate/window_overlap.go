@@ -53,7 +53,7 @@ func overlapOf(entries []approval.Entry) overlap {
 func (o overlap) isEmpty() bool { return o.closesFirst.Expired(o.opensLast.NotBefore) }
 
 // windowsOf lists the approvals that let the pools and unevaluated changes of a management cluster pass.
-func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
+func windowsOf(scope *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) []window {
 	if !in.Active() {
 		return nil
 	}
@@ -63,20 +63,20 @@ func windowsOf(plan *pipeline.Scope, in *gate.Input, matcher *approval.Matcher) 
 			continue
 		}
 		for _, e := range matcher.ValidEntries(matcher.PoolSubject(r)) {
-			out = append(out, window{e, syncUnitOf(plan, verdict.DefinitionOf(&r))})
+			out = append(out, window{e, syncUnitOf(scope, verdict.DefinitionOf(&r))})
 		}
 	}
 	for _, u := range in.Units {
 		if e, found := matcher.ValidEntry(matcher.UnitSubject(u)); found && u.Object != nil {
-			out = append(out, window{e, syncUnitOf(plan, u.Object.Reference())})
+			out = append(out, window{e, syncUnitOf(scope, u.Object.Reference())})
 		}
 	}
 	return out
 }
 
 // syncUnitOf returns the Kustomization or Application that applies an object, or nil.
-func syncUnitOf(plan *pipeline.Scope, ref model.Reference) *target.Unit {
-	if o := plan.Outcome(ref); o != nil {
+func syncUnitOf(scope *pipeline.Scope, ref model.Reference) *target.Unit {
+	if o := scope.Outcome(ref); o != nil {
 		return syncOfOutcome(o).unit
 	}
 	return nil

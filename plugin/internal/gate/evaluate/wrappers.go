@@ -105,7 +105,7 @@ func findTemplateUse(mgmt management.Cluster) *templateUse {
 // mayHaveClassOutsideSnapshots looks at what the snapshots lack: the Clusters that are not reported, and
 // the units that were not rendered.
 func mayHaveClassOutsideSnapshots(mgmt management.Cluster) bool {
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, o := range mgmt.Scope.Outcomes() {
 		if slices.ContainsFunc(o.Desired, func(object *model.Object) bool { return lacksClassOf(mgmt, object) }) {
 			return true
 		}

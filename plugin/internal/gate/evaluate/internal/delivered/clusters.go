@@ -14,7 +14,7 @@ import (
 
 // verdictsForDeletedClusters returns a blank verdict for each cluster that may be deleted and has none yet.
 func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
-	plan := in.Mgmt.SyncPlan
+	scope := in.Mgmt.Scope
 	hasVerdict := map[model.Reference]bool{}
 	for _, p := range pools {
 		hasVerdict[verdict.DefinitionOf(p.Rollout)] = true // For the pools of a topology, that is the Cluster.
@@ -22,7 +22,7 @@ func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
 
 	deletions := newDeletions(in, pools)
 	var out []verdict.Pool
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		isCluster := o.GroupKind == manifest.Cluster || o.GroupKind == manifest.HostedCluster
 		if !isCluster || hasVerdict[o.Reference] || !isReported(in.Mgmt, o) {
 			continue
@@ -41,7 +41,7 @@ func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
 //	Its control plane is deleted.        The verdict is dropped.
 //	Only its workers are in the input.   The verdict has no machines.
 //	None of its pools is in the input.   The number of machines stays unknown.
-func withClustersCountedOnce(plan *pipeline.Scope, pools []verdict.Pool, mayBeDeleted map[verdict.Key]bool) []verdict.Pool {
+func withClustersCountedOnce(scope *pipeline.Scope, pools []verdict.Pool, mayBeDeleted map[verdict.Key]bool) []verdict.Pool {
 	hasPools, losesControlPlane := map[model.Reference]bool{}, map[model.Reference]bool{}
 	for _, p := range pools {
 		if p.IsCluster() {
@@ -57,10 +57,10 @@ func withClustersCountedOnce(plan *pipeline.Scope, pools []verdict.Pool, mayBeDe
 	out := pools[:0]
 	for _, p := range pools {
 		switch cluster := verdict.ClusterOf(p.Rollout); {
-		case !p.IsCluster() || hasTopology(plan, cluster):
+		case !p.IsCluster() || hasTopology(scope, cluster):
 		case losesControlPlane[cluster]:
 			continue
-		case hasPools[cluster] || hasNodePools(plan, cluster):
+		case hasPools[cluster] || hasNodePools(scope, cluster):
 			p.Machines = new(0)
 		}
 		out = append(out, p)
@@ -68,15 +68,15 @@ func withClustersCountedOnce(plan *pipeline.Scope, pools []verdict.Pool, mayBeDe
 	return out
 }
 
-func hasTopology(plan *pipeline.Scope, cluster model.Reference) bool {
-	o := plan.Outcome(cluster)
+func hasTopology(scope *pipeline.Scope, cluster model.Reference) bool {
+	o := scope.Outcome(cluster)
 	return o != nil && model.ClassOf(syncplan.LastManifest(o)).Name != ""
 }
 
 // hasNodePools also finds the NodePools that have no verdict because the user did not select them.
-func hasNodePools(plan *pipeline.Scope, cluster model.Reference) bool {
-	for dependent := range plan.Dependencies().Users(cluster) {
-		if dependent.GroupKind == manifest.NodePool && plan.Outcome(dependent) != nil {
+func hasNodePools(scope *pipeline.Scope, cluster model.Reference) bool {
+	for dependent := range scope.Dependencies().Users(cluster) {
+		if dependent.GroupKind == manifest.NodePool && scope.Outcome(dependent) != nil {
 			return true
 		}
 	}

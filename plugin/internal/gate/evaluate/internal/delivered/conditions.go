@@ -19,7 +19,7 @@ func conditionalCause(mgmt management.Cluster, r *rollout.Rollout, definition mo
 
 	var first *apply.Outcome
 	for _, input := range slices.Concat([]model.Reference{definition}, r.Inputs) {
-		o := mgmt.SyncPlan.Outcome(input)
+		o := mgmt.Scope.Outcome(input)
 		if o == nil || !o.Changes() {
 			continue
 		}

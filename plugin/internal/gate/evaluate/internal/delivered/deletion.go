@@ -40,7 +40,7 @@ func (d deletion) isOnlyPossible() bool { return d.action == apply.MayDelete }
 
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
-	plan    *pipeline.Scope
+	scope   *pipeline.Scope
 	refused map[model.Reference]bool
 	// failingUnits are the releases and Kustomizations that deliver a refused object or pool.
 	failingUnits map[*target.Unit]bool
@@ -49,7 +49,7 @@ type deletions struct {
 }
 
 func newDeletions(in Input, pools []verdict.Pool) deletions {
-	plan, refused := in.Mgmt.SyncPlan, in.Refused
+	scope, refused := in.Mgmt.Scope, in.Refused
 	refs := slices.Collect(maps.Keys(refused))
 	for _, p := range pools {
 		if p.Rolls == rollout.Refused {
@@ -59,17 +59,17 @@ func newDeletions(in Input, pools []verdict.Pool) deletions {
 
 	failingUnits := map[*target.Unit]bool{}
 	for _, ref := range refs {
-		if o := plan.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
+		if o := scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
 			failingUnits[o.RenderedInHead[0].Unit] = true
 		}
 	}
-	return deletions{plan: plan, refused: refused, failingUnits: failingUnits, byNewForce: deletionsByNewForce(plan, in.MayBeStuck)}
+	return deletions{scope: scope, refused: refused, failingUnits: failingUnits, byNewForce: deletionsByNewForce(scope, in.MayBeStuck)}
 }
 
 // deletionsOfMachines lists what may delete the machines of a pool: the deletion of the pool itself, of its
 // Cluster, or of the infrastructure that they run on. The list is never empty, but may have zero values.
 func (d deletions) deletionsOfMachines(r *rollout.Rollout) []deletion {
-	own := d.plan.Outcome(verdict.DefinitionOf(r))
+	own := d.scope.Outcome(verdict.DefinitionOf(r))
 	causes := []deletion{d.deletionOf(own, r.Rolls == rollout.Refused)}
 	if own != nil && own.Action == apply.Create {
 		return causes // A new pool has no machines to lose with its Cluster.
@@ -82,7 +82,7 @@ func (d deletions) deletionsOfMachines(r *rollout.Rollout) []deletion {
 	}
 	for _, ref := range clusterAndInfrastructure {
 		const refusedByVerdict = false
-		causes = append(causes, d.deletionOf(d.plan.Outcome(ref), refusedByVerdict))
+		causes = append(causes, d.deletionOf(d.scope.Outcome(ref), refusedByVerdict))
 	}
 	return causes
 }
@@ -109,7 +109,7 @@ func unprunedAmong(causes []deletion) *apply.Unpruned {
 // ownerState says whether an owner keeps a pool's machines running. That Argo CD leaves an object in the
 // cluster does not save the machines of a pool that stays in git, and that an edit rolls.
 func (d deletions) ownerState(r *rollout.Rollout, causes []deletion) approval.OwnerState {
-	own, deciding := d.plan.Outcome(verdict.DefinitionOf(r)), mostCertain(causes)
+	own, deciding := d.scope.Outcome(verdict.DefinitionOf(r)), mostCertain(causes)
 	isUnpruned := unprunedAmong(causes) != nil
 	rolls := own != nil && len(own.RenderedInHead) > 0 && gate.NeedsApproval(*r) && (r.Replaces() || len(r.Because) > 0)
 	switch {
@@ -135,8 +135,8 @@ func swapsInfrastructurePool(pool *apply.Outcome) bool {
 // mayLoseOwner reports whether a pool's cluster, Namespace or CRD may be deleted, which takes the pool along.
 func (d deletions) mayLoseOwner(r *rollout.Rollout) bool {
 	const refusedByVerdict = false
-	cluster := d.deletionOf(d.plan.Outcome(verdict.ClusterOf(r)), refusedByVerdict)
-	return cluster.action >= apply.MayDelete || apply.MayLoseContainer(d.plan.Outcome(verdict.DefinitionOf(r)))
+	cluster := d.deletionOf(d.scope.Outcome(verdict.ClusterOf(r)), refusedByVerdict)
+	return cluster.action >= apply.MayDelete || apply.MayLoseContainer(d.scope.Outcome(verdict.DefinitionOf(r)))
 }
 
 // deletionOf returns the deletion of an object, if any. That includes a refused update which the
@@ -164,9 +164,9 @@ func (d deletions) deletionOf(o *apply.Outcome, refusedByVerdict bool) deletion 
 
 // DeletedRequirements lists the Secrets, hosts and IP pools that are, or may be, deleted.
 // New machines may need them.
-func DeletedRequirements(plan *pipeline.Scope, withoutOutput UnitsWithoutOutput) []*model.Object {
+func DeletedRequirements(scope *pipeline.Scope, withoutOutput UnitsWithoutOutput) []*model.Object {
 	var out []*model.Object
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		isRemoved := syncplan.MayDelete(o) && len(o.Desired) == 0
 		if !isRemoved || withoutOutput.ExplainsAbsence(o) {
 			continue

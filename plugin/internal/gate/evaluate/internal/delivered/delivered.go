@@ -17,7 +17,7 @@ import (
 // a pool that is removed from Git loses its machines if its Kustomization prunes, and otherwise keeps them.
 func Amend(in Input) Result {
 	mgmt := in.Mgmt
-	if len(mgmt.SyncPlan.Outcomes()) == 0 { // plain input is delivered by no tool
+	if len(mgmt.Scope.Outcomes()) == 0 { // plain input is delivered by no tool
 		return Result{Pools: in.Pools, RuleResult: in.RuleResult}
 	}
 
@@ -33,7 +33,7 @@ func Amend(in Input) Result {
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
 	remarks.Notes = slices.Concat(lists.Distinct(remarks.UnprunedNotes), keptPoolNotes(mgmt, pools))
 
-	pools = withClustersCountedOnce(mgmt.SyncPlan, pools, remarks.MayBeDeleted)
+	pools = withClustersCountedOnce(mgmt.Scope, pools, remarks.MayBeDeleted)
 	return Result{Pools: pools, RuleResult: result, Remarks: remarks}
 }
 
@@ -42,7 +42,7 @@ func Amend(in Input) Result {
 func verdictsToRevise(in Input) []verdict.Pool {
 	pools := slices.Concat(in.Pools, verdictsForDeletedObjects(in.Mgmt))
 	pools = append(pools, verdictsForDeletedClusters(in, pools)...)
-	return in.WithoutOutput.withoutPools(in.Mgmt.SyncPlan, pools)
+	return in.WithoutOutput.withoutPools(in.Mgmt.Scope, pools)
 }
 
 // Input is what the rules said about one management cluster.

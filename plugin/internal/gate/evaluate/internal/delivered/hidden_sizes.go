@@ -19,7 +19,7 @@ type HiddenSize struct {
 // would drop them under --changed-only.
 func HiddenSizes(mgmt management.Cluster) []HiddenSize {
 	var out []HiddenSize
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, o := range mgmt.Scope.Outcomes() {
 		for _, field := range lists.Distinct(o.HiddenReplicaFields) {
 			if o.RenderedInHead[0].Unit.SelectedOnEitherSide() && mgmt.Selects(syncplan.LastManifest(o)) {
 				out = append(out, HiddenSize{Outcome: o, Field: field})

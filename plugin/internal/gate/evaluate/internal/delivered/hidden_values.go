@@ -21,13 +21,13 @@ const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin
 // Suppose that a machine template takes its image from a Helm value that SOPS encrypts, and the ciphertext
 // is edited. Both revisions render the same placeholder, so only WhyMayChange of the template's Outcome
 // shows the edit. The result maps each user of the template, such as its pool, to that Outcome.
-func hiddenChangesByDependent(plan *pipeline.Scope) map[model.Reference]*apply.Outcome {
+func hiddenChangesByDependent(scope *pipeline.Scope) map[model.Reference]*apply.Outcome {
 	byDependent := map[model.Reference]*apply.Outcome{}
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		if o.WhyMayChange.IsZero() {
 			continue
 		}
-		for dependent := range plan.Dependencies().Users(o.Reference) {
+		for dependent := range scope.Dependencies().Users(o.Reference) {
 			byDependent[dependent] = cmp.Or(byDependent[dependent], o)
 		}
 	}
@@ -45,7 +45,7 @@ func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
 // nondeterministicRenderFindings reports the objects that differ on every render, as with randAlphaNum in a chart.
 func nondeterministicRenderFindings(mgmt management.Cluster) []model.Finding {
 	var out []model.Finding
-	for _, o := range mgmt.SyncPlan.Outcomes() {
+	for _, o := range mgmt.Scope.Outcomes() {
 		if o.UnstableField != nil && isReported(mgmt, o) {
 			out = append(out, delivery.Unstable(syncplan.LastManifest(o), o.UnstableField.Field, o.UnstableField.Reason.String()))
 		}
@@ -82,11 +82,11 @@ func cannotRoll(mgmt management.Cluster, r *rollout.Rollout, outcome *apply.Outc
 	}
 
 	// An existing pool stays as it is if the change touches neither it nor any object that the rules read.
-	if mgmt.SyncPlan.IsAffected(outcome.Reference) {
+	if mgmt.Scope.IsAffected(outcome.Reference) {
 		return false
 	}
 	for _, input := range r.Inputs {
-		if o := mgmt.SyncPlan.Outcome(input); o != nil && o.Changes() {
+		if o := mgmt.Scope.Outcome(input); o != nil && o.Changes() {
 			return false
 		}
 	}

@@ -20,7 +20,7 @@ func keptPoolNotes(mgmt management.Cluster, pools []verdict.Pool) []string {
 	}
 
 	var notes []string
-	for _, outcome := range mgmt.SyncPlan.Outcomes() {
+	for _, outcome := range mgmt.Scope.Outcomes() {
 		if outcome.Action != apply.Keep || deleted[outcome.Reference] {
 			continue
 		}

@@ -33,11 +33,11 @@ func (withoutOutput UnitsWithoutOutput) ExplainsAbsence(o *apply.Outcome) bool {
 }
 
 // withoutPools drops the pools of these units. Otherwise approving a unit would approve their deletion.
-func (withoutOutput UnitsWithoutOutput) withoutPools(plan *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
+func (withoutOutput UnitsWithoutOutput) withoutPools(scope *pipeline.Scope, pools []verdict.Pool) []verdict.Pool {
 	if len(withoutOutput) == 0 {
 		return pools
 	}
 	return slices.DeleteFunc(pools, func(p verdict.Pool) bool {
-		return withoutOutput.ExplainsAbsence(plan.Outcome(verdict.DefinitionOf(p.Rollout)))
+		return withoutOutput.ExplainsAbsence(scope.Outcome(verdict.DefinitionOf(p.Rollout)))
 	})
 }

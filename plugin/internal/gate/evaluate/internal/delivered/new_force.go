@@ -26,13 +26,13 @@ var (
 const newForceAdvice = "leave that option off until --base live shows that the cluster has taken the earlier edit"
 
 // deletionsByNewForce finds what may be deleted because the change turns on force for an object that may be stuck.
-func deletionsByNewForce(plan *pipeline.Scope, mayBeStuck map[model.Reference]bool) map[model.Reference]deletion {
+func deletionsByNewForce(scope *pipeline.Scope, mayBeStuck map[model.Reference]bool) map[model.Reference]deletion {
 	if len(mayBeStuck) == 0 {
 		return nil
 	}
 	found := map[model.Reference]deletion{}
 	whyUninstalled := map[*target.Unit]wording.Reason{}
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		switch {
 		case !mayBeStuck[o.Reference]:
 		case o.NewForce == apply.RecreatesObject:
@@ -42,7 +42,7 @@ func deletionsByNewForce(plan *pipeline.Scope, mayBeStuck map[model.Reference]bo
 		}
 	}
 
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		if survivesUninstall := o.WhyUninstalledIfRefused.IsZero(); survivesUninstall {
 			continue
 		}
@@ -63,11 +63,11 @@ func (d deletions) newForceRemedy(cause deletion) string {
 
 // recreatedPartsByUser maps each user of a class or template to the deletion of that part. No machines go
 // with it, but it returns with the edit that was refused.
-func recreatedPartsByUser(plan *pipeline.Scope, byNewForce map[model.Reference]deletion) map[model.Reference]deletion {
+func recreatedPartsByUser(scope *pipeline.Scope, byNewForce map[model.Reference]deletion) map[model.Reference]deletion {
 	byUser := map[model.Reference]deletion{}
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		if part, found := byNewForce[o.Reference]; found && !kinds.OwnsMachines(o.GroupKind) {
-			for user := range plan.Dependencies().Users(o.Reference) {
+			for user := range scope.Dependencies().Users(o.Reference) {
 				byUser[user] = cmp.Or(byUser[user], part)
 			}
 		}

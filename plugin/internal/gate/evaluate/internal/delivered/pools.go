@@ -22,7 +22,7 @@ import (
 // verdictsForDeletedObjects gives a verdict to each deleted object with machines for which the rules have none.
 func verdictsForDeletedObjects(mgmt management.Cluster) []verdict.Pool {
 	var out []verdict.Pool
-	for _, outcome := range mgmt.SyncPlan.Outcomes() {
+	for _, outcome := range mgmt.Scope.Outcomes() {
 		switch {
 		case !syncplan.MayDelete(outcome), !isReported(mgmt, outcome):
 			continue

@@ -15,15 +15,15 @@ import (
 // pruneAdviceByCluster names, for each cluster, all objects that must be protected from pruning before they
 // move. A verdict has only one cause, so a user who protected just the pool would be blocked again for its
 // Cluster, and then for the infrastructure. A cluster has no entry if only pools need protection.
-func pruneAdviceByCluster(plan *pipeline.Scope, pools []verdict.Pool) map[model.Reference]string {
+func pruneAdviceByCluster(scope *pipeline.Scope, pools []verdict.Pool) map[model.Reference]string {
 	mayBePruned := func(ref model.Reference) bool {
-		o := plan.Outcome(ref)
+		o := scope.Outcome(ref)
 		return o != nil && o.Action == apply.MayDelete && !o.DeletedWithContainer()
 	}
 	dependencies := map[model.Reference][]model.Reference{}
-	for _, o := range plan.Outcomes() {
+	for _, o := range scope.Outcomes() {
 		if o.Action == apply.MayDelete {
-			for user := range plan.Dependencies().Users(o.Reference) {
+			for user := range scope.Dependencies().Users(o.Reference) {
 				dependencies[user] = append(dependencies[user], o.Reference)
 			}
 		}

@@ -17,9 +17,9 @@ import (
 func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluated) {
 	mgmt := in.Mgmt
 	deletions := newDeletions(in, pools)
-	recreatedParts := recreatedPartsByUser(mgmt.SyncPlan, deletions.byNewForce)
-	hiddenChanges := hiddenChangesByDependent(mgmt.SyncPlan)
-	pruneAdvice := sync.OnceValue(func() map[model.Reference]string { return pruneAdviceByCluster(mgmt.SyncPlan, pools) })
+	recreatedParts := recreatedPartsByUser(mgmt.Scope, deletions.byNewForce)
+	hiddenChanges := hiddenChangesByDependent(mgmt.Scope)
+	pruneAdvice := sync.OnceValue(func() map[model.Reference]string { return pruneAdviceByCluster(mgmt.Scope, pools) })
 
 	remarks := Remarks{
 		MayBeDeleted:     map[verdict.Key]bool{},
@@ -31,12 +31,12 @@ func reviseVerdicts(in Input, pools []verdict.Pool) (Remarks, []model.NotEvaluat
 	var notEvaluated []model.NotEvaluated
 	for _, p := range pools {
 		ref := verdict.DefinitionOf(p.Rollout)
-		outcome := mgmt.SyncPlan.Outcome(ref)
+		outcome := mgmt.Scope.Outcome(ref)
 		causes := deletions.deletionsOfMachines(p.Rollout)
 		deletion, unpruned := mostCertain(causes), unprunedAmong(causes)
 		if unpruned != nil {
 			deletion.why = unpruned.Reword(deletion.why)
-			remarks.UnprunedNotes = append(remarks.UnprunedNotes, unpruned.Advice(mgmt.SyncPlan.Folder))
+			remarks.UnprunedNotes = append(remarks.UnprunedNotes, unpruned.Advice(mgmt.Scope.Folder))
 		}
 		owner := deletions.ownerState(p.Rollout, causes)
 		remarks.Owners[verdict.KeyOf(p.Rollout)] = owner

@@ -20,7 +20,7 @@ func (l *Locator) FindingPosition(f *model.Finding) model.Position {
 // editBehind returns the edited line that causes a finding. If the field itself is not edited, its own
 // line is kept, as that is the one to correct.
 func (l *Locator) editBehind(f *model.Finding, ref model.Reference) model.Position {
-	o := l.mgmt.SyncPlan.Outcome(ref)
+	o := l.mgmt.Scope.Outcome(ref)
 	changes := o != nil && o.Changes()
 	if !l.mgmt.Change.ComparesRevisions() || !changes {
 		return f.Position

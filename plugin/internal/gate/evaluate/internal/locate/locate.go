@@ -104,7 +104,7 @@ func (l *Locator) changedInputs(r *rollout.Rollout) []*apply.Outcome {
 	var out []*apply.Outcome
 	pool := verdict.DefinitionOf(r)
 	for _, ref := range lists.Distinct(slices.Concat([]model.Reference{pool, verdict.ClusterOf(r)}, r.Inputs)) {
-		o := l.mgmt.SyncPlan.Outcome(ref)
+		o := l.mgmt.Scope.Outcome(ref)
 		if o == nil {
 			continue
 		}

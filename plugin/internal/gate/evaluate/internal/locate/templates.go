@@ -21,7 +21,7 @@ import (
 //
 // If the chart's version changes, Trace also adds that to the explanation (Via) of the cause.
 func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
-	outcomes := l.mgmt.SyncPlan.Outcomes()
+	outcomes := l.mgmt.Scope.Outcomes()
 	if len(outcomes) == 0 || len(r.Because) == 0 {
 		return r.Because
 	}

@@ -22,8 +22,8 @@ type Cluster struct {
 	// BaseIsComplete is true if an object that Base lacks does not exist.
 	BaseIsComplete bool
 
-	// SyncPlan says what Flux, Argo CD or Helm does to each object.
-	SyncPlan *pipeline.Scope
+	// Scope says what Flux, Argo CD or Helm does to each object.
+	Scope *pipeline.Scope
 	// Change has the files and units of all management clusters.
 	Change *pipeline.Change
 
@@ -35,7 +35,7 @@ type Cluster struct {
 
 // ShouldReport reports whether the user wants results about an object, and this management cluster is the
 // one to give them.
-func (c Cluster) ShouldReport(o *model.Object) bool { return c.Selects(o) && c.SyncPlan.Reports(o) }
+func (c Cluster) ShouldReport(o *model.Object) bool { return c.Selects(o) && c.Scope.Reports(o) }
 
 // NeedsVerdict reports whether a pool or Cluster gets a verdict if the change affects it.
 func (c Cluster) NeedsVerdict(o *model.Object) bool {
@@ -68,7 +68,7 @@ func (c Cluster) FindInDesired(ref model.Reference) *model.Object { return Find(
 
 // OutcomeOfPool says what the sync does to a pool, or to the Cluster whose topology has it. It may be nil.
 func (c Cluster) OutcomeOfPool(r *rollout.Rollout) *apply.Outcome {
-	return c.SyncPlan.Outcome(verdict.DefinitionOf(r))
+	return c.Scope.Outcome(verdict.DefinitionOf(r))
 }
 
 // Latest returns an object as it will be, or else as it was. It is nil if neither snapshot has it.
@@ -76,7 +76,7 @@ func (c Cluster) Latest(ref model.Reference) *model.Object { return Find(ref, c.
 
 // IsNew reports whether an object does not exist before the change.
 func (c Cluster) IsNew(ref model.Reference) bool {
-	if o := c.SyncPlan.Outcome(ref); o != nil {
+	if o := c.Scope.Outcome(ref); o != nil {
 		return len(o.Old) == 0
 	}
 	return Find(ref, c.Base) == nil
@@ -84,7 +84,7 @@ func (c Cluster) IsNew(ref model.Reference) bool {
 
 // IsUnaffected reports whether an object, and all that it depends on, is the same in two compared revisions.
 func (c Cluster) IsUnaffected(ref model.Reference) bool {
-	return c.Change.ComparesRevisions() && !c.SyncPlan.IsAffected(ref)
+	return c.Change.ComparesRevisions() && !c.Scope.IsAffected(ref)
 }
 
 // Existing returns the objects that may exist now: the base, and if that is partial, the desired

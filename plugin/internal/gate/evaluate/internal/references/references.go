@@ -129,7 +129,7 @@ func (c *checker) isBeingDeleted(o *model.Object) bool {
 	}
 
 	cluster := model.Reference{GroupKind: manifest.Cluster, Namespace: o.Namespace, Name: c.clusters().Of(o)}
-	return isRemoved(c.Mgmt.SyncPlan.Outcome(o.Reference())) || isRemoved(c.Mgmt.SyncPlan.Outcome(cluster))
+	return isRemoved(c.Mgmt.Scope.Outcome(o.Reference())) || isRemoved(c.Mgmt.Scope.Outcome(cluster))
 }
 
 // isRemoved reports whether an object may be deleted for good. It is false for one that moves to
@@ -155,7 +155,7 @@ func findClusters(mgmt management.Cluster) model.Clusters {
 	if mgmt.Base == nil {
 		return model.FindClusters(mgmt.Desired)
 	}
-	return model.FindClusters(mgmt.Base.With(mgmt.SyncPlan.RemovedPools...), mgmt.Desired)
+	return model.FindClusters(mgmt.Base.With(mgmt.Scope.RemovedPools...), mgmt.Desired)
 }
 
 func (c *checker) baseReadWasRefused(gk model.GroupKind) bool {

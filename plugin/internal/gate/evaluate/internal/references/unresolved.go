@@ -23,7 +23,7 @@ import (
 
 // unresolved returns true if the change deletes the part, or adds a reference (isNew) to one that does not exist.
 func (c *checker) unresolved(referrer *model.Object, part kinds.Part, isNew bool) (delivery.Unresolved, bool) {
-	outcome := c.Mgmt.SyncPlan.Outcome(part.Reference)
+	outcome := c.Mgmt.Scope.Outcome(part.Reference)
 	switch {
 	case isRemoved(outcome):
 		return c.checkPruned(referrer, part, outcome)
@@ -132,7 +132,7 @@ func (c *checker) nameIsPlaceholder(referrer *model.Object, part kinds.Part) boo
 		return true
 	}
 
-	outcome := c.Mgmt.SyncPlan.Outcome(referrer.Reference())
+	outcome := c.Mgmt.Scope.Outcome(referrer.Reference())
 	if outcome == nil || len(outcome.RenderedInHead) == 0 {
 		return false
 	}

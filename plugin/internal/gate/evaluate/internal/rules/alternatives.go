@@ -120,7 +120,7 @@ func downgradeAmbiguous(mgmt management.Cluster, findings []model.Finding) ([]mo
 		if !isErrorOfObject(f) || !reportsInvalidManifest(f.Rule) || !mgmt.Change.ComparesRevisions() {
 			continue
 		}
-		if o := mgmt.SyncPlan.Outcome(f.Object.Reference()); o != nil && hasAmbiguousBase(o) {
+		if o := mgmt.Scope.Outcome(f.Object.Reference()); o != nil && hasAmbiguousBase(o) {
 			findings[i].Severity = model.Warning
 			ambiguous = append(ambiguous, o)
 		}

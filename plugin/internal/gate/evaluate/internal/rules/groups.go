@@ -151,7 +151,7 @@ func evaluateRollouts(in Input, clusters []upgrade.Judged) ([]rollout.Rollout, m
 		Whole:    mgmt.BaseIsComplete,
 		Rejected: in.Admission.Rejected,
 		Admitted: in.Admitted,
-		Removed:  lists.Filter(mgmt.SyncPlan.RemovedPools, mgmt.ShouldReport),
+		Removed:  lists.Filter(mgmt.Scope.RemovedPools, mgmt.ShouldReport),
 		Gone:     in.Deleted,
 		Now:      in.Now,
 		Gates:    in.Settings.Gates,

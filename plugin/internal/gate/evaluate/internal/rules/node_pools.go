@@ -57,7 +57,7 @@ func checkNodePoolManifests(mgmt management.Cluster, now time.Time) (found model
 // isArchived reports whether an object was saved from a cluster, and is only kept in git: it does not
 // change, and no Flux or Argo CD object applies it.
 func isArchived(mgmt management.Cluster, o *model.Object) bool {
-	outcome := mgmt.SyncPlan.Outcome(o.Reference())
+	outcome := mgmt.Scope.Outcome(o.Reference())
 	isUnchanged := outcome != nil && !outcome.Changes()
 	isAppliedByController := o.Origin.Unit != ""
 	return isUnchanged && !isAppliedByController && model.IsExport(o)

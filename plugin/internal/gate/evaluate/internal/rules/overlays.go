@@ -77,6 +77,6 @@ func nearestPresentPath(o *model.Object, path string) string {
 
 // isDeliveredWithoutYtt reports whether Flux or Argo CD applies the manifest as it is written.
 func isDeliveredWithoutYtt(mgmt management.Cluster, ref model.Reference) bool {
-	o := mgmt.SyncPlan.Outcome(ref)
+	o := mgmt.Scope.Outcome(ref)
 	return o != nil && len(o.RenderedInHead) > 0 && o.RenderedInHead[0].Unit.Definition != nil
 }

@@ -34,7 +34,7 @@ func findRepairs(mgmt management.Cluster) []repair {
 	if mgmt.Base == nil {
 		return nil
 	}
-	return lists.FilterMap(slices.Concat(mgmt.Base.All(), mgmt.SyncPlan.RemovedPools), func(old *model.Object) (repair, bool) {
+	return lists.FilterMap(slices.Concat(mgmt.Base.All(), mgmt.Scope.RemovedPools), func(old *model.Object) (repair, bool) {
 		switch {
 		case model.JoinsDocuments(old):
 			return separatorRepair(mgmt, old)
@@ -73,7 +73,7 @@ func separatorRepair(mgmt management.Cluster, old *model.Object) (repair, bool) 
 
 func isStillDamaged(mgmt management.Cluster, old *model.Object) bool {
 	o := mgmt.FindInDesired(old.Reference())
-	outcome := mgmt.SyncPlan.Outcome(old.Reference())
+	outcome := mgmt.Scope.Outcome(old.Reference())
 	isOnlyKept := outcome != nil && len(outcome.RenderedInHead) == 0 // Without pruning, the old manifest stays desired.
 	return o != nil && len(o.Duplicates) > 0 && !isOnlyKept
 }
@@ -102,7 +102,7 @@ func kindRepair(mgmt management.Cluster, old *model.Object) (repair, bool) {
 func withRepairsUnknown(mgmt management.Cluster, repairs []repair, out Output) Output {
 	for _, r := range repairs {
 		for _, o := range r.objects {
-			if outcome := mgmt.SyncPlan.Outcome(o.Reference()); outcome != nil && kinds.ShapesMachines(o, nil) {
+			if outcome := mgmt.Scope.Outcome(o.Reference()); outcome != nil && kinds.ShapesMachines(o, nil) {
 				out.Ambiguous = append(out.Ambiguous, outcome)
 			}
 			pools := lists.Filter(out.Pools, func(p verdict.Pool) bool { return p.Rolls == rollout.No && mayDependOn(mgmt, p, o) })

@@ -25,7 +25,7 @@ func downgradeUncertainSecrets(mgmt management.Cluster, findings []model.Finding
 			continue
 		}
 
-		o := mgmt.SyncPlan.Outcome(f.Object.Reference())
+		o := mgmt.Scope.Outcome(f.Object.Reference())
 		if o == nil || !slices.Contains(kinds.SecretAndConfigMapKinds, o.GroupKind) {
 			continue
 		}
@@ -107,7 +107,7 @@ func removedPullSecrets(mgmt management.Cluster, deleted []*model.Object) (out m
 func remainingHostedClusters(mgmt management.Cluster, namespace string) []*model.Object {
 	clusters := slices.Clone(mgmt.Desired.List(manifest.HostedCluster, namespace))
 	for _, o := range mgmt.Base.List(manifest.HostedCluster, namespace) {
-		if mgmt.FindInDesired(o.Reference()) == nil && !syncplan.MayDelete(mgmt.SyncPlan.Outcome(o.Reference())) {
+		if mgmt.FindInDesired(o.Reference()) == nil && !syncplan.MayDelete(mgmt.Scope.Outcome(o.Reference())) {
 			clusters = append(clusters, o)
 		}
 	}

@@ -54,11 +54,11 @@ func classifyError(mgmt management.Cluster, f model.Finding, rolled func() map[m
 	switch policy := rulesByID()[f.Rule].IfStanding; policy {
 	case model.StaysError:
 	case model.WarnsUnlessAffected:
-		if mgmt.IsUnaffected(ref) && mgmt.SyncPlan.Outcome(ref) != nil {
+		if mgmt.IsUnaffected(ref) && mgmt.Scope.Outcome(ref) != nil {
 			return isStanding
 		}
 	case model.WarnsUnlessCopied:
-		if o := mgmt.SyncPlan.Outcome(ref); mgmt.Change.ComparesRevisions() && o != nil && len(o.Desired) <= len(o.Old) {
+		if o := mgmt.Scope.Outcome(ref); mgmt.Change.ComparesRevisions() && o != nil && len(o.Desired) <= len(o.Old) {
 			return isStanding
 		}
 	case model.WarnsUnlessWorse, model.WarnsUnlessRolled:

@@ -101,7 +101,7 @@ func maximumBelowRealSize(before, after size) reduction {
 // unchanged, and so have no verdict.
 func (s *Reader) ResetWarnings() []model.Finding {
 	var warnings []model.Finding
-	for _, outcome := range s.mgmt.SyncPlan.Outcomes() {
+	for _, outcome := range s.mgmt.Scope.Outcomes() {
 		if staysInPlace := outcome.Action == apply.Unchanged || outcome.Action == apply.Update; !staysInPlace {
 			continue
 		}

@@ -85,7 +85,7 @@ func (s *Reader) objectBefore(ref model.Reference) *model.Object {
 	if o := s.mgmt.FindInBase(ref); o != nil {
 		return o
 	}
-	if outcome := s.mgmt.SyncPlan.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
+	if outcome := s.mgmt.Scope.Outcome(ref); outcome != nil && len(outcome.Old) > 0 {
 		return outcome.Old[0]
 	}
 	return nil

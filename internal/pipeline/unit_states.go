@@ -13,52 +13,52 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// Package apply lists the steps in which a commit can reach a unit, such as "the new values, but not yet the
+// Package apply lists the intermediate states through which a unit can pass, such as "the new values, but not yet the
 // new tag of the OCIRepository". This file renders them, and keeps those that are neither base nor head.
 
-// StepOrder singles out the steps of a chart in git, which have advice of their own.
-type StepOrder int
+// ArrivalOrder singles out the states of a chart in git, which have advice of their own.
+type ArrivalOrder int
 
 const (
 	// OldChartStays is the old chart with the new values. Flux always applies that if the chart's
 	// version is not raised.
-	OldChartStays StepOrder = iota
+	OldChartStays ArrivalOrder = iota
 	// NewChartFirst is the new chart with the old values, which Flux or Argo CD may apply for a moment.
 	NewChartFirst
-	// NewChartFirstIfBumped is a step that would occur if the chart's version were raised. It does
+	// NewChartFirstIfBumped is a state that would occur if the chart's version were raised. It does
 	// not reach the cluster, but shows whether raising the version is safe advice.
 	NewChartFirstIfBumped
-	// OtherOrder is any other step.
+	// OtherOrder is any other state.
 	OtherOrder
 )
 
-// StepClass is what the steps in one MixedState have in common.
-type StepClass struct {
-	Order StepOrder
-	// Indirect is true if the step also changes a unit that the output defines, such as a HelmRelease.
+// StateClass is what the states of the units in one IntermediateState have in common.
+type StateClass struct {
+	Order ArrivalOrder
+	// Indirect is true if the state also changes a unit that the output defines, such as a HelmRelease.
 	Indirect bool
 }
 
-// RenderedStep is a step of a unit, with its output.
-type RenderedStep struct {
-	// Step is empty for OldChartStays.
-	apply.Step
+// UnitState is an intermediate state of one unit, with its output.
+type UnitState struct {
+	// IntermediateState is empty for OldChartStays.
+	apply.IntermediateState
 	// Unit is the unit in the head.
 	Unit *target.Unit
 
-	class   StepClass
-	outputs mixedOutputs
+	class   StateClass
+	outputs intermediateOutputs
 }
 
-// UnrenderedStep says why a step that the unit's controller may be able to render was not rendered here.
-type UnrenderedStep struct {
+// UnrenderedState says why a state that the unit's controller may be able to render was not rendered here.
+type UnrenderedState struct {
 	Unit *target.Unit
 	Gap  render.Gap
 }
 
-// renderSteps renders the steps of a unit of the head.
-func renderSteps(order apply.SyncOrder, head *target.Unit) (steps []RenderedStep, unrendered []UnrenderedStep) {
-	if !hasMixableRevisions(head) || !head.Changed() || apply.SyncsOnlyOnRequest(head.OtherSide) {
+// renderUnitStates renders the states of a unit of the head.
+func renderUnitStates(order apply.SyncOrder, head *target.Unit) (states []UnitState, unrendered []UnrenderedState) {
+	if !mayHaveIntermediateStates(head) || !head.Changed() || apply.SyncsOnlyOnRequest(head.OtherSide) {
 		return nil, nil
 	}
 	base := head.OtherSide
@@ -68,35 +68,35 @@ func renderSteps(order apply.SyncOrder, head *target.Unit) (steps []RenderedStep
 
 	candidates, complete := renderCandidates(order, head)
 	if !complete {
-		unrendered = append(unrendered, UnrenderedStep{head, render.Gap{Reason: "its edited inputs can arrive in too many orders"}})
+		unrendered = append(unrendered, UnrenderedState{head, render.Gap{Reason: "its edited inputs can arrive in too many orders"}})
 	}
 	for _, c := range candidates {
 		var gaps []render.Gap
 		switch {
 		case c.output == nil, c.output == base.Unit:
 		case c.output.Rendered(), !base.Rendered() && wouldBuild(c.output):
-			distinct, gapsBelow := c.distinctSteps(head)
-			steps, gaps = append(steps, distinct...), gapsBelow
+			distinct, gapsBelow := c.distinctStates(head)
+			states, gaps = append(states, distinct...), gapsBelow
 		default:
 			gaps = c.output.Gaps
 		}
 		for _, gap := range gaps {
 			// If Helm or kustomize itself fails, the controller applies nothing.
 			if failsOnlyHere(gap) && c.order != NewChartFirstIfBumped {
-				unrendered = append(unrendered, UnrenderedStep{head, gap})
+				unrendered = append(unrendered, UnrenderedState{head, gap})
 			}
 		}
 	}
-	return steps, unrendered
+	return states, unrendered
 }
 
 func failsOnlyHere(gap render.Gap) bool {
 	return gap.Cause == render.LacksValues || gap.Cause == render.Unavailable && gap.Err != nil
 }
 
-func hasMixableRevisions(head *target.Unit) bool {
-	isMixable := func(u *target.Unit) bool { return u != nil && render.IsMixable(u.Unit) && wouldBuild(u.Unit) }
-	return isMixable(head) && isMixable(head.OtherSide)
+func mayHaveIntermediateStates(head *target.Unit) bool {
+	canRenderStates := func(u *target.Unit) bool { return u != nil && render.CanRenderStates(u.Unit) && wouldBuild(u.Unit) }
+	return canRenderStates(head) && canRenderStates(head.OtherSide)
 }
 
 // mayDeliverMachines is false for an add-on. A team's own chart also counts if it has something that the
@@ -109,47 +109,47 @@ func mayDeliverMachines(u *target.Unit) bool {
 	return u.LeadsToPools() || target.HoldsPools(u.Unit, kinds.IsNodeConfig) || u.IsReleaseOfGitChart() && target.HoldsPools(u.Unit, mayBeNeeded)
 }
 
-// candidate is a step whose output may have failed, or may equal the base or the head.
+// candidate is a state whose output may have failed, or may equal the base or the head.
 type candidate struct {
-	step   apply.Step
-	order  StepOrder
+	state  apply.IntermediateState
+	order  ArrivalOrder
 	output *render.Unit
 }
 
-// renderCandidates renders each step with the chart that Flux would have packaged by then.
+// renderCandidates renders each state with the chart that Flux would have packaged by then.
 func renderCandidates(order apply.SyncOrder, head *target.Unit) (candidates []candidate, complete bool) {
 	base := head.OtherSide
 	withOldChart := func(inputs []apply.Input) *render.Unit {
 		values := lists.Filter(inputs, func(in apply.Input) bool { return in.Kind == apply.Values || in.Kind == apply.Definition })
-		return render.Mixed(base.Unit, head.Unit, apply.MixOf(values))
+		return render.InIntermediateState(base.Unit, head.Unit, apply.StateToRender(values))
 	}
 	oldChartStays := render.KeepsPackagedChart(base.Unit, head.Unit)
 	if oldChartStays {
 		candidates = append(candidates, candidate{order: OldChartStays, output: withOldChart(order.Inputs(base))})
 	}
 
-	steps, complete := order.Steps(base)
-	for _, step := range steps {
-		output := render.Mixed(base.Unit, head.Unit, apply.MixOf(step.Arrived))
-		hasOnlyNewChart := len(step.Arrived) == 1 && base.IsReleaseOfGitChart() && head.IsReleaseOfGitChart()
+	states, complete := order.IntermediateStates(base)
+	for _, state := range states {
+		output := render.InIntermediateState(base.Unit, head.Unit, apply.StateToRender(state.Arrived))
+		hasOnlyNewChart := len(state.Arrived) == 1 && base.IsReleaseOfGitChart() && head.IsReleaseOfGitChart()
 		switch {
 		case output == base.Unit:
 		case oldChartStays, output != nil && render.KeepsPackagedChart(base.Unit, output):
-			candidates = append(candidates, candidate{step, NewChartFirstIfBumped, output}, candidate{step, OtherOrder, withOldChart(step.Arrived)})
+			candidates = append(candidates, candidate{state, NewChartFirstIfBumped, output}, candidate{state, OtherOrder, withOldChart(state.Arrived)})
 		case !hasOnlyNewChart:
-			candidates = append(candidates, candidate{step, OtherOrder, output})
+			candidates = append(candidates, candidate{state, OtherOrder, output})
 		case output != nil && !ignoresChartEdits(base, output): // A new name alone starts no upgrade.
-			candidates = append(candidates, candidate{step, NewChartFirst, output})
+			candidates = append(candidates, candidate{state, NewChartFirst, output})
 		}
 	}
 	return candidates, complete
 }
 
-// distinctSteps returns nothing if the comparison of base and head already shows what the candidate does.
-func (c candidate) distinctSteps(head *target.Unit) (_ []RenderedStep, gapsBelow []render.Gap) {
+// distinctStates returns nothing if the comparison of base and head already shows what the candidate does.
+func (c candidate) distinctStates(head *target.Unit) (_ []UnitState, gapsBelow []render.Gap) {
 	base := head.OtherSide
 	convertObjects(c.output, model.AsManifest) // drops any status, as was done for base and head
-	direct := RenderedStep{Step: c.step, Unit: head, class: StepClass{Order: c.order}, outputs: mixedOutputs{head.Unit: c.output}}
+	direct := UnitState{IntermediateState: c.state, Unit: head, class: StateClass{Order: c.order}, outputs: intermediateOutputs{head.Unit: c.output}}
 
 	if isLikeBase := sameObjects(c.output, base.Unit); isLikeBase || sameObjects(c.output, head.Unit) {
 		// The objects are known, but the old spec may lack a protection, such as an ignore rule.
@@ -158,35 +158,35 @@ func (c candidate) distinctSteps(head *target.Unit) (_ []RenderedStep, gapsBelow
 			return nil, nil
 		}
 		direct.class.Order = OtherOrder
-		return []RenderedStep{direct}, nil
+		return []UnitState{direct}, nil
 	}
 
 	indirect := direct
 	indirect.class.Indirect = true
 	indirect.outputs, gapsBelow = withDescendants(head, c.output)
 	if len(indirect.outputs) == 1 {
-		return []RenderedStep{direct}, gapsBelow
+		return []UnitState{direct}, gapsBelow
 	}
-	return []RenderedStep{direct, indirect}, gapsBelow
+	return []UnitState{direct, indirect}, gapsBelow
 }
 
 // withDescendants returns the output of a unit, and that of the units below it which it defines differently.
 // The gaps are of those units that render in the base, but not with that definition.
-func withDescendants(head *target.Unit, output *render.Unit) (outputs mixedOutputs, gaps []render.Gap) {
-	outputs = mixedOutputs{head.Unit: output}
+func withDescendants(head *target.Unit, output *render.Unit) (outputs intermediateOutputs, gaps []render.Gap) {
+	outputs = intermediateOutputs{head.Unit: output}
 	for _, child := range head.Children {
-		if !hasMixableRevisions(child) || apply.SyncsOnlyOnRequest(child) || apply.IsSuspended(child) || !mayDeliverMachines(child) {
+		if !mayHaveIntermediateStates(child) || apply.SyncsOnlyOnRequest(child) || apply.IsSuspended(child) || !mayDeliverMachines(child) {
 			continue
 		}
-		switch mixed := render.MixedChild(output, child.OtherSide.Unit, child.Unit); {
-		case mixed == nil:
-		case mixed.Rendered():
-			convertObjects(mixed, model.AsManifest)
-			below, gapsBelow := withDescendants(child, mixed)
+		switch inState := render.ChildInIntermediateState(output, child.OtherSide.Unit, child.Unit); {
+		case inState == nil:
+		case inState.Rendered():
+			convertObjects(inState, model.AsManifest)
+			below, gapsBelow := withDescendants(child, inState)
 			maps.Copy(outputs, below)
 			gaps = append(gaps, gapsBelow...)
 		case child.OtherSide.Rendered() && child.Rendered():
-			gaps = append(gaps, mixed.Gaps...)
+			gaps = append(gaps, inState.Gaps...)
 		}
 	}
 	return outputs, gaps

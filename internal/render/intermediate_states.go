@@ -17,10 +17,10 @@ import (
 //	between  old chart, new values, which may roll the pools by itself
 //	head     new chart, new values
 //
-// This file renders such a mix of two revisions. Package apply decides which mixes can occur.
+// This file renders such an intermediate state. Package apply decides which ones can occur.
 
-// Mix says which inputs of a unit come from the head. All others come from the base.
-type Mix struct {
+// IntermediateState says which inputs of a unit come from the head. All others come from the base.
+type IntermediateState struct {
 	// Files are those of the unit's git branch, and Definition is its Flux or Argo CD object.
 	Files, Definition bool
 	// Objects are among the unit's EditedInputs.
@@ -35,12 +35,13 @@ type EditedInput struct {
 	Provider ID
 }
 
-// IsMixable reports whether a Flux or Argo CD object defines the unit, and it was rendered from its revision.
-func IsMixable(u *Unit) bool {
+// CanRenderStates reports whether a Flux or Argo CD object defines the unit, and it was rendered
+// from its revision. EditedInputs and the functions that render a state require that.
+func CanRenderStates(u *Unit) bool {
 	return u.node != nil && u.Definition != nil && u.node.isRendered() && u.node.lastGoodBuild == nil
 }
 
-// EditedInputs compares the objects that a mixable unit reads. It omits an object that comes or goes with
+// EditedInputs compares the objects that a unit reads. It omits an object that comes or goes with
 // the reference to it, such as a ConfigMap with a hash in its name. Without that, the unit would only fail.
 func EditedInputs(base, head *Unit) []EditedInput {
 	var edited []EditedInput
@@ -61,9 +62,9 @@ func (n *node) find(ref model.Reference) []providedObject {
 	return n.Graph.findNearest(n, ref)
 }
 
-// Mixed renders a mixable unit with some inputs of each revision. If those amount to the inputs of base, it
-// returns base itself. It returns nil if the unit's folder does not exist in that mix.
-func Mixed(base, head *Unit, mix Mix) *Unit {
+// InIntermediateState renders a unit with some inputs of each revision. If those amount to the inputs of base, it
+// returns base itself. It returns nil if the unit's folder does not exist in that state.
+func InIntermediateState(base, head *Unit, state IntermediateState) *Unit {
 	from := func(isNew bool) *Unit {
 		if isNew {
 			return head
@@ -73,7 +74,7 @@ func Mixed(base, head *Unit, mix Mix) *Unit {
 	edited := lists.Map(EditedInputs(base, head), func(in EditedInput) model.Reference { return in.Reference })
 	find := func(ref model.Reference) []providedObject {
 		if slices.Contains(edited, ref) {
-			return from(slices.Contains(mix.Objects, ref)).node.find(ref)
+			return from(slices.Contains(state.Objects, ref)).node.find(ref)
 		}
 		if found := head.node.find(ref); len(found) > 0 {
 			return found
@@ -81,19 +82,19 @@ func Mixed(base, head *Unit, mix Mix) *Unit {
 		return base.node.find(ref)
 	}
 
-	n := from(mix.Files).node.plannedWith(from(mix.Definition).node.definition, find)
+	n := from(state.Files).node.plannedWith(from(state.Definition).node.definition, find)
 	if n.state.planned == base.node.state.planned {
 		return base
 	}
-	return n.renderMix(head.Parent)
+	return n.renderState(head.Parent)
 }
 
-// MixedChild renders a mixable unit, such as a HelmRelease, as a mix of its parent defines it. It returns nil
-// if that mix gives it no definition, or the inputs that it has in the base or in the head.
-func MixedChild(mixedParent, base, head *Unit) *Unit {
+// ChildInIntermediateState renders a unit, such as a HelmRelease, as a state of its parent defines it. It returns nil
+// if that state gives it no definition, or the inputs that it has in the base or in the head.
+func ChildInIntermediateState(parent, base, head *Unit) *Unit {
 	inParent := func(ref model.Reference) []providedObject {
-		return lists.FilterMap(mixedParent.node.objects(), func(o *Object) (providedObject, bool) {
-			return providedObject{o, mixedParent.node}, o.Reference() == ref
+		return lists.FilterMap(parent.node.objects(), func(o *Object) (providedObject, bool) {
+			return providedObject{o, parent.node}, o.Reference() == ref
 		})
 	}
 	find := func(ref model.Reference) []providedObject {
@@ -113,19 +114,19 @@ func MixedChild(mixedParent, base, head *Unit) *Unit {
 			return nil
 		}
 	}
-	return head.node.plannedWith(definitions[0].Object, find).renderMix(mixedParent)
+	return head.node.plannedWith(definitions[0].Object, find).renderState(parent)
 }
 
 // plannedWith plans a copy of the node, with the same files.
 func (n *node) plannedWith(definition *Object, find func(model.Reference) []providedObject) *node {
-	mixed := *n
-	mixed.definition, mixed.findInMix, mixed.missingFolder = definition, find, ""
-	mixed.sources = &remoteSources{wanted: true} // do not postpone downloads
-	n.Graph.plan(&mixed)
-	return &mixed
+	copied := *n
+	copied.definition, copied.findInState, copied.missingFolder = definition, find, ""
+	copied.sources = &remoteSources{wanted: true} // do not postpone downloads
+	n.Graph.plan(&copied)
+	return &copied
 }
 
-func (n *node) renderMix(parent *Unit) *Unit {
+func (n *node) renderState(parent *Unit) *Unit {
 	if n.missingFolder != "" {
 		return nil
 	}
@@ -135,7 +136,7 @@ func (n *node) renderMix(parent *Unit) *Unit {
 
 // IsReleaseOfGitChart reports whether a Flux or Argo CD object installs a chart from git, and was rendered.
 func (u *Unit) IsReleaseOfGitChart() bool {
-	return IsMixable(u) && u.Rendered() && slices.ContainsFunc(u.node.charts, func(c Chart) bool { return len(c.Files()) > 0 })
+	return CanRenderStates(u) && u.Rendered() && slices.ContainsFunc(u.node.charts, func(c Chart) bool { return len(c.Files()) > 0 })
 }
 
 // KeepsPackagedChart reports whether Flux goes on using the chart of base when the release becomes next.

@@ -18,34 +18,34 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// withPartialSyncRollouts reports the pools that are at risk halfway through a sync.
+// withIntermediateRollouts reports the pools that are at risk halfway through a sync.
 //
 // Suppose that a commit renames a value both in a chart and in its HelmRelease. The finished sync (the head)
 // changes no pool. But Flux may combine the old chart with the new values, which renders no pool at all.
 //
 // worse has the verdicts for such a state, and pools those for the head. A milder verdict in pools becomes
 // "unknown", and each pool at risk gets a note with advice. Possible deletions are added to remarks, for the gate.
-func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
+func withIntermediateRollouts(in mgmtInput, worse []intermediateVerdict, pools []verdict.Pool, remarks delivered.Remarks, notes []model.NotEvaluated) ([]verdict.Pool, []model.NotEvaluated) {
 	if len(worse) == 0 {
 		return pools, notes
 	}
 
 	inHead := indexPools(pools)
 	reported := map[verdict.Key]harm{}
-	for _, partial := range worse {
-		key, ref := verdict.KeyOf(partial.pool.Rollout), verdict.DefinitionOf(partial.pool.Rollout)
-		if harmOf(partial.pool.Rollout) <= reported[key] {
-			continue // An earlier step does as much.
+	for _, intermediate := range worse {
+		key, ref := verdict.KeyOf(intermediate.pool.Rollout), verdict.DefinitionOf(intermediate.pool.Rollout)
+		if harmOf(intermediate.pool.Rollout) <= reported[key] {
+			continue // An earlier state does as much.
 		}
-		reported[key] = harmOf(partial.pool.Rollout)
+		reported[key] = harmOf(intermediate.pool.Rollout)
 		if _, hasVerdict := inHead[key]; !hasVerdict { // An unchanged pool may not be listed yet.
-			inHead[key] = unchangedPool(*partial.pool.Rollout)
+			inHead[key] = unchangedPool(*intermediate.pool.Rollout)
 			pools = append(pools, inHead[key])
 		}
-		partial.amend(inHead[key])
+		intermediate.amend(inHead[key])
 
-		note := partial.note(in.mgmt)
-		if partial.pool.How == rollout.Deleted {
+		note := intermediate.note(in.mgmt)
+		if intermediate.pool.How == rollout.Deleted {
 			if inHead[key].How != rollout.Deleted { // The verdict tells only of the rollout.
 				note.Because += "; in that state, the pool is deleted"
 			}
@@ -59,36 +59,36 @@ func withPartialSyncRollouts(in mgmtInput, worse []partialSyncVerdict, pools []v
 	return pools, notes
 }
 
-// amend makes the head's verdict unknown, with the causes and size of the partial sync. It edits the
+// amend makes the head's verdict unknown, with the causes and size of the intermediate state. It edits the
 // verdict in place, since a verdict.Pool embeds a pointer to its Rollout.
 //
 // Harm rises from none through replacement to deletion. A verdict with as much harm stays as it is,
 // because users' baselines match findings by their reason.
-func (partial partialSyncVerdict) amend(head verdict.Pool) {
-	if harmOf(head.Rollout) >= harmOf(partial.pool.Rollout) {
+func (intermediate intermediateVerdict) amend(head verdict.Pool) {
+	if harmOf(head.Rollout) >= harmOf(intermediate.pool.Rollout) {
 		return
 	}
 	if harmOf(head.Rollout) == machinesReplaced && head.Rolls == rollout.Yes {
 		return // the rollout is certain, and the note tells of the deletion
 	}
 
-	causes := slices.Clone(partial.pool.Because)
-	if partial.pool.How == rollout.Deleted && len(causes) > 0 {
-		causes[0].Via = []string{partial.reason().String()} // how the edit reaches the machines
+	causes := slices.Clone(intermediate.pool.Because)
+	if intermediate.pool.How == rollout.Deleted && len(causes) > 0 {
+		causes[0].Via = []string{intermediate.reason().String()} // how the edit reaches the machines
 	}
 	head.Because = causes
-	head.Machines = partial.pool.Machines
-	head.Most = partial.pool.Most                        // the autoscaler's maximum
+	head.Machines = intermediate.pool.Machines
+	head.Most = intermediate.pool.Most                   // the autoscaler's maximum
 	head.Why, head.WhyKey, head.UnderWay = "", "", false // The head's explanation no longer applies.
-	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: partial.pool.How, Reason: partial.reason(), Edits: causes})
+	head.Revise(verdict.Revision{Rolls: rollout.Unknown, How: intermediate.pool.How, Reason: intermediate.reason(), Edits: causes})
 }
 
-// partialSyncID is the ID of the "not evaluated" notes about partial syncs.
-const partialSyncID = "chart-and-values"
+// intermediateStateID is the ID of the "not evaluated" notes about intermediate states.
+const intermediateStateID = "chart-and-values"
 
-func (partial partialSyncVerdict) note(mgmt management.Cluster) model.NotEvaluated {
-	object := syncplan.LastManifest(mgmt.OutcomeOfPool(partial.pool.Rollout))
-	return model.NotEvaluated{ID: partialSyncID, Object: object.Ref(), Because: partial.reason().String(), How: partial.advice}
+func (intermediate intermediateVerdict) note(mgmt management.Cluster) model.NotEvaluated {
+	object := syncplan.LastManifest(mgmt.OutcomeOfPool(intermediate.pool.Rollout))
+	return model.NotEvaluated{ID: intermediateStateID, Object: object.Ref(), Because: intermediate.reason().String(), How: intermediate.advice}
 }
 
 var (
@@ -111,18 +111,18 @@ var (
 	oneEdit    = wording.New("one edit", "one edit")
 )
 
-func (partial partialSyncVerdict) reason() wording.Reason {
-	units := lists.JoinAtMost(lists.Map(partial.steps, func(step pipeline.RenderedStep) string { return step.Unit.String() }), 2)
+func (intermediate intermediateVerdict) reason() wording.Reason {
+	units := lists.JoinAtMost(lists.Map(intermediate.unitStates, func(unitState pipeline.UnitState) string { return unitState.Unit.String() }), 2)
 	switch {
-	case partial.Order == pipeline.OldChartStays:
+	case intermediate.Order == pipeline.OldChartStays:
 		return oldChartStays.With(units)
-	case partial.Order == pipeline.NewChartFirst:
+	case intermediate.Order == pipeline.NewChartFirst:
 		return newChartFirst.With(units)
-	case len(partial.steps) > 1:
+	case len(intermediate.unitStates) > 1:
 		return inputFirst.With(units, oneEdit, otherEdits)
 	}
-	step := partial.steps[0]
-	return inputFirst.With(units, describeInput(step.Arrived[len(step.Arrived)-1]), describeInput(step.Missing[0]))
+	unitState := intermediate.unitStates[0]
+	return inputFirst.With(units, describeInput(unitState.Arrived[len(unitState.Arrived)-1]), describeInput(unitState.Missing[0]))
 }
 
 func describeInput(in apply.Input) wording.Reason {
@@ -141,8 +141,8 @@ func describeInput(in apply.Input) wording.Reason {
 func warnOfIgnoredChartEdits(change *pipeline.Change, mgmtResults []mgmtResult) model.Result {
 	reported := map[string]bool{}
 	for _, evaluated := range mgmtResults {
-		for _, partial := range evaluated.harmfulSyncs {
-			if u := partial.steps[0].Unit; partial.Order == pipeline.OldChartStays {
+		for _, intermediate := range evaluated.harmfulStates {
+			if u := intermediate.unitStates[0].Unit; intermediate.Order == pipeline.OldChartStays {
 				reported[render.IgnoredChartEdit(u.OtherSide.Unit, u.Unit)] = true
 			}
 		}

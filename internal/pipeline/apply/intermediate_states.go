@@ -13,14 +13,14 @@ import (
 )
 
 // Flux and Argo CD do not apply a commit atomically. If one Kustomization delivers a HelmRelease with its
-// ConfigMap and its OCIRepository, and a commit edits all three, the release passes through these steps:
+// ConfigMap and its OCIRepository, and a commit edits all three, the release passes through these states:
 //
 //	ConfigMap  HelmRelease  OCIRepository
 //	new        old          old            applied only if helm-controller watches the ConfigMap
 //	new        new          old            the old chart gets the new values
 //	new        new          new            the head
 //
-// This file lists the steps of a unit. Two rules decide them: which input is sure to arrive before another
+// This file lists the intermediate states of a unit. Two rules decide them: which input is sure to arrive before another
 // (precedes), and which arrival makes the controller sync (startsSync).
 
 // InputKind is a kind of input of a unit.
@@ -49,23 +49,23 @@ type Input struct {
 	isWatched bool
 }
 
-// Step is a state in which a unit can sync with only some inputs of the head. Neither list is empty.
-type Step struct{ Arrived, Missing []Input }
+// IntermediateState is a state in which a unit can sync with only some inputs of the head. Neither list is empty.
+type IntermediateState struct{ Arrived, Missing []Input }
 
-// MixOf tells the renderer to take the given inputs from the head.
-func MixOf(arrived []Input) render.Mix {
-	var mix render.Mix
+// StateToRender tells the renderer to take the given inputs from the head.
+func StateToRender(arrived []Input) render.IntermediateState {
+	var toRender render.IntermediateState
 	for _, in := range arrived {
 		switch in.Kind {
 		case Files:
-			mix.Files = true
+			toRender.Files = true
 		case Definition:
-			mix.Definition = true
+			toRender.Definition = true
 		case Values, Source:
-			mix.Objects = append(mix.Objects, in.Object)
+			toRender.Objects = append(toRender.Objects, in.Object)
 		}
 	}
-	return mix
+	return toRender
 }
 
 // watchLabel makes a Flux controller reconcile the users of a ConfigMap or Secret as soon as it changes.
@@ -84,7 +84,7 @@ func (s SyncOrder) Inputs(base *target.Unit) []Input {
 	}
 
 	isFlux := definedBy(base, manifest.HelmRelease) || definedBy(base, manifest.Kustomization)
-	if isFlux && head != nil && render.IsMixable(base.Unit) && render.IsMixable(head.Unit) {
+	if isFlux && head != nil && render.CanRenderStates(base.Unit) && render.CanRenderStates(head.Unit) {
 		for _, edited := range render.EditedInputs(base.Unit, head.Unit) {
 			watch, _ := edited.Object.Label(watchLabel)
 			in := Input{Kind: Values, Object: edited.Reference, deliverer: s.find(edited.Provider, base), isWatched: watch == "Enabled"}
@@ -118,42 +118,42 @@ func compareAsFluxApplies(a, b Input) int {
 // maxStates bounds the work for one unit. It suffices for six objects that can arrive in any order.
 const maxStates = 64
 
-// Steps lists the states between base and head in which a unit of the base can sync. Those with the fewest
+// IntermediateStates lists the states between base and head in which a unit of the base can sync. Those with the fewest
 // new inputs come first. complete is false if there are too many to list.
-func (s SyncOrder) Steps(base *target.Unit) (steps []Step, complete bool) {
+func (s SyncOrder) IntermediateStates(base *target.Unit) (states []IntermediateState, complete bool) {
 	inputs := s.Inputs(base)
-	states := []Step{{Arrived: inputs[:1], Missing: inputs[1:]}} // The files always come first.
-	for i := 0; i < len(states); i++ {
+	reached := []IntermediateState{{Arrived: inputs[:1], Missing: inputs[1:]}} // The files always come first.
+	for i := 0; i < len(reached); i++ {
 		if i == maxStates {
-			return steps, false
+			return states, false
 		}
-		state := states[i]
+		state := reached[i]
 		if len(state.Missing) > 0 && s.canSync(base, state) {
-			steps = append(steps, state)
+			states = append(states, state)
 		}
 		for _, next := range s.successors(state) {
-			if !slices.ContainsFunc(states, func(known Step) bool { return slices.Equal(known.Missing, next.Missing) }) {
-				states = append(states, next)
+			if !slices.ContainsFunc(reached, func(known IntermediateState) bool { return slices.Equal(known.Missing, next.Missing) }) {
+				reached = append(reached, next)
 			}
 		}
 	}
-	return steps, true
+	return states, true
 }
 
-// MaySyncWithOldDefinition reports whether a unit of the base has a step in which it lacks its new spec.
+// MaySyncWithOldDefinition reports whether a unit of the base has a state in which it lacks its new spec.
 func (s SyncOrder) MaySyncWithOldDefinition(base *target.Unit) bool {
-	steps, _ := s.Steps(base)
-	return slices.ContainsFunc(steps, func(step Step) bool {
-		return slices.ContainsFunc(step.Missing, func(in Input) bool { return in.Kind == Definition })
+	states, _ := s.IntermediateStates(base)
+	return slices.ContainsFunc(states, func(state IntermediateState) bool {
+		return slices.ContainsFunc(state.Missing, func(in Input) bool { return in.Kind == Definition })
 	})
 }
 
 // successors lists the states in which one more input has arrived.
-func (s SyncOrder) successors(state Step) []Step {
-	return lists.FilterMap(state.Missing, func(next Input) (Step, bool) {
+func (s SyncOrder) successors(state IntermediateState) []IntermediateState {
+	return lists.FilterMap(state.Missing, func(next Input) (IntermediateState, bool) {
 		others := lists.Filter(state.Missing, func(in Input) bool { return in != next })
 		mustWait := slices.ContainsFunc(others, func(other Input) bool { return s.precedes(other, next) })
-		return Step{Arrived: append(slices.Clip(state.Arrived), next), Missing: others}, !mustWait
+		return IntermediateState{Arrived: append(slices.Clip(state.Arrived), next), Missing: others}, !mustWait
 	})
 }
 
@@ -173,9 +173,9 @@ func (s SyncOrder) precedes(a, b Input) bool {
 }
 
 // canSync reports whether the unit's controller may act on a state.
-func (s SyncOrder) canSync(base *target.Unit, state Step) bool {
+func (s SyncOrder) canSync(base *target.Unit, state IntermediateState) bool {
 	current := base
-	if MixOf(state.Arrived).Definition {
+	if StateToRender(state.Arrived).Definition {
 		current = base.OtherSide
 	}
 	syncingKinds := []model.GroupKind{manifest.Kustomization, manifest.HelmRelease, manifest.Application, manifest.ApplicationSet}

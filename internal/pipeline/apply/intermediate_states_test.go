@@ -33,7 +33,7 @@ func TestTheStepsOfAUnit(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		files string
-		// lastArrivals has, for each step, the input that arrived last.
+		// lastArrivals has, for each state, the input that arrived last.
 		lastArrivals string
 	}{
 		"the spec comes before the source":    {helm("") + source("units"), "files spec"},
@@ -50,10 +50,10 @@ func TestTheStepsOfAUnit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sides, _ := edit(strings.ReplaceAll(c.files, "EDITED", "old"), strings.ReplaceAll(c.files, "EDITED", "new")).decide(t)
-			steps, complete := apply.NewSyncOrder(sides.Base).Steps(named(t, sides.Base, "u"))
+			states, complete := apply.NewSyncOrder(sides.Base).IntermediateStates(named(t, sides.Base, "u"))
 			assert.True(t, complete)
-			assert.Equal(t, c.lastArrivals, strings.Join(lists.Map(steps, func(step apply.Step) string {
-				last := step.Arrived[len(step.Arrived)-1]
+			assert.Equal(t, c.lastArrivals, strings.Join(lists.Map(states, func(state apply.IntermediateState) string {
+				last := state.Arrived[len(state.Arrived)-1]
 				return cmp.Or(last.Object.Name, map[apply.InputKind]string{apply.Files: "files", apply.Definition: "spec"}[last.Kind])
 			}), " "))
 		})

@@ -18,31 +18,31 @@ import (
 
 // A commit can reach a unit in steps. Suppose that it renames a value in a chart and in its HelmRelease, so
 // that the head renders the same pools as the base. If the release gets only one of the two edits, which is
-// a partial sync, the chart misses its value, and may roll or delete a pool. This file evaluates such
+// an intermediate state, the chart misses its value, and may roll or delete a pool. This file evaluates such
 // states, and finds the pools that fare worse there than in the head.
 
-// evaluatePartialSyncs lists the pools that may lose machines in a partial sync.
-func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]partialSyncVerdict, error) {
-	var out []partialSyncVerdict
-	for _, state := range pipeline.MixedStates(change) {
+// evaluateIntermediateStates lists the pools that may lose machines in an intermediate state.
+func evaluateIntermediateStates(change *pipeline.Change, unrendered references.Unrendered, options Options) ([]intermediateVerdict, error) {
+	var out []intermediateVerdict
+	for _, state := range pipeline.IntermediateStates(change) {
 		kapp := newKapp(state.Change)
-		for _, plan := range state.Change.Scopes { // one for each management cluster
-			in, err := prepare(state.Change, plan, kapp, options)
+		for _, scope := range state.Change.Scopes { // one for each management cluster
+			in, err := prepare(state.Change, scope, kapp, options)
 			if err != nil {
 				return nil, err
 			}
 
-			in.isPartialSync = true
+			in.isIntermediateState = true
 			result := evaluateManagementCluster(in, nil, unrendered, kapp, options)
 			sizes := size.NewReader(in.mgmt)
 			for _, p := range result.Pools(in.mgmt.Desired, in.mgmt.Base) {
-				outcome := plan.Outcome(verdict.DefinitionOf(p.Rollout))
+				outcome := scope.Outcome(verdict.DefinitionOf(p.Rollout))
 				_, scaleDown := sizes.ScaleDown(p.Rollout)
 				mayLoseMachines := harmOf(p.Rollout) != machinesStay || scaleDown != nil || p.ScaledDown > 0
 				if outcome != nil && mayLoseMachines {
-					out = append(out, partialSyncVerdict{
-						pool: p, target: outcome.Target, StepClass: state.StepClass,
-						steps: stepsBehind(p, plan, state), scaleDown: scaleDown,
+					out = append(out, intermediateVerdict{
+						pool: p, target: outcome.Target, StateClass: state.StateClass,
+						unitStates: unitStatesBehind(p, scope, state), scaleDown: scaleDown,
 					})
 				}
 			}
@@ -51,14 +51,14 @@ func evaluatePartialSyncs(change *pipeline.Change, unrendered references.Unrende
 	return out, nil
 }
 
-// partialSyncVerdict is a pool that may lose machines in a partial sync.
-type partialSyncVerdict struct {
+// intermediateVerdict is a pool that may lose machines in an intermediate state.
+type intermediateVerdict struct {
 	pool verdict.Pool
-	pipeline.StepClass
+	pipeline.StateClass
 	// target is the pool's management cluster.
 	target target.Key
-	// steps has the step that causes the verdict, or else all that may.
-	steps []pipeline.RenderedStep
+	// unitStates has the state that causes the verdict, or else all that may.
+	unitStates []pipeline.UnitState
 	// scaleDown is nil unless the pool gets a size that deserves the warning rollout/scale-down.
 	scaleDown *size.Risk
 	advice    string
@@ -93,61 +93,63 @@ func harmOf(r *rollout.Rollout) harm {
 	return machinesReplaced
 }
 
-// stepsBehind finds the step of the unit that delivers a pool or one of its inputs. If the pool is affected
-// in another way, as through its Namespace, it returns all steps.
-func stepsBehind(p verdict.Pool, plan *pipeline.Scope, state pipeline.MixedState) []pipeline.RenderedStep {
+// unitStatesBehind finds the state of the unit that delivers a pool or one of its inputs. If the pool is affected
+// in another way, as through its Namespace, it returns those of all units.
+func unitStatesBehind(p verdict.Pool, scope *pipeline.Scope, state pipeline.IntermediateState) []pipeline.UnitState {
 	for _, ref := range append([]model.Reference{verdict.DefinitionOf(p.Rollout)}, p.Inputs...) {
-		o := plan.Outcome(ref)
+		o := scope.Outcome(ref)
 		if o == nil || len(o.RenderedInBase) == 0 {
 			continue
 		}
-		for i, step := range state.Steps {
-			if o.RenderedInBase[0].Unit.IsWithin(step.Unit.OtherSide.Unit) {
-				return state.Steps[i : i+1]
+		for i, unitState := range state.UnitStates {
+			if o.RenderedInBase[0].Unit.IsWithin(unitState.Unit.OtherSide.Unit) {
+				return state.UnitStates[i : i+1]
 			}
 		}
 	}
-	return state.Steps
+	return state.UnitStates
 }
 
-// worseThanHead selects the verdicts of partial syncs that do more to a pool than the head does, and gives them
+// worseThanHead selects the verdicts of intermediate states that do more to a pool than the head does, and gives them
 // their advice. A verdict can be in both lists.
-func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []partialSyncVerdict) {
-	if len(in.partialSyncs) == 0 {
+func worseThanHead(in mgmtInput, sizes *size.Reader, pools []verdict.Pool) (rollouts, scaleDowns []intermediateVerdict) {
+	if len(in.intermediateVerdicts) == 0 {
 		return nil, nil
 	}
 	inHead := indexPools(pools)
-	rollouts = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isWorseThanHead(in.mgmt, inHead) })
-	scaleDowns = lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return partial.isSmallerThanHead(in.mgmt, sizes, inHead) })
+	rollouts = lists.Filter(in.intermediateVerdicts, func(intermediate intermediateVerdict) bool { return intermediate.isWorseThanHead(in.mgmt, inHead) })
+	scaleDowns = lists.Filter(in.intermediateVerdicts, func(intermediate intermediateVerdict) bool {
+		return intermediate.isSmallerThanHead(in.mgmt, sizes, inHead)
+	})
 
 	// A higher chart version reaches the other management clusters too. What the head intends there is not
 	// known here, so any loss of their machines speaks against it.
-	elsewhere := lists.Filter(in.partialSyncs, func(partial partialSyncVerdict) bool { return !partial.existsIn(in.mgmt) })
-	bumpWouldHarm := slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), partialSyncVerdict.assumesVersionBump)
-	return realSyncsWithAdvice(rollouts, bumpWouldHarm), realSyncsWithAdvice(scaleDowns, bumpWouldHarm)
+	elsewhere := lists.Filter(in.intermediateVerdicts, func(intermediate intermediateVerdict) bool { return !intermediate.existsIn(in.mgmt) })
+	bumpWouldHarm := slices.ContainsFunc(slices.Concat(rollouts, scaleDowns, elsewhere), intermediateVerdict.assumesVersionBump)
+	return realStatesWithAdvice(rollouts, bumpWouldHarm), realStatesWithAdvice(scaleDowns, bumpWouldHarm)
 }
 
 // assumesVersionBump is true for what would happen if the user raised the chart's version, which the change
 // does not do. Such a verdict serves only to choose the advice.
-func (partial partialSyncVerdict) assumesVersionBump() bool {
-	return partial.Order == pipeline.NewChartFirstIfBumped
+func (intermediate intermediateVerdict) assumesVersionBump() bool {
+	return intermediate.Order == pipeline.NewChartFirstIfBumped
 }
 
-func realSyncsWithAdvice(verdicts []partialSyncVerdict, bumpWouldHarm bool) []partialSyncVerdict {
-	var out []partialSyncVerdict
-	for _, partial := range verdicts {
-		if partial.assumesVersionBump() {
+func realStatesWithAdvice(verdicts []intermediateVerdict, bumpWouldHarm bool) []intermediateVerdict {
+	var out []intermediateVerdict
+	for _, intermediate := range verdicts {
+		if intermediate.assumesVersionBump() {
 			continue
 		}
 		switch {
-		case partial.Order == pipeline.OtherOrder:
-			partial.advice = stepsAdvice
-		case partial.Order == pipeline.OldChartStays && !bumpWouldHarm:
-			partial.advice = bumpAdvice
+		case intermediate.Order == pipeline.OtherOrder:
+			intermediate.advice = stepsAdvice
+		case intermediate.Order == pipeline.OldChartStays && !bumpWouldHarm:
+			intermediate.advice = bumpAdvice
 		default:
-			partial.advice = splitAdvice
+			intermediate.advice = splitAdvice
 		}
-		out = append(out, partial)
+		out = append(out, intermediate)
 	}
 	return out
 }
@@ -160,9 +162,9 @@ func indexPools(pools []verdict.Pool) map[verdict.Key]verdict.Pool {
 	return byKey
 }
 
-func (partial partialSyncVerdict) existsIn(mgmt management.Cluster) bool {
-	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
-	if outcome == nil || outcome.Target != partial.target {
+func (intermediate intermediateVerdict) existsIn(mgmt management.Cluster) bool {
+	outcome := mgmt.OutcomeOfPool(intermediate.pool.Rollout)
+	if outcome == nil || outcome.Target != intermediate.target {
 		return false
 	}
 	return len(outcome.Old) > 0 && mgmt.ShouldReport(outcome.Old[0])
@@ -170,21 +172,21 @@ func (partial partialSyncVerdict) existsIn(mgmt management.Cluster) bool {
 
 // isWorseThanHead reports whether the pool exists in the management cluster, and the partial
 // sync does more to it than the head intends.
-func (partial partialSyncVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
-	if harmOf(partial.pool.Rollout) == machinesStay || !partial.existsIn(mgmt) {
+func (intermediate intermediateVerdict) isWorseThanHead(mgmt management.Cluster, inHead map[verdict.Key]verdict.Pool) bool {
+	if harmOf(intermediate.pool.Rollout) == machinesStay || !intermediate.existsIn(mgmt) {
 		return false
 	}
 
-	outcome := mgmt.OutcomeOfPool(partial.pool.Rollout)
-	head, hasVerdict := inHead[verdict.KeyOf(partial.pool.Rollout)]
+	outcome := mgmt.OutcomeOfPool(intermediate.pool.Rollout)
+	head, hasVerdict := inHead[verdict.KeyOf(intermediate.pool.Rollout)]
 	switch {
 	case !hasVerdict:
 		return len(outcome.Desired) > 0 // The head keeps the pool as it is.
 	case head.Rolls == rollout.Refused:
 		return false
 	case apply.MayBePrunedEarly(outcome):
-		// The head's verdict already warns that a partial sync may delete the pool, but lacks the advice for a chart.
-		return partial.pool.How == rollout.Deleted && partial.steps[0].Unit.Chart != ""
+		// The head's verdict already warns that an intermediate state may delete the pool, but lacks the advice for a chart.
+		return intermediate.pool.How == rollout.Deleted && intermediate.unitStates[0].Unit.Chart != ""
 	}
-	return harmOf(partial.pool.Rollout) > harmOf(head.Rollout)
+	return harmOf(intermediate.pool.Rollout) > harmOf(head.Rollout)
 }
