@@ -43,6 +43,8 @@ type Gap struct {
 	Excluded bool
 
 	kustomize kustomizeDetails
+	// poolNamespaces is set if the sources of ungenerated Applications are known. It may render their charts.
+	poolNamespaces func() []PoolNamespace
 }
 
 // Equal reports whether two gaps stand for the same output.
@@ -154,6 +156,8 @@ const (
 	UnusedValues
 	// LimitReached is a chart at which the plugin stopped because of its own limits. Helm may render it.
 	LimitReached
+	// SourceUnread is a git source of an Application that could not be opened.
+	SourceUnread
 )
 
 // IsComponent reports whether the part is a remote kustomize Component.

@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"cmp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -39,15 +40,23 @@ func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	return wording.New(why.Key(), application.String()+event+outlook)
 }
 
-// Advice says in whole sentences what becomes of the object, and what the user must do about it.
-func (u *Unpruned) Advice() string {
+// Advice says in whole sentences what becomes of the object, and what the user must do about it. folder is
+// that of its management cluster, or empty.
+func (u *Unpruned) Advice(folder string) string {
 	ref := u.object.Reference
 	stays := "Argo CD does not delete " + wording.Object(ref.Kind, ref.Namespace, ref.Name) + " while " + u.owner.Kind + " " + u.owner.Name + " owns it"
+	if name := cmp.Or(folder, u.object.Target.Destination); name != "" {
+		stays = "In management cluster " + name + ", " + stays // Another may have a pool of the same name.
+	}
 	switch u.purpose {
 	case stillInGit:
 		return stays + ". Before you approve, confirm that it has metadata.ownerReferences in the cluster."
 	case stillReferenced:
-		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too."
+		return stays + ". Restore its manifest, or remove " + u.owner.Kind + " " + u.owner.Name + " too if you mean to delete all its machines."
+	case formerInstances: // See deleteRetiredNodes in Cluster API's MachinePool controller.
+		return stays + ". Once the new instances are ready, Cluster API deletes the old Nodes without a drain, but their instances still cost money. " + DeletionAdvice(ref)
+	case formerClusterPart:
+		return stays + ", but Cluster API cannot move a running cluster to another one, so the cluster may break. Restore the manifest and the reference to it."
 	default:
 		return stays + runsBesideReplacement + DeletionAdvice(ref)
 	}

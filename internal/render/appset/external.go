@@ -2,7 +2,7 @@ package appset
 
 import (
 	"fmt"
-	"strings"
+	"runtime"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
@@ -16,6 +16,9 @@ import (
 // That still shows which files they may deploy. Generate returns the other Applications.
 // An error means that nothing can be said about them.
 func GenerateOpaque(set []byte, env Env) ([]Application, error) {
+	runtime.LockOSThread() // The budget measures the CPU time of this thread.
+	defer runtime.UnlockOSThread()
+
 	e, err := newExpansion(set, env)
 	if err != nil {
 		return nil, err
@@ -89,7 +92,7 @@ func (e *expansion) maySelect(pattern, name string, match func(pattern, name str
 		return matchesGlobExceptFor(e.env.Clusters)
 	}
 	// A git pathspec matches more than a glob, since its wildcards cross slashes.
-	return match(strings.NewReplacer(anyText, "*", otherCluster, "*").Replace(pattern), name)
+	return match(NameGlob(pattern), name)
 }
 
 // dependsOnExternalData reports whether rendering has put a placeholder into a text.

@@ -40,13 +40,13 @@ func TestCPUTimeIsTheLastDefence(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := Run(t.Context(), func(b *Budget) error {
-				b.cpuAtStart, b.nextCPUCheck = b.cpuAtStart-maxCPU, time.Time{} // as if the time were used up
+				b.cpu = NewCPUTimer(-time.Second) // as if the time were used up
 				for range 1000 {
 					charge(b)
 				}
 				return nil
 			})
-			assert.ErrorContains(t, err, "the limit of 15s of CPU time")
+			assert.ErrorContains(t, err, "the limit of 60 seconds of CPU time")
 		})
 	}
 }

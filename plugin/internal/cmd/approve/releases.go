@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -32,6 +33,7 @@ type namedReleases struct {
 	rendered []string
 	// withoutDownloads has each management cluster as CI sees it. It is empty if the author sees the same.
 	withoutDownloads []*approval.Matcher
+	findingsInCI     []*model.Finding
 	// isRelease has all releases of the change, named or not.
 	isRelease map[string]bool
 }
@@ -70,8 +72,23 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 	if err != nil {
 		return named, err
 	}
-	named.withoutDownloads = asInCI.Evaluation.Gate.Targets
+	named.withoutDownloads, named.findingsInCI = asInCI.Evaluation.Gate.Targets, asInCI.Report.Findings()
 	return named, nil
+}
+
+// mustReachCI also selects the warnings that fail the check because of the setting failOn.
+func (run *gateRun) mustReachCI(f *model.Finding) bool {
+	return failsDespiteApproval(f) || !gate.Approvable(f.Rule) && report.Context{FailOn: run.report.FailOn}.Fails(f)
+}
+
+// hidesFailureFromCI reports whether the author's report has a failure that CI lacks, such as a skipped minor
+// version in a chart. The approval of the release would accept it, although nobody has named its rule.
+func (run *gateRun) hidesFailureFromCI() bool {
+	return len(run.releases.rendered) > 0 && slices.ContainsFunc(run.report.Findings(), func(f *model.Finding) bool {
+		return run.mustReachCI(f) && !slices.ContainsFunc(run.releases.findingsInCI, func(inCI *model.Finding) bool {
+			return inCI.Severity == f.Severity && inCI.Message == f.Message && inCI.Folder == f.Folder && inCI.Fingerprint() == f.Fingerprint()
+		})
+	})
 }
 
 // lacksDownloadsOf reports whether the author cannot render a release either. If they lack only the old chart

@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -32,6 +33,7 @@ import (
 func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, buildErr error) {
 	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
 	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
+	f.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
 	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
 	f.valueSources = sync.OnceValue(f.findValueSources)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
@@ -39,7 +41,7 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 
 	f.collectFromHead()
 	f.collectFromBase()
-	f.collectFromPartialSyncs()
+	f.collectFromIntermediateStates()
 	return f.found, f.buildErr
 }
 
@@ -49,8 +51,9 @@ type gapFinder struct {
 	change       *pipeline.Change
 	classEdits   []pipeline.ClassEdit
 	machineKinds []kinds.Link
-	// poolDependencies are the ConfigMaps, Secrets and Namespaces that pools depend on.
+	// poolDependencies are the ConfigMaps and Secrets that pools depend on.
 	poolDependencies func() []model.Reference
+	poolNamespaces   func() poolNamespaceList
 	// neededObjects also says which ConfigMaps and Namespaces of pools git does not deliver.
 	neededObjects func() neededObjects
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
@@ -106,16 +109,16 @@ func (f *gapFinder) collectFromBase() {
 	}
 }
 
-// collectFromPartialSyncs adds the states between base and head that could not be rendered. It runs last, so
+// collectFromIntermediateStates adds the states between base and head that could not be rendered. It runs last, so
 // that a unit which fails the gate anyway keeps its one approval.
-func (f *gapFinder) collectFromPartialSyncs() {
-	for _, step := range pipeline.UnrenderedSteps(f.change) {
-		u := step.Unit
+func (f *gapFinder) collectFromIntermediateStates() {
+	for _, state := range pipeline.UnrenderedStates(f.change) {
+		u := state.Unit
 		gap := render.Gap{
-			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: step.Gap.Bounds, Excluded: u.Excluded || step.Gap.Excluded,
-			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + step.Gap.Reason,
+			Position: u.Position(), Cause: render.MattersIfChanged, Bounds: state.Gap.Bounds, Excluded: u.Excluded || state.Gap.Excluded,
+			Reason:  "it can sync with only some of its edits, and that state could not be rendered: " + state.Gap.Reason,
 			Advice:  render.FinalAdvice(stepsAdvice),
-			Digests: render.GapDigests{Inputs: partialSyncID},
+			Digests: render.GapDigests{Inputs: intermediateStateID},
 		}
 		coversIt := func(g Gap) bool {
 			isRepetition := g.Reason == gap.Reason && g.Extent == gap.Extent
@@ -154,8 +157,8 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
 	needsApproval := g.Disposition == Unaccounted
-	if name, found := f.poolNamespaceIn(g.Gap); found && needsApproval {
-		g.Message += "; its output may include the Namespace " + name + ", and deleting that Namespace would delete the pools in it"
+	if names := f.poolNamespacesIn(g.Gap); len(names) > 0 && g.Extent == render.OnlyListed && needsApproval {
+		g.Message += "; its output may include the Namespace " + strings.ReplaceAll(slices.Min(names), "*", "{{...}}") + ", and deleting that Namespace would delete the pools in it"
 	}
 	f.found = append(f.found, g)
 }
