@@ -38,13 +38,16 @@ func (g RuleGroup) repeatsListedRollouts() bool {
 	return gate.Approvable(g[0].Rule) || g[0].Rule == "rollout/stale-approval" || g[0].Severity == model.Info
 }
 
-// FirstBlocks returns the blocks with the first few fixes, and counts the findings of the others.
+// FirstBlocks returns as many blocks as it takes to reach --limit findings, and counts the findings of the others.
 func (g RuleGroup) FirstBlocks(style display.Style) (blocks []document.Block, omitted int) {
-	blocks = document.Blocks(g, style)
-	if style.Limit == 0 || len(blocks) <= style.Limit {
-		return blocks, 0
+	shown := 0
+	for _, b := range document.Blocks(g, style) {
+		if style.Limit > 0 && shown >= style.Limit {
+			break
+		}
+		blocks, shown = append(blocks, b), shown+len(b)
 	}
-	return blocks[:style.Limit], len(slices.Concat(blocks[style.Limit:]...))
+	return blocks, len(g) - shown
 }
 
 // Examples picks up to limit findings, preferring different causes. Limit 0 picks all.
