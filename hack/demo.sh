@@ -50,7 +50,7 @@ echo "The samples contain deliberate mistakes, so every command except the first
 echo "Reports are shortened at \"...\". Run a command yourself to see its whole report."
 
 heading "1. Which Secrets does a NodePool keep while it replaces its machines?"
-run 0 1,3 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
+run 0 1,5 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
 
 heading "2. Do the worker version pins and the version skew of a Cluster hold?"
 run 1 1,3,7 check -f examples/pins/new.yaml --base examples/pins/base.yaml

@@ -36,7 +36,7 @@ const (
 
 // FollowNotes promises no missing input, because for some unknown verdicts no input would help.
 func FollowNotes() Remedy {
-	return Remedy{Kind: RemedyFollowNotes, Text: `follow the advice under "next" or "not evaluated"`}
+	return Remedy{Kind: RemedyFollowNotes, Text: "supply any input that is missing"}
 }
 
 // NewFix joins remedies into advice, as in "revert the change, or record an approval".

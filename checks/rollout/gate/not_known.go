@@ -29,13 +29,22 @@ var notKnown = Rule{Meta: model.Meta{
 func (in *Input) reportUnknownPools(out *model.Sink) {
 	mayExceed := in.MaxMachines != nil && in.worstCaseCount().mayExceed(*in.MaxMachines)
 	unknownFails := in.requiresPermission() || mayExceed
+	report := out.Report
+	if mayExceed && in.certainCount().machines <= *in.MaxMachines {
+		// An approval would only turn these findings into rollout/too-many.
+		remedy := in.limitRemedy()
+		report = func(f model.Finding) {
+			f.Fix = model.SubstituteRemedy(f.Fix, model.RemedyApprove, remedy)
+			out.Report(f)
+		}
+	}
 
 	for r := range in.causedRollouts {
 		rollsUncounted := r.Replaces() && r.Machines == nil // the pool certainly rolls, but its size is unknown
 		switch {
 		case in.Permits(r): // approved or annotated, so there is nothing to report
 		case r.Rolls == rollout.Unknown && unknownFails:
-			out.Report(in.unknownVerdictFinding(r))
+			report(in.unknownVerdictFinding(r))
 		case rollsUncounted && mayExceed:
 			outcome := " rolls"
 			if r.GatedScaleDown != nil {
@@ -46,9 +55,18 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 			for i := range f.Former {
 				f.Former[i].Rule = notKnownID // The size was unknown to earlier releases too.
 			}
-			out.Report(f)
+			report(f)
 		}
 	}
+}
+
+// limitRemedy says how to bring the worst case of a change within --max-machines.
+func (in *Input) limitRemedy() model.Remedy {
+	const because = ", because an approval does not override --max-machines"
+	if in.worstCaseCount().hasUnknownSize {
+		return model.Remedy{Text: "set replicas or the autoscaler's maximum on each pool" + because}
+	}
+	return model.Remedy{Text: "split the change or raise the limit" + because}
 }
 
 // reportUnrenderedChanges reports each changed HelmRelease, Kustomization or the like that could not be

@@ -10,21 +10,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 )
 
-// These phrases are the same for many objects, so a report prints them only once.
 const (
-	// DeleteByHand is the part of Advice between an abandoned object and the command that deletes it.
-	DeleteByHand = runsBesideReplacement + deleteAfterSync
-
 	keepsRunning          = ", but the machines most likely keep running"
 	runsBesideReplacement = ", so it keeps running, even beside a replacement. "
 	// A pool that moves to another repository, or into a chart that is not rendered, looks removed too.
 	deleteAfterSync = "Unless its manifest has only moved, wait for the sync and for any replacement, and then delete it by hand"
 )
-
-// KeepsRunningUntilDeleted ends the reason for the deletion of an object that nothing needs any longer.
-func KeepsRunningUntilDeleted(kind string) string {
-	return keepsRunning + " until you delete the " + kind + " by hand"
-}
 
 // Reword replaces the text of the reason for the object's deletion. It keeps the key, which baselines store.
 func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
@@ -35,7 +26,7 @@ func (u *Unpruned) Reword(why wording.Reason) wording.Reason {
 	}
 	outlook := keepsRunning
 	if u.purpose == abandoned {
-		outlook = KeepsRunningUntilDeleted(u.object.Kind)
+		outlook += " until you delete the " + u.object.Kind + " by hand"
 	}
 	return wording.New(why.Key(), application.String()+event+outlook)
 }
