@@ -36,7 +36,7 @@ type healthCount struct {
 
 var healthMeaning = map[health.Health]string{
 	health.Stuck: "a step has failed or takes too long", health.Degraded: "machines or conditions have failed",
-	health.Unknown: "the input lacks status fields", health.Suspended: "waiting on purpose", health.Deleting: "being deleted",
+	health.Unknown: "the input does not show the health", health.Suspended: "waiting on purpose", health.Deleting: "being deleted",
 	health.Progressing: "machines are changing", health.Healthy: "up to date and available",
 }
 
