@@ -118,13 +118,13 @@ func TestReportPointsAtTheEdit(t *testing.T) {
 		},
 		"a patch rolls a NodePool": {
 			edit: []string{resources, resources + "patches:\n- target: {kind: NodePool}\n  patch: |\n    - op: replace\n      path: /spec/release/image\n      value: registry.example.com/ocp-release:4.19.11-multi\n"},
-			want: []string{"rollout/not-allowed  pools/kustomization.yaml:9:"},
+			want: []string{"(pools/kustomization.yaml:9:14)\n  needs an approval"},
 		},
 		"an edit rolls a NodePool": {
-			edit: []string{"4.19.10", "4.19.11"}, want: []string{"rollout/not-allowed  pools/pears.yaml:7:"},
+			edit: []string{"4.19.10", "4.19.11"}, want: []string{"(pools/pears.yaml:7:20)\n  needs an approval"},
 		},
 		"a dropped entry deletes a NodePool": {
-			edit: []string{"- pears.yaml\n", ""}, want: []string{"rollout/not-allowed  pools/kustomization.yaml:2:"},
+			edit: []string{"- pears.yaml\n", ""}, want: []string{"(pools/kustomization.yaml:2:1)\n  needs an approval"},
 		},
 		"a cluster that manages itself counts once": {
 			files: remote("shop"), edit: []string{"v1.33.4", "v1.33.5"}, want: []string{"rolls 3 machines in 1 pool\n"},
