@@ -50,6 +50,8 @@ func findExplainBreach(r printedReport) string {
 		return "a failing pool lacks its cause or advice"
 	case health == "Progressing" && !hasAdvice && !verdictOnWaiting.MatchString(summary):
 		return "a Progressing pool does not say whether to wait"
+	case strings.Contains(r.body, "\n| Severity |") && !slices.Contains(titles, "Findings"):
+		return "the findings lack their heading"
 	case health == "Healthy" && failingWait.MatchString(r.body):
 		return "a Healthy pool is failing"
 	case strings.Contains(summary, "available and up to date.") && outdatedRow.MatchString(r.body):
@@ -70,6 +72,7 @@ func TestExplainInvariantsFindTheirExamples(t *testing.T) {
 		"Cause follows What to do":                          stuck + advice + cause,
 		"What to do follows What to do":                     stuck + cause + advice + advice,
 		"Machines follows Secrets":                          "### rollout-pin explain\n\n**NodePool a/b: Healthy**\n\nIt is.\n\n#### Secrets\n\n#### Machines\n",
+		"the findings lack their heading":                   healthy + "\n| Severity | Rule |\n",
 		"Cause does not stand alone":                        stuck + "\nCause  It is paused.\n" + advice,
 		"Waiting does not stand alone":                      healthy + "Waiting\n  It boots.\n",
 		"a failing pool lacks its cause or advice":          stuck + advice,

@@ -3,6 +3,7 @@ package check
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -10,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // pendingApprovals has the finding of each pool that needs an approval. A report states that below the pool's
@@ -122,6 +124,19 @@ func (pending pendingApprovals) positionOf(r rollout.Rollout) model.Position {
 		return f.Position
 	}
 	return model.Position{}
+}
+
+// placesWithoutCause returns where the tagged findings point, for the pools that have no cause to show that.
+func (pending pendingApprovals) placesWithoutCause(pools []rollout.Rollout, c document.Context) string {
+	places := lists.FilterMap(pools, func(r rollout.Rollout) (string, bool) {
+		at := pending.positionOf(r)
+		if at.File == "" || mainEditOf(r).text != "" || pending.stateOf(r).Tag.Rule == "" {
+			return "", false
+		}
+		at.File = document.Relative(c, at.File)
+		return document.Place(at), true
+	})
+	return strings.Join(display.FirstFew(lists.Distinct(places), min(c.Style.Limit, shownExamples)), ", ")
 }
 
 func writeApprovals(p *display.Page, pending pendingApprovals, pools []rollout.Rollout, indent string) {

@@ -24,7 +24,7 @@ func NextSteps(d *Check, style display.Style) []Step {
 	var steps []Step
 	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
 		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
-		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because an approval of the rollout does not."})
+		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because approving the rollout is not enough."})
 	}
 	steps = append(steps, d.editSteps(style)...)
 	for _, text := range d.manualSteps(style) {
@@ -90,7 +90,7 @@ func (d *Check) editSteps(style display.Style) []Step {
 			continue
 		}
 		if len(steps) == shownExamples && style.Limit > 0 && !style.Wide {
-			return append(steps, Step{Text: "-o wide lists the edits for the other Clusters."})
+			return append(steps, Step{Text: "--limit 0 lists the edits for the other Clusters."})
 		}
 		name := display.JoinNonEmpty(" in ", document.About(c.New.Ref(), ""), c.Folder)
 		steps = append(steps, Step{Text: "What to do instead for " + name + ", in this order:", Edits: c.nextEdits()})

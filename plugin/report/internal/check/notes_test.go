@@ -94,7 +94,8 @@ func TestNoteBehindTheVerdictSaysHowToSupplyTheInput(t *testing.T) {
 
 		assert.Contains(t, text, n.Because+"\n    -> "+n.How)
 		assert.Equal(t, 1, strings.Count(text, n.How), text)
-		assert.Contains(t, text, "\nNext\n  Supply the missing input")
+		// This note makes a pool unknown only if the feature gate is off, which no input changes.
+		assert.Equal(t, id != "feature-gate-state", strings.Contains(text, "\nNext\n  Supply the missing input"), text)
 	}
 }
 

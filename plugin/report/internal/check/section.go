@@ -70,6 +70,9 @@ func (s Section) Facts(c document.Context) []Fact {
 			firstFacts("through", trace.carriers, limit),
 			firstFacts("template", effectTexts(trace.effects), limit),
 		)
+		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
+			facts = append(facts, Fact{Label: "source", Text: places})
+		}
 	}
 	return slices.Concat(facts, []Fact{{Label: "where", Text: where}}, s.approvalFacts(limit))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
 )
 
 // writeClusterSummary writes the paragraph about one Cluster in the text report of `check`:
@@ -128,6 +129,9 @@ func writeCause(p *display.Page, pending pendingApprovals, cause sharedCause) {
 	cause.edit.at = cmp.Or(cause.edit.at, pending.positionOf(cause.pools[0]))
 	for _, line := range cause.lines(p.Style) {
 		p.Line(p.Wrap(line, "    ", "      "))
+	}
+	if places := pending.placesWithoutCause(cause.pools, document.Context{Style: p.Style}); places != "" {
+		p.Line(p.Wrap("source: "+display.Clean(places), "    ", "      "))
 	}
 	writeApprovals(p, pending, cause.pools, "    ")
 }

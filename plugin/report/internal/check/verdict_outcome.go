@@ -86,9 +86,13 @@ func (v *Verdict) lacksInput() bool {
 		return true
 	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart:
 		return false
+	case missing.note.ID == "template-missing": // No input brings back a template that the change deletes.
+		return !slices.ContainsFunc(v.run.unapprovable, func(f *model.Finding) bool { return f.Rule == "rollout/missing-template" })
 	}
 	return !slices.Contains(notesWithoutMissingInput, missing.note.ID)
 }
 
 // notesWithoutMissingInput advise a review or an edit, and name no input for `check`.
-var notesWithoutMissingInput = []string{unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "machines", "provider", "topology"}
+var notesWithoutMissingInput = []string{
+	unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "feature-gate-state", "machines", "provider", "topology",
+}

@@ -79,6 +79,9 @@ func (m *markdown) writeNext(steps []check.Step, guide string) {
 	var advice, commands []string
 	for _, step := range steps {
 		text := "\n" + escapeAndClip(step.Text) + "\n"
+		if len(step.Edits) > 0 { // Some renderers begin a list only after a blank line.
+			text += "\n"
+		}
 		for i, edit := range step.Edits {
 			text += strconv.Itoa(i+1) + ". " + escapeAndClip(edit) + "\n"
 		}

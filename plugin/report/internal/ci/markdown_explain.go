@@ -17,7 +17,11 @@ func (m *markdown) writeExplain(d *explain.Explain, findings []*model.Finding) [
 		return findings
 	}
 	tagged := m.writeExplainedPools(d)
-	return lists.Filter(findings, func(f *model.Finding) bool { return !slices.Contains(tagged, f) })
+	untagged := lists.Filter(findings, func(f *model.Finding) bool { return !slices.Contains(tagged, f) })
+	if d.Count() == 1 && len(untagged) > 0 { // Otherwise, they would read as a part of the page's last section.
+		m.printf("#### Findings\n\n")
+	}
+	return untagged
 }
 
 // writeExplainedPools writes the page of one pool, or the table of several.
