@@ -69,6 +69,6 @@ func TestFixesGiveTheWholePreflightAnnotation(t *testing.T) {
 	}
 	const where = "in metadata.annotations of the pool's entry"
 	assert.Contains(t, fixes[kubeadmJoin.ID], where)
-	assert.NotContains(t, fixes[preflightBlocksScale.ID], where, "the steps are given once")
-	assert.Contains(t, fixes[preflightBlocksScale.ID], "follow the advice of pin/kubeadm-join")
+	assert.Contains(t, fixes[preflightBlocksScale.ID], where)
+	assert.Contains(t, fixes[preflightBlocksScale.ID], "install the control plane's version of kubeadm")
 }

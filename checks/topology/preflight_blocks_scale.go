@@ -34,8 +34,8 @@ var preflightBlocksScale = Rule{Meta: model.Meta{
 	f := c.heldPoolFinding(p, "%s would be at %s and the control plane at %s, so Cluster API's preflight check ControlPlaneVersionSkew would block the pool's new Machines. %s", p, c.heldVersionText(p), c.To(), consequence)
 	advice := "if the pool's version can still join the cluster, skip that check before the pool needs a new Machine: " + c.skipPreflightAdvice(p)
 	if c.failsKubeadmSkew(p) {
-		// The annotation is named here too, because the user may have suppressed the other finding.
-		advice = "follow the advice of " + kubeadmJoin.ID + ", whose annotation " + c.skipPreflightAnnotation(p) + " also skips this check"
+		// The annotation also skips the check of kubeadm, whose finding the user may have suppressed.
+		advice = "first make the pool's machines install the control plane's version of kubeadm, and then skip that check: " + c.skipPreflightAdvice(p)
 	}
 	if p.isPinned() {
 		advice += ". If you run Cluster API's draft implementation of version pins, pass --profile draft-impl instead"

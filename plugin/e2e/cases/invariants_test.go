@@ -250,7 +250,7 @@ var (
 	errorBlock    = regexp.MustCompile(`(?m)^error  .*\n(  .*\n)*|^  error  .*\n(    .*\n)*|^\| \*\*error\*\* .*\n(\|  \|.*\n)*`)
 	fixOrReason   = regexp.MustCompile(`\n +(fix|suppressed): \S|\*\*(Fix|Suppressed)`)
 	errorTag      = regexp.MustCompile(`\[error \S+`)
-	adviceHeading = regexp.MustCompile(`(?m)^(#### )?(Next|What to do)$`)
+	adviceHeading = regexp.MustCompile(`(?m)^(#### )?(Next|What to do)$|\| Cause \| Next \|$`)
 )
 
 func findErrorWithoutFix(r printedReport) string {
