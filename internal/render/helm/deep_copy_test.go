@@ -24,9 +24,19 @@ func generatedContext(seed uint64) map[string]any {
 	var value func(depth int) any
 	value = func(depth int) any {
 		choices := []any{
-			nil, "", key(), true, 1, int64(2), 3.5, []string{key()}, []int{1}, []byte(key()), map[string]string{key(): key()},
-			map[string]any(nil), map[string]any{}, []any(nil), []any{}, common.Values(nil), chartFiles(nil), newFiles(),
-			&common.KubeVersion{Version: key()}, common.VersionSet{key()}, time.Unix(1, 0).UTC(),
+			nil, "", key(), true, 1, int64(2), 3.5,
+			[]string{key()},
+			[]int{1},
+			[]byte(key()),
+			map[string]string{key(): key()},
+			map[string]any(nil),
+			map[string]any{},
+			[]any(nil),
+			[]any{},
+			common.Values(nil), chartFiles(nil), newFiles(),
+			&common.KubeVersion{Version: key()},
+			common.VersionSet{key()},
+			time.Unix(1, 0).UTC(),
 		}
 		if depth > 0 && random.IntN(4) > 0 {
 			entries := map[string]any{key(): value(depth - 1), key(): value(depth - 1)}
