@@ -163,9 +163,10 @@ func TestIncompleteLiveBase(t *testing.T) {
 		account := userNamed(t, p, "clusters-only", tempManifest(t, clustersOnlyRole))
 		got := runLiveGate(t, account, upgraded)
 		assert.Equal(t, 1, got.code, got.errOut)
-		assert.Contains(t, verdictParagraph(got), "kubeadmcontrolplanes.controlplane.cluster.x-k8s.io")
-		assert.Contains(t, verdictParagraph(got), "machinedeployments.cluster.x-k8s.io")
-		assert.Equal(t, 1, strings.Count(got.out, "gitops/rbac"))
+		_, next, _ := strings.Cut(got.out, "\nNext\n")
+		assert.Contains(t, next, "kubeadmcontrolplanes.controlplane.cluster.x-k8s.io")
+		assert.Contains(t, next, "machinedeployments.cluster.x-k8s.io")
+		assert.Equal(t, 1, strings.Count(next, "gitops/rbac"))
 
 		asJSON := runLiveGate(t, account, upgraded, "-o", "json")
 		assert.Len(t, decodeGateReport(t, asJSON).notesWithID("control-plane-version"), 1)
