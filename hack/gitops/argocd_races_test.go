@@ -127,7 +127,30 @@ func (r *race) settleWith(t *testing.T, hook string) {
 	}
 	require.True(t, r.await(t, r.push(t, approvedVersion)), r.kubelet.lastMessage())
 	r.shell(t, "kubectl wait --for=delete --timeout=10m -n clusters "+barrierJobs)
-	letCacheCatchUp()
+	r.awaitJobs(t)
+}
+
+// markerJob belongs to the Application, but as a hook it does not make that OutOfSync.
+const markerJob = `apiVersion: batch/v1
+kind: Job
+metadata:
+  name: marker
+  namespace: clusters
+  annotations: {argocd.argoproj.io/tracking-id: "clusters:batch/Job:clusters/marker", argocd.argoproj.io/hook: SyncFail}
+spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: none, image: none}]}}}`
+
+// awaitJobs returns once Argo CD has seen every earlier write of a Job, or their watch is held. One watch
+// reports them in order, so it is enough that the Application shows a later Job come and go.
+func (a argoCD) awaitJobs(t *testing.T) {
+	awaitMarker := func(want bool) {
+		eventually(t, "Argo CD's cache of Jobs", func() bool {
+			return a.lag.jobs.isReached() || slices.Contains(a.status(t).Resources, resourceStatus{"marker"}) == want
+		})
+	}
+	a.apply(t, markerJob)
+	awaitMarker(true)
+	a.shell(t, "kubectl delete -n clusters job/marker")
+	awaitMarker(false)
 }
 
 // letCacheCatchUp outlasts the batches in which Argo CD handles what it watches.
@@ -146,7 +169,7 @@ func (r *race) leaveBarriers(t *testing.T) {
 		r.shell(t, fmt.Sprintf("kubectl annotate -n clusters job/%[1]s argocd.argoproj.io/tracking-id=clusters:batch/Job:clusters/%[1]s", name))
 	}
 	r.shell(t, "kubectl wait --for=condition=Complete --timeout=10m -n clusters "+barrierJobs)
-	letCacheCatchUp()
+	r.awaitJobs(t)
 }
 
 // refreshUntil waits for a state of a commit's sync. Without news of Jobs, only a refresh moves the operation on.
@@ -164,10 +187,11 @@ func (r *race) runOnStaleJobs(t *testing.T, commit string) {
 		// A retry, after a failure at a barrier, clears the results.
 		return state.RetryCount > 0 || slices.Contains(state.SyncResult.Resources, resourceResult{preflightJob, "Succeeded"})
 	})
-	for range 12 {
-		r.shell(t, "kubectl annotate --overwrite application clusters argocd.argoproj.io/refresh=normal")
-		time.Sleep(500 * time.Millisecond)
-	}
+	lastRound := r.lag.operationRounds.Load() + 12
+	eventually(t, "further rounds of the sync", func() bool {
+		r.refresh(t)
+		return r.lag.operationRounds.Load() > lastRound || r.status(t).OperationState.Phase != "Running"
+	})
 }
 
 func (r *race) finish(t *testing.T, commit string) (rolled bool) {

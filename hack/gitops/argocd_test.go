@@ -109,7 +109,10 @@ type applicationStatus struct {
 	OperationState operationState
 	Conditions     []condition
 	History        []struct{}
+	Resources      []resourceStatus
 }
+
+type resourceStatus struct{ Name string }
 
 type condition struct{ Type, Message string }
 

@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"path"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -31,6 +32,8 @@ type lag struct {
 	// completion holds back the Event that the controller writes between the end of a sync and
 	// its next look at git.
 	completion valve
+	// operationRounds counts how often the controller has begun to work on a sync.
+	operationRounds atomic.Int64
 }
 
 // valve is open while it has no condition.
@@ -102,6 +105,7 @@ func startLag(t *testing.T, p *plane) *lag {
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(target)
 			r.Out.Header.Del("Accept-Encoding") // the valves read what passes
+			l.countOperationRound(r.Out)
 			l.delayCompletion(r.Out)
 		},
 		ModifyResponse: func(response *http.Response) error {
@@ -149,6 +153,14 @@ func (l *lag) delayJobs(response *http.Response) error {
 		}
 	}
 	return nil
+}
+
+// countOperationRound relies on the controller reading the Application afresh before each round of a sync.
+func (l *lag) countOperationRound(request *http.Request) {
+	readsApplication := request.Method == http.MethodGet && path.Base(path.Dir(request.URL.Path)) == "applications"
+	if readsApplication && strings.HasPrefix(request.UserAgent(), "argocd-application-controller/") {
+		l.operationRounds.Add(1)
+	}
 }
 
 func (l *lag) delayCompletion(request *http.Request) {
