@@ -1,5 +1,7 @@
 package model
 
+import "cmp"
+
 // Severity says how serious a finding is. The values are those of the KRM function specification.
 type Severity string
 
@@ -85,6 +87,24 @@ type Finding struct {
 	ManagementCluster string `json:"-"`
 	// Order is the index of the subject in its list; it only sorts findings.
 	Order int `json:"-"`
+	// approvalProblem is not masked in reports, so it must quote no input.
+	approvalProblem string
+}
+
+// WithApprovalProblem adds to a finding why a recorded approval does not count, such as that it has expired.
+func WithApprovalProblem(f Finding, problem string) Finding {
+	f.approvalProblem = problem
+	f.Statement = cmp.Or(f.Statement, f.Message) + ApprovalProblemSuffix(&f)
+	f.Message += ApprovalProblemSuffix(&f)
+	return f
+}
+
+// ApprovalProblemSuffix returns a text such as " (the approval expired at 2026-09-04T00:00:00Z)", or "".
+func ApprovalProblemSuffix(f *Finding) string {
+	if f.approvalProblem == "" {
+		return ""
+	}
+	return " (" + f.approvalProblem + ")"
 }
 
 // FormerFinding has the fields of a finding that an earlier release reported differently.

@@ -1,7 +1,6 @@
 package gate
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -105,8 +104,7 @@ func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy mode
 // for a time window that has not begun.
 func (a Approval) withProblem(f model.Finding) model.Finding {
 	if a.Problem != "" {
-		f.Statement = cmp.Or(f.Statement, f.Message) + " (" + a.Problem + ")"
-		f.Message += " (" + a.Problem + ")"
+		f = model.WithApprovalProblem(f, a.Problem)
 	}
 	if !a.Opens.IsZero() {
 		f.Fix = &model.Fix{Description: "sync again when the approval's time window has opened"}

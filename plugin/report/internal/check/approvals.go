@@ -1,7 +1,6 @@
 package check
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -97,11 +96,8 @@ func (pending pendingApprovals) stateOf(r rollout.Rollout) Fact {
 	case !isCoveredByTag(f):
 		return Fact{Text: needsApproval}
 	}
-	return Fact{Text: needsApproval + approvalProblem.FindString(f.Statement), Tag: Tag{f.Severity, f.Rule}}
+	return Fact{Text: needsApproval + model.ApprovalProblemSuffix(f), Tag: Tag{f.Severity, f.Rule}}
 }
-
-// approvalProblem matches what the gate appends to a Statement if a recorded approval does not count.
-var approvalProblem = regexp.MustCompile(`(?s) \(.*`)
 
 // approvedPrefix introduces the reason that a user gave in an approval or an annotation.
 const approvedPrefix = "approved, with the reason: "

@@ -75,7 +75,7 @@ func TestPoolsWithOneCauseKeepTheirOwnApprovals(t *testing.T) {
 	approved.Name, approved.Allowed = "cache", "planned"
 	d.Rollouts = append(d.Rollouts, approved)
 	for _, f := range d.Findings() {
-		f.Statement += " (the approval expired)"
+		*f = model.WithApprovalProblem(*f, "the approval expired")
 	}
 	d.Seal()
 	assert.Contains(t, d.Text(display.Style{}), `
