@@ -47,5 +47,9 @@ func TestMachinesOfUnknownNumber(t *testing.T) {
 		list := []rollout.Rollout{{Kind: "MachineDeployment", Name: "a", Rolls: rollout.Yes, Most: most}, {Kind: "MachineDeployment", Name: "b", Rolls: rollout.Yes, Machines: &two}}
 		result := Evaluate(&Input{Limits: Limits{MaxMachines: &limit}, Rollouts: list, New: model.NewBuilder().Snapshot()})
 		assert.Len(t, result.Findings, want, "at most %d", most)
+		for _, f := range result.Findings {
+			assert.Contains(t, f.Fix.Description, map[int]string{0: "set replicas", 4: "split the change"}[most])
+			assert.NotContains(t, f.Fix.Description, "record an approval")
+		}
 	}
 }

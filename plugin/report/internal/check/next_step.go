@@ -21,8 +21,9 @@ type Step struct {
 // NextSteps returns what the user should do, with the approval last.
 func NextSteps(d *Check, style display.Style) []Step {
 	v := VerdictOf(d)
+	approvalHelps := slices.ContainsFunc(d.Findings(), d.isResolvedByApproval)
 	var steps []Step
-	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
+	if others := v.run.unapprovable; len(others) > 0 && approvalHelps {
 		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
 		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because approving the rollout is not enough."})
 	}
@@ -33,6 +34,9 @@ func NextSteps(d *Check, style display.Style) []Step {
 	steps = append(steps, d.unknownNodePoolSteps(style)...)
 	if text := d.inputStep(); text != "" {
 		steps = append(steps, Step{Text: text})
+	}
+	if !approvalHelps {
+		return steps
 	}
 	for i, command := range d.Approve {
 		text := "Or run this, to approve exactly the changes that this report lists:"

@@ -1,6 +1,7 @@
 package check_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -65,6 +66,9 @@ func TestOutcome(t *testing.T) {
 			d.Seal()
 			assert.Regexp(t, "^"+c.want+": ", d.Verdict())
 			assert.Regexp(t, "^"+c.want+": ", d.SummaryLine())
+			if c.failOn == "" && c.noteID != model.InternalError {
+				assert.Equal(t, strings.Contains(c.want, "an approval"), strings.Contains(d.Text(display.Style{}), d.Approve[0]))
+			}
 		})
 	}
 }
