@@ -108,6 +108,7 @@ func TestFlux(t *testing.T) {
 		f.shell(t, "kubectl rollout-pin preflight init flux --kustomization flux-system/clusters --image rollout-pin --overwrite --report-only")
 		g.requireApplied(t)
 		require.Contains(t, f.kubelet.lastMessage(), "WOULD BLOCK")
+		require.Contains(t, f.kubelet.lastLog(), "Verdict: passes only because of --report-only: ")
 		require.Equal(t, "v1.32.81 5", f.livePool(t, "web"))
 	})
 }

@@ -23,6 +23,7 @@ type OutputOptions struct {
 	Reports         []string
 	FailOn          string
 	RequireComplete bool
+	ReportOnly      bool // Only the preflights have this flag.
 	Color           string
 	Limit           int
 	compact         bool

@@ -159,7 +159,7 @@ func (o *OutputOptions) Outcome(doc report.Document) coverage.Outcome {
 }
 
 func (o *OutputOptions) policy() coverage.Policy {
-	return coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete}
+	return coverage.Policy{FailOn: o.FailOn, RequireComplete: o.RequireComplete, ReportOnly: o.ReportOnly}
 }
 
 // ExitCode returns the exit code for the outcome of doc.

@@ -41,7 +41,7 @@ func (o *preflightOptions) run(ctx context.Context, planner syncPlanner) error {
 	} else {
 		err = cli.ExitError{Code: cli.ExitFailed} // The summary has printed the cause.
 	}
-	if _, isExitError := errors.AsType[cli.ExitError](err); isExitError && o.reportOnly {
+	if _, isExitError := errors.AsType[cli.ExitError](err); isExitError && o.flags.Output.ReportOnly {
 		return nil
 	}
 	return err

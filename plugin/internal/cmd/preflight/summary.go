@@ -22,7 +22,7 @@ var summarizedNotes = []string{evidence.PreflightBypass, evidence.PreflightSetti
 func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary {
 	clean := func(text string) string { return report.Sanitize(report.Clean(o.Variables.Mask(text))) }
 	s := hooks.Summary{Status: "BLOCKED", Subject: o.subject, Revision: clean(o.revision), IdleReleases: checked.idleReleases}
-	if o.reportOnly {
+	if o.flags.Output.ReportOnly {
 		s.Status = "WOULD BLOCK (--report-only)"
 	}
 	if err != nil {

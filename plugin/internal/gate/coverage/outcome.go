@@ -34,6 +34,8 @@ type Outcome struct {
 type Policy struct {
 	FailOn          string
 	RequireComplete bool
+	// ReportOnly is true for a preflight that exits with 0 whatever Decide returns.
+	ReportOnly bool
 }
 
 // Fails reports whether a finding fails the run.
