@@ -2,6 +2,7 @@
 package display
 
 import (
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -72,7 +73,7 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 	var b strings.Builder
 	b.WriteString(indent)
 	column, isFirstWord := utf8.RuneCountInString(indent), true
-	for _, word := range strings.Fields(text) {
+	for _, word := range unbreakableParts(text) {
 		n := visibleWidth(word)
 		switch {
 		case isFirstWord:
@@ -88,6 +89,18 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 		isFirstWord = false
 	}
 	return b.String()
+}
+
+// deleteCommandOrWord matches "kubectl delete KIND NAME -n NAMESPACE", also with the namespace before the name.
+var deleteCommandOrWord = regexp.MustCompile(`\S?kubectl delete \S+ (\S+ -n|-n \S+) \S+|\S+`)
+
+// unbreakableParts splits a text into words, but keeps a command that deletes an object whole. Pasted with a
+// line break before -n, it would delete the object of that name in the current namespace.
+func unbreakableParts(text string) []string {
+	if strings.Contains(text, "kubectl delete ") {
+		return deleteCommandOrWord.FindAllString(text, -1)
+	}
+	return strings.Fields(text)
 }
 
 // visibleWidth counts the characters of text without color sequences.
