@@ -63,7 +63,14 @@ func (m *markdown) writePools(d *check.Check) {
 	))
 	if written < len(causes) || slices.ContainsFunc(causes, func(s check.Section) bool { return s.OmitsNames(m.Style.Limit) }) {
 		m.writeCollapsedTable("Pools by Cluster", "| Where | Machines |\n|---|---|\n", append(clusterRows(d), nodePoolRows(d, m.Context)...))
+	} else { // That table has the order too.
+		m.writeWithinBudget(collapsedBudget, paragraphs(lists.FilterMap(check.ClusterSummaries(d), upgradeOrder)))
 	}
+}
+
+func upgradeOrder(cluster check.ClusterSummary) (text string, hasSeveralSteps bool) {
+	steps := cluster.NumberedSteps()
+	return cluster.Title() + " is upgraded in this order: " + strings.Join(steps, "; "), len(steps) > 1
 }
 
 const (
