@@ -108,12 +108,13 @@ var invariants = []struct {
 	},
 	{
 		name:       "no line points to another",
-		findBreach: findPattern(`(?im)\b(see|as for) [^\n|;,]{0,60}\b(above|below)\b|\b(as|shown|listed) (above|below)\b|\b(errors?|warnings?|notes?) (above|below)\b|\bunder "(next|not evaluated)"`),
+		findBreach: findPattern(`(?im)\badvice (of|for) [\w-]+/|\b(see|as for) [^\n|;,]{0,60}\b(above|below)\b|\b(as|shown|listed) (above|below)\b|\b(errors?|warnings?|notes?) (above|below)\b|\bunder "(next|not evaluated)"`),
 		examples: []printedReport{
 			{body: `  fix: see "next" above`},
 			{body: "| **Fix:** as above |"},
 			{body: "  fix: approve it as shown below"},
 			{body: "  fix: as for pin/skew above"},
+			{body: "  fix: follow the advice of pin/skew"},
 			{body: `  fix: follow the advice under "not evaluated"`},
 		},
 	},
@@ -125,6 +126,7 @@ var invariants = []struct {
 			{body: "Findings\n  error  a/b  it is wrong\n  error  a/c  so is this\n    fix: mend it\n"},
 			{body: "| **error** | a/b | here | it is wrong |\n| warning | a/c | here | **Fix:** mend it |\n"},
 			{body: "  needs an approval [error rollout/not-allowed]\n"},
+			{body: "  needs an approval [error rollout/not-allowed]\n\nNext\n  Help: blocked.md\n"},
 		},
 	},
 	{
@@ -251,6 +253,8 @@ var (
 	fixOrReason   = regexp.MustCompile(`\n +(fix|suppressed): \S|\*\*(Fix|Suppressed)`)
 	errorTag      = regexp.MustCompile(`\[error \S+`)
 	adviceHeading = regexp.MustCompile(`(?m)^(#### )?(Next|What to do)$|\| Cause \| Next \|$`)
+
+	onlyHelpUnderNext = regexp.MustCompile(`Next\s+Help: `)
 )
 
 func findErrorWithoutFix(r printedReport) string {
@@ -259,7 +263,7 @@ func findErrorWithoutFix(r printedReport) string {
 			return block
 		}
 	}
-	if adviceHeading.MatchString(r.body) {
+	if adviceHeading.MatchString(r.body) && !onlyHelpUnderNext.MatchString(r.body) {
 		return ""
 	}
 	return errorTag.FindString(r.body)
