@@ -51,6 +51,9 @@ func serverAddress(u *url.URL) string {
 }
 
 // IsOutage reports whether a download failed because its server was down.
-func IsOutage(err error) bool { return errors.As(err, new(*outageError)) }
+func IsOutage(err error) bool {
+	_, isOutage := asOutage(err)
+	return isOutage
+}
 
 func asOutage(err error) (*outageError, bool) { return errors.AsType[*outageError](err) }

@@ -13,7 +13,7 @@ import (
 )
 
 // refusedReads are the kinds that the cluster refused to show. Each leads to several notes and findings, but
-// one edit of a role resolves them all, so the default report gives that advice once.
+// one edit of a role resolves them all, so Next has one step for them.
 type refusedReads []model.Problem
 
 // hasRemedy reports whether advice is that of one of the refusals. A note that results from a refusal is
