@@ -53,7 +53,7 @@ func HiddenPoolNamespaces(u *Unit) (found []PoolNamespace) {
 
 var (
 	// parameterAction captures "name" in {{name}}, {{ .nameNormalized }} and {{ .name | lower }}.
-	parameterAction = regexp.MustCompile(`\{\{-?\s*\.?(.*?)(?:Normalized|\s*\|\s*(?:lower|normalize))?\s*-?\}\}`)
+	parameterAction = regexp.MustCompile(`\{\{-?\s*\.?(.*?)(?:Normalized)?(?:\s*\|\s*(?:lower|normalize|trunc \d+|trimSuffix "-"))*\s*-?\}\}`)
 	allActions      = regexp.MustCompile(`(?s)\{\{.*\}\}`) // The text between two may be conditional.
 	pathEnds        = regexp.MustCompile(`^(\$[\w-]+/|\.*/)+|/$`)
 	dnsSeparators   = strings.NewReplacer("_", "-", " ", "-")
@@ -74,7 +74,7 @@ func (u *Unit) resolveByPaths(n PoolNamespace) (resolved []PoolNamespace) {
 	}
 	for _, parameter := range parameterAction.FindAllString(template, -1) {
 		manifest.VisitScalars(spec, func(v model.Value) {
-			for _, value := range u.valuesInPaths(parameter, v.Text()) {
+			for _, value := range u.valuesInPaths(parameter, v) {
 				name := strings.ReplaceAll(template, parameter, dnsSeparators.Replace(strings.ToLower(value)))
 				resolved = append(resolved, PoolNamespace{Name: globOfTemplate(name), IsAssumed: n.IsAssumed})
 			}
@@ -87,9 +87,10 @@ func (u *Unit) resolveByPaths(n PoolNamespace) (resolved []PoolNamespace) {
 }
 
 // valuesInPaths returns "hub" for {{name}} in the text $values/sites/{{name}}.yaml, if u reads sites/hub.yaml.
-func (u *Unit) valuesInPaths(parameter, text string) []string {
-	before, after, found := strings.Cut(parameterAction.ReplaceAllString(pathEnds.ReplaceAllString(text, ""), "{{$1}}"), parameter)
-	if isPath := strings.ContainsAny(globOfTemplate(before)+globOfTemplate(after), "/."); !found || !isPath {
+func (u *Unit) valuesInPaths(parameter string, field model.Value) []string {
+	before, after, found := strings.Cut(parameterAction.ReplaceAllString(pathEnds.ReplaceAllString(field.Text(), ""), "{{$1}}"), parameter)
+	isPath := strings.HasSuffix(field.Path(), ".path") || strings.ContainsAny(globOfTemplate(before)+globOfTemplate(after), "/.")
+	if !found || !isPath {
 		return nil
 	}
 	quote := func(s string) string { return strings.ReplaceAll(regexp.QuoteMeta(globOfTemplate(s)), `\*`, ".*?") }

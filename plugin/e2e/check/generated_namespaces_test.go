@@ -63,6 +63,7 @@ func TestPrunedNamespaceOfGeneratedPools(t *testing.T) {
 		{"a literal name", folder, "fleet", "fleet"},
 		{"a prefix", folder, "machines-{{.name}}", "machines-hub"},
 		{"the name of the folder", folder, "{{ .nameNormalized }}", "hub"},
+		{"a shortened name", folder, "{{ .name | lower | trunc 63 }}", "hub"},
 		{"a label", inGit + `path: "pools/{{.metadata.labels.site}}"`, "{{.metadata.labels.site}}", "hub"},
 		{"two parameters", folder, "{{.name}}-{{.metadata.labels.stage}}", "hub-prod"},
 		{"an unknown revision", folder + `, targetRevision: "{{.metadata.labels.branch}}"`, "{{.name}}", "hub"},

@@ -157,7 +157,7 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
 	needsApproval := g.Disposition == Unaccounted
-	if names := f.poolNamespacesIn(g.Gap); len(names) > 0 && g.Extent == render.OnlyListed && needsApproval {
+	if names := f.poolNamespacesIn(g.Gap); len(names) > 0 && g.Extent == render.OnlyListed && needsApproval && refutation == "" {
 		g.Message += "; its output may include the Namespace " + strings.ReplaceAll(slices.Min(names), "*", "{{...}}") + ", and deleting that Namespace would delete the pools in it"
 	}
 	f.found = append(f.found, g)

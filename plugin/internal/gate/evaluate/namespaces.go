@@ -82,6 +82,38 @@ func (l poolNamespaceList) mayHave(name string) bool {
 	return slices.ContainsFunc(l, func(n render.PoolNamespace) bool { return n.Matches(name) })
 }
 
+// unknownNamespaceNotes admits that a Namespace which leaves git passes, although an ApplicationSet may put pools
+// into it. A block would stop the removal of every Namespace in a fleet whose destination is a bare {{name}}.
+func unknownNamespaceNotes(change *pipeline.Change) []string {
+	isSetWithGaps := func(u *target.Unit) bool { return u.Kind == manifest.ApplicationSet.Kind && len(u.Gaps) > 0 }
+	sets := lists.Filter(target.DeliveredUnits(change.Units.Head), isSetWithGaps)
+	if len(sets) == 0 {
+		return nil
+	}
+	remaining := namespacesOf(change.Units.Head)
+	removed := lists.Filter(namespacesOf(change.Units.Base), func(name string) bool { return !slices.Contains(remaining, name) })
+	if len(removed) == 0 {
+		return nil
+	}
+
+	const shownNames = 3
+	hidesPools := func(n render.PoolNamespace) bool { return n.IsUnknown() && !n.IsAssumed }
+	return lists.FilterMap(sets, func(set *target.Unit) (string, bool) {
+		note := set.String() + " puts pools into Namespaces whose names are unknown. Make sure that no pool is in a Namespace that this change removes: "
+		return note + lists.JoinAtMost(removed, shownNames) + ".", slices.ContainsFunc(render.HiddenPoolNamespaces(set.Unit), hidesPools)
+	})
+}
+
+// namespacesOf lists the Namespaces that units deliver, including those in the folders of an ApplicationSet.
+func namespacesOf(units []*target.Unit) []string {
+	return lists.SortedUnique(lists.FlatMap(target.DeliveredUnits(units), func(u *target.Unit) []string {
+		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
+		return lists.FilterMap(slices.Concat(u.Objects, inFolders), func(o *render.Object) (string, bool) {
+			return o.Name, manifest.IsNamespace(o.GroupKind())
+		})
+	}))
+}
+
 func hasComputedName(o *model.Object) bool {
 	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
 		return p.Field == "metadata.name" && render.LacksValue(p)

@@ -6,6 +6,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // With --unrelated the user says that a remote chart or kustomize resource, which is not rendered (a Gap),
@@ -14,6 +16,7 @@ import (
 //
 //   - The chart that installs Cluster API, Flux or Argo CD is removed, and its CRDs with it.
 //   - A patch for the remote resource targets an object that pools need, such as their Namespace.
+//   - The folder of an ApplicationSet loses that Namespace, or has an edit of a NodePool's ConfigMap.
 
 // whyNotUnrelated says how a changed gap may affect pools although it makes none, or returns "".
 func (f *gapFinder) whyNotUnrelated(g Gap) string {
@@ -27,13 +30,39 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 	if f.removesGitOpsToolOfPools(g) {
 		return "it installs the Flux or Argo CD that applies pools, and pruning that tool's CRDs can delete the pools"
 	}
-	possiblyChangedObjects := g.Unit.ObjectsAtStake(g.Gap)
+	possiblyChangedObjects := slices.Concat(g.Unit.ObjectsAtStake(g.Gap), f.dependenciesChangedInFolders(g))
 	for _, link := range possiblyChangedObjects {
 		if f.poolsDependOn(g, link) {
 			return "it may change " + describeLink(link) + ", on which pools may depend"
 		}
 	}
 	return ""
+}
+
+// dependenciesChangedInFolders lists the Namespaces that leave the folders of an ApplicationSet, and the node
+// configuration that changes there. If the set has generated Applications, their objects are judged instead.
+func (f *gapFinder) dependenciesChangedInFolders(g Gap) []kinds.Link {
+	if len(g.Unit.Objects) > 0 {
+		return nil
+	}
+	changed := lists.Filter(g.Items, func(item render.GapItem) bool {
+		switch o := item.Object; {
+		case o == nil:
+			return false
+		case manifest.IsNamespace(o.GroupKind()):
+			return f.leavesFolders(g.Unit, o.Name)
+		default:
+			return slices.ContainsFunc(f.poolDependencies(), o.Link().Names) && !hasSameObject(g.Unit.OtherSide, item)
+		}
+	})
+	return lists.Map(changed, func(item render.GapItem) kinds.Link { return item.Object.Link() })
+}
+
+// hasSameObject compares no digests, because those change with every edit of the set. The set may be nil.
+func hasSameObject(set *target.Unit, item render.GapItem) bool {
+	return set != nil && slices.ContainsFunc(gapItems(set), func(other render.GapItem) bool {
+		return other.Folder == item.Folder && other.Object != nil && manifest.Equal(other.Object.Object, item.Object.Object)
+	})
 }
 
 func removesController(g Gap) bool {

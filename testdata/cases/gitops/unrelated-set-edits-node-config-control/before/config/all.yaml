@@ -1,0 +1,14 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: kubelet, namespace: fleet}
+data:
+  config: |
+    apiVersion: machineconfiguration.openshift.io/v1
+    kind: KubeletConfig
+    metadata: {name: pods}
+    spec: {kubeletConfig: {maxPods: 100}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: logging, namespace: fleet}
+data: {level: info}
