@@ -53,7 +53,7 @@ func HiddenPoolNamespaces(u *Unit) (found []PoolNamespace) {
 
 var (
 	// parameterAction captures "name" in {{name}}, {{ .nameNormalized }} and {{ .name | lower }}.
-	parameterAction = regexp.MustCompile(`\{\{-?\s*\.?(.*?)(?:Normalized)?(?:\s*\|\s*(?:lower|normalize|trunc \d+|trimSuffix "-"))*\s*-?\}\}`)
+	parameterAction = regexp.MustCompile(`\{\{-?\s*\.?(.*?)(?:Normalized)?(?:\s*\|\s*(?:lower|normalize|trunc 63|trimSuffix "-"))*\s*-?\}\}`)
 	allActions      = regexp.MustCompile(`(?s)\{\{.*\}\}`) // The text between two may be conditional.
 	pathEnds        = regexp.MustCompile(`^(\$[\w-]+/|\.*/)+|/$`)
 	dnsSeparators   = strings.NewReplacer("_", "-", " ", "-")

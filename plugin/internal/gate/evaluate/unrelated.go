@@ -3,7 +3,9 @@ package evaluate
 import (
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -42,7 +44,7 @@ func (f *gapFinder) whyNotUnrelated(g Gap) string {
 // dependenciesChangedInFolders lists the Namespaces that leave the folders of an ApplicationSet, and the node
 // configuration that changes there. If the set has generated Applications, their objects are judged instead.
 func (f *gapFinder) dependenciesChangedInFolders(g Gap) []kinds.Link {
-	if len(g.Unit.Objects) > 0 {
+	if g.Unit.Kind != manifest.ApplicationSet.Kind || len(g.Unit.Objects) > 0 {
 		return nil
 	}
 	changed := lists.Filter(g.Items, func(item render.GapItem) bool {
@@ -52,16 +54,32 @@ func (f *gapFinder) dependenciesChangedInFolders(g Gap) []kinds.Link {
 		case manifest.IsNamespace(o.GroupKind()):
 			return f.leavesFolders(g.Unit, o.Name)
 		default:
-			return slices.ContainsFunc(f.poolDependencies(), o.Link().Names) && !hasSameObject(g.Unit.OtherSide, item)
+			mayBeIt := func(ref model.Reference) bool { return o.Link().Names(ref) && !f.isCompared(ref) }
+			return slices.ContainsFunc(f.poolDependencies(), mayBeIt) && !hasSameObject(g.Unit.OtherSide, item)
 		}
 	})
-	return lists.Map(changed, func(item render.GapItem) kinds.Link { return item.Object.Link() })
+	return append(namespacesLeavingCharts(g), lists.Map(changed, func(item render.GapItem) kinds.Link { return item.Object.Link() })...)
+}
+
+// namespacesLeavingCharts lists the Namespaces that the charts of an ApplicationSet name only in the base.
+func namespacesLeavingCharts(g Gap) []kinds.Link {
+	return lists.Filter(g.Listed, func(link kinds.Link) bool {
+		mayHaveIt := func(gap render.Gap) bool { return gap.Extent != render.OnlyListed || slices.Contains(gap.Listed, link) }
+		return g.InBase && link.Kind == manifest.Namespace.Kind && link.Name != anyName &&
+			(isRemovedUnit(g.Unit) || !slices.ContainsFunc(headVersionOf(g.Unit).Gaps, mayHaveIt))
+	})
+}
+
+// isCompared reports whether the rules see an object, as they do in a set's folder if it names its namespace.
+func (f *gapFinder) isCompared(ref model.Reference) bool {
+	return slices.ContainsFunc(f.change.Scopes, func(s *pipeline.Scope) bool { return s.Outcome(ref) != nil })
 }
 
 // hasSameObject compares no digests, because those change with every edit of the set. The set may be nil.
 func hasSameObject(set *target.Unit, item render.GapItem) bool {
 	return set != nil && slices.ContainsFunc(gapItems(set), func(other render.GapItem) bool {
-		return other.Folder == item.Folder && other.Object != nil && manifest.Equal(other.Object.Object, item.Object.Object)
+		return other.Folder == item.Folder && other.Object != nil && other.Object.Link() == item.Object.Link() &&
+			manifest.Canonical(other.Object.Value, "metadata") == manifest.Canonical(item.Object.Value, "metadata")
 	})
 }
 

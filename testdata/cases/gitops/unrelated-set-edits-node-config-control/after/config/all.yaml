@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: kubelet, namespace: fleet}
+metadata: {name: kubelet, labels: {team: shop}}
 data:
   config: |
     apiVersion: machineconfiguration.openshift.io/v1
@@ -10,5 +10,5 @@ data:
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: logging, namespace: fleet}
+metadata: {name: logging}
 data: {level: debug}

@@ -17,7 +17,7 @@ spec:
         targetRevision: main
       destination:
         server: '{{server}}'
-        namespace: argocd
+        namespace: fleet
       syncPolicy:
         automated:
           prune: true
