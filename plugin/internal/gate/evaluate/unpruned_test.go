@@ -129,6 +129,16 @@ func TestTheApprovalOfAPoolThatKeepsRunning(t *testing.T) {
 	assert.False(t, approve(t, wholeFolders, pool)[0].HasInputs())
 }
 
+func TestWaitNamesTheManagementClusterOfAPoolToDelete(t *testing.T) {
+	change := wholeFolders(t, removing(synced(service, ""), web))
+	change.Scopes[0].Folder = "clusters/east"
+	result, err := evaluate.Run(change, gateOptions())
+	require.NoError(t, err)
+	plan, err := arrival.NewPlan(change, result, nil)
+	require.NoError(t, err)
+	assert.Regexp(t, "In management cluster clusters/east, .*kubectl delete", strings.Join(plan.Notes, "\n"))
+}
+
 func TestWaitFollowsAnOwnedPoolUntilItIsDeletedByHand(t *testing.T) {
 	change := wholeFolders(t, removing(synced(service, ""), web))
 	result, err := evaluate.Run(change, gateOptions())
