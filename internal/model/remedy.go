@@ -34,6 +34,16 @@ const (
 	RemedyFollowNotes
 )
 
+// Advice that rules, renderers and reports share.
+const (
+	// ReviewAdvice is the last remedy for whatever cannot be evaluated.
+	ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
+	// CompareRenderedAdvice follows the advice to render both revisions. Without --prune, a removed pool would pass.
+	CompareRenderedAdvice = "run `check -f NEW --base OLD --prune` with the same gate flags"
+	// RenderAdvice is for manifests that only the user's own tools can render.
+	RenderAdvice = "render both revisions yourself, and " + CompareRenderedAdvice
+)
+
 // FollowNotes promises no missing input, because for some unknown verdicts no input would help.
 func FollowNotes() Remedy {
 	return Remedy{Kind: RemedyFollowNotes, Text: "supply any input that is missing"}

@@ -116,7 +116,7 @@ func (o *Object) unsetVariablesNote() NotEvaluated {
 		if p.isUnknownChartValue() {
 			return NotEvaluated{
 				ID: "opaque-value", Object: o.Ref(), Because: p.Field + " depends on an input of its chart that is unknown",
-				How: "pass the objects that the chart looks up with --lookup, or check the decrypted and rendered manifests with -f -",
+				How: "pass the objects that the chart looks up with --lookup, or " + RenderAdvice,
 			}
 		}
 		if p.leavesFieldUnknown() {
