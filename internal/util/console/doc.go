@@ -1,0 +1,2 @@
+// Package console hides how the terminals of Unix and Windows differ.
+package console
