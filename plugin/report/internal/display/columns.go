@@ -35,6 +35,9 @@ func Uncolored[T any](text func(T) string) func(T) Cell {
 	return func(x T) Cell { return Cell{text(x), nil} }
 }
 
+// Title returns the heading of the column.
+func (c *Column) Title() string { return c.title }
+
 // Width is that of the widest cell or the title.
 func (c *Column) Width() int {
 	w := utf8.RuneCountInString(c.title)

@@ -2,7 +2,6 @@
 package display
 
 import (
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -67,40 +66,31 @@ func (s Style) paint(text string, attributes ...color.Attribute) string {
 
 // Wrap breaks text at spaces into lines that, after the indent, fit the width
 // of the terminal; without a terminal it stays one line, which suits logs and
-// grep. Later lines get the hanging indent. Words are never broken.
+// grep. Later lines get the hanging indent. Words and commands are never broken,
+// and a command that ends the text gets a line of its own.
 func (s Style) Wrap(text string, indent, hanging string) string {
 	width := min(s.Width, MaxWidth)
 	var b strings.Builder
 	b.WriteString(indent)
-	column, isFirstWord := utf8.RuneCountInString(indent), true
-	for _, word := range unbreakableParts(text) {
-		n := visibleWidth(word)
+	column, previous := utf8.RuneCountInString(indent), ""
+	for text = strings.TrimSpace(text); text != ""; {
+		part := firstPart(text, width-len(hanging))
+		text = strings.TrimSpace(text[len(part):])
+		n := visibleWidth(part)
 		switch {
-		case isFirstWord:
-		case s.Width > 0 && column+1+n > width:
+		case previous == "":
+		case s.Width > 0 && (column+1+n > width || text == "" && standsAlone(previous, part)):
 			b.WriteString("\n" + hanging)
 			column = utf8.RuneCountInString(hanging)
 		default:
 			b.WriteByte(' ')
 			column++
 		}
-		b.WriteString(word)
+		b.WriteString(part)
 		column += n
-		isFirstWord = false
+		previous = part
 	}
 	return b.String()
-}
-
-// deleteCommandOrWord matches "kubectl delete KIND NAME -n NAMESPACE", also with the namespace before the name.
-var deleteCommandOrWord = regexp.MustCompile(`\S?kubectl delete \S+ (\S+ -n|-n \S+) \S+|\S+`)
-
-// unbreakableParts splits a text into words, but keeps a command that deletes an object whole. Pasted with a
-// line break before -n, it would delete the object of that name in the current namespace.
-func unbreakableParts(text string) []string {
-	if strings.Contains(text, "kubectl delete ") {
-		return deleteCommandOrWord.FindAllString(text, -1)
-	}
-	return strings.Fields(text)
 }
 
 // visibleWidth counts the characters of text without color sequences.
