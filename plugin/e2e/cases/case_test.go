@@ -5,6 +5,7 @@ package cases
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -38,12 +39,18 @@ type run struct {
 	First [][]string
 	// Stdin names a file.
 	Stdin string
+	// Terminal is the width of a pseudo-terminal that gets both streams. Without it, they are pipes.
+	Terminal int
+	// Env has further environment variables.
+	Env map[string]string
 	// Exit is a number or a list of numbers that are all right. Without it any code is.
 	Exit any
 	// Expect describes the JSON on standard output, see match.
 	Expect                            any
 	Findings                          *findings
 	StdoutHas, StderrHas, OutputLacks []string
+	// StdoutMatches and StdoutLacksMatch are regular expressions in which ^ and $ match at each line.
+	StdoutMatches, StdoutLacksMatch []string
 	// FirstLinesMatch are regular expressions for the first screen of standard output, and
 	// MaxLines limits all of it. Both count lines as a terminal folds them.
 	FirstLinesMatch []string
@@ -114,7 +121,25 @@ func (r run) judgeText(stdout, stderr string) error {
 			return fmt.Errorf("the output contains %q", s)
 		}
 	}
-	return r.judgeLines(stdout)
+	return cmp.Or(judgePatterns(r.StdoutMatches, stdout, true), judgePatterns(r.StdoutLacksMatch, stdout, false), r.judgeLines(stdout))
+}
+
+func judgePatterns(patterns []string, stdout string, wantMatch bool) error {
+	for _, pattern := range patterns {
+		expression, err := regexp2.Compile(pattern, regexp2.Multiline)
+		if err != nil {
+			return err
+		}
+		switch found, err := expression.FindStringMatch(stdout); {
+		case err != nil:
+			return err
+		case found == nil && wantMatch:
+			return fmt.Errorf("stdout does not match /%s/: %.2000s", pattern, stdout)
+		case found != nil && !wantMatch:
+			return fmt.Errorf("stdout matches /%s/: %.600q", pattern, found.String())
+		}
+	}
+	return nil
 }
 
 // The first screen of a terminal, as far as a case looks at it.
@@ -127,7 +152,7 @@ func (r run) judgeLines(stdout string) error {
 	if len(r.FirstLinesMatch) == 0 && r.MaxLines == 0 {
 		return nil
 	}
-	lines := fold(stdout)
+	lines := fold(stdout, cmp.Or(r.Terminal, screenColumns))
 	first := strings.Join(lines[:min(len(lines), screenLines)], " ")
 	for _, pattern := range r.FirstLinesMatch {
 		expression, err := regexp2.Compile(pattern, regexp2.None)
@@ -149,17 +174,17 @@ func (r run) judgeLines(stdout string) error {
 }
 
 // fold breaks long lines at spaces, and within words that fill a line.
-func fold(text string) []string {
+func fold(text string, columns int) []string {
 	var out []string
 	for line := range strings.Lines(text) {
 		rest := []rune(strings.TrimRight(line, " \n"))
-		for len(rest) > screenColumns {
-			end := screenColumns
+		for len(rest) > columns {
+			end := columns
 			for end > 0 && rest[end] != ' ' {
 				end--
 			}
 			if end == 0 {
-				end = screenColumns
+				end = columns
 			}
 			out = append(out, string(rest[:end]))
 			rest = []rune(strings.TrimLeft(string(rest[end:]), " "))

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/casetest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/sweep"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
 
 const root = "../../../testdata/cases"
@@ -21,6 +22,7 @@ const root = "../../../testdata/cases"
 var pool = make(workers, runtime.GOMAXPROCS(0))
 
 func TestMain(m *testing.M) {
+	program.MainIfNamed()
 	if os.Getenv(workerEnv) == "" {
 		code := m.Run()
 		pool.stop()
@@ -91,14 +93,14 @@ func runCase(t *testing.T, dir string, c testCase) error {
 	require.NotEmpty(t, c.Runs)
 	for i, r := range c.Runs {
 		command := prepareRun(t, dir, c, r)
-		a, err := pool.run(command)
+		a, err := r.execute(t, command)
 		if err == nil {
 			err = r.judge(a)
 		}
-		if err == nil && c.Git && sweep.Includes(t) {
+		if err == nil && r.fitsWorker() && c.Git && sweep.Includes(t) {
 			err = agreesWithChangedOnly(command, a)
 		}
-		if err == nil && !c.Git {
+		if err == nil && r.fitsWorker() && !c.Git {
 			err = invalidatesApprovals(t.Context(), command, a)
 		}
 		if err != nil {
@@ -123,7 +125,7 @@ func prepareRun(t *testing.T, dir string, c testCase, r run) request {
 		require.NoError(t, err)
 	}
 	for _, args := range r.First {
-		_, err := pool.run(request{Dir: fresh, Args: args})
+		_, err := run{Env: r.Env}.execute(t, request{Dir: fresh, Args: args})
 		require.NoError(t, err)
 	}
 	return request{fresh, r.Args, stdin}
@@ -171,7 +173,7 @@ func TestFailingRunsNameTheirCause(t *testing.T) {
 		for i, r := range c.Runs {
 			mayPass := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "0")
 			readsJSON := r.Expect != nil || r.Findings != nil
-			readsText := len(r.StdoutHas)+len(r.StderrHas)+len(r.FirstLinesMatch) > 0
+			readsText := len(r.StdoutHas)+len(r.StderrHas)+len(r.FirstLinesMatch)+len(r.StdoutMatches) > 0
 			assert.True(t, mayPass || readsJSON || readsText, "run %d of %s: name the rule or the message", i+1, found.Name)
 		}
 	}

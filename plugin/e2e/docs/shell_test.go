@@ -2,7 +2,6 @@ package docs
 
 import (
 	"bytes"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -15,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/fakekube"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/worktree"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/fixture"
@@ -128,12 +128,8 @@ var (
 // run returns what a command leaves on the screen. Plain calls of the plugin, which are most
 // commands, run in this process.
 func (s *shell) run(command string) string {
-	screen, device := openTerminal(s.t)
-	shown := make(chan []byte)
-	go func() {
-		text, _ := io.ReadAll(screen) // a terminal ends with an error once its device is closed
-		shown <- text
-	}()
+	term := terminal.Open(s.t, columns, 50)
+	device := term.Device
 
 	if call := plainCall.FindStringSubmatch(command); call != nil {
 		args, err := fixture.SplitArgs(program.Name + " " + call[1])
@@ -142,10 +138,8 @@ func (s *shell) run(command string) string {
 	} else {
 		s.exitCode = s.runBash(command, device)
 	}
-	require.NoError(s.t, device.Close())
-	text := strings.ReplaceAll(string(<-shown), "\r\n", "\n")
-	require.NoError(s.t, screen.Close())
 
+	text := strings.ReplaceAll(term.Close(), "\r\n", "\n")
 	text = overwritten.ReplaceAllString(text, "")
 	text = trailingSpace.ReplaceAllString(text, "")
 	if s.hasCluster { // what is read live is stamped with the present time

@@ -4,15 +4,14 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sys/unix"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/demo"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
 )
@@ -20,28 +19,9 @@ import (
 // onTerminal runs the program with a pseudo-terminal as its standard output.
 func onTerminal(t *testing.T, columns int, args ...string) string {
 	t.Helper()
-	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	require.NoError(t, err)
-	t.Cleanup(func() { assert.NoError(t, screen.Close()) })
-
-	fd := int(screen.Fd())
-	require.NoError(t, unix.IoctlSetPointerInt(fd, unix.TIOCSPTLCK, 0))
-	require.NoError(t, unix.IoctlSetWinsize(fd, unix.TIOCSWINSZ, &unix.Winsize{Col: uint16(columns), Row: 50}))
-	number, err := unix.IoctlGetInt(fd, unix.TIOCGPTN)
-	require.NoError(t, err)
-	device, err := os.OpenFile("/dev/pts/"+strconv.Itoa(number), os.O_RDWR|unix.O_NOCTTY, 0)
-	require.NoError(t, err)
-
-	shown := make(chan []byte)
-	go func() {
-		text, _ := io.ReadAll(screen) // it always ends with an error, when the device is closed
-		shown <- text
-	}()
-
-	argv := append([]string{program.Name}, args...)
-	plugin.Main(t.Context(), append(argv, "--color", "never"), strings.NewReader(""), device, io.Discard)
-	require.NoError(t, device.Close())
-	return strings.ReplaceAll(string(<-shown), "\r", "")
+	term := terminal.Open(t, columns, 50)
+	plugin.Main(t.Context(), append([]string{program.Name}, args...), strings.NewReader(""), term.Device, io.Discard)
+	return terminal.Plain(term.Close())
 }
 
 // sampleFile has the NodePools of --demo, without the hashes that it assumes.
@@ -60,10 +40,10 @@ func TestTerminalShowsTheSecretState(t *testing.T) {
 		for line := range strings.Lines(text) {
 			assert.LessOrEqual(t, len(strings.TrimSuffix(line, "\n")), columns, line)
 		}
-		assert.Regexp(t, `^NAMESPACE +NAME .* SECRETS +CAUSE\n`, text)
-		assert.Regexp(t, ` gpu .* ManagementDrift`, text)
-		assert.Regexp(t, ` mystery .* unknown`, text)
-		assert.Regexp(t, ` Progressing .* NewRollout\* `, text)
+		assert.Regexp(t, `^(NAMESPACE +)?NAME .* UP-TO-DATE .* SECRETS\b`, text)
+		assert.Regexp(t, `\bgpu .* ManagementDrift`, text)
+		assert.Regexp(t, `\bmystery .* unknown`, text)
+		assert.Regexp(t, ` Progressing .* NewRollout\*\s`, text)
 		assert.Contains(t, text, "NewRollout* may also be AdoptedRollout or ContinuedRollout")
 		assert.NotContains(t, text, "Undetermined")
 	}

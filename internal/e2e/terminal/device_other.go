@@ -1,0 +1,12 @@
+//go:build !linux
+
+package terminal
+
+import (
+	"errors"
+	"os"
+)
+
+func open() (screen, device *os.File, err error) { return nil, nil, errors.ErrUnsupported }
+
+func setSize(*os.File, int, int) error { return errors.ErrUnsupported }
