@@ -42,6 +42,22 @@ func (p Part) Matches(o *model.Object) bool {
 	return o.Name == p.Name
 }
 
+// SimilarNodes returns the Nodes of a Machine or MachinePool whose names differ from that of a Node part only in
+// case or by a domain. Alerts often say ip-10-0-5-28 for ip-10-0-5-28.ec2.internal. A small edit distance
+// would mean nothing, because a neighbouring address is another machine.
+func (p Part) SimilarNodes(o *model.Object) []string {
+	if p.Kind != Node {
+		return nil
+	}
+	wanted := strings.ToLower(p.Name)
+	return lists.Filter(NodesOf(o), func(name string) bool {
+		return name == wanted || strings.HasPrefix(name, wanted+".") || strings.HasPrefix(wanted, name+".")
+	})
+}
+
+// Resembles reports whether an object matches the part, or has a similar Node.
+func (p Part) Resembles(o *model.Object) bool { return p.Matches(o) || len(p.SimilarNodes(o)) > 0 }
+
 // NodesOf returns the names of the Nodes of a Machine or MachinePool.
 func NodesOf(o *model.Object) []string {
 	refs := slices.Concat([]model.Value{o.Find("status", "nodeRef")}, o.Find("status", "nodeRefs").Items())

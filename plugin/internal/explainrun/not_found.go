@@ -48,14 +48,19 @@ func checkNamedPools(req *Request, sc scope, search namespaceSearch) error {
 		where = "in the input, which has " + poolCount(sc.totalPools)
 	}
 
+	nodes := similarNodes(sc.snapshot, poolname.Part{Kind: poolname.Node, Name: name.Text})
 	var suggestion string
 	switch similar, hasSimilar := sc.similarPoolName(name.Name); {
 	case isInOtherNamespace:
 		suggestion = ": " + namespaceHint
+	case len(nodes) > 0:
+		suggestion = ": " + suggestNodes(nodes)
 	case hasSimilar:
 		suggestion = ": did you mean " + similar + "?"
 	case search.provesNoPools():
 		suggestion = ", which has no pools: " + live.ManagementClusterHint
+	case req.readsCluster() && name.Kind == "" && strings.Contains(name.Name, "."): // No Machines were read to compare with.
+		suggestion = ": if that is a Node, write node/" + name.Name
 	}
 	return fmt.Errorf("%w%s", notFound(sc.unmatchedNames, where+suggestion), refusalHint(sc.snapshot))
 }
@@ -87,12 +92,7 @@ func notFound(names []poolname.Ref, where string) error {
 // Machine has no pool, or both Secrets and pools are named.
 func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
 	if len(sc.machinesAndSecrets.missing) > 0 {
-		part := sc.machinesAndSecrets.missing[0]
-		where := placeSearchedFor(req, part)
-		if part.Kind == poolname.Node { // The Node itself may well be in the input.
-			where = "in the status.nodeRef of any selected Machine " + where
-		}
-		return fmt.Errorf("%s %q not found %s%s", strings.ToLower(part.Kind), part.Name, where, refusalHint(sc.snapshot))
+		return partNotFound(req, sc.snapshot, sc.machinesAndSecrets.missing[0])
 	}
 	if err := checkNodesAreUnique(sc.machinesAndSecrets.found); err != nil {
 		return err
@@ -112,21 +112,6 @@ func checkNamedMachinesAndSecrets(req *Request, sc scope) error {
 		return errors.New("name either Secrets or pools, but not both: explain prints a different report for each")
 	}
 	return nil
-}
-
-// placeSearchedFor completes "not found" for a Machine or Secret, and says how to search more widely.
-func placeSearchedFor(req *Request, part poolname.Part) string {
-	switch {
-	case !req.readsCluster():
-		return "in the input"
-	case part.Namespace != "":
-		return "in namespace " + part.Namespace + " of the cluster"
-	case req.Selection.AllNamespaces:
-		return "in the cluster"
-	case req.Selection.Namespace != "":
-		return "in namespace " + req.Selection.Namespace + " of the cluster: search all namespaces with -A"
-	}
-	return "in the cluster: give its namespace with -n, or search all with -A"
 }
 
 func machineWithoutPool(s *model.Snapshot, machine *model.Object) string {

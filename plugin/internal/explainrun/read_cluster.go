@@ -126,7 +126,7 @@ func withNamedMachinesAndSecrets(ctx context.Context, req *Request, c *source.Cl
 	namespaces := []string{sc.query.namespace}
 	for _, part := range sc.machinesAndSecrets.names() {
 		namespace := cmp.Or(part.Namespace, defaultNamespace)
-		named, refused, err := live.ListMatching(ctx, c, kindOfPart(part), namespace, part.Matches)
+		named, refused, err := live.ListMatching(ctx, c, kindOfPart(part), namespace, part.Resembles)
 		if err != nil {
 			return nil, err
 		}
