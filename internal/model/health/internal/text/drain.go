@@ -99,7 +99,12 @@ func DrainFix(t *tree.Tree, unmet steps.Unmet, fix string, protectsData bool) st
 func adviceOnTimeout(t *tree.Tree, unmet steps.Unmet, protectsData bool) string {
 	field := timeoutField(t, steps.TimeoutFieldByStep[unmet.Step])
 	expiry := "; otherwise the timeout ends the wait at " + unmet.TimeoutAt.UTC().Format(time.RFC3339)
+	const volumeRisk = "some providers delete the volumes that are still attached when they delete the instance"
 	switch {
+	case unmet.Step == steps.DetachVolumes && unmet.AwaitsTimeout():
+		return expiry + ", and " + volumeRisk + ": to prevent that, raise " + field
+	case unmet.Step == steps.DetachVolumes:
+		return "; " + volumeRisk + ", so back them up before you limit the wait with " + field
 	case protectsData && unmet.AwaitsTimeout():
 		return expiry + ", which can lose data that an operator protects: to prevent that, raise " + field
 	case protectsData:

@@ -66,6 +66,9 @@ func remedyTemplate(t *tree.Tree, unmet steps.Unmet) string {
 		return adviceForMemberPod(unmet)
 	case unmet.SpecialCase == steps.RemediationLoop && unmet.RootCause().Significance == chain.ReportsError:
 		return "fix what the error reports, or each replacement fails in the same way; the provider's logs have more" + logsPlaceholder
+	case unmet.SpecialCase == steps.NodeNeverJoined && t.IsNodePool() && t.Pool.Condition("ReachedIgnitionEndpoint").True():
+		return specialCaseAdvice[steps.NodeNeverJoined] + ". If the kubelet's certificate request is pending, read the log of the Deployment machine-approver " +
+			"in the namespace of the hosted control plane; to list the requests, run in the hosted cluster: kubectl get csr"
 	case unmet.SpecialCase == steps.InPlaceStall:
 		return "a machine-config-daemon pod updates each Node after its drain: check that pod and, if the Node is cordoned, its PodDisruptionBudgets; " +
 			"in the hosted cluster: kubectl get pods -n " + t.Pool.Name + "-upgrade -o wide"
