@@ -5,7 +5,7 @@ import "github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 // rolloutPlan returns the stage of the pool's rollout and the number of machines that it has yet to
 // update.
 func (p *Pool) rolloutPlan(counts health.Counts) health.Plan {
-	plan := health.Plan{Stage: p.rolloutStage()}
+	plan := health.Plan{Stage: p.rolloutStage(), EditPending: p.WillWrite() == Yes || p.Gates.PlatformTemplate == Yes}
 	if counts.Total == nil {
 		return plan
 	}

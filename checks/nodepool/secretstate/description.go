@@ -47,7 +47,7 @@ var descriptions = []Description{
 		"Expect nodes that were already updated to be replaced again.",
 	},
 	{nodepool.Settled, deployedIsSame, keepsCurrent, nothingToDo},
-	{nodepool.Rolling, "nodes are getting the newest payload", retiresOld, letItFinish},
+	{nodepool.Rolling, "the rollout of the newest payload has not finished", retiresOld, letItFinish},
 	{
 		nodepool.WillRoll, "a change will start a rollout at the operator's next reconcile", retiresOld,
 		"Expect a rollout. If none begins, the pool is paused or the operator refuses the change; run explain with the pool's name to see the reason.",

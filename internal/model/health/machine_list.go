@@ -15,6 +15,8 @@ import (
 type MachineState struct {
 	Object *model.Object
 	Rank   MachineRank
+	// Health is Healthy, Progressing, Degraded or Unknown.
+	Health Health
 	// UpToDate is nil if that is unknown.
 	UpToDate *bool
 	// Step is a short name such as "draining", or "". Since is zero if the input does not date the step.
@@ -46,13 +48,35 @@ func ListMachines(r *Report) []MachineState {
 			state.Rank = MachineInStep
 		case state.UpToDate != nil && !*state.UpToDate:
 			state.Rank = MachineOutdated
+		case r.Strategy == InPlace && r.Assessment.Rolling: // Only its Node shows whether it has been updated.
+			state.Rank = MachineOutdated
 		}
+		state.Health = r.healthOfMachine(state)
 		return state
 	})
 	slices.SortFunc(states, func(a, b MachineState) int {
 		return cmp.Or(cmp.Compare(a.Rank, b.Rank), cmp.Compare(a.Object.Name, b.Object.Name))
 	})
 	return states
+}
+
+func (r *Report) healthOfMachine(m MachineState) Health {
+	poolFails := r.Assessment.Health == Stuck || r.Assessment.Health == Degraded
+	switch phase := m.Object.Find("status", "phase").Text(); {
+	case poolFails && m.Rank == MachineInCause, r.machineSteps[m.Object].isOverdue, phase == "Failed":
+		return Degraded
+	case m.Step == "" && phase == "Running":
+		return Healthy
+	case m.Step == "" && phase == "":
+		return Unknown
+	}
+	return Progressing
+}
+
+// EditPending reports whether an edit of a NodePool has yet to reach its MachineDeployment. The count of
+// up-to-date machines then describes the old spec.
+func EditPending(r *Report) bool {
+	return r.plan.EditPending || r.Assessment.Unseen && r.Pool.Kind == "NodePool"
 }
 
 // SetComparedMachines records for each Machine that the caller could compare with the pool's spec whether it

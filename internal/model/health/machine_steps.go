@@ -14,7 +14,8 @@ type machineStep struct {
 	name  string
 	since time.Time
 	// isBlamed is true if the pool fails at this Machine, or has waited longest for it.
-	isBlamed bool
+	isBlamed  bool
+	isOverdue bool
 }
 
 // findMachineSteps picks one step for each Machine that has any: the blamed one, which may be nil, or else an
@@ -30,11 +31,27 @@ func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object
 		m := unmet.Object
 		// A Machine that is deleted because its instance failed still reports that failure.
 		isPast := m.Deleting && steps.IsCreation(unmet.Step)
-		if m.IsMachine() && !isPast && byMachine[m.Object].name == "" {
-			byMachine[m.Object] = machineStep{name: shortStepName(unmet), since: unmet.Since, isBlamed: blamed != nil && blamed.Object == m}
+		if !m.IsMachine() || isPast || byMachine[m.Object].name != "" {
+			continue
 		}
+
+		step := machineStep{name: shortStepName(unmet), since: unmet.Since, isBlamed: blamed != nil && blamed.Object == m, isOverdue: unmet.IsOverdue()}
+		if awaitsIgnition(unmet, blamed) {
+			step.name = shortStepNames[blamed.Step]
+		}
+		byMachine[m.Object] = step
 	}
 	return byMachine
+}
+
+// awaitsIgnition reports whether a new Machine cannot be joining yet. Only its NodePool reports that the
+// ignition server has no payload, or that no machine has reached the server.
+func awaitsIgnition(ofMachine steps.Unmet, blamed *steps.Unmet) bool {
+	if blamed == nil || blamed.Step != steps.ServePayload && blamed.Step != steps.FetchIgnition {
+		return false
+	}
+	m := ofMachine.Object
+	return ofMachine.Step == steps.JoinNode && !ofMachine.IsTerminalFailure && m.UpToDate && !m.HasNode()
 }
 
 // shortStepName returns words that a duration can follow, or "" if the Machine's phase says it better.

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/console"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -94,6 +95,10 @@ func (o *OutputOptions) printSummary(doc report.Document) {
 		check.VerdictShown = isTerminal(o.Out) && isTerminal(o.ErrOut)
 	}
 
+	if o.tableHasSummary(doc) {
+		return
+	}
+
 	s, ok := doc.(interface{ SummaryLine() string })
 	isForPeople := func(d Destination) bool {
 		return d.File == "-" && slices.Contains([]string{"table", "wide", "github"}, d.Format.Name)
@@ -110,6 +115,19 @@ func (o *OutputOptions) printSummary(doc report.Document) {
 		o.warnOfAssumption(doc)
 		fmt.Fprintln(o.ErrOut, summary)
 	}
+}
+
+// tableHasSummary reports whether the user has just seen a table of pools, which ends with its own summary.
+func (o *OutputOptions) tableHasSummary(doc report.Document) bool {
+	if joined, ok := doc.(*report.Joined); ok {
+		doc = &joined.Explain
+	}
+	d, ok := doc.(*report.Explain)
+	if !ok || d.Since != nil || d.Past || d.NoHeaders {
+		return false
+	}
+	listsPools := d.Count() > 1 || d.Count() == 1 && d.ShowLabels
+	return listsPools && o.Format != "github" && o.Style().Width > 0 && isTerminal(o.ErrOut)
 }
 
 // warnOfAssumption prints what the verdict assumes. Only -o github needs this, because GitHub
@@ -148,7 +166,7 @@ func (o *OutputOptions) Style() report.Style {
 		style.Width = w
 	}
 	if o.Color == "auto" {
-		style.Color = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
+		style.Color = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" && console.EnableEscapes(file)
 	}
 	return style
 }

@@ -57,13 +57,17 @@ func (m *markdown) writeMachines(t explain.MachineTable) {
 	if len(t.Rows) == 0 {
 		return
 	}
-	m.printf("| Name | Node | Version | Up to date | Status | Age |\n|---|---|---|---|---|---|\n")
+	if t.InPlace {
+		m.printf("| Name | Node | Status | Age |\n|---|---|---|---|\n")
+	} else {
+		m.printf("| Name | Node | Version | Up to date | Status | Age |\n|---|---|---|---|---|---|\n")
+	}
 	for _, r := range t.Rows {
 		cells := []string{r.Name, r.Node, r.Version, r.UpToDate, r.Status, r.Age}
+		if t.InPlace {
+			cells = []string{r.Name, r.Node, r.Status, r.Age}
+		}
 		m.printf("| %s |\n", strings.Join(lists.Map(cells, escapeMarkdown), " | "))
-	}
-	if t.More > 0 {
-		m.printf("| and %s more | | | | | |\n", display.Thousands(t.More))
 	}
 }
 

@@ -28,6 +28,8 @@ type Line struct {
 	operatorGeneration, platform, upgradeType string
 	secretState                               string
 
+	// editPending is true if Status.UpToDate describes an earlier spec.
+	editPending bool
 	// candidates are the states that the pool may be in.
 	candidates   []nodepool.State
 	findings     []model.Finding
@@ -65,6 +67,7 @@ func nodePoolLine(p *nodepool.Pool) *Line {
 		platform:           p.Platform,
 		upgradeType:        p.UpgradeType,
 		secretState:        secretstate.Of(p).Brief(),
+		editPending:        health.EditPending(p.Health()),
 		candidates:         p.Candidates,
 		findings:           p.Findings,
 		notEvaluated:       p.NotEvaluated,

@@ -26,9 +26,10 @@ type lineJSON struct {
 	// Why and Next are the cause and the advice for a pool that is not Healthy.
 	Why  []string `json:"why"`
 	Next []string `json:"next"`
-	// Now and SecretState are missing in the shards of older releases.
+	// Now, SecretState and EditPending are missing in the shards of older releases.
 	Now         time.Time `json:"now,omitzero"`
 	SecretState string    `json:"secrets,omitempty"`
+	EditPending bool      `json:"editPending,omitempty"`
 }
 
 // storedStrings returns the fields that lineJSON.Texts stores, in their stored order.
@@ -47,6 +48,7 @@ func (l *Line) MarshalJSON() ([]byte, error) {
 		PageValues:  l.pageValues(),
 		Now:         l.now,
 		SecretState: l.secretState,
+		EditPending: l.editPending,
 	}
 	if l.Health != health.Healthy {
 		out.Why, out.Next = l.whyAndNext()
@@ -74,6 +76,7 @@ func (l *Line) UnmarshalJSON(data []byte) error {
 	l.stored = storedPage{text: in.PageText, values: in.PageValues, why: in.Why, next: in.Next}
 	l.now = in.Now
 	l.secretState = in.SecretState
+	l.editPending = in.EditPending
 	return nil
 }
 

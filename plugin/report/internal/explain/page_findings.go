@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/hazards"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -77,6 +78,9 @@ func fixLines(s display.Style, f *model.Finding) []string {
 }
 
 func (l *Line) isAboutCause(rule string) bool {
+	if rule == "nodepool/payload-not-generated" { // It can also accompany another cause, such as a blocked drain.
+		return l.Failing() && l.Cause != nil && l.Cause.Condition == nodepool.ValidPayload
+	}
 	return l.Failing() && slices.Contains(rulesAboutCause, rule)
 }
 

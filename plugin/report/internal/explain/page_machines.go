@@ -2,62 +2,101 @@ package explain
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// maxMachines is how many machines a page lists without -o wide.
+// maxMachines is how many machines a page names before it groups the others.
 const maxMachines = 5
 
-// MachineTable lists a pool's machines. More counts those that it leaves out.
+// MachineTable lists a pool's machines.
 type MachineTable struct {
 	Rows []MachineRow
-	More int
+	// InPlace omits Version and UpToDate, because the Machines of a NodePool do not show an update in place.
+	InPlace bool
 }
 
-// MachineRow has the cells of one machine. A cell is "?" if its value is unknown.
-type MachineRow struct{ Name, Node, Version, UpToDate, Status, Age string }
+// MachineRow has the cells of one machine. A cell is "?" if its value is unknown. A group of machines has a
+// name such as "17 more", and neither a Node nor an age.
+type MachineRow struct {
+	Name, Node, Version, UpToDate, Status, Age string
+	// Health gives Status its color.
+	Health health.Health
+}
 
 const unknownCell, noNode = "?", "-"
 
-// machineTable lists all machines, or else the first few of those that the pool has work on.
-func (p poolPage) machineTable(all bool) MachineTable {
-	// The Machines of a NodePool that updates in place do not show its progress.
-	if p.report.Strategy == health.InPlace {
+type machineTableOptions struct {
+	now                 time.Time
+	isNodePool, inPlace bool
+	// all names every machine.
+	all bool
+}
+
+// newMachineTable names the most important machines, which health.ListMachines puts first, and groups the
+// others. It has no rows if all machines are at rest.
+func newMachineTable(machines []health.MachineState, o machineTableOptions) MachineTable {
+	named := len(machines)
+	if !o.all {
+		named = min(maxMachines, cmp.Or(countUpToRank(machines, health.MachineInStep), countUpToRank(machines, health.MachineOutdated)))
+	}
+	if named == 0 {
 		return MachineTable{}
 	}
 
-	machines := health.ListMachines(p.report)
-	listed := machines
-	if !all {
-		listed = lists.Filter(machines, func(m health.MachineState) bool { return m.Rank != health.MachineAtRest })
-		listed = listed[:min(len(listed), maxMachines)]
-	}
-	return MachineTable{Rows: lists.Map(listed, p.machineRow), More: len(machines) - len(listed)}
+	groups := lists.GroupBy(machines[named:], o.sharedCells)
+	return MachineTable{Rows: append(lists.Map(machines[:named], o.machineRow), lists.Map(groups, o.groupRow)...), InPlace: o.inPlace}
 }
 
-func (p poolPage) machineRow(m health.MachineState) MachineRow {
+func countUpToRank(machines []health.MachineState, rank health.MachineRank) int {
+	return len(lists.Filter(machines, func(m health.MachineState) bool { return m.Rank <= rank }))
+}
+
+// sharedCells returns the cells in which the machines of a group agree.
+func (o machineTableOptions) sharedCells(m health.MachineState) MachineRow {
 	status := m.Object.Find("status")
-	phase := status.Find("phase").Text()
-	row := MachineRow{
-		Name:     m.Object.Name,
-		Node:     cmp.Or(status.Find("nodeRef", "name").Text(), noNode),
-		Version:  cmp.Or(m.Object.Find("spec", "version").Text(), unknownCell),
-		UpToDate: yesOrNo(m.UpToDate),
-		Status:   cmp.Or(strings.ToLower(phase), unknownCell),
-		Age:      cmp.Or(age(m.Object.Find("metadata", "creationTimestamp").Time(), p.now), unknownCell),
+	row := MachineRow{Status: cmp.Or(m.Step, strings.ToLower(status.Find("phase").Text()), unknownCell)}
+	if o.inPlace {
+		return row
 	}
-	if mayHaveNode := phase == "Running" || !status.Exists(); mayHaveNode && row.Node == noNode {
-		row.Node = unknownCell
-	}
-	if p.nodePool == nil { // A NodePool's version is an OpenShift release, which no kubelet reports.
+
+	row.UpToDate = yesOrNo(m.UpToDate)
+	row.Version = cmp.Or(m.Object.Find("spec", "version").Text(), unknownCell)
+	if !o.isNodePool { // A NodePool's version is an OpenShift release, which no kubelet reports.
 		row.Version = cmp.Or(status.Find("nodeInfo", "kubeletVersion").Text(), row.Version)
 	}
+	return row
+}
+
+func (o machineTableOptions) groupRow(group []health.MachineState) MachineRow {
+	if len(group) == 1 {
+		return o.machineRow(group[0])
+	}
+	row := o.sharedCells(group[0])
+	row.Name = display.Thousands(len(group)) + " more"
+	row.Health = slices.MinFunc(group, func(a, b health.MachineState) int { return a.Health.Rank() - b.Health.Rank() }).Health
+	return row
+}
+
+func (o machineTableOptions) machineRow(m health.MachineState) MachineRow {
+	status := m.Object.Find("status")
+	row := o.sharedCells(m)
+	row.Name = m.Object.Name
+	row.Health = m.Health
+	row.Node = cmp.Or(status.Find("nodeRef", "name").Text(), noNode)
+	row.Age = cmp.Or(age(m.Object.Find("metadata", "creationTimestamp").Time(), o.now), unknownCell)
+
+	mayHaveNode := status.Find("phase").Text() == "Running" || !status.Exists()
+	if mayHaveNode && row.Node == noNode {
+		row.Node = unknownCell
+	}
 	if m.Step != "" {
-		row.Status = display.JoinNonEmpty(" for ", m.Step, age(m.Since, p.now))
+		row.Status = display.JoinNonEmpty(" for ", m.Step, age(m.Since, o.now))
 	}
 	return row
 }
@@ -77,18 +116,15 @@ func yesOrNo(answer *bool) string {
 //	Machines
 //	  NAME                   NODE          VERSION   UP-TO-DATE   STATUS             AGE
 //	  shop-web-7d9fk-q5nwz   ip-10-0-4-7   v1.32.1   no           draining for 42m   203d
-//	  and 3 more
+//	  3 more                               v1.33.1   yes          running
 func (p poolPage) machinesSection(s display.Style) pageSection {
-	t := p.machineTable(s.Wide)
+	t := newMachineTable(health.ListMachines(p.report), machineTableOptions{
+		now: p.now, isNodePool: p.nodePool != nil, inPlace: p.report.Strategy == health.InPlace, all: s.Wide,
+	})
 	if len(t.Rows) == 0 {
 		return pageSection{}
 	}
-
-	lines := t.lines(s)
-	if t.More > 0 {
-		lines = append(lines, s.Faint("and "+display.Thousands(t.More)+" more"))
-	}
-	return pageSection{title: machinesTitle, machines: t, entries: []paragraph{preformatted(strings.Join(lines, "\n"+sectionIndent))}}
+	return pageSection{title: machinesTitle, machines: t, entries: []paragraph{preformatted(strings.Join(t.lines(s), "\n"+sectionIndent))}}
 }
 
 // lines fits the table into a terminal. It drops AGE and VERSION first. Names are never cut, since users copy
@@ -101,25 +137,27 @@ func (t MachineTable) lines(s display.Style) []string {
 	columnOf := func(title string, dropOrder int, cell func(MachineRow) string) *display.Column {
 		return display.ColumnOf(title, dropOrder, t.Rows, display.Uncolored(cell))
 	}
-	format := func(columns ...*display.Column) []string {
-		return strings.Split(strings.TrimSuffix(display.FormatTable(columns, s, true), "\n"), "\n")
-	}
 
 	name := columnOf("NAME", neverDropped, func(r MachineRow) string { return r.Name })
 	node := columnOf("NODE", neverDropped, func(r MachineRow) string { return r.Node })
 	version := columnOf("VERSION", droppedSecond, func(r MachineRow) string { return r.Version })
 	upToDate := columnOf("UP-TO-DATE", droppedLast, func(r MachineRow) string { return r.UpToDate })
-	status := columnOf("STATUS", neverDropped, func(r MachineRow) string { return r.Status })
+	status := display.ColumnOf("STATUS", neverDropped, t.Rows, func(r MachineRow) display.Cell {
+		return display.Cell{Text: r.Status, Paint: paintHealth(s, r.Health)}
+	})
 	machineAge := columnOf("AGE", droppedFirst, func(r MachineRow) string { return r.Age })
-	if s.Width == 0 || display.TableWidth([]*display.Column{name, node, upToDate, status}) <= s.Width {
-		return format(name, node, version, upToDate, status, machineAge)
+	shown := func(columns ...*display.Column) []*display.Column {
+		return slices.DeleteFunc(columns, func(c *display.Column) bool { return t.InPlace && (c == version || c == upToDate) })
+	}
+	if s.Width == 0 || display.TableWidth(shown(name, node, upToDate, status)) <= s.Width {
+		return tableLines(shown(name, node, version, upToDate, status, machineAge), s)
 	}
 
-	withoutNodes := format(name, version, upToDate, status, machineAge)
+	withoutNodes := tableLines(shown(name, version, upToDate, status, machineAge), s)
 	lines := []string{withoutNodes[0]}
 	for i, cell := range node.Cells {
 		lines = append(lines, withoutNodes[i+1])
-		if cell.Text != noNode {
+		if cell.Text != noNode && cell.Text != "" {
 			lines = append(lines, "  on Node "+cell.Text)
 		}
 	}

@@ -19,18 +19,22 @@ import (
 const ManyPools = 40
 
 // HealthCountsText counts the pools by health, the worst first.
-func HealthCountsText(d *Explain) string {
+func HealthCountsText(d *Explain) string { return healthCountsText(d.summary.ByHealth) }
+
+func healthCountsText(byHealth map[health.Health]int) string {
 	var parts []string
+	total := 0
 	for _, s := range health.All() {
-		if n := d.summary.ByHealth[s]; n > 0 {
+		if n := byHealth[s]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, s))
+			total += n
 		}
 	}
-	return display.Count(d.Count(), "pool") + ": " + strings.Join(parts, ", ")
+	return display.Count(total, "pool") + ": " + strings.Join(parts, ", ")
 }
 
-// footer returns the paragraphs below the table: footnotes, summaries of many pools, and the totals.
-func (d *Explain) footer(lines []*Line, unlisted []*model.Finding, style display.Style) []string {
+// footer returns the paragraphs below the table: footnotes, and summaries of many pools.
+func footer(lines []*Line, style display.Style) []string {
 	out := slices.Concat(stateFootnotes(lines), uncertainSecretsWarning(lines, style.Limit))
 	if len(lines) > ManyPools {
 		out = append(out,
@@ -43,21 +47,48 @@ func (d *Explain) footer(lines []*Line, unlisted []*model.Finding, style display
 	if notes := lists.Distinct(lists.FlatMap(lines, func(l *Line) []string { return l.Notes })); len(notes) > 0 {
 		out = append(out, "Notes: "+display.Some(notes, style.Limit)+".")
 	}
-	return append(out, d.totalsText(lines, unlisted, style))
+	return out
 }
 
-// totalsText counts the pools, the findings that no row names and the checks that lacked input, and says how to
-// see more.
-func (d *Explain) totalsText(lines []*Line, unlisted []*model.Finding, style display.Style) string {
-	sentences := []string{HealthCountsText(d) + ".", unlistedFindingsText(unlisted)}
-	if n := len(d.NotEvaluated()); n > 0 && !style.Wide && !allManifests(lines) {
-		sentences = append(sentences, "Not evaluated: "+display.Count(n, "check")+" lacked input; -o wide shows what to add.")
+// totalsText counts the pools, the findings and the checks that lacked input, and says how to see more. A pipe
+// leaves the complete counts to the summary on standard error.
+func (t table) totalsText() string {
+	d, lines := t.report, t.lines
+	onTerminal := t.style.Width > 0
+
+	sentences := []string{HealthCountsText(d) + "."}
+	if onTerminal {
+		sentences = append(sentences, allFindingsText(d.Findings()))
+	} else if !t.style.Wide {
+		sentences = append(sentences, unlistedFindingsText(t.findingsBesidesWorst()))
+	}
+
+	if n := d.summary.NotEvaluated; n > 0 {
+		lackedInput := "Not evaluated: " + display.Count(n, "check") + " lacked input"
+		if !t.style.Wide && !allManifests(lines) {
+			sentences = append(sentences, lackedInput+"; -o wide shows what to add.")
+		} else if onTerminal {
+			sentences = append(sentences, lackedInput+".")
+		}
 	}
 	sentences = append(sentences, "Specify a pool name for details.")
 	if !d.Contexts && allManifests(lines) && hasDuplicateNames(lines) {
 		sentences = append(sentences, "If several pools have the same name, pass the folder of the one that you mean to -f.")
 	}
 	return display.JoinNonEmpty(" ", sentences...)
+}
+
+// allFindingsText returns a text such as "Findings: 1 warning (rollout/blocked), 2 suppressed."
+func allFindingsText(findings []*model.Finding) string {
+	if len(findings) == 0 {
+		return "No findings."
+	}
+	active := lists.Filter(findings, func(f *model.Finding) bool { return f.Suppressed == nil })
+	counts := findingCounts(active)
+	if suppressed := len(findings) - len(active); suppressed > 0 {
+		counts = display.JoinNonEmpty(", ", counts, display.Thousands(suppressed)+" suppressed")
+	}
+	return "Findings: " + counts + "."
 }
 
 // unlistedFindingsText accounts for findings that the summary counts and the report does not name, or returns "".

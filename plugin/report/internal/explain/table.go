@@ -16,26 +16,25 @@ func (d *Explain) tableText(style display.Style) string {
 	t.hasNodePools, t.hasClusterAPIPools = d.hasPoolKinds()
 
 	var text string
-	var unlisted []*model.Finding
 	switch {
 	case d.NoHeaders:
 		return t.fullLayout()
-	case style.Wide: // All findings follow the table.
+	case style.Wide, style.Width == 0:
 		text = t.fullLayout()
-	case style.Width == 0:
-		text = t.fullLayout()
-		unlisted = t.findingsBesides(worstFinding)
 	case allManifests(t.lines):
 		text = t.manifestLayout()
-		unlisted = t.findingsBesides(worstIssue)
 	default:
 		text = t.briefLayout()
-		unlisted = t.findingsBesides(issueInCauseCell)
 	}
-	for _, line := range d.footer(t.lines, unlisted, style) {
+	for _, line := range footer(t.lines, style) {
 		text += paragraphBelow(line, style)
 	}
-	return text
+
+	totals := paragraphBelow(t.totalsText(), style)
+	if style.Width > 0 { // On a terminal, the totals take the place of the summary on standard error.
+		return text + d.belowTableText(style) + totals
+	}
+	return text + totals + d.belowTableText(style)
 }
 
 // table formats the pools of a report in one of three layouts.
@@ -48,10 +47,10 @@ type table struct {
 	hasNodePools, hasClusterAPIPools bool
 }
 
-// findingsBesides returns the pools' findings, except the one that a layout shows in each row.
-func (t table) findingsBesides(shownOf func(*Line) *model.Finding) []*model.Finding {
+// findingsBesidesWorst returns the pools' findings, except the one that the full layout names in each row.
+func (t table) findingsBesidesWorst() []*model.Finding {
 	return lists.FlatMap(t.lines, func(l *Line) []*model.Finding {
-		shown := shownOf(l)
+		shown := worstFinding(l)
 		return lists.Filter(document.Pointers(l.findings), func(f *model.Finding) bool { return f != shown })
 	})
 }
@@ -68,6 +67,7 @@ type column struct {
 const (
 	neverDropped = iota
 	droppedLast
+	droppedFifth
 	droppedFourth
 	droppedThird
 	droppedSecond

@@ -65,6 +65,17 @@ func readyText(l *Line) string {
 	return countText(l.Available) + "/" + countText(l.Desired)
 }
 
+// upToDateText returns "UP-TO-DATE/DESIRED".
+func upToDateText(l *Line) string {
+	switch {
+	case l.UpToDate == nil && l.Desired == nil:
+		return "-"
+	case l.editPending:
+		return unknownCell + "/" + countText(l.Desired)
+	}
+	return countText(l.UpToDate) + "/" + countText(l.Desired)
+}
+
 func countText(n *int) string {
 	if n == nil {
 		return "?"
@@ -131,13 +142,6 @@ func issueText(l *Line) string {
 		return string(f.Severity) + " " + f.Rule
 	}
 	return ""
-}
-
-func issueInCauseCell(l *Line) *model.Finding {
-	if f := worstIssue(l); f != nil && l.preferredCause().issue != "" {
-		return f
-	}
-	return nil
 }
 
 // worstFinding returns the finding that the columns ISSUES and WORST are about, or nil. Findings are sorted

@@ -32,7 +32,7 @@ func (t table) columnsWithHeaders() []column {
 		t.wideColumns(),
 		[]column{
 			textColumn("READY", readyText).onlyIf(onTerminal),
-			newColumn("AGE", ageCell).onlyIf(onTerminal),
+			newColumn("SINCE", ageCell).onlyIf(onTerminal),
 			textColumn("CAUSE", t.fullCauseText),
 			t.labelsColumn(),
 			textColumn("SIZE", sizeText).onlyIf(describesManifests),

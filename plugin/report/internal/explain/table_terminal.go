@@ -5,53 +5,95 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
-// briefLayout returns the table for a terminal. The cause of a Stuck or Degraded pool goes below its row if
-// it does not fit into its cell. Other causes are shortened:
+// briefLayout returns the table for a terminal:
 //
-//	NAMESPACE   NAME             HEALTH        SECRETS             CAUSE
-//	apps        md/shop-web      Stuck         -
-//	  budget prod/basket blocks a drain
-//	clusters    np/frozen        Suspended     NewRollout          it is paused (...
+//	NAME       HEALTH        UP-TO-DATE   READY   SINCE   CAUSE
+//	shop-web   Stuck         3/6          6/6     47m
+//	  budget payments/ledger blocks a drain
+//	shop-api   Progressing   13/30        30/30   49m     spec.template.spec.vers...
 func (t table) briefLayout() string {
+	header, rows := t.briefRows()
+	return header + "\n" + strings.Join(rows, "\n") + "\n"
+}
+
+// briefRows returns one text for each pool: its row, and below it what the row has no room for.
+func (t table) briefRows() (header string, rows []string) {
+	columns, causeWidth := t.briefColumns()
+	showsProgress := hasColumn(columns, upToDateTitle)
+
+	lines := tableLines(columns, t.style)
+	header, rows = lines[0], lines[1:]
+	for i, l := range t.lines {
+		if !showsProgress && l.Rolling && l.UpToDate != nil && !l.editPending {
+			rows[i] += "\n  " + upToDateText(l) + " up to date"
+		}
+		if causeGoesBelowRow(l, causeWidth) {
+			rows[i] += "\n" + t.style.Wrap(display.WithoutMiddle(display.Clean(causeText(l)), quoteLength), "  ", "  ")
+		}
+	}
+	return header, rows
+}
+
+const (
+	upToDateTitle = "UP-TO-DATE"
+	readyTitle    = "READY"
+)
+
+// briefColumns returns the columns that fit the terminal. causeWidth is zero if CAUSE is not among them.
+func (t table) briefColumns() (columns []*display.Column, causeWidth int) {
 	secretsDropOrder := neverDropped
 	if t.style.Width < widthWithSecrets {
 		secretsDropOrder = droppedFirst
 	}
+	namespaceDropOrder := droppedThird
+	if t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
+		namespaceDropOrder = neverDropped
+	}
 
-	columns := t.fill(append(t.identityColumns(),
+	all := t.fill(append(t.identityColumns(namespaceDropOrder),
 		newColumn("HEALTH", t.healthCell),
-		textColumn("READY", readyText).withDropOrder(droppedFourth),
-		newColumn("AGE", ageCell).withDropOrder(droppedThird),
-		textColumn("SECRETS", secretsText).onlyIf(t.hasNodePools).withDropOrder(secretsDropOrder),
+		textColumn(upToDateTitle, upToDateText).withDropOrder(droppedLast),
+		textColumn(readyTitle, readyText).withDropOrder(droppedFifth),
+		newColumn("SINCE", ageCell).withDropOrder(droppedFourth),
+		textColumn("SECRETS", secretsText).onlyIf(slices.ContainsFunc(t.lines, (*Line).IsNodePool)).withDropOrder(secretsDropOrder),
 		t.onUpgradeColumn(),
 		t.labelsColumn(),
 	)...)
 
-	// The cause matters most, so other columns are dropped until it has a third of the line.
-	columns, room := t.makeRoom(columns, "CAUSE", min(t.longest(causeText), t.style.Width/3))
-	if room > 0 {
-		cause := textColumn("CAUSE", func(l *Line) string { return causeInCell(l, room) })
-		columns = append(columns, t.fill(cause)...)
+	// CAUSE gets a third of the line, unless that would cost the counts of machines or all its cells are empty.
+	kept, room := t.makeRoom(all, "CAUSE", min(t.longest(causeText), t.style.Width/3))
+	cause := func(l *Line) string { return causeInCell(l, room) }
+	if room > 0 && hasColumn(kept, readyTitle) && slices.ContainsFunc(t.lines, func(l *Line) bool { return cause(l) != "" }) {
+		return append(kept, t.fill(textColumn("CAUSE", cause))...), room
 	}
+	return display.Fit(all, t.style.Width), 0
+}
 
-	header, body, _ := strings.Cut(display.FormatTable(columns, t.style, true), "\n")
-	rows := strings.Split(body, "\n")
-	for i, l := range t.lines {
-		if causeGoesBelowRow(l, room) {
-			rows[i] += "\n" + t.style.Wrap(display.WithoutMiddle(display.Clean(causeText(l)), quoteLength), "  ", "  ")
-		}
-	}
-	return header + "\n" + strings.Join(rows, "\n")
+func hasColumn(columns []*display.Column, title string) bool {
+	return slices.ContainsFunc(columns, func(c *display.Column) bool { return c.Title() == title })
+}
+
+// tableLines returns the header and then the rows.
+func tableLines(columns []*display.Column, s display.Style) []string {
+	return strings.Split(strings.TrimSuffix(display.FormatTable(columns, s, true), "\n"), "\n")
 }
 
 // widthWithSecrets is the terminal width from which the SECRETS column is never dropped.
 const widthWithSecrets = 60
 
-func causeGoesBelowRow(l *Line, room int) bool { return l.Failing() && !l.preferredCause().fits(room) }
+// causeGoesBelowRow is true if a cause does not fit its cell, and matters too much to be shortened. An error
+// matters in any pool, because it fails the command.
+func causeGoesBelowRow(l *Line, room int) bool {
+	errors, _, _ := model.CountBySeverity(l.findings)
+	needsAttention := errors > 0 || l.Health != health.Healthy && l.Health != health.Progressing
+	return needsAttention && !l.preferredCause().fits(room)
+}
 
 func causeInCell(l *Line, room int) string {
 	if causeGoesBelowRow(l, room) {
@@ -63,7 +105,7 @@ func causeInCell(l *Line, room int) string {
 // manifestLayout returns the terminal table for pools without a status: their spec and source file.
 func (t table) manifestLayout() string {
 	hasIssues := slices.ContainsFunc(t.lines, func(l *Line) bool { return issueText(l) != "" })
-	columns := t.fill(append(t.identityColumns(),
+	columns := t.fill(append(t.identityColumns(neverDropped),
 		textColumn("SIZE", sizeText),
 		newColumn("VERSION", versionCell).withDropOrder(droppedLast),
 		t.onUpgradeColumn(),
@@ -104,7 +146,7 @@ func (t table) makeRoom(columns []*display.Column, title string, wantedWidth int
 
 // identityColumns returns the columns that name a pool on a terminal. The kind is shown only if pools
 // differ in it.
-func (t table) identityColumns() []column {
+func (t table) identityColumns(namespaceDropOrder int) []column {
 	name := t.nameCell
 	if t.poolsDifferIn(func(l *Line) string { return l.Kind }) {
 		name = func(l *Line) display.Cell {
@@ -112,21 +154,12 @@ func (t table) identityColumns() []column {
 		}
 	}
 
-	// If all pools are in one namespace, that column may be dropped, last, to make room for SECRETS.
-	namespaceDropOrder := neverDropped
-	if t.showsSecrets() && !t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
-		namespaceDropOrder = droppedLast
-	}
 	return []column{
 		newColumn("CONTEXT", contextCell).onlyIf(t.report.Contexts),
 		newColumn("NAMESPACE", namespaceCell).withDropOrder(namespaceDropOrder),
 		newColumn("NAME", name),
 		newColumn("CLUSTER", clusterCell).withDropOrder(droppedSecond),
 	}
-}
-
-func (t table) showsSecrets() bool {
-	return t.hasNodePools && !allManifests(t.lines) && t.style.Width >= widthWithSecrets
 }
 
 func (t table) poolsDifferIn(value func(*Line) string) bool {

@@ -26,7 +26,7 @@ func (d *Explain) Text(style display.Style) string {
 	case d.Count() == 1 && !d.ShowLabels:
 		return d.singlePoolText(style)
 	}
-	return d.tableText(style) + d.belowTableText(style)
+	return d.tableText(style)
 }
 
 // paragraphBelow returns a blank line and the wrapped text, or "" if there is no text.

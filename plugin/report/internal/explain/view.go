@@ -141,14 +141,18 @@ func (v View) Answer() []List {
 	if !known || p.manifest != nil {
 		return v.Manifest()
 	}
-	return []List{
-		{Title: causeTitle, Items: p.causeLines()},
-		v.listOf(p.waitingSection()),
-		{Title: adviceTitle, Items: p.whatToDo()},
-		{Title: machinesTitle, Machines: p.machineTable(false)},
-		{Title: editsTitle, Items: p.edits},
-		{Title: "Notes", Items: p.notes()},
+
+	var answer []List
+	for _, section := range p.sections(display.Style{}) {
+		switch section.title {
+		case "", "What happens next", secretsTitle, "Payload": // The card has its own, more detailed forms of these.
+		case causeTitle:
+			answer = append(answer, List{Title: causeTitle, Items: p.causeLines()})
+		default:
+			answer = append(answer, v.listOf(section))
+		}
 	}
+	return answer
 }
 
 // Manifest returns the sections for a pool that is known only from a manifest, or nil if it has a

@@ -9,6 +9,8 @@ import (
 // Plan is the caller's prediction of a pool's rollout. It only selects sentences, never the health.
 type Plan struct {
 	Stage Stage
+	// EditPending is true if HyperShift has yet to pass an edit on to the MachineDeployment, whatever the Stage.
+	EditPending bool
 	// Replaced and InPlace count the machines that have yet to be replaced, or updated in place.
 	// Both are 0 if that is not known.
 	Replaced int
