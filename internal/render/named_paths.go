@@ -79,7 +79,7 @@ func (g *Graph) FoldersOf(def *model.Object, url, pattern string) []string {
 		return nil
 	}
 	name := path.Join(root, path.Join("/", pattern))
-	if name == path.Clean(root) && !slices.Contains(g.RemoteURLs, url) {
+	if name == path.Clean(root) && !g.isDeclaredOwn(url) {
 		return nil // every repository has a root
 	}
 	if !strings.Contains(name, "*") {

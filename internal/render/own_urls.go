@@ -15,7 +15,7 @@ import (
 // checked, its files are read from the revision; otherwise they need a download. The git remotes often
 // cannot decide this, because CI may check a fork, a mirror or a plain folder. So there are two lists:
 //
-//   - Certain: the URL is that of a remote, or an object uses it to apply its own file.
+//   - Certain: the URL is that of a remote or of --source URL=., or an object uses it to apply its own file.
 //   - Probable: a path that is read from the URL exists here. Repositories often share a layout, so this
 //     does not count for a git URL once a different one is certain.
 
@@ -41,7 +41,7 @@ func (p namedPath) use() pathUse {
 func (g *Graph) findOwnURLs() {
 	named := lists.FlatMap(g.discovered, g.pathsNamedBy)
 	g.certainOwnURLs = g.findCertainOwnURLs(lists.Filter(named, func(p namedPath) bool { return p.isGit }))
-	g.probableOwnURLs = slices.Clone(g.RemoteURLs)
+	g.probableOwnURLs = slices.Concat(g.RemoteURLs, lists.Filter(g.certainOwnURLs, g.isDeclaredOwn))
 	for _, p := range named {
 		foreign := p.isGit && g.isForeign(p.url)
 		if !foreign && !slices.Contains(g.probableOwnURLs, p.url) && g.suggestsOwnRepository(p) {
@@ -69,7 +69,7 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 	var remotes, forks []string
 	for _, p := range named {
 		switch {
-		case slices.Contains(g.RemoteURLs, p.url):
+		case g.isDeclaredOwn(p.url):
 			remotes = append(remotes, p.url)
 		case g.isFork(p.url):
 			forks = append(forks, p.url)
@@ -103,9 +103,15 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 	return lists.SortedUnique(selfDelivered)
 }
 
+// isDeclaredOwn reports whether a git remote has a normalized URL, or --source gives this clone as its copy.
+func (g *Graph) isDeclaredOwn(url string) bool {
+	isGivenAsCopy := g.Remote != nil && g.GitDir != "" && g.Remote.Local[url] == g.GitDir
+	return isGivenAsCopy || slices.Contains(g.RemoteURLs, url)
+}
+
 // isForeign reports whether a normalized git URL is known to be that of another repository.
 func (g *Graph) isForeign(url string) bool {
-	if len(g.certainOwnURLs) == 0 || slices.Contains(g.RemoteURLs, url) {
+	if len(g.certainOwnURLs) == 0 || g.isDeclaredOwn(url) {
 		return false
 	}
 	for _, known := range g.certainOwnURLs {

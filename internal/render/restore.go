@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -60,6 +61,8 @@ func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 			results[i].Build = Absent
 		case old.failsToBuild(), u.HasDamagedObject() && old.hasDamagedObject():
 			results[i].Build = Failed
+		case u.node.appliedEditsSince(old):
+			results[i].Build = Absent // No commit shows what the cluster has.
 		default:
 			results[i] = Restoration{Build: Built, Inputs: slices.Concat(old.inputFiles, u.node.inputFiles)}
 			g.restore(u.node, old)
@@ -71,6 +74,20 @@ func (g *Graph) Restore(earlier *Graph, units []*Unit) ([]Restoration, error) {
 		return results, nil
 	}
 	return results, g.expandUntilStable() // the restored output may define more units
+}
+
+// ErrPartlyApplied marks the gap of a broken unit whose controller still applies the rest of it. Argo CD does
+// so for an ApplicationSet in which two Applications have one name.
+var ErrPartlyApplied = errors.New("the controller applies the rest")
+
+// appliedEditsSince reports whether such a unit has had more edits since its last build than the one that broke it.
+func (n *node) appliedEditsSince(old *node) bool {
+	if !n.hasGap(func(gap Gap) bool { return errors.Is(gap.Err, ErrPartlyApplied) }) {
+		return false
+	}
+	files := lists.Distinct(slices.Concat(n.inputFiles, old.inputFiles, n.definition.Files()))
+	edited := lists.Filter(files, func(name string) bool { return n.Graph.Tree.ID(name) != old.Graph.Tree.ID(name) })
+	return len(edited) > 1
 }
 
 // HasDamagedObject reports whether a unit builds, but a typo keeps one of its objects from being applied.

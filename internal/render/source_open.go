@@ -53,7 +53,7 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 	}
 
 	root, pathExists := r.rootInSource(url, neededPath)
-	isCertainlyOwn := hasLocalCopy || slices.Contains(g.RemoteURLs, url)
+	isCertainlyOwn := g.isDeclaredOwn(url)
 	mayBeOwn := isCertainlyOwn || g.pathIsEvidence(src, url, neededPath)
 	if mayBeOwn {
 		r.openedPaths = append(r.openedPaths, r.useOf(neededPath))

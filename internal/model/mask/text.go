@@ -14,7 +14,7 @@ const Redacted = model.Redacted
 // Text replaces the secrets that have a recognizable format: PEM private keys, credentials in URLs,
 // tokens (also inside a field path), and encoded data that holds a secret. JSON and XML stay
 // well-formed, so it can run over a finished report.
-func Text(text string) string { return redactTokens(newScanner().redact(text)) }
+func Text(text string) string { return redactYAMLErrors(redactTokens(newScanner().redact(text))) }
 
 var (
 	// privateKey also matches a key that is cut off, or whose line breaks are escaped.

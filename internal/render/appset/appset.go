@@ -9,6 +9,8 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Repository is one revision of a git repository.
@@ -130,20 +132,21 @@ func (e *expansion) addApplications(byName map[string]Application, entry object)
 			name, data, err := e.renderApplication(template, generated.params)
 			if err != nil {
 				if len(generated.files) > 0 {
-					return fmt.Errorf("parameters from %s: %w", generated.files[0], err)
+					return generated.files[0].failsTemplate(err)
 				}
 				return err
 			}
 			if strings.Contains(name, "<no value>") || strings.Contains(name, "{{") {
 				continue // a parameter is missing, and no Application of that name can exist
 			}
-			if _, taken := byName[name]; taken {
-				return fmt.Errorf("two Applications are named %q; make the template's name unique", name)
+			if first, taken := byName[name]; taken {
+				return repeatedName(first, generated.files)
 			}
 			if len(byName) == maxApplications {
 				return errTooMany
 			}
-			byName[name] = Application{Name: name, JSON: data, Files: slices.Compact(slices.Sorted(slices.Values(generated.files)))}
+			files := lists.Map(generated.files, func(f File) string { return f.Name })
+			byName[name] = Application{Name: name, JSON: data, Files: lists.SortedUnique(files)}
 		}
 	}
 	return nil

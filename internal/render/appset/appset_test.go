@@ -54,7 +54,7 @@ func TestGenerators(t *testing.T) {
 		{"directories", false, `{git: {directories: [{path: clusters/eu, exclude: true}, {path: "clusters/*"}]}}`, "{{path[0]}}-{{path.basenameNormalized}}", []string{"clusters-shop-1"}, ""},
 		{"files at any depth", true, `{git: {files: [{path: "clusters/*/config.yaml"}], values: {v: "{{.size}}"}}}`, "{{index .path.segments 1}}-{{.values.v}}", []string{"Shop_1-3", "eu-1", "eu-2"}, ""},
 		{"flat files", false, `{git: {pathParamPrefix: p, files: [{path: "*.yaml"}, {path: clusters/eu, exclude: true}]}}`, "{{p.path}} {{p.path.filename}} {{zones.1.zone}}", []string{"clusters/Shop_1 config.yaml b"}, ""},
-		{"broken file", true, `{git: {files: [{path: broken.txt}]}}`, "a", nil, "broken.txt: yaml: line 1"},
+		{"broken file", true, `{git: {files: [{path: broken.txt}]}}`, "a", nil, "broken.txt: the git generator cannot read this file"},
 		{"dependent matrix", true, `{matrix: {generators: [{git: {files: [{path: clusters/Shop_1}]}}, {list: {elementsYaml: "{{toJson .zones}}"}}]}}`, "{{.size}}{{.zone}}", []string{"3a", "3b"}, ""},
 		{"values in a matrix", true, `{matrix: {generators: [` + one + `, {clusters: {values: {own: "{{.name}}", outer: "{{.a}}"}}}]}}`, "{{.values.own}}{{.values.outer}}", []string{"Prodx", "in-clusterx"}, ""},
 		{"first child wins", true, `{matrix: {generators: [` + one + `, {list: {elements: [{a: z}]}}]}}`, "{{.a}}", []string{"x"}, ""},
@@ -124,5 +124,30 @@ func TestPaths(t *testing.T) {
 		"README.md": false, "own.yaml": false, "env/a.yaml": false, "charts/b/Chart.yaml": false, "x/deploy/x.yaml": false,
 	} {
 		require.Equal(t, want, slices.ContainsFunc(globs, func(glob string) bool { return doublestar.MatchUnvalidated(glob, name) }), "%s in %q", name, globs)
+	}
+}
+
+// Argo CD's git generator passes each file to this function of sigs.k8s.io/yaml.
+func TestReadsTheFilesThatArgoCDReads(t *testing.T) {
+	for name, text := range map[string]string{
+		"an escaped emoji":         `{"note": "\ud83d\ude80"}`,
+		"an emoji":                 `{"note": "🚀"}`,
+		"an escaped slash":         `{"url": "https:\/\/example.com"}`,
+		"tabs":                     "{\n\t\"a\": 1\n}",
+		"a repeated key":           "a: 1\na: 2\n",
+		"a broken second document": "a: 1\n---\nb: [\n",
+		"an alias":                 "a: *b\n",
+		"nothing":                  "",
+	} {
+		t.Run(name, func(t *testing.T) {
+			env := Env{Repository: func(_, _ string) (Repository, error) { return files{"a.json": text}, nil }}
+			_, err := Generate(setOf(t, `generators: [{git: {files: [{path: a.json}]}}], template: {metadata: {name: a}}`), env)
+			if refusal := yaml.Unmarshal([]byte(text), &object{}); refusal != nil {
+				t.Log("Argo CD refuses it:", refusal)
+				require.ErrorAs(t, err, new(*FileError))
+			} else {
+				require.NoError(t, err)
+			}
+		})
 	}
 }

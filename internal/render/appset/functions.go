@@ -13,6 +13,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
+var errVolatile = errors.New("its result differs on every run")
+
 // functions are Argo CD's template functions. Those with random results fail, and map keys are sorted.
 var functions = sync.OnceValue(func() template.FuncMap {
 	f := sprig.TxtFuncMap()
@@ -22,7 +24,7 @@ var functions = sync.OnceValue(func() template.FuncMap {
 	volatile := []string{"now", "ago", "uuidv4", "shuffle", "bcrypt", "htpasswd", "encryptAES"}
 	for name := range f {
 		if slices.Contains(volatile, name) || strings.HasPrefix(name, "rand") || strings.HasPrefix(name, "gen") {
-			f[name] = func(...any) (string, error) { return "", errors.New("its result differs on every run") }
+			f[name] = func(...any) (string, error) { return "", errVolatile }
 		}
 	}
 	f["keys"] = func(dicts ...object) (keys []string) {

@@ -30,7 +30,7 @@ type generator struct {
 type paramSet struct {
 	params object
 	// files are those from which a git generator read them.
-	files []string
+	files []File
 
 	// isExternal is true if the set stands for all results that need data from outside the repository,
 	// such as those of a pullRequest generator. params then has only what is known without that data.

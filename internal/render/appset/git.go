@@ -40,7 +40,7 @@ func (e *expansion) git(g generator) ([]paramSet, error) {
 	for _, name := range e.selectFiles(repo.Files(), g.Files) {
 		found, err := e.gitFile(g, repo, name)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", name, err)
+			return nil, err
 		}
 		sets = append(sets, found...)
 	}
@@ -70,11 +70,12 @@ func (e *expansion) gitDirectories(g generator, repo Repository) ([]paramSet, er
 func (e *expansion) gitFile(g generator, repo Repository, name string) ([]paramSet, error) {
 	data, err := repo.ReadFile(name)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
+	file := File{repo, name}
 	var content any
 	if err := e.parseYAML(data, &content); err != nil {
-		return nil, err
+		return nil, file.unreadable(data, err)
 	}
 	items, isList := content.([]any)
 	if !isList {
@@ -84,13 +85,13 @@ func (e *expansion) gitFile(g generator, repo Repository, name string) ([]paramS
 	for _, item := range items {
 		fields, ok := item.(object)
 		if !ok && item != nil {
-			return nil, errors.New("expected an object or a list of objects")
+			return nil, file.unreadable(data, errors.New("expected an object or a list of objects"))
 		}
 		params, err := e.gitParams(g, fields, path.Dir(name), path.Base(name))
 		if err != nil {
-			return nil, err
+			return nil, file.failsTemplate(err)
 		}
-		sets = append(sets, paramSet{params: params, files: []string{name}})
+		sets = append(sets, paramSet{params: params, files: []File{file}})
 	}
 	return sets, nil
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"reflect"
 
-	yamlv3 "go.yaml.in/yaml/v3"
+	yamlv2 "go.yaml.in/yaml/v2"
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/sandbox"
@@ -78,40 +78,25 @@ func sizeOf(v reflect.Value, total, depth int) int {
 		}
 	case reflect.Map:
 		for entry := v.MapRange(); total <= maxValueBytes && entry.Next(); {
-			total = sizeOf(entry.Value(), total+len(entry.Key().String()), depth+1)
+			total = sizeOf(entry.Key(), total, depth) - nodeCost // An entry counts as one node.
+			total = sizeOf(entry.Value(), total, depth+1)
 		}
 	}
 	return total + nodeCost
 }
 
-// parseYAML measures a document with its aliases expanded before it decodes it.
+// parseYAML measures a document before the conversion to JSON copies the text of its aliases. Both steps use
+// the parser of Argo CD, because others refuse other documents.
 func (b *budget) parseYAML(data []byte, into any) error {
 	if len(data) > maxValueBytes {
 		return errTooLarge
 	}
-	var document yamlv3.Node
-	if err := yamlv3.Unmarshal(data, &document); err != nil {
+	var document any
+	if err := yamlv2.Unmarshal(data, &document); err != nil {
 		return err
 	}
-	size := yamlSize(&document, 0, 0)
-	if size > maxValueBytes {
-		return errTooLarge
-	}
-	if err := b.charge(size); err != nil {
+	if err := b.chargeValue(document); err != nil {
 		return err
 	}
 	return yaml.Unmarshal(data, into)
-}
-
-func yamlSize(n *yamlv3.Node, total, depth int) int {
-	if depth > maxDepth || total > maxValueBytes {
-		return maxValueBytes + 1
-	}
-	if n.Alias != nil {
-		return yamlSize(n.Alias, total, depth+1)
-	}
-	for _, item := range n.Content {
-		total = yamlSize(item, total, depth+1)
-	}
-	return total + nodeCost + len(n.Value)
 }

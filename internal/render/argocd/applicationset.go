@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -70,6 +71,8 @@ type applicationSet struct {
 	hasPlainSecrets bool
 	// globbingUnknown is true if a git files generator ran, and the input does not show the globMode.
 	globbingUnknown bool
+	// worksWithNewerGlobbing is true if the generators then succeed in that mode, which selects fewer files.
+	worksWithNewerGlobbing bool
 }
 
 // globMode is how the git files generator matches paths. By default, * also matches a slash. With the
@@ -117,8 +120,10 @@ func (set *applicationSet) generate() (applications []appset.Application, onlyIn
 	// An edit of a file that only the second run reads must count as a change of the set. But the file must
 	// not enter the digest that users' approvals store, so it is recorded through a scratch recipe.
 	reader := set.Scratch(set.Definition())
-	newer, _ := appset.Generate(set.json, set.env(reader, newerGlobbing)) // a set that fails changes nothing
+	newer, newerErr := appset.Generate(set.json, set.env(reader, newerGlobbing)) // a set that fails changes nothing
 	set.RecordInputsOf(reader)
+	_, isBroken := errors.AsType[*appset.FileError](newerErr)
+	set.worksWithNewerGlobbing = !isBroken
 
 	onlyInMode = map[string]globMode{}
 	for _, a := range applications {

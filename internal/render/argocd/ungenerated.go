@@ -60,7 +60,10 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 	if result == generatedAll {
 		return
 	}
-	gap := ungeneratedGap(result, generated, err)
+	gap, isBroken := set.brokenFileGap(err)
+	if !isBroken {
+		gap = ungeneratedGap(result, generated, err)
+	}
 
 	if result != generationFailed {
 		// Listing the candidates also extends what an approval of the set covers.

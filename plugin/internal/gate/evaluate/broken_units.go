@@ -23,6 +23,9 @@ func (f *gapFinder) isBrokenWithoutMachines(g Gap) bool {
 	if !f.change.ComparesRevisions() {
 		return false
 	}
+	if g.Unit.Kind == manifest.ApplicationSet.Kind {
+		return false // Its existing Applications keep syncing, and their charts may contain anything.
+	}
 	if !f.failsInClusterToo(g.Unit, g.Gap) {
 		return false
 	}

@@ -32,6 +32,9 @@ func (f *gapFinder) isFatal(g Gap) bool {
 		return failsInClusterToo && renderedBefore
 	case failsInClusterToo && f.breaksExistingDefinition(u):
 		return true
+	case failsInClusterToo && u.Kind == manifest.ApplicationSet.Kind:
+		_, editsBrokenFile := f.change.Files[g.File]
+		return editsBrokenFile
 	}
 	return pipeline.IsFatalGap(u.Unit, g.Gap) // There is no earlier version to compare with.
 }
