@@ -296,9 +296,10 @@ func (o *approveOptions) runGate(ctx context.Context) (*gateRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	run := &gateRun{Request: req, ledger: result.Ledger, report: result.Report, managementClusters: result.Evaluation.Gate.Targets}
+	run := &gateRun{Request: req, ledger: result.Ledger, managementClusters: result.Evaluation.Gate.Targets}
 	run.predictions, run.namedRules = evaluate.Predictions(result.Evaluation), namedRules
 	run.applicationDirs = applicationDirs(run, result.Change)
 	run.releases, err = findNamedReleases(ctx, req, result, o.subjectNames(run))
+	run.report = run.releases.whole.Report
 	return run, err
 }

@@ -3,6 +3,7 @@ package approve
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -33,14 +34,17 @@ type namedReleases struct {
 	rendered []string
 	// withoutDownloads has each management cluster as CI sees it. It is empty if the author sees the same.
 	withoutDownloads []*approval.Matcher
-	findingsInCI     []*model.Finding
+	// whole and findingsInCI are the author's and CI's results without the selection of -n, -l and
+	// --field-selector. The approval of Application/argocd/east also covers its pools in other namespaces.
+	whole        checkrun.Result
+	findingsInCI []*model.Finding
 	// isRelease has all releases of the change, named or not.
 	isRelease map[string]bool
 }
 
 // findNamedReleases looks up the releases among the arguments, and evaluates the change without their downloads.
 func findNamedReleases(ctx context.Context, req checkrun.Request, result checkrun.Result, args []string) (namedReleases, error) {
-	named := namedReleases{byArgument: map[string][]string{}, isRelease: map[string]bool{}}
+	named := namedReleases{byArgument: map[string][]string{}, isRelease: map[string]bool{}, whole: result}
 	if len(args) == 0 || !req.CanRunAgain() {
 		return named, nil
 	}
@@ -72,7 +76,18 @@ func findNamedReleases(ctx context.Context, req checkrun.Request, result checkru
 	if err != nil {
 		return named, err
 	}
-	named.withoutDownloads, named.findingsInCI = asInCI.Evaluation.Gate.Targets, asInCI.Report.Findings()
+	named.withoutDownloads = asInCI.Evaluation.Gate.Targets
+
+	if len(req.Selectors) > 0 {
+		req.Selects, req.Selectors, req.Log = nil, nil, io.Discard
+		if named.whole, err = checkrun.Run(ctx, req); err != nil {
+			return named, err
+		}
+		if asInCI, err = checkrun.RunWithoutDownloadsOf(ctx, req, all); err != nil {
+			return named, err
+		}
+	}
+	named.findingsInCI = asInCI.Report.Findings()
 	return named, nil
 }
 
@@ -138,7 +153,7 @@ func (o *approveOptions) printRenderedReleases(run *gateRun) {
 		return
 	}
 	var effects []string
-	for _, management := range run.managementClusters {
+	for _, management := range run.releases.whole.Evaluation.Gate.Targets {
 		for _, r := range lists.Filter(management.Change.Rollouts, gate.NeedsApproval) {
 			effects = append(effects, describeRollout(r, management.PoolSubject(r)))
 		}

@@ -11,7 +11,7 @@ const (
 	OwnerIrrelevant OwnerState = iota
 	// OwnerStays is for a pool that Argo CD is expected to leave running.
 	OwnerStays
-	// OwnerDeleted is for a pool that may be deleted with its cluster, Namespace or CRD.
+	// OwnerDeleted is for a pool that may be recreated, or deleted with its cluster, Namespace or CRD.
 	OwnerDeleted
 	// OwnerStaysDuringRollout is for a pool that loses its Nodes although Argo CD deletes nothing.
 	OwnerStaysDuringRollout
@@ -33,7 +33,7 @@ func (state OwnerState) sources() []Source {
 // mismatch says why an entry does not cover this state, or returns "".
 func (state OwnerState) mismatch(stored Entry) string {
 	if _, reliesOnOwner := stored.sourceNamed(ownerName); reliesOnOwner && state == OwnerDeleted {
-		return "the recorded approval is for a pool that keeps running, but the change may also delete its cluster, Namespace or CRD"
+		return "the recorded approval is for a pool that keeps running, but the change may also delete its cluster, Namespace or CRD, or recreate the pool"
 	}
 	if state == OwnerStaysDuringRollout && stored.hasSource(OwnerStays.sources()[0]) {
 		return "the recorded approval is for a pool that keeps running, but the change replaces its Nodes"

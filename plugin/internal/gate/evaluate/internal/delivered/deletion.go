@@ -38,6 +38,12 @@ func (d deletion) isCertain() bool { return d.action >= apply.Delete }
 
 func (d deletion) isOnlyPossible() bool { return d.action == apply.MayDelete }
 
+// mayRecreate reports whether an object that stays in git may be deleted, as with Force=true,Replace=true. Its
+// owner does not protect it from that.
+func (d deletion) mayRecreate() bool {
+	return d.action >= apply.MayDelete && len(d.object.RenderedInHead) > 0
+}
+
 // deletions knows which objects of a management cluster are deleted.
 type deletions struct {
 	scope   *pipeline.Scope
@@ -117,7 +123,7 @@ func (d deletions) ownerState(r *rollout.Rollout, causes []deletion) approval.Ow
 		return approval.OwnerStaysDuringRollout
 	case isUnpruned:
 		return approval.OwnerStays
-	case d.mayLoseOwner(r):
+	case d.mayLoseOwner(r), slices.ContainsFunc(causes, deletion.mayRecreate):
 		return approval.OwnerDeleted
 	case rolls && deciding.action < apply.MayDelete && swapsInfrastructurePool(own):
 		return approval.OwnerStaysDuringRollout // A preflight does not see that the old object has left git.
