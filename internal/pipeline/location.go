@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // location is a git work tree, or the whole file system, with the paths that the user named in it.
@@ -33,17 +34,17 @@ type namedPath struct{ typed, fromRoot string }
 
 // locate groups paths by repository. They need not exist.
 func locate(names []string) ([]*location, error) {
-	cwd, err := realPath(".")
+	cwd, err := realpath.Resolve(".")
 	if err != nil {
 		return nil, err
 	}
 	var out []*location
 	for _, name := range names {
-		abs, err := realPath(name)
+		abs, err := realpath.Resolve(name)
 		if err != nil {
 			return nil, err
 		}
-		root, isGit := findRoot(abs)
+		root, isGit := realpath.WorkTreeOf(abs)
 		i := slices.IndexFunc(out, func(l *location) bool { return l.root == root })
 		if i < 0 {
 			i = len(out)
@@ -65,34 +66,6 @@ func relative(from, to string) string {
 		to = rel
 	}
 	return filepath.ToSlash(to)
-}
-
-// realPath resolves the links in the part of a path that exists.
-func realPath(name string) (string, error) {
-	abs, err := filepath.Abs(name)
-	if err != nil {
-		return "", err
-	}
-	if resolved, err := filepath.EvalSymlinks(abs); err == nil {
-		return resolved, nil
-	}
-	if isFileSystemRoot := filepath.Dir(abs) == abs; isFileSystemRoot {
-		return abs, nil
-	}
-	dir, err := realPath(filepath.Dir(abs))
-	return filepath.Join(dir, filepath.Base(abs)), err
-}
-
-// findRoot returns the top of the git work tree around dir, or else the root of the file system.
-func findRoot(dir string) (root string, isGit bool) {
-	for ; ; dir = filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, ".git")); err == nil {
-			return dir, true
-		}
-		if filepath.Dir(dir) == dir {
-			return dir, false
-		}
-	}
 }
 
 func (l *location) paths() []string {

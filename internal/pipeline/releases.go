@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // matchReleases makes the setting `releases` comparable between head and base. An entry of that setting
@@ -98,7 +99,7 @@ func (l *location) releasesInside(entries []render.Release) []render.Release {
 	var out []render.Release
 	for _, entry := range entries {
 		entry = entry.WithPaths(func(name string) string {
-			abs, _ := realPath(name) // the working directory has been found before
+			abs, _ := realpath.Resolve(name) // the working directory has been found before
 			return relative(l.root, abs)
 		})
 		if slices.ContainsFunc(entry.Values, inside) {
@@ -111,9 +112,9 @@ func (l *location) releasesInside(entries []render.Release) []render.Release {
 // includesReleaseFile reports whether a file of a release is among the paths, or below one.
 func includesReleaseFile(paths []string, entries []render.Release) bool {
 	for _, name := range paths {
-		dir, _ := realPath(name) // it was just read
+		dir, _ := realpath.Resolve(name) // it was just read
 		for _, file := range lists.FlatMap(entries, render.Release.Files) {
-			if abs, err := realPath(file); err == nil && revision.Within(filepath.ToSlash(abs), filepath.ToSlash(dir)) {
+			if abs, err := realpath.Resolve(file); err == nil && revision.Within(filepath.ToSlash(abs), filepath.ToSlash(dir)) {
 				return true
 			}
 		}

@@ -175,13 +175,15 @@ renderPin: pin.yaml
 }
 
 func TestFind(t *testing.T) {
-	root := t.TempDir()
+	root, err := filepath.EvalSymlinks(t.TempDir())
+	require.NoError(t, err)
 	repo := filepath.Join(root, "repo")
 	deep := filepath.Join(repo, "a", "b")
 	require.NoError(t, os.MkdirAll(deep, 0o755))
 	write := func(dir string) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, FileName), []byte("failOn: info\n"), 0o644))
 	}
+	t.Chdir(deep)
 	write(root)
 	assert.Empty(t, findSettingsFile(deep), "outside of a repository only the directory itself counts")
 	require.NoError(t, os.Mkdir(filepath.Join(repo, ".git"), 0o755))

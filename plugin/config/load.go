@@ -13,6 +13,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 const maxFileBytes = 1 << 20
@@ -47,7 +48,11 @@ func (s Settings) Gates() string {
 // no file, it returns empty settings.
 func Load(name, dir string) (*Loaded, error) {
 	if name == "" {
-		name = findSettingsFile(dir)
+		start, err := realpath.Resolve(dir)
+		if err != nil {
+			return nil, fmt.Errorf("find settings: %w", err)
+		}
+		name = findSettingsFile(start)
 	}
 	if name == "" {
 		return &Loaded{}, nil
@@ -59,22 +64,20 @@ func Load(name, dir string) (*Loaded, error) {
 	return Parse(data, name)
 }
 
-// findSettingsFile returns the settings file nearest to dir, relative to dir, or "" if there is none.
+// findSettingsFile returns the settings file nearest to dir, relative to the working directory, or "" if there is none.
 func findSettingsFile(dir string) string {
-	candidates := []string{}
-	for current, relative := dir, ""; ; current, relative = filepath.Dir(current), filepath.Join("..", relative) {
+	top, inRepository := realpath.WorkTreeOf(dir)
+	var candidates []string
+	for ; ; dir = filepath.Dir(dir) {
+		relative := realpath.Relative(dir)
 		candidates = append(candidates, filepath.Join(relative, FileName), filepath.Join(relative, ".rollout-pin.yml"))
-		if _, err := os.Lstat(filepath.Join(current, ".git")); err == nil {
-			break
-		}
-		if current == filepath.Dir(current) {
-			candidates = candidates[:2] // Outside a repository, keep only the two in dir itself.
+		if dir == top || !inRepository {
 			break
 		}
 	}
 
 	for _, name := range candidates {
-		info, err := os.Stat(filepath.Join(dir, name))
+		info, err := os.Stat(name)
 		if err == nil && info.Mode().IsRegular() {
 			return name
 		}

@@ -2,13 +2,13 @@ package source
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source/internal/files"
 )
 
@@ -51,7 +51,7 @@ func commonFolderCount(a, b string) int {
 }
 
 func folders(name string) []string {
-	if full, err := filepath.Abs(name); err == nil {
+	if full, err := realpath.Canonical(name); err == nil {
 		name = full
 	}
 	return strings.Split(filepath.ToSlash(name), "/")
@@ -68,9 +68,6 @@ func Repository(ctx context.Context, name string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	here, err := os.Getwd()
-	if err != nil {
-		return "", err
-	}
-	return filepath.Rel(here, filepath.Join(dir, up))
+	dir, err = realpath.Resolve(dir) // git climbs the real folders.
+	return realpath.Relative(filepath.Join(dir, up)), err
 }

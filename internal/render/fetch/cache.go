@@ -9,6 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // cache is a folder that concurrent runs can share without locks, as each file is renamed into place:
@@ -42,7 +44,7 @@ func newCache(dir string) cache {
 		}
 		dir = filepath.Join(user, "rollout-pin", "sources")
 	}
-	if absolute, err := filepath.Abs(dir); err == nil {
+	if absolute, err := realpath.Abs(dir); err == nil {
 		dir = absolute
 	}
 	return cache{dir}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // ErrNotInCopy says that the folder of --source lacks a version of a chart.
@@ -135,7 +136,7 @@ func nearestVersions(versions []string, wanted string) []string {
 // packageFolder archives a chart folder. The user chose it, so its file:// dependencies may lie outside
 // it.
 func packageFolder(ctx context.Context, dir string) ([]byte, error) {
-	dir, err := filepath.Abs(dir)
+	dir, err := realpath.Abs(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -90,7 +91,7 @@ func localSources(pairs []string) (given, resolved map[string]string, err error)
 	resolved = map[string]string{}
 	for _, pair := range pairs {
 		url, dir, _ := strings.Cut(pair, "=")
-		abs, err := filepath.Abs(dir)
+		abs, err := realpath.Abs(dir)
 		if err == nil {
 			abs, err = filepath.EvalSymlinks(abs)
 		}

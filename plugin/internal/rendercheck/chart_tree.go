@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	repofs "github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // chartTree is the file system from which the Helm chart of a RenderPin file is loaded: a Flux artifact, a git
@@ -29,7 +30,7 @@ func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 	top, err := git.Run(ctx, dir, "rev-parse", "--show-toplevel")
 	// Outside a git repository, read from the disk.
 	if err != nil && r.Revision == "" {
-		absolute, err := filepath.Abs(dir)
+		absolute, err := realpath.Abs(dir)
 		if err != nil {
 			return tree, err
 		}

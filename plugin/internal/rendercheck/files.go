@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // maxFileSize bounds the size of a file that is not a manifest.
@@ -75,7 +76,7 @@ func (r Reader) locate(ctx context.Context, name string) (fs.FS, string, error) 
 		return r.Artifact, filepath.ToSlash(name), nil
 	}
 	if r.Revision == "" {
-		absolute, err := filepath.Abs(name)
+		absolute, err := realpath.Abs(name)
 		return os.DirFS(filepath.Dir(absolute)), filepath.Base(absolute), err
 	}
 

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -109,12 +110,11 @@ func CheckFolderOf(name string) error {
 // RelativePath returns name relative to the working directory, so that different spellings of a path
 // compare equal.
 func RelativePath(name string) string {
-	abs, absErr := filepath.Abs(name)
-	dir, dirErr := os.Getwd()
-	if rel, err := filepath.Rel(dir, abs); cmp.Or(absErr, dirErr, err) == nil {
-		return rel
+	abs, err := realpath.Canonical(name)
+	if err != nil {
+		return filepath.Clean(name)
 	}
-	return filepath.Clean(name)
+	return realpath.Relative(abs)
 }
 
 // ReadWorkTree reads a file of the work tree.
@@ -138,24 +138,18 @@ func RepositoryRoot() (root string, found bool) { return RepositoryOf(".") }
 
 // RepositoryOf is like RepositoryRoot, for the repository that contains name. The path need not exist.
 func RepositoryOf(name string) (root string, found bool) {
-	dir, err := filepath.Abs(name)
-	if err != nil {
+	abs, err := realpath.Canonical(name)
+	top, found := realpath.WorkTreeOf(abs)
+	if err != nil || !found {
 		return ".", false
 	}
-	for ; ; dir = filepath.Dir(dir) {
-		if _, err := os.Lstat(filepath.Join(dir, ".git")); err == nil {
-			return RelativePath(dir), true
-		}
-		if dir == filepath.Dir(dir) {
-			return ".", false
-		}
-	}
+	return realpath.Relative(top), true
 }
 
 // PathWithin returns name relative to dir, with slashes, and reports whether name is inside dir.
 func PathWithin(dir, name string) (relative string, ok bool) {
-	absoluteDir, dirErr := filepath.Abs(dir)
-	absolute, nameErr := filepath.Abs(name)
+	absoluteDir, dirErr := realpath.Canonical(dir)
+	absolute, nameErr := realpath.Canonical(name)
 	relative, err := filepath.Rel(absoluteDir, absolute)
 	return filepath.ToSlash(relative), cmp.Or(dirErr, nameErr, err) == nil && filepath.IsLocal(relative)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -29,7 +30,7 @@ import (
 
 // isApplicationDir reports whether dir is an application folder. It need not exist yet.
 func isApplicationDir(dir string) bool {
-	absolute, err := filepath.Abs(dir)
+	absolute, err := realpath.Canonical(dir)
 	if err != nil {
 		return false
 	}
@@ -107,7 +108,7 @@ func whyNotInDir(needed neededApproval, dir string) string {
 		return "it could not be rendered, and the preflight Job accepts only approvals of individual pools. For the preflight, run the approve command from the Job's log; for the gate in CI, run approve without --dir"
 	}
 
-	absolute, _ := filepath.Abs(dir) // isApplicationDir has resolved it.
+	absolute, _ := realpath.Canonical(dir) // isApplicationDir has resolved it.
 	problem := ""
 	for _, key := range needed.deliveredBy {
 		if !strings.HasPrefix(key, manifest.Application.Kind+"/") {

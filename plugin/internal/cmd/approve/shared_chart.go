@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -54,7 +55,7 @@ func releasesOf(chart string, run *gateRun) []string {
 
 // enclosingChart returns the Helm chart whose templates folder is dir, or contains it.
 func enclosingChart(dir string) (chart string, found bool) {
-	dir, err := filepath.Abs(dir)
+	dir, err := realpath.Canonical(dir)
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		chart = filepath.Dir(dir)
 		if filepath.Base(dir) == "templates" && workdir.IsRegularFile(filepath.Join(chart, discover.ChartFile)) {

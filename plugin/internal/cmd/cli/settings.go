@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -25,11 +26,8 @@ func (sh *Shared) Settings() (*config.Loaded, error) {
 	if sh.Loaded != nil {
 		return sh.Loaded, nil
 	}
-	dir, err := os.Getwd()
-	if err != nil {
-		return nil, fmt.Errorf("find settings: %w", err)
-	}
-	if sh.Loaded, err = config.Load(sh.settingsFile, dir); err != nil {
+	var err error
+	if sh.Loaded, err = config.Load(sh.settingsFile, "."); err != nil {
 		return nil, err
 	}
 
@@ -80,7 +78,7 @@ func (sh *Shared) WarnOfUnusedSettings(inputs []string) {
 // nearestSettingsFile searches from an input up to the root of its repository, and returns the first
 // settings file or "". Outside a repository, only the input's own folder counts.
 func nearestSettingsFile(input string) string {
-	dir, err := filepath.Abs(input)
+	dir, err := realpath.Canonical(input)
 	if err != nil {
 		return ""
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -68,9 +69,9 @@ func (o *Options) moduleFolders(root string) []string {
 
 // isLintedDir reports whether dir is one of the arguments, or below one.
 func (o *Options) isLintedDir(dir string) bool {
-	target, _ := filepath.Abs(dir) // This fails only without a working directory.
+	target, _ := realpath.Canonical(dir) // This fails only without a working directory.
 	return slices.ContainsFunc(o.Dirs, func(argument string) bool {
-		root, _ := filepath.Abs(argument)
+		root, _ := realpath.Canonical(argument)
 		relative, err := filepath.Rel(root, target)
 		return err == nil && filepath.IsLocal(relative)
 	})

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // pinText turns the flags of `render-version init` into the text of a new renderpin.yaml. It says what
@@ -24,7 +25,7 @@ func (o *renderInitOptions) pinText() ([]byte, error) {
 	var casesErr, versionErr error
 	spec.Cases, casesErr = o.pinCases()
 	spec.VersionFrom, versionErr = o.versionSource()
-	folder, err := filepath.Abs(cmp.Or(o.chart.Path, filepath.Dir(o.pinFile)))
+	folder, err := realpath.Canonical(cmp.Or(o.chart.Path, filepath.Dir(o.pinFile)))
 	if err := cmp.Or(casesErr, versionErr, err); err != nil {
 		return nil, err
 	}
@@ -113,8 +114,8 @@ func (o *renderInitOptions) versionSource() (render.VersionFrom, error) {
 
 // relativeToPin returns a path relative to the pin file or, if that is impossible, unchanged.
 func (o *renderInitOptions) relativeToPin(name string) string {
-	dir, dirErr := filepath.Abs(filepath.Dir(o.pinFile))
-	absolute, nameErr := filepath.Abs(name)
+	dir, dirErr := realpath.Canonical(filepath.Dir(o.pinFile))
+	absolute, nameErr := realpath.Canonical(name)
 	if relative, err := filepath.Rel(dir, absolute); cmp.Or(dirErr, nameErr, err) == nil {
 		return filepath.ToSlash(relative)
 	}

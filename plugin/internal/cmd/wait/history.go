@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/arrival"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -51,14 +52,14 @@ func (o *changeOptions) history(ctx context.Context, base string, usedFiles []st
 func relevantPaths(dir string, named, usedFiles []string) []string {
 	const noMarkdown = ":(exclude)*.md"
 	everything := []string{".", noMarkdown}
-	top, err := filepath.Abs(dir)
+	top, err := realpath.Canonical(dir)
 	if err != nil {
 		return everything
 	}
 
 	var paths []string
 	for _, name := range slices.Concat(named, usedFiles) {
-		absolute, err := filepath.Abs(name)
+		absolute, err := realpath.Canonical(name)
 		if err != nil {
 			return everything
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 )
 
 // revisions opens one git revision in each repository that a path belongs to.
@@ -50,7 +51,7 @@ func (r *revisions) locate(ctx context.Context, name string) (*revision.Tree, st
 
 // ExistingDir splits a path into its longest part that is a directory now, and the rest.
 func ExistingDir(name string) (dir, rest string, err error) {
-	if dir, err = filepath.Abs(name); err != nil {
+	if dir, err = realpath.Abs(name); err != nil {
 		return "", "", err
 	}
 	for {
