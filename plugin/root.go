@@ -2,7 +2,9 @@ package plugin
 
 import (
 	"flag"
+	"fmt"
 	"io"
+	"os"
 
 	"github.com/spf13/cobra"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
@@ -60,8 +62,22 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 	root.PersistentPreRun = func(cmd *cobra.Command, args []string) {
 		registerCompletions(cmd, args)
 		cli.WarnOfMisusedFlags(cmd)
+		// kustomize parses the help that follows as YAML, and reports only that it is malformed.
+		if cmd == root && len(args) == 0 && isRedirected(streams.In) {
+			fmt.Fprintln(streams.ErrOut, "No command was given. To run as a KRM function, add `args: [fn]` beside `path` in the annotation config.kubernetes.io/function.")
+		}
 	}
 	return root
+}
+
+// isRedirected reports whether standard input is a pipe or a file, and not a terminal or the null device.
+func isRedirected(in io.Reader) bool {
+	file, ok := in.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := file.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice == 0
 }
 
 // commands lists the subcommands in the order of the help.

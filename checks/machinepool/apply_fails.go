@@ -20,7 +20,7 @@ func poolApplyFails() Rule {
 				"autoscaling range. CAPTF also refreshes the module while instances are starting or stopping. If an expression fails in one of " +
 				"these situations, the Terraform run fails. New instances then do not get the current token for joining the cluster, and new " +
 				"Nodes stay unschedulable.",
-			Fix: "Make the reported expression handle the situation that the finding names, for example with try(), coalesce() or lookup(). A " +
+			Fix: "Make the reported expression handle the situation in which it fails, for example with try(), coalesce() or lookup(). A " +
 				"module may use a precondition to reject autoscaling, node labels or a format of bootstrap data that it does not support. A " +
 				"module may also limit the Kubernetes releases that it supports, but must accept a null version.",
 			Source: "CAPTF MachinePool role, Inputs",

@@ -54,6 +54,9 @@ func (in *Input) idsBlindSpot() blindSpot {
 	}
 
 	s := in.scenarios().typicalPool
+	if hasRegionInPlaceOfZone(s) {
+		return checkable // The IDs are wrong in any region.
+	}
 	nodes, _ := in.simulatedNodes(s)
 	for _, id := range knownStrings(s.Output(contract.ProviderIDList)) {
 		// The built-in cloud controllers of RKE2 and K3s assign IDs such as rke2://NAME.

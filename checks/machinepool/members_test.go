@@ -232,3 +232,15 @@ func TestZonesAreNotTakenForMembers(t *testing.T) {
 	))
 	assert.Empty(t, describe(result.Findings))
 }
+
+func TestRegionInProviderID(t *testing.T) {
+	const zone = "data.aws_instance.member[id].availability_zone"
+	files := awsPool() + "data \"aws_region\" \"current\" {}\n"
+	mismatch := []string{"error output/provider-id-mismatch"}
+	testMutations(t, files, []mutation{
+		{name: "the name of the region", old: zone, new: "data.aws_region.current.name", want: mismatch},
+		{name: "the attribute of provider version 6", old: zone, new: "data.aws_region.current.region", want: mismatch},
+		{name: "a zone made from the region", old: "${" + zone + "}", new: "${data.aws_region.current.name}${substr(" + zone + ", -1, 1)}"},
+		{name: "a lookup by region", old: `data "aws_region"`, new: "locals { size = { eu-west-1 = 1 }[data.aws_region.current.name] }\n" + `data "aws_region"`},
+	})
+}

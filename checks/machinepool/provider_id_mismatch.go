@@ -25,7 +25,7 @@ func outputProviderIDMismatch() Rule {
 			Source: "CAPTF MachinePool role, provider_id_list rule 2",
 			Fails:  model.Example{Args: lintArgs, Files: awsPool("${data.aws_instance.member[id].availability_zone}", "${local.domains[0]}")},
 		},
-		Check: withNoteIfUncheckable(providerIDsAspect, reportFirstViolation(checkIDsMatchNodes, checkInstancesAreListed)),
+		Check: withNoteIfUncheckable(providerIDsAspect, reportFirstViolation(checkIDsMatchNodes, checkIDsHaveNoRegion, checkInstancesAreListed)),
 	}
 }
 
@@ -64,6 +64,28 @@ func checkIDsMatchNodes(in *Input, s *scenario) *violation {
 		return v.withAdvice("build each ID from %s", platform.IDAdvice).asWarningIf(mayBeCorrect)
 	}
 	return nil
+}
+
+func checkIDsHaveNoRegion(in *Input, s *scenario) *violation {
+	if s.topic != typicalPoolTopic || !hasRegionInPlaceOfZone(s) {
+		return nil
+	}
+	return in.outputViolation(contract.ProviderIDList, "the entries of provider_id_list contain the region where the provider ID of a Node has the zone. "+
+		"Cluster API cannot match these entries to Nodes").
+		withAdvice("build each ID from the availability_zone of that instance").asWarningIf(in.setsOwnProviderID())
+}
+
+// hasRegionInPlaceOfZone finds IDs such as "aws:///${data.aws_region.current.name}/${id}".
+func hasRegionInPlaceOfZone(s *scenario) bool {
+	hasZone := func(run *trial.Run, zone string) bool {
+		ids := knownStrings(run.Output(contract.ProviderIDList))
+		return slices.ContainsFunc(ids, func(id string) bool { return strings.HasPrefix(id, "aws:///"+zone+"/") })
+	}
+	region := sampleRegions["aws"]
+	if hasZone(s.Run, trial.UnknownMark) {
+		return hasZone(s.InRegion(region), region)
+	}
+	return hasZone(s.Run, region)
 }
 
 // platformOfNodes returns the description of the pool's provider IDs. isUniform is false for single machines

@@ -67,7 +67,7 @@ func (p *Pool) silentStopFault() health.Fault {
 	return health.Fault{
 		Step:      health.OperatorReconcile,
 		Object:    p.Object,
-		Remedy:    "correct the setting or object that the message names; the HyperShift operator then retries by itself",
+		Remedy:    p.silentStop.Advice + "; the HyperShift operator then retries by itself",
 		Condition: health.Condition{Reason: "InvalidConfiguration", Message: message},
 		Quoted:    &health.Problem{Object: p.Object, At: p.silentStop.At, Message: message},
 	}

@@ -16,12 +16,12 @@ var afterClusterUpgradePending = Rule{Meta: model.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0").withAnnotations(hooksAnnotation+": "+afterClusterUpgrade)),
 	Passes: updateExample(cluster("v1.33.0", "md-0"), cluster("v1.32.3", "md-0")),
-}, Check: reportRefusals(hookPendingID, "wait until the hook has completed, and then apply the new version")}
+}, Check: reportRefusals(hookPendingID)}
 
 func (c *Change) pendingHookRefusal() *refusal {
 	if !c.New.isHookPending(afterClusterUpgrade) {
 		return nil
 	}
-	return &refusal{rule: hookPendingID, text: fmt.Sprintf(
+	return &refusal{rule: hookPendingID, advice: "wait until the hook has completed, and then apply the new version", text: fmt.Sprintf(
 		"the Cluster's version cannot change from %s while the lifecycle hook %s of the previous upgrade is pending", c.From(), afterClusterUpgrade)}
 }

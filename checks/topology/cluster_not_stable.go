@@ -32,7 +32,7 @@ var clusterNotStable = Rule{Meta: model.Meta{
 			continue
 		}
 		f := c.pinFinding(p, "the pinned version of %s cannot be edited while an upgrade is unfinished: %s", p, reasons)
-		out.Report(withAdvice(f, "wait until the upgrade in progress has ended, and then edit the pin"))
+		out.Report(withAdvice(f, "%s", c.unsettledPinAdvice(p)))
 	}
 }}
 

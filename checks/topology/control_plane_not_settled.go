@@ -11,4 +11,4 @@ var controlPlaneNotSettled = Rule{Meta: model.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlaneYAML("v1.32.0", "v1.31.4")),
 	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.32.0", "md-0"), controlPlaneYAML("v1.32.0", "v1.32.0")),
-}, Check: reportRefusals(controlPlaneNotSettledID, "wait until the control plane runs the Cluster's current version, and then apply the new version", (*Change).noteMissingControlPlane, (*Change).noteUnknownStability)}
+}, Check: reportRefusals(controlPlaneNotSettledID, (*Change).noteMissingControlPlane, (*Change).noteUnknownStability)}

@@ -21,6 +21,8 @@ type ControlPlane struct {
 	// versionProblem, if set, says why the webhook cannot determine the control plane's version. It
 	// then refuses every new version.
 	versionProblem string
+	// hasUnreadableVersion is true if that problem is a missing or invalid version, which no upgrade ends.
+	hasUnreadableVersion bool
 }
 
 // newControlPlane reads the versions as Cluster API's webhook does.
@@ -33,6 +35,7 @@ func newControlPlane(o *model.Object) ControlPlane {
 	c.desiredVersion = parseVersion(spec)
 	if c.desiredVersion.IsZero() && c.hasStatus {
 		c.versionProblem = fmt.Sprintf("%s has no valid spec.version", c.displayName())
+		c.hasUnreadableVersion = true
 	}
 
 	c.readMemberVersions(o.Get("status", "versions").Items())
@@ -53,6 +56,7 @@ func (c *ControlPlane) readMemberVersions(list []model.Value) {
 		switch {
 		case member.IsZero():
 			c.versionProblem = fmt.Sprintf("%s reports %q in status.versions, which is not a valid version", c.displayName(), text)
+			c.hasUnreadableVersion = true
 			continue
 		case i > 0 && version.Older(member, parseVersion(list[i-1].Get("version")), version.BuildTags):
 			c.versionProblem = fmt.Sprintf("%s is running mixed versions, and lists %s after the newer %s in status.versions, an order that Cluster API refuses", c.displayName(), text, list[i-1].Get("version").Text())

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -130,7 +131,14 @@ status:
 
 // classYAML is a ClusterClass with the versions that it lists.
 func classYAML(name string, versions ...string) string {
-	text := model.ExampleObject(wellknown.ClusterAPIV1Beta2, "ClusterClass", name, "spec:\n  workers:\n")
+	text := model.ExampleObject(wellknown.ClusterAPIV1Beta2, "ClusterClass", name, `spec:
+  infrastructure:
+    templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerClusterTemplate, name: cluster}
+  controlPlane:
+    templateRef: {apiVersion: controlplane.cluster.x-k8s.io/v1beta2, kind: KubeadmControlPlaneTemplate, name: control-plane}
+  workers:
+`)
+	templateKinds := map[plan.Lane]string{MachineDeployment: "DockerMachineTemplate", MachinePool: "DockerMachinePoolTemplate"}
 	for _, kind := range workerKinds {
 		text += "    " + kind.listField + `:
     - class: workers
@@ -139,6 +147,8 @@ func classYAML(name string, versions ...string) string {
           apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
           kind: KubeadmConfigTemplate
           name: workers
+      infrastructure:
+        templateRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: ` + templateKinds[kind.Lane] + `, name: workers}
 `
 	}
 	if len(versions) > 0 {

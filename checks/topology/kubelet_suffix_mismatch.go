@@ -21,5 +21,5 @@ var kubeletSuffix = Rule{Meta: model.Meta{
 	}
 	f := c.poolFinding(p, c.New.version.Value, "Cluster API treats %s as still upgrading, only because its kubelets report %s instead of %s. The versions are compared as text, "+
 		"so waiting does not help", p, p.worker.kubeletVersionWithOtherSuffix(), p.worker.versionText())
-	out.Report(withAdvice(f, "use a release of Cluster API that ignores the suffix, or make sure that every Node has finished upgrading, and skip the check by annotating the Cluster with %s", skipVersionAnnotation))
+	out.Report(f) // If that refuses the change, the error has the advice.
 })}

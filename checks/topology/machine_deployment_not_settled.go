@@ -11,7 +11,7 @@ var machineDeploymentNotSettled = Rule{Meta: model.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.32.3", "md-0"), cluster("v1.32.1", "md-0"), workerYAML("md-0", "v1.31.4")),
 	Passes: updateExample(cluster("v1.32.3", "md-0"), cluster("v1.32.1", "md-0"), workerYAML("md-0", "v1.32.1")),
-}, Check: reportRefusals(machineDeploymentNotSettledID, "wait until the pool runs the Cluster's current version; if an annotation defers the pool's upgrade, remove the annotation first", func(c *Change, out *model.Sink) {
+}, Check: reportRefusals(machineDeploymentNotSettledID, func(c *Change, out *model.Sink) {
 	if c.hadPoolOfKind(MachineDeployment) {
 		c.noteUnknownStability(out)
 	}

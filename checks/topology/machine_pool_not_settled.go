@@ -11,7 +11,7 @@ var machinePoolNotSettled = Rule{Meta: model.Meta{
 	Source: "webhooks and topology controller of Cluster API",
 	Fails:  updateExample(cluster("v1.32.3", "mp-0"), cluster("v1.32.1", "mp-0"), workerYAML("mp-0", "v1.31.4")),
 	Passes: updateExample(cluster("v1.32.3", "mp-0"), cluster("v1.32.1", "mp-0"), workerYAML("mp-0", "v1.32.1")),
-}, Check: reportRefusals(machinePoolNotSettledID, "wait until the pool runs the Cluster's current version, and then apply the new version", func(c *Change, out *model.Sink) {
+}, Check: reportRefusals(machinePoolNotSettledID, func(c *Change, out *model.Sink) {
 	if c.hadPoolOfKind(MachinePool) {
 		c.noteUnknownStability(out)
 		c.noteMissingKubelets(out)

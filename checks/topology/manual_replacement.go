@@ -5,6 +5,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 )
 
+const pausedReason = "paused"
+
 // manualReplacement says why a pool's machines must be replaced by hand (paused or OnDelete), and where
 // that is set. The reason is empty if a controller replaces them. The entry takes precedence over the
 // class, and the class over the existing object.
@@ -13,7 +15,7 @@ func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
 		return model.Value{}, ""
 	}
 	if v := poolspec.PauseAnnotation(p.New.Value); v.Present() {
-		return v, "paused"
+		return v, pausedReason
 	}
 	sources := []model.Value{p.New.Value}
 	if c.class != nil {
@@ -21,7 +23,7 @@ func (c *Change) manualReplacement(p *Pool) (at model.Value, reason string) {
 	}
 	if p.worker != nil {
 		if poolspec.OwnPause(p.worker.Object).Active() {
-			return model.Value{}, "paused"
+			return model.Value{}, pausedReason
 		}
 		sources = append(sources, p.worker.Get("spec"))
 	}

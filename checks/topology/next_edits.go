@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -28,10 +29,40 @@ func (c *Change) nextEdits(findings []model.Finding) []string {
 	if len(unavoidable) > 0 {
 		return lists.Map(unavoidable, fixErrorStep)
 	}
-	if !c.plannerRan {
+	if !c.plannerRan || c.neverSettles() { // Each step of a sequence waits for the Cluster to settle.
 		return nil
 	}
-	return plan.Sentences(plan.NextEdits(c.planInputOrZero(), c.stability.isStable()))
+
+	conditionBlocksPins := c.editsPins() && c.stability.conditionReason != ""
+	edits := plan.NextEdits(c.planInputOrZero(), c.stability.isStable() && !conditionBlocksPins)
+	if len(edits) == 1 && c.equalsEdit(edits[0]) {
+		return nil // The planner does not know the reason for the refusal.
+	}
+	return plan.Sentences(edits)
+}
+
+// equalsEdit reports whether an edit is the change itself.
+func (c *Change) equalsEdit(edit plan.Edit) bool {
+	if edit.Create {
+		return len(edit.Pins) == 0
+	}
+	if edit.Wait || len(edit.Release) > 0 {
+		return false
+	}
+
+	topologyVersion := edit.Version.Version
+	if topologyVersion.IsZero() {
+		topologyVersion = c.From()
+	}
+	getsOtherPin := func(p *Pool) bool {
+		for _, pin := range edit.Pins {
+			if slices.Contains(pin.Pools, p.String()) {
+				return !version.SameText(pin.To.Version, p.pin)
+			}
+		}
+		return p.isPinEdited()
+	}
+	return version.SameText(topologyVersion, c.To()) && !slices.ContainsFunc(c.Pools, getsOtherPin)
 }
 
 func fixErrorStep(f model.Finding) string {
@@ -45,18 +76,19 @@ func fixErrorStep(f model.Finding) string {
 	return text
 }
 
-// withConsistentAdvice rewrites the advice for a refused change that edits both the topology version and
-// a pool's pinned version. Each rule sees only its own fault, so one could say to raise the pin
-// first, and another to upgrade first. nextEdits is the sequence that avoids all faults.
+// withConsistentAdvice rewrites advice that concerns both the topology version and a pool's pinned
+// version. Each rule sees only its own fault, so one could say to raise the pin first, and another to
+// upgrade first. nextEdits is the sequence that avoids all faults.
 func (c *Change) withConsistentAdvice(findings []model.Finding, nextEdits []string) []model.Finding {
-	if !c.changesVersion() || !c.editsPins() {
-		return findings
-	}
+	editsBoth := c.changesVersion() && c.editsPins()
 	hasSequence := len(nextEdits) > 0 && !slices.ContainsFunc(findings, isUnavoidableError)
 
 	return lists.Map(findings, func(f model.Finding) model.Finding {
 		warnsOfOrder := f.Rule == withTopologyChangeID || f.Rule == firstPinRollsID
+		advisesBoth := f.Rule == skewPinnedWorker.ID || f.Rule == pinAboveControlPlane.ID
 		switch {
+		case !editsBoth && !advisesBoth:
+			return f
 		case hasSequence && (warnsOfOrder || isRefusal(f)):
 			f.Fix = model.NewFix(lists.Map(nextEdits, asStep)...)
 		case warnsOfOrder:

@@ -23,6 +23,8 @@ const (
 type refusal struct {
 	rule string
 	text string
+	// advice says how to lift this refusal.
+	advice string
 	// subject names the pool that is at fault, if any, and order sorts its finding among those of other pools.
 	subject string
 	order   int
@@ -47,17 +49,19 @@ func (c *Change) stabilityRefusals() []refusal {
 
 	var out []refusal
 	if c.stability.controlPlaneReason != "" {
-		out = append(out, refusal{rule: controlPlaneNotSettledID, text: prefix + c.stability.controlPlaneReason})
+		out = append(out, refusal{rule: controlPlaneNotSettledID, text: prefix + c.stability.controlPlaneReason, advice: c.unsettledControlPlaneAdvice()})
 	}
 	for _, p := range c.Pools {
 		if reason := c.stability.poolReasons[p]; reason != "" {
-			out = append(out, refusal{rule: notSettledRuleID(p.Lane), subject: p.String(), order: p.order, text: prefix + p.String() + " " + reason})
+			text := prefix + p.String() + " " + reason
+			out = append(out, refusal{rule: notSettledRuleID(p.Lane), subject: p.String(), order: p.order, text: text, advice: c.unsettledPoolAdvice(p)})
 		}
 	}
 	afterAllPools := len(c.Pools) + 1
 	for _, orphan := range c.stability.orphans {
 		text := prefix + orphan.String() + ", which has been removed from spec.topology, " + orphan.reason
-		out = append(out, refusal{rule: notSettledRuleID(orphan.kind), subject: orphan.String(), order: afterAllPools, text: text})
+		advice := "wait until Cluster API has deleted the pool, and then apply the new version"
+		out = append(out, refusal{rule: notSettledRuleID(orphan.kind), subject: orphan.String(), order: afterAllPools, text: text, advice: advice})
 	}
 	return out
 }
@@ -77,7 +81,7 @@ func (c *Change) bypassesVersionChecks() bool {
 
 // reportRefusals returns a rule body that reports those of c.versionRefusals that have the rule's id.
 // If the version changes, it first calls noteMissingInput, which says what the check could not see.
-func reportRefusals(id, advice string, noteMissingInput ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
+func reportRefusals(id string, noteMissingInput ...func(*Change, *model.Sink)) func(*Change, *model.Sink) {
 	return func(c *Change, out *model.Sink) {
 		for _, addNote := range noteMissingInput {
 			if c.changesVersion() {
@@ -93,7 +97,7 @@ func reportRefusals(id, advice string, noteMissingInput ...func(*Change, *model.
 			}
 			f := c.newFinding(c.New.version.Value, "%s", r.text)
 			f.Subject, f.Order = r.subject, r.order
-			f.Fix = &model.Fix{Description: advice}
+			f.Fix = &model.Fix{Description: r.advice}
 			out.Report(f)
 		}
 	}

@@ -20,7 +20,7 @@ var versionCeiling = Rule{Meta: model.Meta{
 	Passes: updateExample(cluster("v1.32.99", "md-0"), cluster("v1.31.4", "md-0"), classYAML(sampleClass)),
 }, Check: func(c *Change, out *model.Sink) {
 	if c.newestCAPIRelease.LacksChainedUpgrades() {
-		reportRefusals(ceilingID, "upgrade the Cluster to the next minor version first, or upgrade Cluster API to v1.12 or later")(c, out)
+		reportRefusals(ceilingID)(c, out)
 		return
 	}
 	if c.changesVersion() && c.class == nil && c.beyondNextMinor() {
@@ -29,24 +29,27 @@ var versionCeiling = Rule{Meta: model.Meta{
 	if c.changesVersion() && c.class != nil && c.class.hasPlanExtension {
 		out.Skip(c.planExtensionNote())
 	}
-	reportRefusals(ceilingID, "upgrade the Cluster to the next minor version first, or list the intermediate versions in kubernetesVersions of the ClusterClass")(c, out)
+	reportRefusals(ceilingID)(c, out)
 }}
 
 // minorSkipRefusal refuses an upgrade beyond the next minor, unless the class allows a chained upgrade.
 // If the class is unknown, it refuses only another major, and the rule classDecides warns about the rest.
 func (c *Change) minorSkipRefusal() *refusal {
-	switch {
-	case !c.beyondNextMinor():
+	if !c.beyondNextMinor() {
 		return nil
+	}
+
+	advice := "upgrade the Cluster to " + version.MinorOf(c.From().Major(), c.From().Minor()+1) + " first, and continue once that upgrade has finished"
+	switch {
 	case c.class == nil && !version.SameMajor(c.From(), c.To()):
-		return &refusal{rule: ceilingID, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
+		return &refusal{rule: ceilingID, advice: advice, text: fmt.Sprintf("%s has a different major version than %s, and major upgrades are not supported", c.To(), c.From())}
 	case c.newestCAPIRelease.LacksChainedUpgrades():
-		return &refusal{rule: ceilingID, text: fmt.Sprintf(
+		return &refusal{rule: ceilingID, advice: advice, text: fmt.Sprintf(
 			"%s is more than one minor version above %s, and %s cannot upgrade through several minor versions in one change; that needs v1.12 or later", c.To(), c.From(), c.newestCAPIRelease)}
 	case c.class == nil, len(c.class.versions) > 0, c.class.hasPlanExtension: // the class may allow a chained upgrade
 		return nil
 	}
-	return &refusal{rule: ceilingID, text: fmt.Sprintf(
+	return &refusal{rule: ceilingID, advice: advice, text: fmt.Sprintf(
 		"%s is more than one minor version above %s, and ClusterClass %s lists no kubernetesVersions through which Cluster API could upgrade in steps", c.To(), c.From(), c.class.Name)}
 }
 

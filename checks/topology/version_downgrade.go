@@ -18,12 +18,13 @@ var versionDowngrade = Rule{Meta: model.Meta{
 	Passes: updateExample(cluster("v1.32.1", "md-0"), cluster("v1.31.4", "md-0")),
 }, Check: func(c *Change, out *model.Sink) {
 	c.noteInvalidOldVersions(out)
-	reportRefusals(downgradeID, "keep the current version, or use a newer one")(c, out)
+	reportRefusals(downgradeID)(c, out)
 }}
 
 func (c *Change) downgradeRefusal() *refusal {
 	if !version.Older(c.To(), c.From(), version.CoreOnly) {
 		return nil
 	}
-	return &refusal{rule: downgradeID, text: fmt.Sprintf("the Cluster's version cannot be downgraded from %s to %s", c.From(), c.To())}
+	advice := fmt.Sprintf("keep spec.topology.version at %s, or use a newer version", c.From())
+	return &refusal{rule: downgradeID, advice: advice, text: fmt.Sprintf("the Cluster's version cannot be downgraded from %s to %s", c.From(), c.To())}
 }

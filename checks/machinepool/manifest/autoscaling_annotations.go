@@ -46,4 +46,4 @@ const autoscalingAnnotationsExample = poolExample + `  annotations:
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "5"
 spec:
   clusterName: prod
-`
+` + templateExample

@@ -44,4 +44,4 @@ const clusterAutoscalerExample = autoscaledExample + `spec:
         apiGroup: infrastructure.cluster.x-k8s.io
         kind: TerraformMachinePool
         name: workers
-`
+` + bootstrapExample

@@ -17,6 +17,11 @@ metadata:
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size: "1"
     cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size: "5"
 `
+	// These end a pool's spec, its template or the template's spec with what admission requires.
+	templateExample  = "  template:\n" + machineExample
+	machineExample   = "    spec:\n      clusterName: prod\n" + bootstrapExample
+	bootstrapExample = "      bootstrap:\n        dataSecretName: workers-bootstrap\n"
+
 	groupExample = `apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1
 kind: TerraformMachinePool
 metadata:

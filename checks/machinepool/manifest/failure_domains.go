@@ -60,4 +60,4 @@ const failureDomainsExample = poolExample + `spec:
   failureDomains:
   - zone-a
   - ""
-`
+` + templateExample

@@ -38,4 +38,4 @@ func checkReplicasManagedBy(p *pool, out *model.Sink) {
 const replicasManagedByExample = autoscaledExample + `    cluster.x-k8s.io/replicas-managed-by: keda
 spec:
   clusterName: prod
-`
+` + templateExample

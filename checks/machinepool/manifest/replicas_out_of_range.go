@@ -40,4 +40,4 @@ const replicasOutOfRangeExample = poolExample + `  annotations:
 spec:
   clusterName: prod
   replicas: 1
-`
+` + templateExample

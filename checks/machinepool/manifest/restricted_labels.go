@@ -55,4 +55,4 @@ const restrictedLabelsExample = poolExample + `spec:
     metadata:
       labels:
         node-role.kubernetes.io/worker: ""
-`
+` + machineExample

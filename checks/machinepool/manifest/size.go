@@ -51,4 +51,4 @@ func checkSize(p *pool, out *model.Sink) {
 const sizeExample = poolExample + `spec:
   clusterName: prod
   replicas: 2001
-`
+` + templateExample

@@ -14,7 +14,7 @@ func taints() model.Rule[*Input] {
 			Source: "CAPTF MachinePool role, node_labels (input)",
 			CEL:    celTainted,
 			Fails:  createExample("pool.yaml", taintsExample),
-			Passes: createExample("pool.yaml", taintsExample, taintExample, " []"),
+			Passes: createExample("pool.yaml", taintsExample, taintsField, ""),
 		},
 		Check: eachPool(checkTaints),
 	}
@@ -34,10 +34,11 @@ const taintsExample = poolExample + `spec:
   template:
     spec:
       clusterName: prod
-      taints:` + taintExample + "\n"
+` + bootstrapExample + taintsField
 
-const taintExample = `
+const taintsField = `      taints:
       - key: dedicated
         value: gpu
         effect: NoSchedule
-        propagation: Always`
+        propagation: Always
+`

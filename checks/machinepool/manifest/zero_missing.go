@@ -45,7 +45,7 @@ const zeroMissingExample = poolExample + `spec:
         apiGroup: infrastructure.cluster.x-k8s.io
         kind: TerraformMachinePool
         name: workers
----
+` + bootstrapExample + `---
 ` + groupExample + `status:
   initialization:
     provisioned: true

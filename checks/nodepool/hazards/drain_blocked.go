@@ -17,7 +17,7 @@ var drainBlocked = model.Rule[*nodepool.Pool]{Meta: model.Meta{
 	Why: "Cluster API deletes a machine only after the pods on its node have been evicted. " +
 		"If a PodDisruptionBudget allows no eviction and the NodePool sets no drain timeout, the rollout waits indefinitely. " +
 		"This rule reports a drain as soon as an eviction is refused, or when the drain has taken 15 minutes. In both cases, the pool's health becomes Stuck only after 15 minutes.",
-	Fix: "If an eviction is refused, add replicas to the application or relax its PodDisruptionBudget, unless an operator such as Longhorn or Rook manages that budget to protect data. Otherwise check the node and the pods that the message names. " +
+	Fix: "If an eviction is refused, add replicas to the application or relax its PodDisruptionBudget, unless an operator such as Longhorn or Rook manages that budget to protect data. Otherwise check the node and the pods that remain on it. " +
 		"To limit the wait, set spec.nodeDrainTimeout on the NodePool, but only if stopping the node's pods loses no data.",
 	Source: "Cluster API machine deletion: DrainingSucceeded (v1beta1), Deleting with reason DrainingNode (v1beta2)",
 	Fails: example("", sampleSettled+"---\n"+machineList+

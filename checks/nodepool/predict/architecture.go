@@ -22,7 +22,8 @@ func (s poolState) architectureErrors() []reconcile.Stop {
 	case "", "multi", arch:
 		return nil
 	}
-	return errorAt(reconcile.Architecture, at, "the pool's architecture is "+arch+", but the release of its HostedCluster is only for "+s.clusterArch)
+	return errorAt(reconcile.Architecture, at, "the pool's architecture is "+arch+", but the release of its HostedCluster is only for "+s.clusterArch,
+		"first move the HostedCluster to a release image whose tag ends in -multi, or create the pool with spec.arch "+s.clusterArch)
 }
 
 // validatedArchitectures are, by platform, those that the operator checks against the release. Others

@@ -17,8 +17,8 @@ import (
 func (l configList) validate(docs []document) []reconcile.Stop {
 	var stops []reconcile.Stop
 	for _, d := range docs {
-		if problem := l.problemOf(d); problem != "" {
-			stops = append(stops, reconcile.Stop{Step: l.step, At: d.ref, Message: problem})
+		if problem, advice := l.problemOf(d); problem != "" {
+			stops = append(stops, reconcile.Stop{Step: l.step, At: d.ref, Message: problem, Advice: advice})
 		}
 	}
 	return stops
@@ -26,30 +26,40 @@ func (l configList) validate(docs []document) []reconcile.Stop {
 
 // problemOf returns why the operator rejects a manifest, or "". It accepts unknown text, which is
 // encrypted or has placeholders.
-func (l configList) problemOf(d document) string {
+func (l configList) problemOf(d document) (problem, advice string) {
 	kind := d.kind()
 	name := d.ref.Text()
 	hasUnknownText := poolspec.IsUnknownText(d.raw)
 
 	switch {
 	case d.malformed:
-		return fmt.Sprintf("data.%s of ConfigMap %s is not valid YAML", l.key, name)
+		return fmt.Sprintf("data.%s of ConfigMap %s is not valid YAML", l.key, name), "correct the YAML in ConfigMap " + name + "; wrong indentation is the usual cause"
 	case kind == "" && hasUnknownText, poolspec.IsUnknownText(kind):
-		return ""
+		return "", ""
 	case kind == "":
-		return fmt.Sprintf("data.%s of ConfigMap %s has a document without a kind, such as a lone comment beside ---", l.key, name)
+		return fmt.Sprintf("data.%s of ConfigMap %s has a document without a kind, such as a lone comment beside ---", l.key, name),
+			"remove that document with its ---, or give it an apiVersion and a kind"
 	case !slices.Contains(l.kinds, kind):
-		return fmt.Sprintf("ConfigMap %s holds a %s, but spec.%s accepts only %s", name, kind, l.field, strings.Join(l.kinds, ", "))
+		return fmt.Sprintf("ConfigMap %s holds a %s, but spec.%s accepts only %s", name, kind, l.field, strings.Join(l.kinds, ", ")), misplacedKindAdvice(kind, name)
 	}
 
-	problem := manifestTypes[kind].problemOf(d, l.decodesStrictly())
+	problem = manifestTypes[kind].problemOf(d, l.decodesStrictly())
 	if problem == "" && !hasUnknownText {
 		problem = profileProblem(d)
 	}
 	if problem == "" {
-		return ""
+		return "", ""
 	}
-	return fmt.Sprintf("in the %s of ConfigMap %s, %s", kind, name, problem)
+	return fmt.Sprintf("in the %s of ConfigMap %s, %s", kind, name, problem), "correct the " + kind + " in data." + l.key + " of ConfigMap " + name
+}
+
+func misplacedKindAdvice(kind, configMap string) string {
+	for _, list := range []configList{machineConfigs, tuningConfigs} {
+		if slices.Contains(list.kinds, kind) {
+			return "move the " + kind + " to data." + list.key + " of a ConfigMap that spec." + list.field + " lists"
+		}
+	}
+	return "remove the " + kind + " from ConfigMap " + configMap + ", or correct its kind"
 }
 
 func (t manifestType) problemOf(d document, strict bool) string {

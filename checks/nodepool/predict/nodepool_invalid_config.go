@@ -15,13 +15,15 @@ var invalidConfig = model.Rule[*Input]{Meta: model.Meta{
 	ID: "pin/nodepool-invalid-config", Severity: model.Error, Assumes: model.AssumesTables, RefusedBy: model.RefusedByController,
 	Title:  "The HyperShift operator rejects the NodePool's configuration",
 	Why:    "The API server accepts the change, but the HyperShift operator stops reconciling a pool whose configuration is invalid. Rollouts and scaling wait until you correct the configuration.",
-	Fix:    "Correct the field or ConfigMap that the message names.",
+	Fix:    "Correct the NodePool, or the ConfigMap or Secret that it refers to. The operator then resumes by itself.",
 	Source: "HyperShift operator: the steps of the NodePool reconcile",
 	Fails:  example(samplePool+"  osImageStream:\n    name: rhel-10\n", samplePool),
 	Passes: example(samplePool+"  osImageStream:\n    name: rhel-9\n", samplePool),
 }, Check: eachPool(func(p *pool, out *model.Sink) {
 	for _, e := range p.newReconcileErrors {
-		out.Report(p.finding(e.At, "%s, so the HyperShift operator stops reconciling the pool", e.Message))
+		f := p.finding(e.At, "%s, so the HyperShift operator stops reconciling the pool", e.Message)
+		f.Fix = &model.Fix{Description: e.Advice}
+		out.Report(f)
 	}
 })}
 
@@ -97,9 +99,10 @@ func (s poolState) osStreamErrors(configs []document) []reconcile.Stop {
 	case stream.Text() != newerStream: // only rhel-10 has requirements
 		return nil
 	case !release.IsZero() && release.Major() < 5:
-		return errorAt(reconcile.Config, stream, "OS stream rhel-10 requires release 5.0 or later")
+		return errorAt(reconcile.Config, stream, "OS stream rhel-10 requires release 5.0 or later", "use the stream rhel-9 until the pool runs release 5.0")
 	case usesRunc(configs):
-		return errorAt(reconcile.Config, stream, "OS stream rhel-10 does not support the runc runtime that spec.config selects")
+		return errorAt(reconcile.Config, stream, "OS stream rhel-10 does not support the runc runtime that spec.config selects",
+			"set defaultRuntime to crun in the ContainerRuntimeConfig")
 	}
 	return nil
 }
@@ -112,15 +115,18 @@ func tuningErrors(configs, tunings []document) []reconcile.Stop {
 
 	switch {
 	case len(profiles) > 1:
-		return errorAt(reconcile.Tuning, profiles[1].ref, "spec.tuningConfig holds more than one PerformanceProfile")
+		return errorAt(reconcile.Tuning, profiles[1].ref, "spec.tuningConfig holds more than one PerformanceProfile",
+			"keep one PerformanceProfile, and create another NodePool for each further one")
 	case len(kubelets) > 1:
-		return errorAt(reconcile.Tuning, kubelets[1].ref, "spec.config holds more than one KubeletConfig")
+		return errorAt(reconcile.Tuning, kubelets[1].ref, "spec.config holds more than one KubeletConfig",
+			"merge their settings into one KubeletConfig")
 	case len(kubelets) == 1 && len(profiles) == 1:
-		return errorAt(reconcile.Tuning, kubelets[0].ref, "spec.config holds a KubeletConfig, and the PerformanceProfile generates a second one")
+		return errorAt(reconcile.Tuning, kubelets[0].ref, "spec.config holds a KubeletConfig, and the PerformanceProfile generates a second one",
+			"remove the KubeletConfig, and put its settings as JSON into the PerformanceProfile's annotation kubeletconfig.experimental")
 	}
 	return nil
 }
 
-func errorAt(step reconcile.Step, at model.Value, message string) []reconcile.Stop {
-	return []reconcile.Stop{{Step: step, At: at, Message: message}}
+func errorAt(step reconcile.Step, at model.Value, message, advice string) []reconcile.Stop {
+	return []reconcile.Stop{{Step: step, At: at, Message: message, Advice: advice}}
 }

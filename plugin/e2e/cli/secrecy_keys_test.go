@@ -120,7 +120,7 @@ func TestSnapshotComparesTokenKeysWithoutStoringThem(t *testing.T) {
 			const check = "check -f - --base old.yaml --fail-on warning"
 			same := program.RunPiped(t, snapshot, check)
 			assert.Equal(t, program.ExitOK, same.Code)
-			assert.Contains(t, same.Stdout, "Not affected as far as is known: 1 Cluster")
+			assert.Contains(t, same.Stdout, "Nothing rolls in 1 Cluster as far as is known")
 
 			inKeyedFiles(t, strings.ReplaceAll(token, keyTrace, "other1"))
 			assert.Equal(t, program.ExitFindings, program.RunPiped(t, snapshot, check).Code, "another token is an edit of the template")
@@ -199,7 +199,7 @@ func TestSnapshotComparesSecretKeysWithoutStoringThem(t *testing.T) {
 				for _, check := range []string{"check -f - --base old.yaml", "check -f old.yaml --base -"} {
 					same := program.RunPiped(t, snapshot, check+" --no-rollout")
 					assert.Equal(t, program.ExitOK, same.Code, same.Stdout)
-					assert.Contains(t, same.Stdout, "Not affected as far as is known: 1 Cluster")
+					assert.Contains(t, same.Stdout, "Nothing rolls in 1 Cluster as far as is known")
 				}
 				other := program.RunPiped(t, snapshot, "check -f - --base other.yaml --fail-on warning")
 				assert.Equal(t, program.ExitFindings, other.Code, "another key is an edit of the template")

@@ -61,6 +61,13 @@ func TestExamples(t *testing.T) {
 			} else {
 				assert.NotContains(t, string(out), m.ID)
 			}
+
+			// A reader who copies the example must not get another error instead.
+			if isJSON && strings.HasPrefix(m.Passes.Args, "check ") {
+				var report struct{ Summary struct{ Errors int } }
+				require.NoError(t, json.Unmarshal(out, &report))
+				assert.Zero(t, report.Summary.Errors, "%s", out)
+			}
 		})
 	}
 }

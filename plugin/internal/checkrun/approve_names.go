@@ -35,7 +35,7 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 
 	// An unchanged release can be the cause too, as when it has the NodePools of an edited HostedCluster.
 	hasOtherCause := slices.ContainsFunc(unknown, func(f model.Finding) bool {
-		return !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
+		return !reportsPossibleDeletion(f) && !slices.ContainsFunc(evaluation.Gaps, func(g evaluate.Gap) bool { return g.Causes(&f) })
 	})
 	if all := req.quotedUnitNames(missing); hasOtherCause && (req.Policy.options.Fetch || len(all)-len(names) <= maxUnchangedNames) {
 		names = all
@@ -48,6 +48,11 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 		return nil
 	}
 	return append(names, workdir.ShellQuote(EverythingElse))
+}
+
+// reportsPossibleDeletion is true for a pool that may be pruned, which approve sees with any charts.
+func reportsPossibleDeletion(f model.Finding) bool {
+	return f.Fix != nil && slices.ContainsFunc(f.Fix.Remedies, func(r model.Remedy) bool { return r.Kind == model.RemedyKeepPool })
 }
 
 // quotedUnitNames leaves out a name that has a secret, or that approve would take for POOL@DIGEST.

@@ -3,28 +3,47 @@ package checkrun
 import (
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
 // noteDownloads notes which downloads failed, what version ranges and branches were resolved to, and which
 // hosts were refused.
-func noteDownloads(doc *report.Check, client *fetch.Client, gaps []evaluate.Gap) {
+func noteDownloads(doc *report.Check, client *fetch.Client, change *pipeline.Change, gaps []evaluate.Gap) {
 	doc.AddNotes(failedDownloadNotes(client.Failures(), gaps))
 
+	addOns := addOnCharts(change)
+	isRoutine := func(r fetch.Resolution) bool { return r.Outage == "" && addOns[path.Base(r.Source)] }
+	addNotesAt(doc, placement.WideNotes, lists.Map(lists.Filter(client.Resolved(), isRoutine), resolutionNote))
+
 	// A report shortens a long series of notes, which must not hide an outage among ordinary resolutions.
-	for _, series := range lists.GroupBy(client.Resolved(), func(r fetch.Resolution) bool { return r.Outage != "" }) {
+	for _, series := range lists.GroupBy(slices.DeleteFunc(client.Resolved(), isRoutine), func(r fetch.Resolution) bool { return r.Outage != "" }) {
 		doc.AddNotes(lists.Map(series, resolutionNote))
 	}
 	if hosts := client.Refused(); len(hosts) > 0 {
 		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
 	}
+}
+
+// addOnCharts is true for the name of each chart of which no release may have a cluster, a pool or a template.
+func addOnCharts(change *pipeline.Change) map[string]bool {
+	addOns := map[string]bool{}
+	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
+		if soFar, seen := addOns[u.Chart]; soFar || !seen {
+			addOns[u.Chart] = !u.Content.Has(manifest.Clusters | manifest.Machines)
+		}
+	}
+	return addOns
 }
 
 // failedDownloadNotes leaves out the failures that block the change, since the report has those already.
@@ -37,7 +56,7 @@ func failedDownloadNotes(failures []*fetch.Failure, gaps []evaluate.Gap) []strin
 }
 
 func resolutionNote(r fetch.Resolution) string {
-	note := fmt.Sprintf("%s %s was resolved to %s for both the base and the change", r.Source, r.Requested, r.Resolved)
+	note := fmt.Sprintf("%s %s was resolved to %s", r.Source, r.Requested, r.Resolved)
 	if r.Cached {
 		note += " (cached from an earlier run)"
 	}

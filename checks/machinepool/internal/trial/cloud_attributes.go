@@ -17,6 +17,8 @@ import (
 // machines that a data source finds. It returns nil if they are not simulated, and so stay unknown.
 func (s *scope) cloudAttributes(resource *Resource, n int) map[string]cty.Value {
 	switch {
+	case resource.Declared.Type == "aws_region" && s.run.evaluator.region != "":
+		return regionAttributes(s.run.evaluator.region)
 	case resource.Declared.Mode == module.DataRead:
 		if answer := s.run.dataSourceAttributes(resource); answer != nil {
 			return answer

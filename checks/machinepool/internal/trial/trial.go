@@ -45,6 +45,8 @@ type Evaluator struct {
 	assumeUnknownBlocksExist bool
 	// assumedMemberListings are data sources that find all machines of the pool, whatever their filters.
 	assumedMemberListings []*module.Resource
+	// region is set only by InRegion.
+	region string
 }
 
 // New returns an Evaluator for a module.

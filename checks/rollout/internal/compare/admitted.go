@@ -22,7 +22,7 @@ func acceptedRefusalNote(o *model.Object) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID:      "unaccounted",
 		Because: "the refusal of " + o.Kind + " " + o.Name + " is suppressed, and it is unknown what a cluster that takes the change does",
-		How:     "review the change and approve it",
+		How:     model.ReviewAdvice,
 	}
 }
 

@@ -40,7 +40,7 @@ func (m *assessment) compareWithProvider(p *pool, c *providerChange) outcome {
 		if len(causes) > 0 {
 			field = causes[0].Path
 		}
-		result = result.inDoubt(unknownEffectNote(p.title(), field))
+		result = result.inDoubt(unknownEffectNote(p.title(), c.description.Name, field))
 	case prediction.Rolls():
 		result = replaces(strategyOf(prediction), causes)
 	}
@@ -125,9 +125,9 @@ func manualRolloutNote(pool, reason string) model.NotEvaluated {
 	}
 }
 
-func unknownEffectNote(pool, field string) model.NotEvaluated {
+func unknownEffectNote(pool, kind, field string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: "provider", Because: "it is unknown whether changing " + field + " replaces the machines of " + pool,
-		How: "check the provider's documentation",
+		How: "look up " + field + " in the provider's documentation of " + kind + ", or try the edit on a test cluster",
 	}
 }

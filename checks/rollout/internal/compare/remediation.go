@@ -18,7 +18,7 @@ import (
 //   - the RemediateAnnotation in a machine template, from which it is copied to every Machine.
 type RemediationTrigger struct {
 	model.Value
-	Why string
+	Why, Advice string
 }
 
 // Labels and annotations of Machines.
@@ -48,6 +48,16 @@ func isHealthy(c engine.Condition) bool {
 }
 
 const annotationReason = "the annotation " + RemediateAnnotation + " is copied to every Machine"
+
+const annotationAdvice = "remove the annotation from the template; to replace all machines once, set rollout.after (rolloutAfter in v1beta1) instead"
+
+func conditionAdvice(c engine.Condition) string {
+	unhealthy := "True"
+	if c.Status == unhealthy {
+		unhealthy = "False"
+	}
+	return "list the condition " + c.Type + ` with the status "` + unhealthy + `"`
+}
 
 func conditionReason(c engine.Condition) string {
 	return "the condition " + c.Type + "=" + c.Status + " is listed as unhealthy, although it is normal for a healthy machine"
@@ -101,12 +111,12 @@ func findTriggers(v model.Value) []RemediationTrigger {
 		case "variables", "patches": // their effect shows in the generated objects
 		case "annotations":
 			if annotation := field.Get(RemediateAnnotation); annotation.Exists() {
-				out = append(out, RemediationTrigger{annotation, annotationReason})
+				out = append(out, RemediationTrigger{annotation, annotationReason, annotationAdvice})
 			}
 		case "unhealthyConditions", "unhealthyNodeConditions", "unhealthyMachineConditions":
 			for _, item := range field.Items() {
 				if c := (engine.Condition{Type: item.Get("type").Text(), Status: item.Get("status").Text()}); isHealthy(c) {
-					out = append(out, RemediationTrigger{item, conditionReason(c)})
+					out = append(out, RemediationTrigger{item, conditionReason(c), conditionAdvice(c)})
 				}
 			}
 		default:

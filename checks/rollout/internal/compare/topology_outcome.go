@@ -115,7 +115,7 @@ func (t *topology) comparePool(p *pool, before, after engine.Made) outcome {
 	if comparison.replaces {
 		return t.replacementOutcome(p, comparison, before, after)
 	}
-	return t.outcomeWithoutReplacingEdit(p, comparison, fixedImageField)
+	return t.outcomeWithoutReplacingEdit(p, comparison, after, fixedImageField)
 }
 
 // replacementOutcome is the outcome of a pool that rolls. For the report, it records in p how the templates
@@ -127,11 +127,12 @@ func (t *topology) replacementOutcome(p *pool, comparison generatedComparison, b
 }
 
 // outcomeWithoutReplacingEdit decides between "unchanged" and "unknown" if no edit is known to replace machines.
-func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComparison, fixedImageField string) outcome {
+func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComparison, after engine.Made, fixedImageField string) outcome {
 	mayCatchUpOnUpgrade := t.deferrals[p.key] == resumedMaybeBehind && fixedImageField == ""
 	switch {
 	case comparison.mayReplace:
-		return t.withCausesAndSchedule(unknown(unknownEffectNote(p.title(), "these settings")), p, comparison)
+		_, providerKind := provider.GroupKind(p.providerState(after, after.Object).Object)
+		return t.withCausesAndSchedule(unknown(unknownEffectNote(p.title(), providerKind, "these settings")), p, comparison)
 	case mayCatchUpOnUpgrade:
 		return t.withCausesAndSchedule(unknown(model.NotEvaluated{
 			ID:      "machines",

@@ -73,13 +73,14 @@ func reportConflict(p compare.Pool, c argumentConflict, out *model.Sink) {
 // conflictFinding returns the finding for a conflict. source is the object that sets the argument, or nil
 // if that is unknown, and at is the argument in it.
 func conflictFinding(p compare.Pool, c argumentConflict, source *model.Object, at model.Value) model.Finding {
-	outcome := c.outcome(p)
-	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", outcome, c, c.Advice))
-	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
-	f.Fix = &model.Fix{Description: "correct the argument as the message says, before you apply the change"}
-	if c.RefusedSince != 0 {
-		f.Fix.Description = "correct the argument as the message says, in the change that sets the new Kubernetes version or in an earlier change"
+	advice := c.Advice
+	if source != nil && source != p.Object {
+		advice = fmt.Sprintf("in %s %s, %s", source.Kind, source.Name, advice)
 	}
+	// The message ends in the advice too, because stored approvals depend on its text.
+	f := p.Finding(p.VersionField(), fmt.Sprintf("%s: %s; %s", c.outcome(p), c, advice))
+	f.Subject = strings.TrimSpace(f.Subject + " " + c.Setting())
+	f.Fix = model.NewFix(model.Remedy{Text: advice})
 	if !introducesConflict(p, c) {
 		f.Severity = model.Warning
 	}
@@ -89,10 +90,10 @@ func conflictFinding(p compare.Pool, c argumentConflict, source *model.Object, a
 		f.Field = at.Path()
 		f.Position = source.At(at)
 	case source != nil:
-		f.Message = fmt.Sprintf("%s: %s; in %s %s, %s", outcome, c, source.Kind, source.Name, c.Advice)
 		f.Related = []model.Related{{Subject: source.Kind + "/" + source.Name, Position: source.At(at), Message: "sets " + c.Name}}
 		if p.InTopology() && c.RefusedSince != 0 {
-			f.Fix.Description += ". If older Clusters of the ClusterClass still need the argument, set it in a patch whose enabledIf compares the Kubernetes version, so that only those Clusters get it"
+			const forOlderClusters = "if older Clusters of the ClusterClass still need the argument, set it in a patch whose enabledIf compares the Kubernetes version"
+			f.Fix = model.AppendRemedies(f.Fix, model.Remedy{Kind: model.RemedyCaveat, Text: forOlderClusters})
 		}
 	}
 	return f

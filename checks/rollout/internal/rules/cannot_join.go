@@ -18,7 +18,7 @@ var cannotJoin = Rule{Meta: model.Meta{
 		"Such a setting is an error if your change introduces it, and otherwise a warning. " +
 		"Other settings normally fail, and work only with a custom image, a script or a particular release of a provider. Examples are Flatcar without Ignition, JSON patches for Talos v1.12, and a file that is not mounted into kube-apiserver. " +
 		"The rule warns about a setting that normally fails, unless the pool already had that setting before your change.",
-	Fix:    "Make the edit that the finding names. If your image or scripts make the setting work, suppress the finding.",
+	Fix:    "Remove the setting, or replace it with one that the image and the bootstrap provider support. If your image or scripts make the setting work, suppress the finding.",
 	Source: "docs/providers.md lists each setting with its source",
 	Fails:  sample.Update(exampleOnAmazonLinux2023("EKSConfigTemplate"), exampleOnAmazonLinux2023("NodeadmConfigTemplate")),
 	Passes: sample.Update(exampleOnAmazonLinux2023("NodeadmConfigTemplate"), exampleOnAmazonLinux2023("EKSConfigTemplate")),

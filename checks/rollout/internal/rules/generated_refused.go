@@ -12,7 +12,7 @@ var generatedRefused = Rule{Meta: model.Meta{
 	Title: "An object that Cluster API generates from the Cluster would be refused",
 	Why: "Cluster API generates the control plane and the worker pools from a Cluster and its ClusterClass. The API server accepts this Cluster, but a webhook refuses one of the generated objects, or a patch of the ClusterClass cannot calculate its value, for example because the Cluster omits a variable. " +
 		"Every reconcile of the Cluster's topology then fails, which also blocks all other changes to the Cluster.",
-	Fix:    "Correct the field that the finding names. Its value comes from the Cluster's spec.topology, or from a template or patch of the ClusterClass.",
+	Fix:    "Correct the value of the refused field. It comes from the Cluster's spec.topology, or from a template or patch of the ClusterClass.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the generated objects; the providers' source",
 	Fails:  sample.Update([]string{sample.Cluster{Replicas: 4}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
 	Passes: sample.Update([]string{sample.Cluster{Replicas: 5}.YAML(), sample.Classes}, []string{sample.Cluster{}.YAML(), sample.Classes}),
@@ -40,7 +40,7 @@ func brokenPatchFinding(t compare.Topology, err error) model.Finding {
 
 func generatedRefusal(p compare.Pool, r engine.Refusal) model.Finding {
 	message := "the API server would accept the Cluster, but refuse the object that Cluster API generates for " + p.Title() + ": " + r.Field + ": " + r.Message
-	return p.Finding(sourceInCluster(p, r.Field), message)
+	return withAdvice(p.Finding(sourceInCluster(p, r.Field), message), generatedRefusalAdvice(p, r))
 }
 
 // sourceInCluster returns the Cluster's field that a generated field comes from, or else the pool's

@@ -27,6 +27,7 @@ var healthyRemediated = Rule{Meta: model.Meta{
 			out.Report(model.Finding{
 				Message: t.Why + ", so a MachineHealthCheck would treat every machine as unhealthy",
 				Object:  o.Ref(), Subject: t.Path(), Field: t.Path(), Position: o.At(t.Value),
+				Fix: &model.Fix{Description: t.Advice},
 			})
 		}
 	}

@@ -108,6 +108,9 @@ func imageFinding(p compare.Pool, step upgradeStep, field, image string) model.F
 	spec := step.machine
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s would boot %s (see %s in the %s)", describeMachinesAt(p, step), image, field, spec.Infrastructure.Kind))
 	f.Fix = &model.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
+	if isDowngrade(p.Before().Version, spec.Version) { // An older image would complete a downgrade that may be an accident.
+		f.Fix.Description = "keep the version at " + p.Before().Version.String() + "; only if you intend the downgrade, " + f.Fix.Description
+	}
 	if o := spec.Infrastructure.Manifest; o != nil {
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Follow(field)), Message: "the image"}}
 	}

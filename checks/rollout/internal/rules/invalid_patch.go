@@ -17,7 +17,7 @@ var invalidPatch = Rule{Meta: model.Meta{
 	Why: "The API server does not parse patches that are embedded as text, so it accepts invalid YAML. The bootstrap provider or the new machine then fails, and the rollout waits forever. " +
 		"The rule reads the files in kubeadm's patch directory, Talos patches, the drop-in files of RKE2 and k3s, and additional Ignition and cloud-init configurations. " +
 		"The rule skips a patch whose lines depend on a variable or a template.",
-	Fix:    "Correct the YAML in the field that the finding names. Wrong indentation is the usual cause.",
+	Fix:    "Correct the YAML of the patch. Wrong indentation is the usual cause.",
 	Source: "cmd/kubeadm/app/util/patches of Kubernetes; pkg/machinery/config/configpatcher of Talos",
 	Fails:  sample.Update(exampleWithKubeletPatch("maxPods: 200\n  podPidsLimit: 4096\n"), exampleWithKubeletPatch("maxPods: 200\n")),
 	Passes: sample.Update(exampleWithKubeletPatch("maxPods: 200\npodPidsLimit: 4096\n"), exampleWithKubeletPatch("maxPods: 200\n")),
@@ -56,7 +56,7 @@ func invalidPatchFinding(p compare.Pool, step upgradeStep, text provider.Invalid
 
 	f := p.Finding(p.VersionField(), outcome+": "+text.Field+" of "+configTitle+" "+text.Problem)
 	f.Subject = strings.TrimSpace(f.Subject + " " + text.Field)
-	f.Fix = &model.Fix{Description: "correct the text in that field before you apply the change"}
+	f.Fix = &model.Fix{Description: "correct the YAML in " + text.Field + "; wrong indentation is the usual cause"}
 	if config == nil {
 		return f
 	}

@@ -60,6 +60,7 @@ func skewFinding(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s would be at %s while its control plane %s %s, which violates the Kubernetes version skew policy", p.Kind, p.Name, poolVersion, verb, controlPlaneVersion))
 	f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: relatedMessage}}
+	f.Fix = skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: version.MaxSkew})
 	if p.Old != nil && !change.ChangesVersion(p.Object) {
 		f.Severity = model.Warning
 	}
@@ -68,6 +69,28 @@ func skewFinding(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 		f.Severity = model.Warning
 	}
 	return f, true
+}
+
+// skew has the versions after the change, and the number of minors by which the pool may be behind.
+type skew struct {
+	pool, controlPlane version.Version
+	limit              int
+}
+
+func skewFix(change *compare.Change, controlPlane *model.Object, s skew) *model.Fix {
+	poolIsNewer := version.Newer(s.pool, s.controlPlane, version.IgnoreBuild)
+	oldestAllowed := version.MinorOf(s.controlPlane.Major(), max(0, s.controlPlane.Minor()-s.limit))
+
+	advice := "set the pool's version to at least " + oldestAllowed
+	switch {
+	case poolIsNewer && lowersVersion(change, controlPlane):
+		advice = "keep the control plane at " + versionBefore(change, controlPlane).String()
+	case poolIsNewer:
+		advice = fmt.Sprintf("upgrade the control plane first, one minor version at a time; until it runs %s, keep the pool at or below the control plane's version", s.pool)
+	case change.ChangesVersion(controlPlane):
+		advice += " first, and upgrade the control plane in a later change"
+	}
+	return &model.Fix{Description: advice}
 }
 
 // keepsBothVersions reports whether a pool exists, and neither it nor its control plane gets a new version.
@@ -101,6 +124,7 @@ func aksPatchAheadFinding(change *compare.Change, p compare.Pool) (model.Finding
 
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s would be at %s while its control plane is at %s, and AKS refuses a pool that is newer than its control plane, even by a patch version", p.Kind, p.Name, poolVersion, controlPlaneVersion))
 	f.Severity = model.Warning // an upgrade channel may have moved the control plane on
+	f.Fix = skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: version.MaxSkew})
 	f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "the control plane"}}
 	return f, true
 }
@@ -162,6 +186,7 @@ func rosaSkewFinding(change *compare.Change, p compare.Pool) (model.Finding, boo
 		Message: fmt.Sprintf("%s %s would be at %s while its control plane would be at %s, and ROSA does not reconcile a pool that is %s", infra.Kind, infra.Name, poolVersion, controlPlaneVersion, limit),
 		Object:  infra.Ref(), Field: at.Path(), Position: infra.At(at),
 		Related: []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "the control plane"}},
+		Fix:     skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: rosaSkew}),
 	}
 	if !poolChanges {
 		f.Severity = model.Warning

@@ -30,6 +30,10 @@ var raisedTogether = Rule{Meta: model.Meta{
 		return
 	}
 
+	if lowersVersion(change, controlPlane) {
+		return // That is no upgrade, and rollout/version-lowered reports it.
+	}
+
 	var f model.Finding
 	found := false
 	switch p.Kind {
@@ -42,6 +46,7 @@ var raisedTogether = Rule{Meta: model.Meta{
 
 	if found {
 		f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "the control plane, whose version changes too"}}
+		f.Fix = &model.Fix{Description: "upgrade the control plane first, and change the pool's version once that upgrade has finished"}
 		out.Report(f)
 	}
 })}

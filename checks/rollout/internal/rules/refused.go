@@ -2,7 +2,6 @@ package rules
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
@@ -21,13 +20,16 @@ var refused = Rule{Meta: model.Meta{
 		"It skips placeholders such as `${NAME}` and `<path:...>`, values that SOPS encrypts, and the CRD's validation rules that cover such values. " +
 		"If an object moves to another API version, `check` also skips the rules that compare a field with its old value. " +
 		"The built-in schemas omit most length limits and some of HyperShift's validation rules, and do not check that a new object has all required fields.",
-	Fix:    "Correct the field that the finding names.",
+	Fix:    "Give the refused field a valid value. If the field is immutable, restore it, and put the new value into a template or pool with a new name.",
 	Source: "the webhooks of Cluster API " + compare.ClusterAPI + ", run on the object; the CRDs; the sources of the providers",
 	Fails:  sample.Update([]string{sample.ControlPlane{Replicas: 4}.YAML()}, []string{sample.ControlPlane{}.YAML()}),
 	Passes: sample.Update([]string{sample.ControlPlane{Replicas: 5}.YAML()}, []string{sample.ControlPlane{}.YAML()}),
 }, Check: func(change *compare.Change, out *model.Sink) {
-	for _, r := range slices.Concat(change.Refusals(), change.RefusedDeletions()) {
-		out.Report(refusalFinding(r))
+	for _, r := range change.Refusals() {
+		out.Report(withAdvice(refusalFinding(r), refusalAdvice(change, r)))
+	}
+	for _, r := range change.RefusedDeletions() {
+		out.Report(withAdvice(refusalFinding(r), "keep "+r.Object.Kind+" "+r.Object.Name+", and remove it in a later change, once no Cluster uses it"))
 	}
 }}
 

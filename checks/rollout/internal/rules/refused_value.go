@@ -16,7 +16,7 @@ var refusedValue = Rule{Meta: model.Meta{
 		"kube-apiserver refuses an admission plugin that has been removed, even in the list of disabled plugins. " +
 		"Every component refuses a feature gate without a value, and a value that it cannot parse. Examples are a duration without a unit, a quantity such as 1GB, or a misspelled policy, eviction signal, taint effect or cipher suite. " +
 		conflictSeverity,
-	Fix: "Correct the value as the finding says. " +
+	Fix: "Use a value that the component accepts. " +
 		"For a node role, put the label on the Machines instead; Cluster API copies it to the Nodes. " +
 		"Before you raise the Kubernetes version, replace a built-in cloud provider with an external cloud-controller-manager. Remove an admission plugin once something else enforces its rules.",
 	Source: "the source of Kubernetes " + knownFlagVersions + ": cmd/kubelet/app/options, pkg/kubelet/kubelet.go and pkg/kubeapiserver/options",

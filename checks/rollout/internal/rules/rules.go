@@ -93,3 +93,8 @@ func oncePerSpec[T any](read func(*compare.MachineSpec) T) func(*compare.Machine
 		return found
 	}
 }
+
+func withAdvice(f model.Finding, advice string) model.Finding {
+	f.Fix = &model.Fix{Description: advice}
+	return f
+}

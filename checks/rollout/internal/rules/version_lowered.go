@@ -27,8 +27,32 @@ var versionLowered = Rule{Meta: model.Meta{
 		return
 	}
 
+	advice := "keep the version at " + from.Text() + ", unless you intend to roll the pool back"
+	if p.IsControlPlane() {
+		advice = "keep the version at " + from.Text() + ", because Kubernetes does not support downgrading a control plane"
+	}
 	out.Report(model.Finding{
 		Message: p.Kind + " " + p.Name + " would be downgraded from " + from.Text() + " to " + to.Text(),
 		Object:  p.Object.Ref(), Field: to.Path(), Position: p.Object.At(to),
+		Fix: &model.Fix{Description: advice},
 	})
 })}
+
+// isDowngrade is false if either version is unknown.
+func isDowngrade(from, to version.Version) bool {
+	return !from.IsZero() && !to.IsZero() && version.Older(to, from, version.BuildTags)
+}
+
+// lowersVersion reports whether the change downgrades a control plane or pool that has a manifest of its own.
+func lowersVersion(change *compare.Change, o *model.Object) bool {
+	return isDowngrade(versionBefore(change, o), compare.ParseVersion(compare.VersionOf(o)))
+}
+
+// versionBefore returns the zero version for an object that the change creates.
+func versionBefore(change *compare.Change, o *model.Object) version.Version {
+	old := change.Before.Find(o.GroupKind(), o.Namespace, o.Name)
+	if old == nil {
+		return version.Version{}
+	}
+	return compare.ParseVersion(compare.VersionOf(old))
+}

@@ -24,6 +24,9 @@ var versionWithoutImage = Rule{Meta: model.Meta{
 	v := p.VersionField()
 	f := p.Finding(v, fmt.Sprintf("%s changes to %s, but no instance would be replaced, because the image in %s stays the same", p.Title(), v.Text(), p.FixedImageField()))
 	f.Fix = &model.Fix{Description: "change the image together with the version"}
+	if old := p.Before().Version; isDowngrade(old, compare.ParseVersion(v)) {
+		f.Fix.Description = "keep the version at " + old.String() + "; only if you intend the downgrade, " + f.Fix.Description
+	}
 	out.Report(f)
 })}
 

@@ -13,9 +13,17 @@ import (
 func (in Input) referenceStops() []Stop {
 	var stops []Stop
 	for _, ref := range in.references() {
-		if problem := in.problemOf(ref); problem != "" {
-			stops = append(stops, Stop{Step: ref.required.step, At: ref.at, Message: fmt.Sprintf("%s %s of %s %s", ref.required.kind, ref.name, ref.fieldName, problem)})
+		problem := in.problemOf(ref)
+		if problem == "" {
+			continue
 		}
+
+		object := ref.required.kind + " " + ref.name
+		advice := "store the content of " + object + " under the key " + ref.required.key
+		if problem == doesNotExist {
+			advice = "create " + object + " in the pool's namespace, or correct the name in " + ref.fieldName
+		}
+		stops = append(stops, Stop{Step: ref.required.step, At: ref.at, Message: fmt.Sprintf("%s of %s %s", object, ref.fieldName, problem), Advice: advice})
 	}
 	return stops
 }
@@ -84,6 +92,8 @@ func NotFound(ref model.Reference) *model.Object {
 	return &model.Object{APIVersion: "v1", Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}
 }
 
+const doesNotExist = "does not exist"
+
 // problemOf returns what is wrong with the referenced object, or "" if no problem is known. A snapshot is
 // a set of objects from manifests or a cluster. The first that has the object decides. If none does, the
 // object counts as missing only if some snapshot is known to have all objects of that kind.
@@ -102,13 +112,13 @@ func (in Input) problemOf(ref reference) string {
 		o, found := snapshot.Get(kind, in.Pool.Namespace, ref.name)
 		switch {
 		case found && !o.Exists(): // a placeholder from NotFound
-			return "does not exist"
+			return doesNotExist
 		case found && lacksKey(o, ref.required.key):
 			return "has no key " + ref.required.key
 		case found:
 			return ""
 		case snapshot.Complete(kind, in.Pool.Namespace):
-			problem = "does not exist"
+			problem = doesNotExist
 		}
 	}
 	return problem

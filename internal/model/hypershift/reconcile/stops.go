@@ -20,6 +20,8 @@ type Stop struct {
 	// At is the field of the NodePool that leads to the mistake.
 	At      model.Value
 	Message string
+	// Advice says how to correct the mistake.
+	Advice string
 }
 
 // Input is a NodePool with what the operator reads for it.
@@ -61,9 +63,9 @@ func (in Input) managementStops() []Stop {
 	strategy := replace.Get("strategy")
 	switch {
 	case replace.IsMap() && !strategy.Present():
-		return []Stop{{Management, replace, "spec.management.replace requires a strategy"}}
+		return []Stop{{Management, replace, "spec.management.replace requires a strategy", "set spec.management.replace.strategy to RollingUpdate"}}
 	case strategy.Text() == "RollingUpdate" && !replace.Get("rollingUpdate").Exists():
-		return []Stop{{Management, strategy, "strategy RollingUpdate requires spec.management.replace.rollingUpdate"}}
+		return []Stop{{Management, strategy, "strategy RollingUpdate requires spec.management.replace.rollingUpdate", "add rollingUpdate: {maxSurge: 1, maxUnavailable: 0} beside the strategy"}}
 	}
 	return nil
 }
@@ -75,7 +77,7 @@ func inPlaceLimitStops(limit model.Value) []Stop {
 
 	text := intstr.FromString(limit.Text())
 	if _, err := intstr.GetScaledValueFromIntOrPercent(&text, 1, false); err != nil {
-		return []Stop{{Workload, limit, "spec.management.inPlace.maxUnavailable must be a percentage, or a number without quotes"}}
+		return []Stop{{Workload, limit, "spec.management.inPlace.maxUnavailable must be a percentage, or a number without quotes", "write a value such as 1 or 10%"}}
 	}
 	return nil
 }
@@ -95,7 +97,7 @@ func (in Input) proxyStops() []Stop {
 	}
 
 	message := "spec.configuration.proxy.httpsProxy of HostedCluster " + in.Cluster.Name + " is not a URL with a scheme, such as http://"
-	return []Stop{{Proxy, in.Pool.Get("spec", "clusterName"), message}}
+	return []Stop{{Proxy, in.Pool.Get("spec", "clusterName"), message, "begin the proxy's address with http:// or https://"}}
 }
 
 func (in Input) platformMismatchStops() []Stop {
@@ -113,7 +115,8 @@ func (in Input) platformMismatchStops() []Stop {
 	case platform.Find(strings.ToLower(poolPlatform.Text())).Exists():
 		return nil
 	}
-	return []Stop{{Platform, poolPlatform, "the pool's platform is " + poolPlatform.Text() + ", but that of HostedCluster " + in.Cluster.Name + " is " + clusterPlatform}}
+	message := "the pool's platform is " + poolPlatform.Text() + ", but that of HostedCluster " + in.Cluster.Name + " is " + clusterPlatform
+	return []Stop{{Platform, poolPlatform, message, "create the pool with the platform " + clusterPlatform + ", or in another HostedCluster"}}
 }
 
 func (in Input) kubeVirtStops() []Stop {
@@ -121,16 +124,21 @@ func (in Input) kubeVirtStops() []Stop {
 
 	var stops []Stop
 	if network := vm.Get("attachDefaultNetwork"); poolspec.IsFalse(network) && vm.Get("additionalNetworks").Blank() {
-		stops = append(stops, Stop{Platform, network, "attachDefaultNetwork: false requires additionalNetworks"})
+		stops = append(stops, Stop{Platform, network, "attachDefaultNetwork: false requires additionalNetworks", "add a network to spec.platform.kubevirt.additionalNetworks, or remove attachDefaultNetwork"})
 	}
 	if volume := vm.Get("rootVolume"); volume.Get("type").Text() == "Persistent" && !volume.Get("persistent").Exists() {
-		stops = append(stops, Stop{Platform, volume, "a rootVolume of type Persistent requires the field persistent"})
+		stops = append(stops, Stop{Platform, volume, "a rootVolume of type Persistent requires the field persistent", "give the rootVolume a size, as in persistent: {size: 32Gi}"})
 	}
 	return stops
 }
 
 // machineLabelPrefix is put before each of spec.nodeLabels, to make a label of the Machines.
 const machineLabelPrefix = "managed.hypershift.openshift.io."
+
+const (
+	labelKeyAdvice   = "use a key such as example.com/name, whose name has at most 63 letters, digits, '-', '_' and '.'"
+	labelValueAdvice = "use at most 63 letters, digits, '-', '_' and '.', and begin and end with a letter or digit"
+)
 
 // nodeLabelStops finds labels that the API server refuses on a Machine. For an InPlace pool, the
 // operator writes them only to the template of the MachineSet.
@@ -145,9 +153,9 @@ func (in Input) nodeLabelStops() []Stop {
 		case poolspec.IsUnknownText(key), poolspec.IsUnknownText(value.Text()):
 			continue
 		case len(validation.IsQualifiedName(machineLabelPrefix+key)) > 0:
-			stops = append(stops, Stop{Workload, value, "spec.nodeLabels gives the Machines the label " + machineLabelPrefix + key + ", whose name is too long or not valid"})
+			stops = append(stops, Stop{Workload, value, "spec.nodeLabels gives the Machines the label " + machineLabelPrefix + key + ", whose name is too long or not valid", labelKeyAdvice})
 		case len(validation.IsValidLabelValue(value.Text())) > 0:
-			stops = append(stops, Stop{Workload, value, "the value of " + key + " in spec.nodeLabels is not a valid label value"})
+			stops = append(stops, Stop{Workload, value, "the value of " + key + " in spec.nodeLabels is not a valid label value", labelValueAdvice})
 		}
 	}
 	return stops

@@ -2,6 +2,7 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -61,23 +62,10 @@ pass --workload.`,
 }
 
 func run(ctx context.Context, flags *checkflags.Flags) error {
-	if err := errors.Join(flags.Complete(), flags.Validate()); err != nil {
-		return err
-	}
-	if err := flags.Output.CheckReportFolders(); err != nil {
-		return err
-	}
-	if err := flags.ResolveRef(ctx); err != nil {
-		return err
-	}
-	req, err := flags.Request(ctx, flags.Options())
+	result, err := evaluate(ctx, flags)
 	if err != nil {
-		return err
-	}
-
-	req.Explain = explainflags.ForGate(flags.Input.Shared)
-	result, err := checkrun.Run(ctx, req)
-	if err != nil {
+		// After a cancellation, err only says that a read was cut short.
+		flags.Output.WriteErrorAsMarkdown(cmp.Or(context.Cause(ctx), err))
 		return err
 	}
 
@@ -86,4 +74,23 @@ func run(ctx context.Context, flags *checkflags.Flags) error {
 	output.FailOn = result.Report.FailOn
 	output.RequireComplete = result.Report.RequireComplete
 	return output.WriteReports(result.Report)
+}
+
+func evaluate(ctx context.Context, flags *checkflags.Flags) (checkrun.Result, error) {
+	if err := errors.Join(flags.Complete(), flags.Validate()); err != nil {
+		return checkrun.Result{}, err
+	}
+	if err := flags.Output.CheckReportFolders(); err != nil {
+		return checkrun.Result{}, err
+	}
+	if err := flags.ResolveRef(ctx); err != nil {
+		return checkrun.Result{}, err
+	}
+	req, err := flags.Request(ctx, flags.Options())
+	if err != nil {
+		return checkrun.Result{}, err
+	}
+
+	req.Explain = explainflags.ForGate(flags.Input.Shared)
+	return checkrun.Run(ctx, req)
 }

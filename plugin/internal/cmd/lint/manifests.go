@@ -46,7 +46,7 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 	skippedInputs := coverage.NewGaps(coverage.Part, slices.Concat(unlintedModules, opts.Inputs.Lost().Notes())...)
 	unreadableFiles := coverage.NewGaps(coverage.Subject, checkrun.UnreadFileNotes(snapshot.Problems())...)
 	entry.Result.Gaps = slices.Concat(skippedInputs, unreadableFiles)
-	if hasPools {
+	if hasPools || slices.ContainsFunc(snapshot.All(), declaresMachinePools) {
 		entry.Result.Examined = snapshot.Objects()
 	}
 
@@ -54,4 +54,9 @@ func (o *Options) lintManifests(ctx context.Context, doc *report.Lint) (*model.S
 	doc.Summary.Read = &stats
 	doc.Summary.Objects = snapshot.Objects()
 	return snapshot, coverage.Record{entry}, nil
+}
+
+// declaresMachinePools reports whether an object is a Cluster or ClusterClass with MachinePools among its workers.
+func declaresMachinePools(o *model.Object) bool {
+	return !o.Find("spec", "topology", "workers", "machinePools").Blank() || !o.Find("spec", "workers", "machinePools").Blank()
 }

@@ -6,7 +6,7 @@ var unstable = model.Meta{
 	ID: "rollout/unstable-render", Severity: model.Warning,
 	Title:  "A pool's manifest is different every time it is rendered",
 	Why:    "A template name that depends on a random value, the clock or the commit is different on every sync, so the pool rolls although nobody edited it.",
-	Fix:    "Make the field that the finding names depend only on the machines' configuration, so that every rendering gives the same value. For example, end the template's name with a hash of the template's spec.",
+	Fix:    "Make the unstable field depend only on the machines' configuration, so that every rendering gives the same value. For example, end the template's name with a hash of the template's spec.",
 	Source: "our own: the chart is rendered twice and the results are compared",
 	Fails:  chartExample("{{ randAlpha 5 | lower }}"),
 	Passes: chartExample("{{ toYaml .Values | sha256sum | trunc 5 }}"),

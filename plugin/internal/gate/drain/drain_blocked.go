@@ -11,7 +11,7 @@ var blockedRule = model.Meta{
 	Title: "The old machines cannot drain until a person acts",
 	Why: "A machine is deleted only after its pods are evicted, so a blocked drain stops a rollout, deletion or scale-down halfway. A drain is blocked if a PodDisruptionBudget can never allow an eviction, if two PodDisruptionBudgets select one pod, " +
 		"if evicted pods fit on no Node after the change, or if the drain waits for a pod that never completes. The rule runs only with --workload.",
-	Fix:    "Before you merge, change the PodDisruptionBudget or workload that the finding names. Approving the rollout does not silence this finding; to accept the blocked drain, run the approve command that the finding shows, or suppress the finding.",
+	Fix:    "Before you merge, change the PodDisruptionBudget or workload that blocks the drain. Approving the rollout does not silence this finding; to accept the blocked drain, run the approve command that the finding shows, or suppress the finding.",
 	Source: ruleSource,
 	Fails:  example("minAvailable: 1", "True", "currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0"),
 	Passes: drainableExample,

@@ -30,7 +30,7 @@ func obstacleFinding(p *pool, plan *forecast.Plan, o *forecast.Obstacle) model.F
 	if o.ProtectsData() && plan.Timeout > 0 {
 		f.Fix.Description += "; the pool's drain timeout overrides the operator and can lose data, so make sure that it leaves the operator enough time"
 	} else if o.KeepsVolume != nil {
-		f.Fix.Description += "; or set " + p.detachTimeoutName() + " too, so that Cluster API deletes the Machine after that timeout, which stops the pod without an eviction; first make sure that this loses no data"
+		f.Fix.Description += ". Setting " + p.detachTimeoutName() + " would end the wait too, but some providers then delete the attached volumes with the instance, so back them up first"
 	}
 	f.Object = p.definition.Ref()
 	f.Folder = p.Folder

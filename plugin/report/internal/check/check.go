@@ -45,6 +45,7 @@ type Check struct {
 	Notes []string
 	// noteRoles says how the text report may abbreviate Notes, by index.
 	noteRoles map[int]noteRole
+	notePlaces
 
 	// BaseRef is the git revision of the base. Its files are named "BaseRef:path".
 	BaseRef string

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
 
@@ -17,6 +18,20 @@ const (
 	noteAboutSchema            // It says that objects could not be validated.
 	noteAboutUnpruned          // It says what to do about a pool that Argo CD leaves running.
 )
+
+// notePlaces lets Check embed the holder without an exported field.
+type notePlaces = placement.Holder
+
+// PoolNotes returns the notes that belong directly below the pools.
+func PoolNotes(d *Check, style display.Style) []string {
+	var notes []string
+	for i, note := range d.Notes {
+		if placement.Of(d, i) == placement.BelowPools {
+			notes = append(notes, note)
+		}
+	}
+	return firstOfSeries(notes, style)
+}
 
 // AddNotes adds a series of notes that say the same of different objects. Reports for people
 // show only the first few of a series.
@@ -52,7 +67,7 @@ func (d *Check) addNote(note string, role noteRole) {
 func (d *Check) abbreviatedNotes(style display.Style) []string {
 	// A run that passes must say what it did not examine. One that fails has more urgent things to say.
 	withSchemaNotes := style.Wide || !VerdictOf(d).failsByFinding()
-	return lists.FlatMap(d.notesBySeries(withSchemaNotes), func(series []string) []string { return firstOfSeries(series, style) })
+	return lists.FlatMap(d.notesBySeries(style, withSchemaNotes), func(series []string) []string { return firstOfSeries(series, style) })
 }
 
 func firstOfSeries(series []string, style display.Style) []string {
@@ -65,9 +80,12 @@ func firstOfSeries(series []string, style display.Style) []string {
 
 // notesBySeries groups the notes by the AddNotes call that added them. Any other note forms its own
 // group.
-func (d *Check) notesBySeries(withSchemaNotes bool) [][]string {
+func (d *Check) notesBySeries(style display.Style, withSchemaNotes bool) [][]string {
 	var groups [][]string
 	for i, note := range d.Notes {
+		if place := placement.Of(d, i); place == placement.BelowPools || (place == placement.WideNotes && !style.Wide) {
+			continue
+		}
 		switch d.noteRoles[i] {
 		case noteAlwaysShown:
 			groups = append(groups, []string{note})

@@ -2,7 +2,6 @@ package check
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -67,13 +66,21 @@ func (v *Verdict) repeatsNodePoolCause() func(model.NotEvaluated) bool {
 }
 
 // repeatsBlockedDeletion selects the notes about pools that may be pruned, and whose findings say how to keep them.
-// The cause of each pool has the note's reason.
+// It also selects those about their Clusters. The cause of each pool has the note's reason.
 func (v *Verdict) repeatsBlockedDeletion() func(model.NotEvaluated) bool {
-	blocked := objectsOf(lists.Filter(v.unknown.pools, func(r rollout.Rollout) bool {
+	pools := lists.Filter(v.unknown.pools, func(r rollout.Rollout) bool {
 		f := v.pending[keyOfPool(&r)]
 		return f != nil && hasRemedy(f, model.RemedyKeepPool)
-	}))
-	return func(n model.NotEvaluated) bool { return n.ID == "removed" && blocked.has(n.Object) }
+	})
+	blocked := objectsOf(pools)
+	for _, r := range pools {
+		cluster := model.ObjectRef{Kind: "Cluster", Namespace: r.Namespace, Name: r.Cluster}
+		if isNodePool(r) {
+			cluster.Kind = "HostedCluster"
+		}
+		blocked[cluster] = true
+	}
+	return func(n model.NotEvaluated) bool { return n.ID == possibleDeletionNoteID && blocked.has(n.Object) }
 }
 
 // assumesBaseIsApplied recognizes the note that the old manifests were taken for the state of the cluster.
@@ -135,8 +142,7 @@ func (n Notes) FoldedTitle() string {
 func (n Notes) foldedLine() string {
 	subject, advice := n.FoldedTitle(), "use -o wide to list the checks"
 	if len(n.routine) == 1 {
-		kind, _ := evidence.Named(n.routine[0].ID) // A routine note always has a kind.
-		subject += ", because " + strings.ToLower(kind.Title[:1]) + kind.Title[1:]
+		subject += ", because " + display.Clean(n.routine[0].Because)
 		advice = "use -o wide to see what to add"
 	}
 	if n.comparedWithFiles {

@@ -49,7 +49,7 @@ func TestRoutineNotesTakeOneLine(t *testing.T) {
 func TestLiveBaseIsAdvisedOnlyForManifests(t *testing.T) {
 	text := withNotes(rollout.Yes, note("cluster-stability")).Text(display.Style{})
 
-	assert.Contains(t, text, "1 check needs further input, because the cluster may be in the middle of an upgrade")
+	assert.Contains(t, text, "1 check needs further input, because it lacks")
 	assert.NotContains(t, text, "--base live")
 }
 

@@ -35,12 +35,11 @@ func (d *Check) chooseLayout(style display.Style) layout {
 		return chosen
 	}
 
-	affected := lists.Filter(chosen.owners, func(o ownerParagraph) bool { return !o.isUnaffected })
-	unaffected := len(chosen.owners) - len(affected)
+	unaffected := len(lists.Filter(chosen.owners, func(o ownerParagraph) bool { return o.isUnaffected && !o.isNamespace }))
+	chosen.owners = lists.Filter(chosen.owners, func(o ownerParagraph) bool { return !o.isUnaffected })
 	if unaffected > 0 {
-		chosen.owners = affected
 		proviso := VerdictOf(d).Proviso() // " as far as is known", or ""
-		chosen.unaffectedLine = "Not affected" + proviso + ": " + d.ownerCountText(unaffected) + " (-o wide lists them)."
+		chosen.unaffectedLine = "Nothing rolls in " + d.ownerCountText(unaffected) + proviso + " (-o wide lists them)."
 	}
 	if d.fitsScreen(style, chosen) {
 		return chosen
@@ -84,6 +83,7 @@ func (d *Check) layoutText(style display.Style, l layout) string {
 			owner.write(p)
 		}
 	}
+	writeParagraph(p, PoolNotes(d, style)...)
 	writeParagraph(p, l.unaffectedLine)
 	sections, alsoIfAccepted := v.SectionsIfAccepted(p.Limit)
 	writeSections(p, sections)
@@ -117,7 +117,9 @@ type ownerParagraph struct {
 	// rank is the OutcomeRank of its pools.
 	rank         int
 	isUnaffected bool
-	write        func(*display.Page)
+	// isNamespace is true for the paragraph about the pools whose Cluster is unknown.
+	isNamespace bool
+	write       func(*display.Page)
 }
 
 // ownerParagraphs returns a paragraph for each Cluster and NodePool, the most severe outcome first.
@@ -128,6 +130,7 @@ func (d *Check) ownerParagraphs() []ownerParagraph {
 		paragraphs = append(paragraphs, ownerParagraph{
 			rank:         OutcomeRank(s.Rollouts...),
 			isUnaffected: s.isUnaffected(),
+			isNamespace:  s.name == "",
 			write:        func(p *display.Page) { writeClusterSummary(p, v.pending, s) },
 		})
 	}

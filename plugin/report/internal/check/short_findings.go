@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -25,9 +26,18 @@ func (d *Check) shortenedFindings() []*model.Finding {
 		}
 		if f.Fix != nil && len(f.Fix.Remedies) > 0 {
 			short.Fix = withRemedies(f.Fix, d.shortenedRemedies(f))
+			short.Message = withoutRepeatedAdvice(short.Message, f.Fix.Remedies[0].Text)
 		}
 		return &short
 	})
+}
+
+// withoutRepeatedAdvice shortens a message that ends in the first advice of its finding.
+func withoutRepeatedAdvice(message, advice string) string {
+	if rest, repeats := strings.CutSuffix(message, advice); repeats {
+		return strings.TrimRight(rest, ";: ")
+	}
+	return message
 }
 
 func (d *Check) shortenedRemedies(f *model.Finding) []model.Remedy {

@@ -122,11 +122,15 @@ func (v *Verdict) headlineTexts(words phrasing) []string {
 	// qualified by a clause such as "1 changed file was not read".
 	refusalOrFailure := cmp.Or(refusal, words.failure)
 	unreadFiles := v.unreadText()
+	mayDelete := v.possibleDeletionText(words.describePools)
 
 	switch v.headline() {
 	case headlineRolls:
-		return slices.Concat([]string{refusal}, v.rollsNowTexts(words.describePools), []string{later, v.unknownText(), v.unprunedText()})
+		return slices.Concat([]string{refusal}, v.rollsNowTexts(words.describePools), []string{mayDelete, later, v.unknownText(), v.unprunedText()})
 	case headlineMayRoll:
+		if mayDelete != "" {
+			return []string{refusal, mayDelete, v.unknownText()}
+		}
 		return []string{refusal, words.mayRoll + v.unknownText()}
 	case headlineRollsLater:
 		if v.run.status == statusBlocked { // "needs an approval" must be followed by what needs it.

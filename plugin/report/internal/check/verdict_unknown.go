@@ -32,8 +32,20 @@ func (v *Verdict) unknownText() string {
 	return "input is missing"
 }
 
+// possibleDeletionText returns a clause such as "may delete 8 machines in 2 pools", or "".
+func (v *Verdict) possibleDeletionText(describePools func([]rollout.Rollout) string) string {
+	pools := lists.Filter(v.unknown.pools, mayBeDeleted)
+	if len(pools) == 0 {
+		return ""
+	}
+	return "may delete " + describePools(pools)
+}
+
+const possibleDeletionNoteID = "removed"
+
+// unknownPoolsText leaves out the pools of possibleDeletionText.
 func (v *Verdict) unknownPoolsText() string {
-	pools := v.unknown.pools
+	pools := slices.DeleteFunc(slices.Clone(v.unknown.pools), mayBeDeleted)
 	if len(pools) == 0 {
 		return ""
 	}
@@ -144,5 +156,8 @@ func (u Unit) withoutTarget() Unit {
 // quotesPoolReason reports whether the verdict has room for the reason why a pool is unknown.
 func (v *Verdict) quotesPoolReason() bool {
 	missing := v.unknown.firstMissing
+	if missing.note.ID == possibleDeletionNoteID {
+		return false // That is the reason for another clause.
+	}
 	return !v.knowsOfRollouts() && !missing.isShortened && len(missing.descriptionFor(missingForPool)) <= longestBriefReason
 }

@@ -58,6 +58,7 @@ func (m *markdown) writePools(d *check.Check) {
 	written := m.writeWithinBudget(causesBudget, slices.Concat(
 		lists.Map(causes, m.sectionText),
 		paragraphs(check.CreatedLines(d)),
+		paragraphs(check.PoolNotes(d, m.Style)),
 		lists.Map(ifAccepted, m.sectionText),
 		paragraphs(remarksIfAccepted),
 	))

@@ -137,19 +137,21 @@ func stepPlace(f *model.Finding, i int) string {
 // NotEvaluatedTitle is the heading of the checks that lacked input.
 const NotEvaluatedTitle = "Not evaluated"
 
-// WriteNotes writes the "not evaluated" section.
+// WriteNotes writes the "not evaluated" section. An entry begins with its object or else its reason, followed by
+// the id that `rules explain` accepts.
 func WriteNotes(p *display.Page, list []Note) {
 	if len(list) == 0 {
 		return
 	}
 	p.Heading(NotEvaluatedTitle)
 	for _, n := range list {
-		head := "  " + p.Bold(n.Label())
+		reason, tag := display.Clean(n.Because), " ["+n.Label()+"]"
 		if about := About(n.Object, "") + n.Places.String(); about != "" {
-			head += "  " + about
+			p.Line(p.Wrap(p.Bold(about)+tag, "  ", "    "))
+			p.Line(p.Wrap(reason, "    ", "    "))
+		} else {
+			p.Line(p.Wrap(reason+tag, "  ", "    "))
 		}
-		p.Line(head)
-		p.Line(p.Wrap(display.Clean(n.Because), "    ", "    "))
 		if n.How != "" {
 			p.Line(p.Wrap(display.Clean(n.How), "    -> ", "       "))
 		}

@@ -73,7 +73,7 @@ func WithSubject(f *model.Finding) string {
 	return display.JoinNonEmpty(": ", SubjectUnlessInMessage(f), Message(f))
 }
 
-// SubjectUnlessInMessage names what the finding is about. It returns "" if the message does so itself, as in
+// SubjectUnlessInMessage names what the finding is about. It leaves out what the message names, as in
 // "MachineDeployment prod/web needs an approval".
 func SubjectUnlessInMessage(f *model.Finding) string {
 	if f.Rule == drain.BlockedRule || f.Rule == drain.AtRiskRule {
@@ -83,11 +83,11 @@ func SubjectUnlessInMessage(f *model.Finding) string {
 	about := About(f.Object, f.Subject)
 	message := Message(f)
 	if f.Object != nil {
-		namesSubject := f.Subject == "" || wording.Mentions(message, f.Subject)
-		if namesSubject && wording.Mentions(message, About(f.Object, "")) {
-			return ""
+		subject := unmentionedPart(f.Subject, message)
+		if wording.Mentions(message, About(f.Object, "")) {
+			return display.Clean(subject)
 		}
-		return about
+		return About(f.Object, subject)
 	}
 
 	// Without an object, the subject may be KIND/NAME. A message may begin with that, with "KIND NAME", or
@@ -98,4 +98,15 @@ func SubjectUnlessInMessage(f *model.Finding) string {
 		}
 	}
 	return about
+}
+
+// unmentionedPart returns what a message lacks of a subject such as "MachineDeployment/web kubelet --v".
+func unmentionedPart(subject, message string) string {
+	if pool, setting, _ := strings.Cut(subject, " "); strings.Contains(pool, "/") && wording.Mentions(message, pool) {
+		subject = setting
+	}
+	if wording.Mentions(message, subject) {
+		return ""
+	}
+	return subject
 }

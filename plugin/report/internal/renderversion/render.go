@@ -145,6 +145,7 @@ func Verdict(r *Render) string {
 
 // verdictTexts word the verdicts, whose JSON values are ids.
 var verdictTexts = map[rendering.Verdict]string{
+	rendering.OK:                "the version agrees with the output",
 	rendering.MissingBump:       "the output changed without a version bump",
 	rendering.NeedlessBump:      "the version was raised, but the checked output is the same",
 	rendering.StalePin:          "the RenderPin is out of date",

@@ -1,0 +1,92 @@
+package rules
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/internal/compare"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+// immutableWords are those with which webhooks and CRDs refuse every edit of a field. Kubernetes has no error
+// type for that, so a dry run returns only the text.
+var immutableWords = regexp.MustCompile(`(?i)immutable|cannot be (modified|changed|added or removed|removed)`)
+
+// refusalAdvice says how to get an object admitted. It quotes no value but a version, since others may be secret.
+func refusalAdvice(change *compare.Change, r compare.Refusal) string {
+	old := change.Before.Find(r.Object.GroupKind(), r.Object.Namespace, r.Object.Name)
+	value := nearestField(r.Object, r.Field)
+	switch {
+	case r.Field == "":
+		return "correct the manifest of " + r.Object.Kind + " " + r.Object.Name + ", or revert its change"
+	case immutableWords.MatchString(r.Message):
+		return immutableFieldAdvice(r.Object, r.Field)
+	case kinds.NamedLikeControlPlane(r.Object.Kind):
+		if advice, found := controlPlaneAdvice(r.Field, value, versionBefore(change, r.Object)); found {
+			return advice
+		}
+	}
+
+	switch {
+	case old == nil:
+		return "give " + r.Field + " a valid value"
+	case !old.Follow(value.Path()).Exists():
+		return "give " + r.Field + " a valid value, or remove it again"
+	}
+	return "give " + r.Field + " a valid value, or revert the edit of " + r.Object.Kind + " " + r.Object.Name
+}
+
+func immutableFieldAdvice(o *model.Object, field string) string {
+	switch {
+	case strings.HasSuffix(o.Kind, "Template"):
+		// Old MachineSets still need the old template, so it must not simply be renamed.
+		return "put the edit into a copy of the template with a new name, and refer to the copy; keep " + o.Name + " as it was until the rollout has finished"
+	case strings.HasSuffix(o.Kind, "Pool"), o.GroupKind() == compare.MachineDeploymentKind:
+		return "restore " + field + newPoolAdvice
+	}
+	return "restore " + field + ", because only a new " + o.Kind + " can have another value"
+}
+
+const newPoolAdvice = "; to use another value, add a pool with a new name, and remove this one once the new nodes are ready"
+
+// controlPlaneAdvice covers the usual refusals of a control plane's size and version. oldVersion may be zero.
+func controlPlaneAdvice(field string, value model.Value, oldVersion version.Version) (advice string, found bool) {
+	if replicas, isNumber := value.Int(); field == "spec.replicas" && isNumber && replicas%2 == 0 {
+		return "give the control plane an odd number of replicas, such as 3 or 5", true
+	}
+
+	switch wanted := compare.ParseVersion(value); {
+	case field != "spec.version", oldVersion.IsZero(), wanted.IsZero():
+		return "", false
+	case version.Older(wanted, oldVersion, version.CoreOnly):
+		return "keep the version at " + oldVersion.String(), true
+	case version.Skew(wanted, oldVersion) > 1:
+		next := version.MinorOf(oldVersion.Major(), oldVersion.Minor()+1)
+		return "upgrade the control plane to " + next + " first, and continue once that upgrade has finished", true
+	}
+	return "", false
+}
+
+// generatedRefusalAdvice is for a field that the user sets only through the Cluster or its ClusterClass.
+func generatedRefusalAdvice(p compare.Pool, r engine.Refusal) string {
+	source := sourceInCluster(p, r.Field)
+	restore := "restore the variable, patch or template that sets " + r.Field
+	switch immutable := immutableWords.MatchString(r.Message); {
+	case immutable && p.IsControlPlane():
+		return restore
+	case immutable:
+		return restore + newPoolAdvice
+	case p.IsControlPlane():
+		if advice, found := controlPlaneAdvice(r.Field, source, p.Before().Version); found {
+			return advice
+		}
+	}
+
+	if source.IsScalar() {
+		return "give " + source.Path() + " a valid value"
+	}
+	return "correct the value that " + r.Field + " gets from " + source.Path() + ", or from a variable, patch or template of the ClusterClass"
+}

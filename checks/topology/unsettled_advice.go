@@ -1,0 +1,77 @@
+package topology
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
+)
+
+// Cluster API refuses a new version until the previous upgrade has ended. That usually takes only time. This file
+// has the advice for such a refusal, and finds the upgrades that never end by themselves.
+
+func (c *Change) unsettledControlPlaneAdvice() string {
+	if c.controlPlane.hasUnreadableVersion {
+		return "use a release of the control plane provider that reports valid versions. Until then, " + skipVersionCheckAdvice
+	}
+	return c.waitAdvice("the control plane", c.From())
+}
+
+func (c *Change) unsettledPoolAdvice(p *Pool) string {
+	wanted := c.oldDesiredVersion(p)
+	hasWantedSpec := version.SameNormalForm(p.worker.version, wanted)
+	_, manualReason := c.manualReplacement(p)
+	switch {
+	case c.differsOnlyInKubeletSuffix(p):
+		return skipVersionCheckAdvice
+	case !hasWantedSpec && p.Old.upgradeHeld:
+		return "remove the annotation that defers the pool's upgrade, in a change that keeps spec.topology.version; " + c.waitAdvice("the pool", wanted)
+	case manualReason == pausedReason:
+		return "unpause the pool in a change that keeps spec.topology.version; " + c.waitAdvice("the pool", wanted)
+	case hasWantedSpec && manualReason != "":
+		return "delete the pool's outdated Machines one at a time, because the strategy OnDelete does not; " + c.waitAdvice("the pool", wanted)
+	}
+	return c.waitAdvice("the pool", wanted)
+}
+
+func (c *Change) waitAdvice(subject string, wanted version.Version) string {
+	advice := fmt.Sprintf("wait until %s runs %s, and then apply the new version", subject, wanted)
+	if c.Paused() {
+		return "unpause the Cluster in a change that keeps spec.topology.version; " + advice
+	}
+	return advice
+}
+
+const skipVersionCheckAdvice = "make sure that every Node has finished upgrading, and annotate the Cluster with " + skipVersionAnnotation +
+	". Remove the annotation after this upgrade, because it also permits downgrades"
+
+// differsOnlyInKubeletSuffix reports whether a pool counts as upgrading only because its kubelets report a
+// version such as v1.36.3-eks-cb19647 for v1.36.3.
+func (c *Change) differsOnlyInKubeletSuffix(p *Pool) bool {
+	if c.stability.poolReasons[p] == "" {
+		return false
+	}
+	return version.SameNormalForm(p.worker.version, c.oldDesiredVersion(p)) && p.worker.kubeletVersionWithOtherSuffix() != ""
+}
+
+// neverSettles reports whether Cluster API will treat the Cluster as upgrading, however long the user waits.
+func (c *Change) neverSettles() bool {
+	return c.controlPlane.hasUnreadableVersion || slices.ContainsFunc(c.Pools, c.differsOnlyInKubeletSuffix)
+}
+
+// unsettledPinAdvice is for an edit of a pool's pin. No annotation skips that check, and other pinned pools do not
+// block it.
+func (c *Change) unsettledPinAdvice(edited *Pool) string {
+	blocksForever := func(p *Pool) bool { return (p == edited || !p.wasPinned()) && c.differsOnlyInKubeletSuffix(p) }
+	deferred := c.poolNames(func(p *Pool) bool { return c.stability.poolReasons[p] != "" && p.Old.upgradeHeld })
+	const wait = "wait until the upgrade in progress has ended, and then edit the pin"
+	switch {
+	case c.controlPlane.hasUnreadableVersion:
+		return "use a release of the control plane provider that reports valid versions, and then edit the pin"
+	case slices.ContainsFunc(c.Pools, blocksForever):
+		return "leave the pin as it was, because it cannot change while kubelets report another version suffix than their pool has"
+	case len(deferred) > 0:
+		return "remove the annotations that defer " + abbreviateNames(deferred) + " in a separate change, " + wait
+	}
+	return wait
+}
