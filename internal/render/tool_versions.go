@@ -115,6 +115,9 @@ func MaySetToolImage(base, head *Unit) bool {
 	return slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
 		return OncePerGraph(g, namesToolKey(name), func() bool {
 			text, _ := g.Tree.ReadFile(name) // A file that cannot be read installs nothing.
+			if file := g.Manifests(name); file != nil && file.Content.Has(manifest.Definitions) {
+				text = impersonatedAccount.ReplaceAll(text, nil)
+			}
 			isNamed := func(workload string) bool { return bytes.Contains(text, []byte(workload)) }
 			return NamesToolImage(text) || isNamed(helmController.keyword) || slices.ContainsFunc(argoCDComponents, isNamed)
 		})
@@ -122,6 +125,10 @@ func MaySetToolImage(base, head *Unit) bool {
 }
 
 type namesToolKey string
+
+// impersonatedAccount matches `serviceAccountName: helm-controller`, with which a HelmRelease only borrows
+// the controller's permissions.
+var impersonatedAccount = regexp.MustCompile(`serviceAccountName"?: *["']?[\w.-]+`)
 
 // parametersDiffer compares the inputs of a unit that can alter the objects of its other files. Ordinary
 // manifests do not count, since flux-system often applies both Flux and every Cluster.
@@ -138,6 +145,9 @@ func parametersDiffer(base, head *node) bool {
 			return false
 		}
 		file := head.Graph.Manifests(name)
+		if file == nil {
+			file = base.Graph.Manifests(name) // A deleted file is judged by its old content.
+		}
 		return file == nil || file.Err != nil || file.Stats.Documents == 0 || len(file.Other) > 0 || file.Content.Has(manifest.ConfigMapsAndSecrets)
 	})
 }
