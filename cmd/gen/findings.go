@@ -81,36 +81,12 @@ func (r rule) findingSection() (section string, err error) {
 	// A finding is its heading and the indented lines below it.
 	finding := regexp.MustCompile(`(?m)^(error|warning|info) +` + regexp.QuoteMeta(r.ID) + `( .*)?\n( .*\n)*`).FindString(output)
 	const layout = "\n## Finding\n\n%s [failing example](#an-example-that-fails) prints:\n\n```%s\n%s```\n"
-	if referringFix.MatchString(finding) {
-		if finding, err = r.withWholeFix(finding); err != nil {
-			return "", err
-		}
-	}
-	if finding != "" && !referringMessage.MatchString(finding) {
+	if finding != "" {
 		return fmt.Sprintf(layout, sentenceStart, "text", wrapLongLines(finding)), nil
 	}
 
 	finding, err = r.findingInJSON()
 	return fmt.Sprintf(layout, "The text report does not list this finding separately, but includes the same information in its other lines. With `-o json`, the", "json", finding), err
-}
-
-// A report refers to what it has already said, as in "fix: see step 1 above". A page shows no such earlier line.
-var (
-	referringFix     = regexp.MustCompile(`(?m)^  fix: .*\b(see|as) (.* )?above\b.*$`)
-	referringMessage = regexp.MustCompile(`(?m)^  see .* above$`)
-)
-
-// withWholeFix replaces a reference in the text of a finding by the advice of the JSON report.
-func (r rule) withWholeFix(text string) (string, error) {
-	inJSON, err := r.findingInJSON()
-	if err != nil {
-		return "", err
-	}
-	var finding struct{ Fix struct{ Description string } }
-	if err := json.Unmarshal([]byte(inJSON), &finding); err != nil {
-		return "", err
-	}
-	return referringFix.ReplaceAllLiteralString(text, "  fix: "+finding.Fix.Description), nil
 }
 
 // findingInJSON returns the finding as JSON. It is for rules that the text report words as part of its
