@@ -17,7 +17,7 @@ import (
 const scriptDir = "testdata/script"
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){program.Name: program.Main, workerName: serve})
+	testscript.Main(m, map[string]func(){program.Name: program.Main, workerName: serve, "edit": editInShell})
 }
 
 // TestScripts runs the user stories of testdata/script, each in a directory of
@@ -27,14 +27,14 @@ func TestMain(m *testing.M) {
 //	exits CODE COMMAND [ARG...]
 //
 // which demands that exit code; `exec` and `! exec` only tell zero from the
-// rest.
+// rest. The command `edit` of package edit takes the place of sed.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir:             scriptDir,
 		UpdateScripts:   golden.Updating(),
 		Setup:           isolate,
 		ContinueOnError: true,
-		Cmds:            map[string]func(*testscript.TestScript, bool, []string){"exits": exits},
+		Cmds:            map[string]func(*testscript.TestScript, bool, []string){"exits": exits, "edit": editInScript},
 	})
 }
 
