@@ -9,7 +9,7 @@ export GOFLAGS := -buildvcs=false -trimpath -vet=off -ldflags=-s -gcflags=all=-d
 # For the compiler. Targets that measure the plugin must not set it.
 build test-unit test-race: export GOGC ?= 400
 
-BIN := bin/kubectl-rollout_pin
+BIN := bin/kubectl-rollout_pin$(shell go env GOEXE)
 GOBIN ?= $(shell go env GOPATH)/bin
 # The binary knows its origin and commit, so that init --write can make CI build the same.
 MODULE := github.com/rollout-pin/kubectl-rollout-pin

@@ -17,7 +17,7 @@ make --no-print-directory build
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-program=$(basename "$binary")$(go env GOEXE)
+program=$(basename "$binary")
 cp "$binary" "$work/$program"
 cp LICENSE "$work"
 tar -czf "$work/rollout-pin.tar.gz" -C "$work" "$program" LICENSE

@@ -48,6 +48,8 @@ func Main(ctx context.Context, argv []string, in io.Reader, out, errOut io.Write
 		return exit.Code
 	case ctx.Err() != nil:
 		err = errors.New("interrupted")
+	case keptSingleQuotes(args):
+		err = fmt.Errorf("%w\nThe arguments still have their single quotes. In cmd on Windows, use double quotes instead", err)
 	}
 	fmt.Fprint(errOut, feed.WrapLines(errOut, "error: "+cli.EscapeControlChars(withoutDuplicateLines(err.Error()))))
 	return cli.ExitFailed

@@ -1,4 +1,4 @@
-# Runs the steps of `.ci/run full` side by side, one check on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
+# Runs the steps of `.ci/run full` side by side, the demo and the cases on macOS and Windows, and the tests with a real Argo CD and helm-controller. The workflow docs builds the site.
 # Ubuntu is pinned, because the job integration needs conda and `sudo -E`, which the image 26.04 lacks.
 name: test
 on:
@@ -42,18 +42,18 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
+    timeout-minutes: 90
     defaults:
       run: {shell: bash}
     steps:
-    - name: Allow the long paths of the test cases
-      run: git config --global core.longpaths true
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with: {persist-credentials: false}
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with: {go-version: "1.26", check-latest: true}
     - run: . hack/env.sh && go build -o bin/ ./cmd/kubectl-rollout_pin
     - run: hack/smoke.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
+    - run: hack/demo.sh "bin/kubectl-rollout_pin$(go env GOEXE)"
+    - run: . hack/env.sh && ROLLOUT_PIN_SAMPLE=1 go test -timeout 60m -run '^TestCases$' ./plugin/e2e/cases
   integration:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

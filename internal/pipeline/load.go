@@ -222,7 +222,7 @@ func (l *location) treeOnDisk(ctx context.Context, in Input) *revision.Tree {
 			return t
 		}
 	}
-	return revision.Directory(l.root)
+	return revision.Checkout(ctx, l.root)
 }
 
 func (s *Side) addGraph(ctx context.Context, r *render.Renderer, in render.Input) error {

@@ -77,9 +77,12 @@ func (l *location) paths() []string {
 func (l *location) expandGlobs(trees ...*revision.Tree) error {
 	var named []namedPath
 	for _, p := range l.named {
-		if slices.ContainsFunc(trees, func(t *revision.Tree) bool { return t.Exists(p.fromRoot) }) || isDir(p.typed) {
+		if slices.ContainsFunc(trees, func(t *revision.Tree) bool { return t.Exists(p.fromRoot) }) {
 			named = append(named, p)
 			continue
+		}
+		if isDir(p.typed) { // macOS opens "Clusters" for "clusters", but the trees would show nothing in it.
+			return manifest.Errorf(model.Position{File: p.typed}, "its parent folder lists no such name: check the letter case, and the permissions of the folders above it")
 		}
 		typedFolder, _ := doublestar.SplitPattern(p.typed)
 		folderFromRoot, _ := doublestar.SplitPattern(p.fromRoot)

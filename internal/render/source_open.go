@@ -84,7 +84,7 @@ func (g *Graph) openLocalCopy(dir string, src GitSource) *Source {
 		}
 	}
 	const workTree = "/" // no ref has this name
-	t := g.commits.Get([2]string{dir, workTree}, func() *revision.Tree { return revision.Directory(dir) })
+	t := g.commits.Get([2]string{dir, workTree}, func() *revision.Tree { return revision.Checkout(g.ctx, dir) })
 	return &Source{Tree: t, Root: ".", Label: dir + "/"}
 }
 

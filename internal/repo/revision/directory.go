@@ -15,7 +15,10 @@ import (
 // Directory returns the tree of a folder on disk. Subfolders are listed on first use. If confine is
 // given, links are followed only into those subfolders.
 func Directory(root string, confine ...string) *Tree {
-	read := diskReader(root)
+	return directory(root, diskReader(root), confine)
+}
+
+func directory(root string, read func(*entry) ([]byte, error), confine []string) *Tree {
 	var listFolder func(*entry) ([]*entry, error)
 	listFolder = func(dir *entry) ([]*entry, error) {
 		found, err := os.ReadDir(filepath.Join(root, filepath.FromSlash(dir.path)))

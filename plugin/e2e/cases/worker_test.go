@@ -49,7 +49,7 @@ func serve(in io.Reader, out io.Writer) error {
 			return err
 		}
 		// The cache is beside the folder, or a second run would find new files in it.
-		if err := errors.Join(os.Chdir(r.Dir), os.Setenv("HOME", r.Dir), os.Setenv("ROLLOUT_PIN_CACHE", r.Dir+"-cache")); err != nil {
+		if err := errors.Join(os.Chdir(r.Dir), os.Setenv("PWD", r.Dir), os.Setenv("HOME", r.Dir), os.Setenv("ROLLOUT_PIN_CACHE", r.Dir+"-cache")); err != nil {
 			return err
 		}
 		var stdout, stderr bytes.Buffer

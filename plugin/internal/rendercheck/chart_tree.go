@@ -46,7 +46,7 @@ func (r Reader) chartTree(ctx context.Context, dir string) (chartTree, error) {
 	}
 
 	// The working tree includes ignored files, because `helm dependency build` writes some.
-	tree.files = repofs.Directory(top)
+	tree.files = repofs.Checkout(ctx, top)
 	if r.Revision != "" {
 		tree.files, err = repofs.Commit(ctx, top, r.Revision)
 	}

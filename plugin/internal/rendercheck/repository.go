@@ -133,6 +133,7 @@ func checkPin(ctx context.Context, headPin *loadedPin, base Base) (model.Result,
 
 	comparison := AgainstPin(headPin.Name, headPin.Pin, headOutput)
 	comparison.Base = base.Side
+	headPin.Reader.AcceptLineEndsOnDisk(ctx, headPin.Name, headPin.Pin, comparison)
 	out := model.Run(render.Rules(), comparison)
 	if !base.hasOutput() && base.Unavailable != nil {
 		out.Merge(NotCompared(nil, fmt.Sprintf("the base has neither a usable pin nor a render to compare the output of %s with (%v)", headPin.Name, base.Unavailable),

@@ -2,6 +2,7 @@ package checkflags
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -39,10 +40,13 @@ func (f *Flags) approveArgs() []string {
 			values = list.GetSlice()
 		}
 		for _, value := range values {
-			if name == "set" {
+			switch name {
+			case "set":
 				args = append(args, flag, f.quoteSetValue(value))
-			} else {
+			case "context", "cluster", "user", "field-selector":
 				args = append(args, flag, workdir.ShellQuote(mask.Text(value)))
+			default: // A Windows path with slashes needs no quotes, which cmd would keep.
+				args = append(args, flag, workdir.ShellQuote(mask.Text(filepath.ToSlash(value))))
 			}
 		}
 	}

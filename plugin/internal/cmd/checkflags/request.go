@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -86,8 +87,9 @@ func (f *Flags) Options() checkrun.Options {
 	if f.Input.Kustomize != "" {
 		o.Inputs = []string{f.Input.Kustomize}
 	}
-	o.Unrelated = lists.FlatMap(o.Unrelated, splitGlobs)
-	o.Ignore = f.Input.Ignore
+	// PowerShell completes a folder as .\infra\pool\, and init stores these globs for CI on Linux.
+	o.Unrelated = lists.FlatMap(lists.Map(o.Unrelated, filepath.ToSlash), splitGlobs)
+	o.Ignore = lists.Map(f.Input.Ignore, filepath.ToSlash)
 	o.FailOn = f.Output.FailOn
 	o.RequireComplete = f.Output.RequireComplete
 

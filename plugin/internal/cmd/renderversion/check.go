@@ -106,6 +106,7 @@ func (o *renderCheckOptions) Run(ctx context.Context) error {
 		return err
 	}
 	c.Base = previous.side
+	o.paths.reader(workTree).AcceptLineEndsOnDisk(ctx, o.pinFile, pin, c)
 	return o.reportComparison(c, previous.whyIncomplete)
 }
 

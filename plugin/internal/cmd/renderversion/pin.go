@@ -48,6 +48,7 @@ func (o *renderPinOptions) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	o.paths.reader(workTree).AcceptLineEndsOnDisk(ctx, o.pinFile, pin, c)
 	switch c.Verdict() {
 	case render.VersionUnreadable, render.UnequalBundles, render.VersionLowered:
 		// No reason excuses a bad version, or renders of the same inputs that have different documents.

@@ -1,0 +1,33 @@
+package rendercheck
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+)
+
+// AcceptLineEndsOnDisk updates the stored digests in c if they describe the same chart with the line endings
+// on disk. With `*.ps1 text eol=crlf`, releases up to v0.15.0 pinned such digests even on Linux. Demanding a new
+// version for them would replace machines.
+func (r Reader) AcceptLineEndsOnDisk(ctx context.Context, name string, pin *render.Pin, c *render.Comparison) {
+	if pin.Spec.Chart == nil || c.Verdict() != render.MissingBump {
+		return
+	}
+	onDisk, err := r.WithoutFlags().PinnedSide(revision.WithLineEnds(ctx, &revision.LineEnds{AsOnDisk: true}), name, pin)
+	committed := cmp.Or(c.HeadWithoutFlags, c.Head)
+	if err != nil || onDisk.Digests.Fingerprint == committed.Digests.Fingerprint {
+		return
+	}
+
+	current := committed.Pinned()
+	if AgainstPin(name, pin, onDisk).Verdict() == render.OK {
+		current.Unbumped = pin.Pinned.Unbumped
+		c.Pinned = &current
+	}
+	baseIsStored := c.Base != nil && c.Base.Outputs == nil
+	if baseIsStored && (&render.Comparison{Head: onDisk, Base: c.Base}).Verdict() == render.OK {
+		c.Base = current.Side()
+	}
+}
