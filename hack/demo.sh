@@ -9,7 +9,7 @@ heading() { printf '\n== %s\n' "$1"; }
 
 # The demo fits two screens, so it shows the paragraphs of a report that a list selects, such as 1,3.
 paragraphs() {
-  awk -v wanted=",$1," 'BEGIN { RS = "" } index(wanted, "," NR ",") { print; next } { cut = 1 } END { if (cut) print "..." }' | wrap
+  awk -v wanted=",$1," 'BEGIN { RS = "" } index(wanted, "," NR ",") { if (shown++) print ""; print; next } { cut = 1 } END { if (cut) print "..." }' | wrap
 }
 
 # A report wraps its lines only on a terminal.
@@ -17,7 +17,7 @@ wrap() {
   awk '{
     match($0, /^ */)
     indent = substr($0, 1, RLENGTH) "  "
-    while (length($0) > 100) {
+    while (length($0) > 100 && $1 != "kubectl") {
       end = 101
       while (end > 50 && substr($0, end, 1) != " ") end--
       if (end == 50) break

@@ -21,10 +21,11 @@ func TestDemoFitsTwoScreens(t *testing.T) {
 
 	out, err := exec.CommandContext(t.Context(), "bash", script, binary).CombinedOutput()
 	require.NoError(t, err, string(out))
-	assert.LessOrEqual(t, strings.Count(string(out), "\n"), 95, string(out))
+	assert.LessOrEqual(t, strings.Count(string(out), "\n"), 105, string(out))
 
 	// Each part shows its answer, although it is cut.
 	for _, answer := range []string{
+		`\n\nSecrets\n`,
 		`token-workers-\w+ +kept`,
 		`raise MachineDeployment/gpu`,
 		`error +pool/bootstrap-rolls(?s:.*)fix: `,
