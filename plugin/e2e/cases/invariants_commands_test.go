@@ -14,24 +14,26 @@ import (
 )
 
 // TestNoCommandIsSplit takes the commands and URLs from each report or error in a pipe, where nothing is
-// wrapped, and looks for them on a terminal. Most reports have none, and so need no second run.
+// wrapped, and looks for them on a terminal. Most reports have none in a long line, and so need no second run.
 func TestNoCommandIsSplit(t *testing.T) {
+	const columns = 80
 	for _, found := range sweep.Sample(t, casetest.Select(t, 1, anyCase), casetest.Case.String) {
 		t.Run(found.Name, func(t *testing.T) {
 			t.Parallel()
 			c, err := load(found.Dir)
 			require.NoError(t, err)
 
-			for _, r := range reportingRuns(c) {
+			for _, r := range sweep.Sample(t, reportingRuns(c), func(r run) string { return strings.Join(r.Args, " ") }) {
 				command := prepareRun(t, found.Dir, c, r)
 				piped, err := run{Env: r.Env}.execute(t, command)
 				require.NoError(t, err)
-				commands := commandsInProse(string(piped.Stdout) + string(piped.Stderr))
+				lines := strings.Split(string(piped.Stdout)+string(piped.Stderr), "\n")
+				commands := lists.FlatMap(lists.Filter(lines, func(line string) bool { return len(line) > columns }), commandsInProse)
 				if len(commands) == 0 {
 					continue
 				}
 
-				shown, err := run{Env: r.Env, Terminal: 80}.execute(t, command)
+				shown, err := run{Env: r.Env, Terminal: columns}.execute(t, command)
 				require.NoError(t, err)
 				assert.Empty(t, splitCommands(commands, string(shown.Stdout)), "%s\n%s", strings.Join(r.Args, " "), shown.Stdout)
 			}

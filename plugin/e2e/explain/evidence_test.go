@@ -141,7 +141,7 @@ func TestNoFailureIsDropped(t *testing.T) {
 
 func TestHealthyPoolCountsWhatDoesNotLead(t *testing.T) {
 	args := []string{"explain", "md/cedar-work", "-f", casetest.Dir(t, "open-condition-unsaid-a") + "/input.yaml", "--now", "2026-12-14T12:00:00Z"}
-	assert.Regexp(t, `(?s)Healthy.* \d+ more abnormal conditions or Events`, program.Run(t, args...).Stdout)
+	assert.Regexp(t, `(?s)Healthy.* \d+ other abnormal conditions or Events`, program.Run(t, args...).Stdout)
 	assert.Contains(t, program.Run(t, append(args, "-o", "wide")...).Stdout, "Cluster cedar: ControlPlaneReady is Unknown")
 }
 

@@ -39,6 +39,19 @@ func TestAChainOfCausesIsReadOnce(t *testing.T) {
 	assert.Equal(t, lists.Distinct(server.Requests()), server.Requests())
 }
 
+func TestTheFullNameOfALiveNodeIsSuggested(t *testing.T) {
+	server := fakekube.New(t)
+	server.Add(t, `
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Machine
+metadata: {name: web-a, namespace: default}
+status: {nodeRef: {name: ip-10-0-5-28.ec2.internal}}
+`)
+
+	_, err := Run(t.Context(), liveRequest(t, server, Selection{Args: []string{"node/ip-10-0-5-28"}}))
+	assert.ErrorContains(t, err, "did you mean node/ip-10-0-5-28.ec2.internal?")
+}
+
 func TestANamedSecretIsMissing(t *testing.T) {
 	tests := []struct {
 		name          string

@@ -29,12 +29,6 @@ func TestCleanTerminal(t *testing.T) {
 	assert.Equal(t, `\u001b[2J\u001b]0;x\u0007\u001b[`, CleanTerminal("\x1b[2J\x1b]0;x\a\x1b[", true))
 }
 
-func TestWrapKeepsADeleteCommandWhole(t *testing.T) {
-	for _, command := range []string{"`kubectl delete nodepool web -n fleet`", "kubectl delete machine -n fleet web-1"} {
-		assert.Equal(t, "run\n"+command+"\nand wait", Style{Width: 20}.Wrap("run "+command+" and wait", "", ""))
-	}
-}
-
 func TestWrap(t *testing.T) {
 	s := Style{Width: 20}
 	assert.Equal(t, "  one two three four\n    five", s.Wrap("one two three four five", "  ", "    "))

@@ -21,7 +21,7 @@ import (
 //	Findings
 //	  info  nodepool/leftover-secrets  ...
 //
-//	Add -o wide to see the evidence and 1 more abnormal condition or Event.
+//	Add -o wide to see the evidence and 1 other abnormal condition or Event.
 func (l *Line) withFindings(sections []pageSection, s display.Style) []pageSection {
 	var entries []paragraph
 	suppressed := 0
@@ -95,9 +95,9 @@ var rulesAboutCause = []string{
 func (l *Line) whatWideAdds(suppressedFindings int) string {
 	more := []string{"the evidence"}
 	if n := len(l.otherObservations()); n == 1 {
-		more = append(more, "1 more abnormal condition or Event")
+		more = append(more, "1 other abnormal condition or Event")
 	} else if n > 1 {
-		more = append(more, display.Thousands(n)+" more abnormal conditions or Events")
+		more = append(more, display.Thousands(n)+" other abnormal conditions or Events")
 	}
 	if suppressedFindings > 0 {
 		more = append(more, display.Count(suppressedFindings, "suppressed finding"))

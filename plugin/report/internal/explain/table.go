@@ -45,6 +45,8 @@ type table struct {
 	style display.Style
 
 	hasNodePools, hasClusterAPIPools bool
+	// keepsNamespace is true if pools that the table omits are in other namespaces.
+	keepsNamespace bool
 }
 
 // findingsBesidesWorst returns the pools' findings, except the one that the full layout names in each row.

@@ -52,7 +52,7 @@ func (t table) briefColumns() (columns []*display.Column, causeWidth int) {
 		secretsDropOrder = droppedFirst
 	}
 	namespaceDropOrder := droppedThird
-	if t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
+	if t.keepsNamespace || t.poolsDifferIn(func(l *Line) string { return l.Namespace }) {
 		namespaceDropOrder = neverDropped
 	}
 

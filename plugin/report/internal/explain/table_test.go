@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
@@ -22,7 +23,7 @@ func TestTerminalHasOneRowForEachPool(t *testing.T) {
 			require.Len(t, lines, 1+doc.Count(), table)
 
 			for i, pool := range explain.Views(doc) {
-				assert.Equal(t, pool.Namespace, strings.Fields(lines[i+1])[0])
+				assert.Contains(t, lines[i+1], pool.Name+" ")
 				assert.LessOrEqual(t, len([]rune(lines[i+1])), width, lines[i+1])
 			}
 		}
@@ -47,6 +48,39 @@ func TestTableSaysWhatTheSecretStatesAgreeOn(t *testing.T) {
 		states = append(states, v.BriefState())
 	}
 	assert.ElementsMatch(t, []string{"NewRollout or ContinuedRollout", "unknown"}, states)
+}
+
+func TestTerminalDropsColumnsInOrder(t *testing.T) {
+	doc := demo(t, "cluster/shop")
+	for width, want := range map[int]string{
+		160: "NAMESPACE NAME CLUSTER HEALTH UP-TO-DATE READY SINCE CAUSE",
+		120: "NAMESPACE NAME HEALTH UP-TO-DATE READY SINCE CAUSE",
+		100: "NAME HEALTH UP-TO-DATE READY SINCE CAUSE",
+		80:  "NAME HEALTH UP-TO-DATE READY CAUSE",
+		70:  "NAMESPACE NAME HEALTH UP-TO-DATE READY SINCE",
+		45:  "NAME HEALTH UP-TO-DATE",
+		40:  "NAME HEALTH",
+	} {
+		header, _, _ := strings.Cut(doc.Text(display.Style{Width: width}), "\n")
+		assert.Equal(t, strings.Fields(want), strings.Fields(header), "%d columns", width)
+	}
+	assert.Contains(t, doc.Text(display.Style{Width: 40}), "Stuck\n  3/4 up to date\n  budget prod/basket blocks a drain\n")
+	assert.Contains(t, demo(t).Text(display.Style{Width: 40}), "NAMESPACE", "the pools differ in it")
+}
+
+func TestTerminalTableEndsWithAllFindings(t *testing.T) {
+	doc := demo(t, "kcp/pay-cp", "mp/pay-burst")
+	doc.ClusterPools[0].Findings = []model.Finding{
+		{Rule: "rollout/example", Severity: model.Error},
+		{Rule: "rollout/accepted", Severity: model.Error, Suppressed: &model.Suppression{}},
+	}
+	doc.Add(model.Finding{Rule: "config/example", Severity: model.Warning, Message: "it is about the run"})
+	doc.Seal()
+
+	text := doc.Text(display.Style{Width: 50})
+	assert.Regexp(t, `kcp/pay-cp .*\n  error rollout/example\n`, text)
+	assert.Contains(t, strings.Join(strings.Fields(text), " "),
+		"it is about the run 2 pools: 2 Healthy. Findings: 1 error (rollout/example), 1 warning (config/example), 1 suppressed.")
 }
 
 func TestCauseOfAStuckPoolIsNotCut(t *testing.T) {

@@ -51,7 +51,7 @@ func assertPage(t *testing.T, name string, doc *explain.Explain, style display.S
 		return
 	}
 	for _, line := range strings.Split(text, "\n") {
-		if len([]rune(line)) > style.Width { // a word is not broken
+		if len([]rune(line)) > style.Width && !strings.Contains(line, "kubectl ") { // Words and commands are not broken.
 			assert.Less(t, len(strings.Fields(line)), 3, "%s: line is too wide: %s", name, line)
 		}
 	}
@@ -175,5 +175,16 @@ func TestPagesWithoutMachines(t *testing.T) {
 	const heading = "\nMachines\n"
 	assert.NotContains(t, demo(t, "kcp/pay-cp").Text(display.Style{}), heading, "no machine changes")
 	assert.Contains(t, demo(t, "kcp/pay-cp").Text(display.Style{Wide: true}), heading)
-	assert.NotContains(t, demo(t, "signage").Text(display.Style{Wide: true}), heading, "it updates in place")
+}
+
+func TestMachinesOfAnInPlaceUpdate(t *testing.T) {
+	assert.Regexp(t, `\nMachines\n  NAME +NODE +STATUS +AGE\n  signage-a `, demo(t, "signage").Text(display.Style{}))
+}
+
+func TestMachinesHaveTheColorsOfHealth(t *testing.T) {
+	s := display.Style{Color: true}
+	stuck := demo(t, "md/shop-web").Text(s)
+	assert.Contains(t, stuck, s.Red("draining for 42m"))
+	assert.Contains(t, stuck, s.Green("running"))
+	assert.Contains(t, demo(t, "infra").Text(s), s.Yellow("provisioning"))
 }
