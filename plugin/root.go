@@ -63,7 +63,7 @@ func NewRootCommand(name string, streams genericiooptions.IOStreams) *cobra.Comm
 		registerCompletions(cmd, args)
 		cli.WarnOfMisusedFlags(cmd)
 		// kustomize parses the help that follows as YAML, and reports only that it is malformed.
-		if cmd == root && len(args) == 0 && isRedirected(streams.In) {
+		if cmd == root && len(args) == 0 && cmd.Flags().NFlag() == 0 && isRedirected(streams.In) {
 			fmt.Fprintln(streams.ErrOut, "No command was given. To run as a KRM function, add `args: [fn]` beside `path` in the annotation config.kubernetes.io/function.")
 		}
 	}

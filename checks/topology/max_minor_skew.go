@@ -25,5 +25,17 @@ var maxMinorSkew = Rule{Meta: model.Meta{
 	}
 	f := c.heldPoolFinding(p, "%s would be at %s, %s behind the control plane at %s, but --max-minor-skew allows only %d",
 		p, c.heldVersionText(p), plural.Count(version.Skew(c.To(), heldVersion), "minor version"), c.To(), *c.MaxMinorSkew)
-	out.Report(withAdvice(f, "%s", p.catchUpAdvice(version.MinorOf(c.To().Major(), c.To().Minor()-*c.MaxMinorSkew))))
+	out.Report(withAdvice(f, "%s", c.maxMinorSkewAdvice(p)))
 })}
+
+// maxMinorSkewAdvice never raises a pin above the version that the control plane has before the change.
+func (c *Change) maxMinorSkewAdvice(p *Pool) string {
+	oldestMinor := c.To().Minor() - *c.MaxMinorSkew
+	switch {
+	case !p.isPinned(), !c.changesVersion(), oldestMinor <= c.From().Minor():
+		return p.catchUpAdvice(version.MinorOf(c.To().Major(), oldestMinor))
+	case *c.MaxMinorSkew == 0:
+		return "once the pool runs " + c.From().String() + ", remove its pin in a separate change, so that the pool is upgraded with the Cluster"
+	}
+	return "upgrade the Cluster by one minor version at a time, and raise the pin to the Cluster's version before each upgrade"
+}

@@ -97,6 +97,9 @@ func (c *Change) skewFinding(p *Pool, worst versionPair) model.Finding {
 		return withAdvice(c.pinFinding(p, "%s would be newer than the control plane: %s", p, versions), "keep spec.topology.version at or above the version of every pool")
 	}
 	f := c.pinFinding(p, "%s would be %d minor versions behind, but at most %d are allowed: %s", p, version.Skew(worst.controlPlane, worst.worker), version.MaxSkew, versions)
+	if running, _ := c.runningVersion(p); !running.IsZero() && version.Skew(worst.controlPlane, running) <= version.MaxSkew {
+		return withAdvice(f, "pin the pool to %s", running) // Any older version would be refused as a downgrade.
+	}
 	return withAdvice(f, "pin the pool to at least %s", oldestAllowedMinor(worst.controlPlane))
 }
 

@@ -21,7 +21,9 @@ var pinSyntax = Rule{Meta: model.Meta{
 		return
 	}
 	pin := p.New.pin
-	f := withAdvice(c.pinFinding(p, "the pinned version %s of %s is not a valid version: %s", quoted(pin.Value), p, pin.problem), "write a complete version such as v1.32.1")
+	running, _ := c.runningVersion(p)
+	f := c.pinFinding(p, "the pinned version %s of %s is not a valid version: %s", quoted(pin.Value), p, pin.problem)
+	f = withAdvice(f, "write a complete version such as %s", pin.suggestion(running))
 	if pin.Text() == "" {
 		f = withAdvice(f, "to leave the pool without a pin, remove the version key from its entry")
 	}

@@ -100,3 +100,18 @@ func whyNotString(v model.Value) string {
 
 // parseVersion leniently reads a version from an existing object. It is zero if absent or invalid.
 func parseVersion(v model.Value) version.Version { return version.ParseOrZero(v.Text()) }
+
+// suggestion returns the valid version that a malformed one probably means, such as v1.35.0 for "1.35". It is never
+// below current, the version before the change, which may be zero.
+func (f versionField) suggestion(current version.Version) string {
+	written := "v" + strings.Trim(f.Text(), "vV ")
+	for _, text := range []string{written, written + ".0"} {
+		if meant, err := version.ParseStrict(text); err == nil && (current.IsZero() || !version.Older(meant, current, version.CoreOnly)) {
+			return text
+		}
+	}
+	if current.IsZero() {
+		return "v1.32.1"
+	}
+	return current.String()
+}

@@ -26,9 +26,8 @@ var versionPrefixDefaulted = Rule{Meta: model.Meta{
 	}
 	text := "v" + field.Text()
 	f := c.newFinding(field.Value, "spec.topology.version %s lacks the prefix \"v\". Cluster API would store %q, so the manifest would always differ from the stored Cluster", quoted(field.Value), text)
-	f = withAdvice(f, "write %s", text)
-	if field.isValid() {
-		f = withReplacement(f, field.Value, text)
+	if field.isValid() { // Otherwise the prefix is not enough, and topology/version-syntax has the advice.
+		f = withReplacement(withAdvice(f, "write %s", text), field.Value, text)
 	}
 	out.Report(f)
 }}

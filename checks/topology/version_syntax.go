@@ -21,5 +21,5 @@ var versionSyntax = Rule{Meta: model.Meta{
 		f = c.newFinding(field.Value, "spec.topology.version is missing")
 		f.Position = c.New.At(c.New.topology)
 	}
-	out.Report(withAdvice(f, "write a complete version with the prefix \"v\", for example v1.32.1"))
+	out.Report(withAdvice(f, "write a complete version with the prefix \"v\", for example %s", field.suggestion(c.From())))
 }}

@@ -96,8 +96,8 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 	f := p.finding(p.after.Get("spec", "release", "image"), format, args...)
 	f.Rule = rule
 	f.Severity = severity
-	if rule == releaseRefused {
-		f.Fix = &model.Fix{Description: "revert the release, or try it on a test cluster and then set annotation " + nodepool.AnnotationSkipValidation + " on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"}
+	if severity == model.Error {
+		f.Fix = &model.Fix{Description: p.releaseAdvice(rule)}
 	}
 
 	switch {
@@ -109,6 +109,20 @@ func (p *pool) newReleaseFinding(rule string, severity model.Severity, format st
 		f.Message += " (assuming that the HostedCluster runs the version of its release image)"
 	}
 	return f
+}
+
+// releaseAdvice says how to end an error about the pool's release.
+func (p *pool) releaseAdvice(rule string) string {
+	switch skew, known := p.skew(); {
+	case known && skew.poolIsNewer:
+		return "keep the NodePool at or below " + skew.cluster.String() + " until its HostedCluster has completed an upgrade to " + skew.pool.String()
+	case rule == tooFarBehind && skew.afterUpgrade:
+		return "upgrade the NodePool to " + p.cluster.version.String() + " first, and the HostedCluster in a later change"
+	case rule == tooFarBehind:
+		return "give the NodePool a newer release, up to " + skew.cluster.String()
+	}
+	return "revert the release, or try it on a test cluster and then set annotation " + nodepool.AnnotationSkipValidation +
+		" on the HostedCluster to skip the validation, which lets all its pools roll to unsupported releases"
 }
 
 // dependsOnPoolVersion reports whether a finding rests on the version that the pool runs today, as the

@@ -108,6 +108,9 @@ func imageFinding(p compare.Pool, step upgradeStep, field, image string) model.F
 	spec := step.machine
 	f := p.Finding(p.VersionField(), fmt.Sprintf("%s would boot %s (see %s in the %s)", describeMachinesAt(p, step), image, field, spec.Infrastructure.Kind))
 	f.Fix = &model.Fix{Description: "use an image with Kubernetes " + spec.Version.String()}
+	if keepsMachineTemplate(p, spec) {
+		f.Fix.Description += " in a copy of the template with a new name, and refer to the copy" // Most templates are immutable.
+	}
 	if isDowngrade(p.Before().Version, spec.Version) { // An older image would complete a downgrade that may be an accident.
 		f.Fix.Description = "keep the version at " + p.Before().Version.String() + "; only if you intend the downgrade, " + f.Fix.Description
 	}
@@ -115,4 +118,9 @@ func imageFinding(p compare.Pool, step upgradeStep, field, image string) model.F
 		f.Related = []model.Related{{Subject: o.Kind + "/" + o.Name, Position: o.At(o.Follow(field)), Message: "the image"}}
 	}
 	return f
+}
+
+func keepsMachineTemplate(p compare.Pool, spec *compare.MachineSpec) bool {
+	template, old := spec.Infrastructure.Manifest, p.Before().Infrastructure.Manifest
+	return template != nil && old != nil && template.Name == old.Name && strings.HasSuffix(template.Kind, "Template")
 }

@@ -60,7 +60,7 @@ func skewFinding(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s would be at %s while its control plane %s %s, which violates the Kubernetes version skew policy", p.Kind, p.Name, poolVersion, verb, controlPlaneVersion))
 	f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: relatedMessage}}
-	f.Fix = skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: version.MaxSkew})
+	f.Fix = skewFix(change, controlPlane, poolVersion, controlPlaneVersion)
 	if p.Old != nil && !change.ChangesVersion(p.Object) {
 		f.Severity = model.Warning
 	}
@@ -71,24 +71,21 @@ func skewFinding(change *compare.Change, p compare.Pool) (model.Finding, bool) {
 	return f, true
 }
 
-// skew has the versions after the change, and the number of minors by which the pool may be behind.
-type skew struct {
-	pool, controlPlane version.Version
-	limit              int
-}
+// skewFix takes the versions after the change. A pool that is behind must catch up completely, because the
+// preflight checks of a MachineSet block new Machines at any older version.
+func skewFix(change *compare.Change, controlPlane *model.Object, poolVersion, controlPlaneVersion version.Version) *model.Fix {
+	poolIsNewer := version.Newer(poolVersion, controlPlaneVersion, version.IgnoreBuild)
+	current := versionBefore(change, controlPlane)
 
-func skewFix(change *compare.Change, controlPlane *model.Object, s skew) *model.Fix {
-	poolIsNewer := version.Newer(s.pool, s.controlPlane, version.IgnoreBuild)
-	oldestAllowed := version.MinorOf(s.controlPlane.Major(), max(0, s.controlPlane.Minor()-s.limit))
-
-	advice := "set the pool's version to at least " + oldestAllowed
+	advice := "set the pool's version to " + controlPlaneVersion.String()
 	switch {
+	case current.IsZero(): // The cluster is new.
 	case poolIsNewer && lowersVersion(change, controlPlane):
-		advice = "keep the control plane at " + versionBefore(change, controlPlane).String()
+		advice = "keep the control plane at " + current.String()
 	case poolIsNewer:
-		advice = fmt.Sprintf("upgrade the control plane first, one minor version at a time; until it runs %s, keep the pool at or below the control plane's version", s.pool)
+		advice = fmt.Sprintf("upgrade the control plane first, one minor version at a time, and set the pool to %s only once the control plane runs it", poolVersion)
 	case change.ChangesVersion(controlPlane):
-		advice += " first, and upgrade the control plane in a later change"
+		advice = fmt.Sprintf("bring the pool to %s first, and then upgrade the control plane by one minor version", current)
 	}
 	return &model.Fix{Description: advice}
 }
@@ -124,7 +121,7 @@ func aksPatchAheadFinding(change *compare.Change, p compare.Pool) (model.Finding
 
 	f := p.Finding(compare.VersionOf(p.Object), fmt.Sprintf("%s %s would be at %s while its control plane is at %s, and AKS refuses a pool that is newer than its control plane, even by a patch version", p.Kind, p.Name, poolVersion, controlPlaneVersion))
 	f.Severity = model.Warning // an upgrade channel may have moved the control plane on
-	f.Fix = skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: version.MaxSkew})
+	f.Fix = skewFix(change, controlPlane, poolVersion, controlPlaneVersion)
 	f.Related = []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "the control plane"}}
 	return f, true
 }
@@ -186,7 +183,7 @@ func rosaSkewFinding(change *compare.Change, p compare.Pool) (model.Finding, boo
 		Message: fmt.Sprintf("%s %s would be at %s while its control plane would be at %s, and ROSA does not reconcile a pool that is %s", infra.Kind, infra.Name, poolVersion, controlPlaneVersion, limit),
 		Object:  infra.Ref(), Field: at.Path(), Position: infra.At(at),
 		Related: []model.Related{{Subject: controlPlane.Kind + "/" + controlPlane.Name, Position: controlPlane.At(compare.VersionOf(controlPlane)), Message: "the control plane"}},
-		Fix:     skewFix(change, controlPlane, skew{pool: poolVersion, controlPlane: controlPlaneVersion, limit: rosaSkew}),
+		Fix:     skewFix(change, controlPlane, poolVersion, controlPlaneVersion),
 	}
 	if !poolChanges {
 		f.Severity = model.Warning

@@ -13,7 +13,7 @@ import (
 
 // immutableWords are those with which webhooks and CRDs refuse every edit of a field. Kubernetes has no error
 // type for that, so a dry run returns only the text.
-var immutableWords = regexp.MustCompile(`(?i)immutable|cannot be (modified|changed|added or removed|removed)`)
+var immutableWords = regexp.MustCompile(`(?i)immutable|cannot (change|be (modified|changed|added|removed|disabled))`)
 
 // refusalAdvice says how to get an object admitted. It quotes no value but a version, since others may be secret.
 func refusalAdvice(change *compare.Change, r compare.Refusal) string {
@@ -22,8 +22,16 @@ func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 	switch {
 	case r.Field == "":
 		return "correct the manifest of " + r.Object.Kind + " " + r.Object.Name + ", or revert its change"
+	case change.RefusedOrderRemedy(r.Object) != "": // A new template would replace machines for nothing.
+		return string(change.RefusedOrderRemedy(r.Object))
+	case strings.HasPrefix(r.Field, "spec.kubeadmConfigSpec") && old != nil && old.Follow(r.Field).IsMap() && r.Object.Follow(r.Field).Blank():
+		return "keep at least one setting in " + r.Field + ", such as a default value, because Cluster API refuses to remove the whole section"
 	case immutableWords.MatchString(r.Message):
 		return immutableFieldAdvice(r.Object, r.Field)
+	case r.Field == "spec.autoScaling" && r.Object.Find("spec", "replicas").Exists():
+		return "remove spec.replicas to let the autoscaler size the pool, or else remove spec.autoScaling"
+	case r.Field == "spec.template.metadata.labels" && old != nil && !compare.Equal(old.Get("spec", "selector"), r.Object.Get("spec", "selector")):
+		return "restore spec.selector, which must keep matching the existing Machines"
 	case kinds.NamedLikeControlPlane(r.Object.Kind):
 		if advice, found := controlPlaneAdvice(r.Field, value, versionBefore(change, r.Object)); found {
 			return advice
@@ -46,8 +54,10 @@ func immutableFieldAdvice(o *model.Object, field string) string {
 		return "put the edit into a copy of the template with a new name, and refer to the copy; keep " + o.Name + " as it was until the rollout has finished"
 	case strings.HasSuffix(o.Kind, "Pool"), o.GroupKind() == compare.MachineDeploymentKind:
 		return "restore " + field + newPoolAdvice
+	case strings.HasSuffix(o.Kind, "Cluster"), kinds.NamedLikeControlPlane(o.Kind):
+		return "restore " + field + "; do not recreate the " + o.Kind + " instead, because that can destroy the cluster"
 	}
-	return "restore " + field + ", because only a new " + o.Kind + " can have another value"
+	return "restore " + field
 }
 
 const newPoolAdvice = "; to use another value, add a pool with a new name, and remove this one once the new nodes are ready"

@@ -108,7 +108,7 @@ func reportEditedTemplate(change *compare.Change, owner *model.Object, ref model
 	if risk := compare.RefusalRisk(gk); risk != "" {
 		f.Message += "; " + risk
 	}
-	out.Report(f)
+	out.Report(withAdvice(f, "if the existing machines need the edit, put it into a copy of the "+gk.Kind+" with a new name, and refer to the copy"))
 }
 
 // replacesAllMachines reports whether another edit certainly gives the pool new Machines, each with a copy of

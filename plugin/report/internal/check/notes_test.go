@@ -92,7 +92,7 @@ func TestNoteBehindTheVerdictSaysHowToSupplyTheInput(t *testing.T) {
 		}
 		text := d.Text(display.Style{})
 
-		assert.Contains(t, text, n.Because+"\n    -> "+n.How)
+		assert.Regexp(t, n.Because+`( \[`+id+`\])?\n    -> `+n.How, text)
 		assert.Equal(t, 1, strings.Count(text, n.How), text)
 		// This note makes a pool unknown only if the feature gate is off, which no input changes.
 		assert.Equal(t, id != "feature-gate-state", strings.Contains(text, "\nNext\n  Supply the missing input"), text)

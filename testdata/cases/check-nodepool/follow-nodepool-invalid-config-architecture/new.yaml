@@ -1,0 +1,12 @@
+apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata:
+  name: workers
+spec:
+  clusterName: demo
+  release:
+    image: quay.io/openshift-release-dev/ocp-release:4.18.10-x86_64
+  management:
+    upgradeType: Replace
+  arch: arm64
+  platform: {type: Agent}

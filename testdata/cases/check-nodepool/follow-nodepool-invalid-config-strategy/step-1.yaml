@@ -1,0 +1,13 @@
+apiVersion: hypershift.openshift.io/v1beta1
+kind: NodePool
+metadata:
+  name: workers
+spec:
+  clusterName: demo
+  release:
+    image: quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64
+  management:
+    upgradeType: Replace
+    replace:
+      strategy: RollingUpdate
+      rollingUpdate: {maxSurge: 1, maxUnavailable: 0}

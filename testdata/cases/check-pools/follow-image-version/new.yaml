@@ -1,0 +1,27 @@
+apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+kind: KubeadmControlPlane
+metadata:
+  name: prod
+  namespace: default
+  labels:
+    cluster.x-k8s.io/cluster-name: prod
+spec:
+  replicas: 3
+  version: v1.32.4
+  machineTemplate:
+    spec:
+      infrastructureRef:
+        apiGroup: infrastructure.cluster.x-k8s.io
+        kind: VSphereMachineTemplate
+        name: kube-v1-32-1
+  kubeadmConfigSpec: {}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: VSphereMachineTemplate
+metadata:
+  name: kube-v1-32-1
+  namespace: default
+spec:
+  template:
+    spec:
+      template: ubuntu-2404-kube-v1.32.1

@@ -1,0 +1,32 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: MachineDeployment
+metadata:
+  name: prod-md-0
+  namespace: default
+spec:
+  clusterName: prod
+  replicas: 4
+  selector: {}
+  template:
+    spec:
+      clusterName: prod
+      version: v1.32.1
+      bootstrap:
+        configRef:
+          apiGroup: bootstrap.cluster.x-k8s.io
+          kind: KubeadmConfigTemplate
+          name: prod-md-0
+      infrastructureRef:
+        apiGroup: infrastructure.cluster.x-k8s.io
+        kind: DockerMachineTemplate
+        name: prod-md-0
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+kind: DockerMachineTemplate
+metadata:
+  name: prod-md-0
+  namespace: default
+spec:
+  template:
+    spec:
+      customImage: node:2

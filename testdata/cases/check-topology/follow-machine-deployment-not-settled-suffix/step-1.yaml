@@ -1,0 +1,16 @@
+apiVersion: cluster.x-k8s.io/v1beta2
+kind: Cluster
+metadata:
+  annotations:
+    unsafe.topology.cluster.x-k8s.io/disable-update-version-check: ""
+  name: prod
+  namespace: default
+spec:
+  topology:
+    classRef:
+      name: class-a
+    version: v1.33.2+k0s
+    workers:
+      machineDeployments:
+      - class: workers
+        name: md-0
