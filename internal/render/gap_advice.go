@@ -1,6 +1,10 @@
 package render
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+)
 
 // Advice says what the user can do about a gap.
 //
@@ -49,8 +53,12 @@ func (a *Advice) withdrawUnrelated(note string) {
 
 // The remedies that several gaps share.
 const (
-	ReviewIt = "review the change and approve it with `kubectl rollout-pin approve`"
-	RenderIt = "render the manifests yourself and pipe them to `check -f -`"
+	ReviewIt = model.ReviewAdvice
+	RenderIt = model.RenderAdvice
+	// MergeItFirst is for a part that only the base cannot render, as when the change adds a missing HelmRepository.
+	MergeItFirst = "approve and merge what the base lacks first, in a separate change without other edits, so that later changes can be compared"
+	// InBaseToo follows the advice to add a manifest. Added by the change alone, it leaves the base unknown.
+	InBaseToo = " (the base needs that too, so merge it first, in a separate change)"
 	// DownloadIt is for a part that was not downloaded because --unrelated names it.
 	DownloadIt = "remove its entry from --unrelated or the setting unrelated, and run with --fetch"
 	repairIt   = "repair the file" + orIgnoreIt

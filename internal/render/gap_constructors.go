@@ -71,13 +71,13 @@ func (e *RemoteError) advice() string {
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):
 		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
 	case downloadsAreOff:
-		return "run with --fetch to download what is missing, or give a local copy with --source"
+		return "run with --fetch to download what is missing, or give a local copy with --source URL=PATH"
 	case errors.Is(e.Err, fetch.ErrHostNotAllowed):
 		return "allow the host with --fetch-allow"
 	case fetch.IsOutage(e.Err):
-		return "run the job again when the server is available, or give a local copy with --source"
+		return "run the job again when the server is available, or give a local copy with --source URL=PATH"
 	}
-	return "check the URL, version and credentials of the download, or give a local copy with --source"
+	return "check the URL, version and credentials of the download, or give a local copy with --source URL=PATH"
 }
 
 // UnavailableGap describes a source or chart that could not be downloaded.

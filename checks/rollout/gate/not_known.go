@@ -30,7 +30,7 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 	mayExceed := in.MaxMachines != nil && in.worstCaseCount().mayExceed(*in.MaxMachines)
 	unknownFails := in.requiresPermission() || mayExceed
 	report := out.Report
-	if mayExceed && in.certainCount().machines <= *in.MaxMachines {
+	if mayExceed && in.certainCount().machines <= *in.MaxMachines && in.exceedsLimitOnceApproved() {
 		// An approval would only turn these findings into rollout/too-many.
 		remedy := in.limitRemedy()
 		report = func(f model.Finding) {
@@ -62,11 +62,7 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 
 // limitRemedy says how to bring the worst case of a change within --max-machines.
 func (in *Input) limitRemedy() model.Remedy {
-	const because = ", because an approval does not override --max-machines"
-	if in.worstCaseCount().hasUnknownSize {
-		return model.Remedy{Text: "set replicas or the autoscaler's maximum on each pool" + because}
-	}
-	return model.Remedy{Text: "split the change or raise the limit" + because}
+	return model.Remedy{Text: in.limitAdvice() + "; an approval does not override --max-machines"}
 }
 
 // reportUnrenderedChanges reports each changed HelmRelease, Kustomization or the like that could not be
@@ -83,12 +79,13 @@ func (in *Input) reportUnreadableChanges(out *model.Sink) {
 	for _, p := range in.Unseen {
 		out.Report(model.Finding{
 			Message: "it is unknown whether this change rolls machines: " + p.Message, RepeatedNote: p.Message, Position: p.Position,
-			Fix: &model.Fix{Description: cmp.Or(p.How, "render the manifests yourself, and pipe them to `check -f -`")},
+			Fix: &model.Fix{Description: cmp.Or(p.How, model.RenderAdvice)},
 		})
 	}
 }
 
-const keepPoolAdvice = "restore the manifest, or keep the pool with two commits (the first switches pruning off for the pool, and the second moves or removes its manifest)"
+// keepPoolAdvice is replaced by a caller that knows which setting would protect the pool.
+const keepPoolAdvice = "to keep the machines, revert the change"
 
 // unknownVerdictFinding returns the finding for a pool that the change may roll or delete.
 func (in *Input) unknownVerdictFinding(r rollout.Rollout) model.Finding {

@@ -14,34 +14,55 @@ var tooMany = Rule{Meta: model.Meta{
 	ID: ruleid.TooMany, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
 	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
-	Fix:    "Split the change into smaller changes, or raise --max-machines for this change.",
+	Fix:    "Roll fewer pools in one change. To upgrade a Cluster in parts, put the annotation topology.cluster.x-k8s.io/defer-upgrade on some pools of its topology, and remove it in later changes. If one pool alone exceeds the limit, raise --max-machines for this change.",
 	Source: ruleSource,
 	Fails:  example("--max-machines 3", "v1.32.4", ""),
 	Passes: example("--max-machines 4", "v1.32.4", ""),
 }, Check: func(in *Input, out *model.Sink) {
+	if f, exceeds := in.tooManyFinding(); exceeds {
+		out.Report(f)
+	}
+}}
+
+func (in *Input) tooManyFinding() (_ model.Finding, exceeds bool) {
 	if in.MaxMachines == nil {
-		return
+		return model.Finding{}, false
 	}
 	excess, exceeds := in.excess()
 	if !exceeds {
-		return
+		return model.Finding{}, false
 	}
 	exempt, counted := in.splitBySuppression(excess)
 	if len(exempt) == 0 {
-		out.Report(excess)
-		return
+		return excess, true
 	}
 
 	// A suppression takes only its own pools out of the count.
 	if ofOthers, stillExceeds := counted.excess(); stillExceeds {
 		ofOthers.Message += " (not counting the pools for which this rule is suppressed)"
-		out.Report(ofOthers)
-		return
+		return ofOthers, true
 	}
 	suppressed := in.limitFinding(exempt[0], excess.Message)
 	suppressed.Fix = excess.Fix
-	out.Report(suppressed)
-}}
+	return suppressed, true
+}
+
+// exceedsLimitOnceApproved reports whether this rule would fail the change if all its pools were approved.
+func (in *Input) exceedsLimitOnceApproved() bool {
+	approved := *in
+	approved.Approver, approved.approvals = blanketApprover{}, nil
+	f, exceeds := approved.tooManyFinding()
+	if exceeds && in.Suppress != nil {
+		in.Suppress([]*model.Finding{&f})
+	}
+	return exceeds && f.Suppressed == nil
+}
+
+// blanketApprover approves everything. It serves only to choose advice, and never decides a verdict.
+type blanketApprover struct{}
+
+func (blanketApprover) Pool(rollout.Rollout) Approval { return Approval{Reason: "assumed"} }
+func (blanketApprover) Unit(Unit) Approval            { return Approval{Reason: "assumed"} }
 
 // excess returns the finding for a change that exceeds the limit, or may.
 func (in *Input) excess() (_ model.Finding, exceeds bool) {
@@ -121,40 +142,10 @@ func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 		}
 
 		f := in.limitFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
-		f.Fix = &model.Fix{Description: "split the change into smaller changes, or raise --max-machines"}
-		if in.editsClass() {
-			f.Fix.Description = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md); or raise --max-machines"
-		}
+		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		return f, true // one finding is enough, at the first pool that rolls
 	}
 	return model.Finding{}, false
-}
-
-// editsClass reports whether any pool rolls because its ClusterClass or one of its templates was edited.
-func (in *Input) editsClass() bool {
-	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
-	for r := range in.causedRollouts {
-		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass) // Inputs are what the pool is generated from
-		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.isSpecEdited) {
-			return true
-		}
-	}
-	return false
-}
-
-func (in *Input) isSpecEdited(ref model.Reference) bool {
-	if in.Base == nil {
-		return false
-	}
-
-	old, had := in.Base.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	updated, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
-	if !had || !has {
-		return false
-	}
-
-	skipNoField := func(string, model.Value) bool { return false }
-	return old.Get("spec").Canonical(skipNoField) != updated.Get("spec").Canonical(skipNoField)
 }
 
 // possibleExcess reports a change that may exceed the limit through approved or annotated pools
@@ -172,10 +163,10 @@ func (in *Input) possibleExcess() (model.Finding, bool) {
 		}
 
 		f := in.limitFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", worstCase.machines, *in.MaxMachines))
-		f.Fix = &model.Fix{Description: "split the change into smaller changes, run with --base live to compare with the cluster, or raise --max-machines"}
+		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		if worstCase.hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may exceed --max-machines %d, because the input does not show the size of a pool that may roll", *in.MaxMachines)
-			f.Fix.Description = "run with --base live to count the machines in the cluster, or set replicas or the autoscaler's maximum on each pool"
+			f.Fix.Description = "run with --base live to count the machines in the cluster, or " + f.Fix.Description
 		}
 
 		return f, true

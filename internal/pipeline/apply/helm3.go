@@ -144,9 +144,9 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 func helmVersionAdvice(u *target.Unit) string {
 	switch {
 	case definedBy(u, manifest.Application):
-		return "commit the manifests that install Argo CD, so that its version is known (Argo CD before 3.5 uses Helm 3)"
+		return "first merge the manifests that install Argo CD in a separate change, so that its version is known (Argo CD before 3.5 uses Helm 3)"
 	case definedBy(u, manifest.HelmRelease):
-		return "commit the manifests that install Flux, so that its version is known (Flux before 2.8 uses Helm 3)"
+		return "first merge the manifests that install Flux in a separate change, so that its version is known (Flux before 2.8 uses Helm 3)"
 	}
 	return "remove null values from the values files, and keep one YAML document in each file"
 }

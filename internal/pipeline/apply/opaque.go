@@ -62,6 +62,25 @@ func (o *Outcome) recordPossibleChange(field render.Opaque, keys []string, again
 	}
 }
 
+// HiddenChangeAdvice says how to find out whether an object with a WhyMayChange does change.
+func HiddenChangeAdvice(o *Outcome) string {
+	if o.Remedy != "" {
+		return o.Remedy
+	}
+	for _, field := range o.differingOpaqueFields() {
+		switch {
+		case o.WhyMayChange != opaqueFieldMayChange.With(field.Field, field.Reason): // This field is not the reason.
+		case field.Unanswered:
+			return "pass the objects that the chart looks up with --lookup"
+		case field.Encrypted:
+			return "render both revisions with the decrypted values, and " + model.CompareRenderedAdvice
+		case field.Masked, field.Variable != "":
+			return "render both revisions with their real values, and " + model.CompareRenderedAdvice
+		}
+	}
+	return model.ReviewAdvice
+}
+
 // canTakeOldValue reports whether the manifest has the field. A null counts, except in replicas: the rules
 // must see that this field is dropped.
 func canTakeOldValue(o *model.Object, keys []string) bool {

@@ -127,7 +127,7 @@ func TestAdviceForASetWithOutsideData(t *testing.T) {
 		remote      bool
 	}{
 		"add the cluster Secrets":                  {applicationSet(anyCluster, "pools") + pools, "add Argo CD's cluster Secrets", false},
-		"render what another generator gives":      {applicationSet(pullRequests, "pools") + pools, "render the manifests yourself and pipe them to `check -f -`", false},
+		"render what another generator gives":      {applicationSet(pullRequests, "pools") + pools, "render both revisions yourself, and run `check -f NEW --base OLD --prune`", false},
 		"download its chart, which can wait":       {published(pullRequests), "run with --fetch", true},
 		"it cannot wait if Applications are known": {published(anyCluster) + clusterSecret("", "prod"), "run with --fetch", false},
 	} {

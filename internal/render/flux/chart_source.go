@@ -231,7 +231,7 @@ func (s chartSource) unknownURLError(r *render.Recipe) error {
 	return &render.RemoteError{
 		What:   what + " is not in the repository",
 		Name:   s.chartName(),
-		Remedy: "add the " + s.ref.Kind + " to the input and run with --fetch",
+		Remedy: "add the " + s.ref.Kind + " to the input" + render.InBaseToo + " and run with --fetch",
 		Err:    errNoSource,
 	}
 }

@@ -145,7 +145,7 @@ func (b *folderBuild) failureGap(err *manifest.Error, omitted []render.Gap) rend
 		gap.Err = omitted[0].Err
 	}
 	if lacksRemotePatch {
-		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source"
+		gap.Advice.Remedy = "run with --fetch to download what is missing, or give a local copy with --source URL=PATH"
 	}
 	return gap
 }

@@ -78,7 +78,7 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	}
 
 	markdown, err := os.ReadFile(file)
-	if mayBeBadInput := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "2"); err != nil && a.Code == 2 && mayBeBadInput {
+	if mayBeBadInput := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "2"); len(a.Stdout) == 0 && a.Code == 2 && mayBeBadInput {
 		return nil
 	}
 	require.NoError(t, err, "%s", a.Stderr)
@@ -147,6 +147,27 @@ var invariants = []struct {
 		name:       "a report that asks for an approval has the command",
 		findBreach: findMissingApproveCommand,
 		examples:   []printedReport{{body: "Verdict: needs an approval: rolls 1 machine\n"}},
+	},
+	{
+		name:       "no fix of check points to its message",
+		findBreach: findFixWithoutContent,
+		examples:   []printedReport{{command: "check", body: "  fix: Correct the field that the finding names.\n"}},
+	},
+	{
+		name:       "advice to check rendered manifests names the base, and sees deletions",
+		findBreach: findWeakerCheck,
+		examples: []printedReport{
+			{body: "  fix: pipe them to `check -f -`\n"},
+			{body: "  fix: run `check -f NEW --base OLD`\n"},
+		},
+	},
+	{
+		name:       "no report asks for input if its only fix is an approval",
+		findBreach: findNeedlessRequestForInput,
+		examples: []printedReport{
+			{body: "  fix: review the change and approve it\n\nNext\n  Supply the missing input\n"},
+			{body: "Verdict: needs more input or an approval\n"},
+		},
 	},
 	{
 		name:       "the page of a pool is in order, and agrees with its health",
@@ -271,7 +292,7 @@ func findErrorWithoutFix(r printedReport) string {
 
 // checkOrder has the start of each part of a report, in text and Markdown.
 var checkOrder = lists.Map([]string{
-	`(\w*Cluster|NodePool|Not affected|Replaced|Deleted|Unknown)\b`,
+	`(\w*Cluster|NodePool|Nothing rolls|Replaced|Deleted|Unknown)\b`,
 	`(error  |Findings$)`, `warning  `, `info  `, `Not evaluated$`, `Notes$`, `Next$`,
 }, func(start string) *regexp.Regexp { return regexp.MustCompile(`^(#### )?` + start) })
 

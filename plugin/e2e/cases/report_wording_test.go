@@ -24,7 +24,7 @@ func TestReportsSayOnce(t *testing.T) {
 			name:  "argo-exclude-manual-sync",
 			atTop: []string{"needs an approval: removes 1 pool from Argo CD, which most likely leaves 4 machines running"},
 			once:  []string{"kubectl delete"},
-			never: []string{"unknown whether anything rolls", "input is missing", "may be deleted", "pruning off"},
+			never: []string{"unknown whether anything rolls", "input is missing", "may be deleted", "two commits", "is not applied"},
 		},
 		{name: "p02-md-bootstrap-ref", atTop: []string{"rolls 4 machines"}, once: []string{"no new machine can be created"}},
 		{name: "np-invalid-config-a", once: []string{"holds a Tuned"}},

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
@@ -78,8 +77,7 @@ func (req *Request) addGateNotes(doc *report.Check, a Approvals, evaluation *eva
 		doc.Notes = append(doc.Notes, "An approval window has not opened yet: the preflight Jobs block this change until "+last+".")
 	}
 
-	approvable := func(f *model.Finding) bool { return f.Suppressed == nil && gate.Approvable(f.Rule) }
-	if gateResult.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approvable) {
+	if gateResult.Unapproved > 0 && slices.ContainsFunc(doc.Findings(), approval.Resolves) {
 		doc.Approve = req.approveCommands(a, evaluation)
 	}
 }

@@ -55,7 +55,7 @@ func (req *Request) unreadInput(c *comparison, evaluation *evaluate.Result) []co
 		coverage.NewGaps(coverage.Whole, evaluation.MissingEvidence...),
 		coverage.NewGaps(coverage.Part, c.emptyInputNotes...),
 		coverage.NewGaps(unreadFileExtent, UnreadFileNotes(c.change.Problems())...),
-		coverage.NewGaps(coverage.Part, lists.Map(unrendered, gapNote)...),
+		coverage.NewGaps(coverage.Part, gapNotes(unrendered, c.change)...),
 	)
 }
 
@@ -83,7 +83,7 @@ var (
 	noBaseNote = model.NotEvaluated{
 		ID:      "persisted-is-live",
 		Because: "the function has no base, so rules that compare with the previous state are not evaluated",
-		How:     GiveBase + ", or pipe the output of the build to `check -f - --base BASE`",
+		How:     GiveBase + ", or pipe the output of the build to `check -f - --base BASE --prune`",
 	}
 	nothingSelectedNote = model.NotEvaluated{
 		ID: "input", Because: "the filters match no object in the input", How: "check --namespace, --selector and --field-selector",
@@ -99,7 +99,7 @@ var (
 	noVersionsNote = model.NotEvaluated{
 		ID:      "render-check",
 		Because: "there is no RenderPin, and no object with a render version",
-		How:     "create a RenderPin with `kubectl rollout-pin render-version init`, or take render out of --checks",
+		How:     "create a RenderPin with `kubectl rollout-pin render-version init --chart DIR`, or take render out of --checks",
 	}
 	noModulesNote = model.NotEvaluated{
 		ID: "lint-check", Because: "no Terraform module for a MachinePool was found to lint", How: "list the module's folder in the setting modules, or take lint out of --checks",

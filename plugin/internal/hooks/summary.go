@@ -24,6 +24,8 @@ type Summary struct {
 	ApproveCommands []string
 	// AcceptCommands each accept some of the errors that may be mistaken.
 	AcceptCommands []string
+	// MayNeedFlags is true if the report advises flags, which a Job gets only from its manifest.
+	MayNeedFlags bool
 	// IdleReleases counts the HelmReleases that the sync does not upgrade.
 	IdleReleases int
 }
@@ -45,6 +47,9 @@ func (s Summary) String() string {
 	if len(s.AcceptCommands) > 0 {
 		out.WriteString("Correct the errors. If you know that one is mistaken, run its command in the repository and push the files that it writes:\n")
 		fmt.Fprintf(&out, "  %s\n", strings.Join(s.AcceptCommands[:min(len(s.AcceptCommands), maxListedItems)], "\n  "))
+	}
+	if s.MayNeedFlags {
+		out.WriteString("To give this Job a flag that the report advises, repeat `preflight init` with `--overwrite -- FLAG`, and push the new Job.\n")
 	}
 	if s.IdleReleases > 0 {
 		fmt.Fprintf(&out, "HelmReleases that were not checked, because this sync does not upgrade them: %d\n", s.IdleReleases)

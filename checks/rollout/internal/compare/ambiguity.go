@@ -15,10 +15,11 @@ func (m *assessment) ambiguityNote(objects ...*model.Object) (note model.NotEval
 		}
 		if others, redefined := m.otherDefinitions[o]; redefined {
 			note.Because = o.Kind + " " + o.Name + " is defined several times with different content, and the last one applied wins"
+			note.How = model.ConflictAdvice(o, others)
 			if len(others) == 0 {
+				note.How = "use --base live; if the definitions belong to different environments, " + note.How
 				note.Because = "the base defines " + o.Kind + " " + o.Name + " several times with different content, so it is unknown which definition to compare with"
 			}
-			note.How = model.ConflictAdvice(o, others)
 			return note, true
 		}
 	}

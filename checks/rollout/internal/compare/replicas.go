@@ -26,7 +26,7 @@ func (m *assessment) applyDroppedReplicas(p *pool) {
 		p.setOutcome(p.currentOutcome().inDoubt(model.NotEvaluated{
 			ID:      "opaque-value",
 			Because: "spec.replicas of " + p.Kind + " " + p.Name + " is removed and its old value cannot be read, so falling back to the default size can delete machines",
-			How:     "keep spec.replicas, or review the change and approve it",
+			How:     "keep spec.replicas",
 		}))
 		return
 	}

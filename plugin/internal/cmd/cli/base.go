@@ -74,14 +74,16 @@ func (o *BaseOptions) Validate(in *InputOptions) error {
 	switch {
 	case o.Ref == "" && o.Flags != nil && o.Flags.Changed("base-ref"):
 		return errors.New("--base-ref is empty: name a revision, such as origin/main")
+	case o.Ref != "" && slices.Contains(o.Bases, "live"):
+		return errors.New("--base and --base-ref cannot be used together: to compare with the cluster, replace --base-ref with -f PATH --base live")
 	case o.Ref != "" && len(o.Bases) > 0:
-		return errors.New("--base and --base-ref cannot be used together")
+		return errors.New("--base and --base-ref cannot be used together: to compare with files, replace --base-ref with -f NEW --base OLD --prune")
 	case hasKeyword && len(o.Bases) > 1:
-		return errors.New("--base live and --base none cannot be combined with another --base")
+		return errors.New("--base live and --base none cannot be combined with another --base: replace the other --base instead of adding one")
 	case o.Ref != "" && !in.FromFiles():
 		return errors.New("--base-ref needs paths to compare: name them with --filename or --kustomize")
 	case o.Ref != "" && slices.Contains(in.Filenames, "-"):
-		return errors.New("--base-ref cannot be used with standard input, which has no revisions")
+		return errors.New("--base-ref cannot be used with standard input, which has no revisions: render the old revision to a file, and replace --base-ref with --base FILE --prune")
 	case slices.Contains(o.Bases, "-") && slices.Contains(in.Filenames, "-"):
 		return errors.New("--filename and --base cannot both read standard input: give one of them a file")
 	}

@@ -63,6 +63,10 @@ func remedyOf(n model.NotEvaluated) string {
 		return giveValues
 	case n.ID == "reference":
 		return "add the missing object to the build, or to spec.base"
+	case slices.Contains([]string{"cluster-class", "class-missing", "class-assumed"}, n.ID):
+		return "add the ClusterClass and its templates to both the build and spec.base"
+	case !strings.Contains(n.How, " --") && n.How != model.ReviewAdvice:
+		return n.How
 	}
 	return ""
 }

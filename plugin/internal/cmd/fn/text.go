@@ -43,6 +43,9 @@ func (c *invocation) textReport(doc *report.Check, outcome coverage.Outcome) str
 	lines = append(lines, helpLines(doc)...)
 	if n := len(doc.Approve); n > 0 && c.hasBase() {
 		lines = append(lines, report.Clean("to approve, run in the kustomization's folder: "+doc.Approve[n-1]))
+		if c.settings.ApprovalsDir == "" {
+			lines = append(lines, "then list the file that it writes under resources, because the function reads approvals from the build")
+		}
 	}
 	return strings.Join(lists.Map(lines, func(line string) string { return line + "\n" }), "")
 }
@@ -101,5 +104,13 @@ func fixOf(f *model.Finding) string {
 	if rule, _ := catalog.Lookup(f.Rule); f.Rule == "config/placeholder" && fix == rule.Fix { // The rule's advice names flags that a function lacks.
 		return giveValues
 	}
-	return fix
+	return settingNames.Replace(fix)
 }
+
+// settingNames translates the flags in shared advice, because a function has only its functionConfig.
+var settingNames = strings.NewReplacer(
+	"--max-machines", "maxMachines",
+	"pass --prune", "set prune: true",
+	"run with --base live", "run `check -k . --base live`",
+	"use --base live", "run `check -k . --base live`",
+)

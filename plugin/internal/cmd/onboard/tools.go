@@ -29,7 +29,7 @@ func toolWarnings(side *pipeline.Side, mask func(string) string) []string {
 	warn := func(tool string, places []string, consequence string) {
 		if len(places) > 0 {
 			notes = append(notes, mask("Warning: pools depend on "+tool+", which the gate does not run ("+lists.JoinAtMost(lists.SortedUnique(places), maxFiles)+"). "+
-				consequence+" For exact verdicts, pipe the generated manifests to `check -f -`."))
+				consequence+" For exact verdicts, generate the manifests of both revisions, and run `check -f NEW --base OLD --prune`."))
 		}
 	}
 	warn("ytt", side.YttMachineTemplates(), "A change of these templates or of the data values that they read needs an approval. Values from a script or the environment are not seen.")

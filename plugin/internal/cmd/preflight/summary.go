@@ -3,9 +3,11 @@ package preflight
 import (
 	"cmp"
 	"path"
+	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/module"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ruleid"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -57,9 +59,15 @@ func (o *preflightOptions) summary(checked syncResult, err error) hooks.Summary 
 		reasons = append(reasons, "not evaluated: "+n.Because)
 	}
 	s.Reasons = lists.Map(reasons, clean)
+	s.MayNeedFlags = slices.ContainsFunc(outcome.Findings, mayAdviseFlag)
 	s.ApproveCommands = lists.Map(doc.Approve, o.Variables.Mask)
 	s.AcceptCommands = lists.Map(lists.Distinct(lists.FilterMap(outcome.Findings, acceptCommand)), o.Variables.Mask)
 	return s
+}
+
+// mayAdviseFlag is true for the limit on machines, and for a release or file that could not be evaluated.
+func mayAdviseFlag(f *model.Finding) bool {
+	return f.Rule == ruleid.TooMany || (f.RepeatedNote != "" && f.Fix != nil && f.Fix.Description != model.ReviewAdvice)
 }
 
 // acceptCommand returns the command that ends the advice of a prediction.

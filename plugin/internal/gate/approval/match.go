@@ -126,7 +126,7 @@ func (m *Matcher) Unit(u gate.Unit) gate.Approval {
 //	A valid entry is for this state.            true     has the user's Reason
 //	One is for this state, but not valid now.   true     has a Problem that names its time window
 //	All are used up, or for another state.      false    has a Problem that says so of the last
-//	There is no entry.                          false    is empty
+//	There is no entry, or only history.         false    is empty
 func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	if isUnit := s.Action == Apply; isUnit && s.unitDigest == "" {
 		return gate.Approval{}, false // Without a digest, no entry can be for this state.
@@ -135,7 +135,9 @@ func (m *Matcher) match(s Subject) (answer gate.Approval, matched bool) {
 	var mismatchProblem string
 	for _, e := range m.entriesFor(s) {
 		if why := m.whyNotForState(e, s); why != "" {
-			mismatchProblem = why
+			if !m.isHistory(e, s) {
+				mismatchProblem = why
+			}
 			continue
 		}
 		answer, matched = m.checkWindow(e), true
@@ -167,7 +169,17 @@ func (m *Matcher) whyNotForState(e Entry, s Subject) string {
 	if m.Ledger.IsUsedUp(e) {
 		return "the recorded approval was for an earlier change"
 	}
+	return m.mismatch(e, s)
+}
+
+func (m *Matcher) mismatch(e Entry, s Subject) string {
 	return cmp.Or(s.Mismatch(m.withInherited(e, s), m.Live), s.ownerState.mismatch(e))
+}
+
+// isHistory reports whether another edit has used an entry up, so that reports need not mention it. An entry for
+// this very edit is different: whoever merged it ahead of the change must learn why it does not count.
+func (m *Matcher) isHistory(e Entry, s Subject) bool {
+	return m.Ledger.IsUsedUp(e) && m.mismatch(e, s) != ""
 }
 
 // ValidEntry finds an entry that approves a subject now or later.

@@ -117,6 +117,7 @@ func (m *Matcher) Accepts(p Prediction) gate.Approval {
 	var answer gate.Approval
 	for _, e := range m.entriesFor(p.object) {
 		switch madeFrom, matches := p.basisOf(e, m.Live); {
+		case m.Ledger.IsUsedUp(e) && !matches: // It was for another edit, so it is not worth a mention.
 		case m.Ledger.IsUsedUp(e):
 			answer.Problem = cmp.Or(answer.Problem, "the recorded approval was for an earlier change")
 		case !matches:

@@ -26,7 +26,7 @@ var scaleDown = model.Meta{
 		"An upgrade of a HelmRelease can write an unchanged `replicas` again, which gets this warning, but needs no approval in CI. " +
 		"Editing the `replicas` of a MachinePool deletes nothing if the cloud's autoscaler is on, or if the pool has the annotation cluster.x-k8s.io/replicas-managed-by. " +
 		"The annotation has no such effect on an AzureManagedMachinePool or on GCP.",
-	Fix:    "Make sure that you want to delete these machines.",
+	Fix:    "Restore the old size, unless you want to delete these machines.",
 	Source: "the MachineSet and KubeadmControlPlane controllers of Cluster API, and HyperShift's NodePool controller",
 	Fails:  scaledToExample("0"),
 	Passes: scaledToExample("3"),

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 )
 
 // Disposition says how the gate accounts for one changed object, unit or file, and so whether that change passes.
@@ -108,7 +107,7 @@ func sortChanges(changes []Change) []Change {
 // unaccountedID is the ID of the "not evaluated" notes for unaccounted changes.
 const unaccountedID = "unaccounted"
 
-const reviewAdvice = delivered.ReviewAdvice
+const reviewAdvice = model.ReviewAdvice
 
 // describeChanges returns findings and notes for the changes that were not evaluated, whether or not a
 // gate is set.

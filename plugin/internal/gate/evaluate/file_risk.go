@@ -28,12 +28,12 @@ func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
 	switch {
 	case use.inherited == nil: // No chart or kustomization reads the file.
 		if object := changedMachineObject(d.change, file, d.machineKinds); object != "" {
-			return unrenderedEditRisk(object, nothingReads+" the file")
+			return d.unrenderedEditRisk(file, object, nothingReads+" the file")
 		}
 		return cmp.Or(d.riskThroughYtt(name), d.riskOfUnreferencedFile(name))
 	case use.inherits(Evaluated) && file.IsChartData(): // It is applied only if a template outputs it.
 		if object := editMissingFromOutput(d.change, name, d.machineKinds); object != "" {
-			return unrenderedEditRisk(object, "the rendered output of its chart does not show the edit")
+			return d.unrenderedEditRisk(file, object, "the rendered output of its chart does not show the edit")
 		}
 	case use.inherits(Evaluated) && isUnusedChartFile(d.change, name):
 		return cmp.Or(d.riskThroughYtt(name), d.riskAsValuesOfOwnChart(name))
@@ -41,11 +41,28 @@ func (d scriptInputDetector) riskOf(name string, use fileUse) *fileRisk {
 	return d.riskThroughYtt(name)
 }
 
-func unrenderedEditRisk(object, whyUnseen string) *fileRisk {
+func (d scriptInputDetector) unrenderedEditRisk(file pipeline.ChangedFile, object, whyUnseen string) *fileRisk {
 	return &fileRisk{
 		reason: "this file changes " + object + ", but " + whyUnseen,
-		how:    "name the file with --filename, or leave it out with --ignore if it affects no machines, or " + reviewAdvice,
+		how:    d.howToEvaluate(file) + ", or leave the file out with --ignore if it affects no machines",
 	}
+}
+
+// howToEvaluate offers --filename only for whole manifests. A second definition of a pool would then pass as a new
+// pool of another management cluster, so that needs the cluster as its base.
+func (d scriptInputDetector) howToEvaluate(file pipeline.ChangedFile) string {
+	before, after := file.Manifests()
+	isRedefinition := func(o *model.Object) bool {
+		return findInFile(before, o) == nil &&
+			slices.ContainsFunc(d.change.Scopes, func(s *pipeline.Scope) bool { return management.Find(o.Reference(), s.Base) != nil })
+	}
+	switch {
+	case len(objectsOf(after)) == 0, after.Err != nil:
+		return reviewAdvice
+	case slices.ContainsFunc(after.Objects, isRedefinition):
+		return "make the edit in the manifest that already defines the object; if you apply this file yourself, check it with -f FILE --base live"
+	}
+	return "name the file with --filename"
 }
 
 // changedMachineObject names a machine-related object that a file adds, edits or

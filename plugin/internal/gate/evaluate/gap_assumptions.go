@@ -39,6 +39,6 @@ func assumptionNote(g Gap) model.NotEvaluated {
 	}
 	return model.NotEvaluated{
 		ID: "opaque-value", Because: because,
-		How: "encrypt individual values with SOPS instead of the whole file, so that the keys stay readable, or pipe the decrypted and rendered manifests to `check -f -`",
+		How: "encrypt individual values with SOPS instead of the whole file, so that the keys stay readable, or decrypt and " + model.RenderAdvice,
 	}
 }

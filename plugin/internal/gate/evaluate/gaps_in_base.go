@@ -1,10 +1,13 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 )
 
 // addBaseGaps records what could not be rendered in the old revision of u, and is gone or different in the
@@ -28,11 +31,23 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 			gap.Reason = "a template file is removed, and it is unknown which objects the file produced"
 			gap.Advice.SetText(u.ReviewAdvice())
 			describe = func(gap render.Gap) string { return pipeline.DescribeGap(u.Unit, gap) }
+		case isClosedByChange(u, gap):
+			gap.Advice = render.Advice{Remedy: render.MergeItFirst}
 		}
 		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
 		g.digestWithoutDownloads = f.digestWithoutDownloads(g)
 		f.add(g, describe)
 	}
+}
+
+// isClosedByChange reports whether the change adds or repairs what the base lacks, so that the gap's own advice has
+// been followed already. Advice to download or to render stays valid, because it serves both revisions.
+func isClosedByChange(base *target.Unit, gap render.Gap) bool {
+	needsDownload := fetch.IsUnavailable(gap.Err) || gap.Kind != render.OrdinaryGap
+	if isRemovedUnit(base) || !gap.StopsBuild() || needsDownload || gap.Advice.Remedy == render.RenderIt {
+		return false
+	}
+	return !slices.ContainsFunc(headVersionOf(base).Gaps, func(inHead render.Gap) bool { return inHead.Reason == gap.Reason })
 }
 
 // removesTemplate reports whether a gap of the base is an unrendered template file that the head lacks.

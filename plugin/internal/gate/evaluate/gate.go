@@ -180,7 +180,7 @@ func (g *gatekeeper) gateCluster(evaluated mgmtResult, limits gate.Limits, unacc
 
 	out.markLeftRunning(evaluated.remarks.LeftRunning)
 	out.Findings = evaluated.locator.GateFindings(out.Findings, in.Rollouts)
-	out.Findings = withRemedies(out.Findings, evaluated.remarks)
+	out.Findings = withRemedies(out.Findings, evaluated.remarks, in.Rollouts)
 	// One sync needs all its approvals at once, so their time windows must overlap.
 	out.Findings = append(out.Findings, disjointWindows(windowsOf(scope, in, matcher))...)
 	if in.Active() {

@@ -79,14 +79,15 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 }
 
 // advice says what to do about an unknown effect. An edited class or template is judged through the pools
-// that use it, so adding those helps. The exception is a template that Carvel's kapp creates under a new name.
+// that use it, so adding those helps. That is not so for a template that Carvel's kapp creates under a new name,
+// nor for a field of a Cluster whose effect no rule knows.
 func (c *objectChange) advice() string {
 	if c.relation == possibleInput {
-		return "supply the missing source with --fetch and its login, or with --source; or " + reviewAdvice
+		return "supply the missing source with --fetch and its login, or with --source URL=PATH"
 	}
-	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers()
-	if lacksPoolsThatUseIt && !c.kappVersioned {
-		return "use --base live, or add the Clusters or pools that use this object with --filename; or " + reviewAdvice
+	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools()
+	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
+		return "use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo
 	}
 	return reviewAdvice
 }

@@ -74,5 +74,5 @@ func adviceForUnknownNodePool(mgmt management.Cluster, n predict.Change) string 
 	if old == nil || management.CameFromAPIServer(old) || n.Field != "" {
 		return reviewAdvice
 	}
-	return "use --base live, because the answer may depend on the NodePool's state in the cluster, or " + reviewAdvice
+	return "use --base live, because the answer may depend on the NodePool's state in the cluster"
 }

@@ -5,12 +5,14 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
 // The gate's findings have general advice, such as to approve the change. This file adds what only rendering
@@ -19,13 +21,20 @@ import (
 const notKnownRule = "rollout/not-known"
 
 // withRemedies adds to each finding about an unknown pool the advice that was recorded with its verdict.
-func withRemedies(findings []model.Finding, remarks delivered.Remarks) []model.Finding {
+func withRemedies(findings []model.Finding, remarks delivered.Remarks, pools []rollout.Rollout) []model.Finding {
 	// The finding about a removed pool has no API version, so its remedy is also listed without the group.
 	deletionRemedies := maps.Clone(remarks.DeletionRemedies)
 	for ref, remedy := range remarks.DeletionRemedies {
 		ref.Group = ""
 		if remedy.Text > deletionRemedies[ref].Text { // The choice must not depend on the order of the map.
 			deletionRemedies[ref] = remedy
+		}
+	}
+	// If the Cluster of a removed pool stays, the finding is about that Cluster.
+	for i := range pools {
+		cluster := verdict.ClusterOf(&pools[i])
+		if remedy, found := remarks.DeletionRemedies[verdict.DefinitionOf(&pools[i])]; found && deletionRemedies[cluster].Text == "" {
+			deletionRemedies[cluster] = remedy
 		}
 	}
 

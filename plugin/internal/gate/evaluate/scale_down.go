@@ -45,6 +45,7 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		if risk == nil {
 			continue
 		}
+		risk.Warning.Position = locator.FindingPosition(&risk.Warning)
 		if !options.GateScaleDown {
 			risk.Warning.Fix.Description = strings.TrimSuffix(risk.Warning.Fix.Description, ".") + ". " + ungatedScaleDownHint
 		}
@@ -54,7 +55,7 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 			warnings.Findings = append(warnings.Findings, risk.Warning)
 		}
 		if isGated {
-			risk.ScaleDown.Position = locator.FindingPosition(&risk.Warning)
+			risk.ScaleDown.Position = risk.Warning.Position
 			gateScaleDown(p, risk.ScaleDown)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -65,7 +66,7 @@ func (d scriptInputDetector) riskOfUnreferencedFile(name string) *fileRisk {
 	if embedded := file.EmbeddedManifests(); len(embedded) > 0 {
 		return &fileRisk{
 			reason: "the text of this file contains the manifest of a " + cmp.Or(embedded[0].Kind, "pool") + ", but " + nothingReads + " the file",
-			how:    "pipe the generated manifests to check -f -, or leave the file out with --ignore if it affects no machines, or " + reviewAdvice,
+			how:    model.RenderAdvice + "; or leave the file out with --ignore if it affects no machines",
 		}
 	}
 	if found := d.riskFromSharedKey(name, anyUnit); found != nil {
@@ -83,7 +84,7 @@ func (d scriptInputDetector) riskThroughYtt(name string) *fileRisk {
 	if reason == "" {
 		return nil
 	}
-	return &fileRisk{reason: reason, how: "pipe the output of ytt to check -f -, or leave the file out with --ignore if it affects no machines, or " + reviewAdvice}
+	return &fileRisk{reason: reason, how: "render both revisions with ytt, and " + model.CompareRenderedAdvice + "; or leave the file out with --ignore if it affects no machines"}
 }
 
 // riskAsHelmValues adds the consequence and the remedy to the evidence against a values file.

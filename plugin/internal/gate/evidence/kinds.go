@@ -110,7 +110,7 @@ var kinds = []Kind{
 	{
 		ID:    "opaque-value",
 		Title: "A field depends on a value that is encrypted or not in git",
-		Fix:   "Supply the object that contains the value with --lookup, or pipe the rendered manifests to `check -f -`.",
+		Fix:   "Supply the object that contains the value with --lookup, or render both revisions yourself and run `check -f NEW --base OLD --prune`.",
 	},
 	{
 		ID:    "chart-and-values",
@@ -120,7 +120,7 @@ var kinds = []Kind{
 	{
 		ID:    "removed",
 		Title: "An object was removed from the manifests, and pruning may delete its machines",
-		Fix:   "To keep the machines, restore the manifest, or switch off pruning for the object in an earlier change.",
+		Fix:   "To keep the machines, restore the manifest, or protect the object from deletion in an earlier change.",
 	},
 	{
 		ID:    "ambiguous",

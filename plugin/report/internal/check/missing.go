@@ -106,7 +106,7 @@ var (
 	unitNoteIDs = []string{"patched"}
 	poolNoteIDs = []string{
 		"chart-and-values", "feature-gate-state", "cluster-class", "class-missing", "template-missing", "template-added", "external-patches", "rollout-base", "ambiguous",
-		"placeholder", "opaque-value", "cluster-api-version", "topology", "provider", "machines", "unaccounted", "release-version",
+		"opaque-value", "placeholder", "cluster-api-version", "topology", "provider", "machines", "unaccounted", "release-version",
 	}
 	changeNoteIDs = []string{"unaccounted", "input"}
 )

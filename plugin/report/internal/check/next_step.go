@@ -21,9 +21,8 @@ type Step struct {
 // NextSteps returns what the user should do, with the approval last.
 func NextSteps(d *Check, style display.Style) []Step {
 	v := VerdictOf(d)
-	approvalHelps := slices.ContainsFunc(d.Findings(), d.isResolvedByApproval)
 	var steps []Step
-	if others := v.run.unapprovable; len(others) > 0 && approvalHelps {
+	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
 		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
 		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because approving the rollout is not enough."})
 	}
@@ -31,12 +30,9 @@ func NextSteps(d *Check, style display.Style) []Step {
 	for _, text := range d.manualSteps(style) {
 		steps = append(steps, Step{Text: text})
 	}
-	steps = append(steps, d.unknownNodePoolSteps(style)...)
+	steps = append(steps, d.noteSteps(style)...)
 	if text := d.inputStep(); text != "" {
 		steps = append(steps, Step{Text: text})
-	}
-	if !approvalHelps {
-		return steps
 	}
 	for i, command := range d.Approve {
 		text := "Or run this, to approve exactly the changes that this report lists:"
@@ -48,27 +44,19 @@ func NextSteps(d *Check, style display.Style) []Step {
 	return steps
 }
 
-func (d *Check) unknownNodePoolSteps(style display.Style) []Step {
-	v := VerdictOf(d)
-	if v.run.status == statusAllowed {
-		return nil
-	}
-	notes := lists.Filter(d.NotEvaluated(), v.repeatsNodePoolCause())
-	advice := lists.Map(lists.GroupBy(notes, func(n model.NotEvaluated) string { return n.How }), func(same []model.NotEvaluated) string {
-		pools := display.SomeOf(same, shownExamples, func(n model.NotEvaluated) string { return document.About(n.Object, "") })
-		return "For " + pools + ": " + same[0].How + "."
-	})
-	return lists.Map(firstOfSeries(advice, style), func(text string) Step { return Step{Text: text} })
-}
-
 func (d *Check) inputStep() string {
-	switch v := VerdictOf(d); {
+	v := VerdictOf(d)
+	switch note := v.unknown.firstMissing.note; {
 	case len(v.unknown.refusedReads) > 0:
 		return display.Sentence(v.unknown.refusedReads.remedy())
 	case d.isIncomplete():
 		return "Supply the input of each check that was not evaluated, because --require-complete fails without it."
-	case v.lacksInput() && v.run.status != statusAllowed:
+	case v.run.status == statusAllowed, d.hasOwnStep()(note):
+		return ""
+	case v.lacksInput():
 		return "Supply the missing input and run the check again, to learn what rolls."
+	case v.unknown.firstMissing.scope == missingForUnit && v.hasUnrenderablePart && !v.breaksBuild && !advisesReview(note):
+		return "For " + v.unknown.firstMissing.unit.title() + ": " + note.How + "."
 	}
 	return ""
 }
@@ -79,10 +67,16 @@ func (v *Verdict) alternativeToApproval() string {
 		return "Correct the change so that it builds, or revert it."
 	case v.inputMayReplaceApproval():
 		return "If you cannot, review the change yourself."
+	case slices.ContainsFunc(v.run.approvable, v.mayDeleteUnprotected):
+		return "If the machines must stay, do not approve the change, because the sync may then delete them."
 	case v.knowsOfRollouts(), !v.unknown.mayRoll():
 		return "If you do not intend this, revert the change."
 	}
 	return "If you do not accept the risk, revert the change."
+}
+
+func (v *Verdict) mayDeleteUnprotected(f *model.Finding) bool {
+	return hasRemedy(f, model.RemedyKeepPool) && !v.unprunedObjects.has(f.Object)
 }
 
 // editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the

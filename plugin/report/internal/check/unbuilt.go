@@ -28,5 +28,6 @@ func breaksBuild(r *evaluate.Result) bool {
 // isUnrenderable reports whether a part fails the gate, and no further input would let the plugin render it.
 func isUnrenderable(g evaluate.Gap) bool {
 	kinds := []render.GapKind{render.ToolNotRun, render.LimitReached, render.FolderRemoved}
-	return g.Blocks() && (g.Cause == render.Broken || slices.Contains(kinds, g.Kind))
+	needsSeparateChanges := g.Advice.Remedy == render.MergeItFirst || g.Digests.Inputs == intermediateStateNoteID
+	return g.Blocks() && (g.Cause == render.Broken || needsSeparateChanges || slices.Contains(kinds, g.Kind))
 }

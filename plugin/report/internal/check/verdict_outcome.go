@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -59,14 +59,9 @@ func (d *Check) isIncomplete() bool {
 	return d.policy(d.FailOn).Decide(nil, d.NotEvaluated()).Status == coverage.Incomplete
 }
 
-// isResolvedByApproval is false for a pool whose approval only waits for its window, and for an unreadable
-// file, which has nothing that an approval could name.
+// isResolvedByApproval reports whether the report has an approve command that resolves a finding.
 func (d *Check) isResolvedByApproval(f *model.Finding) bool {
-	if len(d.Approve) == 0 || f.Suppressed != nil || !gate.Approvable(f.Rule) {
-		return false
-	}
-	isAboutUnit := f.RepeatedNote != "" && (f.Object != nil || f.Subject != "")
-	return isAboutUnit || hasRemedy(f, model.RemedyApprove)
+	return len(d.Approve) > 0 && approval.Resolves(f)
 }
 
 func hasRemedy(f *model.Finding, kind model.RemedyKind) bool {
@@ -86,7 +81,7 @@ func (v *Verdict) lacksInput() bool {
 	switch {
 	case len(v.unknown.refusedReads) > 0, slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize):
 		return true
-	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart:
+	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart, advisesReview(missing.note):
 		return false
 	case missing.note.ID == "template-missing": // No input brings back a template that the change deletes.
 		return !slices.ContainsFunc(v.run.unapprovable, func(f *model.Finding) bool { return f.Rule == "rollout/missing-template" })
@@ -96,5 +91,5 @@ func (v *Verdict) lacksInput() bool {
 
 // notesWithoutMissingInput advise a review or an edit, and name no input for `check`.
 var notesWithoutMissingInput = []string{
-	unevaluatedChangeNoteID, "chart-and-values", "cluster-api-version", "external-patches", "feature-gate-state", "machines", "provider", "topology",
+	unevaluatedChangeNoteID, intermediateStateNoteID, "ambiguous", "cluster-api-version", "external-patches", "feature-gate-state", "machines", "provider", "topology",
 }

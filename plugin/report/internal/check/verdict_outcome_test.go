@@ -1,6 +1,7 @@
 package check_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -62,12 +63,15 @@ func TestOutcome(t *testing.T) {
 				result.Gate.Targets = []*approval.Matcher{{}}
 			}
 			d := check.Of("", &result)
-			d.FailOn, d.RequireComplete, d.Approve = c.failOn, c.complete, []string{"kubectl rollout-pin approve"}
+			d.FailOn, d.RequireComplete = c.failOn, c.complete
+			if slices.ContainsFunc(d.Findings(), approval.Resolves) {
+				d.Approve = []string{"kubectl rollout-pin approve"}
+			}
 			d.Seal()
 			assert.Regexp(t, "^"+c.want+": ", d.Verdict())
 			assert.Regexp(t, "^"+c.want+": ", d.SummaryLine())
 			if c.failOn == "" && c.noteID != model.InternalError {
-				assert.Equal(t, strings.Contains(c.want, "an approval"), strings.Contains(d.Text(display.Style{}), d.Approve[0]))
+				assert.Equal(t, strings.Contains(c.want, "an approval"), strings.Contains(d.Text(display.Style{}), "kubectl rollout-pin approve"))
 			}
 		})
 	}

@@ -32,5 +32,5 @@ func conditionalCause(mgmt management.Cluster, r *rollout.Rollout, definition mo
 }
 
 func conditionNote(o *apply.Outcome) model.NotEvaluated {
-	return model.NotEvaluated{ID: "opaque-value", Object: o.RenderedInHead[0].Ref(), Because: o.Condition.Reason.String(), How: o.Condition.Remedy + ", or " + ReviewAdvice}
+	return model.NotEvaluated{ID: "opaque-value", Object: o.RenderedInHead[0].Ref(), Because: o.Condition.Reason.String(), How: o.Condition.Remedy}
 }

@@ -1,7 +1,6 @@
 package delivered
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
@@ -58,7 +57,7 @@ func markMayBeDeleted(pool verdict.Pool, cause deletion) {
 func possibleDeletionNote(cause deletion, remedy string) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID: removedID, Object: cause.object.Old[0].Ref(), Because: "its machines may be deleted: " + cause.why.String(),
-		How: cmp.Or(remedy, "make sure that you want to delete these machines; to keep them, first switch off pruning for the object, and move or remove its manifest only after that commit has synced"),
+		How: remedy,
 	}
 }
 

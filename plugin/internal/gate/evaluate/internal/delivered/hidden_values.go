@@ -13,9 +13,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
-// ReviewAdvice is the last remedy for whatever cannot be evaluated.
-const ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
-
 // hiddenChangesByDependent finds the objects that may change although their rendered manifests do not.
 //
 // Suppose that a machine template takes its image from a Helm value that SOPS encrypts, and the ciphertext
@@ -35,10 +32,7 @@ func hiddenChangesByDependent(scope *pipeline.Scope) map[model.Reference]*apply.
 }
 
 func hiddenValueNote(hiddenChange *apply.Outcome) model.NotEvaluated {
-	how := ReviewAdvice + ", or pipe the decrypted and rendered manifests to `check -f -`"
-	if hiddenChange.Remedy != "" {
-		how = hiddenChange.Remedy + ", or " + ReviewAdvice
-	}
+	how := apply.HiddenChangeAdvice(hiddenChange)
 	return model.NotEvaluated{ID: "opaque-value", Object: hiddenChange.RenderedInHead[0].Ref(), Because: hiddenChange.WhyMayChange.String(), How: how}
 }
 

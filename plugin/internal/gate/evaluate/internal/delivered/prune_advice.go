@@ -2,7 +2,6 @@ package delivered
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -14,7 +13,7 @@ import (
 
 // pruneAdviceByCluster names, for each cluster, all objects that must be protected from pruning before they
 // move. A verdict has only one cause, so a user who protected just the pool would be blocked again for its
-// Cluster, and then for the infrastructure. A cluster has no entry if only pools need protection.
+// Cluster, and then for the infrastructure.
 func pruneAdviceByCluster(scope *pipeline.Scope, pools []verdict.Pool) map[model.Reference]string {
 	mayBePruned := func(ref model.Reference) bool {
 		o := scope.Outcome(ref)
@@ -43,13 +42,8 @@ func pruneAdviceByCluster(scope *pipeline.Scope, pools []verdict.Pool) map[model
 			inputs = append(append(inputs, p.Inputs...), dependencies[definition]...)
 		}
 
-		exposed := lists.Filter(slices.Concat(shared, definitions, inputs), mayBePruned)
-		isNoPool := func(ref model.Reference) bool { return ref == cluster || !slices.Contains(definitions, ref) }
-		if slices.ContainsFunc(exposed, isNoPool) {
-			names := lists.SortedUnique(lists.Map(exposed, func(ref model.Reference) string { return ref.Kind + " " + ref.Name }))
-			advice[cluster] = "restore the manifests, or keep the machines with two commits (the first switches pruning off for " +
-				strings.Join(names, ", ") + "; the second moves or removes the manifests)"
-		}
+		exposed := lists.Filter(lists.Distinct(slices.Concat(shared, definitions, inputs)), mayBePruned)
+		advice[cluster] = apply.KeepAdvice(lists.Map(exposed, scope.Outcome)...)
 	}
 	return advice
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
 
@@ -127,10 +126,10 @@ func (c *checker) newVerdict(o *model.Object) verdict.Pool {
 }
 
 func (c *checker) addedPartNote(addition addedPart) model.NotEvaluated {
-	how := delivered.ReviewAdvice
+	how := model.ReviewAdvice
 	// Only the live cluster, or a dump with all objects of the kind, shows that nobody applied it by hand.
 	if !c.absenceIsCertain(addition.part.Reference) {
-		how = "use --base live to see whether the object already exists in the cluster, or " + how
+		how = "use --base live to see whether the object already exists in the cluster"
 	}
 	return model.NotEvaluated{
 		ID: "template-added", Object: addition.referrer.Ref(), How: how,

@@ -31,7 +31,7 @@ func withoutOverlaidRefusals(mgmt management.Cluster, out Output) Output {
 		case !overlaid[f.Object.Reference()]:
 			overlaid[f.Object.Reference()] = true
 			out.NotEvaluated = append(out.NotEvaluated, model.NotEvaluated{
-				ID: "schema", Object: f.Object, Because: completedByOverlay.String(), How: "pipe the output of ytt to check -f -",
+				ID: "schema", Object: f.Object, Because: completedByOverlay.String(), How: "render both revisions with ytt, and " + model.CompareRenderedAdvice,
 			})
 		}
 	}

@@ -1,0 +1,167 @@
+package gate
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// How a change can be made smaller depends on what was edited:
+//
+//	one pool                        it cannot, so only a higher limit helps
+//	the class of several Clusters   move the Clusters to a copy of the class, in waves
+//	the version of a Cluster        defer the upgrade of some pools
+//	another field that pools share  give some pools their own value
+//	each pool by itself             leave some edits for a later change
+
+const maxNamedPools = 5
+
+// limitAdvice says how to bring a change within --max-machines. It plans for the worst case, because pools that
+// only may roll would fail the next run.
+func (in *Input) limitAdvice() string {
+	pools := slices.Collect(in.countedRollouts)
+	limit, worstCase := *in.MaxMachines, in.worstCaseCount()
+	if worstCase.machines <= limit {
+		uncounted := lists.Filter(pools, func(r rollout.Rollout) bool { return r.Machines == nil && r.Most == 0 })
+		return "set replicas or the autoscaler's maximum on " + poolNames(uncounted)
+	}
+
+	largest := slices.MaxFunc(pools, func(a, b rollout.Rollout) int { return machinesAtMost(a) - machinesAtMost(b) })
+	raise := fmt.Sprintf("raise --max-machines to %d", worstCase.machines)
+	// The verdict of a deleted Cluster stands for all pools of its topology, which can go one by one.
+	if machinesAtMost(largest) > limit && (!largest.IsCluster() || limit == 0) {
+		return raise + ", because " + poolName(largest) + " alone exceeds the limit"
+	}
+	if split := in.splitAdvice(pools); split != "" {
+		return split + "; or " + raise
+	}
+	return raise + ", because one edit affects all these pools"
+}
+
+// splitAdvice returns "" if no way to split the change is known. Each pool must be within the limit.
+func (in *Input) splitAdvice(pools []rollout.Rollout) string {
+	clusters := lists.GroupBy(pools, func(r rollout.Rollout) [3]string { return [3]string{r.Folder, r.Namespace, r.Cluster} })
+	if len(clusters) > 1 && in.editsClass() {
+		return "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md)"
+	}
+	if slices.ContainsFunc(in.Rollouts, deletesCluster) {
+		return "split the change: remove one worker pool at a time, and their cluster last"
+	}
+	if later, fits := in.postpone(lists.GroupBy(pools, editOf)); fits {
+		return "split the change: leave the edits of " + poolNames(later) + " for later changes"
+	}
+
+	// The pools that cannot wait, such as the control plane, go first.
+	groups := [][]rollout.Rollout{slices.DeleteFunc(slices.Clone(pools), canDeferUpgrade)}
+	groups = slices.AppendSeq(groups, slices.Chunk(lists.Filter(pools, canDeferUpgrade), 1))
+	later, fits := in.postpone(groups)
+	switch {
+	case len(clusters) > 1 && slices.ContainsFunc(pools, canDeferUpgrade):
+		return "split the change: upgrade one Cluster at a time"
+	case fits:
+		entries := lists.Map(later, func(r rollout.Rollout) string { return r.Pool })
+		return "annotate " + strings.Join(entries, ", ") + " in spec.topology.workers with " + wellknown.DeferUpgradeAnnotation +
+			", and remove the annotation from one pool in each later change"
+	case slices.ContainsFunc(pools, followsClusterVariable):
+		return "split the change: keep the old value for some pools with variables.overrides in spec.topology.workers, and remove one override in each later change"
+	}
+	return ""
+}
+
+// postpone fills the limit with whole groups, in their order, and returns the other pools. fits is false if a
+// group alone exceeds the limit.
+func (in *Input) postpone(groups [][]rollout.Rollout) (later []rollout.Rollout, fits bool) {
+	room := *in.MaxMachines
+	for _, group := range groups {
+		machines := 0
+		for _, r := range group {
+			machines += machinesAtMost(r)
+		}
+		switch {
+		case machines > *in.MaxMachines:
+			return nil, false
+		case machines > room:
+			later = append(later, group...)
+		default:
+			room -= machines
+		}
+	}
+	return later, true
+}
+
+// edit is equal for the pools that roll because of one edit.
+type edit struct {
+	position model.Position
+	// cause tells edits apart where their line does not.
+	cause string
+}
+
+func editOf(r rollout.Rollout) edit {
+	switch causes := r.Edits(); {
+	case r.Upgrade != "":
+		return edit{cause: r.Upgrade}
+	case r.How == rollout.Deleted, r.Summary() == "":
+		return edit{cause: r.Folder + "/" + poolName(r)}
+	case len(causes) == 0 || causes[0].Line == 0:
+		return edit{cause: r.Cluster + "/" + r.Summary()}
+	default:
+		return edit{position: causes[0].Position}
+	}
+}
+
+func deletesCluster(r rollout.Rollout) bool {
+	return r.How == rollout.Deleted && r.GatedScaleDown == nil && (r.IsCluster() || r.IsControlPlane())
+}
+
+func canDeferUpgrade(r rollout.Rollout) bool { return isWorkerRolledBy(r, "spec.topology.version") }
+
+func followsClusterVariable(r rollout.Rollout) bool {
+	return isWorkerRolledBy(r, "spec.topology.variables")
+}
+
+func isWorkerRolledBy(r rollout.Rollout, field string) bool {
+	return r.Pool != "" && slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return strings.HasPrefix(c.Path, field) })
+}
+
+func machinesAtMost(r rollout.Rollout) int {
+	if r.Machines != nil {
+		return *r.Machines
+	}
+	return r.Most
+}
+
+func poolNames(pools []rollout.Rollout) string {
+	return lists.JoinAtMost(lists.Map(pools, poolName), maxNamedPools)
+}
+
+// editsClass reports whether any pool rolls because its ClusterClass or one of its templates was edited.
+func (in *Input) editsClass() bool {
+	isClass := func(ref model.Reference) bool { return ref.Kind == "ClusterClass" }
+	for r := range in.causedRollouts {
+		rollsFromClass := r.Replaces() && slices.ContainsFunc(r.Inputs, isClass) // Inputs are what the pool is generated from
+		if rollsFromClass && slices.ContainsFunc(r.Inputs, in.isSpecEdited) {
+			return true
+		}
+	}
+	return false
+}
+
+func (in *Input) isSpecEdited(ref model.Reference) bool {
+	if in.Base == nil {
+		return false
+	}
+
+	old, had := in.Base.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	updated, has := in.New.Get(ref.GroupKind, ref.Namespace, ref.Name)
+	if !had || !has {
+		return false
+	}
+
+	skipNoField := func(string, model.Value) bool { return false }
+	return old.Get("spec").Canonical(skipNoField) != updated.Get("spec").Canonical(skipNoField)
+}

@@ -1,0 +1,2 @@
+ignore:
+- {rule: rollout/too-many, reason: all pools may roll at once}
