@@ -98,7 +98,7 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 		}
 		return gap
 	case needsClusters:
-		gap := render.NewGap(err.Error(), "add Argo CD's cluster Secrets to the input, without credentials")
+		gap := render.NewGap(err.Error(), "add Argo CD's cluster Secrets to the input, without credentials"+render.InBaseToo)
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = render.OrMarkSetUnrelated
 		return gap
