@@ -53,7 +53,11 @@ func (d *Explain) singlePoolText(style display.Style) string {
 	if !style.Wide {
 		return l.pageWithFindings(style) + d.runFindingsText(style)
 	}
-	return l.pageText(style) +
+	text := l.stored.text
+	if page, known := l.page(); known {
+		text = page.withTimeLeft().text(style)
+	}
+	return text +
 		observationsText(observationsTitle, l.otherObservations(), l.now, style) +
 		d.observationsOutsidePools(style) +
 		l.details(style) +
@@ -66,7 +70,7 @@ func (l *Line) pageWithFindings(style display.Style) string {
 	if !known { // a stored report has the page only as text
 		return l.pageText(style) + "\n" + layOutPage(style, l.withFindings(nil, style))
 	}
-	return layOutPage(style, l.withFindings(page.sections(style), style))
+	return layOutPage(style, l.withFindings(page.withTimeLeft().sections(style), style))
 }
 
 // details returns what -o wide adds to the page. A pool without a status has none.
