@@ -3,6 +3,7 @@ package report
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/check"
@@ -116,6 +117,11 @@ func SortKeys() []string { return explain.SortKeys() }
 
 // States returns the names of all pool states, those that need attention first.
 func States() []string { return explain.States() }
+
+// LiveRows lays out the live view of explain --watch and wait. It is of no use to other programs.
+func LiveRows(view pool.OpaqueView, style Style, maxRows int) []string {
+	return explain.LiveRows(pool.UnwrapView(view), style, maxRows)
+}
 
 // ParseShard parses an index and a count, such as "3/100".
 func ParseShard(text string) (Shard, error) { return explain.ParseShard(text) }

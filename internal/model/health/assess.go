@@ -41,6 +41,9 @@ func assess(in Input, plan Plan, workload *WorkloadCluster, findEvidence Evidenc
 	r.missingObjects = append(objectsToFetch(analysis, diagnosis, awaitedPools), objectsForOldestWait(t, oldestWait)...)
 	r.Assessment.Due = awaitedPools.timer.Due()
 
+	// This comes afterwards, so that it causes no further request or assessment.
+	r.obstacle = findObstacle(analysis, diagnosis)
+
 	// A second assessment of the pool must start from the same arguments.
 	r.plan = plan
 	r.callerHolds = in.Holds

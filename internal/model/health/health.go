@@ -115,6 +115,7 @@ type Report struct {
 	// chain is Assessment.Chain with times and significance, for the pools that wait for this one.
 	chain       []chain.Link
 	hasWorkLeft bool
+	obstacle    *Obstacle
 	// machineSteps has the step of each Machine that is in one. For comparedMachines, see SetComparedMachines.
 	machineSteps     map[*model.Object]machineStep
 	comparedMachines map[*model.Object]bool

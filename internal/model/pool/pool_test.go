@@ -61,3 +61,12 @@ func TestRedactedLeavesTheOriginal(t *testing.T) {
 	assert.Equal(t, []string{"FOR 3M", "SO"}, []string{got.Cause.Message, got.Chain[0].Line})
 	assert.Equal(t, []string{"for 3m", "so"}, []string{s.Cause.Message, s.Chain[0].Line})
 }
+
+func TestDetailsOfTheLiveViewAreRedactedAndNoChange(t *testing.T) {
+	s := sample("a")
+	s.Obstacle, s.Live = &health.Obstacle{Sentence: "long", Brief: "short"}, &Live{Waiting: "a drain"}
+	got := s.Redacted(strings.ToUpper)
+	assert.Equal(t, []string{"LONG", "SHORT", "A DRAIN"}, []string{got.Obstacle.Sentence, got.Obstacle.Brief, got.Live.Waiting})
+	assert.Equal(t, []string{"long", "a drain"}, []string{s.Obstacle.Sentence, s.Live.Waiting})
+	assert.Empty(t, Diff([]Status{sample("a")}, []Status{s}))
+}

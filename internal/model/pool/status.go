@@ -66,8 +66,10 @@ type Status struct {
 	// Observations lists everything abnormal in the pool's objects. It is set only if the report shows
 	// it.
 	Observations []health.Observation `json:"-"`
-	// Rollout is set only by the commands that watch pools.
-	Rollout Rollout `json:"-"`
+	// Rollout and Obstacle are set only by the commands that watch pools, and Live only for their live view.
+	Rollout  Rollout          `json:"-"`
+	Obstacle *health.Obstacle `json:"-"`
+	Live     *Live            `json:"-"`
 }
 
 // Rollout has the details of a rollout for whose changes a watching command prints a line.
@@ -155,6 +157,13 @@ func (s Status) Redacted(redact func(string) string) Status {
 	}
 	if s.Underway != nil {
 		s.Underway = new(redactCause(*s.Underway))
+	}
+	if o := s.Obstacle; o != nil {
+		s.Obstacle = &health.Obstacle{Object: o.Object, Sentence: redact(o.Sentence), Brief: redact(o.Brief)}
+	}
+	if s.Live != nil {
+		s.Live = new(*s.Live)
+		s.Live.Waiting = redact(s.Live.Waiting)
 	}
 	s.Chain = lists.Map(s.Chain, redactCause)
 	s.Also = lists.Map(s.Also, redactCause)

@@ -2,8 +2,11 @@ package explainrun
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 )
@@ -17,6 +20,9 @@ type poolRecord struct {
 	rollsWithoutUpgrade nodepool.Answer
 	// possibleStates are the states that are consistent with the input.
 	possibleStates []string
+	report         *health.Report
+	// nodePool is nil for a pool of Cluster API.
+	nodePool *nodepool.Pool
 }
 
 // records are the explained pools, in the order of reports.
@@ -25,6 +31,8 @@ func (e explanation) records() []poolRecord {
 	for _, p := range e.nodePools {
 		out = append(out, poolRecord{
 			Observed:            Observed{Status: NodePoolStatus(p), Object: p.Object},
+			report:              p.Health(),
+			nodePool:            p,
 			result:              &p.Result,
 			rollsWithoutUpgrade: p.Rolls(),
 			possibleStates:      stateNames(p.Candidates),
@@ -33,6 +41,7 @@ func (e explanation) records() []poolRecord {
 	for _, p := range e.clusterAPIPools {
 		out = append(out, poolRecord{
 			Observed:            Observed{Status: clusterPoolStatus(p), Object: p.Object},
+			report:              p.Health(),
 			result:              &p.Result,
 			rollsWithoutUpgrade: p.Rolls(),
 			possibleStates:      stateNames(p.Candidates),
@@ -53,6 +62,13 @@ func (r poolRecord) rolls() nodepool.Answer {
 		return r.rollsWithoutUpgrade
 	}
 	return nodepool.Answer(byUpgrade)
+}
+
+func (r poolRecord) liveDetails() *pool.Live {
+	if r.nodePool == nil {
+		return pool.NewLive(r.report, "")
+	}
+	return pool.NewLive(r.report, secretstate.Of(r.nodePool).Brief())
 }
 
 func (r poolRecord) hasIssues() bool {

@@ -44,6 +44,8 @@ type Request struct {
 	Upgrades []Upgrade
 
 	Detail Detail
+	// LiveView is true if a watch also keeps what the live view shows of each pool.
+	LiveView bool
 	// Wide is true if a report lists all that is abnormal in each pool.
 	Wide         bool
 	Table        report.Table

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool/secretstate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/pools"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 )
 
@@ -15,6 +16,7 @@ import (
 func NodePoolStatus(p *nodepool.Pool) pool.Status {
 	s := pool.New(p.Object, p.ClusterName, string(p.State), p.Health().Assessment)
 	s.Rollout = nodePoolRollout(p)
+	s.Obstacle = health.ObstacleOf(p.Health())
 	s.Due = earliest(s.Due, p.Timer().Due())
 	return s
 }
@@ -22,6 +24,7 @@ func NodePoolStatus(p *nodepool.Pool) pool.Status {
 func clusterPoolStatus(p *pools.Pool) pool.Status {
 	s := pool.New(p.Object, p.Cluster, string(p.State), p.Health().Assessment)
 	s.Rollout = clusterPoolRollout(p)
+	s.Obstacle = health.ObstacleOf(p.Health())
 	s.Due = earliest(s.Due, p.Timer().Due())
 	return s
 }

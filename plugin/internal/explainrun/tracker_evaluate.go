@@ -97,6 +97,9 @@ func (t *tracker) keepRelatedObjects(listed, read *model.Snapshot) []*model.Obje
 }
 
 func (t *tracker) track(r poolRecord, redact func(string) string, lease *source.Lease) trackedPool {
+	if t.req.LiveView {
+		r.Live = r.liveDetails()
+	}
 	return trackedPool{
 		Observed: Observed{Status: r.Redacted(redact), Object: r.Object},
 		findings: findingMetrics(r.result.Findings),

@@ -31,6 +31,8 @@ type Reading struct {
 	// Refusals are the denied list requests because of which pools may be missing. Unreadable has their kinds.
 	Refusals   []model.Problem
 	Unreadable []string
+	// Stale is true if a watch is backing off, so that some objects may be out of date.
+	Stale bool
 }
 
 // WatchedPool is a pool of a Reading.
@@ -103,5 +105,6 @@ func (w *Watch) Reading() Reading {
 		Findings:   t.globalFindings,
 		Refusals:   refusalsHidingPools(listed),
 		Unreadable: unreadableKinds(listed),
+		Stale:      len(t.watch.Throttled(0)) > 0,
 	}
 }

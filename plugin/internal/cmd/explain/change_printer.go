@@ -22,8 +22,9 @@ const largeFleetSize = 50
 //
 //	2026-09-20T10:00:00Z MachineDeployment shop/web Healthy (2 available)
 type changePrinter struct {
-	out  io.Writer
-	json bool
+	out    io.Writer
+	screen *feed.Screen
+	json   bool
 	// brief is true for the default output, and false for -o wide and -o json.
 	brief bool
 	// largeFleet is decided at the first poll. Pools with the same message then share a line.
@@ -34,6 +35,7 @@ type changePrinter struct {
 	// selected.
 	previousPools  []pool.Status
 	wasSelected    map[pool.ID]bool
+	obstacles      feed.ObstacleLog
 	polls, changes int
 }
 
@@ -42,6 +44,7 @@ type changePrinter struct {
 func (cp *changePrinter) update(all []pool.Status, isSelected map[pool.ID]bool, now time.Time) error {
 	if cp.polls == 0 {
 		cp.largeFleet = !cp.json && len(isSelected) > largeFleetSize
+		cp.obstacles.Brief = cp.largeFleet
 	}
 	var events []feed.Event
 	for _, c := range pool.Diff(cp.previousPools, all) {
@@ -50,16 +53,32 @@ func (cp *changePrinter) update(all []pool.Status, isSelected map[pool.ID]bool, 
 			continue
 		}
 		if e := cp.eventFor(c); e.Message != "" {
-			e.Time = now
 			events = append(events, e)
 		}
+	}
+	cp.previousPools, cp.wasSelected = all, isSelected
+	if cp.brief { // The other formats list the blockers with the machines.
+		events = append(events, cp.obstacles.Record(cp.selectedPools())...)
+	}
+	for i := range events {
+		events[i].Time = now
 	}
 	if cp.polls > 0 {
 		cp.changes += len(events)
 	}
-	cp.previousPools, cp.wasSelected = all, isSelected
 	cp.polls++
 	return cp.printEvents(events)
+}
+
+// selectedPools returns the pools of the latest update that the filters select.
+func (cp *changePrinter) selectedPools() []*pool.Status {
+	selected := make([]*pool.Status, 0, len(cp.wasSelected))
+	for i := range cp.previousPools {
+		if p := &cp.previousPools[i]; cp.wasSelected[p.ID] {
+			selected = append(selected, p)
+		}
+	}
+	return selected
 }
 
 // eventFor describes a change. The message is empty if there is nothing to print.
@@ -92,10 +111,10 @@ func (cp *changePrinter) printEvents(events []feed.Event) error {
 		at, name, poolNames := e.Time.Format(time.RFC3339), lineName(e.ID), poolsByMessage[e.Message]
 		switch {
 		case !cp.largeFleet || len(poolNames) == 1:
-			fmt.Fprint(cp.out, feed.WrapLine(cp.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message)))
+			cp.screen.PrintLine(cp.out, at+" "+report.Clean(name)+" "+report.Clean(e.Message))
 		case poolNames[0] == name: // Print a group once, at its first pool.
 			line := fmt.Sprintf("%s %d pools: %s (%s)", at, len(poolNames), report.Clean(e.Message), report.Some(poolNames, cp.maxNames))
-			fmt.Fprint(cp.out, feed.WrapLine(cp.out, line))
+			cp.screen.PrintLine(cp.out, line)
 		}
 	}
 	return nil
@@ -110,10 +129,8 @@ func lineName(id pool.ID) string {
 
 func (cp *changePrinter) summary() string {
 	healths := map[string]int{}
-	for _, p := range cp.previousPools {
-		if cp.wasSelected[p.ID] {
-			healths[string(p.Health)]++
-		}
+	for _, p := range cp.selectedPools() {
+		healths[string(p.Health)]++
 	}
 	parts := lists.Map(sortedNames(healths), func(s string) string { return fmt.Sprintf("%d %s", healths[s], s) })
 	return fmt.Sprintf("%d polls, %d changes; pools at the end: %s", cp.polls, cp.changes, cmp.Or(strings.Join(parts, ", "), "none"))

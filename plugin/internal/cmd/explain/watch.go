@@ -31,6 +31,7 @@ type watchOptions struct {
 
 func (o *watchOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVarP(&o.watch, "watch", "w", false, "print a line whenever a pool changes\n"+
+		"A terminal also shows a live view of the pools below those lines.\n"+
 		"With -o wide, changes of a NodePool's payload and Secrets count too. With -o json, each line is one object.")
 	o.interval.AddFlag(fs, 10*time.Second, "with --watch, how often to retry, and to poll what you may not watch")
 	fs.StringVar(&o.metricsAddress, "metrics-address", "", "with --watch, serve Prometheus metrics at /metrics on this address, for example :9464")
@@ -65,6 +66,9 @@ type watcher struct {
 	*cli.Shared
 	watch   *explainrun.Watch
 	printer *changePrinter
+	// screen is nil without a live view. view keeps the last successful poll while later ones fail.
+	screen *feed.Screen
+	view   pool.View
 	// exporter is nil without --metrics-address.
 	exporter *exporter
 	// unreadableKinds are the kinds that could not be listed in the last printed poll.
@@ -80,14 +84,22 @@ func (o *Options) runWatch(ctx context.Context) error {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	gctune.ExpectLongRun()
-	watch, err := explainrun.NewWatch(ctx, o.buildRequest(), explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})
+
+	var screen *feed.Screen
+	if o.Format == "table" && !o.table.NoHeaders && o.metricsAddress == "" {
+		screen = feed.NewScreen(o.InputOptions.Out, o.Style().Color)
+	}
+	defer screen.Erase()
+	request := o.buildRequest()
+	request.LiveView = screen != nil
+	watch, err := explainrun.NewWatch(ctx, request, explainrun.WatchOptions{Pause: o.interval.After, Metrics: o.metricsAddress != ""})
 	if err != nil {
 		return err
 	}
 	defer watch.Close()
 
-	printer := &changePrinter{out: o.InputOptions.Out, json: o.Format == "json", brief: o.Format == "table", maxNames: o.Limit}
-	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, printer: printer}
+	printer := &changePrinter{out: o.InputOptions.Out, screen: screen, json: o.Format == "json", brief: o.Format == "table", maxNames: o.Limit}
+	w := &watcher{Shared: o.InputOptions.Shared, watch: watch, printer: printer, screen: screen}
 	if o.metricsAddress != "" {
 		if w.exporter, err = startExporter(o.metricsAddress); err != nil {
 			return err
@@ -145,7 +157,7 @@ func (w *watcher) publishPoll() error {
 	newlyDenied := lists.Filter(reading.Refusals, func(p model.Problem) bool { return !slices.Contains(w.unreadableKinds, p.Kind.Kind) })
 	isFirstPoll := w.printer.polls == 0
 	if i := slices.IndexFunc(newlyDenied, w.wasReadable); i >= 0 && !isFirstPoll {
-		w.printError(errors.New(newlyDenied[i].Message))
+		w.showError(errors.New(newlyDenied[i].Message))
 		return nil
 	}
 	for _, denied := range newlyDenied {
@@ -158,7 +170,14 @@ func (w *watcher) publishPoll() error {
 	}
 	w.unreadableKinds = reading.Unreadable
 	w.poolKinds = lists.Distinct(lists.Map(reading.Pools, func(p explainrun.WatchedPool) string { return p.Kind }))
-	return w.printChanges(reading.Pools)
+	if err := w.printChanges(reading.Pools); err != nil {
+		return err
+	}
+	if w.screen != nil {
+		w.view = pool.View{Pools: w.printer.selectedPools(), ReadAt: reading.At, Stale: reading.Stale}
+		w.screen.Draw(w.view)
+	}
+	return nil
 }
 
 // wasReadable reports whether the last poll read a kind that is newly denied. A managed control plane is
@@ -184,7 +203,13 @@ func (w *watcher) reportFailure(err error) {
 	if w.exporter != nil {
 		w.exporter.publishFailure()
 	}
+	w.showError(err)
+}
+
+func (w *watcher) showError(err error) {
 	w.printError(err)
+	w.view.Err = err
+	w.screen.Draw(w.view)
 }
 
 // printError prints an error, unless it repeats the previous one.
@@ -201,5 +226,5 @@ func (w *watcher) printError(err error) {
 }
 
 func (w *watcher) printToStderr(text string) {
-	fmt.Fprint(w.ErrOut, feed.WrapLine(w.ErrOut, text))
+	w.screen.PrintLine(w.ErrOut, text)
 }

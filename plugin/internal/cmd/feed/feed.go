@@ -1,5 +1,5 @@
-// Package feed prints the stream of events of the commands that poll pools, and sets their polling
-// interval.
+// Package feed prints the stream of events of the commands that poll pools, draws their live view, and sets
+// their polling interval.
 package feed
 
 import (

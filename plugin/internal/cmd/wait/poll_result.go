@@ -1,6 +1,8 @@
 package wait
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -15,8 +17,9 @@ import (
 
 // pollResult is the state of the awaited pools at one time.
 type pollResult struct {
-	at    time.Time
-	pools []poolStatus
+	// at is the time of this poll, and readAt that of the last successful one.
+	at, readAt time.Time
+	pools      []poolStatus
 	// absent are the pools that do not exist yet, or the Clusters that have yet to get them.
 	absent []poolStatus
 	// alreadyDeleted counts the pools that the change deletes and that no poll found.
@@ -73,7 +76,30 @@ func (r *pollResult) failures() []poolStatus {
 	return lists.Filter(r.poolsIn(unfinished), poolStatus.Failing)
 }
 
-// remaining says what is still waited for.
+// awaited returns the pools that are or were waited for. There are none until the commit of --revision is
+// applied, because their health is outdated.
+func (r *pollResult) awaited() []*pool.Status {
+	if r.whyUnsynced != "" {
+		return nil
+	}
+	return lists.FilterMap(r.all(), func(s poolStatus) (*pool.Status, bool) {
+		return &s.Status, s.waitState == unfinished || s.waitState == healthy
+	})
+}
+
+func (r *pollResult) liveView() pool.View {
+	view := pool.View{Pools: r.awaited(), ReadAt: r.readAt, Err: r.err, Stale: r.stale}
+	if r.whyUnsynced != "" {
+		view.Headline = "Waiting for the commit"
+		view.Notes = []string{r.whyUnsynced}
+	} else {
+		view.Headline = fmt.Sprintf("Healthy pools: %d of %d", len(r.poolsIn(healthy)), len(view.Pools))
+		view.Notes = r.rolledBack
+	}
+	return view
+}
+
+// remaining says what is still waited for, the worst pools first.
 func (r *pollResult) remaining() []string {
 	var out []string
 	if r.err != nil {
@@ -82,8 +108,13 @@ func (r *pollResult) remaining() []string {
 	if r.whyUnsynced != "" {
 		return append(out, r.whyUnsynced)
 	}
-	for _, s := range r.poolsIn(unfinished) {
+	pools := r.poolsIn(unfinished)
+	slices.SortStableFunc(pools, func(a, b poolStatus) int { return cmp.Compare(a.Health.Rank(), b.Health.Rank()) })
+	for _, s := range pools {
 		out = append(out, s.ID.String()+" "+s.String())
+		if s.Obstacle != nil {
+			out = append(out, "  "+s.Obstacle.Sentence)
+		}
 	}
 	return append(out, r.rolledBack...)
 }

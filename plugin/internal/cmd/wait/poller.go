@@ -72,6 +72,7 @@ func (r *poller) poll(ctx context.Context) (*pollResult, error) {
 	}
 	out.warnings = append(out.warnings, notes...)
 	out.revisionCaveat = r.revisionCaveat
+	out.readAt = out.at
 	out.stale = observed.Stale
 	return out, nil
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/term"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
@@ -19,12 +18,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// printer prints progress as lines, as JSON, or on a terminal as a block that is redrawn.
+// printer prints progress as lines or as JSON. A terminal gets fewer lines, and the live view below them.
 type printer struct {
 	genericiooptions.IOStreams
 	json bool
-	// display is nil unless the output is a terminal.
-	display *display
+	// screen is nil without a live view.
+	screen *feed.Screen
 	// unevaluated are the parts of the change that could not be evaluated. Every result lists them.
 	unevaluated []string
 	// clusterFlags are added to suggested commands, so that they read the same cluster.
@@ -34,13 +33,13 @@ type printer struct {
 	lastPools               []pool.Status
 	lastUnsynced, lastError string
 	printed                 map[string]bool
+	obstacles               feed.ObstacleLog
 }
 
 func newPrinter(streams genericiooptions.IOStreams, json bool) *printer {
 	p := &printer{IOStreams: streams, json: json, printed: map[string]bool{}}
-	file, ok := streams.Out.(*os.File)
-	if ok && !json && term.IsTerminal(int(file.Fd())) && os.Getenv("TERM") != "dumb" && os.Getenv("CI") == "" {
-		p.display = &display{out: file, size: func() (int, int, error) { return term.GetSize(int(file.Fd())) }}
+	if !json {
+		p.screen = feed.NewScreen(streams.Out, os.Getenv("NO_COLOR") == "")
 	}
 	return p
 }
@@ -61,12 +60,10 @@ func (p *printer) printOnce(line string) {
 		return
 	}
 	p.printed[line] = true
-	p.display.clear()
-	fmt.Fprint(p.ErrOut, feed.WrapLine(p.ErrOut, line))
+	p.screen.PrintLine(p.ErrOut, line)
 }
 
 func (p *printer) show(r *pollResult) error {
-	p.display.clear()
 	p.warn(r.warnings)
 	for _, notice := range r.notices {
 		p.printOnce(report.Clean(notice))
@@ -75,12 +72,12 @@ func (p *printer) show(r *pollResult) error {
 		p.warn([]string{r.revisionCaveat})
 	}
 	events := p.eventsSinceLastPoll(r)
-	switch {
-	case p.display != nil:
-		p.display.draw(headline(r), r.remaining())
-		return nil
-	case !p.json:
-		return p.writeLines(r.at, events)
+	if !p.json {
+		err := p.writeLines(r.at, append(events, p.obstacles.Record(r.awaited())...))
+		if p.screen != nil {
+			p.screen.Draw(r.liveView())
+		}
+		return err
 	}
 	for _, e := range events {
 		e.Time = r.at
@@ -89,13 +86,6 @@ func (p *printer) show(r *pollResult) error {
 		}
 	}
 	return nil
-}
-
-func headline(r *pollResult) string {
-	if r.whyUnsynced != "" {
-		return "Waiting for the commit"
-	}
-	return fmt.Sprintf("Healthy pools: %d of %d", len(r.poolsIn(healthy)), len(r.pools))
 }
 
 // eventsSinceLastPoll returns what is new in a poll: an error, the state of the commit of --revision,
@@ -136,9 +126,13 @@ func revisionMessage(r *pollResult) string {
 func (p *printer) poolEvents(r *pollResult) []feed.Event {
 	var out []feed.Event
 	now := lists.Map(r.all(), func(s poolStatus) pool.Status { return s.Status })
+	getsLine := pool.Change.Progressed
+	if p.screen.CanDraw() { // The live view shows the rest.
+		getsLine = func(c pool.Change) bool { return c.Before == nil || c.Before.Health != c.Now.Health }
+	}
 	for _, c := range pool.Diff(p.lastPools, now) {
 		switch {
-		case c.Now != nil && c.Progressed():
+		case c.Now != nil && getsLine(c):
 			out = append(out, feed.Event{Type: feed.Changed, Status: *c.Now, Message: poolStatus{Status: *c.Now}.String()})
 		case c.Now == nil && c.Before.Kind != "Cluster":
 			out = append(out, feed.Event{Type: feed.Gone, Status: pool.Status{ID: c.Before.ID}, Message: "is gone"})
@@ -152,6 +146,11 @@ func (p *printer) poolEvents(r *pollResult) []feed.Event {
 const minGroupedPools = 10
 
 func (p *printer) writeLines(now time.Time, events []feed.Event) error {
+	if len(events) == 0 {
+		return nil
+	}
+	p.screen.Erase()
+
 	var text strings.Builder
 	at := now.UTC().Format(time.RFC3339)
 	for _, same := range lists.GroupBy(events, func(e feed.Event) string { return e.Message }) {
@@ -210,7 +209,7 @@ var plainWord = regexp.MustCompile(`^[\w./:@-]+$`)
 // finish prints the result and its details, and returns an ExitError unless the exit code is 0. If a part
 // of the change could not be evaluated, unknown pools may still roll, so a success becomes a failure.
 func (p *printer) finish(code int, result string, lines []string) error {
-	p.display.clear()
+	p.screen.Erase()
 	if len(p.unevaluated) > 0 && code == cli.ExitOK {
 		code = cli.ExitFailed
 		result += ", but a part of the change cannot be evaluated"

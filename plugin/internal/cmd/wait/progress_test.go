@@ -1,9 +1,9 @@
 package wait
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,8 +11,10 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/terminal"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
@@ -142,28 +144,52 @@ func TestLinesTellEachChangeOnce(t *testing.T) {
 	assert.NotContains(t, lines[1], "\x1b")
 }
 
-func TestDisplayFitsTheScreen(t *testing.T) {
-	var out bytes.Buffer
-	d := &display{out: &out, size: func() (int, int, error) { return 30, 12, nil }}
-	r := manyPools()
-	d.draw(headline(r), r.remaining())
-	rows := strings.Split(strings.TrimSuffix(out.String(), "\n"), "\n")
-	assert.Equal(t, "Healthy pools: 0 of 100", rows[0])
-	assert.Equal(t, "  and 96 more", rows[len(rows)-1])
-	for _, row := range rows {
-		assert.Less(t, len(row), 30)
+func TestAnObstacleGetsOneLineButNoJSONEvent(t *testing.T) {
+	for json, want := range map[bool]int{false: 1, true: 0} {
+		streams, _, out, _ := genericiooptions.NewTestIOStreams()
+		p, r := newPrinter(streams, json), manyPools()
+		require.NoError(t, p.show(r))
+		out.Reset()
+
+		r.pools[3].Obstacle = &health.Obstacle{Sentence: "a budget blocks the drain of m"}
+		require.NoError(t, p.show(r))
+		require.NoError(t, p.show(r))
+		assert.Equal(t, want, strings.Count(out.String(), "\n"))
+		assert.Equal(t, want, strings.Count(out.String(), "NodePool clusters/p3 Progressing: a budget blocks the drain of m"))
 	}
-	out.Reset()
-	d.clear()
-	assert.Equal(t, "\r"+strings.Repeat(eraseRowAbove, len(rows)), out.String())
 }
 
-func TestDisplayErasesTheRowsOfAFoldedWord(t *testing.T) {
-	for length, rows := range map[int]int{28: 2, 29: 3, 58: 3, 59: 4} {
-		var out bytes.Buffer
-		d := &display{out: &out, size: func() (int, int, error) { return 30, 12, nil }}
-		d.draw("head", []string{strings.Repeat("x", length)})
-		d.clear()
-		assert.Equal(t, rows, strings.Count(out.String(), eraseRowAbove), "a word of %d characters", length)
+func TestTheResultListsTheWorstPoolsFirst(t *testing.T) {
+	r := &pollResult{pools: []poolStatus{withHealth("a", health.Progressing, 1), withHealth("b", health.Stuck, 1)}}
+	r.pools[0].Obstacle = &health.Obstacle{Sentence: "a budget blocks the drain of m"}
+	assert.Equal(t, []string{
+		"NodePool clusters/b Stuck (1 available)",
+		"NodePool clusters/a Progressing (1 available)",
+		"  a budget blocks the drain of m",
+	}, r.remaining())
+}
+
+func TestADelayedEditWithholdsTheProgress(t *testing.T) {
+	rolling := withHealth("a", health.Progressing, 1)
+	rolling.Live = &pool.Live{TimeLeft: health.Estimate{Left: time.Hour}}
+	assert.Zero(t, rolling.withDelay(propagation.Delay{Stage: propagation.Underway}, strings.TrimSpace).Live.TimeLeft)
+	assert.Equal(t, time.Hour, rolling.withDelay(propagation.Delay{}, strings.TrimSpace).Live.TimeLeft.Left)
+
+	atRest := withHealth("a", health.Healthy, 1)
+	atRest.Live, atRest.Summary = &pool.Live{}, "1 of 1 machine is available and up to date."
+	delayed := atRest.withDelay(propagation.Delay{Stage: propagation.Unseen}, strings.TrimSpace)
+	assert.True(t, delayed.Live.EditPending)
+	assert.Empty(t, delayed.Summary)
+}
+
+func TestTheCommandOfAFailureStaysWhole(t *testing.T) {
+	for _, columns := range []int{40, 80, 120} {
+		window := terminal.Open(t, columns, 24)
+		p := newPrinter(genericiooptions.IOStreams{Out: window.Device, ErrOut: window.Device}, false)
+		p.clusterFlags = clusterFlagsOf(&genericclioptions.ConfigFlags{KubeConfig: new("/home/ann/Ann's  files, old/config"), Context: new("admin@management")})
+		require.Error(t, p.printFailures([]poolStatus{withHealth("workers", health.Stuck, 1)}))
+
+		const command = `kubectl rollout-pin explain nodepool/workers -n clusters --kubeconfig '/home/ann/Ann'\''s  files, old/config' --context admin@management`
+		assert.Regexp(t, `(?m)^ +`+regexp.QuoteMeta(command)+`$`, terminal.Plain(window.Close()))
 	}
 }

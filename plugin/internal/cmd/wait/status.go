@@ -82,6 +82,10 @@ func (s poolStatus) waitsForPeople() bool {
 // d says at which object the edit is held up. redact hides secret values in the message.
 func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) poolStatus {
 	s.delay = d
+	if s.Live != nil && d.Stage != propagation.Arrived {
+		s.Live = new(*s.Live)
+		s.Live.TimeLeft = health.Estimate{} // The edit may start the rollout again.
+	}
 	looksHealthy := s.Health == health.Healthy || s.Health == "" // A pool that does not exist yet has none.
 
 	switch d.Stage {
@@ -110,6 +114,7 @@ func (s poolStatus) withDelay(d propagation.Delay, redact func(string) string) p
 			s.WaitingFor = d.Object + ": " + redact(d.Message)
 		} else if !isOnlyTimer && s.Health != health.Deleting {
 			// The pool is waited for anyway, so only name the delay.
+			s = s.withoutProgress()
 			s.WaitingFor = d.Object + ": " + redact(d.Message)
 			if s.Health == health.Progressing {
 				s.Cause = nil // The cause repeats WaitingFor, or is about the old spec.
@@ -125,6 +130,16 @@ func (s poolStatus) withHealth(h health.Health) poolStatus {
 	s.Since = time.Time{}
 	s.WaitingFor = ""
 	s.Cause, s.Chain, s.Advice = nil, nil, nil
+	s.Obstacle = nil
+	return s.withoutProgress()
+}
+
+// withoutProgress keeps the live view from calling machines up to date that lack the latest edit.
+func (s poolStatus) withoutProgress() poolStatus {
+	s.Summary = ""
+	if s.Live != nil {
+		s.Live = &pool.Live{SecretState: s.Live.SecretState, EditPending: true}
+	}
 	return s
 }
 

@@ -133,6 +133,7 @@ func (o *Options) Run(ctx context.Context) error {
 
 	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
+	defer out.screen.Erase()
 	out.clusterFlags = clusterFlagsOf(o.Config)
 	var clusters []model.Reference
 	if o.change.hasChange() {
@@ -156,7 +157,9 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 
 	// Build the request after the plan, which loads the variables that must be masked.
-	o.observer = explainrun.NewObserver(o.pools.Request(), o.interval.After)
+	request := o.pools.Request()
+	request.LiveView = out.screen != nil
+	o.observer = explainrun.NewObserver(request, o.interval.After)
 	r.observer = o.observer
 	if r.change != nil {
 		o.observer.SelectClusters(clusters)

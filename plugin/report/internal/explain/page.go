@@ -125,16 +125,18 @@ func (p poolPage) sections(s display.Style) []pageSection {
 }
 
 func (p poolPage) head(s display.Style) pageSection {
-	name := display.Clean(p.ID.String())
-	title := s.Bold(name) + "  " + paintHealth(s, p.Health)(string(p.Health))
-	if text := age(p.Since, p.now); text != "" {
-		title += " for " + text
-	}
+	title := poolTitle(s, p.Status, p.now)
 	head := pageSection{entries: []paragraph{preformatted(title), {text: p.summary()}}, priority: priorityHead}
 	if action := p.needForAction(); action != "" && p.manifest == nil {
 		head.entries = []paragraph{preformatted(title), {text: p.Summary}, {text: action}}
 	}
 	return head
+}
+
+// poolTitle returns a text such as "NodePool clusters/infra  Progressing for 30m".
+func poolTitle(s display.Style, p pool.Status, now time.Time) string {
+	title := s.Bold(display.Clean(p.ID.String())) + "  " + paintHealth(s, p.Health)(string(p.Health))
+	return display.JoinNonEmpty(" for ", title, age(p.Since, now))
 }
 
 // age returns the time from since to now, such as "5m", or "" if that is not known.

@@ -31,6 +31,18 @@ func DiagnoseOldestWait(analysis Analysis, diagnosis Diagnosis) Diagnosis {
 	return explainOldest(analysis, candidates)
 }
 
+// DiagnoseBlocker is like DiagnoseOldestWait, but only for a fault or a refused eviction. If several machines
+// are replaced at a time, the oldest wait may be an ordinary boot.
+func DiagnoseBlocker(analysis Analysis, diagnosis Diagnosis) Diagnosis {
+	if diagnosis.Blamed != nil || (diagnosis.Health != Progressing && diagnosis.Health != Deleting) {
+		return Diagnosis{}
+	}
+	return explainOldest(analysis, lists.Filter(analysis.Steps.OverdueOrBlocking, func(unmet steps.Unmet) bool {
+		// The other routine blockers, such as the preflight checks of a control plane, recur with every machine.
+		return unmet.ReportAs == steps.Blocking && isWorthShowing(unmet) && (unmet.Step == steps.Drain || !unmet.IsRoutine())
+	}))
+}
+
 // DiagnoseMachine diagnoses the step that one Machine is at. Its Blamed is nil if the Machine is at none.
 func DiagnoseMachine(analysis Analysis, m *tree.Object) Diagnosis {
 	all := slices.Concat(analysis.Steps.OverdueOrBlocking, analysis.Steps.StillWaiting)
@@ -43,7 +55,7 @@ func explainOldest(analysis Analysis, candidates steps.UnmetList) Diagnosis {
 	}
 
 	// Reading an age from the pool's timer makes a watching command assess the pool again later. Such
-	// commands do not show this diagnosis, so it uses a copy of the input with a throwaway timer.
+	// commands show no age from this diagnosis, so it uses a copy of the input with a throwaway timer.
 	input := *analysis.Input
 	input.Clock.Timer = clock.Timer{}.At(analysis.Input.ChainReader().Now())
 	analysis.Input = &input

@@ -1,0 +1,30 @@
+package health
+
+import (
+	"cmp"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/cause"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health/internal/text"
+)
+
+// Obstacle is the blocker that a watching command names while the pool is still within its time limits,
+// such as a budget that refuses an eviction.
+type Obstacle struct {
+	// Object is "Kind/name" of what is held up, which is usually a Machine.
+	Object string
+	// Sentence describes the blocker in full, and Brief in a few words.
+	Sentence, Brief string
+}
+
+// ObstacleOf returns nil if nothing blocks the pool, or if it fails and so has a cause.
+func ObstacleOf(r *Report) *Obstacle { return r.obstacle }
+
+func findObstacle(analysis cause.Analysis, diagnosis cause.Diagnosis) *Obstacle {
+	blocker := cause.DiagnoseBlocker(analysis, diagnosis)
+	if blocker.Blamed == nil {
+		return nil
+	}
+	summary := text.SummarizeCause(analysis.Tree, blocker)
+	held := blocker.Blamed.Object
+	return &Obstacle{Object: held.Kind + "/" + held.Name, Sentence: summary.Sentence, Brief: cmp.Or(summary.Brief, summary.Sentence)}
+}

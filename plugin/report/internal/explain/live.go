@@ -1,0 +1,198 @@
+package explain
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+)
+
+// LiveRows lays out the live view in at most maxRows rows of a terminal. What matters most comes first,
+// because a low window loses the bottom.
+func LiveRows(view pool.View, style display.Style, maxRows int) []string {
+	v := liveView{View: view, style: style}
+	var rows []string
+	if len(v.Pools) == 1 {
+		rows = v.onePool(v.Pools[0], maxRows)
+	} else {
+		rows = v.severalPools(maxRows)
+	}
+	return firstOf(rows, maxRows)
+}
+
+type liveView struct {
+	pool.View
+	style display.Style
+}
+
+// onePool is a short form of the pool's page:
+//
+//	MachineDeployment fleet/shop-api  Progressing for 52m  (as of 12:00:00Z)
+//	30 of 30 machines are available; 31 exist (1 extra): 13 up to date, 18 outdated.
+//	About 70m left if the recent pace holds (one machine every 4m).
+//	  NAME                   VERSION   UP-TO-DATE   STATUS             AGE
+//	  shop-api-l2xlf-jjqz6   v1.32.5   no           draining for 40s   30d
+func (v liveView) onePool(p *pool.Status, maxRows int) []string {
+	rows := slices.Concat(
+		v.paragraph(v.Headline),
+		v.head(poolTitle(v.style, *p, v.ReadAt)),
+		v.paragraph(p.Summary),
+		v.paragraph(display.Sentence(v.situation(p))),
+	)
+
+	const headerAndOneMachine = 2
+	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt, isNodePool: p.IsNodePool(), inPlace: liveOf(p).InPlace})
+	if len(machines.Rows) == 0 || maxRows-len(rows) < headerAndOneMachine {
+		return rows
+	}
+	for _, line := range machines.lines(v.style) {
+		rows = append(rows, v.style.ScreenRows(sectionIndent+line)...)
+	}
+	return rows
+}
+
+// situation says how long the pool will take, or else what holds it up.
+func (v liveView) situation(p *pool.Status) string {
+	switch {
+	case v.showsTimeLeft(p):
+		return timeLeftWithPace(p.Live.TimeLeft)
+	case p.Failing() && p.Cause != nil:
+		return cmp.Or(p.Cause.Summary, p.Cause.String())
+	case p.Obstacle != nil:
+		return p.Obstacle.Sentence
+	case liveOf(p).Waiting != "":
+		return p.Live.Waiting
+	case p.WaitingFor != "":
+		return "waiting for " + p.WaitingFor
+	}
+	return ""
+}
+
+// severalPools is the table of the pools that are not Healthy:
+//
+//	9 pools: 1 Stuck, 2 Progressing, 6 Healthy  (as of 12:00:00Z)
+//	NAME       HEALTH   UP-TO-DATE   READY   SINCE
+//	shop-web   Stuck    3/6          6/6     47m
+//	  budget payments/ledger blocks a drain
+//	and 2 pools: 2 Progressing
+func (v liveView) severalPools(maxRows int) []string {
+	rows := v.head(cmp.Or(v.Headline, countByHealth(v.Pools)))
+	listed := lists.Filter(v.Pools, func(p *pool.Status) bool { return p.Health != health.Healthy })
+	if len(listed) == 0 {
+		return rows
+	}
+	slices.SortStableFunc(listed, compareUrgency)
+
+	// Only the pools that can fit are laid out, so that a frame is cheap in a large fleet.
+	t := table{report: &Explain{}, lines: lists.Map(firstOf(listed, maxRows), v.line), style: v.style}
+	t.keepsNamespace = slices.ContainsFunc(v.Pools, func(p *pool.Status) bool { return p.Namespace != listed[0].Namespace })
+	header, entries := t.briefRows()
+	entries[0] = header + "\n" + entries[0]
+	for i, entry := range entries {
+		room := maxRows - len(rows) - len(v.hiddenPools(listed[i+1:]))
+		needed := 1
+		if i == 0 {
+			needed += len(v.style.ScreenRows(header))
+		}
+		if room < needed {
+			return append(rows, v.hiddenPools(listed[i:])...)
+		}
+		rows = append(rows, firstOf(slices.Concat(v.style.ScreenRows(entry), v.indented(v.remark(listed[i]), sectionIndent)), room)...)
+	}
+	return rows
+}
+
+// compareUrgency puts the worst health first, and within it the pools that something blocks.
+func compareUrgency(a, b *pool.Status) int {
+	blockedFirst := func(p *pool.Status) int {
+		if p.Obstacle != nil {
+			return 0
+		}
+		return 1
+	}
+	if a.Health != b.Health {
+		return cmp.Compare(a.Health.Rank(), b.Health.Rank())
+	}
+	return cmp.Compare(blockedFirst(a), blockedFirst(b))
+}
+
+func (v liveView) line(p *pool.Status) *Line {
+	l := &Line{Status: *p, now: v.ReadAt, editPending: liveOf(p).EditPending, secretState: liveOf(p).SecretState}
+	if waitsForEdit(p) {
+		l.WaitingFor = "" // The remark has it in full.
+	}
+	return l
+}
+
+// waitsForEdit reports whether a rollout has yet to begin, so that the counts do not show what is happening.
+func waitsForEdit(p *pool.Status) bool {
+	return p.Health == health.Progressing && p.WaitingFor != "" && (p.Live == nil || p.Live.EditPending)
+}
+
+// remark returns the text below a pool's row, or "".
+func (v liveView) remark(p *pool.Status) string {
+	switch {
+	case p.Obstacle != nil:
+		return p.Obstacle.Brief
+	case waitsForEdit(p):
+		return "waiting for " + p.WaitingFor
+	case v.showsTimeLeft(p):
+		return timeLeftText(p.Live.TimeLeft)
+	}
+	return ""
+}
+
+func (v liveView) hiddenPools(hidden []*pool.Status) []string {
+	if len(hidden) == 0 {
+		return nil
+	}
+	return v.paragraph("and " + countByHealth(hidden))
+}
+
+func countByHealth(pools []*pool.Status) string {
+	if len(pools) == 0 {
+		return "No pool is selected"
+	}
+	counts := map[health.Health]int{}
+	for _, p := range pools {
+		counts[p.Health]++
+	}
+	return healthCountsText(counts)
+}
+
+// showsTimeLeft is asked at every draw, because a rollout that slows down causes no new assessment.
+func (v liveView) showsTimeLeft(p *pool.Status) bool {
+	return v.Err == nil && !v.Stale && liveOf(p).TimeLeft.HoldsAt(v.ReadAt)
+}
+
+// head returns the title with the time of the reading, followed by the error and the notes.
+func (v liveView) head(title string) []string {
+	title += "  (as of " + v.ReadAt.UTC().Format("15:04:05Z") + ")"
+	rows := v.style.ScreenRows(title)
+	if len(rows) > 1 {
+		rows = v.style.ScreenRows(v.style.Wrap(title, "", "  "))
+	}
+	if v.Err != nil {
+		// One row is enough, because the whole error is printed above the view.
+		problem := display.WithoutMiddle("The cluster cannot be read: "+display.Clean(v.Err.Error()), v.style.Width)
+		rows = append(rows, v.style.ScreenRows(v.style.Red(problem))...)
+	}
+	return append(rows, lists.FlatMap(v.Notes, v.paragraph)...)
+}
+
+func (v liveView) paragraph(text string) []string { return v.indented(text, "") }
+
+func (v liveView) indented(text, indent string) []string {
+	if text == "" {
+		return nil
+	}
+	return v.style.ScreenRows(v.style.Wrap(display.WithoutMiddle(display.Clean(text), quoteLength), indent, "  "))
+}
+
+// liveOf returns zero for a pool that does not exist yet.
+func liveOf(p *pool.Status) *pool.Live { return cmp.Or(p.Live, &pool.Live{}) }
+
+func firstOf[T any](list []T, n int) []T { return list[:min(len(list), n)] }
