@@ -19,3 +19,6 @@ func EnableEscapes(terminal *os.File) bool {
 
 // InBackground is false, because Windows has no job control.
 func InBackground(*os.File) bool { return false }
+
+// BeforeSuspend does nothing, for the same reason.
+func BeforeSuspend(func()) {}

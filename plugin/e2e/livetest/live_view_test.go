@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -69,8 +70,9 @@ func TestLiveViewOfADrainThatHangsAndRecovers(t *testing.T) {
 	pipedWatch.Prints("Progressing")
 	pipedWait.Prints("Progressing")
 
+	header := "Drain not completed yet (started at " + time.Now().Add(-10*time.Minute).UTC().Format(time.RFC3339) + "):\n"
 	drain := func(message string) {
-		h.mergeStatus("Machine", "web-2", "phase: Deleting, conditions: [%s]", condition("Deleting", "True", "DrainingNode", "Drain not completed yet:\n* Pod payments/ledger-0: "+message))
+		h.mergeStatus("Machine", "web-2", "phase: Deleting, conditions: [%s]", condition("Deleting", "True", "DrainingNode", header+"* Pod payments/ledger-0: "+message))
 	}
 	setFinalizers := func(list string) {
 		require.NoError(t, h.client.Patch(t.Context(), h.get("Machine", "web-2"), h.mergePatch("metadata: {finalizers: "+list+"}")))
@@ -91,7 +93,7 @@ func TestLiveViewOfADrainThatHangsAndRecovers(t *testing.T) {
 	watch.shows(blocker + `: the budget needs 3 healthy pods and has 2\.`)
 
 	drain("deletionTimestamp set, but still not removed from the Node")
-	bothShow(`waits for pod payments/ledger-0 to terminate`)
+	bothShow(`waits for pod payments/ledger-0 to terminate.*draining for 1\dm`)
 
 	setFinalizers("null")
 	h.counts("web", 2, 2, 2)

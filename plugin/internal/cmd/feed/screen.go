@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 
 	"golang.org/x/term"
 	"k8s.io/klog/v2"
@@ -21,7 +22,10 @@ import (
 type Screen struct {
 	terminal *os.File
 	color    bool
-	isDrawn  bool
+
+	// mu is needed because Ctrl-Z erases the view from another goroutine.
+	mu      sync.Mutex
+	isDrawn bool
 }
 
 const (
@@ -47,7 +51,9 @@ func NewScreen(out io.Writer, color bool) *Screen {
 	if klog.V(2).Enabled() || !console.EnableEscapes(file) {
 		return nil
 	}
-	return &Screen{terminal: file, color: color}
+	s := &Screen{terminal: file, color: color}
+	console.BeforeSuspend(s.Erase)
+	return s
 }
 
 // CanDraw reports whether Draw would show the view now.
@@ -77,6 +83,9 @@ func (s *Screen) Draw(view pool.View) {
 	if s.color {
 		frame += resetColor // The last row may be cut within a colour.
 	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.isDrawn {
 		frame = eraseView + frame
 	}
@@ -86,13 +95,15 @@ func (s *Screen) Draw(view pool.View) {
 
 // Erase removes the view. It must be called before any other output, and before the command ends.
 func (s *Screen) Erase() {
-	if s == nil || !s.isDrawn {
+	if s == nil {
 		return
 	}
-	s.isDrawn = false
-	if !console.InBackground(s.terminal) { // Otherwise the cursor is at the shell's prompt.
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.isDrawn && !console.InBackground(s.terminal) { // In the background, the cursor is at the shell's prompt.
 		fmt.Fprint(s.terminal, eraseView)
 	}
+	s.isDrawn = false
 }
 
 // PrintLine prints a line that stays in the scrollback. The view is gone until the next Draw.
