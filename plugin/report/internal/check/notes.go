@@ -43,7 +43,7 @@ func notesToShow(d *Check, style display.Style) Notes {
 	important = slices.DeleteFunc(important, VerdictOf(d).repeatsNodePoolCause())
 	important = slices.DeleteFunc(important, VerdictOf(d).repeatsBlockedDeletion())
 	notInFindings := evidence.NotInFindings(important, d.Findings(), document.Place)
-	grouped := document.Notes(d.refusedReads.joinNotes(notInFindings), style)
+	grouped := document.Notes(d.withoutAdviceOfNext(d.refusedReads.joinNotes(notInFindings)), style)
 	isNews := func(n document.Note) bool { return len(n.Places) > 0 || !isAboutAbsentAPI(n.NotEvaluated) }
 	return Notes{
 		Shown:             lists.Filter(grouped, isNews),

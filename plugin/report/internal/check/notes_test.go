@@ -92,10 +92,9 @@ func TestNoteBehindTheVerdictSaysHowToSupplyTheInput(t *testing.T) {
 		}
 		text := d.Text(display.Style{})
 
-		assert.Regexp(t, n.Because+`( \[`+id+`\])?\n    -> `+n.How, text)
 		assert.Equal(t, 1, strings.Count(text, n.How), text)
-		// This note makes a pool unknown only if the feature gate is off, which no input changes.
-		assert.Equal(t, id != "feature-gate-state", strings.Contains(text, "\nNext\n  Supply the missing input"), text)
+		_, next, _ := strings.Cut(text, "\nNext\n")
+		assert.Equal(t, n.Object != nil, strings.Contains(next, n.How), text)
 	}
 }
 
