@@ -45,7 +45,7 @@ const programs = `(?:kubectl|oc|git|helm|flux|argocd|kustomize|terraform|tofu|cl
 
 // pastedText finds commands by the words before them, so that it does not share the product's list of subcommands.
 var pastedText = regexp.MustCompile("(?m)`(" + programs + " [^`\n]+)`" +
-	`|(?:[rR]un|:) (` + programs + ` [a-z-]+ (?:\S*[^\s,;.] ){0,3}-.*?)(?:[,;.] | (?:to|in|on|with|and|or) |$)` +
+	`|(?:[rR]un|:) (` + programs + ` [a-z-]+ (?:\S*[^\s,;.] ){0,3}-.*?)(?:[,;.] | (?:after|and|before|in|on|or|to|with) |$)` +
 	`|\S (kubectl(?: \S*[^\s,;.:]){2,3})$` +
 	`|(https?://\S+)`)
 

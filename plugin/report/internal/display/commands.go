@@ -30,7 +30,7 @@ var subcommands = map[string][]string{
 }
 
 // proseWords continue the sentence after a command, as in "run kubectl get events -n prod to see why".
-var proseWords = []string{"against", "and", "does", "fails", "for", "if", "in", "on", "or", "that", "the", "to", "will", "with"}
+var proseWords = []string{"after", "against", "and", "before", "does", "fails", "for", "if", "in", "on", "or", "that", "the", "to", "will", "with"}
 
 // argument matches the next word of a command, with any quoted spaces. An apostrophe within a word quotes nothing.
 var argument = regexp.MustCompile(`^ +((?:\\\S|\B'[^'\n]*'|\B"[^"\n]*"|\S)+)`)
