@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -38,6 +39,10 @@ func findMachineSteps(found steps.Result, blamed *steps.Unmet) map[*model.Object
 		step := machineStep{name: shortStepName(unmet), since: unmet.Since, isBlamed: blamed != nil && blamed.Object == m, isOverdue: unmet.IsOverdue()}
 		if awaitsIgnition(unmet, blamed) {
 			step.name = shortStepNames[blamed.Step]
+		}
+		// In a watch, each evicted pod restarts the time limit, but not the drain.
+		if unmet.Step == steps.Drain && !m.WatchSawProgressAt.IsZero() {
+			step.since = cmp.Or(conditions.ParseDrainMessage(unmet.Condition.Message).Started, step.since)
 		}
 		byMachine[m.Object] = step
 	}

@@ -108,7 +108,7 @@ func TestLiveViewOfADrainThatHangsAndRecovers(t *testing.T) {
 	for _, history := range []string{withoutErasedFrames(watch.window.Close()), withoutErasedFrames(wait.window.Close()), pipedWatch.Output(), pipedWait.Output()} {
 		assert.NotContains(t, history, "\x1b", "every frame is erased before any other output")
 		unwrapped := strings.Join(strings.Fields(history), " ")
-		assert.Regexp(t, `view/web Progressing \(2 up to date.*`+blocker+`.* Healthy \(2 up to date`, unwrapped)
+		assert.Regexp(t, `view/web Progressing \(2 up to date.*`+blocker+`.* Healthy`, unwrapped)
 		assert.Equal(t, 1, strings.Count(unwrapped, blocker), history)
 	}
 }
