@@ -43,8 +43,8 @@ type Gap struct {
 	Excluded bool
 
 	kustomize kustomizeDetails
-	// poolNamespaces is set if the sources of ungenerated Applications are known. It may render their charts.
-	poolNamespaces func() []PoolNamespace
+	// possibleSources is set if the sources of ungenerated Applications can be listed.
+	possibleSources func() []PossibleSource
 }
 
 // Equal reports whether two gaps stand for the same output.
@@ -69,8 +69,8 @@ type GapItem struct {
 	// IsSafeToAdd is true for a Namespace without sync settings. For a hook, by contrast, Argo CD would first
 	// delete the existing Namespace.
 	IsSafeToAdd bool
-	// MayUse is set for a whole chart or folder. It reports whether the pools in there may need a ConfigMap,
-	// Secret or Namespace. Its first call renders the chart.
+	// MayUse is set for a whole chart or folder. It reports whether the pools in there may need a ConfigMap
+	// or Secret. Its first call renders the chart.
 	MayUse func(*Object) bool
 }
 

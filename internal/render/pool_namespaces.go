@@ -2,33 +2,57 @@ package render
 
 import (
 	"cmp"
+	"net/url"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// PoolNamespace is a Namespace whose deletion may delete pools.
-type PoolNamespace struct {
-	Name      string // has a * for each unknown parameter of an ApplicationSet, as in machines-*
-	IsAssumed bool   // no pool was seen, as in a chart that was not downloaded
+// NamespacePattern is a Namespace that leaves a cluster, or a home: a namespace that has pools.
+type NamespacePattern struct {
+	// Name has a * for each part that git does not determine, as in machines-*.
+	Name string
+	// Server is a result of DestinationOf, in which a * means the same.
+	Server string
+	// IsAssumed is true if no render shows the fact, as for the pools of a chart that was not downloaded.
+	IsAssumed bool
 }
 
-// IsUnknown reports whether the whole name comes from parameters.
-func (n PoolNamespace) IsUnknown() bool { return n.Name != "" && strings.Trim(n.Name, "*-") == "" }
+// IsUnknown reports whether git determines no part of the name.
+func (n NamespacePattern) IsUnknown() bool { return n.Name != "" && strings.Trim(n.Name, "*-") == "" }
 
-// Matches is false for an unknown name, which would otherwise protect every Namespace.
-func (n PoolNamespace) Matches(name string) bool {
-	matches, _ := path.Match(n.Name, name) // A valid name is a valid pattern.
-	return n.Name == name || matches && !n.IsUnknown()
+// IsDeletedWith reports whether the home n may be a Namespace that leaves.
+func (n NamespacePattern) IsDeletedWith(leaving NamespacePattern) bool {
+	if n.IsAssumed && (n.IsUnknown() || leaving.IsAssumed) {
+		return false // Otherwise, every remote add-on would protect Namespaces that have no pools.
+	}
+	ours, theirs := fixedHost(n.Server), fixedHost(leaving.Server)
+	return (ours == theirs || ours == "" || theirs == "") && GlobsOverlap(n.Name, leaving.Name)
 }
 
-// SetPoolNamespaces tells the gap of an ApplicationSet how to find the namespaces of its pools.
-func SetPoolNamespaces(gap *Gap, find func() []PoolNamespace) { gap.poolNamespaces = find }
+// fixedHost returns "" for a cluster's name and for the controller's own cluster, which may have any URL.
+func fixedHost(server string) string {
+	parsed, err := url.Parse(server)
+	if err != nil || strings.Contains(server, "*") {
+		return ""
+	}
+	return strings.ToLower(parsed.Hostname())
+}
+
+// GlobsOverlap reports whether one name can match both patterns, as site-eu matches site-* and *-eu.
+func GlobsOverlap(a, b string) bool {
+	partsOfA, partsOfB := strings.Split(a, "*"), strings.Split(b, "*")
+	if len(partsOfA) == 1 || len(partsOfB) == 1 {
+		aMatches, _ := path.Match(a, b) // A valid name is a valid pattern.
+		bMatches, _ := path.Match(b, a)
+		return a == b || aMatches || bMatches
+	}
+	endOfA, endOfB := partsOfA[len(partsOfA)-1], partsOfB[len(partsOfB)-1]
+	return (strings.HasPrefix(a, partsOfB[0]) || strings.HasPrefix(b, partsOfA[0])) &&
+		(strings.HasSuffix(a, endOfB) || strings.HasSuffix(b, endOfA))
+}
 
 // DestinationNamespace is where a Flux or Argo CD object puts the objects that name no namespace.
 func DestinationNamespace(u *Unit) string {
@@ -38,79 +62,27 @@ func DestinationNamespace(u *Unit) string {
 }
 
 // HiddenPoolNamespaces lists where the pools in the gaps of a unit would go.
-func HiddenPoolNamespaces(u *Unit) (found []PoolNamespace) {
+func HiddenPoolNamespaces(u *Unit) (homes []NamespacePattern) {
 	for _, gap := range u.Gaps {
+		isAddOnChart := gap.Extent == OnlyListed && len(gap.Items) == 0
 		switch {
-		case gap.Excluded, u.Definition == nil:
-		case gap.poolNamespaces != nil:
-			found = append(found, gap.poolNamespaces()...)
+		case gap.Excluded, u.Definition == nil, isAddOnChart:
+		case gap.possibleSources != nil:
+			homes = append(homes, lists.FlatMap(PossibleSources(gap), func(s PossibleSource) []NamespacePattern { return s.Render().Homes })...)
+		case strings.Contains(u.Definition.Find("spec", "templatePatch").Text(), "namespace"):
+			homes = append(homes, NamespacePattern{Name: "*", IsAssumed: true})
+			fallthrough
 		case gap.Extent == AnyObjects:
-			found = append(found, PoolNamespace{Name: globOfTemplate(DestinationNamespace(u)), IsAssumed: true})
+			homes = append(homes, NamespacePattern{Name: allActions.ReplaceAllString(DestinationNamespace(u), "*"), Server: u.Destination, IsAssumed: true})
 		}
 	}
-	return lists.FlatMap(found, u.resolveByPaths)
-}
-
-var (
-	// parameterAction captures "name" in {{name}}, {{ .nameNormalized }} and {{ .name | lower }}.
-	parameterAction = regexp.MustCompile(`\{\{-?\s*\.?(.*?)(?:Normalized)?(?:\s*\|\s*(?:lower|normalize|trunc 63|trimSuffix "-"))*\s*-?\}\}`)
-	allActions      = regexp.MustCompile(`(?s)\{\{.*\}\}`) // The text between two may be conditional.
-	pathEnds        = regexp.MustCompile(`^(\$[\w-]+/|\.*/)+|/$`)
-	dnsSeparators   = strings.NewReplacer("_", "-", " ", "-")
-)
-
-func globOfTemplate(text string) string { return allActions.ReplaceAllString(text, "*") }
-
-// resolveByPaths replaces an unknown name, if its parameter also selects files. If an ApplicationSet has the
-// path pools/{{name}}, and the only such folder is pools/hub, then the destination {{name}} can only be "hub".
-func (u *Unit) resolveByPaths(n PoolNamespace) (resolved []PoolNamespace) {
-	spec, template := u.Definition.Find("spec"), parameterAction.ReplaceAllString(DestinationNamespace(u), "{{$1}}")
-	isDestination := PoolNamespace{Name: globOfTemplate(template)}.IsUnknown()
-	switch {
-	case !n.IsUnknown():
-		return []PoolNamespace{n}
-	case !isDestination:
-		template = "{{name}}" // A Helm value sets the namespace, most likely to the cluster's name.
-	}
-	for _, parameter := range parameterAction.FindAllString(template, -1) {
-		manifest.VisitScalars(spec, func(v model.Value) {
-			for _, value := range u.valuesInPaths(parameter, v) {
-				name := strings.ReplaceAll(template, parameter, dnsSeparators.Replace(strings.ToLower(value)))
-				resolved = append(resolved, PoolNamespace{Name: globOfTemplate(name), IsAssumed: n.IsAssumed})
-			}
-		})
-	}
-	if len(resolved) == 0 || !isDestination || strings.Contains(manifest.Canonical(spec), "ignoreMissingValueFiles") {
-		resolved = append(resolved, n) // It may have further values.
-	}
-	return resolved
-}
-
-// valuesInPaths returns "hub" for {{name}} in the text $values/sites/{{name}}.yaml, if u reads sites/hub.yaml.
-func (u *Unit) valuesInPaths(parameter string, field model.Value) []string {
-	before, after, found := strings.Cut(parameterAction.ReplaceAllString(pathEnds.ReplaceAllString(field.Text(), ""), "{{$1}}"), parameter)
-	isPath := strings.HasSuffix(field.Path(), ".path") || strings.ContainsAny(globOfTemplate(before)+globOfTemplate(after), "/.")
-	if !found || !isPath {
-		return nil
-	}
-	quote := func(s string) string { return strings.ReplaceAll(regexp.QuoteMeta(globOfTemplate(s)), `\*`, ".*?") }
-	pattern := regexp.MustCompile(`^(?:.*?[/:])??` + quote(before) + `([^/]+)` + quote(after) + `(?:/.*)?$`)
-	items := lists.FlatMap(u.Gaps, func(gap Gap) []GapItem { return gap.Items }) // They may be in another repository.
-	paths := slices.Concat(u.InputFiles, lists.Map(items, func(item GapItem) string { return item.Folder }))
-	values := lists.Map(lists.Filter(paths, pattern.MatchString), func(p string) string { return pattern.ReplaceAllString(p, "$1") })
-	if strings.HasSuffix(before, "}}-") || strings.HasPrefix(after, "-{{") {
-		return lists.FlatMap(values, wordSequences) // Any hyphen may be the one between two parameters.
-	}
-	return values
-}
-
-// wordSequences returns hub, hub-eu and eu for hub-eu.
-func wordSequences(name string) (found []string) {
-	words := strings.Split(name, "-")
-	for first := range words {
-		for last := first; last < len(words); last++ {
-			found = append(found, strings.Join(words[first:last+1], "-"))
+	for i, home := range homes {
+		if home.IsUnknown() && (u.ShowsPools() || u.ValuesShowMachines()) {
+			homes[i].IsAssumed = false // The files show pools, even if no render does.
 		}
 	}
-	return found
+	return lists.Distinct(homes)
 }
+
+// allActions also matches the text between two actions, which may be conditional.
+var allActions = regexp.MustCompile(`(?s)\{\{.*\}\}`)

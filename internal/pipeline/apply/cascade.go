@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
@@ -193,24 +194,27 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 		return o.Why
 	}
 
+	homes := sync.OnceValue(func() []render.NamespacePattern { return render.HiddenPoolNamespaces(u.OtherSide.Unit) })
+	isHome := func(o *Outcome) bool {
+		if u.Kind != manifest.ApplicationSet.Kind {
+			return o.Target == u.Target && o.Name == render.DestinationNamespace(u.Unit)
+		}
+		// The generators choose the destination. Pools that leave the set need an approval anyway.
+		reached := target.Key{Folder: u.Target.Folder, Destination: o.Target.Destination}
+		leaving := render.NamespacePattern{Name: o.Name, Server: o.Target.Destination}
+		return (reached.Contains(o.Target) || o.Target.Contains(reached)) &&
+			slices.ContainsFunc(homes(), func(home render.NamespacePattern) bool { return home.IsDeletedWith(leaving) })
+	}
+
+	// An approval stores the reason, so it must name every Namespace.
+	var risk, separator wording.Reason
 	for _, name := range slices.Sorted(maps.Keys(d.namespaces)) {
-		for _, o := range d.namespaces[name] {
-			if deliversInto(u, o) {
-				return targetNamespaceRemoved.With(o.Kind, o.Name)
-			}
+		if i := slices.IndexFunc(d.namespaces[name], isHome); i >= 0 {
+			risk = wording.Join(risk, separator, targetNamespaceRemoved.With(d.namespaces[name][i].Kind, name))
+			separator = wording.Name(", ")
 		}
 	}
-	return wording.Reason{}
-}
-
-func deliversInto(u *target.Unit, namespace *Outcome) bool {
-	if u.Kind != manifest.ApplicationSet.Kind {
-		return namespace.Target == u.Target && namespace.Name == render.DestinationNamespace(u.Unit)
-	}
-	// The generators may choose any destination. Pools that leave the set need an approval anyway.
-	reached := target.Key{Folder: u.Target.Folder, Destination: namespace.Target.Destination}
-	return (reached.Contains(namespace.Target) || namespace.Target.Contains(reached)) &&
-		slices.ContainsFunc(render.HiddenPoolNamespaces(u.OtherSide.Unit), func(n render.PoolNamespace) bool { return n.Matches(namespace.Name) })
+	return risk
 }
 
 // describeContainer names a container from the point of view of an object inside it. A Project alone

@@ -1,8 +1,6 @@
 package argocd
 
 import (
-	"cmp"
-	"path"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -41,22 +39,4 @@ func (used usedNames) mayInclude(o *render.Object) bool {
 	return slices.ContainsFunc(used, func(value string) bool {
 		return value == name || appset.IsOpaque(value) && appset.MayName(value, name, nil)
 	})
-}
-
-// poolNamespaces lists where a candidate that may make machines puts them.
-func (c candidate) poolNamespaces() (found []render.PoolNamespace) {
-	rendered := c.job.Render()
-	destination := c.build.Definition().Find("spec", "destination", "namespace").Text()
-	isExact := c.buildsExactly(candidateOutput{gaps: rendered.Gaps})
-	hasOverrides := slices.ContainsFunc(sourcesOf(c.build.Definition().Find("spec")), func(s model.Value) bool { return s.Find("kustomize").Exists() })
-	isAlsoRenderedAlone := isExact && !hasOverrides && c.build.Graph.Tree.IsDir(path.Clean(c.folder))
-	for _, o := range lists.Filter(rendered.Objects, objectMayMakeMachines) {
-		if own := o.Find("metadata", "namespace").Text(); own == "" || !isAlsoRenderedAlone {
-			found = append(found, render.PoolNamespace{Name: appset.NameGlob(cmp.Or(own, destination)), IsAssumed: !kinds.ShapesMachines(o.Object, nil)})
-		}
-	}
-	if len(rendered.Gaps) > 0 || !isExact && len(found) == 0 {
-		found = append(found, render.PoolNamespace{Name: appset.NameGlob(destination), IsAssumed: true})
-	}
-	return found
 }

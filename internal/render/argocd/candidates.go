@@ -1,6 +1,7 @@
 package argocd
 
 import (
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -25,8 +26,11 @@ import (
 // clusters/east and clusters/west, is a candidate.
 type candidate struct {
 	// build has the chart and values of the source, and job renders it.
-	build *sourceBuild
-	job   *render.Job
+	build  *sourceBuild
+	job    *render.Job
+	source model.Value
+	// generatorResult tells the Applications of one set apart, whose names may have the same placeholders.
+	generatorResult string
 	// folder is the path of the source. It is "" for a published chart.
 	folder string
 	// application is the text of the expanded Application and of its generator's parameters.
@@ -49,7 +53,9 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 		return nil, false
 	}
 
+	timesGenerated := map[string]int{}
 	for _, a := range applications {
+		timesGenerated[a.Parameters]++
 		const noLineNumbers = 0 // the generated text is in no file
 		objects := set.Graph.Parse("application.json", a.JSON, noLineNumbers).Objects
 		if len(objects) != 1 {
@@ -64,7 +70,9 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 				return nil, false
 			}
 			for _, source := range sources {
-				found = append(found, set.planCandidate(app, source, string(a.JSON)+a.Parameters))
+				c := set.planCandidate(app, source, string(a.JSON)+a.Parameters)
+				c.generatorResult = fmt.Sprint(a.Parameters, timesGenerated[a.Parameters])
+				found = append(found, c)
 			}
 		}
 	}
@@ -101,6 +109,7 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 		build:            build,
 		job:              job,
 		folder:           source.Find("path").Text(),
+		source:           source,
 		application:      application,
 		setSpec:          set.Definition().Find("spec"),
 		hasUnknownOption: appset.IsOpaque(text) || strings.Contains(text, "ARGOCD_APP_"),

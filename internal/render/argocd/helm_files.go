@@ -3,6 +3,7 @@ package argocd
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -10,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // readValuesFiles reads the files that the Helm options of a source name, and records them as inputs:
@@ -104,6 +106,12 @@ func (r *sourceBuild) readFromGit(into *helmFiles, s *render.Source, pattern, pa
 	names := []string{pattern}
 	if isPattern {
 		names = r.matchFiles(s, pattern)
+	}
+	if hasPlaceholder {
+		r.clusterFiles = append(r.clusterFiles, names)
+		if slices.Contains(names, r.clusterFile) || r.clusterFile == noClusterFile {
+			names = lists.Filter(names, func(name string) bool { return name == r.clusterFile })
+		}
 	}
 	// These calls only record the files as inputs. The loop below gets their text.
 	if isValuesFile {

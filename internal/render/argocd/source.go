@@ -28,6 +28,8 @@ type sourceBuild struct {
 	// clusters are those whose Secrets are in the input. It is set only to guess the source that an
 	// ApplicationSet gives some other cluster: values/{{name}}.yaml then cannot be the file of one of these.
 	clusters []appset.Cluster
+	// clusterFile, if set, is the one file that such a path stands for. Otherwise, all that match are merged.
+	clusterFile string
 
 	// The fields below are filled in as the sources are planned.
 
@@ -45,6 +47,8 @@ type sourceBuild struct {
 	valuesFiles []string
 	// hasHiddenValues is true if a chart has further values that cannot be read.
 	hasHiddenValues bool
+	// clusterFiles has the matches of each path such as values/{{name}}.yaml.
+	clusterFiles [][]string
 }
 
 func (r *sourceBuild) planSources() {

@@ -3,7 +3,6 @@ package argocd
 import (
 	"errors"
 	"slices"
-	"sync"
 
 	"github.com/bmatcuk/doublestar/v4"
 
@@ -136,6 +135,7 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 			addOn.Cause = render.MattersIfChanged
 			addOn.Bounds = output.bounds
 			addOn.Digests.Inputs = digest
+			render.SetPossibleSources(&addOn, set.sourcesOfCandidates(c))
 			if c.buildsExactly(output) {
 				addOn.Items = c.items(output, spec)
 			}
@@ -149,9 +149,7 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	machines := ungenerated
 	machines.Digests.Inputs = manifest.Hash(lists.SortedUnique(machineDigests)...)
 	machines.Items = machineItems
-	render.SetPoolNamespaces(&machines, sync.OnceValue(func() []render.PoolNamespace {
-		return lists.Distinct(lists.FlatMap(withMachines, candidate.poolNamespaces))
-	}))
+	render.SetPossibleSources(&machines, set.sourcesOfCandidates(withMachines...))
 	hasOwnError := machines.Err != nil
 	if len(missingDownloads) > 0 && !hasOwnError {
 		inGit := slices.IndexFunc(missingDownloads, func(gap render.Gap) bool { return gap.Kind == render.SourceUnread })

@@ -58,7 +58,7 @@ func TestPrunedNamespaceOfGeneratedPools(t *testing.T) {
 			"-- chart/templates/pool.yaml --\n" + poolWithoutNamespace
 	)
 	deliverers := map[string]string{"Application": namespacesApplication, "set": setForEachCluster("namespaces", inGit+"path: namespaces", "argocd")}
-	// Git has two Namespaces: wantProtected, or else "hub", and "web", which may always be removed.
+	// Git has two Namespaces: wantProtected, or else "hub", and "web", which may be removed unless it matches too.
 	for _, tc := range []struct{ name, source, destination, wantProtected string }{
 		{"a literal name", folder, "fleet", "fleet"},
 		{"a prefix", folder, "machines-{{.name}}", "machines-hub"},
@@ -85,7 +85,7 @@ func TestPrunedNamespaceOfGeneratedPools(t *testing.T) {
 					const flags = " -f . --base-ref main --changed-only --source https://git.example.com/fleet=."
 
 					got := program.RunPiped(t, "", "check --require-approval"+flags)
-					if removed == tc.wantProtected {
+					if removed == tc.wantProtected || strings.HasPrefix(tc.destination, "{{") && !strings.Contains(tc.destination, "}}-") {
 						require.Equal(t, program.ExitFindings, got.Code, got)
 						program.RunPiped(t, "", "approve --reason reviewed"+flags)
 						got = program.RunPiped(t, "", "check --require-approval"+flags)

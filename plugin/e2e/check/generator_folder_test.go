@@ -78,6 +78,7 @@ func TestAGeneratorsFolderIsComparedObjectByObject(t *testing.T) {
 	var (
 		poolInChild       = edits{"sites/hub/pool.yaml": argoApplication, "pools/pool.yaml": sitePool}
 		poolInOtherFolder = edits{"sites/hub/pool.yaml": "", "sites/edge/pool.yaml": sitePool}
+		poolInTarget      = edits{"sites/hub/pool.yaml": textedit.First(sitePool, ", namespace: clusters", "")}
 		editsAlerts       = edits{"sites/hub/alerts.yaml": siteConfigMap("alerts", "large")}
 		editsKubelet      = edits{"sites/hub/kubelet.yaml": siteConfigMap("kubelet", "large")}
 		removesMonitoring = edits{"sites/hub/monitoring.yaml": ""}
@@ -134,8 +135,8 @@ func TestAGeneratorsFolderIsComparedObjectByObject(t *testing.T) {
 			base:   poolInOtherFolder.and(edits{"sites/edge/account.yaml": account}),
 			change: edits{"sites/edge/pool.yaml": "", "sites/lab/pool.yaml": sitePool}, wantBlocked: true,
 		},
-		"the target Namespace is removed":                {base: setWith("tenants", "monitoring"), change: removesMonitoring, wantBlocked: true},
-		"a Namespace is removed that may be the target":  {base: setWith("tenants", `"{{name}}"`), change: removesMonitoring, wantBlocked: true},
+		"the target Namespace is removed":                {base: setWith("tenants", "monitoring").and(poolInTarget), change: removesMonitoring, wantBlocked: true},
+		"a Namespace is removed that may be the target":  {base: setWith("tenants", `"{{name}}"`).and(poolInTarget), change: removesMonitoring, wantBlocked: true},
 		"the generator is edited":                        {change: setWith("clusters: {}", "clusters: {selector: {matchLabels: {a: b}}}"), wantBlocked: true},
 		"the template is edited":                         {change: setWith("tenants", "others"), wantBlocked: true},
 		"pruning is switched on too":                     {base: setWith("prune: true", "prune: false"), change: editsAlerts.and(setWith()), wantBlocked: true},

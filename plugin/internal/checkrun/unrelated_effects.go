@@ -19,7 +19,8 @@ import (
 // The extra downloads were needed if they
 //
 //   - contain pools,
-//   - cause a rollout, a deletion or a scale-down, or
+//   - cause a rollout, a deletion or a scale-down,
+//   - delete a Namespace or edit a ConfigMap where an ApplicationSet keeps the pool from getting a verdict, or
 //   - render a HelmRelease or other unit that fails the check for as long as it is unrendered.
 func (a attempt) showsMoreThan(other attempt) bool {
 	if revealsPools(other.comparison.change, a.comparison.change, a.tried) {
@@ -28,7 +29,7 @@ func (a attempt) showsMoreThan(other attempt) bool {
 	if a.evaluationErr != nil || other.evaluationErr != nil {
 		return false
 	}
-	if replacesMoreMachines(other.result, a.result) {
+	if replacesMoreMachines(other.result, a.result) || evaluate.EndangersMorePools(other.result.Gaps, a.result.Gaps) {
 		return true
 	}
 	return slices.ContainsFunc(other.result.Gaps, func(unrendered evaluate.Gap) bool {

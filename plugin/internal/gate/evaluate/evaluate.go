@@ -113,7 +113,6 @@ func Run(change *pipeline.Change, options Options) (*Result, error) {
 	}
 	result.Notes = append(result.Notes, lists.Map(skipped, skippedEditNote)...)
 	result.Notes = append(result.Notes, apply.HelmChangeNotes(change.Units.Head)...)
-	result.Notes = append(result.Notes, unknownNamespaceNotes(change)...)
 	result.Findings = withTemplateRemedies(result.Findings, change)
 	for _, p := range predictions {
 		if !p.Approval.Opens.IsZero() {

@@ -26,6 +26,7 @@ type Gap struct {
 	// passesOnlyByOutput is true if the part passes only because its templates can produce nothing
 	// machine-related.
 	passesOnlyByOutput bool
+	risks              gapRisks
 	approvalDigest     string
 	// digestWithoutDownloads, if set, is that of another approval which covers the gap.
 	digestWithoutDownloads string

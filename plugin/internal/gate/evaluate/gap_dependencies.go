@@ -9,8 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -25,25 +23,11 @@ func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) 
 		if slices.ContainsFunc(f.valueSources(), func(v valueSource) bool { return v.mayComeFrom(u, link) }) {
 			return true
 		}
-		isNamespace := link.HasKind(manifest.Namespace) || link.HasKind(manifest.Project) && link.Name != anyName
-		if isNamespace && link.Name != render.ComputedName && (f.poolNamespaces().has(link.Name) || f.poolNamespaces().mayHave(link.Name) && f.leavesFolders(u, link.Name)) {
-			return true
-		}
 		if slices.ContainsFunc(f.poolDependencies(), link.Names) || f.isKindOfMachines(link) {
 			return true
 		}
 	}
-	return false
-}
-
-// leavesFolders reports whether the change takes a Namespace out of a folder of an ApplicationSet of the base.
-func (f *gapFinder) leavesFolders(set *target.Unit, namespace string) bool {
-	count := func(u *target.Unit) int {
-		return len(lists.Filter(gapItems(u), func(item render.GapItem) bool {
-			return item.Object != nil && manifest.IsNamespace(item.Object.GroupKind()) && item.Object.Name == namespace
-		}))
-	}
-	return count(set) > 0 && slices.Contains(f.change.Units.Base, set) && (isRemovedUnit(set) || count(headVersionOf(set)) < count(set))
+	return len(f.homesAssumedToLeave(u, contents)) > 0
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.
@@ -57,12 +41,6 @@ func (f *gapFinder) isKindOfMachines(link kinds.Link) bool {
 		}
 	}
 	return false
-}
-
-// poolNamespacesIn names the Namespaces with pools that the gap lists.
-func (f *gapFinder) poolNamespacesIn(gap render.Gap) []string {
-	listed := lists.Filter(gap.Listed, func(link kinds.Link) bool { return link.Kind == manifest.Namespace.Kind })
-	return lists.FlatMap(listed, func(link kinds.Link) []string { return f.poolNamespaces().matching(link.Name) })
 }
 
 // findPoolDependencies lists the ConfigMaps and Secrets that configure nodes.

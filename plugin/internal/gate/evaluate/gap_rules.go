@@ -115,7 +115,7 @@ func (f *gapFinder) contentOf(g Gap) gapContent {
 	switch {
 	case g.Extent == render.NothingApplied, addsOrRemovesUnappliedFiles:
 		return undeliveredContent
-	case mayDeleteAllObjects:
+	case mayDeleteAllObjects, f.renderedRisks(u).exist():
 		return anyContent
 	case possibleObjectsAreListed && !f.mayContainDependency(u, g.Listed):
 		return noMachineOutput

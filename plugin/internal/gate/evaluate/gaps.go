@@ -2,7 +2,6 @@ package evaluate
 
 import (
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -34,6 +33,8 @@ func findGaps(change *pipeline.Change, machineKinds []kinds.Link) (found []Gap, 
 	f := &gapFinder{change: change, classEdits: change.ClassEdits(), machineKinds: machineKinds}
 	f.poolDependencies = sync.OnceValue(f.findPoolDependencies)
 	f.poolNamespaces = sync.OnceValue(func() poolNamespaceList { return findPoolNamespaces(change, machineKinds) })
+	f.supportingNamespaces = sync.OnceValue(f.findSupportingNamespaces)
+	f.configUses = sync.OnceValue(f.findConfigUses)
 	f.copiesOfRemoved = sync.OnceValue(change.CopiesOfRemovedFiles)
 	f.valueSources = sync.OnceValue(f.findValueSources)
 	f.hostKinds = sync.OnceValue(f.findHostKinds)
@@ -52,8 +53,10 @@ type gapFinder struct {
 	classEdits   []pipeline.ClassEdit
 	machineKinds []kinds.Link
 	// poolDependencies are the ConfigMaps and Secrets that pools depend on.
-	poolDependencies func() []model.Reference
-	poolNamespaces   func() poolNamespaceList
+	poolDependencies     func() []model.Reference
+	poolNamespaces       func() poolNamespaceList
+	supportingNamespaces func() poolNamespaceList
+	configUses           func() []configUse
 	// neededObjects also says which ConfigMaps and Namespaces of pools git does not deliver.
 	neededObjects func() neededObjects
 	// valueSources are the ConfigMaps and Secrets from which units with machines take values.
@@ -63,6 +66,8 @@ type gapFinder struct {
 	copiesOfRemoved func() map[string][]string
 	// hasOnlyUnusedEdits caches the comparison of an ApplicationSet, which may have a gap for each folder.
 	hasOnlyUnusedEdits manifest.Memo[*target.Unit, bool]
+	setChanges         manifest.Memo[*target.Unit, apply.SetChange]
+	setRisks           manifest.Memo[*target.Unit, gapRisks]
 	found              []Gap
 	// buildErr is the error for the first unit that the change breaks.
 	buildErr error
@@ -145,20 +150,23 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 // ConfigMap that one uses, RefuteByEdit ends that exclusion. That may reword the gap, so the caller passes
 // describe instead of a finished message.
 func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
-	refutation := ""
-	if why := f.whyNotUnrelated(g); why != "" {
+	g.risks = f.risksOf(g)
+	refutation := f.whyNotUnrelated(g)
+	if refutation != "" || g.risks.refutesUnrelated {
 		g.Gap = g.Unit.RefuteByEdit(g.Gap)
-		refutation = "; " + why
 	}
-	g.Message = describe(g.Gap) + refutation
+	g.Message = describe(g.Gap)
 
 	facts := f.factsOf(g)
 	g.Disposition, g.Why = facts.disposition()
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
-	needsApproval := g.Disposition == Unaccounted
-	if names := f.poolNamespacesIn(g.Gap); len(names) > 0 && g.Extent == render.OnlyListed && needsApproval && refutation == "" {
-		g.Message += "; its output may include the Namespace " + strings.ReplaceAll(slices.Min(names), "*", "{{...}}") + ", and deleting that Namespace would delete the pools in it"
+	if refutation != "" && !g.risks.refutesUnrelated {
+		g.Message += "; " + refutation
 	}
-	f.found = append(f.found, g)
+	if g.Blocks() && g.risks.exist() {
+		g.Message += g.risks.describe()
+		g.Advice = adviceForRisks(g)
+	}
+	f.found = append(f.found, f.withDigestsOfSet(g))
 }

@@ -16,9 +16,10 @@ import (
 //   - It is unchanged, but its unknown objects may be deleted.
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
-	g := Gap{Gap: gap, Unit: u, Changed: f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
-	if hasUsableOutput := leavesOutputUsable(gap); hasUsableOutput {
-		if matters := g.Changed && f.hidesMachineChange(u, gap); !matters {
+	hasRisks := f.renderedRisks(u).exist() // A Namespace can leave one of two equal folders, and no gap changes.
+	g := Gap{Gap: gap, Unit: u, Changed: hasRisks || f.gapChanged(u, gap), approvalDigest: gapApprovalDigest(u, gap)}
+	if leavesOutputUsable(gap) && !hasRisks {
+		if !g.Changed || !f.hidesMachineChange(u, gap) {
 			return // The output shows all that the change does to machines.
 		}
 	}
@@ -26,8 +27,8 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	if f.isFatal(g) {
 		f.recordError(f.errorFor(u, gap))
 	}
-	whyItMatters := "" // for a part that the change does not edit
-	if mayBeDeleted := !u.DeletionRisk.IsZero(); mayBeDeleted && !g.Changed {
+	whyItMatters := ""
+	if !u.DeletionRisk.IsZero() {
 		g.Changed = true
 		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
 	}

@@ -23,11 +23,10 @@ type objectUsers struct {
 	inexactSources []render.GapItem
 	// generatorInputs configure the ApplicationSets that may deliver pools.
 	generatorInputs []kinds.Link
-	poolNamespaces  func() poolNamespaceList
 }
 
 func (f *gapFinder) findObjectUsers() objectUsers {
-	users := objectUsers{poolNamespaces: f.poolNamespaces}
+	var users objectUsers
 	shapesMachines := target.ShapesMachines(f.machineKinds)
 	for _, u := range headAndBaseUnits(f.change) {
 		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
@@ -52,25 +51,10 @@ func (f *gapFinder) findObjectUsers() objectUsers {
 }
 
 // mayNeed goes by names alone, because an Application that was not generated may set any namespace.
-// If the set of o delivers pools or what they name (servesPools), any Namespace may be a computed destination.
-func (users objectUsers) mayNeed(o *render.Object, servesPools bool) bool {
-	name := o.Link().Name
-	isNamespace := manifest.IsNamespace(o.GroupKind())
-	switch {
-	case isNamespace && !manifest.CanDeleteNamespace(name):
-		return false
-	case slices.ContainsFunc(users.inexactSources, func(source render.GapItem) bool { return source.MayUse(o) }):
-		return true
-	case isNamespace && (users.poolNamespaces().mayHave(name) || slices.ContainsFunc(users.poolNamespaces(), render.PoolNamespace.IsUnknown)):
-		return true
-	case isNamespace: // It may have what pools refer to, such as hosts, or a templatePatch may choose it.
-		return slices.ContainsFunc(slices.Concat(users.machines, users.definitions), func(user *model.Object) bool {
-			isComputed := strings.Contains(user.Find("spec", "template", "spec", "destination", "namespace").Text(), "{{")
-			isPatched := strings.Contains(user.Find("spec", "templatePatch").Text(), "namespace")
-			return user.Namespace == name || hasValue(user, name) || isPatched || isComputed && servesPools
-		})
-	}
-	return slices.Contains(users.generatorInputs, o.Link()) || slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, name) })
+func (users objectUsers) mayNeed(o *render.Object) bool {
+	return slices.ContainsFunc(users.inexactSources, func(source render.GapItem) bool { return source.MayUse(o) }) ||
+		slices.Contains(users.generatorInputs, o.Link()) ||
+		slices.ContainsFunc(users.machines, func(user *model.Object) bool { return hasValue(user, o.Link().Name) })
 }
 
 // generatorInputs lists the objects that decide which Applications a set has: the controller's settings, and

@@ -3,7 +3,6 @@ package evaluate
 import (
 	"slices"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
@@ -19,8 +18,8 @@ import (
 //	sites/hub/kubelet.yaml  the ConfigMap of that NodePool   an edit needs an approval
 //	sites/hub/alerts.yaml   another ConfigMap                an edit passes
 
-// changesOnlyUnusedObjects reports whether the ApplicationSet of a gap changes nothing but ConfigMaps, Secrets
-// and Namespaces that no pool needs.
+// changesOnlyUnusedObjects reports whether the ApplicationSet of a gap changes nothing but ConfigMaps and
+// Secrets that no pool needs, and Namespaces, which gap_risks.go judges.
 //
 // It judges the whole set, because the first gap that fails decides the digest of the set's approval. If only
 // some gaps passed, stored approvals would stop matching.
@@ -57,17 +56,8 @@ func (f *gapFinder) changedItemsAreUnused(base, head *target.Unit) bool {
 		return false
 	}
 	users := f.findObjectUsers()
-	isUsed := func(link kinds.Link) bool {
-		if link.Kind != manifest.Namespace.Kind {
-			return f.mayContainDependency(base, []kinds.Link{link})
-		}
-		return slices.ContainsFunc(users.machines, func(o *model.Object) bool { return o.Namespace == link.Name })
-	}
-	servesPools := slices.ContainsFunc(base.Gaps, func(gap render.Gap) bool {
-		return gap.Extent != render.OnlyListed || slices.ContainsFunc(gap.Listed, isUsed)
-	})
 	for _, item := range changed {
-		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || users.mayNeed(item.Object, servesPools) {
+		if f.mayContainDependency(head, []kinds.Link{item.Object.Link()}) || !manifest.IsNamespace(item.Object.GroupKind()) && users.mayNeed(item.Object) {
 			return false
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // moving and editing it, can do as much as an edit in place.
 func (f *gapFinder) baseHidesMachineChange(u *target.Unit, gap render.Gap) bool {
 	switch {
-	case f.mayContainDependency(u, gap.Listed):
+	case f.mayContainDependency(u, gap.Listed), f.renderedRisks(u).exist():
 		return true
 	case !isControllerManaged(u):
 		return f.losesUnevaluatedFile(u, gap)

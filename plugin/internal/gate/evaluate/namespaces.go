@@ -15,6 +15,7 @@ import (
 
 // Deleting a Namespace deletes its pools. Package apply follows that for a Namespace that is
 // pruned under a known name. This file handles one whose name is computed, or that is embedded in another object.
+// gap_risks.go handles those in gaps.
 
 // namespaceHazard says how a change may delete the Namespace of a pool, or returns "".
 func namespaceHazard(c *objectChange, poolNamespaces func() poolNamespaceList) string {
@@ -44,10 +45,10 @@ func computedNamespaceHazard(c *objectChange, poolNamespaces func() poolNamespac
 }
 
 // poolNamespaceList has the deletable Namespaces with pools, in either revision and any management cluster.
-type poolNamespaceList []render.PoolNamespace
+type poolNamespaceList []render.NamespacePattern
 
 func findPoolNamespaces(change *pipeline.Change, machineKinds []kinds.Link) poolNamespaceList {
-	var found []render.PoolNamespace
+	var found []render.NamespacePattern
 	objects := append(storedObjects(change), lists.FlatMap(change.Scopes, func(s *pipeline.Scope) []*model.Object { return s.Desired.All() })...)
 	for _, u := range target.DeliveredUnits(headAndBaseUnits(change)) {
 		found = append(found, render.HiddenPoolNamespaces(u.Unit)...)
@@ -55,10 +56,10 @@ func findPoolNamespaces(change *pipeline.Change, machineKinds []kinds.Link) pool
 	}
 	for _, o := range objects {
 		if isKindWithMachines(o.GroupKind(), machineKinds) {
-			found = append(found, render.PoolNamespace{Name: o.Namespace})
+			found = append(found, render.NamespacePattern{Name: o.Namespace})
 		}
 	}
-	return lists.Filter(lists.Distinct(found), func(n render.PoolNamespace) bool { return manifest.CanDeleteNamespace(n.Name) })
+	return lists.Filter(lists.Distinct(found), func(n render.NamespacePattern) bool { return manifest.CanDeleteNamespace(n.Name) })
 }
 
 func isKindWithMachines(gk model.GroupKind, machineKinds []kinds.Link) bool {
@@ -68,51 +69,20 @@ func isKindWithMachines(gk model.GroupKind, machineKinds []kinds.Link) bool {
 // anyName stands for a name that cannot be computed, as it does in a kinds.Link.
 const anyName = ""
 
-// matching lists the Namespaces of a name in which pools were seen.
+// matching lists the Namespaces of a name in which pools were seen. It is for a Namespace that is only assumed to
+// leave, so a fixed name does not match an unknown home: that would block every add-on with a Namespace.
 func (l poolNamespaceList) matching(name string) []string {
-	return lists.FilterMap(l, func(n render.PoolNamespace) (string, bool) {
-		return cmp.Or(name, n.Name), !n.IsAssumed && (name == anyName || n.Matches(name))
+	return lists.FilterMap(l, func(n render.NamespacePattern) (string, bool) {
+		return cmp.Or(name, n.Name), !n.IsAssumed && (name == anyName || !n.IsUnknown() && render.GlobsOverlap(n.Name, name))
 	})
+}
+
+// loses reports whether a Namespace that leaves may be one of the list.
+func (l poolNamespaceList) loses(leaving render.NamespacePattern) bool {
+	return manifest.CanDeleteNamespace(leaving.Name) && slices.ContainsFunc(l, func(home render.NamespacePattern) bool { return home.IsDeletedWith(leaving) })
 }
 
 func (l poolNamespaceList) has(name string) bool { return len(l.matching(name)) > 0 }
-
-// mayHave also counts assumed pools. It is for a Namespace that the change is known to delete.
-func (l poolNamespaceList) mayHave(name string) bool {
-	return slices.ContainsFunc(l, func(n render.PoolNamespace) bool { return n.Matches(name) })
-}
-
-// unknownNamespaceNotes admits that a Namespace which leaves git passes, although an ApplicationSet may put pools
-// into it. A block would stop the removal of every Namespace in a fleet whose destination is a bare {{name}}.
-func unknownNamespaceNotes(change *pipeline.Change) []string {
-	isSetWithGaps := func(u *target.Unit) bool { return u.Kind == manifest.ApplicationSet.Kind && len(u.Gaps) > 0 }
-	sets := lists.Filter(target.DeliveredUnits(change.Units.Head), isSetWithGaps)
-	if len(sets) == 0 {
-		return nil
-	}
-	remaining := namespacesOf(change.Units.Head)
-	removed := lists.Filter(namespacesOf(change.Units.Base), func(name string) bool { return !slices.Contains(remaining, name) })
-	if len(removed) == 0 {
-		return nil
-	}
-
-	const shownNames = 3
-	hidesPools := func(n render.PoolNamespace) bool { return n.IsUnknown() && !n.IsAssumed }
-	return lists.FilterMap(sets, func(set *target.Unit) (string, bool) {
-		note := set.String() + " puts pools into Namespaces whose names are unknown. Make sure that no pool is in a Namespace that this change removes: "
-		return note + lists.JoinAtMost(removed, shownNames) + ".", slices.ContainsFunc(render.HiddenPoolNamespaces(set.Unit), hidesPools)
-	})
-}
-
-// namespacesOf lists the Namespaces that units deliver, including those in the folders of an ApplicationSet.
-func namespacesOf(units []*target.Unit) []string {
-	return lists.SortedUnique(lists.FlatMap(target.DeliveredUnits(units), func(u *target.Unit) []string {
-		inFolders := lists.FilterMap(gapItems(u), func(item render.GapItem) (*render.Object, bool) { return item.Object, item.Object != nil })
-		return lists.FilterMap(slices.Concat(u.Objects, inFolders), func(o *render.Object) (string, bool) {
-			return o.Name, manifest.IsNamespace(o.GroupKind())
-		})
-	}))
-}
 
 func hasComputedName(o *model.Object) bool {
 	return manifest.IsComputed(o.Name) || slices.ContainsFunc(o.Placeholders, func(p model.Placeholder) bool {
@@ -126,7 +96,7 @@ func wrapperHazard(c *objectChange, poolNamespaces func() poolNamespaceList) str
 		switch {
 		case manifest.IsComputed(name) && poolNamespaces().has(anyName):
 			return "the change deletes an embedded Namespace whose name is unknown, and that Namespace may contain a pool or cluster"
-		case poolNamespaces().has(name):
+		case poolNamespaces().loses(render.NamespacePattern{Name: name, IsAssumed: true}): // A wrapper may go to any cluster.
 			return `this object manages the Namespace "` + name + `", and the change deletes that Namespace. A pool or cluster is in a Namespace of that name, and may be deleted too`
 		}
 	}
