@@ -427,6 +427,7 @@ func TestUnrelatedSetThatEditsTheConfigMapOfANodePool(t *testing.T) {
 	}
 	var (
 		set         = namespacesSet("agent", "fleet")
+		application = edits{"apps/namespaces.yaml": textedit.First(namespacesApplication, `svc"`, `svc", namespace: fleet`)}
 		setPerSite  = namespacesSet("agent", "fleet", "path: namespaces", "path: namespaces, "+siteValuesOption)
 		folder      = edits{"namespaces/kubelet.yaml": configMap("kubelet", "small")}
 		chart       = namespacesChart(configMap("kubelet", "{{ .Values.size }}")+"---\n"+configMap("alerts", "{{ .Values.alerts }}"), "size: small")
@@ -443,6 +444,12 @@ func TestUnrelatedSetThatEditsTheConfigMapOfANodePool(t *testing.T) {
 			base:   []edits{setPerSite, chart, {"sites/east.yaml": "size: small", "sites/west.yaml": "size: small"}},
 			change: edits{"sites/east.yaml": "size: large"}, unrelated: "namespaces", wantBlocked: kubeletChanges,
 		},
+		{name: "in an Application", base: []edits{application, folder}, change: editsFolder, unrelated: "namespaces", wantBlocked: kubeletChanges},
+		{
+			name: "an Application edits it again after the approval", base: []edits{application, folder},
+			approved: edits{"namespaces/kubelet.yaml": configMap("kubelet", "medium")}, change: editsFolder, wantBlocked: kubeletChanges,
+		},
+		{name: "another ConfigMap of an Application", base: []edits{application, chart}, change: edits{"namespaces/values.yaml": "{size: small, alerts: many}"}},
 		{name: "another ConfigMap", base: []edits{set, chart}, change: edits{"namespaces/values.yaml": "{size: small, alerts: many}"}, unrelated: "namespaces"},
 		{
 			name: "a namesake in another namespace",

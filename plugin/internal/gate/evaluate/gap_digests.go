@@ -55,7 +55,7 @@ func (f *gapFinder) withDigestsOfSet(g Gap) Gap {
 		return f.gapChanged(head, gap) && (hasPoolsOrHome || f.mayContainDependency(head, gap.Listed))
 	}
 	switch {
-	case g.approvalDigest != ofHead && g.approvalDigest != ofBase: // It also covers a deletion or a ClusterClass.
+	case g.approvalDigest != ofHead && g.approvalDigest != ofBase: // It also covers changes outside the set.
 	case slices.ContainsFunc(head.Gaps, concernsPools):
 		g.approvalDigest, g.digestWithoutDownloads = ofHead, ofBase
 	default:

@@ -10,7 +10,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -30,6 +29,8 @@ type gapRisks struct {
 	namespaces []string
 	// configs are texts such as "the ConfigMap kubelet".
 	configs []string
+	// digestsOfOtherUnits are those of the units that edit some of the configs. An approval must cover them.
+	digestsOfOtherUnits []string
 	// refutesUnrelated is true if rendering shows one of the risks, and nothing else judges it.
 	refutesUnrelated bool
 }
@@ -45,7 +46,7 @@ func (r gapRisks) describe() (text string) {
 		text = "; the change may delete the Namespaces " + strings.Join(names, ", ") + ", and with them any pools in those Namespaces"
 	}
 	if len(r.configs) > 0 {
-		text += "; it may change " + strings.Join(lists.SortedUnique(r.configs), ", ") + ", on which pools may depend"
+		text += "; the change may edit " + strings.Join(lists.SortedUnique(r.configs), ", ") + ", on which pools may depend"
 	}
 	return strings.ReplaceAll(text, "*", "{{...}}")
 }
@@ -133,7 +134,7 @@ func (f *gapFinder) compareSet(u *target.Unit) apply.SetChange {
 	return f.setChanges.Get(cmp.Or(head, base), func() apply.SetChange { return apply.CompareSet(base, head) })
 }
 
-// renderedRisks is the same for both revisions of an ApplicationSet, and empty for any other unit.
+// renderedRisks is empty unless u is an ApplicationSet, of either revision.
 func (f *gapFinder) renderedRisks(u *target.Unit) gapRisks {
 	return f.setRisks.Get(u, func() gapRisks { return f.findRenderedRisks(u) })
 }
@@ -152,6 +153,11 @@ func (f *gapFinder) findRenderedRisks(u *target.Unit) (risks gapRisks) {
 			risks.refutesUnrelated = risks.refutesUnrelated || !use.isCompared(o)
 		}
 	}
+	for _, o := range f.configsEditedByOtherUnits(u) {
+		risks.configs = append(risks.configs, describeLink(o.Link()))
+		risks.digestsOfOtherUnits = append(risks.digestsOfOtherUnits, o.Unit.ApprovalDigest)
+		risks.refutesUnrelated = true
+	}
 	risks.refutesUnrelated = risks.refutesUnrelated && !hasGeneratedApplications(u)
 	return risks
 }
@@ -169,66 +175,4 @@ func (f *gapFinder) findSupportingNamespaces() poolNamespaceList {
 	return lists.Distinct(lists.FilterMap(slices.Concat(users.machines, users.definitions), func(o *model.Object) (render.NamespacePattern, bool) {
 		return render.NamespacePattern{Name: o.Namespace}, o.Namespace != "" && manifest.CanDeleteNamespace(o.Namespace)
 	}))
-}
-
-// configUse is a ConfigMap or Secret that configures the nodes of a pool. Its names may be globs.
-type configUse struct {
-	model.Reference
-	// outcome, if set, is what the rules see of it when they judge the pool.
-	outcome *apply.Outcome
-}
-
-// isCompared reports whether the pool's verdict shows the edit, because the source of o is also rendered alone.
-func (use configUse) isCompared(o render.SourceObject) bool {
-	if use.outcome == nil || !use.outcome.Changes() {
-		return false
-	}
-	return slices.ContainsFunc(slices.Concat(use.outcome.RenderedInBase, use.outcome.RenderedInHead), func(seen target.DeliveredObject) bool {
-		return manifest.Canonical(seen.Value, "metadata") == manifest.Canonical(o.Value, "metadata")
-	})
-}
-
-func (use configUse) mayName(o render.SourceObject) bool {
-	if use.Name == "*" && o.NameGlob != "*" && !kinds.IsNodeConfig(o.Object.Object) {
-		return false // It would match every ConfigMap of every add-on.
-	}
-	// A folder that is rendered alone lacks the namespace of its Application.
-	isNamespaceUnknown := use.Namespace == "" || use.Namespace == "default" || o.NamespaceGlob == ""
-	return use.Kind == o.Link().Kind && render.GlobsOverlap(use.Name, o.NameGlob) && (isNamespaceUnknown || render.GlobsOverlap(use.Namespace, o.NamespaceGlob))
-}
-
-// findConfigUses also covers the pools that an ApplicationSet may generate.
-func (f *gapFinder) findConfigUses() (uses []configUse) {
-	for _, s := range f.change.Scopes {
-		for ref := range nodeContent(s) {
-			uses = append(uses, configUse{Reference: ref, outcome: s.Outcome(ref)})
-		}
-	}
-	for _, u := range target.DeliveredUnits(headAndBaseUnits(f.change)) {
-		withMachines := lists.Filter(u.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
-		for _, o := range lists.FlatMap(withMachines, render.PossibleObjects) {
-			if gk := o.GroupKind(); gk != manifest.NodePool && gk != manifest.HostedCluster {
-				continue
-			}
-			for _, ref := range kinds.NodeContent(o.Object.Object) {
-				ref.Namespace, ref.Name = o.NamespaceGlob, appset.NameGlob(ref.Name)
-				uses = append(uses, configUse{Reference: ref, outcome: f.outcomeWhenRenderedAlone(o, ref)})
-			}
-		}
-	}
-	return lists.Distinct(uses)
-}
-
-// outcomeWhenRenderedAlone finds the config of a generated pool whose folder or chart the rules also see by itself,
-// perhaps in another namespace. It returns nil if they do not.
-func (f *gapFinder) outcomeWhenRenderedAlone(pool render.SourceObject, config model.Reference) *apply.Outcome {
-	for _, s := range f.change.Scopes {
-		for _, seen := range s.Desired.List(pool.GroupKind(), "") {
-			if seen.Name == pool.Name && seen.Origin.File == f.change.WithoutRevision(pool.Origin.File) {
-				config.Namespace = seen.Namespace
-				return s.Outcome(config)
-			}
-		}
-	}
-	return nil
 }

@@ -10,10 +10,11 @@ import (
 )
 
 // addHeadGap records something that could not be rendered in the new revision of u, such as the remote chart
-// of a HelmRelease. It can fail the gate for three reasons:
+// of a HelmRelease. It can fail the gate for four reasons:
 //
 //   - The change edits it, as with a new chart version.
 //   - It is unchanged, but its unknown objects may be deleted.
+//   - It is unchanged, but pools may lose their Namespace or get another ConfigMap (gap_risks.go).
 //   - It is unchanged, but may contain Clusters of a ClusterClass that the change edits.
 func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 	hasRisks := f.renderedRisks(u).exist() // A Namespace can leave one of two equal folders, and no gap changes.
@@ -33,6 +34,9 @@ func (f *gapFinder) addHeadGap(u *target.Unit, gap render.Gap) {
 		whyItMatters = "; its objects may be deleted: " + u.DeletionRisk.String()
 	}
 
+	if others := f.renderedRisks(u).digestsOfOtherUnits; len(others) > 0 {
+		g.approvalDigest = manifest.Hash(append(lists.SortedUnique(others), g.approvalDigest)...)
+	}
 	g.classEdits = f.classEditsReaching(u)
 	g.approvalDigest = digestWithClassEdits(g.approvalDigest, g.classEdits)
 	if len(g.classEdits) > 0 && !g.Changed {

@@ -1,0 +1,111 @@
+package evaluate
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/apply"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// configUse is a ConfigMap or Secret that configures the nodes of a pool. Its names may be globs.
+type configUse struct {
+	model.Reference
+	// outcome, if set, is what the rules see of it when they judge the pool.
+	outcome *apply.Outcome
+}
+
+// isCompared reports whether the pool's verdict shows the edit, because the source of o is also rendered alone.
+func (use configUse) isCompared(o render.SourceObject) bool {
+	if use.outcome == nil || !use.outcome.Changes() {
+		return false
+	}
+	return slices.ContainsFunc(slices.Concat(use.outcome.RenderedInBase, use.outcome.RenderedInHead), func(seen target.DeliveredObject) bool {
+		return haveSameContent(seen.Object, o.Object)
+	})
+}
+
+func (use configUse) mayName(o render.SourceObject) bool {
+	if use.Name == "*" && o.NameGlob != "*" && !kinds.IsNodeConfig(o.Object.Object) {
+		return false // It would match every ConfigMap of every add-on.
+	}
+	// A folder that is rendered alone lacks the namespace of its Application.
+	isNamespaceUnknown := use.Namespace == "" || use.Namespace == "default" || o.NamespaceGlob == ""
+	return use.Kind == o.Link().Kind && render.GlobsOverlap(use.Name, o.NameGlob) && (isNamespaceUnknown || render.GlobsOverlap(use.Namespace, o.NamespaceGlob))
+}
+
+// findConfigUses also covers the pools that an ApplicationSet may generate.
+func (f *gapFinder) findConfigUses() (uses []configUse) {
+	for _, s := range f.change.Scopes {
+		for ref := range nodeContent(s) {
+			uses = append(uses, configUse{Reference: ref, outcome: s.Outcome(ref)})
+		}
+	}
+	for _, u := range target.DeliveredUnits(headAndBaseUnits(f.change)) {
+		uses = append(uses, f.configUsesOfGeneratedPools(u)...)
+	}
+	return lists.Distinct(uses)
+}
+
+func (f *gapFinder) configUsesOfGeneratedPools(set *target.Unit) (uses []configUse) {
+	withMachines := lists.Filter(set.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
+	for _, o := range lists.FlatMap(withMachines, render.PossibleObjects) {
+		if gk := o.GroupKind(); gk != manifest.NodePool && gk != manifest.HostedCluster {
+			continue
+		}
+		for _, ref := range kinds.NodeContent(o.Object.Object) {
+			ref.Namespace, ref.Name = o.NamespaceGlob, appset.NameGlob(ref.Name)
+			uses = append(uses, configUse{Reference: ref, outcome: f.outcomeWhenRenderedAlone(o, ref)})
+		}
+	}
+	return uses
+}
+
+// configsEditedByOtherUnits lists the new versions of what an Application or the like delivers to the generated
+// pools of an ApplicationSet of the head, unless the verdicts of those pools show the edit.
+func (f *gapFinder) configsEditedByOtherUnits(set *target.Unit) (edited []target.DeliveredObject) {
+	base, head := f.revisionsOfSet(set)
+	if base == nil || set != head || hasGeneratedApplications(set) {
+		return nil
+	}
+	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(set) })
+	for _, e := range f.change.Units.Entries {
+		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInBase) == 0 || len(e.RenderedInHead) == 0 {
+			continue
+		}
+		old, changed := e.RenderedInBase[0], e.RenderedInHead[0]
+		mayReachPools := isControllerManaged(changed.Unit) && mayBeSameTarget(target.Key{Folder: set.Target.Folder}, target.Key{Folder: e.Target.Folder})
+		if !mayReachPools || !changed.Unit.Changed() || haveSameContent(old.Object, changed.Object) {
+			continue
+		}
+		o := render.SourceObject{Object: changed.Object, NameGlob: changed.Link().Name, NamespaceGlob: e.Namespace}
+		if slices.ContainsFunc(uses(), func(use configUse) bool { return use.mayName(o) && !use.isCompared(o) }) {
+			edited = append(edited, changed)
+		}
+	}
+	return edited
+}
+
+func haveSameContent(a, b *render.Object) bool {
+	return manifest.Canonical(a.Value, "metadata") == manifest.Canonical(b.Value, "metadata")
+}
+
+// outcomeWhenRenderedAlone finds the config of a generated pool whose folder or chart the rules also see by itself,
+// perhaps in another namespace. It returns nil if they do not.
+func (f *gapFinder) outcomeWhenRenderedAlone(pool render.SourceObject, config model.Reference) *apply.Outcome {
+	for _, s := range f.change.Scopes {
+		for _, seen := range s.Desired.List(pool.GroupKind(), "") {
+			if seen.Name == pool.Name && seen.Origin.File == f.change.WithoutRevision(pool.Origin.File) {
+				config.Namespace = seen.Namespace
+				return s.Outcome(config)
+			}
+		}
+	}
+	return nil
+}
