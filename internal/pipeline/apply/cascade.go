@@ -137,7 +137,7 @@ func (d deletions) deleteWithNamespaceOrCRD(o *Outcome) {
 			o.Action = container.Action
 			o.Why = containerRemoved.With(describeContainer(container.Kind), container.Why)
 			o.Container = container
-			o.DeletionRemedy = cmp.Or(container.DeletionRemedy, "restore its "+container.Kind+" "+container.Name+", or first switch pruning off for the "+container.Kind)
+			o.DeletionRemedy = cmp.Or(container.DeletionRemedy, KeepAdvice(container))
 		}
 	}
 }
