@@ -12,8 +12,8 @@
 // is the wrong number. The first scenario is the typical pool, of which each other one changes a few
 // inputs or instances. Its topic says which.
 //
-// A rule's file is named after its ID: pool/zero-replicas is in zero_replicas.go. Where two IDs end
-// alike, one keeps its group, as in output_required.go. The other files hold what rules share:
+// A rule's file is named after its ID: pool/zero-replicas is in pool_zero_replicas.go. The other files hold
+// what rules share:
 //
 //	input.go, output.go, pool.go, module.go     the lists of rules
 //	data_flow.go, assumptions.go                the views of package flow, and the inputs that they assume
