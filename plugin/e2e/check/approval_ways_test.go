@@ -221,7 +221,7 @@ var waysOfEarlierReleases = []approvalWay{
 	},
 	{
 		name:      "a kustomization that patches a remote base stands for its pools",
-		startCase: "gitops/approval-patching-root-72be0792",
+		startCase: "approvals/approval-patching-root-72be0792",
 		uncovered: replacement{"root/shop.yaml", "v1.33.3", "v1.33.4"},
 	},
 }
