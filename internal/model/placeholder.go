@@ -3,6 +3,8 @@ package model
 import (
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 func placeholderRule() Meta {
@@ -77,16 +79,16 @@ func unsubstitutedFinding(list []Placeholder) Finding {
 
 	var parts []string
 	if len(unset) > 0 {
-		parts = append(parts, "no value is known for "+strings.Join(unique(unset), ", "))
+		parts = append(parts, "no value is known for "+strings.Join(lists.Distinct(unset), ", "))
 	}
 	if len(defaults) > 0 {
-		parts = append(parts, "the default is assumed for "+strings.Join(unique(defaults), ", "))
+		parts = append(parts, "the default is assumed for "+strings.Join(lists.Distinct(defaults), ", "))
 	}
 	if len(assumed) > 0 {
-		parts = append(parts, "the postBuild values of a Flux Kustomization in the input are assumed for "+strings.Join(unique(assumed), ", "))
+		parts = append(parts, "the postBuild values of a Flux Kustomization in the input are assumed for "+strings.Join(lists.Distinct(assumed), ", "))
 	}
 	if len(kept) > 0 {
-		parts = append(parts, "the Flux Kustomization's value is used instead of the value from --set or --set-from for "+strings.Join(unique(kept), ", "))
+		parts = append(parts, "the Flux Kustomization's value is used instead of the value from --set or --set-from for "+strings.Join(lists.Distinct(kept), ", "))
 	}
 
 	f := placeholderRule().Finding("the manifests contain variables: " + strings.Join(parts, "; "))
@@ -105,17 +107,6 @@ func (p Placeholder) describeWithDefault() string {
 		return p.String() + " (" + p.Default + ")"
 	}
 	return p.String()
-}
-
-// unique returns the first occurrence of each string.
-func unique(list []string) []string {
-	var out []string
-	for _, s := range list {
-		if !slices.Contains(out, s) {
-			out = append(out, s)
-		}
-	}
-	return out
 }
 
 // WithoutPlaceholders drops the findings about fields whose variable has no value. For a field whose

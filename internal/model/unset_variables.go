@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Placeholder is a variable such as ${NAME} in a manifest, which a tool such as Flux or clusterctl
@@ -126,6 +128,6 @@ func (o *Object) unsetVariablesNote() NotEvaluated {
 	}
 	return NotEvaluated{
 		ID: "placeholder", Object: o.Ref(), Because: "fields that depend on these unset variables are not evaluated: " + strings.Join(fields, ", "),
-		How: "give " + strings.Join(unique(setFlags), " ") + ", or pass a file of values with --set-from FILE",
+		How: "give " + strings.Join(lists.Distinct(setFlags), " ") + ", or pass a file of values with --set-from FILE",
 	}
 }

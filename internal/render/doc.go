@@ -23,5 +23,16 @@
 // for both revisions. For the changes that internal/pipeline/changed_only.go lists, --changed-only builds
 // only those that it needs. Kustomize sees only the planned files, so no input can go unrecorded.
 //
+// # Files
+//
+//	graph.go, node.go, unit*.go, export.go      the units of a revision, and how other packages see them
+//	planner.go, recipe.go, job.go, output*.go   the four steps above
+//	source*.go, own_urls.go, roots*.go          which repository and folder a definition reads
+//	lookup.go, object_index.go, catalog.go      the objects that a definition refers to
+//	digests.go, approvals.go, owned*.go         what identifies a unit's inputs
+//	gap*.go, unbuilt*.go, restore.go            what could not be rendered, and the last build that worked
+//	unrelated*.go, shows_pools.go               what --unrelated excuses
+//	helm3.go, tool_versions.go                  the version of Helm that delivers a unit
+//
 // README.md describes the design decisions, and what is rendered for each kind of unit.
 package render

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -44,8 +45,7 @@ func (g *Graph) releasesIn(text string) []helmfileRelease {
 	}
 
 	text = templateAction.ReplaceAllString(controlLine.ReplaceAllString(text, ""), computed)
-	const withoutPositions = 0
-	f := g.Parse("helmfile.yaml", []byte(text), withoutPositions)
+	f := g.Parse("helmfile.yaml", []byte(text), manifest.WithoutPositions)
 	if f.Err != nil {
 		return []helmfileRelease{unknownRelease}
 	}

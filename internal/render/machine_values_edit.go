@@ -70,8 +70,7 @@ func machineValuesOf(parse manifest.Parser, o *model.Object) map[string]string {
 			continue
 		}
 
-		const withoutPositions = 0
-		file := parse("values.yaml", []byte(text), withoutPositions)
+		file := parse("values.yaml", []byte(text), manifest.WithoutPositions)
 		switch {
 		case file.Err != nil && machineValuesPattern.MatchString(wordSeparators.Replace(text)): // It may be valid after substitution.
 			values[key] = text

@@ -78,9 +78,8 @@ func (u *Unit) HasWorkloadThatReads(ref model.Reference) bool {
 			continue
 		}
 		for _, kind := range kindsWithPodSpec {
-			const withoutPositions = 0
 			parse := g.Remote.Cluster.ParserFor(kind)
-			if slices.ContainsFunc(parse(name, text, withoutPositions).Objects, reads) {
+			if slices.ContainsFunc(parse(name, text, manifest.WithoutPositions).Objects, reads) {
 				return true
 			}
 		}

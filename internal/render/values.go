@@ -80,8 +80,7 @@ func (info *UnitInfo) keysInConfigMaps() []valuesfile.Keys {
 			continue
 		}
 		for _, text := range manifest.DecodedData(found[0].Object) {
-			const withoutPositions = 0
-			parsed := info.Graph.Parse("values.yaml", []byte(text), withoutPositions)
+			parsed := info.Graph.Parse("values.yaml", []byte(text), manifest.WithoutPositions)
 			keys = append(keys, valuesfile.Read(parsed, nil))
 		}
 	}

@@ -48,8 +48,7 @@ func planApplicationSet(r *render.Recipe) {
 	file := def.At(spec).File
 	r.AddStep(func(out *render.Output) {
 		for _, a := range applications {
-			const withoutPositions = 0
-			for _, o := range g.Parse("application.json", a.JSON, withoutPositions).Objects {
+			for _, o := range g.Parse("application.json", a.JSON, manifest.WithoutPositions).Objects {
 				o.Origin.File, o.Namespace = file, def.Namespace
 				// The Application is made from the generator's files and the template, to which findings point.
 				o.Sources = lists.Map(a.Files, func(name string) model.Source { return model.Source{File: name} })

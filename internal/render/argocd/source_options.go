@@ -39,8 +39,7 @@ func applyOverrideFiles(r *render.Recipe, s *render.Source, dir string, source m
 			r.AddGap(render.BrokenGap(cmp.Or(f.Err, manifest.Errorf(model.Position{File: s.Show(name), Line: 1}, "not a map of source options"))))
 			continue
 		}
-		const withoutPositions = 0
-		source = r.Graph.Parse(name, merged, withoutPositions).Document()
+		source = r.Graph.Parse(name, merged, manifest.WithoutPositions).Document()
 	}
 	return source
 }

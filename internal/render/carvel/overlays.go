@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -42,8 +43,7 @@ func (p *Project) OverlaidFields(kind string) []string {
 		if !slices.Contains(matched, kind) && !slices.Contains(matched, unknownKind) {
 			continue
 		}
-		const withoutPositions = 0
-		parsed := p.g.Parse(t.file, []byte(t.text), withoutPositions)
+		parsed := p.g.Parse(t.file, []byte(t.text), manifest.WithoutPositions)
 		for _, document := range parsed.Other {
 			paths = append(paths, leafPaths(document.Get("spec"))...)
 		}

@@ -145,8 +145,7 @@ func (p *Project) appsWithPools(s *source) []*model.Object {
 	if !strings.Contains(s.text, manifest.KappApp.Group) {
 		return nil
 	}
-	const withoutPositions = 0
-	parsed := p.g.Parse(s.file, []byte(s.text), withoutPositions)
+	parsed := p.g.Parse(s.file, []byte(s.text), manifest.WithoutPositions)
 	return lists.Filter(parsed.Objects, func(o *model.Object) bool {
 		return o.GroupKind() == manifest.KappApp && Fetches(p.g, o) == Pools
 	})

@@ -33,8 +33,7 @@ func (p *Project) valuesIn(s *source) dataValues {
 		return v
 	}
 
-	const withoutPositions = 0
-	parsed := p.g.Parse("values.yaml", []byte(s.text), withoutPositions)
+	parsed := p.g.Parse("values.yaml", []byte(s.text), manifest.WithoutPositions)
 	nonKubernetesDocuments := parsed.Other
 	for _, document := range nonKubernetesDocuments {
 		for key, field := range document.Fields() {

@@ -82,10 +82,9 @@ func findKeys(g *render.Graph, texts []string, defaults, metadata []byte) *value
 		return nil
 	}
 
-	const withoutPositions = 0
 	keys := new(valuesfile.Chart)
-	keys.AddFile(valuesfile.Read(g.Parse("values.yaml", defaults, withoutPositions), defaults))
-	chartYAML := g.Parse(discover.ChartFile, metadata, withoutPositions).Document()
+	keys.AddFile(valuesfile.Read(g.Parse("values.yaml", defaults, manifest.WithoutPositions), defaults))
+	chartYAML := g.Parse(discover.ChartFile, metadata, manifest.WithoutPositions).Document()
 	for _, dependency := range chartYAML.Find("dependencies").Items() {
 		keys.AddSubchart(cmp.Or(dependency.Find("alias").Text(), dependency.Find("name").Text()))
 	}

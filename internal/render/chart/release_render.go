@@ -129,7 +129,6 @@ func hasPlainSyntaxError(f *manifest.File) bool { return f.Err != nil && !f.Unsa
 // dropUnparsed empties the documents that a stand-in for an unknown value may have made invalid YAML.
 // They are then reported as not rendered, instead of failing the whole release.
 func dropUnparsed(g *render.Graph, rendered *helm.Output) {
-	const withoutPositions = 0
 	for i, m := range rendered.Manifests {
 		hasStandIns := m.Documents != nil
 		if !hasStandIns || parseOutput(g, m.Template, m.Text).Err == nil {
@@ -137,7 +136,7 @@ func dropUnparsed(g *render.Graph, rendered *helm.Output) {
 		}
 		var text []byte
 		for j, d := range m.Documents {
-			parsed := g.Parse(m.Template, []byte(d.Text), withoutPositions)
+			parsed := g.Parse(m.Template, []byte(d.Text), manifest.WithoutPositions)
 			if hasPlainSyntaxError(parsed) && d.Uncertain() {
 				m.Documents[j].Text = ""
 			} else {

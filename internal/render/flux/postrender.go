@@ -58,8 +58,7 @@ func postRender(r *render.Recipe, objects []*model.Object, spec model.Value) ([]
 
 // parseGeneratedText returns the objects of the kinds that rules read. It drops all others.
 func parseGeneratedText(r *render.Recipe, name string, text []byte) []*model.Object {
-	const withoutPositions = 0
-	return r.Graph.Parse(name, text, withoutPositions).Objects
+	return r.Graph.Parse(name, text, manifest.WithoutPositions).Objects
 }
 
 // marshalWithTemplateNames writes the objects as a YAML stream, each with the annotation templateKey.

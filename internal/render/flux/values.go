@@ -145,8 +145,7 @@ func (v *valuesFrom) addUnreadable(from meta.ValuesReference, fingerprint string
 // addSensitive notes the values in an entry of a Secret, so that reports mask them.
 func (v *valuesFrom) addSensitive(text string) {
 	v.rel.Sensitive = append(v.rel.Sensitive, strings.TrimSpace(text))
-	const withoutPositions = 0
-	values := v.r.Graph.Parse("values.yaml", []byte(text), withoutPositions).Document()
+	values := v.r.Graph.Parse("values.yaml", []byte(text), manifest.WithoutPositions).Document()
 	manifest.VisitScalars(values, func(leaf model.Value) {
 		if !render.IsHidden(leaf.Text()) && !chart.IsSOPSField(leaf.Path()) {
 			v.rel.Sensitive = append(v.rel.Sensitive, leaf.Text())

@@ -162,8 +162,7 @@ func joinChartOutput(r *render.Recipe, rendered *helm.Output, skipHooks bool) ([
 	var out bytes.Buffer
 	encoder := yaml.NewEncoder(&out)
 	for _, m := range rendered.Manifests {
-		const withoutPositions = 0
-		f := r.Graph.Parse(m.Template, m.Text, withoutPositions)
+		f := r.Graph.Parse(m.Template, m.Text, manifest.WithoutPositions)
 		if f.Err != nil {
 			return nil, helm.NewFault(m.Template, "its output is "+f.Err.Problem)
 		}

@@ -121,8 +121,7 @@ func downloadFile(g *render.Graph, url string) ([]byte, *manifest.File, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	const withoutPositions = 0
-	f := g.Parse("remote.yaml", text, withoutPositions)
+	f := g.Parse("remote.yaml", text, manifest.WithoutPositions)
 	if f.Err != nil {
 		return nil, nil, errors.New(f.Err.Problem)
 	}

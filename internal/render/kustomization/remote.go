@@ -72,8 +72,7 @@ func hasPoolsOffline(g *render.Graph, o kustomize.Omission, depth int) bool {
 	const pools = manifest.Clusters | manifest.Machines
 	if o.URL != "" {
 		if text, err := g.OfflineText(o.URL); err == nil {
-			const withoutPositions = 0
-			return g.Parse("remote.yaml", text, withoutPositions).Content.Has(pools)
+			return g.Parse("remote.yaml", text, manifest.WithoutPositions).Content.Has(pools)
 		}
 	}
 	if o.Base == nil || depth > maxRemoteDepth {

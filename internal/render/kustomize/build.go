@@ -74,8 +74,7 @@ func buildEach(batches []*Plan, patches []model.Source) (Result, *manifest.Error
 			return Result{}, batch.explainError(err)
 		}
 
-		const withoutPositions = 0 // the output's lines are in no file
-		f := batch.store.Parse(path.Dir(batch.root.file), text, withoutPositions)
+		f := batch.store.Parse(path.Dir(batch.root.file), text, manifest.WithoutPositions)
 		if hasFatalSyntaxError(f) {
 			return Result{}, cmp.Or(batch.syntaxError(), f.Err)
 		}

@@ -48,8 +48,7 @@ func (p *Plan) readPluginConfig(l *layer, item model.Value) pluginConfig {
 	isInline := strings.Contains(item.Text(), "\n")
 	switch {
 	case isInline:
-		const withoutPositions = 0
-		config.parsed = p.store.Parse(l.file, []byte(item.Text()), withoutPositions)
+		config.parsed = p.store.Parse(l.file, []byte(item.Text()), manifest.WithoutPositions)
 	case config.name != "" && p.tree.IsFile(config.name):
 		config.parsed = p.parse(config.name)
 	}

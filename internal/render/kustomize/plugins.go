@@ -65,8 +65,7 @@ func (p *Plan) configurations(l *layer, entry string) []*manifest.File {
 	name := path.Join(path.Dir(l.file), entry)
 	switch {
 	case strings.Contains(entry, "\n"):
-		const withoutPositions = 0
-		return []*manifest.File{p.store.Parse(l.file, []byte(entry), withoutPositions)}
+		return []*manifest.File{p.store.Parse(l.file, []byte(entry), manifest.WithoutPositions)}
 	case p.tree.IsFile(name):
 		return []*manifest.File{p.store.File(p.tree, name)}
 	case p.tree.IsDir(name):

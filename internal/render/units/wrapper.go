@@ -44,9 +44,8 @@ func unwrap(r *render.Recipe, v model.Value, out *render.Output) {
 	}
 
 	// Parsing the JSON makes the manifest a document of its own. That text is in no file.
-	const withoutPositions = 0
 	pathPrefix := v.Path() + "." // such as "spec.workload.manifests[0]."
-	for _, o := range r.Graph.Parse("manifest.json", text, withoutPositions).Objects {
+	for _, o := range r.Graph.Parse("manifest.json", text, manifest.WithoutPositions).Objects {
 		pointAtWrapperFiles(o, def, v)
 		for _, variable := range def.Placeholders {
 			if field, inside := strings.CutPrefix(variable.Field, pathPrefix); inside {

@@ -52,8 +52,11 @@ func HasYttCode(text []byte) bool {
 	return bytes.Contains(text, []byte(YttMarker)) && yttCode.Match(text)
 }
 
-// Parser parses a text that starts at the given line. With line 0, the result has no positions.
+// Parser parses a text that starts at the given line.
 type Parser func(name string, text []byte, line int) *File
+
+// WithoutPositions is the line of a generated text, to which no finding can point.
+const WithoutPositions = 0
 
 // Store caches parsed files by name and content, so that revisions share them.
 type Store struct {

@@ -111,7 +111,8 @@ func (d dump) explain(t *testing.T, objects []object) program.Result {
 }
 
 func TestNoFailureIsDropped(t *testing.T) {
-	for n, d := range dumps(t) {
+	for _, d := range dumps(t) {
+		n := len(d.name) // The form of a fault must not depend on the other cases.
 		t.Run(d.name, func(t *testing.T) {
 			sweep.SkipUnlessIncluded(t)
 			objects := d.objects(t)

@@ -17,8 +17,11 @@ func scaledToExample(replicas string) model.Example {
 	}
 }
 
+// ScaleDownID is the id of the warning about a risky scale-down.
+const ScaleDownID = "rollout/scale-down"
+
 var scaleDown = model.Meta{
-	ID: "rollout/scale-down", Severity: model.Warning, NeedsBase: true,
+	ID: ScaleDownID, Severity: model.Warning, NeedsBase: true,
 	Title: "A scale-down has a larger effect than you may expect",
 	Why: "Scaling a pool down is not a rollout, so the gate counts the machines as deleted only with the setting gateScaleDown or with --gate-scale-down. This rule warns about four risky cases. A pool with zero replicas runs no pods. A smaller control plane tolerates fewer failures. " +
 		"An autoscaling maximum below the current size shrinks the pool at once. A `replicas` field on an autoscaled pool overrides the autoscaler whenever the manifest is applied. " +

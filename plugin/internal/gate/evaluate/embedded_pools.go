@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/delivery"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/management"
 )
 
@@ -95,14 +96,12 @@ func (r *Result) keepsEveryMachine() bool {
 		}
 	}
 	for _, f := range r.Findings {
-		if f.Severity == model.Error || f.Rule == scaleDownRule {
+		if f.Severity == model.Error || f.Rule == delivery.ScaleDownID {
 			return false
 		}
 	}
 	return !slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Disposition == Unaccounted })
 }
-
-const scaleDownRule = "rollout/scale-down"
 
 // accountForUnreadWrappers finds the ManifestWorks and the like that lose a pool, although the role cannot
 // read them. Blocking them all would stop the removal of every add-on. But while such a wrapper holds a pool,

@@ -28,8 +28,8 @@ type Gap struct {
 	passesOnlyByOutput bool
 	risks              gapRisks
 	approvalDigest     string
-	// digestWithoutDownloads, if set, is that of another approval which covers the gap.
-	digestWithoutDownloads string
+	// coveringDigest, if set, is that of another approval which covers the gap.
+	coveringDigest string
 	// classEdits are the edits of ClusterClasses whose Clusters the part may contain.
 	classEdits []pipeline.ClassEdit
 }

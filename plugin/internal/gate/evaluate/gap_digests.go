@@ -57,9 +57,9 @@ func (f *gapFinder) withDigestsOfSet(g Gap) Gap {
 	switch {
 	case g.approvalDigest != ofHead && g.approvalDigest != ofBase: // It also covers changes outside the set.
 	case slices.ContainsFunc(head.Gaps, concernsPools):
-		g.approvalDigest, g.digestWithoutDownloads = ofHead, ofBase
+		g.approvalDigest, g.coveringDigest = ofHead, ofBase
 	default:
-		g.approvalDigest, g.digestWithoutDownloads = ofBase, ofHead
+		g.approvalDigest, g.coveringDigest = ofBase, ofHead
 	}
 	return g
 }

@@ -35,7 +35,7 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 			gap.Advice = render.Advice{Remedy: render.MergeItFirst}
 		}
 		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
-		g.digestWithoutDownloads = f.digestWithoutDownloads(g)
+		g.coveringDigest = f.digestWithoutDownloads(g)
 		f.add(g, describe)
 	}
 }

@@ -80,9 +80,9 @@ func unitEntryForGap(g Gap) Change {
 		Message: g.Message, How: g.Advice.Text(), Digest: g.approvalDigest, Position: g.Position,
 	}}
 	c.needed.formerDigests = digestsBeforeVariants(g) // Approvals that earlier releases wrote must still match.
-	if g.digestWithoutDownloads != "" {
+	if g.coveringDigest != "" {
 		covering := c.needed.request
-		covering.Digest = g.digestWithoutDownloads
+		covering.Digest = g.coveringDigest
 		c.needed.coveredBy = []approvalRequest{covering}
 	}
 	if isControllerManaged(u) {
