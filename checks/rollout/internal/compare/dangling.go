@@ -72,9 +72,13 @@ func (m *assessment) danglingReferenceNotes() []model.NotEvaluated {
 		examples += fmt.Sprintf(", and %d more", more)
 	}
 
+	how := "add the folder that has the missing manifest with --filename, or use --base live"
+	if m.Base.Proves() { // The base is the cluster already.
+		how = "correct the reference, or add the missing manifest to the change"
+	}
 	return []model.NotEvaluated{{
 		ID: "reference", Because: "neither the input nor the base contains " + examples + ", so the reference may point to nothing, and the referenced content was not checked",
-		How: "add the folder that has the missing manifest with --filename, or use --base live",
+		How: how,
 	}}
 }
 

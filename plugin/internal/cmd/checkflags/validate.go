@@ -80,7 +80,7 @@ func (f *Flags) Validate() error {
 		return fmt.Errorf("--max-machines %d: give 0 or more", f.maxMachines)
 	}
 	if f.renderInput.Prune && f.Base.Kind() == cli.BaseLive {
-		return errors.New("--prune needs --base FILE or --base-ref: a live cluster also has objects from other sources, which would all count as deleted")
+		return errors.New("--prune needs --base FILE or --base-ref: a live cluster also has objects from other sources, which would all count as deleted; leave out --prune to compare with the cluster")
 	}
 	if !f.Input.FromFiles() {
 		return errors.New("nothing to compare: use --base-ref origin/main for the changes of this repository, or name manifests with --filename or --kustomize")
