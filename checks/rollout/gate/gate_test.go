@@ -44,7 +44,7 @@ func TestReasonOfClass(t *testing.T) {
 func TestMachinesOfUnknownNumber(t *testing.T) {
 	limit, two := 5, 2
 	for most, want := range map[int]int{0: 1, 3: 0, 4: 1} {
-		list := []rollout.Rollout{{Kind: "MachineDeployment", Name: "a", Rolls: rollout.Yes, Most: most}, {Kind: "MachineDeployment", Name: "b", Rolls: rollout.Yes, Machines: &two}}
+		list := []rollout.Rollout{{Kind: "NodePool", Name: "a", Rolls: rollout.Yes, Most: most}, {Kind: "MachineDeployment", Name: "b", Rolls: rollout.Yes, Machines: &two}}
 		result := Evaluate(&Input{Limits: Limits{MaxMachines: &limit}, Rollouts: list, New: model.NewBuilder().Snapshot()})
 		assert.Len(t, result.Findings, want, "at most %d", most)
 		for _, f := range result.Findings {

@@ -78,7 +78,8 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	}
 
 	markdown, err := os.ReadFile(file)
-	if mayBeBadInput := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "2"); len(a.Stdout) == 0 && a.Code == 2 && mayBeBadInput {
+	hasReport := err == nil && !strings.Contains(string(markdown), "could not check this commit")
+	if mayBeBadInput := r.Exit == nil || strings.Contains(fmt.Sprint(r.Exit), "2"); !hasReport && a.Code == 2 && mayBeBadInput {
 		return nil
 	}
 	require.NoError(t, err, "%s", a.Stderr)

@@ -44,7 +44,7 @@ func TestFileDispositions(t *testing.T) {
 		"ignored, but read":  {fileChange{inherited: &inheritedDisposition{disposition: Evaluated}, ignored: true}, Evaluated},
 		"of a blocking unit": {fileChange{inherited: &inheritedDisposition{}}, Unaccounted},
 		"ignored":            {fileChange{ignored: true}, Excluded},
-		"stray pool":         {fileChange{risk: unrenderedEditRisk("MachineDeployment a", nothingReads+" the file"), hasObjects: true}, Unaccounted},
+		"stray pool":         {fileChange{risk: &fileRisk{reason: "this file changes MachineDeployment a"}, hasObjects: true}, Unaccounted},
 		"undelivered pool":   {fileChange{hasUnappliedPools: true, hasObjects: true}, NoEffect},
 		"other objects":      {fileChange{hasObjects: true}, Outside},
 		"input of a script":  {fileChange{}, Outside},

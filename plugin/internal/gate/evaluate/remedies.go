@@ -79,11 +79,13 @@ var placeholderName = regexp.MustCompile(`[A-Z]{3,}|<.+>`)
 func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) []model.Finding {
 	for i := range findings {
 		f := &findings[i]
-		if f.Severity != model.Error || f.Fix != nil || f.Object == nil {
+		if f.Severity != model.Error || f.Object == nil || !placeholderName.MatchString(f.Object.Name) || !isOnlyInPlainUnits(change, f.File) {
 			continue
 		}
-		if placeholderName.MatchString(f.Object.Name) && isOnlyInPlainUnits(change, f.File) {
+		if f.Fix == nil {
 			f.Fix = &model.Fix{Description: ignoreUndelivered(f.File)}
+		} else {
+			f.Fix = model.PrependRemedy(f.Fix, ignoreUndelivered(f.File))
 		}
 	}
 	return findings
