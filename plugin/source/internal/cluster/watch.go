@@ -28,7 +28,8 @@ type Watch struct {
 	cache *watchCache
 	// apis outlive a connection, because a server that is starting lists only some.
 	apis watchedAPIs
-	// roundStart is the start of the latest round, and lastPoll of the latest round that polled.
+	// roundStart is the start of the latest round, and lastPoll of the latest round that polled, or
+	// the time at which Begin failed.
 	roundStart, lastPoll time.Time
 	// nextPoll is zero until the round that polled has ended.
 	nextPoll time.Time
@@ -59,6 +60,15 @@ func NewWatch(name string, access func() Getter, pause func(begun time.Time) tim
 // Begin starts a round, and returns what changed since the previous one. The Cluster shows one
 // consistent state until the next round. After an error here or in the round, call Reset.
 func (w *Watch) Begin(ctx context.Context) (*Cluster, []Change, error) {
+	c, changes, err := w.beginRound(ctx)
+	if err != nil {
+		// Slow polls get longer pauses, but the wait for a server that cannot be reached must not delay the retry.
+		w.lastPoll = time.Now()
+	}
+	return c, changes, err
+}
+
+func (w *Watch) beginRound(ctx context.Context) (*Cluster, []Change, error) {
 	w.forgetWake()
 	w.roundStart = time.Now()
 	if w.cache != nil && w.cache.overflowed() {
