@@ -24,7 +24,9 @@ var subcommands = map[string][]string{
 	"helm":       {"dependency", "get", "pull", "registry", "repo", "template"},
 	"journalctl": {"-u"},
 	"kustomize":  {"build"},
+	"make":       {"demo"},
 	"oc":         {"adm", "get"},
+	"talosctl":   {"-n"},
 	"terraform":  {"init", "plan", "show", "test"},
 	"tofu":       {"init", "plan", "show", "test"},
 }
@@ -35,11 +37,20 @@ var proseWords = []string{"after", "against", "and", "before", "does", "fails", 
 // argument matches the next word of a command, with any quoted spaces. An apostrophe within a word quotes nothing.
 var argument = regexp.MustCompile(`^ +((?:\\\S|\B'[^'\n]*'|\B"[^"\n]*"|\S)+)`)
 
+// withFlag matches the start of any command that has a flag. It is certain enough only within quotation marks.
+var withFlag = regexp.MustCompile(`^[a-z][\w.-]*( [\w./-]+){0,3} --?[a-zA-Z]`)
+
+// ownCommand matches a command of the plugin that lacks the program's name, such as "wait -f PATH --base-ref REF".
+var ownCommand = regexp.MustCompile(`^(approve|check|explain|init|lint|wait)( \S+)??( --?[a-z][a-z-]*( [A-Z]+\b)?)+`)
+
 // firstPart returns the start of a text that must stay on one line: a command, a span in backticks that is
-// shorter than room, or else a word.
-func firstPart(text string, room int) string {
+// shorter than room, or else a word. previous is the part before the text.
+func firstPart(previous, text string, room int) string {
 	inner := strings.TrimPrefix(text, "(")
 	end := len(text) - len(inner) + max(quotedLength(inner, room), commandLength(inner))
+	if strings.EqualFold(previous, "run") || strings.EqualFold(previous, "use") { // Elsewhere, "check" is a verb.
+		end = max(end, len(ownCommand.FindString(text)))
+	}
 	return text[:end+len(firstWord(text[end:]))]
 }
 
@@ -62,7 +73,7 @@ func quotedLength(text string, room int) int {
 
 	length := len(quoted) + 2
 	isCode := text[0] == '`' && (length < room || subcommands[firstWord(quoted)] != nil)
-	if isCode || commandLength(quoted) == len(quoted) {
+	if isCode || withFlag.MatchString(quoted) || commandLength(quoted) == len(quoted) {
 		return length
 	}
 	return 0

@@ -74,7 +74,7 @@ func (s Style) Wrap(text string, indent, hanging string) string {
 	b.WriteString(indent)
 	column, previous := utf8.RuneCountInString(indent), ""
 	for text = strings.TrimSpace(text); text != ""; {
-		part := firstPart(text, width-len(hanging))
+		part := firstPart(previous, text, width-len(hanging))
 		text = strings.TrimSpace(text[len(part):])
 		n := visibleWidth(part)
 		switch {
