@@ -41,10 +41,11 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 		v.head(poolTitle(v.style, *p, v.ReadAt)),
 		v.paragraph(p.Summary),
 		v.paragraph(display.Sentence(v.situation(p))),
+		v.indented(v.reportedError(p), sectionIndent),
 	)
 
 	const headerAndOneMachine = 2
-	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt, isNodePool: p.IsNodePool(), inPlace: liveOf(p).InPlace})
+	machines := newMachineTable(liveOf(p).Machines, machineTableOptions{now: v.ReadAt, pool: p, inPlace: liveOf(p).InPlace})
 	if len(machines.Rows) == 0 || maxRows-len(rows) < headerAndOneMachine {
 		return rows
 	}
@@ -69,6 +70,15 @@ func (v liveView) situation(p *pool.Status) string {
 		return "waiting for " + p.WaitingFor
 	}
 	return ""
+}
+
+// reportedError returns the controller's message if the cause of a failure is not a recognized one. The situation
+// then says little more than "the update of the machines is blocked".
+func (v liveView) reportedError(p *pool.Status) string {
+	if !p.Failing() || p.Cause == nil || p.Cause.Summary == "" || p.Cause.Brief != "" {
+		return ""
+	}
+	return causeText(v.line(p))
 }
 
 // severalPools is the table of the pools that are not Healthy:

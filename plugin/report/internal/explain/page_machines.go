@@ -2,11 +2,14 @@ package explain
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/nodepool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 )
@@ -32,8 +35,9 @@ type MachineRow struct {
 const unknownCell, noNode = "?", "-"
 
 type machineTableOptions struct {
-	now                 time.Time
-	isNodePool, inPlace bool
+	now     time.Time
+	pool    *pool.Status
+	inPlace bool
 	// all names every machine.
 	all bool
 }
@@ -41,6 +45,7 @@ type machineTableOptions struct {
 // newMachineTable names the most important machines, which health.ListMachines puts first, and groups the
 // others. It has no rows if all machines are at rest.
 func newMachineTable(machines []health.MachineState, o machineTableOptions) MachineTable {
+	machines = withFailedUpdateFirst(machines, o.pool)
 	named := len(machines)
 	if !o.all {
 		named = min(maxMachines, cmp.Or(countUpToRank(machines, health.MachineInStep), countUpToRank(machines, health.MachineOutdated)))
@@ -51,6 +56,29 @@ func newMachineTable(machines []health.MachineState, o machineTableOptions) Mach
 
 	groups := lists.GroupBy(machines[named:], o.sharedCells)
 	return MachineTable{Rows: append(lists.Map(machines[:named], o.machineRow), lists.Map(groups, o.groupRow)...), InPlace: o.inPlace}
+}
+
+// failedNode finds the name in HyperShift's message "Node NAME in nodepool degraded: REASON".
+var failedNode = regexp.MustCompile(`\b[Nn]ode ([^\s:]+)`)
+
+// withFailedUpdateFirst marks the machine whose update in place has failed. Its Machine stays Running, and only
+// the NodePool's message names its Node.
+func withFailedUpdateFirst(machines []health.MachineState, p *pool.Status) []health.MachineState {
+	if p.Reason() != nodepool.InPlaceFailed {
+		return machines
+	}
+	match := failedNode.FindStringSubmatch(p.Cause.Message)
+	i := slices.IndexFunc(machines, func(m health.MachineState) bool {
+		return match != nil && m.Object.Find("status", "nodeRef", "name").Text() == match[1]
+	})
+	if i < 0 {
+		return machines
+	}
+
+	failed := machines[i]
+	failed.Rank, failed.Health = health.MachineInCause, health.Degraded
+	failed.Step = cmp.Or(failed.Step, "update failed")
+	return slices.Concat([]health.MachineState{failed}, machines[:i], machines[i+1:])
 }
 
 func countUpToRank(machines []health.MachineState, rank health.MachineRank) int {
@@ -67,7 +95,7 @@ func (o machineTableOptions) sharedCells(m health.MachineState) MachineRow {
 
 	row.UpToDate = yesOrNo(m.UpToDate)
 	row.Version = cmp.Or(m.Object.Find("spec", "version").Text(), unknownCell)
-	if !o.isNodePool { // A NodePool's version is an OpenShift release, which no kubelet reports.
+	if !o.pool.IsNodePool() { // A NodePool's version is an OpenShift release, which no kubelet reports.
 		row.Version = cmp.Or(status.Find("nodeInfo", "kubeletVersion").Text(), row.Version)
 	}
 	return row
@@ -119,7 +147,7 @@ func yesOrNo(answer *bool) string {
 //	  3 more                               v1.33.1   yes          running
 func (p poolPage) machinesSection(s display.Style) pageSection {
 	t := newMachineTable(health.ListMachines(p.report), machineTableOptions{
-		now: p.now, isNodePool: p.nodePool != nil, inPlace: p.report.Strategy == health.InPlace, all: s.Wide,
+		now: p.now, pool: &p.Status, inPlace: p.report.Strategy == health.InPlace, all: s.Wide,
 	})
 	if len(t.Rows) == 0 {
 		return pageSection{}

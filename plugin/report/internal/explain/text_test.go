@@ -105,6 +105,12 @@ func TestPageQuotesTheCauseOnce(t *testing.T) {
 	}
 }
 
+func TestPageNamesTheMachineWhoseUpdateInPlaceFailed(t *testing.T) {
+	doc, colored := demo(t, "signage"), display.Style{Color: true}
+	assert.Regexp(t, `AGE\n  signage-b +signage-b +update failed .*\n  2 more +running\n`, doc.Text(display.Style{}))
+	assert.Contains(t, doc.Text(colored), colored.Red("update failed"))
+}
+
 func TestColumnsWithoutHeadersKeepTheirOrder(t *testing.T) {
 	doc := demo(t, "kcp/pay-cp")
 	doc.NoHeaders = true
@@ -178,7 +184,7 @@ func TestPagesWithoutMachines(t *testing.T) {
 }
 
 func TestMachinesOfAnInPlaceUpdate(t *testing.T) {
-	assert.Regexp(t, `\nMachines\n  NAME +NODE +STATUS +AGE\n  signage-a `, demo(t, "signage").Text(display.Style{}))
+	assert.Regexp(t, `\nMachines\n  NAME +NODE +STATUS +AGE\n  signage-b `, demo(t, "signage").Text(display.Style{}))
 }
 
 func TestMachinesHaveTheColorsOfHealth(t *testing.T) {

@@ -1,0 +1,40 @@
+package explain_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
+)
+
+func liveText(s pool.Status) string {
+	return strings.Join(explain.LiveRows(pool.View{Pools: []*pool.Status{&s}}, display.Style{Width: 120}, 12), "\n")
+}
+
+func liveNodePool(t *testing.T, name string) pool.Status {
+	t.Helper()
+	p := demo(t, name).Pools[0]
+	s := explainrun.NodePoolStatus(p)
+	s.Live = pool.NewLive(p.Health(), "")
+	return s
+}
+
+func TestLiveViewQuotesOnlyAnUnrecognizedCause(t *testing.T) {
+	assert.Contains(t, liveText(liveNodePool(t, "signage")), "is blocked.\n  InplaceUpgradeFailed: node signage-b: the disk is full\n")
+	assert.NotContains(t, liveText(liveNodePool(t, "drained")), "cannot evict pod")
+}
+
+func TestLiveViewMarksOnlyTheNodeWhoseUpdateFailed(t *testing.T) {
+	s := liveNodePool(t, "signage")
+	s.Cause.Message = "Node signage-c in nodepool degraded: cannot reach node signage-a"
+	assert.Regexp(t, `signage-c +update failed .*\n  2 more +running$`, liveText(s))
+
+	for _, s.Cause.Message = range []string{"Node signage-c2 in nodepool degraded: it is gone", "the disk is full"} {
+		assert.NotContains(t, liveText(s), "update failed")
+	}
+}
