@@ -38,7 +38,11 @@ func fixedHost(server string) string {
 	if err != nil || strings.Contains(server, "*") {
 		return ""
 	}
-	return strings.ToLower(parsed.Hostname())
+	host := strings.TrimSuffix(strings.ToLower(parsed.Hostname()), ".")
+	if host == "kubernetes" || host == "kubernetes.default" {
+		return ""
+	}
+	return host
 }
 
 // GlobsOverlap reports whether one name can match both patterns, as site-eu matches site-* and *-eu.

@@ -11,9 +11,11 @@ type PossibleSource struct {
 	Application *Object
 	// Key is the same in two revisions if the same Applications apply the source to the same clusters.
 	Key string
+	// DefaultKey is the key of the same source for a cluster that has no values file of its own.
+	DefaultKey string
 	// Selection covers whatever else may decide which clusters get the source, such as a generator's values.
 	Selection string
-	// Digest changes with the key, the selection and every input. None of the three is stored.
+	// Digest changes with the key, the selection and every input. None of these is stored.
 	Digest string
 	// Render builds the source when it is first called.
 	Render func() SourceOutput

@@ -24,10 +24,13 @@ type SetChange struct {
 func CompareSet(base, head *target.Unit) SetChange {
 	before, after := sourcesOfSet(base), sourcesOfSet(head)
 	change := SetChange{IsExact: before.isComplete && after.isComplete}
-	for _, source := range before.changedIn(after) {
+	if head != nil && len(TransitionGaps(head)) > 0 {
+		change.IsExact = false // For example, the new targetRevision cannot be read.
+	}
+	for _, source := range append(before.changedIn(after), before.defaultsOverriddenIn(after)...) {
 		successors := after.counterpartsOf(source)
 		change.IsExact = change.IsExact && source.Render().IsExact && (len(successors) == 0 || successors[0].Selection == source.Selection)
-		if !after.shows(source.Key, before) {
+		if !after.shows(source, before) {
 			continue // The objects may only look removed.
 		}
 		for _, o := range objectsMissingFrom(successors, source) {
@@ -47,7 +50,7 @@ func CompareSet(base, head *target.Unit) SetChange {
 				change.Leaving = append(change.Leaving, leavingNamespace(source, o))
 			}
 		}
-		if before.shows(source.Key, after) && !after.copiesOnly(before) {
+		if before.shows(source, after) && !after.copiesOnly(before) {
 			added := objectsMissingFrom(before.counterpartsOf(source), source)
 			change.Edited = append(change.Edited, lists.Filter(added, func(o render.SourceObject) bool { return !manifest.IsNamespace(o.GroupKind()) })...)
 		}
@@ -81,6 +84,28 @@ func (s setSources) changedIn(other setSources) []render.PossibleSource {
 	return lists.Filter(lists.FlatMap(s.gaps, render.PossibleSources), func(source render.PossibleSource) bool { return !other.has(source) })
 }
 
+// defaultsOverriddenIn lists what a cluster got before it gained a values file, under the key of that file.
+func (s setSources) defaultsOverriddenIn(head setSources) (defaults []render.PossibleSource) {
+	for _, added := range head.changedIn(s) {
+		if len(s.byKey[added.Key]) > 0 {
+			continue
+		}
+		for _, source := range s.counterpartsOf(added) {
+			source.Key = added.Key
+			defaults = append(defaults, source)
+		}
+	}
+	return defaults
+}
+
+// forClustersOf lists what the same clusters get. Without their values file, that is the default.
+func (s setSources) forClustersOf(source render.PossibleSource) []render.PossibleSource {
+	if found := s.byKey[source.Key]; len(found) > 0 {
+		return found
+	}
+	return s.byKey[source.DefaultKey]
+}
+
 func (s setSources) has(source render.PossibleSource) bool {
 	return slices.ContainsFunc(s.byKey[source.Key], func(own render.PossibleSource) bool { return own.Digest == source.Digest })
 }
@@ -88,17 +113,17 @@ func (s setSources) has(source render.PossibleSource) bool {
 // counterpartsOf lists the sources of the same Applications. Two generators can give the same key, so it
 // prefers those with the same selection.
 func (s setSources) counterpartsOf(source render.PossibleSource) []render.PossibleSource {
-	alike := lists.Filter(s.byKey[source.Key], func(own render.PossibleSource) bool { return own.Selection == source.Selection })
+	alike := lists.Filter(s.forClustersOf(source), func(own render.PossibleSource) bool { return own.Selection == source.Selection })
 	if len(alike) > 0 {
 		return alike
 	}
-	return s.byKey[source.Key]
+	return s.forClustersOf(source)
 }
 
 // shows is false if an object of the other revision may have moved into a source that was not rendered.
-func (s setSources) shows(key string, other setSources) bool {
+func (s setSources) shows(source render.PossibleSource, other setSources) bool {
 	countUnbuilt := func(side setSources) int {
-		return len(lists.Filter(side.byKey[key], func(source render.PossibleSource) bool { return !source.Render().IsBuilt }))
+		return len(lists.Filter(side.forClustersOf(source), func(own render.PossibleSource) bool { return !own.Render().IsBuilt }))
 	}
 	return s.isComplete && countUnbuilt(s) <= countUnbuilt(other)
 }

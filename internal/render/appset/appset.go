@@ -44,6 +44,8 @@ type Application struct {
 	Files []string
 	// Parameters identifies the known parameters. Only GenerateOpaque sets it.
 	Parameters string
+	// Selectors identifies the selectors of clusters, as a matrix has filled them in. Only GenerateOpaque sets it.
+	Selectors string
 }
 
 // ExternalError reports a generator whose data is not in the input.

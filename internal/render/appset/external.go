@@ -43,7 +43,7 @@ func GenerateOpaque(set []byte, env Env) ([]Application, error) {
 				if len(apps) == maxApplications {
 					return nil, errTooMany
 				}
-				apps = append(apps, Application{JSON: data, Parameters: fmt.Sprintf("%q", flatten(generated.params))})
+				apps = append(apps, Application{JSON: data, Parameters: fmt.Sprintf("%q", flatten(generated.params)), Selectors: generated.selectors})
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (e *expansion) externalSet(kind string, g generator) (paramSet, error) {
 	}
 	params, err := e.withValues(knownParams, g.Values)
 	names, isKnownKind := externalParameters[kind]
-	return paramSet{params: params, isExternal: true, externalParams: names, mayHaveAnyParam: !isKnownKind}, err
+	return paramSet{params: params, isExternal: true, externalParams: names, mayHaveAnyParam: !isKnownKind, selectors: g.Selector.String()}, err
 }
 
 // mayMatch is matchesSelector, but true if the selector or the parameters have placeholders.

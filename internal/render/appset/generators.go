@@ -39,6 +39,8 @@ type paramSet struct {
 	externalParams []string
 	// mayHaveAnyParam is true if even the names are unknown, as for a plugin.
 	mayHaveAnyParam bool
+	// selectors choose among that data.
+	selectors string
 }
 
 // generatorKinds lists the generators in an entry of spec.generators: "git" for {git: ..., selector: ...}.

@@ -164,6 +164,7 @@ func (e *expansion) mergeSets(base, override paramSet) (merged paramSet, err err
 		isExternal:      base.isExternal || override.isExternal,
 		externalParams:  slices.Concat(base.externalParams, override.externalParams),
 		mayHaveAnyParam: base.mayHaveAnyParam || override.mayHaveAnyParam,
+		selectors:       base.selectors + override.selectors,
 	}
 	if !e.goTemplate {
 		maps.Copy(merged.params, override.params)

@@ -17,6 +17,9 @@ const (
 	otherCluster = opaquePrefix + "cluster"
 )
 
+// UnknownText is the placeholder for a field that may have any value.
+const UnknownText = anyText
+
 // IsOpaque reports whether a text contains a placeholder for data from outside the repository.
 func IsOpaque(text string) bool { return strings.Contains(text, opaquePrefix) }
 

@@ -22,7 +22,8 @@ const noClusterFile = "/"
 // sourcesOfCandidates returns a function that describes candidates for a comparison of two revisions.
 func (set *applicationSet) sourcesOfCandidates(candidates ...candidate) func() []render.PossibleSource {
 	return sync.OnceValue(func() []render.PossibleSource {
-		return lists.Map(lists.FlatMap(candidates, set.forEachClusterFile), candidate.possibleSource)
+		patched := lists.Map(candidates, set.withPatchedDestination)
+		return lists.Map(lists.FlatMap(patched, set.forEachClusterFile), candidate.possibleSource)
 	})
 }
 
@@ -36,15 +37,36 @@ func (set *applicationSet) forEachClusterFile(merged candidate) []candidate {
 	if manifest.IsTrue(merged.source.Find("helm", "ignoreMissingValueFiles")) {
 		files = append(files, noClusterFile)
 	}
-	return lists.Map(files, func(file string) candidate {
-		c := merged
-		c.build = &sourceBuild{Recipe: set.Scratch(merged.build.Definition()), revision: someRevision, clusters: set.clusters, clusterFile: file}
-		c.build.RecordInput(c.application)
-		c.build.RecordField(c.source)
-		c.build.planSource(c.source)
-		c.job = c.build.Seal()
+	return lists.Map(files, func(file string) candidate { return set.planAgain(merged, merged.build.Definition(), file) })
+}
+
+var destinationKey = regexp.MustCompile(`\b(server|name|namespace)["']?\s*:`)
+
+// withPatchedDestination puts a placeholder into each field of the destination that a templatePatch may compute.
+// The candidate itself keeps the template's destination, because stored approvals have it in their digests.
+func (set *applicationSet) withPatchedDestination(c candidate) candidate {
+	patch := c.setSpec.Find("templatePatch").Text()
+	_, fields, found := strings.Cut(patch, "destination")
+	if !found || !strings.Contains(patch, "{{") {
 		return c
-	})
+	}
+	app := *c.build.Definition().Object
+	copied := app.Node()
+	for _, key := range destinationKey.FindAllStringSubmatch(fields, -1) {
+		manifest.SetAt(copied, []string{"spec", "destination", key[1]}, manifest.StringNode(appset.UnknownText))
+	}
+	app.Value = model.NewValue(copied)
+	return set.planAgain(c, &render.Object{Object: &app}, "")
+}
+
+func (set *applicationSet) planAgain(c candidate, app *render.Object, clusterFile string) candidate {
+	c.build = &sourceBuild{Recipe: set.Scratch(app), revision: someRevision, clusters: set.clusters, clusterFile: clusterFile}
+	c.build.RecordInput(c.application)
+	c.build.RecordField(app.Find("spec", "destination"))
+	c.build.RecordField(c.source)
+	c.build.planSource(c.source)
+	c.job = c.build.Seal()
+	return c
 }
 
 func (c candidate) possibleSource() render.PossibleSource {
@@ -58,9 +80,13 @@ func (c candidate) possibleSource() render.PossibleSource {
 		clusterFolder = c.folder
 	}
 	// The template counts too, because two parameters can have the same placeholder.
-	key := manifest.Hash(c.setSpec.Find("generators").Canonical(isParameter), clusterFolder, cmp.Or(c.build.clusterFile, noClusterFile),
+	defaultKey := manifest.Hash(c.setSpec.Find("generators").Canonical(isParameter), c.selectors, clusterFolder,
 		app.Name, template.Find("metadata", "name").Text(),
 		render.DestinationOf(app.Object), manifest.Canonical(template.Find("spec", "destination"), "namespace"))
+	key := defaultKey
+	if c.build.clusterFile != noClusterFile {
+		key += c.build.clusterFile
+	}
 
 	showsInOutput := func(field string, _ model.Value) bool {
 		return slices.Contains([]string{"helm", "targetRevision", "syncPolicy", "strategy"}, field)
@@ -68,7 +94,7 @@ func (c candidate) possibleSource() render.PossibleSource {
 	selection := manifest.Hash(c.setSpec.Canonical(showsInOutput), c.generatorResult)
 	digests := c.job.Digests()
 	return render.PossibleSource{
-		Application: app, Key: key, Selection: selection, Render: sync.OnceValue(c.sourceOutput),
+		Application: app, Key: key, DefaultKey: defaultKey, Selection: selection, Render: sync.OnceValue(c.sourceOutput),
 		Digest: manifest.Hash(key, selection, c.application, manifest.Canonical(template), digests.Change, digests.PossibleInputs),
 	}
 }
@@ -84,6 +110,7 @@ func (c candidate) sourceOutput() render.SourceOutput {
 		IsBuilt: !slices.ContainsFunc(rendered.Gaps, func(gap render.Gap) bool { return gap.StopsBuild() || gap.Cause.Fails() }),
 		IsExact: isPlainFolder || len(rendered.Gaps) == 0 && !c.hasUnknownOption && !hasUnknownValues && !c.chartMayTestCluster(),
 	}
+	out.IsExact = out.IsExact && !c.mayDifferByCluster()
 	addHome := func(name string, isAssumed bool) {
 		out.Homes = append(out.Homes, render.NamespacePattern{Name: appset.NameGlob(name), Server: appset.NameGlob(render.DestinationOf(app.Object)), IsAssumed: isAssumed})
 	}
@@ -107,17 +134,25 @@ func (c candidate) sourceOutput() render.SourceOutput {
 	return out
 }
 
+// mayDifferByCluster reports whether an Application can have sync options or a source that the template does not show.
+func (c candidate) mayDifferByCluster() bool {
+	syncOptions := c.build.Definition().Find("spec", "syncPolicy", "syncOptions")
+	return appset.IsOpaque(manifest.Canonical(syncOptions)) || c.setSpec.Find("ignoreApplicationDifferences").Mentions("source")
+}
+
 var (
 	// printsRelease matches {{ .Release.Name }} and {{ $.Release.Namespace | quote }}.
 	printsRelease = regexp.MustCompile(`\{\{-? *\$?\.Release\.\w+ *(\| *quote *)?-?\}\}`)
 	readsCluster  = regexp.MustCompile(`[."](Release|Capabilities)\b`)
+	// buildVariable matches $ARGOCD_APP_NAME and ${KUBE_VERSION}, which .argocd-source.yaml can use too.
+	buildVariable = regexp.MustCompile(`\$\{?(ARGOCD|KUBE)_`)
 )
 
 // chartMayTestCluster reports whether a chart without unknown values can still tell clusters apart, as with
 // {{ if hasPrefix "hub" .Release.Name }}. A template can also test what a named template or a value prints.
 func (c candidate) chartMayTestCluster() bool {
 	loaded, err := c.helmChart().Load()
-	if err != nil {
+	if err != nil || buildVariable.MatchString(c.build.helmOptions) {
 		return true
 	}
 	texts := append(slices.Clone(c.build.valuesFiles), c.build.helmOptions)

@@ -31,6 +31,8 @@ type candidate struct {
 	source model.Value
 	// generatorResult tells the Applications of one set apart, whose names may have the same placeholders.
 	generatorResult string
+	// selectors choose the clusters that get the Application.
+	selectors string
 	// folder is the path of the source. It is "" for a published chart.
 	folder string
 	// application is the text of the expanded Application and of its generator's parameters.
@@ -72,6 +74,7 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 			for _, source := range sources {
 				c := set.planCandidate(app, source, string(a.JSON)+a.Parameters)
 				c.generatorResult = fmt.Sprint(a.Parameters, timesGenerated[a.Parameters])
+				c.selectors = a.Selectors
 				found = append(found, c)
 			}
 		}

@@ -130,7 +130,14 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 	teamsIf := func(condition string) edits {
 		return namespacesChart("{{- if "+condition+" }}\n"+teamsTemplate+"{{- end }}\n", "teams: [fleet, web]")
 	}
+	patchOfHub := func(destination string) string {
+		return `templatePatch: '{{ if eq .name "hub" }}{spec: {destination: {` + destination + "}}}{{ end }}'\n  generators:"
+	}
+	setForRoles := func(elements string) edits {
+		return namespacesSet("clusters: {}", "matrix: {generators: [{list: {elements: ["+elements+`]}}, {clusters: {selector: {matchLabels: {role: "{{.role}}"}}}}]}`)
+	}
 	var (
+		optionalValues = namespacesSetWith(textedit.First(siteValuesOption, "{", "{ignoreMissingValueFiles: true, "))
 		application    = edits{"apps/namespaces.yaml": textedit.First(namespacesApplication, "argocd}", "argocd, finalizers: [resources-finalizer.argocd.argoproj.io]}")}
 		set            = namespacesSet()
 		withoutPruning = namespacesSet("prune: true", "prune: false")
@@ -246,6 +253,26 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 			unrelated: "namespaces", wantBlocked: fleetGoes,
 		},
 		{
+			name: "7, a new values file drops fleet",
+			base: []edits{optionalValues, chart}, change: edits{"sites/east.yaml": "teams: [web]"},
+			unrelated: "namespaces", wantBlocked: fleetGoes,
+		},
+		{
+			name: "7, a new values file keeps fleet",
+			base: []edits{optionalValues, chart}, change: edits{"sites/east.yaml": "teams: [fleet]"},
+			unrelated: "namespaces",
+		},
+		{
+			name: "7, only a deleted values file had fleet",
+			base: []edits{optionalValues, chart, dropsFleet, {"sites/east.yaml": "teams: [fleet]"}}, change: edits{"sites/east.yaml": ""},
+			unrelated: "namespaces", wantBlocked: fleetGoes,
+		},
+		{
+			name: "7, the default keeps fleet when a values file is deleted",
+			base: []edits{optionalValues, chart, {"sites/east.yaml": "tag: v2"}}, change: edits{"sites/east.yaml": ""},
+			unrelated: "namespaces",
+		},
+		{
 			name: "7, its published chart drops fleet",
 			base: []edits{published(set, "fleet, web"), chart.below(".copies")}, change: published(set, "web"),
 			unrelated: "namespaces", wantBlocked: fleetGoes,
@@ -269,6 +296,16 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 			name: "8, an unrelated set with a chart is removed",
 			base: []edits{set, chart}, change: isRemoved,
 			unrelated: "namespaces", wantBlocked: fleetGoes,
+		},
+		{
+			name: "8, a matrix stops selecting some clusters",
+			base: []edits{setForRoles("{role: hub}, {role: edge}"), folder}, change: setForRoles("{role: edge}"),
+			unrelated: "namespaces", wantBlocked: fleetGoes,
+		},
+		{
+			name: "8, a matrix changes another parameter",
+			base: []edits{setForRoles("{role: hub, tag: v1}"), folder}, change: setForRoles("{role: hub, tag: v2}"),
+			unrelated: "namespaces",
 		},
 		{
 			name: "9 and 10, a chart keeps fleet",
@@ -311,6 +348,31 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 				"path: namespaces", `path: namespaces, helm: {valueFiles: ["../sites/{{.values.role}}.yaml"]}`,
 			)},
 			change: edits{"sites/hub.yaml": "teams: [web]"}, wantBlocked: fleetGoes,
+		},
+		{
+			name: "9 and 10, a build variable selects fleet",
+			base: []edits{set, teamsIf(`eq .Values.app "hub"`), {"namespaces/.argocd-source.yaml": "helm: {parameters: [{name: app, value: $ARGOCD_APP_NAME}]}"}}, change: dropsFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "9 and 10, a value that was set by hand selects fleet",
+			base: []edits{namespacesSet("generators:", "ignoreApplicationDifferences: [{jsonPointers: [/spec/source/helm]}]\n  generators:"), teamsIf(".Values.hub")}, change: dropsFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "9 and 10, a label decides whether a sync replaces fleet",
+			base: []edits{set, chart}, change: namespacesSet("true}}", `true}, syncOptions: ["Force={{.metadata.labels.force}}", Replace=true]}`),
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "9 and 10, the new revision cannot be read",
+			base: []edits{set, chart}, change: namespacesSetWith("targetRevision: other"),
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "11, a patch makes fleet its destination",
+			base: []edits{namespacesSet("generators:", patchOfHub("namespace: fleet")), ownDestination}, change: switchesOff,
+			wantBlocked: "may delete the Namespace",
 		},
 		{
 			name: "11, a chart that creates its destination is edited",
@@ -360,6 +422,21 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 			wantBlocked: fleetGoes,
 		},
 		{
+			name: "15, a host name ends with a dot",
+			base: []edits{namespacesSet("{{.server}}", "https://east.example.com."), folder, poolsInEast}, change: losesFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "15, the short name of Argo CD's own cluster",
+			base: []edits{namespacesSet("{{.server}}", "https://kubernetes.default"), folder, poolsInEast}, change: losesFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "15, a patch sends pools to that server",
+			base: []edits{namespacesSet("{{.server}}", "https://west.example.com"), folder, poolsSet("fleet", "{{.server}}", "https://east.example.com", "generators:", patchOfHub(`server: "https://west.example.com"`))}, change: losesFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
 			name: "16, fleet matches a prefix",
 			base: []edits{application, folder, poolsSet("fl{{.name}}")}, change: losesFleet,
 			wantBlocked: fleetGoes,
@@ -376,6 +453,11 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 		{
 			name: "18, a label names their namespace",
 			base: []edits{set, folder, poolsSet("{{.metadata.labels.team}}")}, change: losesFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
+			name: "18, a patch names their namespace",
+			base: []edits{set, folder, poolsSet("shop", "generators:", patchOfHub("namespace: fleet"))}, change: losesFleet,
 			wantBlocked: fleetGoes,
 		},
 		{
