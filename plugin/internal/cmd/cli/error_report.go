@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -15,7 +16,9 @@ func (o *OutputOptions) WriteErrorAsMarkdown(failure error) {
 		files = append(files, "-")
 	}
 
-	text := errorMarkdown(EscapeControlChars(o.Variables.Mask(failure.Error())))
+	// Masking comes first, because an escaped or truncated secret would no longer be found.
+	masked := o.SecretsOf().Redact(mask.Report(o.Variables.Mask(failure.Error())))
+	text := errorMarkdown(EscapeControlChars(masked))
 	for _, file := range lists.Distinct(files) {
 		// The command fails anyway, and a second error would distract from the first.
 		_ = o.writeTo(Destination{File: file}, func(w io.Writer) error {
