@@ -15,10 +15,10 @@ func FixOf(f *model.Finding) string {
 	return fixesByRule()[f.Rule]
 }
 
-// CompleteFixes gives each error without advice that of its rule.
-func CompleteFixes(findings []*model.Finding) {
+// CompleteFixes gives the advice of its rule to each finding that has none, and is an error or fails the run.
+func CompleteFixes(findings []*model.Finding, failsRun func(*model.Finding) bool) {
 	for _, f := range findings {
-		if f.Severity != model.Error || FixOf(f) == "" {
+		if (f.Severity != model.Error && !failsRun(f)) || FixOf(f) == "" {
 			continue
 		}
 		fix := *cmp.Or(f.Fix, &model.Fix{}) // Findings may share a Fix.

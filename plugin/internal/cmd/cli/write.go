@@ -25,7 +25,7 @@ func (o *OutputOptions) WriteReports(doc report.Document) error {
 	if check, ok := doc.(*report.Check); ok && o.Variables.Secret() {
 		check.Mask(o.Variables.Mask)
 	}
-	catalog.CompleteFixes(doc.Findings())
+	catalog.CompleteFixes(doc.Findings(), o.policy().Fails)
 	if withVerdict, ok := doc.(coverage.Report); ok {
 		o.policy().StoreIn(withVerdict)
 	}

@@ -129,7 +129,7 @@ func (m *Merged) addRead(read *model.ReadStats) {
 }
 
 // Seal sorts the findings by severity and object. It removes only findings that are equal in every
-// field, since reports from different clusters may have the same rule and object.
+// field but the advice, since reports from different clusters may have the same rule and object.
 func (m *Merged) Seal() {
 	findings := m.Result.Findings
 	slices.SortStableFunc(findings, func(a, b model.Finding) int {
@@ -137,6 +137,7 @@ func (m *Merged) Seal() {
 	})
 	seen := map[string]bool{}
 	out := slices.DeleteFunc(findings, func(f model.Finding) bool {
+		f.Fix = nil // Whether a warning has advice depends on the --fail-on of its run.
 		key, err := json.Marshal(f)
 		isDuplicate := err == nil && seen[string(key)]
 		seen[string(key)] = true
