@@ -55,6 +55,8 @@ func (a *Advice) withdrawUnrelated(note string) {
 const (
 	ReviewIt = model.ReviewAdvice
 	RenderIt = model.RenderAdvice
+	// RenderWithRealValues is for values that only the cluster has. They may be secret, so they must stay out of git.
+	RenderWithRealValues = "render both revisions with their real values, and " + model.CompareRenderedAdvice
 	// MergeItFirst is for a part that only the base cannot render, as when the change adds a missing HelmRepository.
 	MergeItFirst = "approve and merge what the base lacks first, in a separate change without other edits, so that later changes can be compared"
 	// InBaseToo follows the advice to add a manifest. Added by the change alone, it leaves the base unknown.

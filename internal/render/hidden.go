@@ -19,9 +19,14 @@ import (
 // of them could roll pools unseen. The output therefore gets a Gap, which needs an approval when
 // fingerprint changes.
 func (r *Recipe) HiddenInput(reason, fingerprint string) {
+	r.hiddenInputWithRemedy(reason, fingerprint, ReviewIt)
+}
+
+func (r *Recipe) hiddenInputWithRemedy(reason, fingerprint, remedy string) {
 	r.AddStep(func(out *Output) {
 		out.hiddenInputsDigest = manifest.Hash(out.hiddenInputsDigest, fingerprint)
 		gap := ReviewGap(reason)
+		gap.Advice.Remedy = remedy
 		gap.Detail = r.Unreadable()
 		gap.Digests.Inputs = manifest.Hash(fingerprint)
 		if r.hiddenValuesMayReachMachines(out) {

@@ -67,7 +67,11 @@ func (r *Recipe) recordUnknownFields() {
 	if onlyEmbedsObjects := r.Unwrapped; onlyEmbedsObjects {
 		return // as in a ManifestWork: the embedded objects inherit the unknown fields, and show the edit
 	}
-	r.HiddenInput("its manifest has a value that "+def.Opaque[0].Reason.String(), r.untracedTokens())
+	field, remedy := def.Opaque[0], ReviewIt
+	if field.Variable != "" {
+		remedy = RenderWithRealValues
+	}
+	r.hiddenInputWithRemedy("its manifest has a value that "+field.Reason.String(), r.untracedTokens(), remedy)
 }
 
 // AnyContent is the content of a unit of which nothing is known.

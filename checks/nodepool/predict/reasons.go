@@ -49,7 +49,7 @@ var (
 	}
 	sizeDropped = wording.New(
 		"neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero",
-		"neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero",
+		"neither spec.replicas nor spec.autoScaling is set any more, which scales the pool to zero; to keep its machines, set one of them again",
 	)
 )
 

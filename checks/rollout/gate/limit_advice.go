@@ -21,6 +21,8 @@ import (
 
 const maxNamedPools = 5
 
+const wavesAdvice = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md)"
+
 // limitAdvice says how to bring a change within --max-machines. It plans for the worst case, because pools that
 // only may roll would fail the next run.
 func (in *Input) limitAdvice() string {
@@ -33,6 +35,13 @@ func (in *Input) limitAdvice() string {
 
 	largest := slices.MaxFunc(pools, func(a, b rollout.Rollout) int { return machinesAtMost(a) - machinesAtMost(b) })
 	raise := fmt.Sprintf("raise --max-machines to %d", worstCase.machines)
+	if clusters := groupByCluster(pools); len(clusters) > 1 && in.editsClass() {
+		// A Cluster moves to the copy with all its pools.
+		if smallestWave := slices.Max(lists.Map(clusters, totalAtMost)); smallestWave > limit {
+			return fmt.Sprintf("raise --max-machines to %d, which one Cluster needs, and %s", smallestWave, wavesAdvice)
+		}
+		return wavesAdvice + "; or " + raise
+	}
 	// The verdict of a deleted Cluster stands for all pools of its topology, which can go one by one.
 	if machinesAtMost(largest) > limit && (!largest.IsCluster() || limit == 0) {
 		return raise + ", because " + poolName(largest) + " alone exceeds the limit"
@@ -45,10 +54,6 @@ func (in *Input) limitAdvice() string {
 
 // splitAdvice returns "" if no way to split the change is known. Each pool must be within the limit.
 func (in *Input) splitAdvice(pools []rollout.Rollout) string {
-	clusters := lists.GroupBy(pools, func(r rollout.Rollout) [3]string { return [3]string{r.Folder, r.Namespace, r.Cluster} })
-	if len(clusters) > 1 && in.editsClass() {
-		return "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md)"
-	}
 	if slices.ContainsFunc(in.Rollouts, deletesCluster) {
 		return "split the change: remove one worker pool at a time, and their cluster last"
 	}
@@ -61,7 +66,7 @@ func (in *Input) splitAdvice(pools []rollout.Rollout) string {
 	groups = slices.AppendSeq(groups, slices.Chunk(lists.Filter(pools, canDeferUpgrade), 1))
 	later, fits := in.postpone(groups)
 	switch {
-	case len(clusters) > 1 && slices.ContainsFunc(pools, canDeferUpgrade):
+	case len(groupByCluster(pools)) > 1 && slices.ContainsFunc(pools, canDeferUpgrade):
 		return "split the change: upgrade one Cluster at a time"
 	case fits:
 		entries := lists.Map(later, func(r rollout.Rollout) string { return r.Pool })
@@ -78,11 +83,7 @@ func (in *Input) splitAdvice(pools []rollout.Rollout) string {
 func (in *Input) postpone(groups [][]rollout.Rollout) (later []rollout.Rollout, fits bool) {
 	room := *in.MaxMachines
 	for _, group := range groups {
-		machines := 0
-		for _, r := range group {
-			machines += machinesAtMost(r)
-		}
-		switch {
+		switch machines := totalAtMost(group); {
 		case machines > *in.MaxMachines:
 			return nil, false
 		case machines > room:
@@ -126,6 +127,18 @@ func followsClusterVariable(r rollout.Rollout) bool {
 
 func isWorkerRolledBy(r rollout.Rollout, field string) bool {
 	return r.Pool != "" && slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return strings.HasPrefix(c.Path, field) })
+}
+
+func groupByCluster(pools []rollout.Rollout) [][]rollout.Rollout {
+	return lists.GroupBy(pools, func(r rollout.Rollout) [3]string { return [3]string{r.Folder, r.Namespace, r.Cluster} })
+}
+
+func totalAtMost(pools []rollout.Rollout) int {
+	machines := 0
+	for _, r := range pools {
+		machines += machinesAtMost(r)
+	}
+	return machines
 }
 
 func machinesAtMost(r rollout.Rollout) int {

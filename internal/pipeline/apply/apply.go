@@ -56,6 +56,8 @@ type Outcome struct {
 	Why wording.Reason
 	// Container, if set, is the Namespace or CRD whose deletion deletes the object.
 	Container *Outcome
+	// deletedDefinition, if set, is the HelmRelease or the like that stays in git, and whose deletion deletes the object.
+	deletedDefinition *Outcome
 	// DeletionRemedy, if set, replaces the usual advice for MayDelete.
 	DeletionRemedy string
 

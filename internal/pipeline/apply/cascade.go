@@ -168,6 +168,7 @@ func (d deletions) deleteWithUnit(o *Outcome, u *target.Unit) {
 	if inherited.action.isMoreSevereThan(o.Action) {
 		o.escalate(inherited)
 		o.Container = nil
+		o.deletedDefinition = definitionDeletion
 		o.DeletionRemedy = definitionDeletion.DeletionRemedy
 	}
 }

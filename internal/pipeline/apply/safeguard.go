@@ -13,7 +13,7 @@ import (
 // KeepAdvice says how to make a change without deleting these objects.
 func KeepAdvice(exposed ...*Outcome) string {
 	var steps []string
-	for _, same := range lists.GroupBy(exposed, safeguardOf) {
+	for _, same := range lists.GroupBy(lists.Map(exposed, objectToProtect), safeguardOf) {
 		switch s := safeguardOf(same[0]); {
 		case s.edit != "":
 			steps = append(steps, s.edit)
@@ -26,6 +26,15 @@ func KeepAdvice(exposed ...*Outcome) string {
 		return "to keep the machines, revert the change"
 	}
 	return "to keep the machines, use two commits (first " + strings.Join(steps, ", and ") + "; make this change once that has synced)"
+}
+
+// objectToProtect returns the HelmRelease of a pool, if that moves. With only the pool protected, the release could
+// still be uninstalled, and lose its other objects.
+func objectToProtect(o *Outcome) *Outcome {
+	if definition := o.deletedDefinition; definition != nil && safeguardOf(definition) != (safeguard{}) {
+		return definition
+	}
+	return o
 }
 
 // safeguard is what must reach the cluster ahead of a change, so that the change does not delete an object. At most

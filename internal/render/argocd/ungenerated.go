@@ -97,7 +97,8 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 		}
 		return gap
 	case needsClusters:
-		gap := render.NewGap(err.Error(), "add Argo CD's cluster Secrets to the input, without credentials"+render.InBaseToo)
+		gap := render.NewGap(err.Error(), "add Argo CD's cluster Secrets to the input, without credentials, and where no sync applies them over the real ones "+
+			"(the base needs them too, so approve and merge them first, in a separate change)")
 		gap.Advice.MayBeUnrelated = true
 		gap.Advice.UnrelatedWording = render.OrMarkSetUnrelated
 		return gap

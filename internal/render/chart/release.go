@@ -25,6 +25,8 @@ type Release struct {
 	ReadOverrides func(*helm.Chart) (Values, error)
 	// ValuesRemedy, if set, says what the user can do about values that are missing or cannot be read.
 	ValuesRemedy string
+	// HasValuesOutsideGit is true if a ConfigMap or Secret of values is not in the repository in any form.
+	HasValuesOutsideGit bool
 	// OrderRemedy, if set, says how to merge the readable values after the unreadable ones, which makes them certain.
 	OrderRemedy string
 	// DefaultFiles replace the chart's values.yaml. With OptionalDefaults, a missing one is skipped.

@@ -49,6 +49,8 @@ func (u *unknownMarker) advice(causes partial.Causes) render.Advice {
 		return render.Advice{Remedy: "describe the cluster with --kube-version and --api-versions, or use --base live"}
 	case u.valuesRemedy(causes) != "":
 		return render.Advice{Remedy: u.valuesRemedy(causes) + ", or review the change and approve it"}
+	case causes.Has(partial.Assumed) && u.rel.HasValuesOutsideGit:
+		return render.Advice{Remedy: render.RenderWithRealValues, MayBeUnrelated: true}
 	}
 	return render.Advice{Remedy: render.ReviewIt, MayBeUnrelated: true}
 }

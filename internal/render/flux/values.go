@@ -88,6 +88,9 @@ func (v *valuesFrom) lookUp(from meta.ValuesReference) {
 		return
 	}
 	if found.Object == nil { // It may exist in the cluster, or come from a SealedSecret.
+		if len(found.Delivered) == 0 {
+			v.rel.HasValuesOutsideGit = true
+		}
 		v.addUnreadable(from, found.Token)
 		return
 	}

@@ -548,7 +548,7 @@ func TestABrokenAddOnHidesNoDeletion(t *testing.T) {
 	for _, mode := range []string{"--changed-only=true", "--changed-only=false"} {
 		got := program.Run(t, "check", "-f", ".", "--base-ref", "HEAD", "--no-rollout", mode)
 		assert.Equal(t, program.ExitFailed, got.Code)
-		assert.Regexp(t, `account.yaml.*does not build; apart from that, the change deletes \S+\n`, got.Stderr)
+		assert.Regexp(t, `account.yaml.*does not build; correct the path, or add the file; apart from that, the change deletes \S+\n`, got.Stderr)
 	}
 }
 

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
@@ -59,12 +60,24 @@ func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	err := pipeline.Fault(u.Unit, gap)
 	existed := inBothRevisions(u) || f.breaksExistingDefinition(u)
 	if existed && gap.Cause.FailsForReal() && gap.Kind != render.LimitReached {
-		err.Problem += "; the change does not build"
+		err.Problem += "; the change does not build" + repairHint(u, gap)
 	}
 	if f.mayBeTemplateFolder(u) {
 		err.Problem += "; " + ignoreUndelivered(u.Name)
 	}
 	return err
+}
+
+// repairHint is empty if the error's position already shows what to edit. The gap's own advice does not fit a unit
+// that built before, because ignoring a file or dropping an entry would hide or delete its pools.
+func repairHint(u *target.Unit, gap render.Gap) string {
+	if _, ok := errors.AsType[*render.MissingFileError](gap.Err); ok {
+		return "; correct the path, or add the file"
+	}
+	if gap.Cause == render.RejectsValues && u.Definition != nil {
+		return "; look for a missing, misspelled or invalid value in " + u.Definition.Origin.File + " and the values that it refers to"
+	}
+	return ""
 }
 
 // mayBeTemplateFolder reports whether a broken kustomization may be a skeleton that is never applied: the

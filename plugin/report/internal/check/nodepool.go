@@ -79,7 +79,7 @@ func nodePoolRolloutText(pool verdict.Pool, proviso string) string {
 		return "is deleted with " + machineCountText([]rollout.Rollout{*pool.Rollout})
 	case n.How == gate.NewNodesOnly:
 		return "does not roll" + proviso + ": only new nodes get the new template"
-	case n.Change == predict.Removed && n.Rolls != nodepool.No:
+	case mayBeDeleted(*pool.Rollout), n.Change == predict.Removed && n.Rolls != nodepool.No:
 		return "its machines may be deleted"
 	case n.Rolls == nodepool.Yes:
 		size := unknownSize
