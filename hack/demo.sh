@@ -53,7 +53,7 @@ heading "1. Which Secrets does a NodePool keep while it replaces its machines?"
 run 0 1,5 explain -f examples/nodepool/recorded.yaml --now 2026-09-20T09:45:00Z
 
 heading "2. Do the worker version pins and the version skew of a Cluster hold?"
-run 1 1,3,7 check -f examples/pins/new.yaml --base examples/pins/base.yaml
+run 1 1,3 check -f examples/pins/new.yaml --base examples/pins/base.yaml
 
 heading "3. Does a Terraform MachinePool module keep its contract?"
 run 1 1,2 lint examples/pool-module

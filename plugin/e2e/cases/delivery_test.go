@@ -174,7 +174,7 @@ func TestSetThatDeliversANamespace(t *testing.T) {
 		"it is the release's":            files("{{ .Release.Name }}", "", ""),
 		"a template modifies it":         files(plain+"\n{{ $_ := set .Values.web `space` `fleet` }}", "", "web: {space: web}"),
 	} {
-		testEdits(t, text, deliveryEdit{name, site, "old", "new", "may include the Namespace fleet"})
+		testEdits(t, text, deliveryEdit{name, site, "old", "new", "may delete the Namespace fleet"})
 	}
 }
 

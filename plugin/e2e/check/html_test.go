@@ -32,7 +32,7 @@ func TestCheckHTML(t *testing.T) {
 	}{
 		{held + "/new.yaml", held + "/base", []string{"rolls: 5 machines", "unknown", "the upgrade then stops", "rollout/stalls-behind", "spec.topology.version v1.31.4 -> v1.32.1"}},
 		{patched + "/new", patched + "/base", []string{"rolls: 2 machines", `patch "worker image"`, "stays"}},
-		{refused + "/new.yaml", refused + "/base", []string{"refused: nothing rolls", "What to do instead"}},
+		{refused + "/new.yaml", refused + "/base", []string{"refused: nothing rolls", "then set topology.version"}},
 		{file, "none", []string{"<script>alert(1)</script>"}},
 	} {
 		var out, errOut bytes.Buffer

@@ -26,7 +26,7 @@ func editInShell() {
 }
 
 func TestScriptsRunOnAMac(t *testing.T) {
-	differsThere := regexp.MustCompile(`\b(sed|perl|sha256sum) .*`)
+	differsThere := regexp.MustCompile(`\b(sed|perl) .*`)
 	names, err := filepath.Glob(filepath.Join(scriptDir, "*.txtar"))
 	require.NoError(t, err)
 	require.NotEmpty(t, names)

@@ -16,9 +16,11 @@ type pathSource struct{}
 
 // finish logs hints for a user who may have named the wrong paths.
 func (pathSource) finish(req *Request, doc *report.Check, _ *comparison, evaluation *evaluate.Result) {
+	looksBeyondSelection := req.Policy.isApproveCommand && len(req.Selectors) > 0 // It judges a named release whole.
+
 	// Without findings, some output formats are empty, and would not say why no pool was examined.
 	for _, reason := range coverage.Of(doc).Gaps(coverage.Rollouts, coverage.Subject) {
-		if len(doc.Result.Findings) == 0 {
+		if len(doc.Result.Findings) == 0 && !looksBeyondSelection {
 			fmt.Fprintln(req.Log, "Nothing to check: "+req.Mask(reason.Because)+".")
 		}
 	}

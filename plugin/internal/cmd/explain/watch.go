@@ -31,7 +31,7 @@ type watchOptions struct {
 
 func (o *watchOptions) addFlags(fs *pflag.FlagSet) {
 	fs.BoolVarP(&o.watch, "watch", "w", false, "print a line whenever a pool changes\n"+
-		"A terminal also shows a live view of the pools below those lines.\n"+
+		"A terminal also shows a live view of the pools below those lines. "+
 		"With -o wide, changes of a NodePool's payload and Secrets count too. With -o json, each line is one object.")
 	o.interval.AddFlag(fs, 10*time.Second, "with --watch, how often to retry, and to poll what you may not watch")
 	fs.StringVar(&o.metricsAddress, "metrics-address", "", "with --watch, serve Prometheus metrics at /metrics on this address, for example :9464")

@@ -11,7 +11,7 @@ const firstWideRune = 0x1100
 
 // ScreenRows splits a text into the rows that it takes on a terminal, and escapes whatever could move the
 // cursor. A line that is wider than the terminal continues in the next row.
-func (s Style) ScreenRows(text string) []string {
+func ScreenRows(s Style, text string) []string {
 	var rows []string
 	for line := range strings.SplitSeq(CleanTerminal(strings.ReplaceAll(text, "\t", " "), s.Color), "\n") {
 		start, column := 0, 0

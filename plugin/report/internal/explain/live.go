@@ -50,7 +50,7 @@ func (v liveView) onePool(p *pool.Status, maxRows int) []string {
 		return rows
 	}
 	for _, line := range machines.lines(v.style) {
-		rows = append(rows, v.style.ScreenRows(sectionIndent+line)...)
+		rows = append(rows, display.ScreenRows(v.style, sectionIndent+line)...)
 	}
 	return rows
 }
@@ -105,12 +105,12 @@ func (v liveView) severalPools(maxRows int) []string {
 		room := maxRows - len(rows) - len(v.hiddenPools(listed[i+1:]))
 		needed := 1
 		if i == 0 {
-			needed += len(v.style.ScreenRows(header))
+			needed += len(display.ScreenRows(v.style, header))
 		}
 		if room < needed {
 			return append(rows, v.hiddenPools(listed[i:])...)
 		}
-		rows = append(rows, firstOf(slices.Concat(v.style.ScreenRows(entry), v.indented(v.remark(listed[i]), sectionIndent)), room)...)
+		rows = append(rows, firstOf(slices.Concat(display.ScreenRows(v.style, entry), v.indented(v.remark(listed[i]), sectionIndent)), room)...)
 	}
 	return rows
 }
@@ -181,14 +181,14 @@ func (v liveView) showsTimeLeft(p *pool.Status) bool {
 // head returns the title with the time of the reading, followed by the error and the notes.
 func (v liveView) head(title string) []string {
 	title += "  (as of " + v.ReadAt.UTC().Format("15:04:05Z") + ")"
-	rows := v.style.ScreenRows(title)
+	rows := display.ScreenRows(v.style, title)
 	if len(rows) > 1 {
-		rows = v.style.ScreenRows(v.style.Wrap(title, "", "  "))
+		rows = display.ScreenRows(v.style, v.style.Wrap(title, "", "  "))
 	}
 	if v.Err != nil {
 		// One row is enough, because the whole error is printed above the view.
 		problem := display.WithoutMiddle("The cluster cannot be read: "+display.Clean(v.Err.Error()), v.style.Width)
-		rows = append(rows, v.style.ScreenRows(v.style.Red(problem))...)
+		rows = append(rows, display.ScreenRows(v.style, v.style.Red(problem))...)
 	}
 	return append(rows, lists.FlatMap(v.Notes, v.paragraph)...)
 }
@@ -199,7 +199,7 @@ func (v liveView) indented(text, indent string) []string {
 	if text == "" {
 		return nil
 	}
-	return v.style.ScreenRows(v.style.Wrap(display.WithoutMiddle(display.Clean(text), quoteLength), indent, "  "))
+	return display.ScreenRows(v.style, v.style.Wrap(display.WithoutMiddle(display.Clean(text), quoteLength), indent, "  "))
 }
 
 // liveOf returns zero for a pool that does not exist yet.
