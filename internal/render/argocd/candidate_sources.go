@@ -117,6 +117,9 @@ func (c candidate) sourceOutput() render.SourceOutput {
 	for _, o := range syncedObjects(slices.Clone(rendered.Objects)) {
 		own := o.Find("metadata", "namespace").Text()
 		object := render.SourceObject{Object: o, NameGlob: appset.NameGlob(o.Link().Name), NamespaceGlob: appset.NameGlob(cmp.Or(own, destination))}
+		if destination == "" && !isPlainFolder && manifest.IsNamespace(o.GroupKind()) && o.Name == cmp.Or(c.build.Graph.Namespace, "default") {
+			object.NameGlob = "*" // Without a destination, .Release.Namespace depends on where Argo CD runs.
+		}
 		out.Objects = append(out.Objects, object)
 
 		isOfMachines := kinds.ShapesMachines(o.Object, nil) || kinds.IsHost(o.GroupKind())
@@ -144,6 +147,8 @@ var (
 	// printsRelease matches {{ .Release.Name }} and {{ $.Release.Namespace | quote }}.
 	printsRelease = regexp.MustCompile(`\{\{-? *\$?\.Release\.\w+ *(\| *quote *)?-?\}\}`)
 	readsCluster  = regexp.MustCompile(`[."](Release|Capabilities)\b`)
+	// readsClockOrChance matches a call such as {{ if lt (now | date "2006") "2030" }}, whose result differs by sync.
+	readsClockOrChance = regexp.MustCompile(`\{\{(?:[^}]*[\s(|])?(now|ago|rand[A-Z]\w*|uuidv4|shuffle)\b`)
 	// buildVariable matches $ARGOCD_APP_NAME and ${KUBE_VERSION}, which .argocd-source.yaml can use too.
 	buildVariable = regexp.MustCompile(`\$\{?(ARGOCD|KUBE)_`)
 )
@@ -165,5 +170,5 @@ func (c candidate) chartMayTestCluster() bool {
 		}
 		texts = append(texts, text)
 	}
-	return slices.ContainsFunc(texts, readsCluster.MatchString)
+	return slices.ContainsFunc(texts, readsCluster.MatchString) || slices.ContainsFunc(texts, readsClockOrChance.MatchString)
 }

@@ -322,6 +322,11 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 			wantBlocked: fleetGoes,
 		},
 		{
+			name: "9 and 10, fleet gets a condition on the date",
+			base: []edits{set, chart}, change: teamsIf(`lt (now | date "2006") "2999"`),
+			wantBlocked: fleetGoes,
+		},
+		{
 			name: "9 and 10, fleet gets a condition on the cluster",
 			base: []edits{set, chart}, change: teamsIf(`not (.Capabilities.APIVersions.Has "example.com/v1")`),
 			wantBlocked: fleetGoes,
@@ -377,6 +382,11 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 		{
 			name: "11, a chart that creates its destination is edited",
 			base: []edits{set, ownDestination}, change: values("{create: true, tag: v2}"),
+		},
+		{
+			name: "11, it has no destination, and Argo CD may run in fleet",
+			base: []edits{namespacesSet("agent", ""), ownDestination}, change: switchesOff,
+			wantBlocked: "may delete the Namespace",
 		},
 		{
 			name: "11, its destination was fleet",

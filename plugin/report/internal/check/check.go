@@ -44,8 +44,8 @@ type Check struct {
 	// Notes are sentences about how the input was read, such as a resolved version range.
 	Notes []string
 	// noteRoles says how the text report may abbreviate Notes, by index.
-	noteRoles map[int]noteRole
-	notePlaces
+	noteRoles  map[int]noteRole
+	notePlaces //nolint:unused // package placement reaches it through a promoted method
 
 	// BaseRef is the git revision of the base. Its files are named "BaseRef:path".
 	BaseRef string

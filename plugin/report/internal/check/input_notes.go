@@ -20,7 +20,7 @@ const (
 )
 
 // notePlaces lets Check embed the holder without an exported field.
-type notePlaces = placement.Holder
+type notePlaces = placement.Holder //nolint:unused // Check embeds it
 
 // PoolNotes returns the notes that belong directly below the pools.
 func PoolNotes(d *Check, style display.Style) []string {

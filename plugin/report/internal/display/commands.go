@@ -63,7 +63,7 @@ func firstWord(text string) string {
 
 // quotedLength returns the length of the quoted command or short code span with which a text begins, or 0.
 func quotedLength(text string, room int) int {
-	if text == "" || !strings.Contains("`'\"", text[:1]) {
+	if text == "" || !strings.ContainsAny(text[:1], "`'\"") {
 		return 0
 	}
 	quoted, _, isClosed := strings.Cut(text[1:], text[:1])
