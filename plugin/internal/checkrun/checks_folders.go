@@ -129,6 +129,9 @@ func (r reader) artifactFolder(files *revision.Tree) folder {
 func (r reader) newFolder(head folderSide) folder {
 	starts := append([]string{head.root}, r.inputs()...)
 	ignored := func(name string) bool {
+		if len(r.Policy.options.Ignore) == 0 {
+			return false // PathWithin would look for links on the way to each file.
+		}
 		for _, start := range starts {
 			if rest, ok := workdir.PathWithin(start, head.displayName(name)); ok && source.Ignored(r.Policy.options.Ignore, rest) {
 				return true

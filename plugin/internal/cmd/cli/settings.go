@@ -86,21 +86,15 @@ func nearestSettingsFile(input string) string {
 		dir = filepath.Dir(dir)
 	}
 
-	nearest, inInputDir := "", ""
-	for current := dir; ; current = filepath.Dir(current) {
+	top, inRepository := realpath.WorkTreeOf(dir)
+	for ; ; dir = filepath.Dir(dir) {
 		for _, base := range settings.FileNames {
-			if name := filepath.Join(current, base); nearest == "" && workdir.IsRegularFile(name) {
-				nearest = workdir.RelativePath(name)
+			if name := filepath.Join(dir, base); workdir.IsRegularFile(name) {
+				return workdir.RelativePath(name)
 			}
 		}
-		if current == dir {
-			inInputDir = nearest
-		}
-		if _, err := os.Lstat(filepath.Join(current, ".git")); err == nil {
-			return nearest
-		}
-		if current == filepath.Dir(current) {
-			return inInputDir
+		if dir == top || !inRepository {
+			return ""
 		}
 	}
 }
