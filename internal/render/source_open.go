@@ -136,6 +136,12 @@ func (src GitSource) isPinned() bool {
 	return !src.Branch && pinnedRef.MatchString(src.Ref)
 }
 
+// MayBeOtherBranch reports whether the ref was not read, and looks like a branch of this repository other than the default one.
+func (r Revision) MayBeOtherBranch() bool {
+	looksPinned := pinnedRef.MatchString(r.Ref) || commitID.MatchString(r.Ref)
+	return !r.Exact && !r.Given && r.Ref != "HEAD" && !looksPinned
+}
+
 var pinnedRef = regexp.MustCompile(`^([0-9a-f]{40,64}$|v?\d+\.\d+\.\d|semver:|sha256:|refs/tags/)`)
 
 var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}$`)

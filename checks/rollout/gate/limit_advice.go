@@ -23,9 +23,25 @@ const maxNamedPools = 5
 
 const wavesAdvice = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md)"
 
-// limitAdvice says how to bring a change within --max-machines. It plans for the worst case, because pools that
-// only may roll would fail the next run.
+// limitAdvice says how to bring a change within --max-machines. For a deletion it first says how to avoid the
+// loss, because an edit such as kustomize's namePrefix deletes objects by accident.
 func (in *Input) limitAdvice() string {
+	deleted := lists.Filter(slices.Collect(in.causedRollouts), isCertainlyDeleted)
+	if slices.ContainsFunc(deleted, deletesCluster) {
+		return "to keep the cluster, restore its objects with their old names and namespace; only if you mean to delete it, " + in.sizeAdvice()
+	}
+	created := in.createdWorkers()
+	for _, r := range deleted {
+		if advice := renameAdvice(r, created); advice != "" {
+			return advice + "; for the removal, " + in.sizeAdvice()
+		}
+	}
+	return in.sizeAdvice()
+}
+
+// sizeAdvice says how to split a change, or which limit it needs. It plans for the worst case, because pools that
+// only may roll would fail the next run.
+func (in *Input) sizeAdvice() string {
 	pools := slices.Collect(in.countedRollouts)
 	limit, worstCase := *in.MaxMachines, in.worstCaseCount()
 	if worstCase.machines <= limit {
@@ -75,7 +91,35 @@ func (in *Input) splitAdvice(pools []rollout.Rollout) string {
 	case slices.ContainsFunc(pools, followsClusterVariable):
 		return "split the change: keep the old value for some pools with variables.overrides in spec.topology.workers, and remove one override in each later change"
 	}
+	return in.sharedEditAdvice(pools)
+}
+
+// sharedEditAdvice is for one edit that reaches several pools, such as that of a chart's default value. It returns
+// "" if they cannot have their own values, as after the upgrade of a controller.
+func (in *Input) sharedEditAdvice(pools []rollout.Rollout) string {
+	const undo = "split the change: undo the shared edit, and make it "
+	_, eachClusterFits := in.postpone(groupByCluster(pools))
+	switch {
+	case slices.ContainsFunc(pools, func(r rollout.Rollout) bool { return r.Upgrade != "" || len(r.Edits()) == 0 }):
+		return ""
+	case len(lists.Filter(pools, followsConfigMap)) == len(pools):
+		return undo + "in a copy of the ConfigMap, to which you move one NodePool at a time"
+	case eachClusterFits:
+		return undo + "for one cluster at a time, for example in that cluster's Helm values or kustomize overlay"
+	case len(lists.Filter(pools, rollsByOwnSpec)) == len(pools):
+		return undo + "for one pool at a time, with a Helm value or kustomize patch for that pool"
+	}
 	return ""
+}
+
+func followsConfigMap(r rollout.Rollout) bool {
+	return r.Kind == "NodePool" && isRolledBy(r, "data.config")
+}
+
+func rollsByOwnSpec(r rollout.Rollout) bool {
+	isStandalone := r.Group != "" || r.Kind == "NodePool"
+	fields := []string{"spec.template.", "spec.version", "spec.machineTemplate.", "spec.kubeadmConfigSpec.", "spec.release."}
+	return isStandalone && slices.ContainsFunc(fields, func(field string) bool { return isRolledBy(r, field) })
 }
 
 // postpone fills the limit with whole groups, in their order, and returns the other pools. fits is false if a
@@ -126,12 +170,20 @@ func followsClusterVariable(r rollout.Rollout) bool {
 }
 
 func isWorkerRolledBy(r rollout.Rollout, field string) bool {
-	return r.Pool != "" && slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return strings.HasPrefix(c.Path, field) })
+	return r.Pool != "" && isRolledBy(r, field)
+}
+
+func isRolledBy(r rollout.Rollout, field string) bool {
+	return slices.ContainsFunc(r.Because, func(c rollout.Cause) bool { return strings.HasPrefix(c.Path, field) })
 }
 
 func groupByCluster(pools []rollout.Rollout) [][]rollout.Rollout {
-	return lists.GroupBy(pools, func(r rollout.Rollout) [3]string { return [3]string{r.Folder, r.Namespace, r.Cluster} })
+	return lists.GroupBy(pools, clusterOf)
 }
+
+type clusterKey struct{ folder, namespace, name string }
+
+func clusterOf(r rollout.Rollout) clusterKey { return clusterKey{r.Folder, r.Namespace, r.Cluster} }
 
 func totalAtMost(pools []rollout.Rollout) int {
 	machines := 0

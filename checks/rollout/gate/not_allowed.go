@@ -17,6 +17,7 @@ var notAllowed = Rule{Meta: model.Meta{
 	Fails:  example("--no-rollout", "v1.32.4", ""),
 	Passes: example("--no-rollout", "v1.32.4", AllowAnnotation+": security release"),
 }, Check: func(in *Input, out *model.Sink) {
+	created := in.createdWorkers()
 	for r := range in.causedRollouts {
 		needsPermission := in.requiresPermission() && r.Replaces()
 		if !needsPermission || in.Permits(r) {
@@ -30,7 +31,11 @@ var notAllowed = Rule{Meta: model.Meta{
 		detail += causeSentence(r)
 
 		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
-		out.Report(in.refusalFinding(r, text, model.Remedy{Text: "revert the change"}))
+		f := in.refusalFinding(r, text, model.Remedy{Text: "revert the change"})
+		if advice := renameAdvice(r, created); advice != "" && in.Approval(r).Opens.IsZero() {
+			f.Fix = model.PrependRemedy(f.Fix, advice)
+		}
+		out.Report(f)
 	}
 }}
 

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -61,6 +62,11 @@ func sourceAdvice(u *target.Unit) string {
 	}
 	if slices.Equal(refsOf(u), refsOf(u.OtherSide)) { // only a URL changes
 		return "if both URLs are this repository, as after a fork, give --source URL=. for each; otherwise run with --fetch"
+	}
+	// Fetching a branch does not help, because the work tree always stands in for it.
+	if slices.ContainsFunc(slices.Concat(u.Revisions, u.OtherSide.Revisions), render.Revision.MayBeOtherBranch) {
+		return "for a branch, check out the old and the new revision into two folders, " + model.CompareRenderedAdvice +
+			", and approve this change if you accept the result; for a tag, fetch it into this clone"
 	}
 	return "fetch that tag or commit into this clone, or run with --fetch or --source"
 }

@@ -18,13 +18,22 @@ var applyOrder = Rule{Meta: model.Meta{
 	Fails:  sample.Update([]string{clusterWithNewWorkerClass, classWithNewWorkerClass}, []string{sample.Cluster{}.YAML(), sample.Classes}),
 	Passes: sample.Update([]string{clusterWithNewWorkerClass, classWithNewWorkerClass}, []string{sample.Cluster{}.YAML(), classWithNewWorkerClass}),
 }, Check: func(change *compare.Change, out *model.Sink) {
+	goesFirst, waits := map[model.Reference]bool{}, map[model.Reference]bool{}
 	for _, o := range change.ApplyOrders() {
+		goesFirst[o.First.Reference()], waits[o.Then.Reference()] = true, true
+	}
+	for _, o := range change.ApplyOrders() {
+		advice := "make two commits: first " + o.First.Kind + " " + o.First.Name + ", then " + o.Then.Kind + " " + o.Then.Name
+		// If a worker class is renamed, the ClusterClass and its Clusters wait for each other.
+		if waits[o.First.Reference()] || goesFirst[o.Then.Reference()] {
+			advice = classMigrationAdvice
+		}
 		v := nearestField(o.Then, o.Field)
 		out.Report(model.Finding{
 			Message: o.First.Kind + " " + o.First.Name + " must be applied before " + o.Then.Kind + " " + o.Then.Name + ", which would otherwise be refused: " + o.Refusal.Message,
 			Object:  o.Then.Ref(), Field: v.Path(), Position: o.Then.At(v),
 			Related: []model.Related{{Position: o.First.At(o.First.Value), Message: "apply this first"}},
-			Fix:     &model.Fix{Description: "make two commits: first " + o.First.Kind + " " + o.First.Name + ", then " + o.Then.Kind + " " + o.Then.Name},
+			Fix:     &model.Fix{Description: advice},
 		})
 	}
 }}

@@ -15,6 +15,12 @@ import (
 // type for that, so a dry run returns only the text.
 var immutableWords = regexp.MustCompile(`(?i)immutable|cannot (change|be (modified|changed|added|removed|disabled))`)
 
+// inUseWords are those with which the webhook refuses to remove a worker class or health check from a ClusterClass.
+const inUseWords = "cannot be deleted because it is used by Cluster"
+
+const classMigrationAdvice = "make three commits, and let each sync: first keep the old entries of the ClusterClass beside any new ones, " +
+	"then move the Clusters off the old entries, and then remove those entries"
+
 // refusalAdvice says how to get an object admitted. It quotes no value but a version, since others may be secret.
 func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 	old := change.Before.Find(r.Object.GroupKind(), r.Object.Namespace, r.Object.Name)
@@ -26,6 +32,8 @@ func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 		return string(change.RefusedOrderRemedy(r.Object))
 	case strings.HasPrefix(r.Field, "spec.kubeadmConfigSpec") && old != nil && old.Follow(r.Field).IsMap() && r.Object.Follow(r.Field).Blank():
 		return "keep at least one setting in " + r.Field + ", such as a default value, because Cluster API refuses to remove the whole section"
+	case strings.Contains(r.Message, inUseWords):
+		return classMigrationAdvice
 	case immutableWords.MatchString(r.Message):
 		return immutableFieldAdvice(r.Object, r.Field)
 	case r.Field == "spec.autoScaling" && r.Object.Find("spec", "replicas").Exists():

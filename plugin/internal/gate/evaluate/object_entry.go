@@ -85,6 +85,13 @@ func (c *objectChange) advice() string {
 	if c.relation == possibleInput {
 		return "supply the missing source with --fetch and its login, or with --source URL=PATH"
 	}
+	if c.action == deleted && c.referrers == currentReferrers {
+		restore := "restore " + c.object().Kind + " " + c.object().Name
+		if c.relation != configuresNodes { // Replacing an AWSCluster, for example, would destroy its network.
+			return restore
+		}
+		return restore + ", or change the references to it in the same commit"
+	}
 	lacksPoolsThatUseIt := c.action == updated && c.mayRollReferrers() && !c.baseShowsAllPools()
 	if lacksPoolsThatUseIt && !c.kappVersioned && c.object().GroupKind() != manifest.Cluster {
 		return "use --base live, or add the Clusters or pools that use this object with --filename" + render.InBaseToo

@@ -49,7 +49,9 @@ func compareNodePools(a, b predict.Change) int {
 func (v *Verdicts) allPools(snapshots ...*model.Snapshot) []rollout.Rollout {
 	out := slices.Clip(v.Rollouts)
 	for _, n := range v.NodePools {
-		out = append(out, *verdict.OfNodePool(n, snapshots...).Rollout)
+		r := *verdict.OfNodePool(n, snapshots...).Rollout
+		r.New = n.Change == "create"
+		out = append(out, r)
 	}
 	return out
 }
