@@ -15,7 +15,7 @@ func autoscalingAnnotations() model.Rule[*Input] {
 				"because the pool stays ready and only its AutoscalingActive condition is False, with the reason AutoscalingAnnotationsInvalid. " +
 				"The Cluster API webhook does not catch most of these mistakes. For example, it accepts a minimum above the maximum.",
 			Fix: "Set the annotations cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size and " +
-				"cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size to integers with 0 <= min <= max, or remove both annotations.",
+				"cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size to quoted integers with 0 <= min <= max, or remove both annotations.",
 			Source: "CAPTF MachinePool role, autoscaling (input)",
 			CEL:    celInvalidSizeRange,
 			Fails:  createExample("pool.yaml", autoscalingAnnotationsExample),
@@ -37,7 +37,7 @@ func checkAutoscalingAnnotations(p *pool, out *model.Sink) {
 	f := p.newFinding(scaling.location, "autoscaling stays off, because the autoscaler annotations are invalid (%s). "+
 		"The Cluster API Terraform provider keeps the pool at a fixed size, and sets the condition AutoscalingActive to False with the reason "+
 		"AutoscalingAnnotationsInvalid", scaling.problem)
-	f.Fix = &model.Fix{Description: "set " + wellknown.AutoscalerMinSizeAnnotation + " and " + wellknown.AutoscalerMaxSizeAnnotation + " to integers with 0 <= min <= max, or remove both"}
+	f.Fix = &model.Fix{Description: "set " + wellknown.AutoscalerMinSizeAnnotation + " and " + wellknown.AutoscalerMaxSizeAnnotation + " to quoted integers with 0 <= min <= max, or remove both"}
 	out.Report(f)
 }
 

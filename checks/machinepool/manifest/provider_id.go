@@ -14,8 +14,8 @@ func providerIDRule() model.Rule[*Input] {
 			Why: "The Cluster API Terraform provider (CAPTF) copies the provider IDs from the outputs of the pool's Terraform module to " +
 				"spec.providerID and spec.providerIDList. The API server accepts only IDs of 1 to 512 characters, and at most 10000 entries in " +
 				"the list. If it rejects the values, Cluster API never learns about the pool's instances.",
-			Fix: "Correct the provider_id and provider_id_list outputs of the Terraform module. If the pool has no scaling group, set the " +
-				"provider_id output to null instead of an empty string.",
+			Fix: "Remove the invalid IDs from the manifest, and let the provider set them. If the values come from " +
+				"the Terraform module, correct its outputs too: without a scaling group, provider_id must be null instead of an empty string.",
 			Source: "CAPTF MachinePool role, provider_id and provider_id_list (output)",
 			Fails:  createExample("pool.yaml", providerIDExample),
 			Passes: createExample("pool.yaml", providerIDExample, `providerID: ""`, `providerIDList:

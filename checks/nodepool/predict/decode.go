@@ -59,7 +59,7 @@ func misplacedKindAdvice(kind, configMap string) string {
 			return "move the " + kind + " to data." + list.key + " of a ConfigMap that spec." + list.field + " lists"
 		}
 	}
-	return "remove the " + kind + " from ConfigMap " + configMap + ", or correct its kind"
+	return "correct the kind if it is misspelled; otherwise remove the " + kind + " from ConfigMap " + configMap
 }
 
 func (t manifestType) problemOf(d document, strict bool) string {

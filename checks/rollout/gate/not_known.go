@@ -49,9 +49,11 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 			outcome := " rolls"
 			if r.GatedScaleDown != nil {
 				outcome = scaleDownSuffix(r.GatedScaleDown)
+			} else if r.How == rollout.Deleted {
+				outcome = " is deleted"
 			}
 			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines)
-			f := in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: "run with --base live to count the machines in the cluster"})
+			f := in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: in.unknownSizeAdvice()})
 			for i := range f.Former {
 				f.Former[i].Rule = notKnownID // The size was unknown to earlier releases too.
 			}

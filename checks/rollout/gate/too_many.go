@@ -148,6 +148,17 @@ func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 	return model.Finding{}, false
 }
 
+// unknownSizeAdvice offers the cluster as the base only if the change deletes no pool. Without an inventory of Flux
+// or Argo CD, a live base shows no deletion, so that run would pass.
+func (in *Input) unknownSizeAdvice() string {
+	for r := range in.countedRollouts {
+		if r.How == rollout.Deleted && r.GatedScaleDown == nil {
+			return "keep " + poolName(r)
+		}
+	}
+	return "run with --base live to count the machines in the cluster"
+}
+
 // possibleExcess reports a change that may exceed the limit through approved or annotated pools
 // whose verdict or size is unknown. The rule rollout/not-known reports such pools without permission.
 func (in *Input) possibleExcess() (model.Finding, bool) {
@@ -166,7 +177,7 @@ func (in *Input) possibleExcess() (model.Finding, bool) {
 		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		if worstCase.hasUnknownSize {
 			f.Message = fmt.Sprintf("the change may exceed --max-machines %d, because the input does not show the size of a pool that may roll", *in.MaxMachines)
-			f.Fix.Description = "run with --base live to count the machines in the cluster, or " + f.Fix.Description
+			f.Fix.Description = in.unknownSizeAdvice() + ", or " + f.Fix.Description
 		}
 
 		return f, true

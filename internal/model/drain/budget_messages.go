@@ -9,8 +9,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 )
 
-const orRelaxBudget = ", or relax the budget if no operator manages it and its application can spare a pod"
-
 // newObstacle reports that the PodDisruptionBudget keeps these pods on their Nodes. problem continues a
 // sentence that begins with the budget's name.
 func (evicted budgetPods) newObstacle(cause Cause, outlook Outlook, problem, fix string) *Obstacle {
@@ -127,7 +125,7 @@ func (f *forecast) usedUpObstacle(evicted budgetPods) *Obstacle {
 	case len(healthyPods(evicted.pods)) == 0:
 		fix += ", or set unhealthyPodEvictionPolicy: AlwaysAllow in the budget"
 	default:
-		fix += orRelaxBudget
+		fix += ", or relax the budget if no operator manages it and its application can spare a pod"
 	}
 
 	o := evicted.newObstacle(BudgetUsedUp, AtRisk, "allows no more evictions, because pod "+enumerate(states), fix)

@@ -68,6 +68,9 @@ func awaitedPodObstacle(p *pod) Obstacle {
 	if value, found := p.Labels[clusterv1.PodDrainLabel]; found {
 		source = "the label " + clusterv1.PodDrainLabel + "=" + value
 		fix = "remove the label from pod " + p.String() + " if it may be interrupted"
+		if isRecreated(p) && !p.RunsToCompletion { // Its replacement would have the label again, and hold the next drain.
+			fix = "remove the label from the pod template of " + workloadName(p) + " if its pods may be interrupted"
+		}
 	}
 
 	o := Obstacle{Cause: PodAwaited, Outlook: AtRisk, Subject: workloadSubject(p), Pods: []*pod{p}}

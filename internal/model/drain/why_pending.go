@@ -41,7 +41,8 @@ func (sim *simulation) whyPending(r *replica, plan *Plan) (reason, fix string) {
 		}
 		return reason + ", which counts cordoned and tainted Nodes", "set nodeTaintsPolicy: Honor or whenUnsatisfiable: ScheduleAnyway in " + workload
 	default:
-		return "fits on no other Node", capacityFix + orRelaxBudget
+		// A relaxed budget would let the drain finish, but leave the application without running pods.
+		return "fits on no other Node", capacityFix
 	}
 }
 

@@ -62,7 +62,7 @@
   note: no `ami.id`, no `imageLookup` field here or in the control plane, and no `eksLookupType` of AL2023
   field: awsLaunchTemplate.ami.eksLookupType
   because: looks up Amazon Linux 2, for which EKS has no image since v1.33
-  remedy: set ami.eksLookupType to AmazonLinux2023 and bootstrap with a NodeadmConfig, or set ami.id
+  remedy: set awsLaunchTemplate.ami.eksLookupType to AmazonLinux2023 and bootstrap with a NodeadmConfig, or set awsLaunchTemplate.ami.id
   source: https://github.com/kubernetes-sigs/cluster-api-provider-aws/blob/v2.11.1/pkg/cloud/services/ec2/ami.go
 
 - <<: *lookup
@@ -77,3 +77,4 @@
     && !self.exists(key, key.startsWith("imageLookup") && self[key] != "")
     && !cluster.spec.exists(key, key.startsWith("imageLookup") && cluster.spec[key] != "")
   field: ami.eksLookupType
+  remedy: set ami.eksLookupType to AmazonLinux2023 in a new AWSMachineTemplate and bootstrap with a NodeadmConfigTemplate, or set ami.id there

@@ -31,11 +31,12 @@
       && [machine, cluster.?spec.orValue({})].all(o, !o.exists(key, key.startsWith("imageLookup") && o[key] != "")))
   certain: scripts == "" && has(cluster.spec)
   because: an EKSConfig runs /etc/eks/bootstrap.sh, which Amazon Linux 2023 does not have
-  remedy: bootstrap with a NodeadmConfig or NodeadmConfigTemplate
+  remedy: bootstrap with a NodeadmConfigTemplate
   source: https://github.com/kubernetes-sigs/cluster-api-provider-aws/issues/5546
 
 - <<: *al2023
   infrastructure: [AWSMachinePool, AWSManagedMachinePool]
+  remedy: bootstrap with a NodeadmConfig
 
 - name: nodeadm
   bootstrap: [NodeadmConfig*]
@@ -46,7 +47,7 @@
       !has(machine.?ami.id) && machine.?ami.eksLookupType.orValue("AmazonLinux") in ["AmazonLinux", "AmazonLinuxGPU"]
       && [machine, cluster.spec].all(o, !o.exists(key, key.startsWith("imageLookup") && o[key] != "")))
   because: a NodeadmConfig needs nodeadm, but the provider looks up Amazon Linux 2, which does not have nodeadm
-  remedy: set ami.eksLookupType to AmazonLinux2023
+  remedy: set ami.eksLookupType to AmazonLinux2023; in an AWSMachinePool, that field is below awsLaunchTemplate
   source: https://github.com/kubernetes-sigs/cluster-api-provider-aws/blob/main/docs/book/src/topics/eks/creating-a-cluster.md
 
 - name: format
@@ -73,7 +74,7 @@
   when: self.format == "ignition" && infrastructure.?ignition.storageType.orValue("") in ["", "ClusterObjectStore"] && !has(cluster.spec.s3Bucket)
   certain: "true"
   because: the AWS provider stores the data for Ignition in S3, but the AWSCluster has no s3Bucket
-  remedy: set s3Bucket in the AWSCluster, or ignition.storageType to UnencryptedUserData in the machine template
+  remedy: set s3Bucket in the AWSCluster, or ignition.storageType to UnencryptedUserData in a new machine template
   source: https://github.com/kubernetes-sigs/cluster-api-provider-aws/blob/main/controllers/awsmachine_controller.go
 
 - name: Jinja
@@ -307,7 +308,7 @@
   when: name != "" && !scripts.contains("name:" + name + "-azure-json")
   before: name != "" && scripts.contains("name:" + name + "-azure-json")
   because: the configuration still reads the azure.json Secret of the old AzureMachineTemplate, which is deleted with that template
-  remedy: read the Secret that is named after the new template, or keep the old template
+  remedy: under `files`, read the Secret NAME-azure-json, where NAME is the name of the new AzureMachineTemplate
   source: https://github.com/kubernetes-sigs/cluster-api-provider-azure/issues/1268
 
 # Settings of the kubelet that do not go together. Where a row needs a setting to be absent,
@@ -337,7 +338,7 @@
   flags: [image-gc-high-threshold]
   when: int(value) <= 80 && !("image-gc-low-threshold" in flags.kubelet)
   because: the kubelet needs {flag} to be above the low threshold, which defaults to 80
-  remedy: set the low threshold too
+  remedy: set --image-gc-low-threshold or imageGCLowThresholdPercent to a value below {flag}
   source: *kubelet
 
 - component: kubelet
@@ -372,13 +373,14 @@
   kubernetes: [">= 1.29.0, < 1.30.0"]
   when: duration(value) != duration("0s") && !flags.kubelet[?"feature-gates"].orValue("").matches("ImageMaximumGCAge|AllAlpha")
   because: at this version the kubelet refuses {flag} unless its feature gate is on
-  remedy: turn the feature gate on, or remove the field until the gate is on by default
+  remedy: turn on the kubelet's feature gate ImageMaximumGCAge, or remove the field until v1.30
   source: *kubelet
 
 - <<: *gated
   flags: [crashLoopBackOff]
   kubernetes: [">= 1.32.0, < 1.35.0"]
   when: value != "" && !flags.kubelet[?"feature-gates"].orValue("").matches("KubeletCrashLoopBackOffMax=true|AllAlpha")
+  remedy: turn on the kubelet's feature gate KubeletCrashLoopBackOffMax, or remove the field until v1.35
 
 - bootstrap: [Kubeadm*, KThrees*, RKE2*]
   component: kubelet

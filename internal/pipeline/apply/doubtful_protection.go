@@ -97,4 +97,11 @@ func unreadableField(o *render.Object, fields ...string) string {
 	return ""
 }
 
-const doubtfulProtectionRemedy = "to keep the machines, annotate the object in the cluster so that it is not pruned, and confirm that with --base live"
+// doubtfulProtectionRemedy advises no commit, because a protection in git may not reach the object.
+func doubtfulProtectionRemedy(o *Outcome) string {
+	how := "so that it is not pruned"
+	if annotation := safeguardOf(o).annotation; annotation != "" {
+		how = "with `" + annotation + "`"
+	}
+	return "to keep the machines, annotate the object in the cluster " + how + ", and confirm that with --base live"
+}

@@ -22,7 +22,7 @@ func (options Options) decideRemoval(o *Outcome) {
 	if o.Action == MayDelete { // a download of the missing part may settle it
 		o.DeletionRemedy = remedyForNewGap(o.RenderedInBase[0].Unit)
 		if o.Why == options.doubtAboutProtection(o.RenderedInBase[0].Unit, o.Old[0]) {
-			o.DeletionRemedy = doubtfulProtectionRemedy
+			o.DeletionRemedy = doubtfulProtectionRemedy(o)
 		}
 	}
 	if o.Action == Keep {

@@ -129,10 +129,14 @@ func firstUpgradeHook(cluster *model.Object) string {
 }
 
 // pendingChangesNote says that earlier changes may be pending on a resumed pool.
-func pendingChangesNote(reason wording.Reason) model.NotEvaluated {
+func (m *assessment) pendingChangesNote(reason wording.Reason) model.NotEvaluated {
+	how := "use --base live to see whether the pool has outdated machines"
+	if m.Base.Proves() { // The base is the cluster already.
+		how = "look for outdated machines with `kubectl rollout-pin explain -A`"
+	}
 	return model.NotEvaluated{
 		ID: "machines", Because: reason.String() + ", and the base does not show whether earlier changes are pending",
-		How: "run `kubectl rollout-pin explain` against the cluster to list outdated machines",
+		How: how,
 	}
 }
 

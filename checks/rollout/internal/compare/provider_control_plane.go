@@ -29,7 +29,7 @@ func (m *assessment) compareControlPlane(p *pool) outcome {
 			result = result.affecting(outdated.count)
 		}
 	case !outdated.allKnown:
-		result = result.inDoubt(pendingChangesNote(resumeReason))
+		result = result.inDoubt(m.pendingChangesNote(resumeReason))
 	}
 	return result
 }

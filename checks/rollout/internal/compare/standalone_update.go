@@ -84,7 +84,7 @@ func (m *assessment) hiddenRiskNote(p *pool, change *standaloneChange) (model.No
 	// Ending a pause or OnDelete lets earlier edits roll out, which only the existing machines can show.
 	machinesUnseen := hasMachines(p.new) && len(change.observed.MachineSets)+len(change.observed.Machines) == 0
 	if reason := m.standaloneResumeReason(p); !reason.IsZero() && machinesUnseen {
-		return pendingChangesNote(reason), true
+		return m.pendingChangesNote(reason), true
 	}
 	return model.NotEvaluated{}, false
 }

@@ -145,7 +145,7 @@ func (t *topology) outcomeWithoutReplacingEdit(p *pool, comparison generatedComp
 	result := unchanged()
 	result.editsNewMachines = comparison.providerObjectsDiffer
 	if reason := t.resumeReason(p); !reason.IsZero() {
-		result = unknown(pendingChangesNote(reason))
+		result = unknown(t.assessment.pendingChangesNote(reason))
 	}
 	if isScheduledForLater := !comparison.due.IsZero(); isScheduledForLater {
 		return t.withCausesAndSchedule(result, p, comparison)

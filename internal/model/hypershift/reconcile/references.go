@@ -22,6 +22,8 @@ func (in Input) referenceStops() []Stop {
 		advice := "store the content of " + object + " under the key " + ref.required.key
 		if problem == doesNotExist {
 			advice = "create " + object + " in the pool's namespace, or correct the name in " + ref.fieldName
+		} else if ref.required.step == Tuning {
+			advice += " if it is a Tuned or PerformanceProfile; otherwise list the ConfigMap in spec.config instead"
 		}
 		stops = append(stops, Stop{Step: ref.required.step, At: ref.at, Message: fmt.Sprintf("%s of %s %s", object, ref.fieldName, problem), Advice: advice})
 	}

@@ -52,6 +52,8 @@ func ManagesMachines(pool *model.Object) bool {
 	return platform.Find("type").Text() != "None" && platform.Find("ibmcloud", "providerType").Text() != "UPI"
 }
 
+const addRollingUpdate = "add rollingUpdate: {maxSurge: 1, maxUnavailable: 0} beside the strategy"
+
 func (in Input) managementStops() []Stop {
 	management := in.Pool.Get("spec", "management")
 	if poolspec.OwnStrategy(in.Pool).InPlace() {
@@ -63,9 +65,13 @@ func (in Input) managementStops() []Stop {
 	strategy := replace.Get("strategy")
 	switch {
 	case replace.IsMap() && !strategy.Present():
-		return []Stop{{Management, replace, "spec.management.replace requires a strategy", "set spec.management.replace.strategy to RollingUpdate"}}
+		advice := "set spec.management.replace.strategy to RollingUpdate"
+		if !replace.Get("rollingUpdate").Exists() {
+			advice += ", and " + addRollingUpdate
+		}
+		return []Stop{{Management, replace, "spec.management.replace requires a strategy", advice}}
 	case strategy.Text() == "RollingUpdate" && !replace.Get("rollingUpdate").Exists():
-		return []Stop{{Management, strategy, "strategy RollingUpdate requires spec.management.replace.rollingUpdate", "add rollingUpdate: {maxSurge: 1, maxUnavailable: 0} beside the strategy"}}
+		return []Stop{{Management, strategy, "strategy RollingUpdate requires spec.management.replace.rollingUpdate", addRollingUpdate}}
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func (f *Flags) Validate() error {
 		return fmt.Errorf("--max-machines %d: give 0 or more", f.maxMachines)
 	}
 	if f.renderInput.Prune && f.Base.Kind() == cli.BaseLive {
-		return errors.New("--prune needs --base FILE or --base-ref: a live cluster also has objects from other sources, which would all count as deleted; leave out --prune to compare with the cluster")
+		return errors.New("--prune needs --base FILE or --base-ref: a live cluster also has objects from other sources, which would all count as deleted; leave out --prune to compare with the cluster, and check deletions in a second run with --prune and the old manifests")
 	}
 	if !f.Input.FromFiles() {
 		return errors.New("nothing to compare: use --base-ref origin/main for the changes of this repository, or name manifests with --filename or --kustomize")
