@@ -124,6 +124,9 @@ func (c *Change) mayUpgradeFluxOrArgoCD() bool {
 	}
 	for _, u := range c.Units.Head {
 		if u.OtherSide == nil {
+			if render.MayInstallTool(u.Unit) {
+				return true // It may replace an older installation that had another name.
+			}
 			continue
 		}
 		hasOtherInputs := u.Changed() || u.PossibleInputsDigest != u.OtherSide.PossibleInputsDigest

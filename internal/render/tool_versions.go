@@ -107,10 +107,15 @@ func NamesToolImage(text []byte) bool {
 // MaySetToolImage reports whether a unit may install Argo CD or helm-controller, and the change edits one of
 // its parameters. For example, a kustomize replacement may take the image's tag from versions.env.
 func MaySetToolImage(base, head *Unit) bool {
-	if base.node == nil || head.node == nil || !parametersDiffer(base.node, head.node) {
+	return base.node != nil && head.node != nil && parametersDiffer(base.node, head.node) && MayInstallTool(head)
+}
+
+// MayInstallTool reports whether the files of a unit name Argo CD or helm-controller. It is only for units
+// of the head, because a partial clone may lack old files, such as large pictures.
+func MayInstallTool(head *Unit) bool {
+	if head.node == nil {
 		return false
 	}
-	// Only the head is read, because a partial clone may lack old files, such as large pictures.
 	g := head.node.Graph
 	return slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
 		return OncePerGraph(g, namesToolKey(name), func() bool {

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -134,5 +135,54 @@ spec:
 
 			assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls), "switches between Helm 3 and Helm 4")
 		})
+	}
+}
+
+func TestAnUpgradeOfFluxThatAHelmReleaseInstalls(t *testing.T) {
+	release := func(name, chart, rest string) string {
+		return fmt.Sprintf(`apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: %s, namespace: default}
+spec:
+  serviceAccountName: helm-controller
+  chart: {spec: {chart: ./%s, sourceRef: {kind: GitRepository, name: fleet}}}
+  %s
+`, name, chart, rest)
+	}
+	const instance = `apiVersion: fluxcd.controlplane.io/v1
+kind: FluxInstance
+metadata: {name: flux}
+spec: {distribution: {version: "{{ .Values.version }}"}}
+`
+	deployment := installed("helm-controller", `"ghcr.io/fluxcd/helm-controller:{{ .Values.version }}"`)["install/helm-controller.yaml"]
+
+	for kind, flux := range map[string]struct{ template, withHelm3, withHelm4 string }{
+		"Deployment":   {deployment, "{version: v1.4.5}", "{version: v1.6.0}"},
+		"FluxInstance": {instance, "{version: 2.7.x}", "{version: 2.9.x}"},
+	} {
+		older := release("flux", "flux", "values: "+flux.withHelm3)
+		newer := release("flux", "flux", "values: "+flux.withHelm4)
+
+		for name, c := range map[string]struct{ base, change edits }{
+			"other values": {edits{"install/flux.yaml": older}, edits{"install/flux.yaml": newer}},
+			"another release": {
+				edits{"install/flux.yaml": older},
+				edits{"install/flux.yaml": "", "install/next.yaml": release("next", "flux", "values: "+flux.withHelm4)},
+			},
+			"a deleted patch": {
+				edits{"install/flux.yaml": newer, "install/hold.yaml": older, "install/kustomization.yaml": listing("flux.yaml") + "patches: [{path: hold.yaml}]\n"},
+				edits{"install/hold.yaml": "", "install/kustomization.yaml": listing("flux.yaml")},
+			},
+		} {
+			t.Run(kind+"/"+name, func(t *testing.T) {
+				enterHistory(t, c.base.and(chartWith("flux", flux.template)).and(chartWith("shop", hashedPool)).and(edits{
+					"shop.yaml":        release("shop", "shop", ""),
+					"shop/values.yaml": "machine: {size: large, disk: null}\ndeletion: {}\n",
+				}))
+				c.change.write(t)
+
+				assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls), "switches between Helm 3 and Helm 4")
+			})
+		}
 	}
 }
