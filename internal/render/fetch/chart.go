@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // Chart returns the archive of a chart in an HTTP repository or an OCI registry. name is
@@ -27,6 +28,10 @@ func (c *Client) chart(ctx context.Context, ref chartRef) ([]byte, error) {
 
 	helm.SilenceLog()
 	r := ref.request()
+	if _, isLocal := c.localCopyOfChart(ref); isLocal && revision.LineEndsOf(ctx).AsOnDisk {
+		data, err := c.localOrRemoteChart(ctx, ref) // c.contents has the line endings that git stores.
+		return data, r.wrap(err)
+	}
 	data, err := c.contents.get(r, func() ([]byte, error) { return c.localOrRemoteChart(ctx, ref) })
 	return data, r.wrap(err)
 }

@@ -141,7 +141,7 @@ func packageFolder(ctx context.Context, dir string) ([]byte, error) {
 		return nil, err
 	}
 	root := filepath.VolumeName(dir) + string(filepath.Separator)
-	loaded, err := helm.Load(ctx, os.DirFS(root), filepath.ToSlash(strings.TrimPrefix(dir, root)), nil)
+	loaded, err := helm.Load(ctx, newLocalFiles(ctx, root), filepath.ToSlash(strings.TrimPrefix(dir, root)), nil)
 	if err != nil {
 		return nil, err
 	}

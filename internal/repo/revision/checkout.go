@@ -10,10 +10,7 @@ import (
 // Checkout is like Directory, but its files have the line endings that a commit would store. Unlike WorkTree,
 // it has the files that git ignores, and starts git only when it reads a file with CRLF.
 func Checkout(ctx context.Context, dir string) *Tree {
-	lineEnds, given := ctx.Value(lineEndsKey{}).(*LineEnds)
-	if !given {
-		lineEnds = new(LineEnds)
-	}
+	lineEnds := LineEndsOf(ctx)
 	if lineEnds.AsOnDisk {
 		return Directory(dir)
 	}
@@ -54,4 +51,21 @@ type lineEndsKey struct{}
 // WithLineEnds applies l to every Checkout of the returned context.
 func WithLineEnds(ctx context.Context, l *LineEnds) context.Context {
 	return context.WithValue(ctx, lineEndsKey{}, l)
+}
+
+// WithCommittedLineEnds returns a context in which Checkout converts line endings, and records that it did.
+func WithCommittedLineEnds(ctx context.Context) context.Context {
+	l := LineEndsOf(ctx)
+	if l.AsOnDisk {
+		l = new(LineEnds)
+	}
+	return WithLineEnds(ctx, l)
+}
+
+// LineEndsOf returns the LineEnds of a context, or else new ones.
+func LineEndsOf(ctx context.Context) *LineEnds {
+	if l, ok := ctx.Value(lineEndsKey{}).(*LineEnds); ok {
+		return l
+	}
+	return new(LineEnds)
 }

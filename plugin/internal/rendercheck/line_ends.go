@@ -11,8 +11,10 @@ import (
 // AcceptLineEndsOnDisk updates the stored digests in c if they describe the same chart with the line endings
 // on disk. With `*.ps1 text eol=crlf`, releases up to v0.15.0 pinned such digests even on Linux. Demanding a new
 // version for them would replace machines.
+//
+// The head of c must have been read with ctx, which comes from revision.WithCommittedLineEnds.
 func (r Reader) AcceptLineEndsOnDisk(ctx context.Context, name string, pin *render.Pin, c *render.Comparison) {
-	if pin.Spec.Chart == nil || c.Verdict() != render.MissingBump {
+	if pin.Spec.Chart == nil || !revision.LineEndsOf(ctx).WereConverted() || c.Verdict() != render.MissingBump {
 		return
 	}
 	onDisk, err := r.WithoutFlags().PinnedSide(revision.WithLineEnds(ctx, &revision.LineEnds{AsOnDisk: true}), name, pin)

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
 
 // Checkout is the repository before (base) or after (head) a change.
@@ -25,6 +26,8 @@ type Checkout struct {
 //
 // A change cannot escape by deleting a pin, or by pointing it at another chart: the old pin is then checked too.
 func Pins(ctx context.Context, head, base Checkout) (Result, error) {
+	// A pin from Linux must also match while check tries the line endings on disk for an old approval.
+	ctx = revision.WithCommittedLineEnds(ctx)
 	unmatchedBasePins, basePinErrors := loadBasePins(ctx, base.Pins)
 
 	var out Result

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 )
@@ -97,6 +98,7 @@ func (o *renderCheckOptions) Validate() error {
 
 // Run compares and reports.
 func (o *renderCheckOptions) Run(ctx context.Context) error {
+	ctx = revision.WithCommittedLineEnds(ctx)
 	pin, c, err := o.compareWithPin(ctx)
 	if err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -44,6 +45,7 @@ record such a change anyway, give a reason with --allow-unbumped.`,
 
 // Run stores the current version and digests in the pin file, or reports why it must not.
 func (o *renderPinOptions) Run(ctx context.Context) error {
+	ctx = revision.WithCommittedLineEnds(ctx)
 	pin, c, err := o.compareWithPin(ctx)
 	if err != nil {
 		return err
