@@ -55,7 +55,7 @@ test_go() {
   echo "==> Tests that need only Go"
   pin_times_of_repository
   local packages
-  packages=$(go list ./... | grep -vxF "$(go list "${server_packages[@]}" $(packages_with_only_integration_tests))")
+  packages=$(go list ./... | grep -vxF $(go list -f '-e {{.ImportPath}}' "${server_packages[@]}" $(packages_with_only_integration_tests)))
   ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 30m -skip '^TestIntegration' "$@" $packages
 }
 
@@ -87,7 +87,7 @@ digest_of_inputs() { # digest_of_inputs MODULE
   done
   # A file that was deleted but is still in git's index gives an error, which changes the digest too.
   { list_files . ':!*_test.go' ':!*/testdata/*' ':!hack/*.go' ':!docs' ':!*README.md' ':!CONTRIBUTING.md' && list_files "${named[@]}"; } |
-    { xargs -0 sha256sum 2>&1 || true; } | sha256sum | cut -c1-32
+    { xargs -0 cksum 2>&1 || true; } | git hash-object --stdin
 }
 
 test_module() { # test_module MODULE [FLAG...]

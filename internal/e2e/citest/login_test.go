@@ -53,7 +53,7 @@ func editPrivateAddOns(t *testing.T, sources ...string) (j *job, host string) {
 	j = newJob(t, release(t))
 	require.NoError(t, os.WriteFile(filepath.Join(j.dir, "clusters", "addons.yaml"), applications, 0o600))
 	j.must("git add .; git commit -qm addons; git update-ref refs/remotes/origin/main HEAD")
-	j.must("sed -i s/small/large/ clusters/addons.yaml; git commit -qam large")
+	j.must("sed -i.old s/small/large/ clusters/addons.yaml; rm clusters/addons.yaml.old; git commit -qam large")
 	return j, host
 }
 

@@ -39,7 +39,7 @@ func Kustomize(t testing.TB) string {
 }
 
 // basicPrograms are those that a clone and its Makefile need anyway.
-var basicPrograms = []string{"git", "bash", "sha256sum"}
+var basicPrograms = []string{"git", "bash"}
 
 // Program returns a program of the system, for example chromium or podman.
 func Program(t testing.TB, name string) string {

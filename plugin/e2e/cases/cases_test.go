@@ -95,7 +95,7 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		command := prepareRun(t, dir, c, r)
 		a, err := r.execute(t, command)
 		if err == nil {
-			err = r.judge(a)
+			err = r.judgeOn(runtime.GOOS, a)
 		}
 		if err == nil && r.fitsWorker() && c.Git && sweep.Includes(t) {
 			err = agreesWithChangedOnly(command, a)

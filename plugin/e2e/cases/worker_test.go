@@ -63,6 +63,10 @@ func serve(in io.Reader, out io.Writer) error {
 		} else {
 			run()
 		}
+		// Windows cannot remove a folder while it is the working directory of a process.
+		if err := os.Chdir(os.TempDir()); err != nil {
+			return err
+		}
 		if err := answers.Encode(answer{code, stdout.Bytes(), stderr.Bytes()}); err != nil {
 			return err
 		}
