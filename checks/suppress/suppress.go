@@ -71,7 +71,8 @@ func (s Selector) matches(ref *model.ObjectRef, o *model.Object) bool {
 
 // matches reports whether the entry covers a finding about o.
 func (i Ignore) matches(f *model.Finding, o *model.Object) bool {
-	return matchesRule(i.Rule, f.Rule) && model.MatchesWildcard(i.Subject, f.Subject) && model.MatchesWildcard(i.File, f.File) && i.Object.matches(f.Object, o)
+	namesFile := model.MatchesWildcard(i.File, f.File) || f.FormerFile != "" && model.MatchesWildcard(i.File, f.FormerFile)
+	return matchesRule(i.Rule, f.Rule) && model.MatchesWildcard(i.Subject, f.Subject) && namesFile && i.Object.matches(f.Object, o)
 }
 
 // expired reports whether the last valid day is over.

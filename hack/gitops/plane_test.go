@@ -81,16 +81,13 @@ func startPlane(t *testing.T, crdFolders ...string) *plane {
 	out, err := buildProgram()
 	require.NoError(t, err, "%s", out)
 
-	env := &envtest.Environment{
-		BinaryAssetsDirectory: dir, CRDs: crds(), CRDDirectoryPaths: crdFolders,
-		ControlPlaneStartTimeout: 5 * time.Minute, CRDInstallOptions: envtest.CRDInstallOptions{MaxTime: 5 * time.Minute},
-		ControlPlaneStopTimeout: 5 * time.Minute, // it may hold a large fleet
+	env := newEnvironment(dir, crdFolders)
+	if p.cfg, err = env.Start(); err != nil {
+		// Another process may have taken a port, and envtest retries only with the same ones.
+		t.Log(err, env.Stop())
+		env = newEnvironment(dir, crdFolders)
+		p.cfg, err = env.Start()
 	}
-	// Pods get their token from the admission plugin that envtest leaves out.
-	env.ControlPlane.GetAPIServer().Configure().Disable("disable-admission-plugins")
-	// Without a default route the server cannot choose an address.
-	env.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
-	p.cfg, err = env.Start()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, env.Stop()) })
 	p.client = kubernetes.NewForConfigOrDie(p.cfg)
@@ -106,6 +103,19 @@ func startPlane(t *testing.T, crdFolders ...string) *plane {
 	p.run(t, "", p.kubectl, "create", "namespace", namespace)
 	p.kubelet = startKubelet(t, p)
 	return p
+}
+
+func newEnvironment(dir string, crdFolders []string) *envtest.Environment {
+	env := &envtest.Environment{
+		BinaryAssetsDirectory: dir, CRDs: crds(), CRDDirectoryPaths: crdFolders,
+		ControlPlaneStartTimeout: 5 * time.Minute, CRDInstallOptions: envtest.CRDInstallOptions{MaxTime: 5 * time.Minute},
+		ControlPlaneStopTimeout: 5 * time.Minute, // it may hold a large fleet
+	}
+	// Pods get their token from the admission plugin that envtest leaves out.
+	env.ControlPlane.GetAPIServer().Configure().Disable("disable-admission-plugins")
+	// Without a default route the server cannot choose an address.
+	env.ControlPlane.GetAPIServer().Configure().Set("advertise-address", "127.0.0.1").Set("endpoint-reconciler-type", "none")
+	return env
 }
 
 // startControllers runs the controllers of Kubernetes that Jobs need.

@@ -70,6 +70,9 @@ type Finding struct {
 	// Former are the findings that releases up to v0.12.0 reported in place of this one. A baseline of theirs
 	// accepts this finding if it has all of them.
 	Former []FormerFinding `json:"-"`
+	// FormerFile is the file at which earlier releases reported the finding, if that may differ from File. Users'
+	// ignore entries may name it.
+	FormerFile string `json:"-"`
 	// NoWorseThanBase is true if the rule has measured the fault in the base too, and it has not grown. The
 	// messages cannot show that for a pool that moves from five minor versions behind to four.
 	NoWorseThanBase bool `json:"-"`

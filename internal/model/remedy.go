@@ -40,6 +40,8 @@ const (
 	ReviewAdvice = "review the change and approve it with `kubectl rollout-pin approve`"
 	// CompareRenderedAdvice follows the advice to render both revisions. Without --prune, a removed pool would pass.
 	CompareRenderedAdvice = "run `check -f NEW --base OLD --prune` with the same gate flags"
+	// RealValuesAdvice is for values that only the cluster has. They may be secret, so they must stay out of git.
+	RealValuesAdvice = "render both revisions with their real values, and " + CompareRenderedAdvice
 	// RenderAdvice is for manifests that only the user's own tools can render.
 	RenderAdvice = "render both revisions yourself, and " + CompareRenderedAdvice
 )

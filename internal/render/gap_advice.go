@@ -53,12 +53,13 @@ func (a *Advice) withdrawUnrelated(note string) {
 
 // The remedies that several gaps share.
 const (
-	ReviewIt = model.ReviewAdvice
-	RenderIt = model.RenderAdvice
-	// RenderWithRealValues is for values that only the cluster has. They may be secret, so they must stay out of git.
-	RenderWithRealValues = "render both revisions with their real values, and " + model.CompareRenderedAdvice
+	ReviewIt             = model.ReviewAdvice
+	RenderIt             = model.RenderAdvice
+	RenderWithRealValues = model.RealValuesAdvice
 	// MergeItFirst is for a part that only the base cannot render, as when the change adds a missing HelmRepository.
 	MergeItFirst = "approve and merge what the base lacks first, in a separate change without other edits, so that later changes can be compared"
+	// CloneHistory is for a repair whose base does not build, in a clone that lacks the last commit that did.
+	CloneHistory = "clone with full history (fetch-depth: 0, GIT_DEPTH: 0) and without --filter, and run the check there"
 	// InBaseToo follows the advice to add a manifest. Added by the change alone, it leaves the base unknown.
 	InBaseToo = " (the base needs that too, so merge it first, in a separate change)"
 	// DownloadIt is for a part that was not downloaded because --unrelated names it.

@@ -41,6 +41,8 @@ func BrokenGap(err *manifest.Error) Gap {
 type RemoteError struct {
 	// What says what is missing. Name is the chart or URL, as --unrelated would name it.
 	What, Name string
+	// URL is the address for which --source takes a local copy. It is empty if no copy can stand in.
+	URL string
 	// Detail becomes Gap.Detail.
 	Detail string
 	// Remedy, if set, replaces the advice about downloads.
@@ -71,13 +73,20 @@ func (e *RemoteError) advice() string {
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):
 		return "add that version to the folder that --source names (in a git clone, fetch the tags), or run with --fetch"
 	case downloadsAreOff:
-		return "run with --fetch to download what is missing, or give a local copy with --source URL=PATH"
+		return "run with --fetch to download what is missing" + e.orLocalCopy()
 	case errors.Is(e.Err, fetch.ErrHostNotAllowed):
 		return "allow the host with --fetch-allow"
 	case fetch.IsOutage(e.Err):
-		return "run the job again when the server is available, or give a local copy with --source URL=PATH"
+		return "run the job again when the server is available" + e.orLocalCopy()
 	}
-	return "check the URL, version and credentials of the download, or give a local copy with --source URL=PATH"
+	return "check the URL, version and credentials of the download" + e.orLocalCopy()
+}
+
+func (e *RemoteError) orLocalCopy() string {
+	if e.URL == "" {
+		return ""
+	}
+	return ", or give a local copy with " + fetch.SourceFlag(e.URL)
 }
 
 // UnavailableGap describes a source or chart that could not be downloaded.

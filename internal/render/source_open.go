@@ -64,7 +64,7 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 
 	t, err := r.downloadOtherRepository(src)
 	if err != nil {
-		missing := &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, Err: err}
+		missing := &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, URL: src.URL, Err: err}
 		if mayBeOwn {
 			if folder := g.unnamedRootOf(r.useOf(neededPath)); folder != "" {
 				missing.Remedy = "run with -f " + g.Display(folder) + " if that folder is the root of the source; otherwise " + missing.advice()

@@ -60,7 +60,11 @@ func sourceAdvice(u *target.Unit) string {
 	refsOf := func(side *target.Unit) []string {
 		return lists.SortedUnique(lists.Map(side.Revisions, func(r render.Revision) string { return r.Ref }))
 	}
+	lacksURL := func(r render.Revision) bool { return r.URL == "" }
 	if slices.Equal(refsOf(u), refsOf(u.OtherSide)) { // only a URL changes
+		if slices.ContainsFunc(slices.Concat(u.Revisions, u.OtherSide.Revisions), lacksURL) {
+			return render.RenderIt // Both --source and --fetch need a URL.
+		}
 		return "if both URLs are this repository, as after a fork, give --source URL=. for each; otherwise run with --fetch"
 	}
 	// Fetching a branch does not help, because the work tree always stands in for it.

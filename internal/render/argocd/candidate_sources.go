@@ -108,7 +108,7 @@ func (c candidate) sourceOutput() render.SourceOutput {
 
 	out := render.SourceOutput{
 		IsBuilt: !slices.ContainsFunc(rendered.Gaps, func(gap render.Gap) bool { return gap.StopsBuild() || gap.Cause.Fails() }),
-		IsExact: isPlainFolder || len(rendered.Gaps) == 0 && !c.hasUnknownOption && !hasUnknownValues && !c.chartMayTestCluster(),
+		IsExact: isPlainFolder || len(rendered.Gaps) == 0 && !c.hasUnknownOption && !hasUnknownValues && !c.chartOutputMayVary(),
 	}
 	out.IsExact = out.IsExact && !c.mayDifferByCluster()
 	addHome := func(name string, isAssumed bool) {
@@ -117,8 +117,8 @@ func (c candidate) sourceOutput() render.SourceOutput {
 	for _, o := range syncedObjects(slices.Clone(rendered.Objects)) {
 		own := o.Find("metadata", "namespace").Text()
 		object := render.SourceObject{Object: o, NameGlob: appset.NameGlob(o.Link().Name), NamespaceGlob: appset.NameGlob(cmp.Or(own, destination))}
-		if destination == "" && !isPlainFolder && manifest.IsNamespace(o.GroupKind()) && o.Name == cmp.Or(c.build.Graph.Namespace, "default") {
-			object.NameGlob = "*" // Without a destination, .Release.Namespace depends on where Argo CD runs.
+		if destination == "" && !isPlainFolder && manifest.IsNamespace(o.GroupKind()) && o.Name == "default" {
+			object.NameGlob = "*" // That is our .Release.Namespace, whereas the real one depends on where Argo CD runs.
 		}
 		out.Objects = append(out.Objects, object)
 
@@ -153,9 +153,9 @@ var (
 	buildVariable = regexp.MustCompile(`\$\{?(ARGOCD|KUBE)_`)
 )
 
-// chartMayTestCluster reports whether a chart without unknown values can still tell clusters apart, as with
-// {{ if hasPrefix "hub" .Release.Name }}. A template can also test what a named template or a value prints.
-func (c candidate) chartMayTestCluster() bool {
+// chartOutputMayVary reports whether a chart without unknown values can still differ by cluster or by sync, as
+// with {{ if hasPrefix "hub" .Release.Name }}. A template can also test what a named template or a value prints.
+func (c candidate) chartOutputMayVary() bool {
 	loaded, err := c.helmChart().Load()
 	if err != nil || buildVariable.MatchString(c.build.helmOptions) {
 		return true

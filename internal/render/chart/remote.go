@@ -64,7 +64,7 @@ func FromArtifact(r *render.Recipe, a fetch.Artifact) *Chart {
 	return fromArchive(g, manifest.Hash("artifact", a.URL, a.Version, a.TagFilter, a.MediaType), func(ctx context.Context) ([]byte, error) {
 		archive, err := render.GetArtifact(ctx, g, a)
 		if err != nil {
-			return nil, &render.RemoteError{What: "its chart is remote", Detail: chartTitle(a.URL, "", a.Version), Err: err}
+			return nil, &render.RemoteError{What: "its chart is remote", Detail: chartTitle(a.URL, "", a.Version), URL: a.URL, Err: err}
 		}
 		return archive, nil
 	})
@@ -115,11 +115,11 @@ func fromArchive(g *render.Graph, id string, getArchive func(context.Context) ([
 // download returns the archive of a chart. what begins the message of an error.
 func download(ctx context.Context, g *render.Graph, what, url, name, version string) ([]byte, error) {
 	if g.Remote == nil {
-		return nil, &render.RemoteError{What: what, Name: name, Err: fetch.ErrDisabled}
+		return nil, &render.RemoteError{What: what, Name: name, URL: url, Err: fetch.ErrDisabled}
 	}
 	archive, err := g.Remote.Chart(ctx, url, name, version)
 	if err != nil {
-		return nil, &render.RemoteError{What: what, Name: name, Err: err}
+		return nil, &render.RemoteError{What: what, Name: name, URL: url, Err: err}
 	}
 	return archive, nil
 }

@@ -73,6 +73,17 @@ func NormalizeURL(rawURL string) string {
 	return strings.TrimSuffix(strings.TrimRight(key, "/"), ".git")
 }
 
+// plainURL needs no quotes in a shell. No part of it is long enough for the token that some hosts take in the path.
+var plainURL = regexp.MustCompile(`^\w{1,15}([-.:/@]+\w{1,15})*/?$`)
+
+// SourceFlag returns the flag that gives a local copy of a URL, for advice. It names the URL if that is safe.
+func SourceFlag(rawURL string) string {
+	if shown := withoutCredentials(rawURL); plainURL.MatchString(shown) && NormalizeURL(shown) == NormalizeURL(rawURL) {
+		return "--source " + shown + "=PATH"
+	}
+	return "--source URL=PATH"
+}
+
 // withoutCredentials also drops queries, which hold the signatures of storage URLs.
 func withoutCredentials(text string) string {
 	return query.ReplaceAllString(userInfo.ReplaceAllString(text, "$1$2"), "")

@@ -61,7 +61,7 @@ func downloadManifests(g *render.Graph, o kustomize.Omission) ([]byte, error) {
 		err = errors.New("it contains no Kubernetes objects")
 	}
 	if err != nil {
-		return nil, &render.RemoteError{What: o.Reason.String(), Name: o.Name, Err: err}
+		return nil, &render.RemoteError{What: o.Reason.String(), Name: o.Name, URL: o.URL, Err: err}
 	}
 	return text, nil
 }
@@ -71,7 +71,7 @@ func remoteBaseError(o kustomize.Omission, cause error) error {
 	if o.Component {
 		what = "component"
 	}
-	return &render.RemoteError{What: "its " + what + " " + url + " is remote", Name: url, Err: cause}
+	return &render.RemoteError{What: "its " + what + " " + url + " is remote", Name: url, URL: o.Base.URL, Err: cause}
 }
 
 func buildRemoteBase(g *render.Graph, t *revision.Tree, base kustomize.Omission, depth int) ([]byte, error) {

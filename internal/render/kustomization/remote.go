@@ -133,7 +133,7 @@ func planGeneratorFiles(r *render.Recipe, s *render.Source, plan *kustomize.Plan
 // generatorFileGap reports a failed download. No object is missing from the output, so the failure matters
 // only if the URL differs between the revisions.
 func generatorFileGap(f kustomize.GeneratorFile, cause error) render.Gap {
-	gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL).String(), Name: f.URL, Err: cause})
+	gap := render.UnavailableGap(&render.RemoteError{What: kustomize.NotFetched(f.URL).String(), Name: f.URL, URL: f.URL, Err: cause})
 	gap.Cause = render.MattersIfChanged
 	gap.Extent = render.OnlyListed // with an empty list of missing objects
 	gap.Position = f.Position

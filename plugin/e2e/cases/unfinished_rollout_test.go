@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -18,24 +19,28 @@ func TestUnfinishedRolloutInTheCluster(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := casetest.Copy(t, name)
-			runAgainst := func(objectsFile, command string) string {
+			run := func(args ...string) string {
+				a, err := pool.run(request{Dir: dir, Args: append(args, "--cache-dir", t.TempDir())})
+				require.NoError(t, err)
+				require.Zero(t, a.Code, "%s%s", a.Stdout, a.Stderr)
+				return string(a.Stdout)
+			}
+			checkAgainst := func(objectsFile string) string {
 				server := fakekube.New(t)
 				server.Kinds = append(server.Kinds,
 					fakekube.Kind{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2", Resource: "kubeadmconfigtemplates", Kind: "KubeadmConfigTemplate"},
 					fakekube.Kind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Resource: "awsmachinetemplates", Kind: "AWSMachineTemplate"},
 				)
 				server.Add(t, readFiles(t, dir)[objectsFile])
-				args := append(strings.Fields(command), "--kubeconfig", server.Kubeconfig(t, "", "hub"), "--cache-dir", t.TempDir())
-				a, err := pool.run(request{Dir: dir, Args: args})
-				require.NoError(t, err)
-				require.Zero(t, a.Code, "%s%s", a.Stdout, a.Stderr)
-				return string(a.Stdout)
+				return run("check", "-f", "new.yaml", "--base", "live", "--kubeconfig", server.Kubeconfig(t, "", "hub"), "--context", "hub")
 			}
 
-			const check = "check -f new.yaml --base live"
-			assert.NotContains(t, runAgainst("settled.yaml", check), "is unfinished")
-			assert.Contains(t, runAgainst("dump.yaml", check), advisedCommand)
-			assert.NotEmpty(t, runAgainst("dump.yaml", advisedCommand+" --fail-on never"))
+			assert.NotContains(t, checkAgainst("settled.yaml"), "is unfinished")
+			for _, report := range []string{checkAgainst("dump.yaml"), run("check", "-f", "new.yaml", "--base", "dump.yaml")} {
+				printed := regexp.MustCompile(advisedCommand + "[^`\n]+").FindString(report)
+				require.NotEmpty(t, printed, report)
+				assert.NotEmpty(t, run(strings.Fields(strings.ReplaceAll(printed, "'", "")+" --fail-on never")...))
+			}
 		})
 	}
 }

@@ -29,6 +29,7 @@ type dependencyChange struct {
 	// approved, if set, is applied and approved before the change.
 	approved, change edits
 	unrelated        string
+	extraFlags       string
 	// wantBlocked is a text in the report. It is empty for a change that passes.
 	wantBlocked string
 	wantOffer   bool
@@ -41,7 +42,7 @@ func (tc dependencyChange) run(t *testing.T, pools edits) {
 		base = base.and(more)
 	}
 	enterHistory(t, base)
-	flags := " -f . --base-ref HEAD --source https://git.example.com/fleet=."
+	flags := " -f . --base-ref HEAD --source https://git.example.com/fleet=." + tc.extraFlags
 	if base[".copies/namespaces/Chart.yaml"] != "" {
 		flags += " --source https://charts.example.com=.copies"
 	}
@@ -382,6 +383,11 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 		{
 			name: "11, a chart that creates its destination is edited",
 			base: []edits{set, ownDestination}, change: values("{create: true, tag: v2}"),
+		},
+		{
+			name: "11, it has no destination, and the run selects a namespace",
+			base: []edits{namespacesSet("agent", ""), ownDestination}, change: switchesOff, extraFlags: " -n fleet",
+			wantBlocked: "may delete the Namespace",
 		},
 		{
 			name: "11, it has no destination, and Argo CD may run in fleet",

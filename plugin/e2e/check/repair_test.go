@@ -273,9 +273,16 @@ func TestRepairWithoutALastBuildStaysUnknown(t *testing.T) {
 	for _, flag := range []string{"--depth=1", "--filter=blob:none"} {
 		t.Run(flag, func(t *testing.T) {
 			enterHistory(t, fluxFleet, raised.and(mistyped))
+			fullClone := runGit(t, "rev-parse", "--show-toplevel")
 			enterClone(t, flag)
 			mended.write(t)
-			assert.Contains(t, gateBothWays(t, 1, notEvaluated), "this clone lacks the last commit in which the build worked")
+			report := gateBothWays(t, 1, notEvaluated)
+			assert.Contains(t, report, "this clone lacks the last commit in which the build worked")
+			assert.Contains(t, report, "fix: clone with full history")
+
+			t.Chdir(fullClone)
+			mended.write(t)
+			gateBothWays(t, 1, "rollout/not-allowed")
 		})
 	}
 }

@@ -2,6 +2,7 @@ package checkrun
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // unfinishedRolloutNotes names each pool that the change rolls although its last rollout has not ended. What
@@ -50,7 +52,7 @@ func (req *Request) unfinishedRolloutNotes(change *pipeline.Change, evaluation *
 			}
 		}
 	}
-	return lists.SortedUnique(lists.Map(unfinished, unfinishedRolloutNote))
+	return lists.SortedUnique(lists.Map(unfinished, req.unfinishedRolloutNote))
 }
 
 // hasOutdatedMachines takes the counts of `explain`, which corrects those that Cluster API gets wrong.
@@ -67,7 +69,20 @@ func isNodePoolUpdating(o *model.Object) bool {
 	})
 }
 
-func unfinishedRolloutNote(o *model.Object) string {
-	return fmt.Sprintf("The last rollout of %s %s/%s is unfinished. To see why, run `kubectl rollout-pin explain %s/%s -n %s`.",
-		o.Kind, o.Namespace, o.Name, strings.ToLower(o.Kind), o.Name, o.Namespace)
+func (req *Request) unfinishedRolloutNote(o *model.Object) string {
+	return fmt.Sprintf("The last rollout of %s %s/%s is unfinished. To see why, run `kubectl rollout-pin explain %s/%s -n %s%s`.",
+		o.Kind, o.Namespace, o.Name, strings.ToLower(o.Kind), o.Name, o.Namespace, req.flagsToReadBase())
+}
+
+// flagsToReadBase returns the flags with which `explain` reads the base of this run, each after a space.
+func (req *Request) flagsToReadBase() string {
+	switch s := req.Source.(type) {
+	case Cluster:
+		return req.Cluster.Flags()
+	case Files:
+		if !slices.ContainsFunc(s.Base, isPipe) {
+			return strings.Join(lists.Map(s.Base, func(name string) string { return " -f " + workdir.ShellQuote(filepath.ToSlash(name)) }), "")
+		}
+	}
+	return ""
 }

@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -29,6 +30,17 @@ type Connection struct {
 // NewConnection returns the connection to the cluster of the flags.
 func NewConnection(flags *genericclioptions.ConfigFlags, log io.Writer) *Connection {
 	return &Connection{flags: flags, log: log}
+}
+
+// Flags repeats the flags that chose the cluster, quoted for a shell, each after a space.
+func (conn *Connection) Flags() string {
+	flag := func(name string, value *string) string {
+		if value == nil || *value == "" {
+			return ""
+		}
+		return " --" + name + " " + workdir.ShellQuote(*value)
+	}
+	return flag("kubeconfig", conn.flags.KubeConfig) + flag("context", conn.flags.Context)
 }
 
 // Open returns a reader of the cluster.

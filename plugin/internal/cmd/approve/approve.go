@@ -196,7 +196,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 
 	edits, err := store.edits()
 	if err == nil && !o.dryRun {
-		err = applyFileEdits(edits)
+		err = o.write(ctx, store, edits, plan.toWrite)
 	}
 	if err != nil {
 		return err

@@ -4,11 +4,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"regexp"
 	"strings"
 	"time"
 
-	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
@@ -189,22 +187,6 @@ func (p *printer) printFailures(failures []poolStatus) error {
 	healths := lists.SortedUnique(lists.Map(failures, func(s poolStatus) string { return string(s.Health) }))
 	return p.finish(cli.ExitFindings, countPools(len(failures))+" "+strings.Join(healths, " or "), lines)
 }
-
-// clusterFlagsOf repeats the flags that chose the cluster, quoted for a shell where they need it.
-func clusterFlagsOf(config *genericclioptions.ConfigFlags) string {
-	flag := func(name string, value *string) string {
-		if value == nil || *value == "" {
-			return ""
-		}
-		if plainWord.MatchString(*value) {
-			return " --" + name + " " + *value
-		}
-		return " --" + name + " '" + strings.ReplaceAll(*value, "'", `'\''`) + "'"
-	}
-	return flag("kubeconfig", config.KubeConfig) + flag("context", config.Context)
-}
-
-var plainWord = regexp.MustCompile(`^[\w./:@-]+$`)
 
 // finish prints the result and its details, and returns an ExitError unless the exit code is 0. If a part
 // of the change could not be evaluated, unknown pools may still roll, so a success becomes a failure.

@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/propagation"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 )
 
 func withHealth(name string, h health.Health, available int) poolStatus {
@@ -186,7 +187,7 @@ func TestTheCommandOfAFailureStaysWhole(t *testing.T) {
 	for _, columns := range []int{40, 80, 120} {
 		window := terminal.Open(t, columns, 24)
 		p := newPrinter(genericiooptions.IOStreams{Out: window.Device, ErrOut: window.Device}, false)
-		p.clusterFlags = clusterFlagsOf(&genericclioptions.ConfigFlags{KubeConfig: new("/home/ann/Ann's  files, old/config"), Context: new("admin@management")})
+		p.clusterFlags = live.NewConnection(&genericclioptions.ConfigFlags{KubeConfig: new("/home/ann/Ann's  files, old/config"), Context: new("admin@management")}, nil).Flags()
 		require.Error(t, p.printFailures([]poolStatus{withHealth("workers", health.Stuck, 1)}))
 
 		const command = `kubectl rollout-pin explain nodepool/workers -n clusters --kubeconfig '/home/ann/Ann'\''s  files, old/config' --context admin@management`

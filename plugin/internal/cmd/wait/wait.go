@@ -134,7 +134,7 @@ func (o *Options) Run(ctx context.Context) error {
 	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
 	defer out.screen.Erase()
-	out.clusterFlags = clusterFlagsOf(o.Config)
+	out.clusterFlags = live.NewConnection(o.Config, o.ErrOut).Flags()
 	var clusters []model.Reference
 	if o.change.hasChange() {
 		// Only a change since --base-ref may turn out to need no cluster.

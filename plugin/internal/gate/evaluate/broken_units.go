@@ -90,13 +90,11 @@ func isExcludedRemotePart(u *target.Unit, gap render.Gap) bool {
 //
 // The last commit that built would show what they are, but a shallow clone may end before it.
 func (f *gapFinder) missingFileMayHaveBeenApplied(u *target.Unit) bool {
-	for _, repair := range f.change.Repairs {
-		cloneLacksLastGoodCommit := repair.Search == pipeline.CloneEnds
-		if cloneLacksLastGoodCommit && repair.Unit.SameAs(u.Unit) {
-			return slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
-		}
-	}
-	return false
+	return f.cloneLacksLastBuild(u) && slices.ContainsFunc(u.Gaps, func(gap render.Gap) bool { return u.LacksFile(gap) })
+}
+
+func (f *gapFinder) cloneLacksLastBuild(u *target.Unit) bool {
+	return slices.ContainsFunc(f.change.Repairs, func(r pipeline.Repair) bool { return r.Search == pipeline.CloneEnds && r.Unit.SameAs(u.Unit) })
 }
 
 // isOldDanglingReference reports whether a gap is a reference to a file that was already missing before the

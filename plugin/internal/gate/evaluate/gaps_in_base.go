@@ -34,6 +34,9 @@ func (f *gapFinder) addBaseGaps(u *target.Unit) {
 		case isClosedByChange(u, gap):
 			gap.Advice = render.Advice{Remedy: render.MergeItFirst}
 		}
+		if gap.StopsBuild() && f.cloneLacksLastBuild(u) {
+			gap.Advice = render.Advice{Remedy: render.CloneHistory}
+		}
 		g := Gap{Gap: gap, Unit: u, Changed: true, InBase: true, approvalDigest: baseApprovalDigest(u)}
 		g.coveringDigest = f.digestWithoutDownloads(g)
 		f.add(g, describe)

@@ -45,6 +45,7 @@ func withSizeChanges(mgmt management.Cluster, sizes *size.Reader, locator *locat
 		if risk == nil {
 			continue
 		}
+		risk.Warning.FormerFile = risk.Warning.File
 		risk.Warning.Position = locator.FindingPosition(&risk.Warning)
 		if !options.GateScaleDown {
 			risk.Warning.Fix.Description = strings.TrimSuffix(risk.Warning.Fix.Description, ".") + ". " + ungatedScaleDownHint
