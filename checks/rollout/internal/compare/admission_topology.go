@@ -16,6 +16,8 @@ import (
 type ApplyOrder struct {
 	First, Then *model.Object
 	engine.Refusal
+	// IsCircular is true if First also has to wait for Then, as when a worker class is renamed in both.
+	IsCircular bool
 }
 
 // admitCluster runs the Cluster webhook. If the Cluster is accepted with its new class but not with the
@@ -93,7 +95,7 @@ func (m *assessment) admitClasses() {
 }
 
 // findClusterToApplyFirst records the first Cluster whose old state makes the webhook refuse the class.
-// That Cluster may now use another class.
+// That Cluster may now use another class. One that also waits for the class takes precedence.
 func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldClusters []*model.Object, mayUseExtensions bool) {
 	oldData := m.oldStore.data(oldClass)
 	newData := m.newStore.data(class)
@@ -104,6 +106,7 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 		return
 	}
 
+	var orders []ApplyOrder
 	for _, oldCluster := range oldClusters {
 		edited, isInInput := m.New.Get(ClusterKind, oldCluster.Namespace, oldCluster.Name)
 		if !isInInput {
@@ -111,11 +114,19 @@ func (m *assessment) findClusterToApplyFirst(oldClass, class *model.Object, oldC
 		}
 
 		refusals, _ = engine.AdmitClass(oldData, newData, readableData([]*model.Object{oldCluster}), mayUseExtensions)
-		if len(refusals) > 0 {
-			m.applyOrders = append(m.applyOrders, ApplyOrder{First: edited, Then: class, Refusal: refusals[0]})
-			return
+		if len(refusals) == 0 {
+			continue
+		}
+		_, reverse := m.admitCluster(edited, oldCluster)
+		order := ApplyOrder{First: edited, Then: class, Refusal: refusals[0], IsCircular: reverse != nil && reverse.First == class}
+		if order.IsCircular || len(orders) == 0 {
+			orders = []ApplyOrder{order}
+		}
+		if order.IsCircular {
+			break
 		}
 	}
+	m.applyOrders = append(m.applyOrders, orders...)
 }
 
 // clustersUsing returns the Clusters that use a class after and before the change.
