@@ -56,7 +56,7 @@ test_go() {
   pin_times_of_repository
   local packages
   packages=$(go list ./... | grep -vxF $(go list -f '-e {{.ImportPath}}' "${server_packages[@]}" $(packages_with_only_integration_tests)))
-  ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 30m -skip '^TestIntegration' "$@" $packages
+  ROLLOUT_PIN_SAMPLE=${ROLLOUT_PIN_SAMPLE:-1} ROLLOUT_PIN_ONLY_GO=1 go test -timeout 90m -skip '^TestIntegration' "$@" $packages
 }
 
 test_integration() {

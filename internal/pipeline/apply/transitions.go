@@ -72,7 +72,7 @@ func sourceAdvice(u *target.Unit) string {
 		return "for a branch, check out the old and the new revision into two folders, " + model.CompareRenderedAdvice +
 			", and approve this change if you accept the result; for a tag, fetch it into this clone"
 	}
-	return "fetch that tag or commit into this clone, or run with --fetch or --source"
+	return "fetch that tag or commit into this clone, or run with --source, or with --fetch and correct any download that fails"
 }
 
 // transitionGap returns a gap that shows reason. Approvals identify the gap by digest. Its cause says that the

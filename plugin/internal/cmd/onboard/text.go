@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -158,7 +159,7 @@ func (p *printer) printUnreadable(all []Unreadable) {
 		return
 	}
 	if !p.wide {
-		all = withFirstRemedy(all)
+		all = withFirstRemedy(lists.Map(all, withoutSourceURL))
 	}
 	p.line("")
 	p.line("Could not render " + plural.Count(countUnits(all), "part") + " of the repository. A change to such a part may fail the gate.")
@@ -174,6 +175,14 @@ func (p *printer) printUnreadable(all []Unreadable) {
 		p.line("")
 		p.printOmitted("  ", countUnits(slices.Concat(groups[shown:]...)))
 	}
+}
+
+var localCopyAdvice = regexp.MustCompile(`(local copy with --source )\S+=PATH`)
+
+// withoutSourceURL lets the charts of all repositories share one remedy.
+func withoutSourceURL(u Unreadable) Unreadable {
+	u.Remedy = localCopyAdvice.ReplaceAllString(u.Remedy, "${1}URL=PATH")
+	return u
 }
 
 // countUnits counts distinct units, although several management clusters may each have a copy.
