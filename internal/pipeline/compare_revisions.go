@@ -92,11 +92,11 @@ func (r *Revisions) renderForNextRound(c *Change) (bool, error) {
 	units := apply.UnitsNeedingHelm3(c.Units.Head)
 	if c.mayUpgradeFluxOrArgoCD() {
 		// Another version of Helm can roll the pools of a release that is not edited.
-		moved := lists.Filter(target.DeliveredUnits(slices.Concat(c.Units.Head, c.Units.Base)), apply.ChangesHelm)
+		moved := apply.MarkHelmSwitches(slices.Concat(c.Units.Head, c.Units.Base))
 		if needed := pendingUnits(moved, (*target.Unit).InFullRun); len(needed) > 0 {
 			return true, r.renderUnits(needed)
 		}
-		for _, u := range lists.Filter(moved, apply.HasOtherPoolsInHelm3) {
+		for _, u := range lists.Filter(moved, apply.SwitchNeedsHelm3) {
 			units = append(units, u.Unit)
 		}
 	}

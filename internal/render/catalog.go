@@ -66,7 +66,8 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 		filesWithKind[name] = true
 	}
 	mayBeGenerated := kind == manifest.ConfigMap // a configMapGenerator does not name the kind
-	if len(filesWithKind) == 0 && !mayBeGenerated {
+	showsFluxVersion := func(n *node) bool { return kind == deployment && n.installsFluxChart() }
+	if len(filesWithKind) == 0 && !mayBeGenerated && !slices.ContainsFunc(g.activeNodes(), showsFluxVersion) {
 		return nil
 	}
 
@@ -87,7 +88,7 @@ func (g *Graph) buildCatalog(kind model.GroupKind) *Graph {
 	catalog.renderNodes(catalog.activeNodes(), func(n *node) bool {
 		mayDeliverKind := mayBeGenerated || slices.ContainsFunc(n.inputFiles, func(name string) bool { return filesWithKind[name] })
 		needsDownload := n.Remote
-		return mayDeliverKind && !needsDownload
+		return mayDeliverKind && !needsDownload || showsFluxVersion(n)
 	})
 	return catalog
 }

@@ -3,6 +3,7 @@ package render
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -23,7 +24,17 @@ import (
 // of its release before them.
 var argoCDComponents = []string{"argocd-application-controller", "argocd-server", "argocd-repo-server", "argocd-cm", "argocd-cmd-params-cm"}
 
-var workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, {Group: "apps", Kind: "Deployment"}}
+var (
+	deployment    = model.GroupKind{Group: "apps", Kind: "Deployment"}
+	workloadKinds = []model.GroupKind{{Group: "apps", Kind: "StatefulSet"}, deployment}
+)
+
+// InstallsFluxChart recognizes Flux's community chart by its name, because no file in git has its Deployments.
+func InstallsFluxChart(info *UnitInfo) bool {
+	return info.Remote && slices.Contains(info.Names, "flux2")
+}
+
+func (n *node) installsFluxChart() bool { return InstallsFluxChart(n.UnitInfo) }
 
 // tool is a delivery tool whose version the input may show.
 type tool struct {
@@ -66,23 +77,42 @@ const (
 // Helm returns the Helm version that delivers a unit, if all installations of its Flux or Argo CD in
 // the revision agree. It is as costly as ArgoCDVersion.
 func (u *Unit) Helm() Helm {
+	shown := slices.Collect(maps.Keys(u.installationsByHelm()))
+	if len(shown) != 1 {
+		return UnknownHelm
+	}
+	return shown[0]
+}
+
+// MaySwitchHelm reports whether an installation that may deliver a unit has another Helm in one revision
+// than in the other. It is as costly as ArgoCDVersion.
+func MaySwitchHelm(a, b *Unit) bool {
+	inA, inB := a.installationsByHelm(), b.installationsByHelm()
+	all := []Helm{UnknownHelm, Helm3, Helm4}
+	losesOne := slices.ContainsFunc(all, func(h Helm) bool { return inA[h] > inB[h] })
+	gainsOne := slices.ContainsFunc(all, func(h Helm) bool { return inA[h] < inB[h] })
+	return losesOne && gainsOne
+}
+
+// installationsByHelm counts the objects that show a version of the unit's Flux or Argo CD.
+func (u *Unit) installationsByHelm() map[Helm]int {
 	var t tool
 	switch {
 	case u.Definition == nil:
-		return UnknownHelm
+		return nil
 	case u.Definition.GroupKind() == manifest.Application:
 		t = argoCD
 	case u.Definition.GroupKind() == manifest.HelmRelease:
 		t = helmController
 	default:
-		return UnknownHelm
+		return nil
 	}
 
-	shown := lists.Distinct(lists.Map(t.versionsInRevision(u), t.helmOf))
-	if len(shown) != 1 {
-		return UnknownHelm
+	counts := map[Helm]int{}
+	for _, v := range t.versionsInRevision(u) {
+		counts[t.helmOf(v)]++
 	}
-	return shown[0]
+	return counts
 }
 
 func (t tool) helmOf(v version.Version) Helm {
@@ -110,14 +140,14 @@ func MaySetToolImage(base, head *Unit) bool {
 	return base.node != nil && head.node != nil && parametersDiffer(base.node, head.node) && MayInstallTool(head)
 }
 
-// MayInstallTool reports whether the files of a unit name Argo CD or helm-controller. It is only for units
+// MayInstallTool reports whether the chart or the files of a unit name Argo CD or Flux. It is only for units
 // of the head, because a partial clone may lack old files, such as large pictures.
 func MayInstallTool(head *Unit) bool {
 	if head.node == nil {
 		return false
 	}
 	g := head.node.Graph
-	return slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
+	return head.node.installsFluxChart() || slices.ContainsFunc(head.node.inputFiles, func(name string) bool {
 		return OncePerGraph(g, namesToolKey(name), func() bool {
 			text, _ := g.Tree.ReadFile(name) // A file that cannot be read installs nothing.
 			if file := g.Manifests(name); file != nil && file.Content.Has(manifest.Definitions) {
@@ -222,8 +252,10 @@ func (g *Graph) installationObjects(t tool) (objects []*Object) {
 	if c := g.catalogOf(manifest.ConfigMap); c != nil {
 		objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)
 	}
+	hasFluxChart := slices.ContainsFunc(g.activeNodes(), (*node).installsFluxChart)
 	for _, kind := range workloadKinds {
-		if len(g.ManifestsWith(kind.Kind, t.keyword)) == 0 {
+		mayBeInChart := hasFluxChart && kind == deployment
+		if !mayBeInChart && len(g.ManifestsWith(kind.Kind, t.keyword)) == 0 {
 			continue
 		}
 		if c := g.catalogOf(kind); c != nil {

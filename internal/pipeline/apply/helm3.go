@@ -38,36 +38,6 @@ func UnitsNeedingHelm3(head []*target.Unit) []*render.Unit {
 	return units
 }
 
-// ChangesHelm reports whether the change moves a unit from one known version of Helm to the other, as an
-// upgrade of Argo CD from 3.4 to 3.5 does. The first call renders both revisions in full.
-func ChangesHelm(u *target.Unit) bool {
-	if u.OtherSide == nil {
-		return false
-	}
-	own, other := u.Helm(), u.OtherSide.Helm()
-	return own != other && own != render.UnknownHelm && other != render.UnknownHelm
-}
-
-// HasOtherPoolsInHelm3 reports whether Helm 3 delivers a unit, and gives it other pools than were rendered.
-func HasOtherPoolsInHelm3(u *target.Unit) bool {
-	if !u.MayDifferInHelm3() || u.Helm() != render.Helm3 {
-		return false
-	}
-	objects, renders := u.ObjectsOfHelm3()
-	return renders && len(editsOfPools(u, objects, u.Objects)) > 0
-}
-
-// HelmChangeNotes explains the edits of pools that another version of Helm causes, which no diff shows.
-func HelmChangeNotes(head []*target.Unit) []string {
-	names := lists.FilterMap(head, func(u *target.Unit) (string, bool) {
-		return u.String(), u.OtherSide != nil && render.IsSwitchedToHelm3(u.Unit) != render.IsSwitchedToHelm3(u.OtherSide.Unit)
-	})
-	if len(names) == 0 {
-		return nil
-	}
-	return []string{"This change of Argo CD or Flux switches between Helm 3 and Helm 4, which render the pools of " + lists.JoinAtMost(names, 3) + " differently."}
-}
-
 // HelmGaps returns a gap if Helm 3 may install the release u, and would make an edit that the rendered
 // output lacks. The gap tells the user that the effect is unknown, and its digest lets them approve it.
 func HelmGaps(u *target.Unit) []render.Gap {
@@ -86,15 +56,14 @@ func HelmGaps(u *target.Unit) []render.Gap {
 	}
 
 	onlyHelm3 = lists.SortedUnique(onlyHelm3)
-	return []render.Gap{{
-		Position: u.Position(),
-		Cause:    render.MattersIfChanged,
-		Bounds:   render.Bounds{Extent: render.OnlyFields},
-		Digests:  render.GapDigests{Inputs: manifest.Hash(onlyHelm3...)},
-		Reason:   "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not",
-		Advice:   render.FinalAdvice(helmVersionAdvice(u) + ", or " + render.ReviewIt),
-		Excluded: target.IsFullyExcluded(u),
-	}}
+	reason := "Helm 3 would change " + lists.JoinAtMost(onlyHelm3, 2) + ", and Helm 4 would not"
+	return []render.Gap{helmGap(u, manifest.Hash(onlyHelm3...), reason, helmVersionAdvice(u)+", or "+render.ReviewIt)}
+}
+
+func helmGap(u *target.Unit, digest, reason, how string) render.Gap {
+	gap := transitionGap(u, digest, reason, how)
+	gap.Extent = render.OnlyFields
+	return gap
 }
 
 // helm3LimitGap returns a gap if Helm 3 may install the release, and a limit of the plugin hides its output.
@@ -109,15 +78,7 @@ func helm3LimitGap(u *target.Unit) (render.Gap, bool) {
 	if !reached || deliveringHelm(u) == render.Helm4 {
 		return render.Gap{}, false
 	}
-	return render.Gap{
-		Position: u.Position(),
-		Cause:    render.MattersIfChanged,
-		Bounds:   render.Bounds{Extent: render.OnlyFields},
-		Digests:  render.GapDigests{Inputs: manifest.Hash("limit of Helm 3")},
-		Reason:   "it is unknown what Helm 3 would change: " + limit.Reason,
-		Advice:   render.FinalAdvice(render.ReviewIt),
-		Excluded: target.IsFullyExcluded(u),
-	}, true
+	return helmGap(u, manifest.Hash("limit of Helm 3"), "it is unknown what Helm 3 would change: "+limit.Reason, render.ReviewIt), true
 }
 
 // markHelm4Only notes on the objects of a release that their change may not happen, if Helm 3 may install
@@ -126,7 +87,7 @@ func markHelm4Only(outcomes []*Outcome, head []*target.Unit) {
 	conditions := map[*target.Unit]*Condition{}
 	for _, u := range target.DeliveredUnits(head) {
 		helm3, helm4 := editsByHelmVersion(u)
-		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 || ChangesHelm(u) {
+		if len(helm3) > 0 || len(helm4) == 0 || deliveringHelm(u) == render.Helm4 || changesHelm(u) {
 			continue
 		}
 

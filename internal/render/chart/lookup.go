@@ -173,9 +173,10 @@ func dumpOf(g *render.Graph) *dump {
 
 // shouldRenderChart prevents recursion and downloads while a `lookup` is being answered. To find out whether
 // git has the object, the repository is rendered once more, as a catalog of its objects. That render skips
-// the charts that need a download, or that call `lookup` themselves.
-func shouldRenderChart(g *render.Graph, c *Chart) bool {
-	if !g.IsCatalog() {
+// the charts that need a download, or that call `lookup` themselves. It keeps Flux's chart, which shows the
+// version of Helm.
+func shouldRenderChart(r *render.Recipe, c *Chart) bool {
+	if !r.Graph.IsCatalog() || render.InstallsFluxChart(r.UnitInfo) {
 		return true
 	}
 	isAllInGit := c.files != nil && !c.remote

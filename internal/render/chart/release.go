@@ -77,7 +77,7 @@ func Plan(r *render.Recipe, rel *Release) {
 	}
 
 	r.AddStep(func(out *render.Output) {
-		if shouldRenderChart(r.Graph, rel.Chart) {
+		if shouldRenderChart(r, rel.Chart) {
 			addRelease(r, rel, out)
 		}
 	})

@@ -86,7 +86,7 @@ func (f *gapFinder) collectFromHead() {
 		}
 		gaps := u.Gaps
 		if !f.change.Live { // add the gaps that only the comparison of both revisions shows
-			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u))
+			gaps = slices.Concat(gaps, apply.TransitionGaps(u), apply.HelmGaps(u), apply.HelmSwitchGaps(u))
 		}
 		for _, gap := range gaps {
 			f.addHeadGap(u, gap)

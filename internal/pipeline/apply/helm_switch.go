@@ -1,0 +1,72 @@
+package apply
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// An upgrade of Flux or Argo CD can bring another Helm, which rolls the pools of a release that is not edited.
+// If both versions of Helm are known, each side is rendered with its own. Otherwise the effect is unknown.
+
+// MarkHelmSwitches sets MaySwitchHelm, and returns the units that have it. It renders both revisions in full.
+func MarkHelmSwitches(units []*target.Unit) []*target.Unit {
+	for _, u := range target.DeliveredUnits(units) {
+		u.MaySwitchHelm = u.OtherSide != nil && render.MaySwitchHelm(u.Unit, u.OtherSide.Unit)
+	}
+	return lists.Filter(units, func(u *target.Unit) bool { return u.MaySwitchHelm })
+}
+
+// changesHelm reports whether the change moves a unit from one known version of Helm to the other, as an
+// upgrade of Argo CD from 3.4 to 3.5 does.
+func changesHelm(u *target.Unit) bool {
+	own, other := u.Helm(), u.OtherSide.Helm()
+	return own != other && own != render.UnknownHelm && other != render.UnknownHelm
+}
+
+// SwitchNeedsHelm3 reports whether a unit is the Helm 3 side of a known switch, and has other pools than were rendered.
+func SwitchNeedsHelm3(u *target.Unit) bool {
+	return changesHelm(u) && u.Helm() == render.Helm3 && len(differencesInHelm3(u)) > 0
+}
+
+// differencesInHelm3 lists the fields of pools that Helm 3 renders in another way.
+func differencesInHelm3(u *target.Unit) []string {
+	if !u.MayDifferInHelm3() {
+		return nil
+	}
+	objects, renders := u.ObjectsOfHelm3()
+	if !renders {
+		return nil
+	}
+	return lists.Map(slices.Collect(maps.Keys(editsOfPools(u, objects, u.Objects))), edit.String)
+}
+
+// HelmSwitchGaps returns a gap if the pools of a unit depend on the version of Helm, and the change may
+// switch it. For example, it upgrades one of two installations, or to Flux 2.8, which may have an early Helm 4.
+func HelmSwitchGaps(u *target.Unit) []render.Gap {
+	if !u.MaySwitchHelm || changesHelm(u) {
+		return nil
+	}
+	fields := lists.SortedUnique(slices.Concat(differencesInHelm3(u), differencesInHelm3(u.OtherSide)))
+	if len(fields) == 0 {
+		return nil
+	}
+	reason := "this change of Argo CD or Flux brings another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
+	advice := "render the release with the old and the new version of Helm, and approve this change if you accept the difference"
+	return []render.Gap{helmGap(u, manifest.Hash(append(fields, "switch of Helm")...), reason, advice)}
+}
+
+// HelmChangeNotes explains the edits of pools that another version of Helm causes, which no diff shows.
+func HelmChangeNotes(head []*target.Unit) []string {
+	names := lists.FilterMap(head, func(u *target.Unit) (string, bool) {
+		return u.String(), u.OtherSide != nil && render.IsSwitchedToHelm3(u.Unit) != render.IsSwitchedToHelm3(u.OtherSide.Unit)
+	})
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"This change of Argo CD or Flux switches between Helm 3 and Helm 4, which render the pools of " + lists.JoinAtMost(names, 3) + " differently."}
+}

@@ -1,0 +1,81 @@
+package check
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/e2e/internal/program"
+)
+
+// shopOnFlux is a release whose pool depends on the version of Helm if machine has a null.
+func shopOnFlux(machine string) edits {
+	return chartWith("shop", hashedPool).and(edits{
+		"shop/values.yaml": "machine: " + machine + "\ndeletion: {}\n",
+		"shop.yaml": `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: shop, namespace: default}
+spec:
+  chart: {spec: {chart: ./shop, sourceRef: {kind: GitRepository, name: fleet}}}
+`,
+	})
+}
+
+func TestAnUpgradeOfFluxFromItsRemoteChart(t *testing.T) {
+	const image = `ghcr.io/fluxcd/helm-controller:{{ index (list "v1.4.2" "v1.4.5" "v1.6.0") (semver .Chart.Version).Minor }}`
+	host := newChartHost(t, map[string]string{"flux2": installed("helm-controller", image)["install/helm-controller.yaml"]})
+	fluxAt := func(version string) edits {
+		return edits{"flux.yaml": strings.Replace(host.release("flux2"), "version: 1.0.0", "version: "+version, 1)}
+	}
+	enterHistory(t, shopOnFlux("{disk: null}").and(fluxAt("1.0.0")))
+
+	fluxAt("1.1.0").write(t)
+	gateBothWays(t, program.ExitOK, nothingRolls, "--fetch")
+
+	fluxAt("1.2.0").write(t)
+	assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls, "--fetch"), "switches between Helm 3 and Helm 4")
+}
+
+func TestAnUpgradeOfFluxThatMaySwitchHelm(t *testing.T) {
+	controller := func(name, tag string) edits { return installed(name, "ghcr.io/fluxcd/helm-controller:"+tag) }
+	instance := func(version string) edits {
+		return edits{"flux.yaml": "apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {name: flux}\nspec: {distribution: {version: " + version + "}}\n"}
+	}
+	mixed := controller("dev", "v1.6.0").and(controller("prod", "v1.4.2"))
+
+	for name, c := range map[string]struct {
+		base, change edits
+		switches     bool
+	}{
+		"to an early Helm 4":     {controller("prod", "v1.4.5"), controller("prod", "v1.5.1"), true},
+		"from an early Helm 4":   {controller("prod", "v1.5.1"), controller("prod", "v1.6.0"), true},
+		"to Flux 2.8":            {instance("2.7.x"), instance("2.8.x"), true},
+		"the first of two":       {controller("dev", "v1.4.5").and(controller("prod", "v1.4.2")), mixed, true},
+		"the last of two":        {mixed, controller("prod", "v1.6.0"), true},
+		"within an early Helm 4": {controller("prod", "v1.5.1"), controller("prod", "v1.5.3"), false},
+		"a patch of one of two":  {mixed, controller("prod", "v1.4.5"), false},
+		"another installation":   {controller("prod", "v1.4.2"), mixed, false},
+		"the first installation": {edits{}, controller("prod", "v1.6.0"), false},
+	} {
+		t.Run(name+"/a pool that depends on Helm", func(t *testing.T) {
+			enterHistory(t, shopOnFlux("{disk: null}").and(c.base))
+			c.change.write(t)
+			if !c.switches {
+				gateBothWays(t, program.ExitOK, nothingRolls)
+				return
+			}
+
+			report := gateBothWays(t, program.ExitFindings, notEvaluated)
+			assert.Contains(t, report, "another version of Helm, which may change spec.template.spec.bootstrap.dataSecretName")
+			runPrintedApprove(t, gateSince(t, "HEAD", program.ExitFindings, "-o", "json"))
+			gateSince(t, "HEAD", program.ExitOK)
+			gateSince(t, "HEAD", program.ExitOK, "--changed-only")
+		})
+		t.Run(name+"/another pool", func(t *testing.T) {
+			enterHistory(t, shopOnFlux("{disk: 20}").and(c.base))
+			c.change.write(t)
+			gateBothWays(t, program.ExitOK, nothingRolls)
+		})
+	}
+}
