@@ -3,7 +3,6 @@ package render
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -30,8 +29,9 @@ var (
 )
 
 // InstallsFluxChart recognizes Flux's community chart by its name, because no file in git has its Deployments.
+// A release for a workload cluster does not count.
 func InstallsFluxChart(info *UnitInfo) bool {
-	return info.Remote && slices.Contains(info.Names, "flux2")
+	return info.Remote && slices.Contains(info.Names, "flux2") && info.node.destination == ""
 }
 
 func (n *node) installsFluxChart() bool { return InstallsFluxChart(n.UnitInfo) }
@@ -42,6 +42,8 @@ type tool struct {
 	keyword string
 	// versionOf is zero for an object that shows none.
 	versionOf func(*model.Object) version.Version
+	// installerKinds install the tool even if they show no version.
+	installerKinds []model.GroupKind
 	// firstWithoutHelm3 is the tool's first version with Helm 4. firstWithOurHelm4 is the first whose
 	// Helm 4 drops null defaults, as the Helm library in this program does.
 	firstWithoutHelm3, firstWithOurHelm4 version.Version
@@ -49,80 +51,22 @@ type tool struct {
 
 var (
 	argoCD         = tool{keyword: "argocd", versionOf: argoCDVersionOf, firstWithoutHelm3: version.ParseOrZero("v3.5.0"), firstWithOurHelm4: version.ParseOrZero("v3.5.0")}
-	helmController = tool{keyword: "helm-controller", versionOf: helmControllerVersionOf, firstWithoutHelm3: version.ParseOrZero("v1.5.0"), firstWithOurHelm4: version.ParseOrZero("v1.5.5")}
+	helmController = tool{
+		keyword: "helm-controller", versionOf: helmControllerVersionOf, installerKinds: []model.GroupKind{manifest.FluxInstance},
+		firstWithoutHelm3: version.ParseOrZero("v1.5.0"), firstWithOurHelm4: version.ParseOrZero("v1.5.5"),
+	}
 )
 
 // ArgoCDVersion is the oldest version of Argo CD that an image or a version label in the revision
 // of the unit shows. It is zero if none does. It renders workloads, so ask only when it matters.
 func (u *Unit) ArgoCDVersion() version.Version {
 	var oldest version.Version
-	for _, v := range argoCD.versionsInRevision(u) {
-		if oldest.IsZero() || version.Older(v, oldest, version.CoreOnly) {
-			oldest = v
+	for _, in := range argoCD.installations(u) {
+		if oldest.IsZero() || version.Older(in.version, oldest, version.CoreOnly) {
+			oldest = in.version
 		}
 	}
 	return oldest
-}
-
-// Helm is the major version of Helm with which a unit is delivered.
-type Helm int
-
-// The versions.
-const (
-	UnknownHelm Helm = iota
-	Helm3
-	Helm4
-)
-
-// Helm returns the Helm version that delivers a unit, if all installations of its Flux or Argo CD in
-// the revision agree. It is as costly as ArgoCDVersion.
-func (u *Unit) Helm() Helm {
-	shown := slices.Collect(maps.Keys(u.installationsByHelm()))
-	if len(shown) != 1 {
-		return UnknownHelm
-	}
-	return shown[0]
-}
-
-// MaySwitchHelm reports whether an installation that may deliver a unit has another Helm in one revision
-// than in the other. It is as costly as ArgoCDVersion.
-func MaySwitchHelm(a, b *Unit) bool {
-	inA, inB := a.installationsByHelm(), b.installationsByHelm()
-	all := []Helm{UnknownHelm, Helm3, Helm4}
-	losesOne := slices.ContainsFunc(all, func(h Helm) bool { return inA[h] > inB[h] })
-	gainsOne := slices.ContainsFunc(all, func(h Helm) bool { return inA[h] < inB[h] })
-	return losesOne && gainsOne
-}
-
-// installationsByHelm counts the objects that show a version of the unit's Flux or Argo CD.
-func (u *Unit) installationsByHelm() map[Helm]int {
-	var t tool
-	switch {
-	case u.Definition == nil:
-		return nil
-	case u.Definition.GroupKind() == manifest.Application:
-		t = argoCD
-	case u.Definition.GroupKind() == manifest.HelmRelease:
-		t = helmController
-	default:
-		return nil
-	}
-
-	counts := map[Helm]int{}
-	for _, v := range t.versionsInRevision(u) {
-		counts[t.helmOf(v)]++
-	}
-	return counts
-}
-
-func (t tool) helmOf(v version.Version) Helm {
-	switch {
-	case version.Older(v, t.firstWithoutHelm3, version.CoreOnly):
-		return Helm3
-	case version.Older(v, t.firstWithOurHelm4, version.CoreOnly):
-		return UnknownHelm // This early Helm 4 treats null defaults differently from ours.
-	}
-	return Helm4
 }
 
 // toolImage matches the image of Argo CD or helm-controller in a workload, a kustomization or Helm values.
@@ -189,29 +133,48 @@ func parametersDiffer(base, head *node) bool {
 
 // ShowsToolVersion reports whether an object shows the version of Argo CD or helm-controller.
 func ShowsToolVersion(o *model.Object) bool {
-	return !argoCD.versionOf(o).IsZero() || !helmController.versionOf(o).IsZero()
+	return argoCD.isInstalledBy(o) || helmController.isInstalledBy(o)
+}
+
+func (t tool) isInstalledBy(o *model.Object) bool {
+	return !t.versionOf(o).IsZero() || slices.Contains(t.installerKinds, o.GroupKind())
 }
 
 type toolVersionsKey string
 
-// versionsInRevision lists the versions that the revision of a unit shows.
-func (t tool) versionsInRevision(u *Unit) []version.Version {
+// installation is an object that shows the version of a tool.
+type installation struct {
+	// id is the same in both revisions if the same unit delivers the object.
+	id     string
+	object *Object
+	// version is zero for a FluxInstance whose range spans minor versions.
+	version version.Version
+	helm    Helm
+}
+
+// installations lists those in the revision of a unit.
+func (t tool) installations(u *Unit) []installation {
 	if u.node == nil {
 		return nil
 	}
 
 	g := u.node.Graph
-	return OncePerGraph(g, toolVersionsKey(t.keyword), func() []version.Version {
+	return OncePerGraph(g, toolVersionsKey(t.keyword), func() (found []installation) {
 		fullGraph, err := g.fullyRendered()
 		if err != nil {
 			return nil // callers take an unknown version as the stricter case
 		}
 
-		objects := slices.Concat(lists.FlatMap(fullGraph.activeNodes(), (*node).objects), g.installationObjects(t))
-		return lists.FilterMap(objects, func(o *Object) (version.Version, bool) {
-			v := t.versionOf(o.Object)
-			return v, !v.IsZero()
-		})
+		for _, n := range slices.Concat(fullGraph.activeNodes(), g.catalogNodes(t)) {
+			for _, o := range n.objects() {
+				if t.isInstalledBy(o.Object) {
+					v := t.versionOf(o.Object)
+					id := manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, o.Kind, o.Namespace, o.Name)
+					found = append(found, installation{id: id, object: o, version: v, helm: t.helmOf(v)})
+				}
+			}
+		}
+		return found
 	})
 }
 
@@ -245,12 +208,12 @@ func (g *Graph) fullyRendered() (*Graph, error) {
 	}
 }
 
-// installationObjects returns more objects that may show a tool's version. The graph drops Deployments and
+// catalogNodes returns more units that may show a tool's version. The graph drops Deployments and
 // StatefulSets, and the ConfigMaps of units that the user did not select. So they come from catalogs, which
 // are further renderings of the revision that each keep one kind.
-func (g *Graph) installationObjects(t tool) (objects []*Object) {
+func (g *Graph) catalogNodes(t tool) (nodes []*node) {
 	if c := g.catalogOf(manifest.ConfigMap); c != nil {
-		objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)
+		nodes = append(nodes, c.activeNodes()...)
 	}
 	hasFluxChart := slices.ContainsFunc(g.activeNodes(), (*node).installsFluxChart)
 	for _, kind := range workloadKinds {
@@ -259,10 +222,10 @@ func (g *Graph) installationObjects(t tool) (objects []*Object) {
 			continue
 		}
 		if c := g.catalogOf(kind); c != nil {
-			objects = append(objects, lists.FlatMap(c.activeNodes(), (*node).objects)...)
+			nodes = append(nodes, c.activeNodes()...)
 		}
 	}
-	return objects
+	return nodes
 }
 
 // argoCDVersionOf prefers the image, which a kustomization can change without the label.
@@ -300,10 +263,10 @@ func imageVersion(workload *model.Object, imageName string) version.Version {
 }
 
 // fluxMinor matches a version of a FluxInstance that stays within one minor.
-var fluxMinor = regexp.MustCompile(`^v?2\.(\d{1,3})\.(?:x|\d+)$`)
+var fluxMinor = regexp.MustCompile(`^~?v?2\.(\d{1,3})(?:\.[x*]|\.(\d{1,3}))?$`)
 
 // helmControllerVersionOf reads the version from a workload's image. For a FluxInstance it returns the
-// first helm-controller release of that Flux minor version.
+// first helm-controller release of that Flux minor version that has the same kind of Helm.
 func helmControllerVersionOf(o *model.Object) version.Version {
 	if o.GroupKind() != manifest.FluxInstance {
 		return imageVersion(o, "helm-controller")
@@ -314,6 +277,9 @@ func helmControllerVersionOf(o *model.Object) version.Version {
 		return version.Version{}
 	}
 	minor, _ := strconv.Atoi(match[1]) // the pattern has only digits
-	const minorsAhead = 3              // Flux 2.7 has helm-controller 1.4
+	if patch, _ := strconv.Atoi(match[2]); minor == 8 && patch >= 8 {
+		return version.ParseOrZero("v1.5.5") // Flux 2.8.8 is the first with this release.
+	}
+	const minorsAhead = 3 // Flux 2.7 has helm-controller 1.4
 	return version.ParseOrZero(fmt.Sprintf("v1.%d.0", max(0, minor-minorsAhead)))
 }

@@ -13,12 +13,14 @@ import (
 // An upgrade of Flux or Argo CD can bring another Helm, which rolls the pools of a release that is not edited.
 // If both versions of Helm are known, each side is rendered with its own. Otherwise the effect is unknown.
 
-// MarkHelmSwitches sets MaySwitchHelm, and returns the units that have it. It renders both revisions in full.
+// MarkHelmSwitches sets HelmSwitch, and returns the units that have it. It renders both revisions in full.
 func MarkHelmSwitches(units []*target.Unit) []*target.Unit {
 	for _, u := range target.DeliveredUnits(units) {
-		u.MaySwitchHelm = u.OtherSide != nil && render.MaySwitchHelm(u.Unit, u.OtherSide.Unit)
+		if u.OtherSide != nil {
+			u.HelmSwitch = render.FindHelmSwitch(u.OtherSide.Unit, u.Unit)
+		}
 	}
-	return lists.Filter(units, func(u *target.Unit) bool { return u.MaySwitchHelm })
+	return lists.Filter(units, func(u *target.Unit) bool { return u.HelmSwitch != nil })
 }
 
 // changesHelm reports whether the change moves a unit from one known version of Helm to the other, as an
@@ -48,16 +50,16 @@ func differencesInHelm3(u *target.Unit) []string {
 // HelmSwitchGaps returns a gap if the pools of a unit depend on the version of Helm, and the change may
 // switch it. For example, it upgrades one of two installations, or to Flux 2.8, which may have an early Helm 4.
 func HelmSwitchGaps(u *target.Unit) []render.Gap {
-	if !u.MaySwitchHelm || changesHelm(u) {
+	if u.HelmSwitch == nil || changesHelm(u) {
 		return nil
 	}
 	fields := lists.SortedUnique(slices.Concat(differencesInHelm3(u), differencesInHelm3(u.OtherSide)))
 	if len(fields) == 0 {
 		return nil
 	}
-	reason := "this change of Argo CD or Flux brings another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
-	advice := "render the release with the old and the new version of Helm, and approve this change if you accept the difference"
-	return []render.Gap{helmGap(u, manifest.Hash(append(fields, "switch of Helm")...), reason, advice)}
+	reason := "the change of " + lists.JoinAtMost(u.HelmSwitch.Objects, 2) + " can bring another version of Helm, which may change " + lists.JoinAtMost(fields, 2)
+	advice := "render the release with the versions of Helm that Argo CD or Flux has before and after the upgrade, and approve this change if you accept the difference"
+	return []render.Gap{helmGap(u, manifest.Hash(append(fields, u.HelmSwitch.Digest)...), reason, advice)}
 }
 
 // HelmChangeNotes explains the edits of pools that another version of Helm causes, which no diff shows.

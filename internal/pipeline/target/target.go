@@ -76,8 +76,8 @@ type Unit struct {
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
 	InputsChanged bool
-	// MaySwitchHelm is true if the change may move the unit to another version of Helm.
-	MaySwitchHelm bool
+	// HelmSwitch is set if the change may move the unit to another version of Helm.
+	HelmSwitch *render.HelmSwitch
 	// DeletionRisk, if set, says why the objects of a unit that remains may be deleted.
 	DeletionRisk wording.Reason
 	// WhyObjectsStay, if set, says why the objects of a removed unit stay as they are.

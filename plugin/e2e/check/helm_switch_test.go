@@ -22,6 +22,10 @@ spec:
 	})
 }
 
+func helmControllerAt(name, tag string) edits {
+	return installed(name, "ghcr.io/fluxcd/helm-controller:"+tag)
+}
+
 func TestAnUpgradeOfFluxFromItsRemoteChart(t *testing.T) {
 	const image = `ghcr.io/fluxcd/helm-controller:{{ index (list "v1.4.2" "v1.4.5" "v1.6.0") (semver .Chart.Version).Minor }}`
 	host := newChartHost(t, map[string]string{"flux2": installed("helm-controller", image)["install/helm-controller.yaml"]})
@@ -35,10 +39,35 @@ func TestAnUpgradeOfFluxFromItsRemoteChart(t *testing.T) {
 
 	fluxAt("1.2.0").write(t)
 	assert.Contains(t, gateBothWays(t, program.ExitFindings, poolRolls, "--fetch"), "switches between Helm 3 and Helm 4")
+
+	t.Run("in a workload cluster", func(t *testing.T) {
+		const remote = "  kubeConfig: {secretRef: {name: shop-kubeconfig}}\n"
+		enterHistory(t, shopOnFlux("{disk: null}").and(edits{"flux.yaml": fluxAt("1.0.0")["flux.yaml"] + remote}))
+		edits{"flux.yaml": fluxAt("1.2.0")["flux.yaml"] + remote}.write(t)
+		gateBothWays(t, program.ExitOK, nothingRolls, "--fetch")
+	})
+}
+
+func TestAnUpgradeOfFluxIsApprovedForOneInstallation(t *testing.T) {
+	old := helmControllerAt("dev", "v1.4.5").and(helmControllerAt("prod", "v1.4.5"))
+	enterHistory(t, shopOnFlux("{disk: null}").and(old))
+	helmControllerAt("dev", "v1.6.0").write(t)
+	report := gateSince(t, "HEAD", program.ExitFindings, "-o", "json")
+	assert.Contains(t, report, "Deployment dev in install/dev.yaml")
+	runPrintedApprove(t, report)
+	gateSince(t, "HEAD", program.ExitOK)
+
+	old.and(helmControllerAt("prod", "v1.6.0")).write(t)
+	gateSince(t, "HEAD", program.ExitFindings)
 }
 
 func TestAnUpgradeOfFluxThatMaySwitchHelm(t *testing.T) {
-	controller := func(name, tag string) edits { return installed(name, "ghcr.io/fluxcd/helm-controller:"+tag) }
+	controller := helmControllerAt
+	apply := func(folder string) edits { return edits{"flux/kustomization.yaml": listing("../" + folder)} }
+	folders := edits{
+		"old/kustomization.yaml": listing("flux.yaml"), "old/flux.yaml": controller("prod", "v1.4.5")["install/prod.yaml"],
+		"new/kustomization.yaml": listing("flux.yaml"), "new/flux.yaml": controller("prod", "v1.6.0")["install/prod.yaml"],
+	}
 	instance := func(version string) edits {
 		return edits{"flux.yaml": "apiVersion: fluxcd.controlplane.io/v1\nkind: FluxInstance\nmetadata: {name: flux}\nspec: {distribution: {version: " + version + "}}\n"}
 	}
@@ -51,6 +80,10 @@ func TestAnUpgradeOfFluxThatMaySwitchHelm(t *testing.T) {
 		"to an early Helm 4":     {controller("prod", "v1.4.5"), controller("prod", "v1.5.1"), true},
 		"from an early Helm 4":   {controller("prod", "v1.5.1"), controller("prod", "v1.6.0"), true},
 		"to Flux 2.8":            {instance("2.7.x"), instance("2.8.x"), true},
+		"to Flux 2.8.8":          {instance("2.8.7"), instance("2.8.8"), true},
+		"to any Flux":            {instance("~2.7"), instance("2.x"), true},
+		"to another folder":      {folders.and(apply("old")), apply("new"), true},
+		"within Flux 2.8":        {instance("2.8.1"), instance("2.8.7"), false},
 		"the first of two":       {controller("dev", "v1.4.5").and(controller("prod", "v1.4.2")), mixed, true},
 		"the last of two":        {mixed, controller("prod", "v1.6.0"), true},
 		"within an early Helm 4": {controller("prod", "v1.5.1"), controller("prod", "v1.5.3"), false},

@@ -19,10 +19,17 @@ var applyOrder = Rule{Meta: model.Meta{
 	Passes: sample.Update([]string{clusterWithNewWorkerClass, classWithNewWorkerClass}, []string{sample.Cluster{}.YAML(), classWithNewWorkerClass}),
 }, Check: func(change *compare.Change, out *model.Sink) {
 	goesFirst, waits := map[model.Reference]bool{}, map[model.Reference]bool{}
+	refusedInAnyOrder := map[model.Reference]bool{}
 	for _, o := range change.ApplyOrders() {
 		goesFirst[o.First.Reference()], waits[o.Then.Reference()] = true, true
+		if o.IsCircular {
+			refusedInAnyOrder[o.Then.Reference()] = true
+		}
 	}
 	for _, o := range change.ApplyOrders() {
+		if refusedInAnyOrder[o.First.Reference()] {
+			continue // The class cannot go first, as its own finding says.
+		}
 		advice := "make two commits: first " + o.First.Kind + " " + o.First.Name + ", then " + o.Then.Kind + " " + o.Then.Name
 		// If a worker class is renamed, the ClusterClass and its Clusters wait for each other.
 		if waits[o.First.Reference()] || goesFirst[o.Then.Reference()] {
