@@ -101,6 +101,7 @@ func TestAnUpgradeOfFluxThatMaySwitchHelm(t *testing.T) {
 
 			report := gateBothWays(t, program.ExitFindings, notEvaluated)
 			assert.Contains(t, report, "another version of Helm, which may change spec.template.spec.bootstrap.dataSecretName")
+			assert.NotContains(t, report, "Supply the missing input")
 			runPrintedApprove(t, gateSince(t, "HEAD", program.ExitFindings, "-o", "json"))
 			gateSince(t, "HEAD", program.ExitOK)
 			gateSince(t, "HEAD", program.ExitOK, "--changed-only")
