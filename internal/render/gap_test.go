@@ -33,7 +33,9 @@ func TestWhichCausesAreFailures(t *testing.T) {
 }
 
 func TestAdviceForWhatIsUnavailable(t *testing.T) {
-	remote := func(err error) error { return &render.RemoteError{What: "it is remote", Err: err} }
+	remote := func(err error) error {
+		return &render.RemoteError{What: "it is remote", URL: "https://charts.example.com", Err: err}
+	}
 	notInCopy := errors.Join(fetch.ErrDisabled, fetch.ErrNotInCopy)
 	for name, tc := range map[string]struct {
 		err         error

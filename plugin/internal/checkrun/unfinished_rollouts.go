@@ -76,13 +76,14 @@ func (req *Request) unfinishedRolloutNote(o *model.Object) string {
 
 // flagsToReadBase returns the flags with which `explain` reads the base of this run, each after a space.
 func (req *Request) flagsToReadBase() string {
+	var args []string
 	switch s := req.Source.(type) {
 	case Cluster:
-		return req.Cluster.Flags()
+		args = req.Cluster.Args()
 	case Files:
 		if !slices.ContainsFunc(s.Base, isPipe) {
-			return strings.Join(lists.Map(s.Base, func(name string) string { return " -f " + workdir.ShellQuote(filepath.ToSlash(name)) }), "")
+			args = lists.FlatMap(s.Base, func(name string) []string { return []string{"-f", filepath.ToSlash(name)} })
 		}
 	}
-	return ""
+	return workdir.ShellSuffix(args)
 }

@@ -15,7 +15,6 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -32,15 +31,15 @@ func NewConnection(flags *genericclioptions.ConfigFlags, log io.Writer) *Connect
 	return &Connection{flags: flags, log: log}
 }
 
-// Flags repeats the flags that chose the cluster, quoted for a shell, each after a space.
-func (conn *Connection) Flags() string {
-	flag := func(name string, value *string) string {
+// Args repeats the flags that chose the cluster.
+func (conn *Connection) Args() []string {
+	flag := func(name string, value *string) []string {
 		if value == nil || *value == "" {
-			return ""
+			return nil
 		}
-		return " --" + name + " " + workdir.ShellQuote(*value)
+		return []string{name, *value}
 	}
-	return flag("kubeconfig", conn.flags.KubeConfig) + flag("context", conn.flags.Context)
+	return append(flag("--kubeconfig", conn.flags.KubeConfig), flag("--context", conn.flags.Context)...)
 }
 
 // Open returns a reader of the cluster.

@@ -14,3 +14,12 @@ func ShellQuote(word string) string {
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
+
+// ShellSuffix quotes arguments for the end of a command, each after a space.
+func ShellSuffix(args []string) string {
+	var suffix strings.Builder
+	for _, arg := range args {
+		suffix.WriteString(" " + ShellQuote(arg))
+	}
+	return suffix.String()
+}

@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/synced"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // Options are the flags of `wait`.
@@ -134,7 +135,7 @@ func (o *Options) Run(ctx context.Context) error {
 	r := &poller{}
 	out := newPrinter(o.IOStreams, o.format == "json")
 	defer out.screen.Erase()
-	out.clusterFlags = live.NewConnection(o.Config, o.ErrOut).Flags()
+	out.clusterFlags = workdir.ShellSuffix(live.NewConnection(o.Config, o.ErrOut).Args())
 	var clusters []model.Reference
 	if o.change.hasChange() {
 		// Only a change since --base-ref may turn out to need no cluster.

@@ -79,7 +79,7 @@ func TestBlockedChangeIsToldOnce(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(page, "rolls 3 machines"))
 	assert.Equal(t, 1, strings.Count(page, "rollout-pin approve"))
 	assert.Contains(t, page, "templates/pool.yaml)\n    needs an approval [error rollout/not-allowed]\n")
-	assert.NotContains(t, page, "error  rollout/not-allowed")
+	assert.Equal(t, 1, strings.Count(page, "error  rollout/not-allowed"), "only the pool that has a successor has advice of its own")
 	assert.NotRegexp(t, `\([^)\n]*\(`, page)
 	assert.NotContains(t, d.SummaryLine(), "machines")
 }
