@@ -22,10 +22,11 @@ var Releases = []Release{
 	{"v0.13.0", "fbd96e6725ec5500995c805dc1f5231e7cb1ac92"},
 	{"v0.14.0", "31da7ae4e6a499afeb637cc56388d8859e884fe1"},
 	{"v0.15.0", "261277af35f0326ac90e862d674feaed051772f6"},
+	{"v0.16.0", "d5236963e57e175e7cb39569b1556d6dac73223d"},
 }
 
 // Development is the version of every build after the last release.
-const Development = "v0.16.0-dev"
+const Development = "v0.17.0-dev"
 
 // CurrentVersion is the version that the linker set, the tag that `go install` recorded, or Development.
 func CurrentVersion() string {
