@@ -2,6 +2,7 @@ package machinepool
 
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/contract"
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/machinepool/flow"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 )
 
@@ -27,9 +28,25 @@ func poolBootstrapRolls() Rule {
 		},
 		Check: func(in *Input, out *model.Sink) {
 			forbidRollOn(contract.BootstrapData, tokenHarm, hasSpecificRule)(in, out)
+			eachPoolResource(warnOfUnverifiedBootstrapRoll)(in, out)
 			in.noteProvisionerCommands(contract.BootstrapData, out)
 		},
 	}
+}
+
+func warnOfUnverifiedBootstrapRoll(in *Input, pool *flow.Node, out *model.Sink) {
+	if len(in.certainRolls(pool, contract.BootstrapData)) > 0 {
+		return
+	}
+	r, found := in.unverifiedRoll(pool, contract.BootstrapData)
+	if !found {
+		return
+	}
+	f := newFindingWithProof(lastArgumentRange(r.Path), pool.Address(), r.Path,
+		"a change to var.%s may roll the instances of %s (%s). The join token in this variable is renewed about every 7.5 minutes",
+		contract.BootstrapData, pool.Address(), r.Effect.Name)
+	f.Severity = model.Warning
+	out.Report(withAdvice(f, "store the bootstrap data in a bucket or a secret manager, and fetch it with an unchanging script in the user data"))
 }
 
 const tokenHarm = "The join token in this variable is renewed about every 7.5 minutes, so the instances are replaced endlessly, and their Nodes are not drained first"

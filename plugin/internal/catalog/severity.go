@@ -26,6 +26,7 @@ var OtherSeverities = map[string]string{
 	"nodepool/blocked":                      "The finding is a warning if no status condition reports the problem, and the problem is only inferred from an object that is missing from the input.",
 	"nodepool/expired-lingering":            "The finding is a warning if the token expired more than twelve hours ago.",
 	"nodepool/paused":                       "The finding is an error if the paused pool has a pending change, and the HyperShift operator will meanwhile remove the Secrets that new machines boot from.",
+	"pool/bootstrap-rolls":                  "The finding is a warning if the Terraform provider's source does not confirm the effect, as for an Azure flexible scale set with rolling upgrades.",
 	"output/null-literal":                   "The severity is info if the module contract of the Cluster API Terraform provider allows that output to be null.",
 	"output/provider-id-format":             "The finding is a warning if the provider IDs have no scheme, such as `aws://`, at all.",
 	"output/provider-id-list-shape":         "The finding is an error if the output is missing. The severity is info if the list is sorted elsewhere, for example in a local value that the output references.",
