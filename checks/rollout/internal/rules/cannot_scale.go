@@ -14,15 +14,21 @@ import (
 
 var cannotScale = Rule{Meta: model.Meta{
 	ID: "rollout/cannot-scale", Severity: model.Warning,
-	Title: "A pool is scaled up but cannot create machines",
+	Title: "A pool cannot scale up",
 	Why: "kubeadm can only join a node to a control plane of the same minor version as kubeadm itself. Cluster API's preflight checks therefore block every new Machine of a pool that runs an older minor version than its control plane. " +
 		"The existing machines keep running, but the pool cannot scale up, and unhealthy machines are not replaced. " +
-		"The rule also reports, with the severity info, a change that upgrades the control plane and leaves an autoscaled pool at the old version.",
+		"The rule also reports, with the severity info, a change that upgrades the control plane and leaves an autoscaled pool at the old version. " +
+		"It warns of a misspelt min-size or max-size annotation too, because the cluster autoscaler then ignores the pool.",
 	Fix:    "Upgrade the pool to the control plane's version first. To skip the preflight checks instead, make sure that a node of the pool's version can join this control plane, and add the annotation " + wellknown.SkipPreflightChecksAnnotation + " to the MachineDeployment.",
 	Source: "preflight checks of MachineSets, Cluster API " + compare.ClusterAPI,
 	Fails:  sample.Update([]string{sample.Workers{Version: "v1.31.9", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.31.9"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
 	Passes: sample.Update([]string{sample.Workers{Version: "v1.32.0", Replicas: 9}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}, []string{sample.Workers{Version: "v1.32.0"}.YAML(), sample.ControlPlane{Version: "v1.32.1"}.YAML()}),
-}, Check: eachStandalonePool(func(change *compare.Change, p compare.Pool, out *model.Sink) {
+}, Check: func(change *compare.Change, out *model.Sink) {
+	eachStandalonePool(reportBlockedScaleUp)(change, out)
+	eachPool(reportMisspeltLimits)(change, out)
+}}
+
+func reportBlockedScaleUp(change *compare.Change, p compare.Pool, out *model.Sink) {
 	reportedByOtherRule := p.Stuck || p.Rolls == compare.Refused // rollout/stuck or admission/refused
 	if reportedByOtherRule || p.Empty() {
 		return
@@ -48,7 +54,7 @@ var cannotScale = Rule{Meta: model.Meta{
 		f.Severity = model.Info
 		out.Report(f)
 	}
-})}
+}
 
 // scaleUpField returns the field with which the change asks for more machines.
 func scaleUpField(p compare.Pool) (model.Value, bool) {
