@@ -113,7 +113,16 @@ func ConflictAdvice(o *Object, others []*Object) string {
 	if len(others) == 0 {
 		return "check one folder at a time"
 	}
+	if one, another := o.Origin.Unit, others[0].Origin.Unit; one != "" && another != "" && one != another {
+		return "let only one of " + unitTitle(one) + " and " + unitTitle(another) + " apply it, or give their objects different names"
+	}
 	return "keep only one of the definitions"
+}
+
+// unitTitle turns the Origin.Unit "Kustomization/flux-system/shop" into "Kustomization flux-system/shop".
+func unitTitle(key string) string {
+	kind, name, _ := strings.Cut(key, "/")
+	return kind + " " + strings.TrimPrefix(name, "/")
 }
 
 // DivergingFolders returns the first folders in which the paths of two objects differ, such as

@@ -76,6 +76,9 @@ func (f ChangedFile) IsChartData() bool {
 // IsChartTest reports whether the file belongs to the tests of a chart.
 func (f ChangedFile) IsChartTest() bool { return discover.IsChartTest(f.head.Tree, f.name) }
 
+// IsChartTemplate reports whether the file is a template of a chart that can output objects, unlike _helpers.tpl.
+func (f ChangedFile) IsChartTemplate() bool { return discover.IsChartTemplate(f.head.Tree, f.name) }
+
 var (
 	documentationTypes = []string{".md", ".mdx", ".markdown", ".rst", ".adoc", ".png", ".svg", ".jpg", ".jpeg", ".gif", ".webp", ".pdf", ".drawio", ".excalidraw"}
 	documentationNames = []string{"README", "LICENSE", "NOTICE", "CHANGELOG", "CONTRIBUTING", "AUTHORS", "MAINTAINERS", "OWNERS", "CODEOWNERS"}

@@ -109,3 +109,12 @@ func (info *UnitInfo) getsFromValuesFlag(name string) bool {
 	isStandaloneChart := info.Definition() == nil
 	return isStandaloneChart && slices.ContainsFunc(g.Values, isThatFile)
 }
+
+// ChartNames returns the name of the unit's chart. Before the unit is rendered, these are the names of the charts
+// and paths to which it refers.
+func ChartNames(u *Unit) []string {
+	if u.Pending && u.node != nil {
+		return u.node.Names
+	}
+	return []string{u.Chart}
+}

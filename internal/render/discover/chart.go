@@ -3,6 +3,7 @@ package discover
 import (
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 )
@@ -21,6 +22,12 @@ func IsChartData(t *revision.Tree, name string) bool {
 
 // IsChartTest reports whether a file belongs to the tests of a chart.
 func IsChartTest(t *revision.Tree, name string) bool { return chartFolder(t, name) == "tests" }
+
+// IsChartTemplate reports whether a file is a template of a chart that can output objects. Helm outputs nothing
+// of a file whose name begins with an underscore.
+func IsChartTemplate(t *revision.Tree, name string) bool {
+	return chartFolder(t, name) == "templates" && !strings.HasPrefix(path.Base(name), "_")
+}
 
 // MayBeExtraValues reports whether a file lies in a chart, but is no part that Helm gives a meaning.
 func MayBeExtraValues(t *revision.Tree, name string) bool {

@@ -79,6 +79,7 @@ var NotInFunction = map[string]string{
 	"render/files-unpinned":    "it is about the files of a folder, and the items are objects",
 	"render/single-bundle":     "the items are always one render, so the warning would be in every build",
 	"render/unequal-bundles":   "it compares several renders of one case, and the items are one",
+	"rollout/applied-twice":    "it compares what two Kustomizations or Applications render, and the items are rendered already",
 	"rollout/chart-not-bumped": "it compares the files of a chart, and the items are rendered already",
 	"rollout/drain-at-risk":    "it reads a workload cluster, and a function has only its items",
 	"rollout/drain-blocked":    "it reads a workload cluster, and a function has only its items",

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -36,11 +37,14 @@ func noteDownloads(doc *report.Check, client *fetch.Client, change *pipeline.Cha
 }
 
 // addOnCharts is true for the name of each chart of which no release may have a cluster, a pool or a template.
+// A release that the run did not need to render counts as an add-on, since no answer depends on its version.
 func addOnCharts(change *pipeline.Change) map[string]bool {
 	addOns := map[string]bool{}
 	for _, u := range slices.Concat(change.Units.Base, change.Units.Head) {
-		if soFar, seen := addOns[u.Chart]; soFar || !seen {
-			addOns[u.Chart] = !u.Content.Has(manifest.Clusters | manifest.Machines)
+		for _, chart := range render.ChartNames(u.Unit) {
+			if soFar, seen := addOns[chart]; soFar || !seen {
+				addOns[chart] = u.Pending || !u.Content.Has(manifest.Clusters|manifest.Machines)
+			}
 		}
 	}
 	return addOns

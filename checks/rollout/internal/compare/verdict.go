@@ -87,6 +87,9 @@ type Rollout struct {
 	// Unpruned is true for a removed pool that Argo CD is expected to leave running, because it has an owner.
 	// The gate counts it as deleted, and reports call its deletion possible.
 	Unpruned bool `json:"-"`
+	// WithCluster is true for a control plane that is deleted, or may be, together with its Cluster. The Cluster
+	// then has no verdict of its own.
+	WithCluster bool `json:"-"`
 	// New is true for a pool that the change creates, so that it has no machine to replace.
 	New bool `json:"-"`
 	// Beside is true if the Cluster's own change is refused, and the verdict is for the change of its

@@ -105,6 +105,8 @@ type neededApproval struct {
 	deliveredBy []string
 	// inherited are the sources that the entry takes over from the merged one.
 	inherited []approval.Source
+	// deletedCluster names the Cluster that goes with a deleted control plane, as "namespace/name".
+	deletedCluster string
 }
 
 func (s neededApproval) isApproved() bool { return s.existing.Reason != "" }
@@ -122,6 +124,9 @@ func neededApprovals(management *approval.Matcher) []neededApproval {
 			deliveredBy: management.DefiningUnits(r),
 			inherited:   management.InheritedSources(r),
 		})
+		if r.WithCluster {
+			out[len(out)-1].deletedCluster = r.Namespace + "/" + r.Cluster
+		}
 	}
 	for _, unrendered := range management.Change.Units {
 		out = append(out, neededApproval{
@@ -140,6 +145,7 @@ func nameOf(r rollout.Rollout) poolname.Pool {
 func newRecord(run *gateRun, desired *model.Snapshot, needed neededApproval, namespaceInUse map[string]bool) approvalRecord {
 	record := approvalRecord{Entry: needed.Entry(), configMapName: approval.ManifestName(needed.Target, needed.Namespace, needed.Owner)}
 	record.Sources = append(record.Sources, needed.inherited...)
+	record.deletedCluster = needed.deletedCluster
 	if len(needed.deliveredBy) > 0 {
 		// The preflight Job of an Argo CD Application needs the approval in a folder that this Application applies.
 		applier := needed.deliveredBy[0]

@@ -29,7 +29,7 @@ func (o *approveOptions) print(plan approvalPlan, updated, dropped []approval.En
 	case !o.removeExpired && len(plan.toWrite) == 0:
 		fmt.Fprintln(o.Out, "Nothing to approve.")
 	}
-	o.printList(approved+describeWindow(o.windowStart, o.windowEnd)+":", lists.Map(plan.toWrite, func(r approvalRecord) string { return describeSubject(r.Entry) }))
+	o.printList(approved+describeWindow(o.windowStart, o.windowEnd)+":", lists.Map(plan.toWrite, describeRecord))
 	o.printList("Already approved (name a pool to approve it again):", lists.Map(plan.alreadyApproved, func(r approvalRecord) string { return describeEntry(r.Entry) }))
 	o.printList(update+" these merged approvals, so that they stay valid:", lists.Distinct(lists.Map(updated, describeEntry)))
 	o.printList(removed, lists.Map(dropped, describeEntry))
@@ -51,6 +51,13 @@ func (o *approveOptions) writeList(w io.Writer, heading string, lines []string) 
 	for _, line := range lines {
 		fmt.Fprintln(w, "  "+report.Clean(line))
 	}
+}
+
+func describeRecord(r approvalRecord) string {
+	if r.deletedCluster != "" {
+		return describeSubject(r.Entry) + ", with the whole Cluster " + r.deletedCluster
+	}
+	return describeSubject(r.Entry)
 }
 
 func describeSubject(e approval.Entry) string {

@@ -27,6 +27,8 @@ type approvalRecord struct {
 	deliveredDir string
 	// staysUnmarked is true if an entry of an earlier release is only moved, and must cover as much as before.
 	staysUnmarked bool
+	// deletedCluster is that of the neededApproval. It is only printed.
+	deletedCluster string
 }
 
 func (r approvalRecord) fileName() string { return r.configMapName + ".yaml" }

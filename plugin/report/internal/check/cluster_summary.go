@@ -138,7 +138,8 @@ func (s ClusterSummary) WhyNotPlanned() string {
 
 func (s ClusterSummary) isRefused() bool { return s.Change != nil && s.Change.Refused }
 
-func (s ClusterSummary) isNewCluster() bool {
+// IsNewCluster reports whether the change creates the Cluster.
+func (s ClusterSummary) IsNewCluster() bool {
 	return s.Change != nil && s.Change.Kind == topology.Create
 }
 
@@ -149,7 +150,7 @@ func (s ClusterSummary) isUnaffected() bool {
 		return false
 	case s.Change == nil:
 		return true
-	case s.isNewCluster(), s.WhyNotPlanned() != "", len(s.Change.Steps()) > 0:
+	case s.IsNewCluster(), s.WhyNotPlanned() != "", len(s.Change.Steps()) > 0:
 		return false
 	}
 	return !s.isChanged() || (!s.Change.Paused() && len(s.Remarks()) == 0)

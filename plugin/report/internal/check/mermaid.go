@@ -63,7 +63,7 @@ func (g *planGraph) addCluster(s ClusterSummary) {
 	}
 	if s.Change != nil {
 		for _, stay := range s.Change.Stays { // the pools that keep their version during the upgrade
-			g.addNode(stayText(stay), nil, dashedNode)
+			g.addNode(s.stayText(stay), nil, dashedNode)
 		}
 	}
 }

@@ -180,7 +180,7 @@ func CreatedLines(d *Check) []string {
 	for _, s := range ClusterSummaries(d) {
 		switch {
 		case s.isRefused(): // nothing is created
-		case s.isNewCluster():
+		case s.IsNewCluster():
 			clusters = append(clusters, s.namespace+"/"+s.name)
 		default:
 			for _, r := range lists.Filter(s.Rollouts, isNew) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
@@ -13,14 +14,32 @@ import (
 
 // MachinesAndPoolsText returns a text such as "8,315 machines in 528 pools of 100 Clusters".
 func MachinesAndPoolsText(list []rollout.Rollout) string {
-	if clusters := lists.Filter(list, verdict.IsClusterWithoutMachines); len(clusters) > 0 {
-		pools := slices.DeleteFunc(slices.Clone(list), verdict.IsClusterWithoutMachines)
-		if len(pools) == 0 {
-			return wholeClustersText(clusters)
-		}
-		return MachinesAndPoolsText(pools) + ", and " + wholeClustersText(clusters)
+	clusters := slices.Concat(lists.Filter(list, verdict.IsClusterWithoutMachines), clustersOfControlPlanes(list))
+	if len(clusters) == 0 {
+		return machinesInPoolsText(list)
 	}
+	pools := slices.DeleteFunc(slices.Clone(list), verdict.IsClusterWithoutMachines)
+	if len(pools) == 0 {
+		return wholeClustersText(clusters)
+	}
+	return machinesInPoolsText(pools) + ", and " + wholeClustersText(clusters)
+}
 
+// clustersOfControlPlanes returns a verdict without machines for each Cluster that is deleted with a control
+// plane of the list.
+func clustersOfControlPlanes(list []rollout.Rollout) []rollout.Rollout {
+	return lists.FilterMap(list, func(r rollout.Rollout) (rollout.Rollout, bool) {
+		if !r.WithCluster {
+			return rollout.Rollout{}, false
+		}
+		return rollout.Rollout{
+			Kind: manifest.Cluster.Kind, Namespace: r.Namespace, Name: r.Cluster, Cluster: r.Cluster, Folder: r.Folder,
+			Rolls: r.Rolls, How: r.How, Machines: new(0),
+		}, true
+	})
+}
+
+func machinesInPoolsText(list []rollout.Rollout) string {
 	if areEmpty(list) {
 		return emptyPoolsText(list)
 	}

@@ -34,8 +34,8 @@ func (s Section) Title() string {
 	if s.omittedCauses > 0 {
 		return s.heading + " for " + display.Count(s.omittedCauses, "more cause") + ": " + MachinesAndPoolsText(s.Pools) + " (--limit 0 lists all)"
 	}
-	if AnswerOf(s.Pools[0]) == rollout.Refused { // A bare count would read as if these machines rolled.
-		return "Not replaced, because the change is refused: " + MachinesAndPoolsText(s.Pools)
+	if AnswerOf(s.Pools[0]) == rollout.Refused { // The number of machines may be the very edit that is refused.
+		return "Unchanged, because the change is refused: " + PoolCountText(s.Pools)
 	}
 	return s.heading + ": " + MachinesAndPoolsText(s.Pools) + UpdateExtensionCaveat(s.Pools)
 }

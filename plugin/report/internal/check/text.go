@@ -45,7 +45,7 @@ func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSum
 	}
 	writePoolOutcomes(p, pending, s)
 	for i, step := range s.NumberedSteps() {
-		if i == 0 && !s.isNewCluster() {
+		if i == 0 && !s.IsNewCluster() {
 			p.Line("  in this order:")
 		}
 		p.Line(p.Wrap(step, "    ", "       "))
@@ -61,7 +61,7 @@ func writeClusterDetails(p *display.Page, pending pendingApprovals, s ClusterSum
 // writePoolOutcomes says which machines are replaced, how many and why, then which are not.
 func writePoolOutcomes(p *display.Page, pending pendingApprovals, s ClusterSummary) {
 	hasNoEffect := s.isRefused() && !s.anyPoolRolls()
-	if hasNoEffect || s.isNewCluster() {
+	if hasNoEffect || s.IsNewCluster() {
 		writeApprovals(p, pending, s.Rollouts, "  ")
 		return
 	}

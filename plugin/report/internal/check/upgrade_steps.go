@@ -140,7 +140,7 @@ func (s ClusterSummary) Remarks() []string {
 	if s.Change.Refused {
 		return nil
 	}
-	out := lists.Map(s.Change.Stays, stayText)
+	out := lists.Map(s.Change.Stays, s.stayText)
 	if s.Change.Stalled != "" {
 		out = append(out, "the upgrade then stops: "+display.Clean(s.Change.Stalled))
 	}
@@ -149,23 +149,27 @@ func (s ClusterSummary) Remarks() []string {
 
 // stayText describes a pool that keeps its version. For a pool with its own (pinned) version, headroom
 // is how many more minor versions the control plane may advance.
-func stayText(s topology.Stay) string {
+func (s ClusterSummary) stayText(stay topology.Stay) string {
+	caveat := ""
+	if slices.ContainsFunc(s.PoolsWithAnswer(rollout.Unknown), func(r rollout.Rollout) bool { return r.Pool == stay.Pool }) {
+		caveat = ", but may roll for another reason"
+	}
 	switch {
-	case s.Uncertain:
-		return display.Clean(fmt.Sprintf("%s is pinned to %s, but may be upgraded too, because the feature gate for pins is off", s.Pool, s.Version))
-	case s.Version.IsZero():
-		return display.Clean(fmt.Sprintf("%s stays at its current version (%s)", s.Pool, s.Why))
+	case stay.Uncertain:
+		return display.Clean(fmt.Sprintf("%s is pinned to %s, but may be upgraded too, because the feature gate for pins is off", stay.Pool, stay.Version))
+	case stay.Version.IsZero():
+		return display.Clean(fmt.Sprintf("%s stays at its current version (%s)%s", stay.Pool, stay.Why, caveat))
 	}
 
-	text := fmt.Sprintf("%s stays at %s (%s)", s.Pool, s.Version, s.Why)
-	if s.Why != "pinned" {
+	text := fmt.Sprintf("%s stays at %s (%s)%s", stay.Pool, stay.Version, stay.Why, caveat)
+	if stay.Why != "pinned" {
 		return display.Clean(text)
 	}
-	switch s.Headroom {
+	switch stay.Headroom {
 	case 0:
 		text += "; raise this pin before you upgrade the control plane to the next minor version"
 	default:
-		text += "; this pin lets the control plane advance " + display.Count(s.Headroom, "more minor version")
+		text += "; this pin lets the control plane advance " + display.Count(stay.Headroom, "more minor version")
 	}
 	return display.Clean(text)
 }

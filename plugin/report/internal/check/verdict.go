@@ -149,8 +149,9 @@ func (d *Check) noRolloutReason(poolCount int) noRolloutReason {
 
 // risks are the findings that matter enough to be repeated in the verdict.
 type risks struct {
-	newMachinesCannotStart bool
-	cannotDrain            bool
+	newMachinesCannotStart    bool
+	cannotDrain               bool
+	remediatesHealthyMachines bool
 	// unknownFields are added fields that no schema has, so the API server may refuse the change.
 	unknownFields []string
 }
@@ -165,6 +166,8 @@ func risksOf(findings []*model.Finding) risks {
 		case f.Suppressed != nil, gate.Enforces(f.Rule): // A missing approval is part of runResult.
 		case slices.Contains(startRules, f.Rule) && f.Severity == model.Error:
 			found.newMachinesCannotStart = true
+		case f.Rule == "rollout/healthy-remediated" && f.Severity == model.Error:
+			found.remediatesHealthyMachines = true
 		case f.Rule == drain.BlockedRule:
 			found.cannotDrain = true
 		case f.Rule == "admission/unknown-field":

@@ -39,9 +39,11 @@ type phrasing struct {
 // machines: shop/control-plane (3), shop/md-0 (3)".
 func (v *Verdict) lastLine() string {
 	return v.withOutcome(func(list []rollout.Rollout) string {
-		switch {
-		case len(list) > maxListed:
+		if len(list) > maxListed {
 			return MachinesAndPoolsText(list)
+		}
+		list = slices.Concat(list, clustersOfControlPlanes(list))
+		switch {
 		case v.run.status == statusBlocked: // the report has already counted the machines twice
 			return namesWithSizes(list)
 		case areEmpty(slices.DeleteFunc(slices.Clone(list), verdict.IsClusterWithoutMachines)):
@@ -100,6 +102,9 @@ func (v *Verdict) summary(words phrasing) string {
 	}
 
 	parts = slices.Concat(v.run.failedChecks.texts, parts, v.caveats())
+	if v.risks.remediatesHealthyMachines {
+		parts = append(parts, "a MachineHealthCheck would treat healthy machines as unhealthy")
+	}
 	if v.risks.cannotDrain {
 		parts = append(parts, "a drain cannot finish")
 	}
@@ -138,6 +143,9 @@ func (v *Verdict) headlineTexts(words phrasing) []string {
 		}
 		return []string{refusalOrFailure, "nothing rolls now", later, unreadFiles}
 	case headlineNothingRolls:
+		if v.risks.remediatesHealthyMachines { // The summary says so, and "nothing rolls" would contradict it.
+			return []string{refusalOrFailure, unreadFiles}
+		}
 		text := v.nothingRollsText()
 		if text == nothingRolls && v.ifAccepted.clause(words.describePools) != "" { // That would read as if accepting were harmless.
 			return []string{refusalOrFailure, unreadFiles}

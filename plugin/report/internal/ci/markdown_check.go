@@ -69,9 +69,9 @@ func (m *markdown) writePools(d *check.Check) {
 	}
 }
 
-func upgradeOrder(cluster check.ClusterSummary) (text string, hasSeveralSteps bool) {
+func upgradeOrder(cluster check.ClusterSummary) (text string, isUpgradedInSteps bool) {
 	steps := cluster.NumberedSteps()
-	return cluster.Title() + " is upgraded in this order: " + strings.Join(steps, "; "), len(steps) > 1
+	return cluster.Title() + " is upgraded in this order: " + strings.Join(steps, "; "), len(steps) > 1 && !cluster.IsNewCluster()
 }
 
 const (

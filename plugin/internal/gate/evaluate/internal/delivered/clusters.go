@@ -38,11 +38,11 @@ func verdictsForDeletedClusters(in Input, pools []verdict.Pool) []verdict.Pool {
 // withClustersCountedOnce keeps the verdict of a deleted cluster from repeating those of its parts:
 //
 //	It has a topology.                   The verdict stands for all its pools, and counts their machines.
-//	Its control plane is deleted.        The verdict is dropped.
+//	Its control plane is deleted.        The verdict is dropped, and that of the control plane says WithCluster.
 //	Only its workers are in the input.   The verdict has no machines.
 //	None of its pools is in the input.   The number of machines stays unknown.
 func withClustersCountedOnce(scope *pipeline.Scope, pools []verdict.Pool, mayBeDeleted map[verdict.Key]bool) []verdict.Pool {
-	hasPools, losesControlPlane := map[model.Reference]bool{}, map[model.Reference]bool{}
+	hasPools, lostControlPlanes := map[model.Reference]bool{}, map[model.Reference]verdict.Pool{}
 	for _, p := range pools {
 		if p.IsCluster() {
 			continue
@@ -50,15 +50,19 @@ func withClustersCountedOnce(scope *pipeline.Scope, pools []verdict.Pool, mayBeD
 		cluster := verdict.ClusterOf(p.Rollout)
 		hasPools[cluster] = true
 		if p.IsControlPlane() && (p.How == rollout.Deleted || mayBeDeleted[verdict.KeyOf(p.Rollout)]) {
-			losesControlPlane[cluster] = true
+			lostControlPlanes[cluster] = p
 		}
 	}
 
 	out := pools[:0]
 	for _, p := range pools {
-		switch cluster := verdict.ClusterOf(p.Rollout); {
+		cluster := verdict.ClusterOf(p.Rollout)
+		controlPlane, losesControlPlane := lostControlPlanes[cluster]
+		switch {
 		case !p.IsCluster() || hasTopology(scope, cluster):
-		case losesControlPlane[cluster]:
+		case losesControlPlane:
+			// A Cluster that only may be deleted must not be named among the certain deletions.
+			controlPlane.WithCluster = controlPlane.How == rollout.Deleted && (p.Rolls == rollout.Yes || controlPlane.Rolls == rollout.Unknown)
 			continue
 		case hasPools[cluster] || hasNodePools(scope, cluster):
 			p.Machines = new(0)

@@ -29,6 +29,7 @@ func Amend(in Input) Result {
 	result.Findings = append(result.Findings, lists.Map(unreadableReplicaCounts, HiddenSize.Warning)...)
 
 	pools := verdictsToRevise(in)
+	result.Findings = append(result.Findings, appliedTwiceFindings(mgmt, pools)...)
 	remarks, notEvaluated := reviseVerdicts(in, pools)
 	result.NotEvaluated = append(result.NotEvaluated, notEvaluated...)
 	remarks.Notes = slices.Concat(lists.Distinct(remarks.UnprunedNotes), keptPoolNotes(mgmt, pools))

@@ -1,7 +1,7 @@
 package locate
 
 import (
-	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/pmezard/go-difflib/difflib"
@@ -45,6 +45,11 @@ func (d *fileDiffs) editsOf(name string) []edit {
 	return d.diffOf(name, f).edits
 }
 
+// isEdited reports whether the change writes the line at a position.
+func (d *fileDiffs) isEdited(at model.Position) bool {
+	return slices.ContainsFunc(d.editsOf(at.File), func(e edit) bool { return e.Line == at.Line && e.added != "" })
+}
+
 func (d *fileDiffs) diffOf(name string, f pipeline.ChangedFile) *fileDiff {
 	if d.diffs[name] == nil {
 		d.diffs[name] = compareFile(name, f)
@@ -82,7 +87,7 @@ func compareFile(name string, f pipeline.ChangedFile) *fileDiff {
 			if i < len(removed) {
 				e.removed = removed[i]
 			}
-			e.comment = isComment(e.removed, e.added)
+			e.comment = isComment(e.removed) && isComment(e.added)
 			edits = append(edits, e)
 		}
 	}
@@ -93,15 +98,10 @@ func splitLines(text []byte) []string {
 	return strings.SplitN(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n", maxTracedLines)
 }
 
-// isComment reports whether an edit adds or removes a comment or blank line. It is false for a replaced
-// comment, since the new line may be code.
-func isComment(removed, added string) bool {
-	text := strings.TrimSpace(cmp.Or(removed, added))
-	if text == "" {
-		return true
-	}
-	replaced := added != "" && removed != ""
-	return text[0] == '#' && !replaced
+// isComment reports whether a line is a comment or blank.
+func isComment(line string) bool {
+	text := strings.TrimSpace(line)
+	return text == "" || text[0] == '#'
 }
 
 func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }

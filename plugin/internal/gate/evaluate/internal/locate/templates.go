@@ -2,6 +2,7 @@ package locate
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,7 +30,7 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 	pool := l.mgmt.OutcomeOfPool(r)
 	causes := slices.Clone(r.Because) // equal Clusters share this slice
 	for i, cause := range causes {
-		release := templatingUnit(cause, pool, outcomes)
+		release := cmp.Or(templatingUnit(cause, pool, outcomes), l.substitutingUnit(r, cause))
 		if release == nil {
 			continue
 		}
@@ -48,20 +49,29 @@ func (l *Locator) Trace(r *rollout.Rollout) []rollout.Cause {
 
 // editInUnit finds the likeliest edit among the source files of a release, which here is any unit that
 // renders objects: a HelmRelease, Kustomization or Application. A cause that already has a line
-// moves only to an edit that shows its value.
+// moves only to an edit that shows its value, and only if that line is not edited itself.
 func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rollout.Cause) model.Position {
 	best := release.Position()
 	bestScore := cannotBeCause
 	if cause.Line > 0 && !inPinnedRevision(release, cause) {
+		if l.diffs.isEdited(cause.Position) {
+			return cause.Position
+		}
 		best = cause.Position
 		bestScore = showsOtherValue - 1 // only a line that contains the value scores higher
 	}
 
 	clues := valueClues(cause.Path, l.changedInputs(r))
-	for _, e := range lists.FlatMap(sourcesOf(release.Unit), l.diffs.editsOf) {
-		if score := e.score(cause, r, clues); score > bestScore {
-			best = e.Position
-			bestScore = score
+	for _, file := range sourcesOf(release.Unit) {
+		edits := l.diffs.editsOf(file)
+		if len(edits) > 0 && l.seemsUnused(file, release) {
+			edits = lists.Filter(edits, clues.isLineOfValue) // A template may still include it, as a script.
+		}
+		for _, e := range edits {
+			if score := e.score(cause, r, clues); score > bestScore {
+				best = e.Position
+				bestScore = score
+			}
 		}
 	}
 
@@ -70,6 +80,35 @@ func (l *Locator) editInUnit(release *target.Unit, r *rollout.Rollout, cause rol
 		best.Template = cause.File
 	}
 	return best
+}
+
+// seemsUnused reports whether a changed file of a release's chart gives that release nothing that is known.
+// Examples are sample values, and the template of another provider.
+func (l *Locator) seemsUnused(name string, release *target.Unit) bool {
+	file := l.diffs.files[name]
+	if !file.IsChartTemplate() {
+		return file.IsUnusedValuesIn(release.Unit)
+	}
+	_, text := file.Texts()
+	mayComeFromFile := func(o *render.Object) bool { return o.Origin.Template == "" || o.Origin.Template == name }
+	return !namedTemplate.Match(text) && !slices.ContainsFunc(release.Objects, mayComeFromFile)
+}
+
+// namedTemplate finds a definition, which the chart's other templates can include.
+var namedTemplate = regexp.MustCompile(`\{\{-?\s*define\s`)
+
+// substitutingUnit returns the Kustomization that substitutes a variable at the position of a cause, in the pool
+// or in an object that it uses, or nil.
+func (l *Locator) substitutingUnit(r *rollout.Rollout, cause rollout.Cause) *target.Unit {
+	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
+	for _, o := range l.changedInputs(r) {
+		for _, delivered := range o.RenderedInHead {
+			if delivered.Unit.Definition != nil && slices.ContainsFunc(delivered.Placeholders, isCause) {
+				return delivered.Unit
+			}
+		}
+	}
+	return nil
 }
 
 // describeChartUpgrade returns "" unless a release gets another version of its chart.
@@ -82,7 +121,7 @@ func describeChartUpgrade(release *target.Unit) string {
 	return "chart " + release.Chart + " " + old.ChartVersion + " -> " + release.ChartVersion
 }
 
-// templatingUnit finds the unit whose chart, variables, pinned source or ApplicationSet produced a cause, or nil.
+// templatingUnit finds the unit whose chart, pinned source or ApplicationSet produced a cause, or nil.
 func templatingUnit(cause rollout.Cause, pool *apply.Outcome, outcomes []*apply.Outcome) *target.Unit {
 	isDelivered := pool != nil && len(pool.RenderedInHead) > 0
 	if isDelivered && producedByUnitOf(pool.RenderedInHead[0], cause) {
@@ -108,17 +147,15 @@ func templatingUnit(cause rollout.Cause, pool *apply.Outcome, outcomes []*apply.
 func isFromChart(cause rollout.Cause) bool { return cause.Template != "" && cause.Line == 0 }
 
 // producedByUnitOf reports whether a cause comes from the unit that delivers the pool: from its chart,
-// the ApplicationSet that generates it, a substituted variable, or a pinned revision.
+// the ApplicationSet that generates it, or a pinned revision.
 func producedByUnitOf(pool target.DeliveredObject, cause rollout.Cause) bool {
 	release := pool.Unit
-	isCause := func(p model.Placeholder) bool { return p.Position == cause.Position }
 	if isFromChart(cause) {
 		return release.Chart != "" && release.Changed()
 	}
 	isGeneratedBySet := release.ParentUnit != nil && release.ParentUnit.Kind == manifest.ApplicationSet.Kind
-	isSubstitutedVariable := release.Definition != nil && slices.ContainsFunc(pool.Placeholders, isCause)
 	isGeneratedByEditedUnit := cause.Line == 0 && release.Changed() // no file has a line for it
-	return isGeneratedBySet || isSubstitutedVariable || isGeneratedByEditedUnit || inPinnedRevision(release, cause)
+	return isGeneratedBySet || isGeneratedByEditedUnit || inPinnedRevision(release, cause)
 }
 
 // inPinnedRevision reports whether a cause lies in a pinned git revision, which is not part of the diff.
