@@ -115,6 +115,10 @@ runs:
       ARGS: ${{ inputs.args }}
       CHANGED_ONLY: ${{ inputs.changed-only }}
       FETCH: ${{ inputs.fetch }}
+      COMMENTS: ${{ inputs.comment == 'true' && github.event.pull_request.head.repo.full_name == github.repository }}
+      PULL_REQUEST: ${{ github.event.pull_request.number }}
+      BRANCH: ${{ github.event.pull_request.head.ref }}
+      BRANCH_COMMIT: ${{ github.event.pull_request.head.sha }}
     run: |
       base=${BASE:-${QUEUE_BASE:-origin/${GITHUB_BASE_REF:?set the input base outside of pull requests and merge queues}}}
       # The report repeats the base in its approve command. In a clone of a fork, origin is another repository.
@@ -122,6 +126,7 @@ runs:
       [[ $base == *...* ]] || base+=...HEAD
       report=$RUNNER_TEMP/rollout-pin.md
       flags=(-f "$MANIFESTS" --base-ref "$base" -o github --report sarif=rollout-pin.sarif --report "markdown=$report")
+      if [ "$COMMENTS" = true ]; then flags+=(--report "json=$RUNNER_TEMP/rollout-pin.json"); fi
       # The input version may name a release that lacks this flag.
       if [[ $CHANGED_ONLY == true && $(kubectl-rollout_pin check --help) == *--changed-only* ]]; then flags+=(--changed-only); fi
       if [ "$FETCH" = true ]; then
@@ -138,6 +143,10 @@ runs:
         jq 'del(.runs[].results[] | select(.suppressions | length > 0))' rollout-pin.sarif >"$RUNNER_TEMP/open.sarif"; then
         mv "$RUNNER_TEMP/open.sarif" rollout-pin.sarif
       fi
+      if [[ $COMMENTS == true && $status == 1 ]]; then
+        bash "$GITHUB_ACTION_PATH/approve-in-browser.sh" "$RUNNER_TEMP/rollout-pin.json" "$report" "${flags[@]}" $ARGS ||
+          echo "No approval in the browser: the step failed."
+      fi
       exit "$status"
   - name: Save charts
     if: ${{ !cancelled() && steps.cache.outcome == 'success' && steps.cache.outputs.cache-hit != 'true' }}
@@ -153,6 +162,7 @@ runs:
       TOKEN: ${{ github.token }}
       PULL_REQUEST: ${{ github.event.pull_request.number }}
       KEY: ${{ inputs.path }}
+      BRANCH_COMMIT: ${{ github.event.pull_request.head.sha }}
     run: |
       bash "$GITHUB_ACTION_PATH/comment.sh" "$RUNNER_TEMP/rollout-pin.md" ||
         echo "::warning::The pull request comment was not updated. The job needs the permission pull-requests: write."

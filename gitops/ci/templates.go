@@ -14,7 +14,7 @@ import (
 
 // Files are the GitHub action and the GitLab job template.
 //
-//go:embed action.yml comment.sh install.sh gitlab.yml
+//go:embed action.yml approve-in-browser.sh comment.sh install.sh gitlab.yml
 var Files embed.FS
 
 var (

@@ -51,7 +51,7 @@ func (s Setup) githubFiles() ([]File, error) {
 	if published || exists(s.Root, githubWorkflow) {
 		return files, nil
 	}
-	for _, name := range []string{"action.yml", "comment.sh", "install.sh"} {
+	for _, name := range []string{"action.yml", "approve-in-browser.sh", "comment.sh", "install.sh"} {
 		text, err := ci.Files.ReadFile(name)
 		if err != nil {
 			return nil, fmt.Errorf("copy the action: %w", err)
