@@ -1,10 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
@@ -44,6 +47,18 @@ func (s Section) Title() string {
 type Fact struct {
 	Label, Text string
 	Tag         Tag
+	// Edits and Position are what Text quotes, for a format that shows fields, values and files as code.
+	Edits    []wording.Edit
+	Position model.Position
+}
+
+// newFact returns a line that ends with a position, if that is known.
+func newFact(c document.Context, text string, at model.Position, causes ...rollout.Cause) Fact {
+	at.File = document.Relative(c, at.File)
+	edits := lists.Map(causes, func(cause rollout.Cause) wording.Edit {
+		return wording.Edit{Path: cmp.Or(cause.Field, cause.Path), From: cause.From, To: cause.To}
+	})
+	return Fact{Text: text + document.PlaceSuffix(at), Edits: edits, Position: at}
 }
 
 // String returns the line without its label.
@@ -68,7 +83,7 @@ func (s Section) Facts(c document.Context) []Fact {
 		facts = slices.Concat(
 			firstFacts("cause", trace.edits, limit),
 			firstFacts("through", trace.carriers, limit),
-			firstFacts("template", effectTexts(trace.effects), limit),
+			firstFacts("template", effectExamples(trace.effects), limit),
 		)
 		if places := s.pending.placesWithoutCause(s.Pools, c); places != "" {
 			facts = append(facts, Fact{Label: "source", Text: places})
@@ -77,17 +92,24 @@ func (s Section) Facts(c document.Context) []Fact {
 	return slices.Concat(facts, []Fact{{Label: "where", Text: where}}, s.approvalFacts(limit))
 }
 
-func firstFacts(label string, texts []string, limit int) []Fact {
-	shown := display.FirstFew(lists.Distinct(texts), limit)
-	return lists.Map(shown, func(text string) Fact { return Fact{Label: label, Text: text} })
+func firstFacts(label string, facts []Fact, limit int) []Fact {
+	byText := map[string]Fact{}
+	for _, f := range facts {
+		byText[f.Text] = f
+	}
+	return lists.Map(display.FirstFew(lists.Distinct(lists.Map(facts, Fact.String)), limit), func(text string) Fact {
+		f := byText[text] // The line that counts the others has only its text.
+		f.Label, f.Text = label, text
+		return f
+	})
 }
 
 // causeTrace follows a change from the user's files to the machines. Its lists have duplicates.
 type causeTrace struct {
 	// edits are what the user changed, such as the value of a Cluster's variable.
-	edits []string
+	edits []Fact
 	// carriers are the ClusterClass variables, patches and templates that pass the edits on.
-	carriers []string
+	carriers []Fact
 	// effects are what then differs in the machine templates.
 	effects []templateEffect
 }
@@ -97,28 +119,28 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 	for _, r := range s.Pools {
 		hasEditedFields := len(r.Because) > 0
 		if isNodePool(r) && hasEditedFields { // Its summary already names the edits and their effect.
-			trace.edits = append(trace.edits, r.Summary()+relativePlaceSuffix(c, r.Because[0].Position))
+			trace.edits = append(trace.edits, newFact(c, r.Summary(), r.Because[0].Position, r.Because...))
 			continue
 		}
 		if !hasEditedFields && r.Why != "" { // such as "HelmRelease prod/batch is removed"
-			trace.edits = append(trace.edits, r.Why+relativePlaceSuffix(c, s.pending.positionOf(r)))
+			trace.edits = append(trace.edits, newFact(c, r.Why, s.pending.positionOf(r)))
 		}
 
 		for _, edit := range r.Edits() {
 			text, carrier := describeCause(r, edit)
-			trace.edits = append(trace.edits, text+relativePlaceSuffix(c, edit.Position))
+			trace.edits = append(trace.edits, newFact(c, text, edit.Position, edit))
 
 			carrierRepeatsText := isEditOfViaTemplate(edit)
 			if carrier != "" && (c.Style.Wide || !carrierRepeatsText) {
-				trace.carriers = append(trace.carriers, carrier)
+				trace.carriers = append(trace.carriers, Fact{Text: carrier})
 			}
 		}
 
 		// If an edit points the pool to another template, its effect is how the two templates differ.
 		for _, difference := range templateDifferences(r) {
 			text, templateName := describeCause(r, difference)
-			text = templateName + " " + text + relativePlaceSuffix(c, difference.Position)
-			trace.effects = append(trace.effects, templateEffect{field: difference.Path, text: text})
+			fact := newFact(c, templateName+" "+text, difference.Position, difference)
+			trace.effects = append(trace.effects, templateEffect{field: difference.Path, fact: fact})
 		}
 		trace.effects = append(trace.effects, templateEffects(r, r.Edits())...)
 	}
@@ -126,7 +148,10 @@ func (s Section) traceCauses(c document.Context) causeTrace {
 }
 
 // templateEffect is a changed field of a machine template.
-type templateEffect struct{ field, text string }
+type templateEffect struct {
+	field string
+	fact  Fact
+}
 
 // templateEffects returns the changes in the templates that a Cluster's topology generates for the pool. An edit
 // of a ClusterClass's template is its own effect, and is left out if the report shows that edit.
@@ -135,17 +160,19 @@ func templateEffects(r rollout.Rollout, shownEdits []rollout.Cause) []templateEf
 		isShown := slices.ContainsFunc(shownEdits, func(edit rollout.Cause) bool {
 			return (edit.Path == c.Path || edit.Field == c.Path) && edit.From == c.From && edit.To == c.To
 		})
-		return templateEffect{c.Kind + c.Path, c.String()}, !isShown
+		fact := Fact{Text: c.String(), Edits: []wording.Edit{{Path: c.Path, From: c.From, To: c.To}}}
+		return templateEffect{field: c.Kind + c.Path, fact: fact}, !isShown
 	})
 }
 
-// effectTexts returns one example for each changed field.
-func effectTexts(effects []templateEffect) []string {
-	return lists.Map(lists.GroupBy(lists.Distinct(effects), func(e templateEffect) string { return e.field }), func(same []templateEffect) string {
-		if len(same) == 1 {
-			return same[0].text
+// effectExamples returns one example for each changed field.
+func effectExamples(effects []templateEffect) []Fact {
+	return lists.Map(lists.GroupBy(effects, func(e templateEffect) string { return e.field }), func(same []templateEffect) Fact {
+		example := same[0].fact
+		if variants := lists.Distinct(lists.Map(same, func(e templateEffect) string { return e.fact.Text })); len(variants) > 1 {
+			example.Text += " (one of " + display.Count(len(variants), "variant") + ")"
 		}
-		return same[0].text + " (one of " + display.Count(len(same), "variant") + ")"
+		return example
 	})
 }
 

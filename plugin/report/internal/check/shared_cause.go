@@ -69,13 +69,14 @@ func (c sharedCause) lines(style display.Style) []string {
 		lines = append(lines, lists.Map(c.editsAfterFirst(), display.Clean)...)
 	}
 
-	effects := effectTexts(lists.FlatMap(c.pools, func(r rollout.Rollout) []templateEffect {
+	examples := effectExamples(lists.FlatMap(c.pools, func(r rollout.Rollout) []templateEffect {
 		shown := r.Edits()
 		if !style.Wide {
 			shown = shown[:min(1, len(shown))]
 		}
 		return templateEffects(r, shown)
 	}))
+	effects := lists.Map(examples, Fact.String)
 	if !style.Wide {
 		effects = display.FirstFew(effects, shownExamples)
 	}

@@ -154,7 +154,7 @@ func (m *markdown) sectionText(s check.Section) string {
 	for _, f := range s.Facts(m.Context) {
 		switch text := escapeAndClip(f.Text); {
 		case f.Label != "":
-			facts = append(facts, f.Label+": "+text)
+			facts = append(facts, f.Label+": "+factWithCode(f))
 		case f.Tag.Rule != "":
 			approvals = append(approvals, "**"+text+`** \[`+string(f.Tag.Severity)+" "+m.ruleLink(f.Tag.Rule)+`\]`)
 		default:
