@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -83,6 +84,23 @@ func (f *BypassFinder) FluxBypasses(ctx context.Context, hierarchy []*model.Obje
 	return bypasses, nil
 }
 
+// NotWaiting returns those descendants of a Kustomization that read its source, and would not wait for its
+// preflight. all are the Kustomizations that dependsOn may name.
+func NotWaiting(descendants []*model.Object, checked *model.Object, all []*model.Object) []*model.Object {
+	byReference := map[model.Reference]*model.Object{}
+	for _, o := range all {
+		byReference[o.Reference()] = o
+	}
+	// The preflight's own Kustomization may not exist yet. It will have the source of the checked one.
+	job := jobKustomizationOf(checked)
+	byReference[job] = checked
+
+	get := func(ref model.Reference) *model.Object { return byReference[ref] }
+	return lists.Filter(descendants, func(child *model.Object) bool {
+		return SourceOf(child) == SourceOf(checked) && !waitsForAny(child, get, job, checked.Reference(), jobKustomizationOf(child))
+	})
+}
+
 // fluxPreflight is the installed preflight of one Kustomization.
 type fluxPreflight struct {
 	checked          *model.Object
@@ -131,7 +149,7 @@ func (p fluxPreflight) bypassThroughSource(child *model.Object) (Bypass, bool) {
 		return Bypass{}, false // A missing or pinned source delivers nothing new.
 	case child.Group() == wellknown.FluxKustomizeGroup:
 		return newBypass(child, "follows "+describeRef(sourceRef)+", which can change without a commit that the preflight checks",
-			"pin that source to a version tag, a commit or a digest, or run kubectl rollout-pin preflight init flux --kustomization "+child.Namespace+"/"+child.Name), true
+			"pin that source to a version tag, a commit or a digest, or run "+shell.Command("kubectl rollout-pin preflight init flux --kustomization %s/%s", child.Namespace, child.Name)), true
 	default:
 		return newBypass(child, "takes its chart from "+describeRef(sourceRef)+", which can change without a commit that the preflight checks", "pin that source to a version tag, a commit or a digest"), true
 	}

@@ -13,6 +13,8 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/doctor"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
@@ -27,6 +29,12 @@ import (
 //
 // The chart gives each Application only the approvals in its own "application folder", so `approve`
 // must write each approval into the right one.
+//
+// The hook of a single Application is a folder of plain manifests, which delivers whatever lies beside the Job:
+//
+//	HOOK/
+//	  job.yaml
+//	  approval-*.yaml
 
 // isApplicationDir reports whether dir is an application folder. It need not exist yet.
 func isApplicationDir(dir string) bool {
@@ -39,13 +47,27 @@ func isApplicationDir(dir string) bool {
 	return filepath.Base(approvals) == hooks.SharedApprovalsDir && workdir.IsRegularFile(filepath.Join(chart, hooks.SharedApprovalsTemplate))
 }
 
+// gatedByHookIn returns the name of the single Application whose hook is dir, or "".
+func gatedByHookIn(dir string) string {
+	text, err := workdir.ReadText(filepath.Join(dir, install.JobFile))
+	if err != nil {
+		return ""
+	}
+	return doctor.SingleApplicationOf(text)
+}
+
+// areHooksOfDifferentApplications reports whether a and b are hooks of single Applications, and not the same one.
+func areHooksOfDifferentApplications(a, b string) bool {
+	return a != b && gatedByHookIn(a) != "" && gatedByHookIn(b) != ""
+}
+
 // areDirsOfDifferentApplications reports whether a and b are application folders, and not the same one.
 func areDirsOfDifferentApplications(a, b string) bool {
 	return a != b && isApplicationDir(a) && isApplicationDir(b)
 }
 
-// applicationDirs returns the application folders in the repository, by the "Kind/namespace/name" of
-// their Applications. It leaves out the folders from which the setting approvalsDir accepts no approval.
+// applicationDirs returns the application folders and single hooks in the repository, by the
+// "Kind/namespace/name" of their Applications. It leaves out the folders from which the setting approvalsDir accepts no approval.
 func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
 	dirs := map[string]string{}
 	if change.Units == nil {
@@ -58,12 +80,7 @@ func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
 			continue
 		}
 		for _, source := range app.Definition.Get("spec", "sources").Items() {
-			if source.Get("helm", "releaseName").Text() != hooks.SharedHookRelease {
-				continue
-			}
-			inRepository := filepath.Join(source.Get("path").Text(), hooks.SharedApprovalsDir, app.Name)
-			dir := workdir.RelativePath(filepath.Join(repository, inRepository))
-			if filepath.IsLocal(inRepository) && isApplicationDir(dir) && acceptsApprovalsIn(run.Policy, dir) {
+			if dir := approvalsDirOfHook(repository, app.Name, source); dir != "" && acceptsApprovalsIn(run.Policy, dir) {
 				dirs[app.Key()] = dir
 			}
 		}
@@ -71,8 +88,30 @@ func applicationDirs(run *gateRun, change *pipeline.Change) map[string]string {
 	return dirs
 }
 
+// approvalsDirOfHook returns the folder from which a source of an Application delivers approvals. It returns ""
+// if the source is not that Application's hook.
+func approvalsDirOfHook(repository, application string, source model.Value) string {
+	sourcePath := source.Get("path").Text()
+	if !filepath.IsLocal(sourcePath) || !filepath.IsLocal(application) {
+		return ""
+	}
+	hook := workdir.RelativePath(filepath.Join(repository, sourcePath))
+
+	if source.Get("helm", "releaseName").Text() == hooks.SharedHookRelease {
+		if dir := filepath.Join(hook, hooks.SharedApprovalsDir, application); isApplicationDir(dir) {
+			return dir
+		}
+		return ""
+	}
+	selectsFiles := source.Get("directory", "include").Text() != "" || source.Get("directory", "exclude").Text() != ""
+	if selectsFiles || gatedByHookIn(hook) != application {
+		return ""
+	}
+	return hook
+}
+
 // deliveredDir returns the folder from which an approval file reaches an Application, which is given as
-// "Kind/namespace/name". It returns "" if there is no application folder for it.
+// "Kind/namespace/name". It returns "" if the Application has no hook that delivers approvals.
 //
 // If the Application alone already delivers that file from another of its sources, the file stays there:
 // that folder may have reviewers, and a source fails if its folder is gone.

@@ -112,7 +112,7 @@ updates that approval, so that both commits can be applied together.`,
 	fs.StringVar(&o.until, "until", "", "end of the approval's maintenance window, such as 2026-10-01 or 7d\n"+
 		"Give an RFC 3339 time, the date of the window's last day, or the window's length.")
 	fs.StringVar(&o.dir, "dir", "", "folder to write the approval files to\n"+
-		"The default is the folder that an ApplicationSet's preflight provides, else that of the pool's previous approval, else "+checkrun.DefaultApprovalsDir+".")
+		"The default is the folder that an Argo CD preflight provides, else that of the pool's previous approval, else "+checkrun.DefaultApprovalsDir+".")
 	fs.BoolVar(&o.dryRun, "dry-run", false, "print what would be approved, without writing any file")
 	fs.BoolVar(&o.removeExpired, "remove-expired", false, "remove the approvals whose maintenance window has ended, instead of approving a change")
 	return cmd
@@ -193,6 +193,7 @@ func (o *approveOptions) Run(ctx context.Context) error {
 	} else if seesSameAsCI := len(run.releases.withoutDownloads) == 0; seesSameAsCI && o.flags.Base.Ref != "" {
 		store.dropObsolete(run.managementClusters)
 	}
+	store.leaveDeletedNamespaces(run.managementClusters)
 
 	edits, err := store.edits()
 	if err == nil && !o.dryRun {

@@ -65,6 +65,17 @@ type approvalFile struct {
 	edited bool
 	// hasRepeats is true for a file that v0.13.0 has let grow. Writing it again shrinks it.
 	hasRepeats bool
+	// namespace is that of the ConfigMap. losesNamespace is true if the change deletes it.
+	namespace      string
+	losesNamespace bool
+}
+
+// encode returns the new content of the file.
+func (f *approvalFile) encode() ([]byte, error) {
+	if f.losesNamespace {
+		return approval.EncodeInNamespace(f.manifest, f.entries, fallbackNamespace)
+	}
+	return approval.Encode(f.manifest, f.entries)
 }
 
 func (f *approvalFile) read(name string) (err error) {
@@ -77,7 +88,7 @@ func (f *approvalFile) read(name string) (err error) {
 	}
 	if len(docs) == 1 {
 		if o := model.ObjectOf(docs[0].Value, model.Origin{File: name}); approval.IsManifest(o) {
-			f.exists, f.hasRepeats = true, approval.HasRepeats(o)
+			f.exists, f.hasRepeats, f.namespace = true, approval.HasRepeats(o), o.Namespace
 			f.entries, err = approval.Decode(o)
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
@@ -46,8 +47,8 @@ type approvalStore struct {
 	dir           string
 	dirIsExplicit bool
 	files         map[string]*approvalFile
-	// filesBySubject and fileByName index the files that existed before this run. fileByName leaves
-	// out the folders that belong to one Argo CD Application, since each may have a file of that name.
+	// filesBySubject and fileByName index the files that existed before this run. fileByName also has the
+	// new files in single hooks. It leaves out application folders, since each may have a file of that name.
 	filesBySubject map[string]map[string][]*approvalFile // by subject, and then by target
 	fileByName     map[string]*approvalFile
 	// dropped are the entries that were replaced or removed.
@@ -226,14 +227,23 @@ func withoutOtherApplications(files []*approvalFile, f *approvalFile) []*approva
 // put adds an entry in place of those that it replaces.
 func (s *approvalStore) put(r approvalRecord) error {
 	r.Entry = r.WithoutSecretKeys(s.isSecretKey)
-	f, err := s.open(filepath.Join(s.dirFor(r), r.fileName()))
+	dir := s.dirFor(r)
+	if other := s.fileByName[r.fileName()]; other != nil && areHooksOfDifferentApplications(other.dir, dir) {
+		// Two Applications apply pools of this Cluster, and must not own the same ConfigMap.
+		r.configMapName = approval.ManifestName(r.configMapName, "for", gatedByHookIn(dir))
+	}
+	f, err := s.open(filepath.Join(dir, r.fileName()))
 	if err != nil {
 		return err
 	}
 	if f.manifest == nil {
-		f.manifest = approval.NewManifest(cmp.Or(r.namespace, "default"), r.configMapName)
+		f.namespace = cmp.Or(r.namespace, fallbackNamespace)
+		f.manifest = approval.NewManifest(f.namespace, r.configMapName)
 	}
 	s.mergeFileOfSameName(r.fileName(), f)
+	if gatedByHookIn(dir) != "" { // A later entry of this run may belong to another Application.
+		s.fileByName[r.fileName()] = f
+	}
 
 	// Renew numbers the new entry above those that it replaces, so that it does not count as used up.
 	replaced := s.ledger.Entries(r.Subject, r.Target)
@@ -262,6 +272,28 @@ func (s *approvalStore) mergeFileOfSameName(baseName string, f *approvalFile) {
 	f.entries = append(f.entries, old.entries...)
 	old.entries = nil
 	old.edited = true
+}
+
+// fallbackNamespace gets the approvals of a pool whose own namespace may not outlast the change.
+const fallbackNamespace = "default"
+
+// leaveDeletedNamespaces moves the ConfigMaps out of the Namespaces that the change deletes. Flux or Argo CD
+// could no longer apply them, and every sync would fail.
+func (s *approvalStore) leaveDeletedNamespaces(managementClusters []*approval.Matcher) {
+	for _, management := range managementClusters {
+		deleted := map[string]bool{}
+		for _, o := range management.Change.Removed {
+			if o.GroupKind() == manifest.Namespace {
+				deleted[o.Name] = true
+			}
+		}
+		isForThisCluster := func(e approval.Entry) bool { return e.Target == "" || e.Target == management.Change.Target }
+		for _, f := range s.files {
+			if deleted[f.namespace] && slices.ContainsFunc(f.entries, isForThisCluster) {
+				f.losesNamespace = true
+			}
+		}
+	}
 }
 
 // updateDigests keeps the merged approvals valid that the change would void without touching their machines.
@@ -320,11 +352,11 @@ func (s *approvalStore) edits() ([]fileEdit, error) {
 	for _, name := range slices.Sorted(maps.Keys(s.files)) {
 		f := s.files[name]
 		switch {
-		case !f.edited && !f.hasRepeats:
+		case !f.edited && !f.hasRepeats && !f.losesNamespace:
 		case len(f.entries) == 0:
 			edits = append(edits, fileEdit{name: name}) // An edit without content deletes the file.
 		default:
-			data, err := approval.Encode(f.manifest, f.entries)
+			data, err := f.encode()
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", name, err)
 			}

@@ -1,8 +1,6 @@
 package preflight
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -14,8 +12,6 @@ import (
 	"github.com/spf13/cobra"
 	batchv1 "k8s.io/api/batch/v1"
 	"k8s.io/apimachinery/pkg/types"
-	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
-	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -151,7 +147,7 @@ func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 		if err != nil {
 			return nil, err
 		}
-		inFile := leadingJobs(text)
+		inFile := doctor.LeadingJobs(text)
 		if !slices.ContainsFunc(inFile, doctor.IsPreflight) {
 			return nil, fmt.Errorf("%s is not the manifest of a preflight Job: name the hook/job.yaml that preflight init wrote", name)
 		}
@@ -161,20 +157,6 @@ func (o *preflightDoctorOptions) readJobs() ([]batchv1.Job, error) {
 		jobs = append(jobs, inFile...)
 	}
 	return jobs, nil
-}
-
-// leadingJobs reads up to the first document that does not decode as a Job.
-func leadingJobs(text []byte) []batchv1.Job {
-	documents := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(text)))
-	var jobs []batchv1.Job
-	for {
-		var job batchv1.Job
-		document, err := documents.Read()
-		if err != nil || yaml.Unmarshal(document, &job) != nil {
-			return jobs
-		}
-		jobs = append(jobs, job)
-	}
 }
 
 func inspectCluster(ctx context.Context, sh *cli.Shared) (*inspect.Cluster, error) {

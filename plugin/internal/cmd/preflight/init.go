@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -32,6 +33,8 @@ type preflightInitOptions struct {
 	target                                string
 	apiGroups                             []string
 	offline, reportOnly, write, overwrite bool
+	// cloneUnits caches the result of renderedClone.
+	cloneUnits []*render.Unit
 }
 
 func newPreflightInitCommand(sh *cli.Shared) *cobra.Command {
@@ -59,7 +62,7 @@ featureGates as flags. The command warns of other settings that the Job will lac
 			// This comes first, because the later steps fill looked-up values into the flags' variables.
 			o.hook.Command = commandToRegenerate(cmd, args)
 			jobCommand := newJobCommand(o.Shared)
-			if err := o.completeJob(jobCommand, args); err != nil {
+			if err := o.completeJob(cmd.Context(), jobCommand, args); err != nil {
 				return err
 			}
 			if err := parse(jobCommand.Flags()); err != nil {
@@ -71,6 +74,7 @@ featureGates as flags. The command warns of other settings that the Job will lac
 			if err := o.discover(cmd.Context()); err != nil {
 				return err
 			}
+			o.completeFromClone(cmd.Context())
 			o.chooseChart()
 			return o.run(jobCommand.Flags())
 		},
@@ -92,7 +96,7 @@ featureGates as flags. The command warns of other settings that the Job will lac
 }
 
 // completeJob validates the Job's flags and image now, because a mistake would block every sync.
-func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) error {
+func (o *preflightInitOptions) completeJob(ctx context.Context, job *cobra.Command, args []string) error {
 	job.Flags().String("config", "", "") // This global flag names a file in the pod, which must not be read here.
 	if err := job.Flags().Parse(args); err != nil {
 		return fmt.Errorf("flags after --: %w", err)
@@ -109,7 +113,7 @@ func (o *preflightInitOptions) completeJob(job *cobra.Command, args []string) er
 	if err != nil {
 		return err
 	}
-	limits, warnings := settingsForJob(loaded, job.Flags())
+	limits, warnings := settingsForJob(loaded, job.Flags(), func() bool { return o.hook.Flux != nil && mayNeedDownloads(o.renderedClone(ctx)) })
 	o.hook.Args = append(o.hook.Args, limits...)
 	if o.reportOnly {
 		o.hook.Args = append(o.hook.Args, "--report-only")

@@ -10,14 +10,21 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
-// chooseChart decides whether the hook that several Applications share delivers their approvals.
+// chooseChart decides whether the hook that several Applications share delivers their approvals. The hook
+// of a single Application always does, unless the setting approvalsDir keeps them elsewhere.
 //
-// A new hook does. One that was generated without that template changes only with --overwrite, and only
+// A new shared hook does. One that was generated without that template changes only with --overwrite, and only
 // if the setting approvalsDir accepts its folders. Otherwise its Job would print an approve command
 // that is refused.
 func (o *preflightInitOptions) chooseChart() {
 	argo := o.hook.ArgoCD
-	if argo == nil || argo.Pattern == "" {
+	if argo == nil {
+		return
+	}
+	if argo.Pattern == "" {
+		if setting := o.Loaded.ApprovalsDir; setting != "" && !revision.Within(path.Join(o.hook.Dir, "hook"), path.Clean(setting)) {
+			argo.ApprovalsElsewhere = report.Clean(setting)
+		}
 		return
 	}
 

@@ -45,7 +45,7 @@ func lostSettingWarnings(generated install.File, jobFlags *pflag.FlagSet) []stri
 
 // settingsIn describes the settings of the preflight Job in a manifest, if it has such a Job.
 func settingsIn(manifest []byte, jobFlags *pflag.FlagSet) []string {
-	jobs := leadingJobs(manifest)
+	jobs := doctor.LeadingJobs(manifest)
 	if i := slices.IndexFunc(jobs, doctor.IsPreflight); i >= 0 {
 		return settingsOf(jobs[i], jobFlags)
 	}

@@ -50,12 +50,14 @@ var needlessSettings = []string{
 const mountAdvice = "mount a settings file into the pod, and pass -- --config PATH to preflight init"
 
 // settingsForJob returns the arguments that give the Job the limits of the settings, and a warning for each
-// other setting that it will lack. job has the flags after --, which take precedence.
-func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet) (args, warnings []string) {
+// other setting that it will lack. job has the flags after --, which take precedence. mayDownload reports
+// whether the Job could have anything to download.
+func settingsForJob(loaded *config.Loaded, job *pflag.FlagSet, mayDownload func() bool) (args, warnings []string) {
 	for _, row := range loaded.Effective() {
 		flag := cmp.Or(copiedSettings[row.Name], optInSettings[row.Name])
 		switch {
 		case row.Origin == "default", row.Value == false, slices.Contains(needlessSettings, row.Name), job.Changed(flag):
+		case (row.Name == "fetch" || row.Name == "fetchAllow") && !mayDownload():
 		case row.Name == "featureGates":
 			args = append(args, "--"+flag+"="+loaded.Gates())
 		case copiedSettings[row.Name] != "":

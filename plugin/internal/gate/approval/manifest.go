@@ -91,6 +91,11 @@ var escapeExpansion = strings.NewReplacer("{", `\x7b`, "$", `\x24`)
 
 // Encode replaces the entries of a manifest and keeps its metadata and comments.
 func Encode(manifest []byte, entries []Entry) ([]byte, error) {
+	return EncodeInNamespace(manifest, entries, "")
+}
+
+// EncodeInNamespace is like Encode, and also moves the ConfigMap to a namespace, unless that is "".
+func EncodeInNamespace(manifest []byte, entries []Entry, namespace string) ([]byte, error) {
 	var document, list yaml.Node
 	sorted := slices.SortedFunc(slices.Values(entries), func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Subject, b.Subject), cmp.Compare(a.Target, b.Target))
@@ -104,6 +109,9 @@ func Encode(manifest []byte, entries []Entry) ([]byte, error) {
 		return nil, err
 	}
 	for _, root := range document.Content {
+		if value := mappingValue(mappingValue(root, "metadata"), "namespace"); value != nil && namespace != "" {
+			value.Value = namespace
+		}
 		if value := mappingValue(mappingValue(root, "data"), dataKey); value != nil {
 			value.Value, value.Style = escapeExpansion.Replace(string(text)), yaml.LiteralStyle
 			return marshal(&document)

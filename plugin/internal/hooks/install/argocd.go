@@ -107,11 +107,3 @@ func (h Hook) applicationFlagValue() string {
 	}
 	return h.Target.String()
 }
-
-// quotePattern quotes a pattern for a shell. A plain name needs no quotes.
-func quotePattern(name string) string {
-	if inspect.IsPattern(name) {
-		return "'" + name + "'"
-	}
-	return name
-}

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -97,10 +98,10 @@ func (c *hookCompleter) completeApplication(app, setOfSameName *model.Object) {
 	// A live Application names its set in an owner reference. For one from the repository, the renderer knows.
 	set := cmp.Or(inspect.ApplicationSetOf(app), generatingSetOf(app))
 	if set != "" && set != app.Name {
-		c.notef("Warning: ApplicationSet %s generates Application %s, and undoes any edit of that Application. To install the preflight for the whole ApplicationSet, pass --application %s/%[1]s.", set, app.Name, app.Namespace)
+		c.notef("Warning: ApplicationSet %s generates Application %s, and undoes any edit of that Application. To install the preflight for the whole ApplicationSet, pass %s.", set, app.Name, shell.Command("--application %s", app.Namespace+"/"+set))
 	}
 	if setOfSameName != nil {
-		c.notef("Generating the preflight for the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, quotePattern(namePatternOf(setOfSameName)))
+		c.notef("Generating the preflight for the Application %s. For the ApplicationSet of that name, pass the pattern of its Applications: --application %s.", app.Name, shell.Quote(namePatternOf(setOfSameName)))
 	}
 }
 
@@ -173,6 +174,20 @@ func (c *hookCompleter) completeFromMembers(members []*model.Object) error {
 		return fmt.Errorf("the Applications are in several projects (%s), and the Job's token belongs to one project: generate a preflight for each project, with a pattern that matches only that project's Applications", strings.Join(projects, ", "))
 	}
 	return nil
+}
+
+// sourcesOfTarget lists the sources of the gated Applications, or those of their ApplicationSet's template.
+func (c *hookCompleter) sourcesOfTarget() []GitSource {
+	specs := lists.Map(c.applications, func(app *model.Object) model.Value { return app.Get("spec") })
+	if c.applicationSet != nil {
+		specs = []model.Value{c.applicationSet.Get("spec", "template", "spec")}
+	}
+	sources := lists.FlatMap(specs, func(spec model.Value) []model.Value {
+		return slices.Concat(spec.Get("sources").Items(), []model.Value{spec.Get("source")})
+	})
+	return lists.Map(sources, func(source model.Value) GitSource {
+		return GitSource{URL: source.Get("repoURL").Text(), Revision: source.Get("targetRevision").Text()}
+	})
 }
 
 func projectOf(app *model.Object) string { return app.Get("spec", "project").Text() }

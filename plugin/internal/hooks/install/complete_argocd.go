@@ -11,6 +11,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -34,6 +35,7 @@ func (c *hookCompleter) completeArgoCD(ctx context.Context) error {
 	if err := c.completeTarget(ctx); err != nil {
 		return err
 	}
+	argo.Sources = c.sourcesOfTarget()
 
 	service, err := c.findArgoCD(ctx)
 	if err != nil {
@@ -75,7 +77,7 @@ func (c *hookCompleter) guessArgoNamespace() string {
 	case "", defaultArgoNamespace:
 		return defaultArgoNamespace
 	default:
-		c.notef("Assuming that Argo CD runs in namespace %s. If it runs in the Application's namespace, pass --argocd-namespace %s.", defaultArgoNamespace, appNamespace)
+		c.notef("Assuming that Argo CD runs in namespace %s. If it runs in the Application's namespace, pass %s.", defaultArgoNamespace, shell.Command("--argocd-namespace %s", appNamespace))
 		return defaultArgoNamespace
 	}
 }

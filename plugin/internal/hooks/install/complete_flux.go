@@ -150,5 +150,5 @@ func (c *hookCompleter) warnAboutArtifact(source *model.Object) {
 // NeededFiles returns a sample file from each folder that the artifact must include, to test ignore
 // rules with.
 func NeededFiles(hookDir, approvalsDir string) []string {
-	return []string{path.Join(hookDir, "job.yaml"), path.Join(approvalsDir, "approval-example.yaml")}
+	return []string{path.Join(hookDir, JobFile), path.Join(approvalsDir, "approval-example.yaml")}
 }

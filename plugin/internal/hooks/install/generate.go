@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 )
 
@@ -50,7 +51,7 @@ func (h Hook) files() []File {
 	files := []File{
 		{Path: "kustomization.yaml", template: "kustomization.yaml"},
 		{Path: "install.yaml", template: "install.yaml"},
-		{Path: "hook/job.yaml", template: jobTemplate, Optional: h.isShared()},
+		{Path: "hook/" + JobFile, template: jobTemplate, Optional: h.isShared()},
 	}
 	if h.ArgoCD != nil {
 		files = append(files, h.argoFiles()...)
@@ -83,7 +84,7 @@ func (h Hook) parseTemplates() (*template.Template, error) {
 		"roleObject":             h.roleObject,
 		"rolePolicy":             func() string { return RolePolicy(h.ArgoCD.Project, JobName(h.Target.Name), h.roleObject()) },
 		"selection":              h.applicationFlagValue,
-		"shell":                  quotePattern,
+		"shell":                  shell.Quote,
 		"sharedRelease":          func() string { return hooks.SharedHookRelease },
 		"approvalsDir":           h.SharedApprovalsDir,
 		"approvalsDirAnnotation": func() string { return hooks.ApprovalsDirAnnotation },

@@ -16,6 +16,8 @@ import (
 const (
 	// JobLabel is on the pods of a hook. Its value is the Job's name.
 	JobLabel = "rollout-pin.dev/preflight"
+	// JobFile is the manifest of the Job in the folder of a hook.
+	JobFile = "job.yaml"
 	// globalPrefix starts the names of objects outside the Job's namespace.
 	globalPrefix = "rollout-pin."
 	// barrierPrefix starts the names of barrier Jobs. It cannot collide with a name from JobName.
@@ -83,6 +85,8 @@ type Flux struct {
 	ChartCredentials string
 	// ApprovalsDir must be in the artifact. IgnoreFile is the content of the repository's .sourceignore.
 	ApprovalsDir, IgnoreFile string
+	// Descendants are the Kustomizations below the target that must wait for the preflight too.
+	Descendants []types.NamespacedName
 }
 
 // ArgoCD holds the settings of an Argo CD preflight.
@@ -109,7 +113,15 @@ type ArgoCD struct {
 	// DeliversApprovals makes the chart of a shared hook deliver each Application's approvals. Without
 	// it, the chart is that of v0.10.0.
 	DeliversApprovals bool
+	// ApprovalsElsewhere is the setting approvalsDir, if that keeps approvals out of a single Application's hook.
+	ApprovalsElsewhere string
+	// Sources are those of the gated Applications. HookSource is the one to add for the hook, as far as it is known.
+	Sources    []GitSource
+	HookSource GitSource
 }
+
+// GitSource has the repoURL and the targetRevision of an Application's source.
+type GitSource struct{ URL, Revision string }
 
 // CA is what the Job verifies Argo CD's certificate with.
 type CA string

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -55,7 +56,7 @@ func (c *hookCompleter) firstIfConsistent(objects []*model.Object, copiedValues 
 
 	c.notef("Found %s.", title)
 	if c.hook.ArgoCD != nil && cmp.Or(first.Namespace, c.hook.Target.Namespace, c.hook.ArgoCD.Namespace) == "" {
-		c.notef("The manifest has no namespace. Unless the object is in Argo CD's namespace, pass --application NAMESPACE/%s.", first.Name)
+		c.notef("The manifest has no namespace. Unless the object is in Argo CD's namespace, pass %s.", shell.Command("--application NAMESPACE/%s", first.Name))
 	}
 	return first
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
 
@@ -35,7 +36,7 @@ func (c *hookCompleter) targetInRepository() (app, set *model.Object, err error)
 	for _, other := range sets[1:] {
 		if namePatternOf(other) != namePatternOf(first) || c.projectOfSet(other) != c.projectOfSet(first) {
 			return nil, nil, fmt.Errorf("ApplicationSet %s generates %s in %s, and %s in %s: pass the pattern of the Applications to check as --application, and their project as --project",
-				first.Name, quotePattern(namePatternOf(first)), first.Origin.File, quotePattern(namePatternOf(other)), other.Origin.File)
+				first.Name, shell.Quote(namePatternOf(first)), first.Origin.File, shell.Quote(namePatternOf(other)), other.Origin.File)
 		}
 	}
 
