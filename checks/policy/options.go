@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Labels and annotations of the objects.
@@ -57,12 +58,12 @@ func ParseOptions(text string) (Options, error) {
 	return o, o.Complete()
 }
 
-// Args returns the equivalent flags of `admission print`.
+// Args returns the equivalent flags of `admission print`, quoted for a shell.
 func (o Options) Args() []string {
-	out := []string{"--profile", string(o.Profile)}
+	out := []string{"--profile", shell.Quote(string(o.Profile))}
 	for _, f := range [][2]string{{"--exempt-group", o.ExemptGroup}, {"--namespace-selector", o.NamespaceSelector}, {"--operator", o.Operator}} {
 		if f[1] != "" {
-			out = append(out, f[0], "'"+f[1]+"'")
+			out = append(out, f[0], shell.Quote(f[1]))
 		}
 	}
 	return out

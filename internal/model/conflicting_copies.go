@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // ConflictingCopies finds the objects that a change or its base defines several times with different
@@ -107,7 +109,7 @@ func (s *Snapshot) Choose(objects ...*Object) *Snapshot {
 func ConflictAdvice(o *Object, others []*Object) string {
 	for _, other := range others {
 		if one, another, ok := DivergingFolders(o, other); ok {
-			return "the definitions seem to belong to two environments; check one environment at a time, with -f " + one + " and with -f " + another
+			return "the definitions seem to belong to two environments; check one environment at a time, " + shell.Command("with -f %s and with -f %s", one, another)
 		}
 	}
 	if len(others) == 0 {

@@ -67,7 +67,7 @@ func (e *RemoteError) advice() string {
 	case e.Remedy != "":
 		return e.Remedy
 	case downloadsAreOff && lacksDependency:
-		return "give a copy of that dependency with --source " + dependency.Repository + "=PATH, or run with --fetch"
+		return "give a copy of that dependency with " + fetch.SourceFlag(dependency.Repository) + ", or run with --fetch"
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrUnusableTag):
 		return "the git tag of that version has no usable chart, so put the published archive (helm pull) into the folder that --source names, or run with --fetch"
 	case downloadsAreOff && errors.Is(e.Err, fetch.ErrNotInCopy):

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Open finds the files of the git source that a Flux or Argo CD object names, and records the source as
@@ -67,7 +68,7 @@ func (r *Recipe) locate(src GitSource, url, neededPath string) (*Source, error) 
 		missing := &RemoteError{What: "its source " + cmp.Or(url, src.Name) + " is not in this repository", Name: url, URL: src.URL, Err: err}
 		if mayBeOwn {
 			if folder := g.unnamedRootOf(r.useOf(neededPath)); folder != "" {
-				missing.Remedy = "run with -f " + g.Display(folder) + " if that folder is the root of the source; otherwise " + missing.advice()
+				missing.Remedy = shell.Command("run with -f %s", g.Display(folder)) + " if that folder is the root of the source; otherwise " + missing.advice()
 			}
 		}
 		return nil, missing

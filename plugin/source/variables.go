@@ -1,6 +1,7 @@
 package source
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -45,10 +46,10 @@ var (
 func (v *Variables) Set(pair string) error {
 	name, value, ok := strings.Cut(pair, "=")
 	switch {
-	case !ok || !variableName.MatchString(name):
-		return fmt.Errorf("%q: use NAME=VALUE with the name of a placeholder such as ${NAME}; give the values of a chart with --values", name)
+	case !ok || !variableName.MatchString(name): // The text is not quoted, because it may be a secret value.
+		return errors.New("use NAME=VALUE with the name of a placeholder such as ${NAME}; give the values of a chart with --values")
 	case severalPairs.MatchString(pair):
-		return fmt.Errorf("%s: give each NAME=VALUE a flag of its own", name)
+		return fmt.Errorf("give each NAME=VALUE a flag of its own, beginning with %s", name)
 	}
 	v.setValue(name, value)
 	return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 const (
@@ -62,5 +63,5 @@ func DeletionAdvice(ref model.Reference) string {
 			return deleteAfterSync + "."
 		}
 	}
-	return deleteAfterSync + ": `kubectl delete " + resource + " " + ref.Name + " -n " + ref.Namespace + "`"
+	return deleteAfterSync + shell.Command(": `kubectl delete %s %s -n %s`", resource, ref.Name, ref.Namespace)
 }

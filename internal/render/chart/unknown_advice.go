@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/partial"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // This file tells the user why a field of a chart's output is unknown, and how to make it known. The
@@ -94,9 +95,9 @@ func describeCall(call partial.Call) wording.Reason {
 
 // kubectlCommandFor returns the command that prints the answer to a call, and whether it may be suggested.
 func kubectlCommandFor(call partial.Call) (string, bool) {
-	words := []string{"kubectl", "get", call.Kind}
+	words := []string{call.Kind}
 	if group, version, ok := strings.Cut(call.APIVersion, "/"); ok {
-		words[2] += "." + version + "." + group
+		words[0] += "." + version + "." + group
 	}
 	if call.Name != "" {
 		words = append(words, call.Name)
@@ -106,9 +107,9 @@ func kubectlCommandFor(call partial.Call) (string, bool) {
 	} else if call.Name == "" {
 		words = append(words, "-A")
 	}
-	// A chart chooses the words, and the user pastes them into a shell.
-	isShellSafe := !slices.ContainsFunc(words[2:], func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
-	return strings.Join(append(words, "-o", "yaml"), " "), isShellSafe && !call.Indirect && !isSecret(call)
+	// A chart chooses the words. One that is no name, such as a flag or a placeholder, would find nothing.
+	hasOnlyNames := !slices.ContainsFunc(words, func(word string) bool { return word != "-n" && word != "-A" && !plainName.MatchString(word) })
+	return "kubectl get" + shell.Suffix(words) + " -o yaml", hasOnlyNames && !call.Indirect && !isSecret(call)
 }
 
 var plainName = regexp.MustCompile(`^\w[\w.:-]*$`)

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"helm.sh/helm/v4/pkg/repo/v1"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // The reasons why a source was not downloaded. Errors wrap them.
@@ -184,7 +186,7 @@ const notAllowed = "is not allowed"
 func (e *hostError) Unwrap() error { return ErrHostNotAllowed }
 
 func (e *hostError) Error() string {
-	return fmt.Sprintf("the host %s %s; if you trust it, add --fetch-allow %[1]s", e.host, e.reason)
+	return fmt.Sprintf("the host %s %s; if you trust it, add %s", e.host, e.reason, shell.Command("--fetch-allow %s", e.host))
 }
 
 // sourceError is an error whose text is safe to print.

@@ -28,6 +28,7 @@ import (
 	"oras.land/oras-go/v2/registry/remote/errcode"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // pull downloads a chart or artifact from an OCI registry. Like Docker, it accepts plain HTTP only on
@@ -225,7 +226,7 @@ func registryError(err error, host string, hostAllowed bool) error {
 	case denied && !hostAllowed:
 		return &hostError{host, "needs a login, and credentials are sent only to hosts that you allow"}
 	case denied:
-		return fmt.Errorf("the registry denied access; check the chart's name, and log in with `helm registry login %s`", host)
+		return fmt.Errorf("the registry denied access; check the chart's name, and log in with `%s`", shell.Command("helm registry login %s", host))
 	case status == http.StatusNotFound || errors.Is(err, errdef.ErrNotFound):
 		return errors.New("the registry has no such chart or version (404 Not Found)")
 	case status != 0:

@@ -3,7 +3,6 @@ package fetch
 import (
 	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 	"unicode"
 )
@@ -77,19 +76,9 @@ func NormalizeURL(rawURL string) string {
 // plainURL needs no quotes in a shell. No part of it is long enough for the token that some hosts take in the path.
 var plainURL = regexp.MustCompile(`^\w{1,15}([-.:/@]+\w{1,15})*/?$`)
 
-// hasTokenInPath finds a token such as a UUID, whose parts are each short. Long names of repositories
-// usually have only lowercase words.
-func hasTokenInPath(rawURL string) bool {
-	const maxLength = 15
-	segments := strings.Split(strings.Replace(rawURL, "://", ":", 1), "/")[1:]
-	return slices.ContainsFunc(segments, func(segment string) bool {
-		return len(segment) > maxLength && (strings.ContainsFunc(segment, unicode.IsDigit) || strings.ContainsFunc(segment, unicode.IsUpper))
-	})
-}
-
 // SourceFlag returns the flag that gives a local copy of a URL, for advice. It names the URL if that is safe.
 func SourceFlag(rawURL string) string {
-	if shown := withoutCredentials(rawURL); plainURL.MatchString(shown) && !hasTokenInPath(shown) && NormalizeURL(shown) == NormalizeURL(rawURL) {
+	if shown := withoutCredentials(rawURL); plainURL.MatchString(shown) && !HasTokenInPath(shown) && NormalizeURL(shown) == NormalizeURL(rawURL) {
 		return "--source " + shown + "=PATH"
 	}
 	return "--source URL=PATH"
@@ -103,7 +92,7 @@ func withoutCredentials(text string) string {
 // printable turns untrusted text into one bounded line without credentials.
 func printable(text string) string {
 	const maxLength = 1000
-	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
+	words := strings.FieldsFunc(withoutPathTokens(withoutCredentials(text)), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
 	text = strings.Join(words, " ")
 	return strings.ToValidUTF8(text[:min(len(text), maxLength)], "")
 }

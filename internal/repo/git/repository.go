@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Repository answers questions about the revisions of the repository around a folder.
@@ -100,7 +102,7 @@ func (r Repository) noMergeBaseError(ctx context.Context, from, to string) error
 	if r.Shallow(ctx) {
 		return fmt.Errorf("this shallow clone lacks the merge base of %s and %s: %s", from, to, unshallowAdvice)
 	}
-	return fmt.Errorf("%[1]s and %[2]s have no commit in common: use --base-ref %[1]s to compare with its last commit", from, to)
+	return fmt.Errorf("%s and %s have no commit in common: use %s to compare with its last commit", from, to, shell.Command("--base-ref %s", from))
 }
 
 const unshallowAdvice = "run `git fetch --unshallow`, or clone with full history (fetch-depth: 0, GIT_DEPTH: 0)"
@@ -111,7 +113,7 @@ func (r Repository) UnreadableError(ctx context.Context, ref string) error {
 		return err
 	}
 	if r.hasCommit(ctx, ref) {
-		return fmt.Errorf("this clone lacks the files of %[1]s: in a partial clone, run `git diff --stat %[1]s` to download them, or clone without --filter", ref)
+		return fmt.Errorf("this clone lacks the files of %s: in a partial clone, run `%s` to download them, or clone without --filter", ref, shell.Command("git diff --stat %s", ref))
 	}
 	return fmt.Errorf("the repository has no revision %q%s", ref, r.whyMissing(ctx, ref))
 }
@@ -148,7 +150,7 @@ func (r Repository) whyMissing(ctx context.Context, ref string) string {
 	}
 	switch {
 	case remote != "":
-		return fmt.Sprintf(": if the branch exists, run `git fetch %[1]s %[2]s:refs/remotes/%[1]s/%[2]s`", remote, branch) + r.suggestDefault(ctx)
+		return shell.Command(": if the branch exists, run `git fetch %s %s:refs/remotes/%s/%s`", remote, branch, remote, branch) + r.suggestDefault(ctx)
 	case r.Shallow(ctx):
 		return ": a shallow clone has to fetch it first"
 	case len(remotes) > 0 && looksLikeCommitID(name):

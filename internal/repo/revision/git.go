@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // ErrNotCloned means that a revision lists a file whose content the clone does not hold.
@@ -104,7 +105,7 @@ func (b *blobReader) missingError(e *entry) error {
 	if b.requiredRef == "" {
 		return fmt.Errorf("%w: check it out, or clone without --filter", ErrNotCloned)
 	}
-	err := fmt.Errorf("%w: in a partial clone, run `git diff --stat %s` to download the files that differ, or clone without --filter", ErrNotCloned, b.requiredRef)
+	err := fmt.Errorf("%w: in a partial clone, run `%s` to download the files that differ, or clone without --filter", ErrNotCloned, shell.Command("git diff --stat %s", b.requiredRef))
 	if cancel, ok := b.ctx.Value(cancelKey{}).(context.CancelCauseFunc); ok {
 		cancel(fmt.Errorf("%s:%s: %w", b.requiredRef, e.path, err))
 	}

@@ -57,3 +57,12 @@ func Quote(word string) string {
 		return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 	}
 }
+
+// Variable returns a word that the shell expands to an environment variable, in place of a secret. It fails if
+// the variable is unset, since an empty value would give the command another meaning. The name must be valid.
+func Variable(prefix, name string) string {
+	if prefix == "" || plainWord.MatchString(prefix) {
+		return `"` + prefix + "${" + name + `:?}"`
+	}
+	return Quote(prefix) + Variable("", name)
+}

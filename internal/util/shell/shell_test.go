@@ -51,6 +51,11 @@ func TestShellsPassHostileNamesOnUnchanged(t *testing.T) {
 	}
 }
 
+func TestVariable(t *testing.T) {
+	assert.Equal(t, `"TOKEN=${TOKEN:?}"`, Variable("TOKEN=", "TOKEN"))
+	assert.Equal(t, []string{"$(touch x)=a b"}, paste(t, "sh", "TOKEN='a b'; kubectl "+Variable("$(touch x)=", "TOKEN")))
+}
+
 // paste runs a command in an empty folder, and returns the arguments that a mock kubectl got.
 func paste(t *testing.T, program, command string) []string {
 	t.Helper()

@@ -100,7 +100,7 @@ func TestDiff(t *testing.T) {
 	out, _, code = p.run(t, "admission", "diff")
 	require.Equal(t, 1, code)
 	require.Regexp(t, `rollout-pin-pins: .*\n.*ValidatingAdmissionPolicy spec.failurePolicy\n`, out)
-	require.Contains(t, out, "kubectl rollout-pin admission print pins --profile caep --exempt-group 'break-glass' --namespace-selector 'team in (a, b)' | kubectl apply -f -\n")
+	require.Contains(t, out, "kubectl rollout-pin admission print pins --profile caep --exempt-group break-glass --namespace-selector 'team in (a, b)' | kubectl apply -f -\n")
 	require.Regexp(t, `rollout-pin-machinepools: .*\n.*`+regexp.QuoteMeta(phrase.PolicyUnbound), out)
 }
 

@@ -6,10 +6,10 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 var rulesByID = sync.OnceValue(func() map[string]model.Meta {
@@ -60,6 +60,6 @@ func (req *Request) acceptCommand(a Approvals, predictions []evaluate.Prediction
 	}
 	return a.approveCommand(lists.Map(predictions, func(p evaluate.Prediction) string {
 		e := p.Entry()
-		return workdir.ShellQuote(e.Subject + "@" + e.Digest)
+		return shell.Quote(e.Subject + "@" + e.Digest)
 	})...)
 }

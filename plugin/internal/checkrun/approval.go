@@ -7,9 +7,9 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -92,7 +92,7 @@ func (req *Request) approveCommands(a Approvals, evaluation *evaluate.Result) []
 	if req.runsFromCommandLine() {
 		return []string{a.approveCommand(slices.Concat(req.ApproveArgs(), req.namesForApprove(evaluation))...)}
 	}
-	digests := lists.Map(evaluation.Gate.Pending, func(s approval.Subject) string { return workdir.ShellQuote(s.ID + "@" + s.Entry().Digest) })
+	digests := lists.Map(evaluation.Gate.Pending, func(s approval.Subject) string { return shell.Quote(s.ID + "@" + s.Entry().Digest) })
 	lastCommit := []string{"-f", ".", "--base-ref", "HEAD~1"}
 	if a.NeedsFetch {
 		lastCommit = append(lastCommit, "--fetch")
@@ -103,9 +103,11 @@ func (req *Request) approveCommands(a Approvals, evaluation *evaluate.Result) []
 	return []string{a.approveCommand(lastCommit...), a.approveCommand(digests...)}
 }
 
+// approveCommand takes arguments that package shell has quoted, because one of them may be a shell.Variable.
 func (a Approvals) approveCommand(args ...string) string {
 	if a.DeliveredFrom != "" {
-		args = append(args, "--dir", workdir.ShellQuote(a.DeliveredFrom))
+		args = append(args, shell.Command("--dir %s", a.DeliveredFrom))
 	}
-	return "kubectl rollout-pin approve " + strings.Join(args, " ") + " --reason '" + PlaceholderReason + "'"
+	quotedArgs := strings.Join(args, " ")
+	return "kubectl rollout-pin approve " + quotedArgs + " --reason '" + PlaceholderReason + "'"
 }

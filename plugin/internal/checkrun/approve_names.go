@@ -6,8 +6,8 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // EverythingElse is the argument that keeps the other names of an approve command from narrowing it.
@@ -47,7 +47,7 @@ func (req *Request) namesForApprove(evaluation *evaluate.Result) []string {
 	if len(names) == 0 || len(strings.Join(names, " ")) > maxNamesBytes {
 		return nil
 	}
-	return append(names, workdir.ShellQuote(EverythingElse))
+	return append(names, shell.Quote(EverythingElse))
 }
 
 // reportsPossibleDeletion is true for a pool that may be pruned, which approve sees with any charts.
@@ -59,6 +59,6 @@ func reportsPossibleDeletion(f model.Finding) bool {
 func (req *Request) quotedUnitNames(gaps []evaluate.Gap) []string {
 	return lists.SortedUnique(lists.FilterMap(gaps, func(g evaluate.Gap) (string, bool) {
 		name := g.Unit.Key()
-		return workdir.ShellQuote(name), req.Mask(name) == name && !strings.Contains(name, "@")
+		return shell.Quote(name), req.Mask(name) == name && !strings.Contains(name, "@")
 	}))
 }

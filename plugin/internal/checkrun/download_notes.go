@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/placement"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -32,7 +33,7 @@ func noteDownloads(doc *report.Check, client *fetch.Client, change *pipeline.Cha
 		doc.AddNotes(lists.Map(series, resolutionNote))
 	}
 	if hosts := client.Refused(); len(hosts) > 0 {
-		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+" or the setting fetchAllow.")
+		doc.Notes = append(doc.Notes, "Downloads were refused. If you trust these hosts, add "+shell.Command("--fetch-allow %s", strings.Join(hosts, ","))+" or the setting fetchAllow.")
 	}
 }
 

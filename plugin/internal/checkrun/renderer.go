@@ -2,6 +2,7 @@ package checkrun
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -11,7 +12,6 @@ import (
 	"helm.sh/helm/v4/pkg/chart/common"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
@@ -96,12 +96,22 @@ func localSources(pairs []string) (given, resolved map[string]string, err error)
 			abs, err = filepath.EvalSymlinks(abs)
 		}
 		if url == "" || dir == "" || err != nil {
-			return nil, nil, fmt.Errorf("--source %s: use URL=PATH, with a path that exists", mask.Text(pair))
+			return nil, nil, invalidSourceError(url)
 		}
 		given[url] = dir
 		resolved[fetch.NormalizeURL(url)] = abs
 	}
 	return given, resolved, nil
+}
+
+// invalidSourceError names only the host, because the rest of the URL may hold a token. A word without a dot
+// may be one too.
+func invalidSourceError(url string) error {
+	const advice = "use URL=PATH, with a path that exists"
+	if host := fetch.Host(url); strings.ContainsAny(host, ".:") && strings.ContainsAny(url, "/:") {
+		return fmt.Errorf("--source for %s: %s", host, advice)
+	}
+	return errors.New("--source: " + advice)
 }
 
 // offlineChartCluster returns what charts know about the cluster without contacting it.

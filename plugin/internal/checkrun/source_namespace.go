@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -60,6 +61,6 @@ func wrongNamespaceProblem(o *model.Object, others []string) model.Problem {
 		Evidence: "input",
 		Message: report.Clean(fmt.Sprintf("%s %s has no namespace, so it would be created in namespace %s, but the cluster has an object of that name in %s",
 			o.Kind, o.Name, o.Namespace, lists.JoinAtMost(others, maxNamesInMessage))),
-		How: "pass --namespace " + others[0] + ", or set metadata.namespace if you want to create a new object",
+		How: shell.Command("pass --namespace %s", others[0]) + ", or set metadata.namespace if you want to create a new object",
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/conditions"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 )
 
 // unfinishedRolloutNotes names each pool that the change rolls although its last rollout has not ended. What
@@ -70,12 +70,12 @@ func isNodePoolUpdating(o *model.Object) bool {
 }
 
 func (req *Request) unfinishedRolloutNote(o *model.Object) string {
-	return fmt.Sprintf("The last rollout of %s %s/%s is unfinished. To see why, run `kubectl rollout-pin explain %s/%s -n %s%s`.",
-		o.Kind, o.Namespace, o.Name, strings.ToLower(o.Kind), o.Name, o.Namespace, req.flagsToReadBase())
+	explain := shell.Command("kubectl rollout-pin explain %s/%s -n %s", strings.ToLower(o.Kind), o.Name, o.Namespace) + shell.Suffix(req.flagsToReadBase())
+	return fmt.Sprintf("The last rollout of %s %s/%s is unfinished. To see why, run `%s`.", o.Kind, o.Namespace, o.Name, explain)
 }
 
-// flagsToReadBase returns the flags with which `explain` reads the base of this run, each after a space.
-func (req *Request) flagsToReadBase() string {
+// flagsToReadBase returns the flags with which `explain` reads the base of this run.
+func (req *Request) flagsToReadBase() []string {
 	var args []string
 	switch s := req.Source.(type) {
 	case Cluster:
@@ -85,5 +85,5 @@ func (req *Request) flagsToReadBase() string {
 			args = lists.FlatMap(s.Base, func(name string) []string { return []string{"-f", filepath.ToSlash(name)} })
 		}
 	}
-	return workdir.ShellSuffix(args)
+	return args
 }

@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
 
@@ -42,7 +43,7 @@ func (e *ForbiddenError) Error() string { return "get " + describeRef(e.ref) + "
 func forbiddenWithAdvice(ref model.Reference) error {
 	command := "preflight init again"
 	if ref.Kind == "Secret" {
-		command += " with --secret " + path.Join(ref.Namespace, ref.Name)
+		command += shell.Command(" with --secret %s", path.Join(ref.Namespace, ref.Name))
 	}
 	return fmt.Errorf("%w; run %s and apply the RBAC that it generates", &ForbiddenError{ref}, command)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/advisory"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evidence"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
@@ -129,7 +130,7 @@ func unreadWrapperNote(gk model.GroupKind) model.NotEvaluated {
 	return model.NotEvaluated{
 		ID:      evidence.EmbeddedPools,
 		Because: "the role cannot read any " + gk.Kind + ", so a pool inside one always counts as edited, and its removal may go unnoticed",
-		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with --api-group " + gk.Group,
+		How:     "grant the verb get on " + gk.Kind + "." + gk.Group + "; for a Job, repeat preflight init with " + shell.Command("--api-group %s", gk.Group),
 	}
 }
 

@@ -3,11 +3,11 @@ package rendercheck
 import (
 	"context"
 	"errors"
-	"fmt"
 	"path/filepath"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 var errNotCommitted = errors.New("not committed")
@@ -16,7 +16,7 @@ var errNotCommitted = errors.New("not committed")
 func AgainstPin(name string, pin *render.Pin, head *render.Side) *render.Comparison {
 	return &render.Comparison{
 		Head: head, Pinned: pin.Pinned, HasPin: true, Chart: pin.Spec.Chart != nil, Where: pin.Place(),
-		PinCommand: fmt.Sprintf("`kubectl rollout-pin render-version pin -c %s`", name),
+		PinCommand: shell.Command("`kubectl rollout-pin render-version pin -c %s`", name),
 	}
 }
 

@@ -2,10 +2,12 @@ package settings
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -93,13 +95,16 @@ func (p *Placeholders) fill(v *source.Variables, s *config.Loaded, addFile func(
 		}
 	}
 	for _, name := range p.SetFrom {
+		if strings.Contains(name, "=") && !workdir.IsRegularFile(name) { // The value may be a secret.
+			return errors.New("--set-from: no such file; to give NAME=VALUE, use --set")
+		}
 		if err := addFile(name); err != nil {
 			return fmt.Errorf("--set-from: %w", err)
 		}
 	}
 	for _, pair := range p.Set {
 		if err := v.Set(pair); err != nil {
-			return fmt.Errorf("--set %w", err)
+			return fmt.Errorf("--set: %w", err)
 		}
 	}
 	return nil

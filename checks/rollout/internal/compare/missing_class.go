@@ -7,6 +7,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // missingClassNote tells the user why a Cluster's objects cannot be fully generated, before or after the
@@ -54,7 +55,7 @@ func (m *assessment) isTemplateRemoved(template string) bool {
 }
 
 func supplyClassAdvice(class className) string {
-	return "use --base live, or add the class and its templates with --filename: kubectl get clusterclass " + class.name + " -n " + class.namespace + " -o yaml"
+	return "use --base live, or add the class and its templates with --filename: " + shell.Command("kubectl get clusterclass %s -n %s -o yaml", class.name, class.namespace)
 }
 
 // editedFields describes the Cluster's edits for a message, as in "changing variables[image]".

@@ -13,6 +13,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -99,7 +100,7 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 	catalog := policy.Catalog(installedOptions)
 	i := slices.IndexFunc(catalog, func(p policy.Policy) bool { return p.ObjectName() == obj.Name })
 	if i < 0 {
-		return []string{"this version of the plugin has no such policy; unless a newer version installed it, delete it in the cluster that you compared", "kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding " + report.Clean(obj.Name)}, nil
+		return []string{"this version of the plugin has no such policy; unless a newer version installed it, delete it in the cluster that you compared", report.Clean(shell.Command("kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding %s", obj.Name))}, nil
 	}
 
 	current := catalog[i]
@@ -130,8 +131,8 @@ func describeDifferences(obj *model.Object, options string, installed *model.Sna
 		return nil, nil
 	}
 
-	printArgs := append([]string{current.Name}, installedOptions.Args()...)
-	remedy := "kubectl rollout-pin admission print " + strings.Join(printArgs, " ") + " | kubectl apply -f -"
+	quotedArgs := strings.Join(installedOptions.Args(), " ")
+	remedy := shell.Command("kubectl rollout-pin admission print %s ", current.Name) + quotedArgs + " | kubectl apply -f -"
 	return slices.Concat([]string{"differs"}, lines, []string{remedy}), nil
 }
 

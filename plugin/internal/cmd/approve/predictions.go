@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/drain"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -91,7 +92,7 @@ func unusedRuleError(rule model.Meta, predictions []evaluate.Prediction) error {
 	case gate.Approvable(rule.ID):
 		return fmt.Errorf("%s needs no name: run approve without it", rule.ID)
 	case !model.IsPrediction(rule):
-		return fmt.Errorf("the findings of %s cannot be approved: run `kubectl rollout-pin rules explain %[1]s` to see what to do", rule.ID)
+		return fmt.Errorf("the findings of %s cannot be approved: run `%s` to see what to do", rule.ID, shell.Command("kubectl rollout-pin rules explain %s", rule.ID))
 	case rule.ID == drain.BlockedRule:
 		return fmt.Errorf("this change has no error of %s: give approve the same --workload as check", rule.ID)
 	}

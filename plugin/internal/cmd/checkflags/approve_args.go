@@ -1,15 +1,16 @@
 package checkflags
 
 import (
-	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -39,14 +40,16 @@ func (f *Flags) approveArgs() []string {
 		if list, ok := defined.Value.(pflag.SliceValue); ok {
 			values = list.GetSlice()
 		}
-		for _, value := range values {
+		for i, value := range values {
 			switch name {
 			case "set":
 				args = append(args, flag, f.quoteSetValue(value))
+			case "source":
+				args = append(args, flag, quoteSourceValue(value, i+1))
 			case "context", "cluster", "user", "field-selector":
-				args = append(args, flag, workdir.ShellQuote(mask.Text(value)))
+				args = append(args, flag, shell.Quote(mask.Text(value)))
 			default: // A Windows path with slashes needs no quotes, which cmd would keep.
-				args = append(args, flag, workdir.ShellQuote(mask.Text(filepath.ToSlash(value))))
+				args = append(args, flag, shell.Quote(mask.Text(filepath.ToSlash(value))))
 			}
 		}
 	}
@@ -61,7 +64,18 @@ func (f *Flags) quoteSetValue(pair string) string {
 	reportsWouldMaskIt := mask.Report(pair) != pair || f.Input.Variables.Mask(value) != value
 	unprintable := report.Clean(value) != value
 	if value != "" && (looksSecret || reportsWouldMaskIt || unprintable) {
-		return fmt.Sprintf(`"%[1]s=${%[1]s:?}"`, name)
+		return shell.Variable(name+"=", name)
 	}
-	return workdir.ShellQuote(pair)
+	return shell.Quote(pair)
+}
+
+// quoteSourceValue quotes the URL=PATH of the nth --source for a shell. A local copy needs no login, but a
+// token in the URL's path is part of the repository's name, so that URL becomes ${SOURCE_URL_n:?}.
+func quoteSourceValue(pair string, n int) string {
+	url, dir, _ := strings.Cut(pair, "=")
+	dir = mask.Text(filepath.ToSlash(dir))
+	if url = fetch.WithoutLogin(url); fetch.HasTokenInPath(url) {
+		return shell.Variable("", "SOURCE_URL_"+strconv.Itoa(n)) + shell.Quote("="+dir)
+	}
+	return shell.Quote(mask.Text(url) + "=" + dir)
 }

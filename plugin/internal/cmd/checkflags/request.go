@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 )
@@ -146,7 +147,7 @@ func (f *Flags) warnOfChecksSetting() {
 		return
 	}
 	if slices.ContainsFunc(listed, func(group string) bool { return !slices.Contains(f.checkGroups, group) }) {
-		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass --checks %s\n", strings.Join(lists.Distinct(slices.Concat(f.checkGroups, listed)), ","))
+		fmt.Fprintf(f.Input.ErrOut, "warning: the setting checks is for fn only, and has no effect here: pass %s\n", shell.Command("--checks %s", strings.Join(lists.Distinct(slices.Concat(f.checkGroups, listed)), ",")))
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 )
 
@@ -101,7 +102,7 @@ func unknownCommandError(cmd *cobra.Command, word string) error {
 		return errors.New(text + advice)
 	}
 	if _, err := os.Stat(word); err == nil && !cmd.HasParent() {
-		return fmt.Errorf("%sit is a path; did you mean '%s check -f %s'?", text, cmd.CommandPath(), word)
+		return fmt.Errorf("%sit is a path; did you mean '%s'?", text, cmd.CommandPath()+shell.Command(" check -f %s", word))
 	}
 	if _, ok := catalog.Lookup(word); ok {
 		return fmt.Errorf("%sdid you mean '%s rules explain %s'?", text, cmd.Root().CommandPath(), word)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/live"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/source"
 )
@@ -124,7 +125,7 @@ func (o *BaseOptions) Load(ctx context.Context, in *InputOptions, opts source.Op
 // SuggestRef adds a hint to err if the value of --base is a git revision instead of a file.
 func (o *BaseOptions) SuggestRef(ctx context.Context, err error) error {
 	if len(o.Bases) == 1 && errors.Is(err, fs.ErrNotExist) && (git.Repository{}).Commit(ctx, o.Bases[0]) != "" {
-		return fmt.Errorf("%w, but it is a git revision: did you mean --base-ref %s?", err, o.Bases[0])
+		return fmt.Errorf("%w, but it is a git revision: did you mean %s?", err, shell.Command("--base-ref %s", o.Bases[0]))
 	}
 	return err
 }
@@ -141,7 +142,7 @@ func (o *BaseOptions) ResolveRef(ctx context.Context, in *InputOptions) (err err
 		return fmt.Errorf("--base-ref: %w", err)
 	}
 	if source.Ahead(ctx, firstInput, o.Ref) {
-		fmt.Fprintf(in.ErrOut, "%[1]s has commits that are not in HEAD, so your change appears to revert them. To compare with the merge base instead, pass --base-ref %[1]s...HEAD.\n", o.Ref)
+		fmt.Fprintf(in.ErrOut, "%s has commits that are not in HEAD, so your change appears to revert them. To compare with the merge base instead, pass %s.\n", o.Ref, shell.Command("--base-ref %s...HEAD", o.Ref))
 		return nil
 	}
 	if dir, err := source.Repository(ctx, firstInput); err == nil && o.PrintedRef == "" {
@@ -178,7 +179,7 @@ func (o *BaseOptions) SuggestOffline(ctx context.Context, in *InputOptions, err 
 	}
 	alternatives := "--base FILE"
 	if ref := defaultBaseRef(ctx, in); ref != "" {
-		alternatives = "--base-ref " + ref + " or " + alternatives
+		alternatives = shell.Command("--base-ref %s", ref) + " or " + alternatives
 	}
 	if errors.Is(err, live.ErrNoCluster) {
 		return fmt.Errorf("there is no cluster to compare with: use %s, or --base none if nothing exists yet", alternatives)

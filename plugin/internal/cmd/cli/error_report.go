@@ -2,9 +2,14 @@ package cli
 
 import (
 	"io"
+	"os"
+	"regexp"
 	"strings"
 
+	"github.com/spf13/pflag"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/mask"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -18,6 +23,7 @@ func (o *OutputOptions) WriteErrorAsMarkdown(failure error) {
 
 	// Masking comes first, because an escaped or truncated secret would no longer be found.
 	masked := o.SecretsOf().Redact(mask.Report(o.Variables.Mask(failure.Error())))
+	masked = o.withoutSecretArguments(fetch.OnlyHosts(masked))
 	text := errorMarkdown(EscapeControlChars(masked))
 	for _, file := range lists.Distinct(files) {
 		// The command fails anyway, and a second error would distract from the first.
@@ -26,6 +32,32 @@ func (o *OutputOptions) WriteErrorAsMarkdown(failure error) {
 			return err
 		})
 	}
+}
+
+// withoutSecretArguments replaces each argument that may be a secret by the name of its flag. CI hides a job's
+// secrets in its log but not in a comment, and an error about a mistaken flag usually quotes the argument.
+func (o *OutputOptions) withoutSecretArguments(message string) string {
+	o.Flags.VisitAll(func(flag *pflag.Flag) {
+		values := []string{flag.Value.String()}
+		if list, ok := flag.Value.(pflag.SliceValue); ok {
+			values = list.GetSlice()
+		}
+		for _, value := range lists.Filter(values, mayBeSecret) {
+			if flag.Name != "base-ref" || !commitID.MatchString(value) {
+				message = strings.ReplaceAll(message, value, "[argument of --"+flag.Name+"]")
+			}
+		}
+	})
+	return message
+}
+
+// commitID matches a commit, also at the start of a range.
+var commitID = regexp.MustCompile(`^[0-9a-f]{7,64}\b`)
+
+// mayBeSecret is true for NAME=VALUE and for a generated word, unless a file has that name.
+func mayBeSecret(argument string) bool {
+	_, err := os.Lstat(argument)
+	return err != nil && (len(argument) > 1 && strings.Contains(argument, "=") || fetch.HasTokenInPath("/"+argument))
 }
 
 // maxErrorBytes keeps a long list of errors far below the size that GitHub allows for a comment.

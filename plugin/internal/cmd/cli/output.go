@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -176,7 +177,7 @@ func (o *OutputOptions) parseOutputFlag() (report.Format, error) {
 	}
 	if name, file, ok := strings.Cut(o.Format, "="); ok {
 		if _, err := report.Lookup(name, o.Command); err == nil {
-			return report.Format{}, fmt.Errorf("-o %s takes no file: did you mean --report %s=%s?", name, name, file)
+			return report.Format{}, fmt.Errorf("-o %s takes no file: did you mean %s?", name, shell.Command("--report %s=%s", name, file))
 		}
 	}
 	return report.Lookup(o.Format, o.Command)

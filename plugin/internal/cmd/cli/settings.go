@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/realpath"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/config"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/settings"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
@@ -70,7 +71,7 @@ func (sh *Shared) WarnOfUnusedSettings(inputs []string) {
 	for _, name := range lists.Distinct(lists.Map(inputs, nearestSettingsFile)) {
 		if info, err := os.Stat(name); err == nil && !os.SameFile(info, used) {
 			fmt.Fprintln(sh.ErrOut, report.Clean(fmt.Sprintf(
-				"warning: the settings in %s are not in use: run the command in %s, or pass --config %s", name, filepath.Dir(name), workdir.ShellQuote(name))))
+				"warning: the settings in %s are not in use: run the command in %s, or pass %s", name, filepath.Dir(name), shell.Command("--config %s", name))))
 		}
 	}
 }

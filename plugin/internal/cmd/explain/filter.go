@@ -9,6 +9,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/health"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
@@ -34,7 +35,7 @@ func validateFilter(f explainrun.Filter) error {
 		case lists.ContainsFold(report.States(), state):
 			continue
 		case lists.ContainsFold(healthNames(), state):
-			return fmt.Errorf("--state %q is a health: did you mean --health %s?", state, state)
+			return fmt.Errorf("--state %q is a health: did you mean %s?", state, shell.Command("--health %s", state))
 		default:
 			return fmt.Errorf("--state %q: use one of %s", state, strings.Join(report.States(), ", "))
 		}

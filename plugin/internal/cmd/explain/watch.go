@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/pool"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/feed"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/explainrun"
@@ -52,7 +53,7 @@ func (o *watchOptions) validate(e *Options) error {
 	case e.Format == "prometheus":
 		return errors.New("--watch cannot be used with --output prometheus: serve the metrics with --metrics-address")
 	case e.Format != "table" && e.Format != "wide" && e.Format != "json":
-		return fmt.Errorf("--watch cannot be used with --output %s: use table or json", e.Format)
+		return fmt.Errorf("--watch cannot be used with %s: use table or json", shell.Command("--output %s", e.Format))
 	case e.Now != "":
 		return errors.New("--watch cannot be used with --now")
 	case e.WriteBaseline != "":

@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/git"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -22,7 +23,7 @@ func (outcome CheckOutcome) advice(findings []*model.Finding, parent string) (fi
 		return fileAndLine(manifestErr.Position), "correct the file, or leave it out with --ignore if it affects no machines"
 	}
 	if len(findings) == 0 {
-		return "", "check out the commit, and run `kubectl rollout-pin check --no-rollout --base-ref " + parent + "` for details"
+		return "", "check out the commit, and run `" + shell.Command("kubectl rollout-pin check --no-rollout --base-ref %s", parent) + "` for details"
 	}
 	return fileAndLine(findings[0].Position), outcome.remedyFor(findings[0])
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 )
@@ -46,7 +47,7 @@ func (r *replayer) replayNotes(whyFewerCommits string) []string {
 		notes = append(notes, whyFewerCommits)
 	}
 	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
-		notes = append(notes, r.mask("Downloads were refused. If you trust these hosts, add --fetch-allow "+strings.Join(hosts, ",")+"."))
+		notes = append(notes, r.mask("Downloads were refused. If you trust these hosts, add "+shell.Command("--fetch-allow %s", strings.Join(hosts, ","))+"."))
 	}
 	return notes
 }

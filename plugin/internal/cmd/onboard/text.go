@@ -12,7 +12,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
-	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/workdir"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -300,7 +300,7 @@ func (p *printer) printProposals(proposals []Proposal) {
 	p.line("")
 	p.line("Each of these flags names a part of the repository that could not be rendered. If you know that a part creates no machines, run init again with its flag, so that changes to that part pass the gate without an approval:")
 	p.list("  ", lists.Map(proposals, func(proposal Proposal) string {
-		return "--unrelated " + workdir.ShellQuote(proposal.Glob) + proposal.trailingComment()
+		return shell.Command("--unrelated %s", proposal.Glob) + proposal.trailingComment()
 	}), maxUnits)
 }
 

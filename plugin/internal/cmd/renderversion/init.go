@@ -15,6 +15,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/cmd/cli"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/rendercheck"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/suppression"
@@ -83,7 +84,7 @@ func (o *renderInitOptions) Validate() error {
 	o.inferChart()
 	switch hasChart := o.chart.Path != ""; {
 	case hasChart && len(o.renders) > 0:
-		return fmt.Errorf("--chart takes no arguments: for a values file, use --values %s", o.renders[0])
+		return fmt.Errorf("--chart takes no arguments: for a values file, use %s", shell.Command("--values %s", o.renders[0]))
 	case !hasChart && (len(o.values)+len(o.chart.APIVersions) > 0 || o.chart.KubeVersion != ""):
 		return errors.New("--values, --kube-version and --api-versions need --chart DIR")
 	case !hasChart && len(o.renders)+len(o.cases) == 0:

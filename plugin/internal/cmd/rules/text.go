@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/suppress"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/catalog"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -57,7 +58,8 @@ func exampleText(b *bytes.Buffer, title string, e model.Example, style report.St
 func exampleFiles(e model.Example) []txtar.File { return txtar.Parse([]byte(e.Files)).Files }
 
 func commandLine(e model.Example) string {
-	line := "kubectl rollout-pin " + e.Args
+	quotedArgs := e.Args // A rule's example is written as a command line.
+	line := "kubectl rollout-pin " + quotedArgs
 	for _, f := range exampleFiles(e) {
 		if f.Name == "stdin" {
 			line += " < stdin"
@@ -89,7 +91,7 @@ func howToAccept(m model.Meta) string {
 
 // howToApprove says what the errors of a rule assume, or returns "" if they are final.
 func howToApprove(m model.Meta) string {
-	advice := " If you know that it is mistaken, run `kubectl rollout-pin approve --base-ref REF --reason TEXT " + m.ID + "`. "
+	advice := " If you know that it is mistaken, run `" + shell.Command("kubectl rollout-pin approve --base-ref REF --reason TEXT %s", m.ID) + "`. "
 	switch m.Assumes {
 	case model.AssumesState:
 		return "An error of this rule assumes that the input and the base show the cluster's state." + advice + "A preflight still judges the live objects.\n\n"

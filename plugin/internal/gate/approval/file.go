@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 var (
@@ -24,7 +25,7 @@ func IsFileName(name string) bool { return fileName.MatchString(filepath.Base(na
 // restoreAdvice says how to replace a damaged file. Deleting it would also revoke the approvals that others
 // have merged for the same Cluster, which a later promotion or sync still needs.
 func restoreAdvice(file string) string {
-	return "take the file from the branch that you merge into with `git checkout BRANCH -- " + file + "`, which keeps the approvals of others, and run approve again"
+	return "take the file from the branch that you merge into with `" + shell.Command("git checkout BRANCH -- %s", file) + "`, which keeps the approvals of others, and run approve again"
 }
 
 // CheckFile reports why the approvals in a file cannot be read. Manifest parsers silently skip a

@@ -11,6 +11,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -99,12 +100,12 @@ func isOnlyInPlainUnits(change *pipeline.Change, file string) bool {
 
 // ignoreUndelivered is the remedy for a file or folder that is probably a template.
 func ignoreUndelivered(name string) string {
-	return "if " + name + " is only a template that is never applied, leave it out with --ignore " + name
+	return "if " + name + " is only a template that is never applied, leave it out with " + shell.Command("--ignore %s", name)
 }
 
 // IgnoreTemplate is the remedy for a template of clusterctl.
 func IgnoreTemplate(file string) string {
-	return "if you use this clusterctl template only to create new clusters, leave it out with --ignore " + file
+	return "if you use this clusterctl template only to create new clusters, leave it out with " + shell.Command("--ignore %s", file)
 }
 
 // ClusterctlTemplates returns the files of both sides that are clusterctl templates.

@@ -16,6 +16,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/argoglob"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
@@ -96,7 +97,8 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 
 	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy model.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
 		a.addProblem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
-			fmt.Sprintf("run argocd proj role add-policy %s %s --action get --permission allow --object %s. If git defines the project's spec.roles, add the policy %q to the role there instead", project, name, object, policyLine))
+			shell.Command("run argocd proj role add-policy %s %s --action get --permission allow --object %s", project, name, object)+
+				fmt.Sprintf(". If git defines the project's spec.roles, add the policy %q to the role there instead", policyLine))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/ignorediff"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 )
@@ -59,7 +60,7 @@ func (a *argoChecker) checkSelfHealRuns(context.Context) error {
 	}
 
 	a.addWarning("self-heal has stopped, because the last sync was blocked or failed",
-		"if the change that stopped the sync is still there, approve or undo that change. Then sync once: argocd app sync "+nameOf(a.app.Reference()))
+		"if the change that stopped the sync is still there, approve or undo that change. Then sync once: "+shell.Command("argocd app sync %s", nameOf(a.app.Reference())))
 	return nil
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -183,9 +184,9 @@ func initAdviceFor(ref model.Reference) string {
 	case manifest.HelmRelease:
 		return "install a preflight for the Kustomization that applies this HelmRelease"
 	case manifest.Application:
-		return "run kubectl rollout-pin preflight init argocd --application " + nameOf(ref)
+		return shell.Command("run kubectl rollout-pin preflight init argocd --application %s", nameOf(ref))
 	}
-	return "run kubectl rollout-pin preflight init flux --kustomization " + nameOf(ref)
+	return shell.Command("run kubectl rollout-pin preflight init flux --kustomization %s", nameOf(ref))
 }
 
 // preflightsAmong returns one preflight for each target, from the first Job that names it.

@@ -14,6 +14,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
@@ -104,7 +105,7 @@ func (f *fluxChecker) checkRunner(runner *model.Object) {
 		f.addProblem(name+" does not wait for the Job, so every revision passes", "set its spec.wait to true")
 	}
 	if manifest.IsTrue(spec.Get("suspend")) {
-		f.addProblem(name+" is suspended, so no new revision passes", fmt.Sprintf("run flux resume kustomization -n %s %s", f.runnerRef.Namespace, f.runnerRef.Name))
+		f.addProblem(name+" is suspended, so no new revision passes", shell.Command("run flux resume kustomization -n %s %s", f.runnerRef.Namespace, f.runnerRef.Name))
 	}
 
 	for _, file := range install.NeededFiles(spec.Get("path").Text(), f.approvalsDir) {
@@ -120,7 +121,7 @@ func (f *fluxChecker) checkRunner(runner *model.Object) {
 		// revision or never started. Only the Job and its pod show which, and checkJobStarts reads them.
 		if failed && slices.Contains([]string{"ArtifactFailed", "BuildFailed", "ReconciliationFailed", "AccessDenied"}, reason) {
 			f.addProblem(name+" cannot apply the Job ("+reason+")",
-				fmt.Sprintf("see kubectl describe kustomization -n %s %s, and check that the artifact holds %s", f.runnerRef.Namespace, f.runnerRef.Name, spec.Get("path").Text()))
+				shell.Command("see kubectl describe kustomization -n %s %s", f.runnerRef.Namespace, f.runnerRef.Name)+", and check that the artifact holds "+spec.Get("path").Text())
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
 
@@ -29,7 +30,7 @@ func (c *checker) checkJobStarts(ctx context.Context) error {
 	job := c.preflight.Job
 	if exceededDeadline(job) {
 		c.addProblem(fmt.Sprintf("Job %s/%s reached its deadline without a result (DeadlineExceeded), which usually means that its pod never started", job.Namespace, job.Name),
-			fmt.Sprintf("run kubectl get events -n %s, and look for an image that cannot be pulled, a pod that no node accepts, or a ResourceQuota that refuses the pod. Correct the cause, and sync again", job.Namespace))
+			shell.Command("run kubectl get events -n %s, and look for an image that cannot be pulled, a pod that no node accepts, or a ResourceQuota that refuses the pod. Correct the cause, and sync again", job.Namespace))
 		return nil
 	}
 
@@ -95,5 +96,5 @@ func (c *checker) whyPodIsStuck(pod corev1.Pod) (problem, fix string) {
 }
 
 func eventsAdvice(object metav1.ObjectMeta) string {
-	return fmt.Sprintf("run kubectl get events -n %s --field-selector involvedObject.name=%s to see why", object.Namespace, object.Name)
+	return shell.Command("run kubectl get events -n %s --field-selector involvedObject.name=%s to see why", object.Namespace, object.Name)
 }

@@ -9,6 +9,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/inspect"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/hooks/install"
 )
@@ -68,12 +69,14 @@ func (c *checker) checkServerReachable(network inspect.Network, server inspect.S
 	switch {
 	case len(ingress) > 0 && len(otherIngress) == 0:
 		c.addProblem(fmt.Sprintf("only the preflight's own NetworkPolicy selects the pods of Service %s, so that policy blocks all other clients of the Service", server),
-			fmt.Sprintf("if the Service is meant to be open to all pods, run kubectl delete networkpolicy -n %s %s in this cluster, and %s", server.Service.Namespace, policyNames(ingress), c.regenerateAdvice()))
+			"if the Service is meant to be open to all pods, run "+shell.Command("kubectl delete networkpolicy -n %s", server.Service.Namespace)+shell.Suffix(lists.Map(ingress, policyName))+" in this cluster, and "+c.regenerateAdvice())
 	case slices.ContainsFunc(server.Pods, func(pod inspect.Pod) bool { return !network.AllowsIngress(c.preflight.pod, pod, port) }):
 		c.addProblem(fmt.Sprintf("the NetworkPolicies for the pods of Service %s (%s) do not let the Job connect to port %d", server, policyNames(ingress), port), c.regenerateAdvice())
 	}
 }
 
 func policyNames(policies []networkingv1.NetworkPolicy) string {
-	return strings.Join(lists.Map(policies, func(p networkingv1.NetworkPolicy) string { return p.Name }), " ")
+	return strings.Join(lists.Map(policies, policyName), " ")
 }
+
+func policyName(p networkingv1.NetworkPolicy) string { return p.Name }

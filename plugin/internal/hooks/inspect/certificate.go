@@ -12,6 +12,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/cert"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 const (
@@ -95,6 +97,6 @@ func (c *Certificate) RenewalAdvice(argo *ArgoCD) string {
 	case argo.OperatorManaged():
 		return fmt.Sprintf("put a new certificate into Secret %s/%s, and its CA into the Job's Secret", c.Namespace, externalTLSSecret)
 	}
-	return fmt.Sprintf(`Argo CD never renews this certificate. Remove tls.crt and tls.key from Secret %s/%s, run kubectl rollout restart -n %[1]s deployment/%[3]s, and run the token.sh that preflight init writes. Before that, find the other clients that pin the old certificate, because they need the new one too`,
-		c.Namespace, c.Secret, argo.Service.Name)
+	return fmt.Sprintf(`Argo CD never renews this certificate. Remove tls.crt and tls.key from Secret %s/%s, run %s, and run the token.sh that preflight init writes. Before that, find the other clients that pin the old certificate, because they need the new one too`,
+		c.Namespace, c.Secret, shell.Command("kubectl rollout restart -n %s deployment/%s", c.Namespace, argo.Service.Name))
 }

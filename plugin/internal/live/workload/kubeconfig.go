@@ -13,6 +13,7 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // contextConfig returns the client configuration for a named context of the user's kubeconfig.
@@ -48,7 +49,7 @@ func (r *Reader) readWithSecret(ctx context.Context, id workloadcluster.ID) (*wo
 	}
 
 	name, key := kubeconfigSecret(id)
-	useContext := "use --workload " + id.String() + "=context:NAME"
+	useContext := shell.Command("use --workload %s=context:NAME", id.String())
 
 	var secret corev1.Secret
 	err = client.Get().AbsPath("/api/v1").Namespace(id.Namespace).Resource("secrets").Name(name).Do(withoutLogs(ctx)).Into(&secret)

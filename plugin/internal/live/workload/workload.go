@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/workloadcluster"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 )
 
 // Forms lists the values of --workload, for errors.
@@ -127,7 +128,7 @@ func (r *Reader) Read(ctx context.Context, id workloadcluster.ID) (*workloadclus
 	default:
 		return nil, &workloadcluster.UnavailableError{
 			Because: "no --workload flag names this cluster",
-			How:     fmt.Sprintf("add --workload %s=context:NAME, or --workload %[1]s=PATH", id),
+			How:     shell.Command("add --workload %s=context:NAME, or --workload %s=PATH", id.String(), id.String()),
 		}
 	}
 
@@ -138,7 +139,7 @@ func (r *Reader) Read(ctx context.Context, id workloadcluster.ID) (*workloadclus
 		return nil, fmt.Errorf("--workload %s: %w", from.value, err)
 	}
 	if err := c.Verify(id); err != nil {
-		return nil, fmt.Errorf("--workload %s: %w: give --workload %s=PATH its own dump, or use its context", from.value, err, id)
+		return nil, fmt.Errorf("--workload %s: %w: give %s its own dump, or use its context", from.value, err, shell.Command("--workload %s=PATH", id.String()))
 	}
 	return c, nil
 }
