@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -98,7 +99,7 @@ func (a *argoChecker) checkRole(token tokenClaims, file mountedFile, fix string)
 	if !slices.ContainsFunc(roles[0].Get("policies").Items(), func(policy model.Value) bool { return allowsGet(policy.Text(), project+"/"+object) }) {
 		a.addProblem(fmt.Sprintf("role %s of project %s may not get the Application", name, project),
 			shell.Command("run argocd proj role add-policy %s %s --action get --permission allow --object %s", project, name, object)+
-				fmt.Sprintf(". If git defines the project's spec.roles, add the policy %q to the role there instead", policyLine))
+				". If git defines the project's spec.roles, add the policy "+strconv.Quote(policyLine)+" to the role there instead")
 	}
 }
 
