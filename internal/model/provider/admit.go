@@ -1,6 +1,11 @@
 package provider
 
-import "slices"
+import (
+	"maps"
+	"slices"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
 
 // Refusal is one reason for which a provider refuses an object. It quotes no value.
 type Refusal struct{ Field, Message string }
@@ -9,111 +14,173 @@ type Refusal struct{ Field, Message string }
 // description (its YAML file in data/).
 type Admission struct {
 	Refusals []Refusal
-	// Uncertain is true if an immutable field is edited in a way that may be accepted.
+	// Doubts are the edits that the provider may refuse. Each message says what the answer depends on.
+	Doubts []Refusal
+	// Uncertain is true if there are Doubts, or if an immutable field differs in a way that may be no
+	// edit at all, as when a conversion has renamed it.
 	Uncertain bool
 }
 
+// request is one create or update. old is nil on create.
+type request struct {
+	old, changed Object
+	origin       origin
+}
+
+// origin says which fields the old object of a request has.
+type origin int
+
+const (
+	// fromManifest has only what the user wrote, and so lacks what the provider has filled in.
+	fromManifest origin = iota
+	// fromTopology is like fromManifest, but its name has a random suffix.
+	fromTopology
+	// fromCluster has all fields. It is unknown which of them the new manifest removes by omitting them.
+	fromCluster
+	// fromClusterTrimmed has all fields but those that the new manifest omits and leaves in place.
+	fromClusterTrimmed
+)
+
+func (r request) oldIsStored() bool { return r.origin == fromCluster || r.origin == fromClusterTrimmed }
+
+func (r request) variables(specs admittedSpecs) variables {
+	return variables{
+		self: specs.changed, oldSelf: specs.old, object: r.changed, oldObject: r.old,
+		name: stringAt(r.changed, "metadata.name"), stored: r.oldIsStored(),
+	}
+}
+
 // Admit returns what the provider's admission says about an object of kind k. old is nil on create.
-func (k *Kind) Admit(old, changed Object) Admission { return k.admit(old, changed, k.RefusalChecks) }
+func (k *Kind) Admit(old, changed Object) Admission {
+	if stringAt(old, "metadata.resourceVersion") != "" {
+		return k.admit(request{old, changed, fromCluster})
+	}
+	return k.admit(request{old, changed, fromManifest})
+}
+
+// AdmitTrimmed is Admit for a stored object from which the caller has removed the fields that changed
+// omits and never set. So each field that only old has is removed by the update.
+func (k *Kind) AdmitTrimmed(old, changed Object) Admission {
+	return k.admit(request{old, changed, fromClusterTrimmed})
+}
 
 // AdmitGenerated is Admit for an object that Cluster API generates from a ClusterClass.
 func (k *Kind) AdmitGenerated(old, changed Object) Admission {
-	return k.admit(old, changed, slices.DeleteFunc(slices.Clone(k.RefusalChecks), func(c Check) bool { return c.ManifestOnly }))
+	return k.admit(request{withoutName(old), withoutName(changed), fromTopology})
+}
+
+// withoutName keeps conditions from relying on the name of a generated object, which is only a stand-in.
+func withoutName(o Object) Object {
+	metadata, hasMetadata := o["metadata"].(Object)
+	if !hasMetadata {
+		return o
+	}
+	o, metadata = maps.Clone(o), maps.Clone(metadata)
+	delete(metadata, "name")
+	o["metadata"] = metadata
+	return o
 }
 
 // admit checks the kind's immutable fields, and then the checks, which restate the provider's other
 // validations in CEL.
-func (k *Kind) admit(old, changed Object, checks []Check) Admission {
+func (k *Kind) admit(r request) Admission {
 	var out Admission
-	isUpdate := old != nil
-	newSpec := k.normalize(State{Object: changed})
-	oldSpec := newSpec
+	isUpdate := r.old != nil
+	specs := k.admittedSpecs(r)
 	if isUpdate {
-		oldSpec = k.normalize(State{Object: old})
-		out = k.admitUpdate(oldSpec, newSpec)
-		if !k.enforcesImmutability(old, changed) {
-			out = out.withRefusalsInDoubt()
-		}
+		out = k.admitUpdate(r, specs)
 	}
 
 	// Nothing is refused for an API version that the description does not cover.
 	isClusterInfrastructure := k.Role == RoleCluster // such as an AWSCluster
-	clusterCannotBeConverted := isUpdate && isClusterInfrastructure && !k.canConvert(old, changed)
-	if k.hasTooOldAPIVersion(changed) || clusterCannotBeConverted {
-		return out.withRefusalsInDoubt()
+	clusterCannotBeConverted := isUpdate && isClusterInfrastructure && !k.canConvert(r.old, r.changed)
+	if k.hasTooOldAPIVersion(r.changed) || clusterCannotBeConverted {
+		return out
 	}
 
-	// A check's CEL condition is true if the provider refuses the object. self and oldSelf are only the specs, so
-	// the variable cluster, which has no other use in admission, carries the whole old object.
-	name := stringAt(changed, "metadata.name")
-	ofChange := variables{self: newSpec, oldSelf: oldSpec, cluster: old, name: name}
-	ofOldObject := variables{self: oldSpec, oldSelf: oldSpec, name: name}
+	out.Refusals = append(out.Refusals, k.failedChecks(k.RefusalChecks, r, specs)...)
+	out.Doubts = append(out.Doubts, k.failedChecks(k.DoubtChecks, r, specs)...)
+	out.Doubts = lists.Distinct(out.Doubts)
+	out.Uncertain = out.Uncertain || len(out.Doubts) > 0
+	return out
+}
+
+// failedChecks returns the checks whose condition the request makes true.
+func (k *Kind) failedChecks(checks []Check, r request, specs admittedSpecs) []Refusal {
+	isUpdate := r.old != nil
+	ofChange := r.variables(specs)
+	ofOldObject := ofChange
+	ofOldObject.self, ofOldObject.object = specs.old, r.old
+
+	var out []Refusal
 	for _, c := range checks {
-		if refuses := c.applies(ofChange); !refuses {
+		if c.ManifestOnly && r.origin == fromTopology || !c.applies(ofChange) {
 			continue
 		}
 		if isUpdate && c.applies(ofOldObject) {
 			continue // the old object was admitted, so the installed release lacks this check
 		}
-		out.Refusals = append(out.Refusals, Refusal{k.root() + "." + c.Field, c.Message})
+		out = append(out, Refusal{k.fieldPath(c.Field), c.Message})
 	}
 	return out
 }
 
-// withRefusalsInDoubt turns "refused" into "may be refused".
-func (a Admission) withRefusalsInDoubt() Admission {
-	return Admission{Uncertain: a.Uncertain || len(a.Refusals) > 0}
+// fieldPath returns the path of a check's field in the object.
+func (k *Kind) fieldPath(field string) string {
+	if field == "metadata.annotations" {
+		return field
+	}
+	return k.root() + "." + field
+}
+
+// admitUpdate judges the edits of immutable fields.
+func (k *Kind) admitUpdate(r request, specs admittedSpecs) Admission {
+	var out Admission
+	var refused []path
+	for _, d := range k.admissionDiffer(r.changed).diff(nil, specs.old, specs.changed) {
+		excuses := func(c Check) bool { return d.path.within(c.Field) && c.applies(r.variables(specs)) }
+		switch answer := k.judgeEdit(d, r, specs); {
+		case answer == acceptedEdit, slices.ContainsFunc(k.Immutable.ExceptWhen, excuses):
+		case answer == possiblyNoEdit:
+			out.Uncertain = true
+		case answer != refusedEdit:
+			out.Uncertain = true
+			out.Doubts = append(out.Doubts, Refusal{d.path.format(k.root()), doubtReasons[answer]})
+		case !slices.ContainsFunc(refused, d.path.isParentOf):
+			refused = append(refused, d.path)
+		}
+	}
+
+	fields := lists.Map(refused, func(p path) string { return p.format(k.root()) })
+	if k.editsImmutableMetadata(r) {
+		fields = append(fields, templateMetadataField)
+	}
+	if k.Role == RoleTemplate && len(fields) > 0 { // one refusal is enough, since the remedy is the same for every field
+		return Admission{Refusals: []Refusal{{fields[0], "field is immutable: create a template with a new name and refer to it"}}}
+	}
+	for _, field := range fields {
+		out.Refusals = append(out.Refusals, Refusal{field, "field is immutable"})
+	}
+	return out
+}
+
+const templateMetadataField = "spec.template.metadata"
+
+func (k *Kind) editsImmutableMetadata(r request) bool {
+	if !k.Immutable.TemplateMetadata || !k.enforcesImmutability(r) {
+		return false
+	}
+	return len(differ{}.diff(nil, clone(valueAt(r.old, templateMetadataField)), clone(valueAt(r.changed, templateMetadataField)))) > 0
 }
 
 // enforcesImmutability reports whether a difference in an immutable field is sure to be refused. Between
 // API versions it may come from the conversion, and some API versions accept edits.
-func (k *Kind) enforcesImmutability(old, changed Object) bool {
-	if slices.Contains(k.Immutable.MutableVersions, apiVersion(changed)) {
+func (k *Kind) enforcesImmutability(r request) bool {
+	if slices.Contains(k.Immutable.MutableVersions, apiVersion(r.changed)) || k.hasTooOldAPIVersion(r.changed) {
 		return false
 	}
-	if apiVersion(old) == apiVersion(changed) {
+	if apiVersion(r.old) == apiVersion(r.changed) {
 		return true
 	}
-	return k.Role != RoleTemplate && k.canConvert(old, changed)
+	return k.Role != RoleTemplate && k.canConvert(r.old, r.changed)
 }
-
-// admitUpdate refuses edits of immutable fields.
-func (k *Kind) admitUpdate(oldSpec, newSpec Object) (out Admission) {
-	for _, d := range k.diff(nil, oldSpec, newSpec) {
-		switch {
-		case !k.Immutable.forbidsEdit(d): // the field is mutable
-		case k.Immutable.mayStillAccept(d):
-			out.Uncertain = true
-		case k.Role == RoleTemplate: // one refusal is enough, since the remedy is the same for every field
-			return Admission{Refusals: []Refusal{{d.path.format(k.root()), "field is immutable: create a template with a new name and refer to it"}}}
-		default:
-			out.Refusals = append(out.Refusals, Refusal{d.path.format(k.root()), "field is immutable"})
-		}
-	}
-	return out
-}
-
-// mayStillAccept reports whether the provider may see no edit of an immutable field, or may allow it.
-func (i Immutable) mayStillAccept(d difference) bool {
-	mayEqualDefault := d.addsOrRemovesField() && d.path.within(i.Defaulted...)
-	mutableInSomeReleases := d.path.within(i.MutableFields...)
-	return d.absentVersusEmpty || mayEqualDefault || mutableInSomeReleases
-}
-
-func (i Immutable) forbidsEdit(d difference) bool {
-	wasSet, isSet := d.from != nil && d.from != "", d.to != nil && d.to != ""
-	switch {
-	case d.path.within(i.Always...):
-		return true
-	case !wasSet:
-		return false
-	case d.path.within(i.OnceSet...):
-		return true
-	}
-	return isSet && d.path.within(i.WhileSet...)
-}
-
-func (i Immutable) fields() []string { return slices.Concat(i.Always, i.OnceSet, i.WhileSet) }
-
-// IsFullyImmutable reports whether the provider refuses every edit of this kind.
-func (k *Kind) IsFullyImmutable() bool { return slices.Contains(k.Immutable.Always, "*") }

@@ -45,9 +45,18 @@ func validate(t *testing.T, k *Kind) {
 			assert.NotEmpty(t, r.Note, "an ignored edit needs a reason")
 		}
 	}
-	for _, c := range slices.Concat(k.RefusalChecks, k.ManualReplacementChecks) {
+	for _, c := range slices.Concat(k.RefusalChecks, k.DoubtChecks, k.Immutable.ExceptWhen, k.ManualReplacementChecks) {
 		assert.NotEmpty(t, c.Field)
 		compiles(c.When, c.Message)
+	}
+	for _, c := range k.Immutable.Computed {
+		require.NotNil(t, c.Value, c.Field)
+		assert.NotContains(t, c.Field, "*")
+		compiles(c.Value, c.Field)
+		compiles(c.When, c.Field)
+	}
+	for _, field := range k.Immutable.FilledIn {
+		assert.NotContains(t, field, "*")
 	}
 	for _, name := range k.Formats {
 		assert.Contains(t, normalizers, name)

@@ -9,6 +9,7 @@ import (
 	"github.com/google/cel-go/cel"
 	"github.com/google/cel-go/common/types"
 	"github.com/google/cel-go/common/types/ref"
+	"github.com/google/cel-go/ext"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 )
@@ -17,12 +18,16 @@ import (
 //
 //   - self and oldSelf: the new and old spec, after conversion and defaulting. They are equal on
 //     create.
-//   - cluster: for a MachinePool, the old object whose settings it inherits, or empty if unknown. In
-//     the checks that refuse an update (Kind.RefusalChecks), it is the whole old object.
+//   - cluster: for a MachinePool, the old object whose settings it inherits, or empty if unknown.
 //   - name: the object's name.
+//   - object and oldObject: in admission, the whole objects as they are written. oldObject is empty on
+//     create. An object that is generated from a ClusterClass has no name.
+//   - stored: in admission, whether the old object comes from a cluster, and so has its status and
+//     the fields that the provider has filled in.
 //   - poolAnnotations: the new annotations of the MachinePool, if there is one.
 //
-// The functions minor(v) and newer(a, b) take versions. Conditions about controller upgrades
+// cel.bind, all(i, item, ...) and CEL's extensions for strings and sets are available. The functions
+// minor(v) and newer(a, b) take versions. Conditions about controller upgrades
 // ([Subject]) and about settings that keep machines from joining ([Obstacle]) have the other variables
 // of environment.
 type Condition struct {
@@ -50,13 +55,36 @@ func (c *Condition) UnmarshalJSON(data []byte) error {
 // variables are what a condition can read.
 type variables struct {
 	self, oldSelf, cluster Object
+	object, oldObject      Object
 	poolAnnotations        Object
 	name                   string
+	stored                 bool
+}
+
+func (v variables) byName() Object {
+	return Object{
+		"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "object": v.object, "oldObject": v.oldObject,
+		"poolAnnotations": v.poolAnnotations, "name": v.name, "stored": v.stored,
+	}
+}
+
+// text returns the string that the expression gives, or "" if it fails.
+func (c *Condition) text(v variables) string {
+	program, err := c.program()
+	if err != nil {
+		return ""
+	}
+	out, _, err := program.Eval(v.byName())
+	if err != nil {
+		return ""
+	}
+	text, _ := out.Value().(string)
+	return text
 }
 
 // evaluate returns true for a nil condition. It fails if a field is absent or has the wrong type.
 func (c *Condition) evaluate(v variables) (bool, error) {
-	return c.evaluateWith(Object{"self": v.self, "oldSelf": v.oldSelf, "cluster": v.cluster, "name": v.name, "poolAnnotations": v.poolAnnotations})
+	return c.evaluateWith(v.byName())
 }
 
 func (c *Condition) evaluateWith(vars Object) (bool, error) {
@@ -80,13 +108,16 @@ func (c Check) applies(v variables) bool {
 var environment = sync.OnceValues(func() (*cel.Env, error) {
 	object := cel.MapType(cel.StringType, cel.DynType)
 	return cel.NewEnv(
-		cel.OptionalTypes(),
+		cel.OptionalTypes(), ext.Bindings(), ext.Strings(), ext.Sets(), ext.TwoVarComprehensions(),
 
 		// These describe an edit; see Condition.
 		cel.Variable("self", object),
 		cel.Variable("oldSelf", object),
 		cel.Variable("cluster", object),
 		cel.Variable("name", cel.StringType),
+		cel.Variable("object", object),
+		cel.Variable("oldObject", object),
+		cel.Variable("stored", cel.BoolType),
 		cel.Variable("poolAnnotations", object),
 
 		// These describe a pool whose controller is upgraded; see Subject.

@@ -28,6 +28,8 @@ type Source struct {
 	Repository string   `json:"repository"`
 	Revision   string   `json:"revision"`
 	Files      []string `json:"files"`
+	// Compared lists the kinds whose refusals were compared with the running admission code of this revision.
+	Compared []string `json:"compared"`
 }
 
 // Role is what a kind is to Cluster API.
@@ -76,6 +78,9 @@ type Kind struct {
 	Defaults map[string]any `json:"defaults"`
 	// Formats maps a field to the normalizer that makes its equivalent spellings equal.
 	Formats map[string]string `json:"formats"`
+	// Quantities are the fields in which two spellings of a Kubernetes quantity are equal, like 0.04 and 40m.
+	// Unlike Formats, this leaves the spelling in reports as it is.
+	Quantities []string `json:"quantities"`
 	// VersionSuffix is appended to a version without build metadata.
 	VersionSuffix string `json:"versionSuffix"`
 	// Nullable fields differ when one side is absent and the other is empty, false or 0, like pointers
@@ -119,6 +124,8 @@ type Kind struct {
 	Immutable Immutable `json:"immutable"`
 	// RefusalChecks lists the other states and transitions that admission refuses.
 	RefusalChecks []Check `json:"refused"`
+	// DoubtChecks lists those that it may refuse. Each message says what the answer depends on.
+	DoubtChecks []Check `json:"mayBeRefused"`
 
 	// contract is the fallback for this role; nil for the contracts themselves.
 	contract *Kind
@@ -173,30 +180,13 @@ const (
 
 // Check is a condition with the message to report when it holds.
 type Check struct {
+	// Field is a path in the spec, or metadata.annotations.
 	Field   string     `json:"field"`
 	When    *Condition `json:"when"`
 	Message string     `json:"message"`
 	// ManifestOnly exempts generated objects: a topology upgrades them one step at a
 	// time, and the API server has already checked their template's required fields.
 	ManifestOnly bool `json:"manifestOnly"`
-}
-
-// Immutable lists the fields whose update admission refuses.
-type Immutable struct {
-	// Always cannot be changed, set or removed.
-	Always []string `json:"always"`
-	// OnceSet can be set, but then not changed or removed.
-	OnceSet []string `json:"onceSet"`
-	// WhileSet cannot go from one value to another. This fits CEL transition rules, and
-	// names that a webhook generates when they are absent.
-	WhileSet []string `json:"whileSet"`
-	// Defaulted have a default that Defaults cannot express or that differs between
-	// releases, so setting or removing one may be accepted. Name the field itself: its
-	// parent would hide the refusal of every other field below it.
-	Defaulted []string `json:"defaulted"`
-	// MutableFields and MutableVersions can be edited in some releases of the provider.
-	MutableFields   []string `json:"mutableFields"`
-	MutableVersions []string `json:"mutableVersions"`
 }
 
 // Record locates the copy of a control plane's configuration that a Machine has.

@@ -24,24 +24,50 @@ func (d difference) onlyRemovesEmptyField() bool { return d.absentVersusEmpty &&
 // diff lists the differences between two specs of a provider's kind, below a path and in path order.
 // Lists of different lengths count as one difference.
 func (k *Kind) diff(at path, from, to any) []difference {
+	return differ{nullable: k.Nullable, quantities: k.Quantities}.diff(at, from, to)
+}
+
+// differ holds the fields that are not compared as plain JSON.
+type differ struct {
+	// Adding or removing one of these is a difference even if it is empty. For a pointer, the
+	// differences below it are listed too, before it.
+	nullable, pointers []string
+	quantities         []string
+}
+
+func (c differ) diff(at path, from, to any) []difference {
 	if reflect.DeepEqual(from, to) {
 		return nil
 	}
-	if (from == nil || to == nil) && at.isOneOf(k.Nullable) {
-		return []difference{{path: at, from: from, to: to}}
+	if at.isOneOf(c.quantities) && reflect.DeepEqual(canonicalQuantity(from), canonicalQuantity(to)) {
+		return nil
 	}
+	addedOrRemoved := from == nil || to == nil
+	whole := difference{path: at, from: from, to: to}
+	switch _, _, isSection := bothAs[Object](from, to); {
+	case addedOrRemoved && at.isOneOf(c.nullable):
+		return []difference{whole}
+	case !addedOrRemoved || !at.isOneOf(c.pointers):
+		return c.diffContent(at, from, to)
+	case isSection:
+		return append(c.diffContent(at, from, to), whole)
+	}
+	return []difference{whole}
+}
+
+func (c differ) diffContent(at path, from, to any) []difference {
 	var out []difference
 	if a, b, ok := bothAs[Object](from, to); ok {
 		keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
 		slices.Sort(keys)
 		for _, key := range slices.Compact(keys) {
-			out = append(out, k.diff(at.with(step{name: key}), a[key], b[key])...)
+			out = append(out, c.diff(at.with(step{name: key}), a[key], b[key])...)
 		}
 		return out
 	}
 	if a, b, ok := bothAs[[]any](from, to); ok && len(a) == len(b) {
 		for i := range a {
-			out = append(out, k.diff(at.with(step{name: strconv.Itoa(i), isIndex: true}), a[i], b[i])...)
+			out = append(out, c.diff(at.with(step{name: strconv.Itoa(i), isIndex: true}), a[i], b[i])...)
 		}
 		return out
 	}
@@ -59,7 +85,7 @@ func bothAs[T any](from, to any) (a, b T, ok bool) {
 func (k *Kind) Equivalent(a, b Object) bool {
 	from, to := k.normalize(State{Object: a}), k.normalize(State{Object: b})
 	if apiVersion(a) == apiVersion(b) {
-		return reflect.DeepEqual(from, to)
+		return reflect.DeepEqual(k.withCanonicalQuantities(from), k.withCanonicalQuantities(to))
 	}
 	// Conversion drops empty values, so a manifest of the new API version may drop them too.
 	return !slices.ContainsFunc(k.diff(nil, from, to), func(d difference) bool { return !d.onlyRemovesEmptyField() })

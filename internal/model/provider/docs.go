@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 const introduction = `# Providers
@@ -16,7 +18,8 @@ For MachineDeployments and KubeadmControlPlanes, see [What rolls](rollouts.md). 
 <!-- ~make generate~ writes this page from internal/model/provider. -->
 
 The tables were written by reading each provider's source code, at the revision that its section names. No provider's controller was run, and the effect on a cloud's instances was inferred from the API calls that the provider makes.
-The tables list only the most important edits that a provider refuses. To ask the provider's real webhooks, run ~check --server-dry-run~.
+Where a section says so, the refused edits were also compared with the provider's running admission code: its CRDs, and its defaulting and validating webhooks. Each edit in that comparison set, changed or removed one field of a valid object.
+The tables cover the rules that compare an object with its previous state, but few of those that refuse an invalid value. To ask the provider's real webhooks, run ~check --server-dry-run~.
 
 ## How to read the tables
 
@@ -38,7 +41,8 @@ The column "Effect" uses these terms:
 
 | Effect | Meaning |
 |---|---|
-| Depends on the default | The provider may refuse to let you set or remove the field, unless the value equals the field's default. |
+| May be refused | The answer depends on something that your input may not show. ~check~ then gives the warning [admission/may-be-refused](rules/admission/may-be-refused.md), or [rollout/template-edited-in-place](rules/rollout/template-edited-in-place.md) for an immutable template. |
+| Depends on the default | The provider refuses to let you set or remove the field, unless the value equals the field's default. If ~check~ cannot tell the default, it warns. |
 | Reaches MachinePools | The field also applies to the Cluster's MachinePools. The table for the kind of the pool says whether the edit replaces machines. |
 | Ignored | The edit replaces no machines, and does not reach the existing nodes. ~check~ reports this as [rollout/edit-ignored](rules/rollout/edit-ignored.md). |
 | Inherited | If the pool does not set the field, the pool uses the value from the Cluster's managed control plane or infrastructure cluster. |
@@ -86,6 +90,9 @@ func (p *Provider) writeDocs(b *bytes.Buffer) {
 	fmt.Fprintf(b, "\n## %s\n", p.Name)
 	for _, s := range p.Sources {
 		fmt.Fprintf(b, "\nThis section is based on %[3]s in [%[1]s at %[2]s](https://github.com/%[1]s/tree/%[2]s).\n", s.Repository, s.Revision, codeSpans(s.Files...))
+		if len(s.Compared) > 0 {
+			fmt.Fprintf(b, "The refusals of these kinds were compared with the running admission code of that revision: %s.\n", strings.Join(s.Compared, ", "))
+		}
 	}
 	if p.Since != "" {
 		fmt.Fprintf(b, "\nThis section applies to the API version %s and later.\n", p.Since)
@@ -155,11 +162,23 @@ func (k *Kind) tableRows() []string {
 	}
 	addRow("May be refused", "Whether the edit is refused depends on the provider's release.", slices.Concat(k.Immutable.MutableFields, k.Immutable.MutableVersions)...)
 	addRow("Depends on the default", "", k.Immutable.Defaulted...)
+	addRow("Depends on the default", "The default is derived from other fields.", lists.Map(k.Immutable.Computed, func(c Computed) string { return c.Field })...)
+	addRow("May be refused", "The provider's controller fills the field in, so you can add only the value that it has stored.", k.Immutable.FilledIn...)
 	addRow("Refused", "Any edit is refused.", k.Immutable.Always...)
+	if k.Immutable.TemplateMetadata {
+		addRow("Refused", "The labels and annotations of the template's objects cannot be edited either.", templateMetadataField)
+	}
+	addRow("Accepted", "These fields are exceptions.", k.Immutable.Except...)
 	addRow("Refused", "You can set the field, but not change or remove it afterwards.", k.Immutable.OnceSet...)
 	addRow("Refused", "You can set or remove the field, but not change its value.", k.Immutable.WhileSet...)
+	for _, c := range k.Immutable.ExceptWhen {
+		addRow("Accepted", "An edit is accepted "+c.Message+".", c.Field)
+	}
 	for _, c := range k.RefusalChecks {
 		addRow("Refused", c.Message, c.Field)
+	}
+	for _, c := range k.DoubtChecks {
+		addRow("May be refused", c.Message, c.Field)
 	}
 	for _, r := range k.Effects {
 		title := effectTitles[r.Effect]

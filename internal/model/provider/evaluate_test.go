@@ -90,12 +90,12 @@ var edits = map[string][]string{
 	"K0smotronControlPlane": {"refused version: v1.<30|32>.1-k0s.0", "refused storage: {type: nats}, <|replicas: 3>", "none <|replicas: 3>"},
 	"KamajiControlPlane":    {"none <|dataStoreUsername: a>", "refused network: {loadBalancerConfig: {<|loadBalancerClass: a>}}", "none network: {<|loadBalancerConfig: {loadBalancerClass: a}>}"},
 	"AWSManagedControlPlane": {
-		"none version: v1.<30|33>", "none version: v1.30.<2|1>", "refused version: '1.<30|29>'", "none <eksClusterName: generated|>",
+		"none version: v1.<30|33>", "none version: v1.30.<2|1>", "refused version: '1.<30|29>'", "refused <eksClusterName: chosen|>",
 		"refused <encryptionConfig: {provider: a}|>", "none <|encryptionConfig: {provider: a}>", "refused <|network: {vpc: {ipv6: {}}}>",
 		"refused <accessConfig: {}|>", "refused accessConfig: {<authenticationMode: api|>}", "none accessConfig: {<|authenticationMode: api>}",
 	},
 	"ROSAControlPlane":         {"refused <|fips: Enabled>", "refused <|enableExternalAuthProviders: true>", "none <|fips: Disabled>"},
-	"AzureManagedControlPlane": {"refused version: v1.30.<2|1>", "none <|networkPlugin: azure>", "refused <|networkPolicy: calico>", "none <sshPublicKey: generated|>"},
+	"AzureManagedControlPlane": {"refused version: v1.30.<2|1>", "none <|networkPlugin: azure>", "refused <|networkPolicy: calico>", "refused <sshPublicKey: a|>"},
 	"GCPManagedControlPlane":   {"refused <|enableAutopilot: true>", "none <|enableAutopilot: false>"},
 	"AWSMachinePool": {
 		"replace awsLaunchTemplate: {<|spotMarketOptions: {}>}", "none awsLaunchTemplate: {additionalSecurityGroups: <[{id: a}, {id: b}]|[{id: b}, {id: a}]>}",
@@ -134,7 +134,7 @@ var edits = map[string][]string{
 	"OCIMachinePool":        {"none instanceConfiguration: {shape: <a|b>}, pool: {version: v1.30.<1|2>}"},
 	"LinodeMachineTemplate": {"refused type: <a|b>", "accepted tags: [<a|b>]", "accepted <|image: a>"},
 	"KubevirtMachineTemplate": {
-		"refused virtualMachineTemplate: {spec: {<|running: true>}}", "accepted <|virtualMachineBootstrapCheck: {checkStrategy: ssh}>",
+		"refused virtualMachineTemplate: {spec: {<|running: true>}}", "refused <|virtualMachineBootstrapCheck: {checkStrategy: ssh}>",
 		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {devices: {interfaces: [{<bridge|masquerade>: {}}]}}}}}}",
 	},
 	"AzureMachineTemplate": {
@@ -143,13 +143,13 @@ var edits = map[string][]string{
 	},
 	"OpenStackMachineTemplate": {"refused <|rootVolume: {sizeGiB: 50}>", "accepted identityRef: {name: a, <|type: Secret>}"},
 	"OpenStackCluster": {
-		"refused <disableAPIServerFloatingIP: false|>", "refused <|disablePortSecurity: false>", "accepted <tags: []|>",
+		"refused <disableAPIServerFloatingIP: false|>", "refused <|disablePortSecurity: false>", "uncertain <tags: []|>",
 		"refused <apiServerLoadBalancer: {enabled: false}|>", "accepted apiServerLoadBalancer: {<enabled: true|>}", "refused <networkMTU: 0|>",
 		"refused tags: <[a]|[a, b]>", "accepted apiServerLoadBalancer: {allowedCIDRs: [<a|b>]}", "refused managedSubnets: [{cidr: a}<|, {cidr: b}>]",
-		"accepted managedSubnets: [{cidr: a, dnsNameservers: [<a|b>]}]", "accepted <controlPlaneEndpoint: {host: filled}|>", "refused <bastion: {spec: {}}|>",
+		"accepted managedSubnets: [{cidr: a, dnsNameservers: [<a|b>]}]", "refused <bastion: {spec: {}}|>",
 	},
 	"AWSCluster": {
-		"refused <|controlPlaneLoadBalancer: {scheme: internal}>", "accepted network: {vpc: {<id: filled|>}}", "refused network: {vpc: {id: <a|b>}}",
+		"refused <|controlPlaneLoadBalancer: {scheme: internal}>", "refused network: {vpc: {id: <a|b>}}",
 		"refused controlPlaneLoadBalancer: {loadBalancerType: nlb, <|healthCheckProtocol: TCP>}",
 		"accepted controlPlaneLoadBalancer: {healthCheckProtocol: <SSL|TCP>}",
 		"refused secondaryControlPlaneLoadBalancer: {loadBalancerType: nlb, healthCheckProtocol: <HTTPS|TCP>}",
@@ -160,7 +160,7 @@ var edits = map[string][]string{
 		"none pool: {version: v1.30.<2|1>}", "none pool: {version: v1.30.<1|2>}, cluster: {status: {autoUpgradeVersion: v1.30.2}}",
 		"replace cluster: {spec: {<|networkPluginMode: overlay>}}",
 		"none availabilityZones: <[a, b]|[b, a]>", "none <name: own|>", "refused <|name: other>", "refused <|enableUltraSSD: false>",
-		"unknown <|subnetName: a>", "none <subnetName: a|>", "refused subnetName: <a|b>", "refused enableFIPS: <false|true>",
+		"uncertain <|subnetName: a>", "refused subnetName: <a|b>", "refused enableFIPS: <false|true>",
 	},
 	"TerraformMachinePool": {
 		"none membershipRefreshIntervalSeconds: <60|120>", "none <|drift: {intervalSeconds: 600}>", "none <|jobs: {activeDeadlineSeconds: 60}>",
@@ -203,7 +203,7 @@ func result(k *Kind, old, changed State) string {
 	switch {
 	case len(admission.Refusals) > 0:
 		return "refused"
-	case admission.Uncertain && k.IsFullyImmutable():
+	case admission.Uncertain && k.IsFullyImmutable(), len(admission.Doubts) > 0:
 		return "uncertain"
 	case k.Role == RoleTemplate || k.Role == RoleOther || k.Role == RoleCluster:
 		return "accepted"

@@ -2,6 +2,7 @@ package provider
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/tree"
@@ -44,6 +45,24 @@ func (p path) within(fields ...string) bool {
 		names := splitField(field)
 		return len(p) >= len(names) && p[:len(names)].equals(names)
 	})
+}
+
+// isParentOf reports whether other lies below the path.
+func (p path) isParentOf(other path) bool {
+	return len(other) > len(p) && slices.Equal(other[:len(p)], p)
+}
+
+// valueIn returns the value at the path, or nil if it is absent.
+func (p path) valueIn(v any) any {
+	for _, s := range p {
+		items, _ := v.([]any)
+		section, _ := v.(Object)
+		v = section[s.name]
+		if i, err := strconv.Atoi(s.name); err == nil && s.isIndex && i < len(items) {
+			v = items[i]
+		}
+	}
+	return v
 }
 
 func splitField(field string) []string { return strings.Split(field, ".") }

@@ -24,6 +24,7 @@ type assessment struct {
 	// The results of admission.
 	refusals              []Refusal
 	refusedDeletions      []Refusal
+	possibleRefusals      []Refusal
 	applyOrders           []ApplyOrder
 	maybeRefusedTemplates []*model.Object // only some releases or defaults of the provider accept their edits
 	immutableEdits        []*model.Object // they are Admitted, and edit a field that their webhook keeps from changing

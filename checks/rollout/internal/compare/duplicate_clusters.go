@@ -113,7 +113,7 @@ func (t *topology) shareVersions(representative *topology) {
 // hasNothingToReport reports whether a topology and its pools have no refusals, notes or required apply order.
 func (t *topology) hasNothingToReport() bool {
 	for _, p := range t.pools {
-		if len(p.refusals)+len(p.notes) > 0 {
+		if len(p.refusals)+len(p.possibleRefusals)+len(p.notes) > 0 {
 			return false
 		}
 	}

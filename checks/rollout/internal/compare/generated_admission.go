@@ -50,7 +50,7 @@ func (p *pool) admitGenerated(before, after engine.Made) []engine.Refusal {
 	for _, path := range slices.Sorted(maps.Keys(after.Templates)) {
 		refusals = append(refusals, newlyBrokenRules(before.Templates[path], after.Templates[path])...)
 	}
-	return append(refusals, p.providerRefusals(before, after)...)
+	return refusals
 }
 
 // newlyBrokenRules applies the CRD's validation rules. A patch may append an argument that the template already has.

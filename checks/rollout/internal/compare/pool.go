@@ -32,6 +32,9 @@ type pool struct {
 	newMachines newMachines
 
 	// The following fields are set only for a pool that a topology generates.
+	// possibleRefusals are the edits of its generated objects that their provider may refuse.
+	possibleRefusals []engine.Refusal
+
 	topology *topology
 	key      poolKey
 	entry    model.Value   // in spec.topology

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/engine"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -38,7 +39,11 @@ func (m *assessment) admitProviderObject(description *provider.Kind, old, o *mod
 	}
 
 	stored := m.oldForAdmission(old, o) // nil if the deploy tool creates o under a new name
-	admission := description.Admit(m.oldStore.data(stored), m.newStore.data(o))
+	admit := description.Admit
+	if isTrimmed(stored, o) {
+		admit = description.AdmitTrimmed
+	}
+	admission := admit(m.oldStore.data(stored), m.newStore.data(o))
 	for _, r := range admission.Refusals {
 		m.refuse(o, engine.Refusal(r))
 	}
@@ -46,10 +51,20 @@ func (m *assessment) admitProviderObject(description *provider.Kind, old, o *mod
 		m.immutableEdits = append(m.immutableEdits, o)
 	}
 
-	// An edit of an immutable template may only spell out a default, or be allowed in some releases.
-	if admission.Uncertain && description.IsFullyImmutable() {
+	switch {
+	case admission.Uncertain && description.IsFullyImmutable():
+		// An edit of an immutable template may only spell out a default, or be allowed in some releases.
 		m.maybeRefusedTemplates = append(m.maybeRefusedTemplates, o)
+	case len(admission.Refusals) == 0:
+		for _, doubt := range admission.Doubts {
+			m.possibleRefusals = append(m.possibleRefusals, Refusal{o, engine.Refusal(doubt)})
+		}
 	}
+}
+
+// isTrimmed reports whether withoutServerDefaults could tell which fields of a stored object the manifests have set.
+func isTrimmed(stored, o *model.Object) bool {
+	return ownership.IsFromCluster(stored) && stored.Version() == o.Version() && ownership.Of(stored, InVersionOf).Certain
 }
 
 // RefusalRisk says why the provider may still refuse a template edit that this package did not refuse.
@@ -64,28 +79,33 @@ func RefusalRisk(gk model.GroupKind) string {
 	return ""
 }
 
-// providerRefusals validates the generated objects that the topology controller edits in
+// generatedAdmission is what providers say about the generated objects of a pool.
+type generatedAdmission struct{ refusals, doubts []engine.Refusal }
+
+// admitGeneratedByProvider validates the generated objects that the topology controller edits in
 // place: the control plane with the Cluster's infrastructure, or the infrastructure of a MachinePool.
 // before and after are the objects that it generates for the pool.
-func (p *pool) providerRefusals(before, after engine.Made) []engine.Refusal {
+func (p *pool) admitGeneratedByProvider(before, after engine.Made) generatedAdmission {
+	var out generatedAdmission
 	if !p.topology.before.isFullyGenerated() || !p.topology.after.isFullyGenerated() {
-		return nil
+		return out
 	}
-	oldProviderObject := p.providerState(before, before.Object).Object
-	newProviderObject := p.providerState(after, after.Object).Object
-	out := generatedRefusals(oldProviderObject, newProviderObject)
+	out.add(p.providerState(before, before.Object).Object, p.providerState(after, after.Object).Object)
 	if p.isControlPlaneEntry() {
-		out = append(out, generatedRefusals(before.Cluster, after.Cluster)...)
+		out.add(before.Cluster, after.Cluster)
 	}
 	return out
 }
 
-func generatedRefusals(old, changed engine.Object) []engine.Refusal {
+func (a *generatedAdmission) add(old, changed engine.Object) {
 	k, described := provider.Lookup(provider.GroupKind(changed))
 	if !described || k.Role == provider.RoleTemplate { // a template is rotated, not edited
-		return nil
+		return
 	}
-	return lists.Map(k.AdmitGenerated(old, changed).Refusals, func(r provider.Refusal) engine.Refusal {
+	withKind := func(r provider.Refusal) engine.Refusal {
 		return engine.Refusal{Field: r.Field, Message: fmt.Sprintf("%s (%s)", r.Message, k.Name)}
-	})
+	}
+	admission := k.AdmitGenerated(old, changed)
+	a.refusals = append(a.refusals, lists.Map(admission.Refusals, withKind)...)
+	a.doubts = append(a.doubts, lists.Map(admission.Doubts, withKind)...)
 }

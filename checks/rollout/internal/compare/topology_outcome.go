@@ -27,7 +27,9 @@ func (t *topology) poolOutcome(p *pool) outcome {
 	after, isGenerated := t.after.generatedPool(p.key)
 	var refusals []engine.Refusal
 	if isGenerated {
-		refusals = p.admitGenerated(before, after)
+		byProvider := p.admitGeneratedByProvider(before, after)
+		refusals = append(p.admitGenerated(before, after), byProvider.refusals...)
+		p.possibleRefusals = byProvider.doubts
 	}
 	switch {
 	case t.assessment.isAdmitted(t.new), len(t.after.refusals) > 0: // isRefused has excused the invalid variables.

@@ -123,6 +123,9 @@ func (t Topology) Pools() iter.Seq[Pool] { return t.topology.assessment.poolView
 // Refusals lists why admission refuses objects of the input.
 func (c *Change) Refusals() []Refusal { return c.assessment.refusals }
 
+// PossibleRefusals lists the edits that a provider may refuse, depending on something that the input does not show.
+func (c *Change) PossibleRefusals() []Refusal { return c.assessment.possibleRefusals }
+
 // RefusedDeletions lists why admission refuses to delete the classes that the input drops.
 func (c *Change) RefusedDeletions() []Refusal { return c.assessment.refusedDeletions }
 

@@ -212,3 +212,6 @@ func (p Pool) EndsUpgradeDeferral() bool {
 
 // Refusals lists why admission refuses the pool's written or generated object.
 func (p Pool) Refusals() []engine.Refusal { return p.pool.refusals }
+
+// PossibleRefusals lists the edits of the pool's generated objects that their provider may refuse.
+func (p Pool) PossibleRefusals() []engine.Refusal { return p.pool.possibleRefusals }

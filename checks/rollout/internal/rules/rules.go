@@ -15,6 +15,7 @@ func All() []Rule {
 	return []Rule{
 		refused,
 		generatedRefused,
+		mayBeRefused,
 		applyOrder,
 		unknownField,
 		unknownKind,

@@ -154,7 +154,7 @@ func reportImageLookupChanges(change *compare.Change, out *model.Sink) {
 // as when an edit spells out a default.
 func differsOnlyInSpelling(change *compare.Change, old, template *model.Object) bool {
 	description, described := provider.Lookup(template.Group(), template.Kind)
-	if !described || !description.Equivalent(change.Before.Content(old), change.After.Content(template)) {
+	if !described || !description.ReadsAlike(change.Before.Content(old), change.After.Content(template)) {
 		return false
 	}
 	return compare.Equal(old.Get("spec", "template", "metadata"), template.Get("spec", "template", "metadata"))

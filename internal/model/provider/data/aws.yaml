@@ -5,6 +5,8 @@ sources:
   files: [pkg/cloud/services/ec2/launchtemplate.go, pkg/cloud/services/eks/nodegroup.go, pkg/cloud/services/eks/roles.go,
     pkg/cloud/services/autoscaling, exp/controllers, controlplane/rosa/controllers, webhooks, exp/webhooks, controlplane/eks/webhooks, config/crd,
     bootstrap/eks]
+  compared: [AWSCluster, AWSClusterTemplate, AWSMachinePool, AWSMachineTemplate, AWSManagedControlPlane, AWSManagedControlPlaneTemplate,
+    AWSManagedMachinePool]
 - repository: openshift/hypershift
   revision: 3ee9615567
   files: [docs/content/reference/nodepool-rollouts.md, hypershift-operator/controllers/nodepool/capi.go]
@@ -174,8 +176,15 @@ kinds:
       eksNodegroupName, Cluster]
   immutable:
     always: [diskSize, amiType, capacityType, subnetIDs, availabilityZones, availabilityZoneSubnetType, remoteAccess,
-      awsLaunchTemplate.name]
-    whileSet: [roleName, eksNodegroupName]
+      awsLaunchTemplate.name, eksNodegroupName]
+    onceSet: [roleName]
+    filledIn: [roleName]
+    computed:
+    # A longer name is replaced by a hash.
+    - field: eksNodegroupName
+      value: &eksName 'object.metadata.namespace + "_" + object.metadata.name.replace(".", "_")'
+      when: size(object.metadata.namespace + "_" + object.metadata.name) < 64
+    pointers: {v1beta2: [diskSize, remoteAccess, remoteAccess.sshKeyName]}
   refused:
   - field: awsLaunchTemplate
     when: has(self.awsLaunchTemplate) != has(oldSelf.awsLaunchTemplate)
@@ -212,6 +221,7 @@ kinds:
   immutable:
     always: [additionalTags, additionalSecurityGroups]
     whileSet: [nodePoolName, subnet, volumeSize]
+    pointers: {v1beta2: [additionalTags.*]}
 
 - kind: AWSManagedControlPlane
   group: controlplane
@@ -228,13 +238,30 @@ kinds:
   defaults:
     accessConfig?.authenticationMode: config_map
   immutable:
-    always: [region]
-    whileSet: [eksClusterName, encryptionConfig.provider]
+    always: [region, eksClusterName]
+    whileSet: [encryptionConfig.provider]
+    computed:
+    - {field: eksClusterName, value: *eksName, when: &shortName 'size(object.metadata.namespace + "_" + object.metadata.name) < 100'}
+    pointers: {v1beta2: []}
+  mayBeRefused: &bastionDoubts
+  - field: bastion.disableIngressRules
+    when: >-
+      stored && self.bastion.disableIngressRules && !has(self.bastion.allowedCIDRBlocks)
+      && "0.0.0.0/0" in oldSelf.bastion.allowedCIDRBlocks
+    message: it cannot be combined with allowedCIDRBlocks, which stays in the stored object if it is a default
   refused:
-  - field: version
+  - &bastion
+    field: bastion.disableIngressRules
+    when: >-
+      self.bastion.disableIngressRules && (has(self.bastion.allowedCIDRBlocks) ? size(self.bastion.allowedCIDRBlocks) > 0
+      : !oldSelf.?bastion.disableIngressRules.orValue(false) && !has(oldSelf.?bastion.allowedCIDRBlocks))
+    message: needs an empty list in bastion.allowedCIDRBlocks, because the provider has filled that field in if it was omitted
+  - &eksVersion
+    field: version
     when: minor(self.version) < minor(oldSelf.version)
     message: cannot be lowered to an older minor version
-  - field: encryptionConfig
+  - &encryption
+    field: encryptionConfig
     when: has(oldSelf.encryptionConfig) && !has(self.encryptionConfig)
     message: cannot be removed
   - field: accessConfig
@@ -245,9 +272,20 @@ kinds:
       self.accessConfig.authenticationMode != oldSelf.accessConfig.authenticationMode
       && (oldSelf.accessConfig.authenticationMode == "api" || self.accessConfig.authenticationMode == "config_map")
     message: can only move from config_map toward api
-  - field: network.vpc.ipv6
+  - &ipFamily
+    field: network.vpc.ipv6
     when: has(self.?network.vpc.ipv6) != has(oldSelf.?network.vpc.ipv6)
     message: the IP family cannot change
+
+- kind: AWSManagedControlPlaneTemplate
+  group: controlplane
+  role: template
+  immutable:
+    always: [region]
+    whileSet: [encryptionConfig.provider]
+    pointers: {v1beta2: []}
+  refused: [*bastion, *eksVersion, *encryption, *ipFamily]
+  mayBeRefused: *bastionDoubts
 
 - kind: ROSAControlPlane
   group: controlplane
@@ -261,6 +299,7 @@ kinds:
   immutable:
     whileSet: [rosaClusterName, domainPrefix, fips, oidcID, enableExternalAuthProviders, billingAccount, provisionShardID,
       trustPolicyExternalID]
+    pointers: {v1beta2: []}
 
 - kind: AWSCluster
   group: infrastructure
@@ -272,16 +311,43 @@ kinds:
     controlPlaneLoadBalancer.scheme: internet-facing
     controlPlaneLoadBalancer.loadBalancerType: classic
     controlPlaneLoadBalancer.additionalListeners.*.protocol: TCP
+    secondaryControlPlaneLoadBalancer?.scheme: internet-facing
+    secondaryControlPlaneLoadBalancer?.loadBalancerType: classic
+    secondaryControlPlaneLoadBalancer.additionalListeners.*.protocol: TCP
     identityRef: {kind: AWSClusterControllerIdentity, name: default}
     network.vpc.availabilityZoneSelection: Ordered
     network.vpc.availabilityZoneUsageLimit: 3
     network.vpc.subnetSchema: PreferPrivate
   formats: {controlPlaneLoadBalancer.scheme: caseless}
   immutable:
-    always: [region, controlPlaneLoadBalancer.scheme]
-    whileSet: [controlPlaneEndpoint, network.vpc.id, controlPlaneLoadBalancer.name, controlPlaneLoadBalancer.targetGroupIPType,
-      secondaryControlPlaneLoadBalancer.name, secondaryControlPlaneLoadBalancer.scheme]
+    always: [region, controlPlaneLoadBalancer.scheme, controlPlaneLoadBalancer.name, controlPlaneLoadBalancer.targetGroupIPType,
+      secondaryControlPlaneLoadBalancer.name, secondaryControlPlaneLoadBalancer.scheme, secondaryControlPlaneLoadBalancer.targetGroupIPType]
+    onceSet: [controlPlaneEndpoint, network.vpc.id]
+    filledIn: [controlPlaneEndpoint.host, controlPlaneEndpoint.port, network.vpc.id]
+    exceptWhen:
+    - field: secondaryControlPlaneLoadBalancer
+      when: '!has(oldSelf.secondaryControlPlaneLoadBalancer) || !has(self.secondaryControlPlaneLoadBalancer)'
+      message: only if it adds the load balancer
+    - field: controlPlaneEndpoint
+      when: oldSelf.controlPlaneLoadBalancer.loadBalancerType == "disabled" && !has(oldSelf.controlPlaneEndpoint)
+      message: if it adds the endpoint of a load balancer that the provider does not manage
+    pointers: {v1beta2: []}
+  mayBeRefused: *bastionDoubts
   refused:
+  - *bastion
+  - field: metadata.annotations
+    when: >-
+      cel.bind(key, "cluster.x-k8s.io/managed-by", key in oldObject.metadata.annotations && !object.metadata.?annotations[?key].hasValue()
+      && (!stored || oldObject.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains(key)))
+    message: the annotation cluster.x-k8s.io/managed-by cannot be removed
+  - field: secondaryControlPlaneLoadBalancer
+    when: has(oldSelf.secondaryControlPlaneLoadBalancer) && !has(self.secondaryControlPlaneLoadBalancer)
+    message: cannot be removed
+  - field: secondaryControlPlaneLoadBalancer.loadBalancerType
+    when: >-
+      (self.secondaryControlPlaneLoadBalancer.loadBalancerType == "disabled")
+      != (oldSelf.secondaryControlPlaneLoadBalancer.loadBalancerType == "disabled")
+    message: cannot change to or from disabled
   - field: controlPlaneLoadBalancer.loadBalancerType
     when: (self.controlPlaneLoadBalancer.loadBalancerType == "disabled") != (oldSelf.controlPlaneLoadBalancer.loadBalancerType == "disabled")
     message: cannot change to or from disabled
@@ -305,15 +371,30 @@ kinds:
   defaults: *clusterDefaults
   immutable:
     always: ["*"]
-    defaulted: [bastion.allowedCIDRBlocks, network.cni, secondaryControlPlaneLoadBalancer.loadBalancerType,
-      secondaryControlPlaneLoadBalancer.scheme, secondaryControlPlaneLoadBalancer.additionalListeners.*.protocol]
+    templateMetadata: true
+    defaulted: [bastion.allowedCIDRBlocks, network.cni]
+    pointers:
+      v1beta2: [additionalTags, additionalTags.*, sshKeyName, network.vpc.ipamPool, network.vpc.ipv6,
+        network.vpc.ipv6.egressOnlyInternetGatewayId, network.vpc.ipv6.ipamPool, network.vpc.internetGatewayId,
+        network.vpc.carrierGatewayId, network.vpc.tags, network.vpc.tags.*, network.vpc.elasticIpPool,
+        network.vpc.elasticIpPool.publicIpv4Pool, network.subnets.*.routeTableId, network.subnets.*.natGatewayId, network.subnets.*.tags,
+        network.subnets.*.tags.*, network.subnets.*.parentZoneName, network.cni, network.securityGroupOverrides,
+        network.securityGroupOverrides.*, "*.healthCheck", "*.additionalListeners.*.healthCheck", "*.additionalListeners.*.healthCheck.*",
+        s3Bucket.presignedURLDuration, s3Bucket.bestEffortDeleteObjects]
 
 - kind: AWSMachineTemplate
   group: infrastructure
   role: template
   immutable:
     always: ["*"]
-    defaulted: [hostAffinity, ignition.version, ignition.storageType, instanceMetadataOptions]
+    onceSet: [instanceMetadataOptions]
+    defaulted: [hostAffinity, ignition.version, ignition.storageType]
+    pointers:
+      v1beta2: [providerID, instanceID, ami.id, additionalTags, additionalTags.*, publicIP, elasticIpPool, elasticIpPool.publicIpv4Pool,
+        additionalSecurityGroups.*.id, subnet, subnet.id, securityGroupOverrides, securityGroupOverrides.*, sshKeyName,
+        rootVolume.throughput, rootVolume.encrypted, nonRootVolumes.*.throughput, nonRootVolumes.*.encrypted, uncompressedUserData,
+        ignition.proxy, ignition.proxy.httpProxy, ignition.proxy.httpsProxy, ignition.tls, spotMarketOptions.maxPrice, privateDnsName,
+        privateDnsName.*, capacityReservationId, dynamicHostAllocation, dynamicHostAllocation.tags, dynamicHostAllocation.tags.*]
   defaults:
     instanceMetadataOptions?.httpEndpoint: enabled
     instanceMetadataOptions?.httpProtocolIpv6: disabled
@@ -321,6 +402,62 @@ kinds:
     instanceMetadataOptions?.httpTokens: optional
     instanceMetadataOptions?.instanceMetadataTags: disabled
   nullable: [spotMarketOptions, ignition]
+
+- kind: AWSMachine
+  group: infrastructure
+  role: other
+  immutable:
+    always: ["*"]
+    except: [providerID, instanceID, additionalTags, additionalSecurityGroups, cloudInit.secretPrefix, cloudInit.secretCount,
+      cloudInit.secureSecretsBackend, privateDnsName.enableResourceNameDnsAAAARecord, privateDnsName.enableResourceNameDnsARecord]
+    defaulted: [hostAffinity, ignition.version, ignition.storageType, instanceMetadataOptions]
+
+- kind: AWSFargateProfile
+  group: infrastructure
+  role: other
+  immutable:
+    always: ["*"]
+    except: [additionalTags]
+    filledIn: [roleName]
+    computed: [{field: profileName, value: *eksName, when: *shortName}]
+    exceptWhen:
+    - field: roleName
+      when: stored && !has(oldSelf.roleName)
+      message: if it names the provider's default role before the provider has stored that
+    pointers: {v1beta2: [selectors.*.labels.*]}
+
+- kind: AWSClusterControllerIdentity
+  group: infrastructure
+  role: other
+  immutable:
+    always: ["*"]
+    pointers: {v1beta2: [allowedNamespaces]}
+
+- kind: AWSClusterRoleIdentity
+  group: infrastructure
+  role: other
+  refused:
+  - field: sourceIdentityRef
+    when: has(oldSelf.sourceIdentityRef) && !has(self.sourceIdentityRef)
+    message: cannot be removed
+
+- kind: AWSClusterStaticIdentity
+  group: infrastructure
+  role: other
+  immutable: {always: [secretRef]}
+
+- kind: ROSANetwork
+  group: infrastructure
+  role: other
+  immutable:
+    whileSet: [availabilityZoneCount, availabilityZones, region, stackName]
+
+- kind: ROSARoleConfig
+  group: infrastructure
+  role: other
+  immutable:
+    whileSet: [accountRoleConfig.prefix, accountRoleConfig.trustPolicyExternalID, accountRoleConfig.version, operatorRoleConfig.oidcID,
+      operatorRoleConfig.prefix]
 
 arguments:
 - kinds: [EKSConfigTemplate, EKSConfig]

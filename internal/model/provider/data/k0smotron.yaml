@@ -3,6 +3,7 @@ sources:
 - repository: k0sproject/k0smotron
   revision: 3897bbe6
   files: [internal/controller/controlplane, internal/controller/bootstrap, api/controlplane/v1beta2]
+  compared: [K0sControlPlane, K0smotronControlPlane, K0sWorkerConfigTemplate]
 - {repository: k0sproject/k0s, revision: dff90cee9a, files: [pkg/component/controller, pkg/component/worker/kubelet.go]}
 kinds:
 - kind: K0sControlPlane

@@ -1,6 +1,9 @@
 name: KubeVirt
 sources:
-- {repository: kubernetes-sigs/cluster-api-provider-kubevirt, revision: 0eadfed, files: [pkg/webhookhandler, config/crd]}
+- repository: kubernetes-sigs/cluster-api-provider-kubevirt
+  revision: 0eadfed
+  files: [pkg/webhookhandler, config/crd]
+  compared: [KubevirtCluster, KubevirtClusterTemplate, KubevirtMachineTemplate]
 imageNames:
   KubevirtMachineTemplate: [virtualMachineTemplate.spec.template.spec.volumes.*.containerDisk.image,
     virtualMachineTemplate.spec.dataVolumeTemplates.*.spec.source.http.url,
@@ -16,7 +19,7 @@ kinds:
   immutable:
     always: ["*"]
   defaults:
-    virtualMachineBootstrapCheck.checkStrategy: ssh
+    virtualMachineBootstrapCheck?.checkStrategy: ssh
     virtualMachineTemplate.spec.template.spec.volumes.*.containerPath?.readOnly: true
   # KubeVirt selects many features with an empty map, such as `masquerade: {}`.
   nullable: [virtualMachineTemplate.spec.template.spec.domain.devices.rng, virtualMachineTemplate.spec.template.spec.domain.devices.tpm,
@@ -30,6 +33,7 @@ kinds:
   role: template
   immutable:
     always: ["*"]
+    templateMetadata: true
 
 - kind: KubevirtCluster
   group: infrastructure

@@ -3,6 +3,7 @@ sources:
 - repository: rancher/cluster-api-provider-rke2
   revision: c8a3286
   files: [pkg/rke2/control_plane.go, pkg/rke2/machine_filters.go, pkg/rke2/config.go, controlplane/api/v1beta2]
+  compared: [RKE2ConfigTemplate, RKE2ControlPlane, RKE2ControlPlaneTemplate]
 - {repository: rancher/rke2, revision: 6ce1a8019, files: [pkg/executor/staticpod, pkg/logging, pkg/cli/cmds/root.go]}
 kinds:
 - kind: RKE2ControlPlane

@@ -1,6 +1,9 @@
 name: vSphere
 sources:
-- {repository: kubernetes-sigs/cluster-api-provider-vsphere, revision: 111a1ba9b, files: [internal/webhooks]}
+- repository: kubernetes-sigs/cluster-api-provider-vsphere
+  revision: 111a1ba9b
+  files: [internal/webhooks, config]
+  compared: [VSphereCluster (not in Supervisor mode), VSphereMachineTemplate (not in Supervisor mode)]
 since: v1beta1
 imageNames:
   VSphereMachineTemplate: [template, imageName]
@@ -16,17 +19,32 @@ kinds:
 - kind: VSphereMachineTemplate
   group: infrastructure
   role: template
+  quantities: &resources [resources.limits.*, resources.requests.*]
   immutable:
     always: ["*"]
     defaulted: [powerOffMode]
+    # Releases that store v1beta2 drop this field of v1beta1.
+    mutableFields: [failureDomain]
+    exceptWhen:
+    - field: resources
+      when: >-
+        self.?resources.shares == oldSelf.?resources.shares && ["limits", "requests"].all(section, ["cpu", "memory"].all(name,
+        self.?resources[?section][?name].orValue("0") == oldSelf.?resources[?section][?name].orValue("0")))
+      message: if it only spells out a quantity of 0
+    pointers:
+      v1beta2: [network.devices.*.dhcp4, network.devices.*.dhcp6, network.devices.*.mtu, network.devices.*.routes.*.metric,
+        network.devices.*.dhcp4Overrides, network.devices.*.dhcp4Overrides.*, network.devices.*.dhcp6Overrides,
+        network.devices.*.dhcp6Overrides.*, network.devices.*.skipIPAllocation, network.routes.*.metric, numCoresPerSocket, customVMXKeys,
+        customVMXKeys.*, pciDevices.*.deviceId, pciDevices.*.vendorId, nestedHV]
 
 - kind: VSphereMachineTemplate
   group: vmware.infrastructure
   role: template
+  quantities: [volumes.*.capacity.*]
   immutable:
     always: ["*"]
     defaulted: [powerOffMode]
-  note: This is the kind that the provider uses in vSphere Supervisor mode.
+  note: &supervisor This is the kind that the provider uses in vSphere Supervisor mode.
 
 - kind: VSphereCluster
   group: infrastructure
@@ -36,7 +54,54 @@ kinds:
 - kind: VSphereCluster
   group: vmware.infrastructure
   role: cluster
-  note: This is the kind that the provider uses in vSphere Supervisor mode.
+  note: *supervisor
   harmless: [failureDomains]
+  immutable: &supervisorNetwork
+    always: [network.nsxVPC]
+    onceSet: [network.provider]
+    exceptWhen:
+    - {field: network, when: '!has(oldSelf.network)', message: if it adds the whole section}
+    pointers:
+      v1beta1: &networkPointers [network.nsxVPC, network.nsxVPC.createSubnetSet]
+      v1beta2: *networkPointers
+
+- kind: VSphereClusterTemplate
+  group: vmware.infrastructure
+  role: template
+  note: *supervisor
+  immutable: *supervisorNetwork
+
+- kind: VSphereMachine
+  group: vmware.infrastructure
+  role: other
+  note: *supervisor
   immutable:
-    whileSet: [network.provider, network.nsxVPC]
+    always: [imageName, className, storageClass, minHardwareVersion, network.interfaces, policies]
+
+- kind: VSphereMachine
+  group: infrastructure
+  role: other
+  defaults: {datacenter: "*"}
+  quantities: *resources
+  immutable:
+    always: ["*"]
+    except: [providerID, failureDomain, powerOffMode, guestSoftPowerOffTimeout, guestSoftPowerOffTimeoutSeconds, network.devices]
+
+- kind: VSphereVM
+  group: infrastructure
+  role: other
+  defaults: {os: Linux}
+  quantities: *resources
+  immutable:
+    always: ["*"]
+    onceSet: [biosUUID]
+    filledIn: [biosUUID]
+    except: [bootstrapRef, thumbprint, powerOffMode, guestSoftPowerOffTimeout, guestSoftPowerOffTimeoutSeconds, network.devices]
+
+- kind: VSphereFailureDomain
+  group: infrastructure
+  role: other
+  immutable:
+    always: ["*"]
+    # Releases that store v1beta2 drop these fields of v1beta1.
+    mutableFields: [region.autoConfigure, zone.autoConfigure]
