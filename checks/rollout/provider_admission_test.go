@@ -76,3 +76,54 @@ func TestFieldsThatServersFillIn(t *testing.T) {
 		assert.Equal(t, Yes, list[1].Rolls, "what was written is taken away")
 	}
 }
+
+func TestPossibleRefusalOfGeneratedObject(t *testing.T) {
+	withVPC := func(vpc string) []string {
+		text := strings.ReplaceAll(sample.Cluster{}.YAML()+"---\n"+sample.Classes, "DockerClusterTemplate", "AWSClusterTemplate")
+		text = strings.Replace(text, "  patches:\n", `  patches:
+  - name: vpc
+    definitions:
+    - selector: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSClusterTemplate, matchResources: {infrastructureCluster: true}}
+      jsonPatches: [{op: add, path: /spec/template/spec/network, value: {vpc: `+vpc+`}}]
+`, 1)
+		return documents(text)
+	}
+	for _, test := range []struct{ name, old, new, wantRule string }{
+		{name: "the controller may have stored another ID", old: "{}", new: "{id: vpc-a}", wantRule: "admission/may-be-refused"},
+		{name: "the ID changes", old: "{id: vpc-a}", new: "{id: vpc-b}", wantRule: "admission/generated-refused"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			_, result := evaluate(t, withVPC(test.new), withVPC(test.old))
+			require.Len(t, result.Findings, 1)
+			assert.Equal(t, test.wantRule, result.Findings[0].Rule)
+			assert.Contains(t, result.Findings[0].Message, "spec.network.vpc.id")
+		})
+	}
+}
+
+// Only a record of ownership tells whether a manifest removes a field that the controller may have written.
+func TestOmittedFieldThatControllersFillIn(t *testing.T) {
+	nodeGroup := func(metadata, spec string) []string {
+		return []string{"apiVersion: infrastructure.cluster.x-k8s.io/v1beta2\nkind: AWSManagedMachinePool\n" +
+			"metadata: {name: a, namespace: default, " + metadata + "}\nspec: {" + spec + "}\n"}
+	}
+	applied := func(fields string) string {
+		return "managedFields: [{manager: kustomize-controller, operation: Apply, apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, fieldsV1: {'f:spec': {" + fields + "}}}]"
+	}
+	for _, test := range []struct {
+		name, ownership string
+		wantRefusals    int
+	}{
+		{name: "the dump has no record"},
+		{name: "the controller wrote it", ownership: applied("'f:diskSize': {}")},
+		{name: "the manifest had it", ownership: applied("'f:diskSize': {}, 'f:roleName': {}"), wantRefusals: 1},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			_, result := evaluate(t, nodeGroup("", "diskSize: 50"), nodeGroup("resourceVersion: '1', "+test.ownership, "diskSize: 50, roleName: nodes"))
+			assert.Len(t, result.Findings, test.wantRefusals)
+			for _, f := range result.Findings {
+				assert.Equal(t, rules.RefusedID, f.Rule)
+			}
+		})
+	}
+}

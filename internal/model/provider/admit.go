@@ -137,7 +137,7 @@ func (k *Kind) fieldPath(field string) string {
 func (k *Kind) admitUpdate(r request, specs admittedSpecs) Admission {
 	var out Admission
 	var refused []path
-	for _, d := range k.admissionDiffer(r.changed).diff(nil, specs.old, specs.changed) {
+	for _, d := range k.admissionDiffer(r).diff(nil, specs.old, specs.changed) {
 		excuses := func(c Check) bool { return d.path.within(c.Field) && c.applies(r.variables(specs)) }
 		switch answer := k.judgeEdit(d, r, specs); {
 		case answer == acceptedEdit, slices.ContainsFunc(k.Immutable.ExceptWhen, excuses):

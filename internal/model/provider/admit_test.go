@@ -49,7 +49,7 @@ var admissionRows = map[string][]string{
 	"AWSManagedControlPlaneTemplate": {"refused version: v1.<31|30>", "refused region: <a|b>", "accepted <|logging: {audit: true}>"},
 	"AWSManagedMachinePool": {
 		"refused <roleName: a|>", "doubted <|roleName: a>", "refused <|remoteAccess: {public: false}>",
-		"accepted remoteAccess: {<|public: false>}", "refused <|eksNodegroupName: a>", "doubted <|subnetIDs: []>",
+		"accepted remoteAccess: {<|public: false>}", "refused <|eksNodegroupName: a>", "doubted <|subnetIDs: []>", "accepted base: dump, <|subnetIDs: []>",
 		"doubted metadata: {name: " + strings.Repeat("a", 60) + "}, <|eksNodegroupName: capa_hash>",
 	},
 	"AWSMachineTemplate": {
@@ -88,6 +88,7 @@ var admissionRows = map[string][]string{
 	"VSphereMachineTemplate": {
 		"accepted resources: {limits: {memory: <8192Mi|8Gi>}}", "refused resources: {limits: {memory: <8Gi|8G>}}",
 		"accepted <|resources: {requests: {memory: '0'}}>", "doubted api: v1beta1, failureDomain: <a|b>",
+		"refused <|powerOffMode: soft>", "doubted <|powerOffMode: hard>",
 		"refused resources: {limits: {memory: <'1e999999999'|'2e999999999'>}}",
 	},
 	"VSphereFailureDomain": {"refused topology: {datastore: <a|b>}"},
@@ -100,6 +101,8 @@ var admissionRows = map[string][]string{
 	"Metal3DataTemplate": {
 		"refused networkData: {<|links: {}>}", "refused networkData: {networks: {ipv4: [{fromPoolRef: {name: a, <|kind: InClusterIPPool>}}]}}",
 		"accepted networkData: {networks: {ipv4: [{fromPoolRef: {name: a, <|kind: IPPool>}}]}}",
+		"accepted api: v1beta1, networkData: {networks: {ipv4: [{id: a, <|fromPoolRef: {kind: '', name: ''}>}]}}",
+		"doubted api: v1beta1, networkData: {networks: {ipv4: [{fromPoolRef: {name: a, <apiGroup: ipam.metal3.io|>}}]}}",
 	},
 	"HCloudMachineTemplate": {"refused api: v1beta1, <|publicNetwork: {enableIPv4: true}>", "accepted api: v1beta1, publicNetwork: {<|enableIPv4: true>}"},
 	"HetznerCluster": {
@@ -111,8 +114,12 @@ var admissionRows = map[string][]string{
 		"refused api: v1alpha2, checks: {<|skipCloudInitStatus: false>}", "refused api: v1alpha1, disks: {bootVolume: {sizeGb: <50|100>}}",
 		"refused api: v1alpha2, templateMetadata: {<|labels: {a: b}>}",
 	},
-	"ProxmoxCluster":          {"refused api: v1alpha1, cloneSpec: {machineSpec: {worker: {disks: {bootVolume: {sizeGb: <50|100>}}}}}"},
-	"KubevirtMachineTemplate": {"accepted virtualMachineBootstrapCheck: {<|checkStrategy: ssh>}"},
+	"ProxmoxCluster": {"refused api: v1alpha1, cloneSpec: {machineSpec: {worker: {disks: {bootVolume: {sizeGb: <50|100>}}}}}"},
+	"KubevirtMachineTemplate": {
+		"accepted virtualMachineBootstrapCheck: {<|checkStrategy: ssh>}",
+		"accepted virtualMachineTemplate: {spec: {template: {spec: {domain: {resources: {requests: {cpu: <2|'2'>}}}}}}}",
+		"refused virtualMachineTemplate: {spec: {template: {spec: {domain: {resources: {requests: {cpu: <2|'3'>}}}}}}}",
+	},
 
 	"AzureCluster": {
 		"accepted <|resourceGroup: own>", "refused <|resourceGroup: other>", "refused <subscriptionID: a|>",

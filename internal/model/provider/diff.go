@@ -33,6 +33,8 @@ type differ struct {
 	// differences below it are listed too, before it.
 	nullable, pointers []string
 	quantities         []string
+	// seesEmptyLists is true if [] differs from an absent field.
+	seesEmptyLists bool
 }
 
 func (c differ) diff(at path, from, to any) []difference {
@@ -65,7 +67,7 @@ func (c differ) diffContent(at path, from, to any) []difference {
 		}
 		return out
 	}
-	if a, b, ok := bothAs[[]any](from, to); ok && len(a) == len(b) {
+	if a, b, ok := bothAs[[]any](from, to); ok && len(a) == len(b) && (len(a) > 0 || !c.seesEmptyLists) {
 		for i := range a {
 			out = append(out, c.diff(at.with(step{name: strconv.Itoa(i), isIndex: true}), a[i], b[i])...)
 		}

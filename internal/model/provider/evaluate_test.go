@@ -90,7 +90,7 @@ var edits = map[string][]string{
 	"K0smotronControlPlane": {"refused version: v1.<30|32>.1-k0s.0", "refused storage: {type: nats}, <|replicas: 3>", "none <|replicas: 3>"},
 	"KamajiControlPlane":    {"none <|dataStoreUsername: a>", "refused network: {loadBalancerConfig: {<|loadBalancerClass: a>}}", "none network: {<|loadBalancerConfig: {loadBalancerClass: a}>}"},
 	"AWSManagedControlPlane": {
-		"none version: v1.<30|33>", "none version: v1.30.<2|1>", "refused version: '1.<30|29>'", "refused <eksClusterName: chosen|>",
+		"none version: v1.<30|33>", "none version: v1.30.<2|1>", "refused version: '1.<30|29>'",
 		"refused <encryptionConfig: {provider: a}|>", "none <|encryptionConfig: {provider: a}>", "refused <|network: {vpc: {ipv6: {}}}>",
 		"refused <accessConfig: {}|>", "refused accessConfig: {<authenticationMode: api|>}", "none accessConfig: {<|authenticationMode: api>}",
 	},

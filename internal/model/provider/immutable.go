@@ -153,8 +153,12 @@ func (k *Kind) pointersIn(o Object) []string {
 	return slices.Concat(k.Nullable, k.Immutable.Pointers[apiVersion(o)])
 }
 
-func (k *Kind) admissionDiffer(o Object) differ {
-	return differ{nullable: k.Nullable, pointers: k.Immutable.Pointers[apiVersion(o)], quantities: k.Quantities}
+func (k *Kind) admissionDiffer(r request) differ {
+	return differ{
+		nullable: k.Nullable, pointers: k.Immutable.Pointers[apiVersion(r.changed)], quantities: k.Quantities,
+		// A conversion or a controller may drop an empty list, so it is an edit only between two manifests.
+		seesEmptyLists: !r.oldIsStored() && apiVersion(r.old) == apiVersion(r.changed),
+	}
 }
 
 // decodesAlike reports whether the webhook is known to read both sides of a difference in o as the same zero value.
@@ -173,7 +177,7 @@ func (k *Kind) ReadsAlike(a, b Object) bool {
 	if _, knowsPointers := k.Immutable.Pointers[apiVersion(b)]; !knowsPointers || !k.IsFullyImmutable() || apiVersion(a) != apiVersion(b) {
 		return false
 	}
-	differences := k.admissionDiffer(b).diff(nil, k.normalize(State{Object: a}), k.normalize(State{Object: b}))
+	differences := k.admissionDiffer(request{old: a, changed: b}).diff(nil, k.normalize(State{Object: a}), k.normalize(State{Object: b}))
 	return !slices.ContainsFunc(differences, func(d difference) bool { return !k.decodesAlike(d, b) })
 }
 

@@ -344,6 +344,14 @@ kinds:
     pointers:
       v1beta1: [cloudProviderConfigOverrides, networkSpec.controlPlaneOutboundLB, bastionSpec.azureBastion]
   refused:
+  - field: networkSpec.nodeOutboundLB.availabilityZones
+    when: >-
+      has(self.networkSpec.nodeOutboundLB) != has(oldSelf.networkSpec.nodeOutboundLB) && self.controlPlaneEnabled
+      && self.networkSpec.apiServerLB.type == "Public"
+      && [self, oldSelf].exists(s, size(s.networkSpec.?nodeOutboundLB.availabilityZones.orValue([])) > 0)
+      && [self, oldSelf].all(s, s.networkSpec.subnets.exists(subnet, subnet.role in ["node", "cluster"]
+      && subnet.?cidrBlocks.orValue([]).exists(c, c.contains(":"))))
+    message: is immutable, also in the load balancer that the provider adds for IPv6
   - field: networkSpec.apiServerLB.frontendIPs
     when: >-
       cel.bind(addresses, [self, oldSelf].map(s, s.networkSpec.apiServerLB.?frontendIPs.orValue([{"privateIP": "10.0.0.100"}])

@@ -18,6 +18,15 @@ kinds:
   role: template
   immutable:
     always: ["*"]
+    # No webhook rewrites quantities, and the validating one compares their spelling, so 8192Mi differs from 8Gi.
+    exceptWhen:
+    - field: virtualMachineTemplate.spec.template.spec.domain.resources
+      when: >-
+        cel.bind(sides, [self, oldSelf].map(s, s.virtualMachineTemplate.spec.template.spec.domain.resources),
+        sides[0].?overcommitGuestOverhead == sides[1].?overcommitGuestOverhead && ["limits", "requests"].all(section,
+        sides[0][?section].orValue({}).transformMap(name, amount, string(amount))
+        == sides[1][?section].orValue({}).transformMap(name, amount, string(amount))))
+      message: if it only adds or removes the quotes around a number
   defaults:
     virtualMachineBootstrapCheck?.checkStrategy: ssh
     virtualMachineTemplate.spec.template.spec.volumes.*.containerPath?.readOnly: true

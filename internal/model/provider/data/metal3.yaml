@@ -29,11 +29,25 @@ kinds:
     networkData.networks.*.*.routes.*.gateway.fromPoolRef?.kind: IPPool
   immutable:
     always: [metaData, networkData]
+    exceptWhen:
+    - field: networkData.networks.*.*.fromPoolRef
+      when: >-
+        ["ipv4", "ipv6"].all(family, self.networkData.networks[?family].orValue([]).all(i, n,
+        cel.bind(old, oldSelf.networkData.networks[family][i],
+        n.?fromPoolRef == old.?fromPoolRef || n.?fromPoolRef.name.orValue("") + old.?fromPoolRef.name.orValue("") == "")))
+      message: if the reference has no name before and after it
     pointers:
       v1beta1: [metaData, networkData, networkData.links.*.*.macAddress]
       v1beta2: [metaData, metaData.indexes.*.offset, metaData.fromHostInterfaces.*.fromBootMAC, networkData, networkData.links,
         networkData.links.*.*.macAddress, networkData.links.vlans.*.vlanID, networkData.networks, networkData.networks.*.*.routes.*.prefix,
         networkData.networks.*.*.routes.*.services, networkData.services]
+  mayBeRefused:
+  - field: networkData.networks
+    when: >-
+      object.apiVersion.endsWith("/v1beta1") && ["ipv4", "ipv6"].exists(family,
+      object.spec.networkData.networks[family].exists(i, n,
+      !has(n.fromPoolRef.apiGroup) && has(oldObject.spec.networkData.networks[family][i].fromPoolRef.apiGroup)))
+    message: the field is immutable, and the apiGroup of fromPoolRef has no default in v1beta1
 
 - kind: Metal3Data
   group: infrastructure

@@ -32,10 +32,16 @@ kinds:
         self.?resources[?section][?name].orValue("0") == oldSelf.?resources[?section][?name].orValue("0")))
       message: if it only spells out a quantity of 0
     pointers:
+      v1beta1: [network.devices.*.dhcp4Overrides, network.devices.*.dhcp4Overrides.*, network.devices.*.dhcp6Overrides,
+        network.devices.*.dhcp6Overrides.*, customVMXKeys.*, pciDevices.*.deviceId, pciDevices.*.vendorId, nestedHV]
       v1beta2: [network.devices.*.dhcp4, network.devices.*.dhcp6, network.devices.*.mtu, network.devices.*.routes.*.metric,
         network.devices.*.dhcp4Overrides, network.devices.*.dhcp4Overrides.*, network.devices.*.dhcp6Overrides,
         network.devices.*.dhcp6Overrides.*, network.devices.*.skipIPAllocation, network.routes.*.metric, numCoresPerSocket, customVMXKeys,
         customVMXKeys.*, pciDevices.*.deviceId, pciDevices.*.vendorId, nestedHV]
+  refused:
+  - field: powerOffMode
+    when: has(self.powerOffMode) != has(oldSelf.powerOffMode) && self.?powerOffMode.orValue("hard") != oldSelf.?powerOffMode.orValue("hard")
+    message: is immutable, and defaults to hard
 
 - kind: VSphereMachineTemplate
   group: vmware.infrastructure
