@@ -96,7 +96,7 @@ var edits = map[string][]string{
 	},
 	"ROSAControlPlane":         {"refused <|fips: Enabled>", "refused <|enableExternalAuthProviders: true>", "none <|fips: Disabled>"},
 	"AzureManagedControlPlane": {"refused version: v1.30.<2|1>", "none <|networkPlugin: azure>", "refused <|networkPolicy: calico>", "refused <sshPublicKey: a|>"},
-	"GCPManagedControlPlane":   {"refused <|enableAutopilot: true>", "none <|enableAutopilot: false>"},
+	"GCPManagedControlPlane":   {"refused <|enableAutopilot: true>", "none api: v1beta1, <|enableAutopilot: false>"},
 	"AWSMachinePool": {
 		"replace awsLaunchTemplate: {<|spotMarketOptions: {}>}", "none awsLaunchTemplate: {additionalSecurityGroups: <[{id: a}, {id: b}]|[{id: b}, {id: a}]>}",
 		"none pool: {bootstrap: {configRef: {name: a}, <dataSecretName: a|>}}", "none awsLaunchTemplate: {}, pool: {version: v1.30.<1|2>}" + eks,

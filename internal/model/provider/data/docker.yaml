@@ -53,3 +53,26 @@ kinds:
   group: infrastructure
   role: cluster
   harmless: [backend]
+
+- kind: DockerClusterTemplate
+  group: infrastructure
+  role: template
+  immutable:
+    always: ["*"]
+    defaulted: [controlPlaneEndpoint.port]
+
+- kind: DevClusterTemplate
+  group: infrastructure
+  role: template
+  immutable:
+    always: ["*"]
+    defaulted: [controlPlaneEndpoint.port]
+    pointers: {v1beta2: [backend.inMemory, backend.docker.loadBalancer.customHAProxyConfigTemplateRef]}
+
+- kind: DevMachine
+  group: infrastructure
+  role: other
+  refused:
+  - field: backend.docker.customImage
+    when: self.backend.docker.?customImage.orValue("") != oldSelf.backend.docker.?customImage.orValue("")
+    message: field is immutable

@@ -3,6 +3,8 @@ sources:
 - repository: kubernetes-sigs/cluster-api-provider-gcp
   revision: 5e0bb3b2
   files: [cloud/services/container/nodepools/reconcile.go, cloud/services/container/clusters/reconcile.go, exp/api/v1beta1/types.go, exp/webhooks, webhooks]
+  compared: [GCPCluster, GCPClusterTemplate, GCPMachine, GCPMachineTemplate, GCPManagedCluster, GCPManagedClusterTemplate,
+    GCPManagedControlPlane, GCPManagedControlPlaneTemplate, GCPManagedMachinePool]
 since: v1beta1
 imageNames:
   GCPMachineTemplate: [image, imageFamily]
@@ -66,13 +68,23 @@ kinds:
   immutable:
     always: [machineType, instanceType, nodePoolName, diskSizeGb, diskType, localSsdCount, management, maxPodsPerNode,
       nodeSecurity, nodeNetwork.podRangeName, nodeNetwork.createPodRange, nodeNetwork.podRangeCidrBlock, preemptible, spot]
+    pointers:
+      v1beta1: [machineType, instanceType, diskSizeGb, diskType, maxPodsPerNode, nodeNetwork.podRangeName,
+        nodeNetwork.podRangeCidrBlock, nodeSecurity.sandboxType, nodeSecurity.serviceAccount.email]
+  refused:
+  - field: scaling
+    when: '!self.scaling.enableAutoscaling && ["minCount", "maxCount", "locationPolicy"].exists(key, key in self.scaling)'
+    message: cannot have minCount, maxCount or locationPolicy while autoscaling is disabled
+  - field: scaling.maxCount
+    when: self.scaling.maxCount < self.scaling.minCount
+    message: cannot be lower than minCount
 
 - kind: GCPManagedMachinePoolTemplate
   group: infrastructure
   role: template
-  immutable:
-    always: [machineType, instanceType, nodePoolName, diskSizeGb, diskType, localSsdCount, management, maxPodsPerNode,
-      nodeSecurity, nodeNetwork.podRangeName, nodeNetwork.createPodRange, nodeNetwork.podRangeCidrBlock]
+  note: >-
+    The provider accepts edits of this kind, because it does not register its validating webhook. The rules of
+    GCPManagedMachinePool still apply to the pools that are generated from the template.
 
 - kind: GCPManagedControlPlane
   group: infrastructure
@@ -81,8 +93,41 @@ kinds:
   harmless: [binaryAuthorization, clusterNetwork, clusterSecurity, controlPlaneVersion, description, enableIdentityService,
     endpoint, loggingService, master_authorized_networks_config, monitoringService]
   immutable:
+    always: [project, location, enableAutopilot, clusterName]
+    computed:
+    - field: clusterName
+      value: object.metadata.namespace + "-" + object.metadata.name.replace(".", "-")
+      when: size(object.metadata.namespace + "-" + object.metadata.name) < 40 # A longer name is replaced by a hash.
+    pointers: {v1beta1: []}
+  refused:
+  - field: controlPlaneVersion
+    when: has(oldSelf.version) && has(self.controlPlaneVersion)
+    message: cannot be set on a control plane that has `version`
+  - &autopilotLogging
+    field: loggingService
+    when: self.enableAutopilot && has(self.loggingService)
+    message: cannot be set with Autopilot
+  - &autopilotMonitoring
+    field: monitoringService
+    when: self.enableAutopilot && has(self.monitoringService)
+    message: cannot be set with Autopilot
+  # The webhook checks these values only in an update.
+  - &loggingService
+    field: loggingService
+    when: has(oldObject.spec) && !(self.loggingService in ["none", "logging.googleapis.com/kubernetes"])
+    message: must be none or logging.googleapis.com/kubernetes
+  - &monitoringService
+    field: monitoringService
+    when: has(oldObject.spec) && !(self.monitoringService in ["none", "monitoring.googleapis.com/kubernetes"])
+    message: must be none or monitoring.googleapis.com/kubernetes
+
+- kind: GCPManagedControlPlaneTemplate
+  group: infrastructure
+  role: template
+  immutable:
     always: [project, location, enableAutopilot]
-    whileSet: [clusterName]
+    pointers: {v1beta1: []}
+  refused: [*autopilotLogging, *autopilotMonitoring, *loggingService, *monitoringService]
 
 - kind: GCPManagedCluster
   group: infrastructure
@@ -90,22 +135,50 @@ kinds:
   harmless: [additionalLabels, loadBalancer, network, resourceManagerTags, serviceEndpoints]
   immutable:
     always: [project, region, credentialsRef]
+    pointers: {v1beta1: [credentialsRef]}
+
+- kind: GCPManagedClusterTemplate
+  group: infrastructure
+  role: template
+  # This kind has no defaulting webhook, so nothing adds the sections that the CRD's defaults need.
+  defaults:
+    <<: &itemDefaults
+      loadBalancer.internalLoadBalancer?.internalAccess: Regional
+      network.firewall.firewallRules.*.direction: Ingress
+      network.firewall.firewallRules.*.priority: 1000
+      network.subnets.*.purpose: PRIVATE_RFC_1918
+      network.subnets.*.stackType: IPV4_ONLY
+    network.firewall?.defaultRulesManagement: Managed
+    network?.minPortsPerVm: 64
+    network?.mtu: 1460
+  immutable:
+    always: ["*"]
+    pointers: &clusterPointers
+      v1beta1: [additionalLabels, additionalLabels.*, credentialsRef, serviceEndpoints,
+        loadBalancer.apiServerInstanceGroupTagOverride, loadBalancer.loadBalancerType, loadBalancer.internalLoadBalancer.name,
+        loadBalancer.internalLoadBalancer.subnet, loadBalancer.internalLoadBalancer.ipAddress, network.name,
+        network.autoCreateSubnetworks, network.hostProject, network.loadBalancerBackendPort, network.subnets.*.description,
+        network.subnets.*.enableFlowLogs, network.subnets.*.privateGoogleAccess, network.subnets.*.secondaryCidrBlocks,
+        network.subnets.*.secondaryCidrBlocks.*]
 
 - kind: GCPCluster
   group: infrastructure
   role: cluster
   harmless: [additionalLabels, failureDomains, network, resourceManagerTags, serviceEndpoints]
   defaults: &clusterDefaults
-    loadBalancer.internalLoadBalancer?.internalAccess: Regional
+    <<: *itemDefaults
     network.firewall.defaultRulesManagement: Managed
-    network.firewall.firewallRules.*.direction: Ingress
-    network.firewall.firewallRules.*.priority: 1000
     network.minPortsPerVm: 64
     network.mtu: 1460
-    network.subnets.*.purpose: PRIVATE_RFC_1918
-    network.subnets.*.stackType: IPV4_ONLY
   immutable:
     always: [project, region, credentialsRef, loadBalancer]
+    pointers: *clusterPointers
+  refused:
+  - field: network.firewall.firewallRules
+    when: >-
+      has(oldObject.spec) && self.network.firewall.firewallRules.exists(rule, (rule.?allowed.orValue([]) + rule.?denied.orValue([])).exists(
+      entry, size(entry.?ports.orValue([])) > 0 && !(entry.?IPProtocol.orValue("") in ["TCP", "UDP"])))
+    message: can have ports only for the protocols TCP and UDP
 
 - kind: GCPClusterTemplate
   group: infrastructure
@@ -113,10 +186,34 @@ kinds:
   defaults: *clusterDefaults
   immutable:
     always: ["*"]
+    templateMetadata: true
+    pointers: *clusterPointers
+  mayBeRefused:
+  - field: network
+    when: >-
+      !stored && (has(object.spec.template.spec.network) != has(oldObject.spec.template.spec.network) ||
+      has(object.spec.template.spec.network.firewall) != has(oldObject.spec.template.spec.network.firewall))
+    message: the field is immutable, and whether an absent section gets its defaults depends on the provider's release
 
 - kind: GCPMachineTemplate
   group: infrastructure
   role: template
+  defaults: &machineDefaults {ipForwarding: Enabled}
   immutable:
     always: ["*"]
-  defaults: {ipForwarding: Enabled}
+    templateMetadata: true
+    pointers: &machinePointers
+      v1beta1: [subnet, providerID, image, imageFamily, publicIP, rootDeviceType, serviceAccounts, shieldedInstanceConfig,
+        additionalLabels.*, additionalMetadata.*.value, additionalDisks.*.deviceType, additionalDisks.*.size,
+        additionalDisks.*.encryptionKey.kmsKeyServiceAccount, additionalDisks.*.encryptionKey.managedKey,
+        additionalDisks.*.encryptionKey.suppliedKey, rootDiskEncryptionKey.kmsKeyServiceAccount,
+        rootDiskEncryptionKey.managedKey, rootDiskEncryptionKey.suppliedKey]
+
+- kind: GCPMachine
+  group: infrastructure
+  role: other
+  defaults: *machineDefaults
+  immutable:
+    always: ["*"]
+    except: [providerID, additionalLabels, additionalNetworkTags]
+    pointers: *machinePointers

@@ -1,6 +1,9 @@
 name: Kamaji
 sources:
-- {repository: clastix/cluster-api-control-plane-provider-kamaji, revision: b26279a, files: [config/crd]}
+- repository: clastix/cluster-api-control-plane-provider-kamaji
+  revision: b26279a
+  files: [config/crd]
+  compared: [KamajiControlPlane, KamajiControlPlaneTemplate]
 - {repository: clastix/kamaji, revision: ddbabd8, files: [internal/builders/controlplane/deployment.go]}
 kinds:
 - kind: KamajiControlPlane
@@ -11,12 +14,15 @@ kinds:
     You can lower the Kubernetes minor version or skip one in this object, but Kamaji then refuses that version on the
     TenantControlPlane, so expect the upgrade to stall.
   harmless: ["*"]
-  immutable:
+  immutable: &immutable
     whileSet: [dataStoreUsername, network.loadBalancerConfig.loadBalancerClass]
-  refused:
+    pointers: {v1alpha1: [dataStoreUsername], v1alpha2: [dataStoreUsername]}
+  refused: &refused
   - field: network.loadBalancerConfig.loadBalancerClass
     when: has(self.network.loadBalancerConfig.loadBalancerClass) != has(oldSelf.network.loadBalancerConfig.loadBalancerClass)
     message: cannot be added or removed
+
+- {kind: KamajiControlPlaneTemplate, group: controlplane, role: template, immutable: *immutable, refused: *refused}
 
 arguments:
 - kinds: [KamajiControlPlane]

@@ -1,6 +1,9 @@
 name: Nutanix
 sources:
-- {repository: nutanix-cloud-native/cluster-api-provider-nutanix, revision: 946f0db3, files: [config/crd]}
+- repository: nutanix-cloud-native/cluster-api-provider-nutanix
+  revision: 946f0db3
+  files: [config/crd]
+  compared: [NutanixFailureDomain, NutanixMetro, NutanixMetroSite, NutanixVirtualHADomain]
 imageNames:
   NutanixMachineTemplate: [image.name]
 fixedImages:
@@ -10,9 +13,15 @@ kinds:
   group: infrastructure
   role: template
   note: The provider accepts edits of this kind.
+  quantities: [memorySize, systemDiskSize, dataDisks.*.diskSize]
 
 - kind: NutanixCluster
   group: infrastructure
   role: cluster
   harmless: [controlPlaneFailureDomains, failureDomains, prismCentral.additionalTrustBundle, prismCentral.credentialRef,
     prismCentral.insecure, prismCentral.port]
+
+- {kind: NutanixFailureDomain, group: infrastructure, role: other, immutable: {always: [prismElementCluster, subnets]}}
+- {kind: NutanixMetro, group: infrastructure, role: other, formats: {failureDomains: unordered}, immutable: {always: [failureDomains]}}
+- {kind: NutanixMetroSite, group: infrastructure, role: other, immutable: {always: [metroRef, preferredFailureDomain]}}
+- {kind: NutanixVirtualHADomain, group: infrastructure, role: other, immutable: {always: [metroRef]}}

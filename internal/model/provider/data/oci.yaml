@@ -66,8 +66,11 @@ kinds:
   role: cluster
   harmless: &harmless [availabilityDomains, clientOverrides, definedTags, freeformTags, hostUrl, networkSpec]
   immutable: &immutable
-    always: [compartmentId]
-    whileSet: [region, ociResourceIdentifier]
+    always: [compartmentId, region]
+    # The defaulting webhook writes a random identifier, and writes another if that is removed.
+    onceSet: [ociResourceIdentifier]
+    filledIn: [ociResourceIdentifier]
+    pointers: {v1beta1: [], v1beta2: []}
 
 - kind: OCIManagedCluster
   group: infrastructure

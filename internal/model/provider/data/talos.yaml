@@ -6,6 +6,7 @@ sources:
 - repository: siderolabs/cluster-api-bootstrap-provider-talos
   revision: e21a01e
   files: [api/v1beta1, controllers/talosconfig_controller.go]
+  compared: [TalosConfig, TalosConfigTemplate]
 - {repository: siderolabs/talos, revision: ad8823176, files: [pkg/machinery/config, internal/app/machined/pkg/controllers/k8s]}
 kinds:
 - kind: TalosControlPlane
@@ -34,14 +35,14 @@ kinds:
   group: bootstrap
   role: template
   formats: {configPatches.*.value: json}
-  immutable: {always: ["*"]}
+  immutable: &immutable {always: ["*"], pointers: {v1alpha3: [], v1beta1: []}}
 
 - kind: TalosConfig
   group: bootstrap
   role: other
   formats: {configPatches.*.value: json}
   sensitive: [configPatches, strategicPatches, data]
-  immutable: {always: ["*"]}
+  immutable: *immutable
 
 arguments:
 - kinds: [TalosControlPlane]

@@ -27,8 +27,23 @@ kinds:
     fields: [MachinePool.bootstrap]
     note: Only new instances get the new bootstrap data.
 
-- {kind: TerraformMachinePoolTemplate, group: infrastructure, role: template, immutable: {always: ["*"]}}
-- {kind: TerraformMachineTemplate, group: infrastructure, role: template, immutable: {always: ["*"]}}
+- {kind: TerraformMachinePoolTemplate, group: infrastructure, role: template, quantities: [jobs.resources.*.*], immutable: {always: ["*"]}}
+- {kind: TerraformMachineTemplate, group: infrastructure, role: template, quantities: [jobs.resources.*.*], immutable: {always: ["*"]}}
+
+- kind: TerraformClusterTemplate
+  group: infrastructure
+  role: template
+  quantities: [jobs.resources.*.*, defaults.jobs.resources.*.*]
+  immutable: {always: ["*"]}
+
+- kind: TerraformMachine
+  group: infrastructure
+  role: other
+  formats: {variables.*: json}
+  immutable:
+    always: [source, identityRef, variables, variablesFrom]
+    onceSet: [providerID]
+    filledIn: [providerID]
 
 - kind: TerraformCluster
   group: infrastructure
@@ -42,3 +57,6 @@ kinds:
     defaults.jobs.activeDeadlineSeconds, defaults.jobs.lockTimeoutSeconds, defaults.jobs.successfulJobsHistoryLimit,
     defaults.jobs.failedJobsHistoryLimit, defaults.jobs.resources, defaults.jobs.imagePullSecrets,
     defaults.jobs.securityContext, defaults.jobs.podSecurityContext]
+  immutable:
+    onceSet: [controlPlaneEndpoint]
+    filledIn: [controlPlaneEndpoint]

@@ -1,6 +1,9 @@
 name: Tinkerbell
 sources:
-- {repository: tinkerbell/cluster-api-provider-tinkerbell, revision: "35ff4e5", files: [api/v1beta1/tinkerbellmachinetemplate_webhook.go]}
+- repository: tinkerbell/cluster-api-provider-tinkerbell
+  revision: "35ff4e5"
+  files: [api/v1beta1]
+  compared: [TinkerbellMachine, TinkerbellMachineTemplate]
 fixedImages:
   TinkerbellMachineTemplate: [imageLookupFormat, "templateOverride#IMG_URL"]
 kinds:
@@ -9,6 +12,18 @@ kinds:
   role: template
   immutable:
     always: ["*"]
+    pointers:
+      v1beta1: [bootOptions.custombootConfig.*.*.*, hardwareAffinity, hardwareAffinity.required.*.labelSelector.matchLabels,
+        hardwareAffinity.required.*.labelSelector.matchLabels.*,
+        hardwareAffinity.preferred.*.hardwareAffinityTerm.labelSelector.matchLabels,
+        hardwareAffinity.preferred.*.hardwareAffinityTerm.labelSelector.matchLabels.*]
+
+- kind: TinkerbellMachine
+  group: infrastructure
+  role: other
+  immutable:
+    onceSet: [hardwareName, providerID]
+    filledIn: [hardwareName, providerID]
 
 - kind: TinkerbellCluster
   group: infrastructure
