@@ -45,7 +45,7 @@ func validate(t *testing.T, k *Kind) {
 			assert.NotEmpty(t, r.Note, "an ignored edit needs a reason")
 		}
 	}
-	for _, c := range slices.Concat(k.RefusalChecks, k.DoubtChecks, k.Immutable.ExceptWhen, k.ManualReplacementChecks) {
+	for _, c := range slices.Concat(k.RefusalChecks, k.DoubtChecks, k.Immutable.ExceptWhen, k.ManualReplacementChecks, k.DataLossChecks) {
 		assert.NotEmpty(t, c.Field)
 		compiles(c.When, c.Message)
 	}

@@ -96,6 +96,8 @@ type Kind struct {
 	Strategy string `json:"strategy"`
 	// ManualReplacementChecks lists the states in which the controller leaves replacement to the user.
 	ManualReplacementChecks []Check `json:"manual"`
+	// DataLossChecks lists the states of a control plane in which replacing its machines loses the cluster's data.
+	DataLossChecks []Check `json:"losesData"`
 	// ImageField is the field of a pool that overrides the image lookup by version.
 	ImageField string `json:"image"`
 	// Scaling lists where a machine pool may keep the limits of its size.

@@ -47,6 +47,7 @@ The column "Effect" uses these terms:
 | Ignored | The edit replaces no machines, and does not reach the existing nodes. ~check~ reports this as [rollout/edit-ignored](rules/rollout/edit-ignored.md). |
 | Inherited | If the pool does not set the field, the pool uses the value from the Cluster's managed control plane or infrastructure cluster. |
 | New machines only | The edit applies only to machines that are created later, so MachineDeployments keep their machines. |
+| Loses data | With some values of this field, replacing the control plane's machine loses the cluster's data. ~check~ reports this as [rollout/loses-data](rules/rollout/loses-data.md). |
 | OnDelete | If this field has the value ~OnDelete~, outdated machines stay until you delete them. |
 | Strategy | Some values of this field keep ~check~ from predicting how machines are replaced. |
 | Defaults | ~check~ assumes these values for fields that you omit. |
@@ -193,6 +194,9 @@ func (k *Kind) tableRows() []string {
 	addRow("OnDelete", "", k.Strategy)
 	for _, c := range k.ManualReplacementChecks {
 		addRow("Strategy", "`check` answers `unknown` for a rollout, because "+c.Message+".", c.Field)
+	}
+	for _, c := range k.DataLossChecks {
+		addRow("Loses data", "`check` warns of a replacement if "+c.Message+".", c.Field)
 	}
 	for _, s := range k.Scaling {
 		addRow("Size limits", s.note(), s.field(s.Min), s.field(s.Max))

@@ -31,6 +31,7 @@ func All() []Rule {
 		raisedTogether,
 		ownedByTopology,
 		allPoolsAtOnce,
+		losesData,
 		onDelete,
 		whilePaused,
 		selectorChanged,

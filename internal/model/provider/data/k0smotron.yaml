@@ -48,6 +48,13 @@ kinds:
     fields: [version, k0sConfigSpec]
   - effect: none
     fields: [updateStrategy, kubeconfigSecretMetadata]
+  losesData:
+  - field: k0sConfigSpec.args
+    when: >-
+      self.k0sConfigSpec.args.exists(a, a in ["--single", "--single=true"]) &&
+      !self.k0sConfigSpec.?k0s.spec.storage.etcd.externalCluster.hasValue() &&
+      !self.k0sConfigSpec.?k0s.spec.storage.kine.dataSource.orValue("").matches("^(mysql|postgres|postgresql)://")
+    message: k0s runs with `--single`, so the data is on the only controller, which no new controller can join
   recorded:
   - {field: k0sConfigSpec, annotation: k0s.controlplane.cluster.x-k8s.io/k0s-config}
   refused:
