@@ -171,6 +171,9 @@ func (k *Kind) decodesAlike(d difference, o Object) bool {
 // ReadsAlike reports whether the provider reads two objects as the same. Unlike Equivalent, it is also true
 // if one of them spells out a zero value, for which Cluster API would rotate a ClusterClass's template.
 func (k *Kind) ReadsAlike(a, b Object) bool {
+	if len(k.DoubtChecks) > 0 && len(k.Admit(a, b).Doubts) > 0 {
+		return false
+	}
 	if k.Equivalent(a, b) {
 		return true
 	}

@@ -120,19 +120,18 @@ func TestUpdateRules(t *testing.T) {
 				old, changed := side("${1}"), side("${2}")
 
 				assert.True(t, k.Described())
-				assert.Equal(t, want, updateAnswer(k.Admit(old, changed)))
-				assert.Equal(t, "accepted", updateAnswer(k.Admit(changed, changed)), "unchanged")
+				assert.Equal(t, want, answerOf(k.Admit(old, changed)))
+				assert.Equal(t, "accepted", answerOf(k.Admit(changed, changed)), "unchanged")
 			})
 		}
 	}
 }
 
-func updateAnswer(a Admission) string {
-	switch {
-	case len(a.Refusals) > 0:
-		return "refused"
-	case len(a.Doubts) > 0:
-		return "doubted"
+func TestDoubtedSpellingOfADefaultIsAnEdit(t *testing.T) {
+	k := kindNamed(t, "GCPClusterTemplate")
+	template := func(network string) Object {
+		return parse(t, "apiVersion: group/v1beta1, spec: {template: {spec: {network: {"+network+"}}}}")
 	}
-	return "accepted"
+	assert.True(t, k.ReadsAlike(template(""), template("mtu: 1460")))
+	assert.False(t, k.ReadsAlike(template(""), template("firewall: {defaultRulesManagement: Managed}")))
 }
