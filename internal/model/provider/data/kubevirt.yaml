@@ -22,10 +22,10 @@ kinds:
     exceptWhen:
     - field: virtualMachineTemplate.spec.template.spec.domain.resources
       when: >-
-        cel.bind(sides, [self, oldSelf].map(s, s.virtualMachineTemplate.spec.template.spec.domain.resources),
-        sides[0].?overcommitGuestOverhead == sides[1].?overcommitGuestOverhead && ["limits", "requests"].all(section,
-        sides[0][?section].orValue({}).transformMap(name, amount, string(amount))
-        == sides[1][?section].orValue({}).transformMap(name, amount, string(amount))))
+        cel.bind(a, self.virtualMachineTemplate.spec.template.spec.domain.resources,
+        cel.bind(b, oldSelf.virtualMachineTemplate.spec.template.spec.domain.resources,
+        a.?overcommitGuestOverhead == b.?overcommitGuestOverhead && ["limits", "requests"].all(section, a[?section] == b[?section]
+        || size(a[section]) == size(b[section]) && a[section].all(key, string(a[section][key]) == string(b[section][key])))))
       message: if it only adds or removes the quotes around a number
   defaults:
     virtualMachineBootstrapCheck?.checkStrategy: ssh
