@@ -25,8 +25,9 @@ func Changes(in Input) []*Change {
 	if in.New == nil {
 		in.New = model.NewBuilder().Snapshot()
 	}
-	builder := &changeBuilder{Input: in, inventory: newInventory(in.Base, in.Live), representatives: map[string]*Change{}, classes: map[*model.Object]*Class{}}
+	builder := &changeBuilder{Input: in, representatives: map[string]*Change{}, classes: map[*model.Object]*Class{}}
 	builder.oldestRelease, builder.newestRelease = install.CoreReleases(in.Base, in.New)
+	builder.inventory = newInventory(in.Base, in.Live, builder.newestRelease)
 	var out []*Change
 	for _, o := range in.New.List(model.ClusterKind, "") {
 		if c := builder.changeFor(o, baseCluster(in, o)); c != nil {

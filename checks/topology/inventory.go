@@ -5,6 +5,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology/plan"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 )
@@ -35,7 +36,8 @@ type clusterAndKind struct {
 	kind model.GroupKind
 }
 
-func newInventory(base *model.Snapshot, live bool) *inventory {
+// newInventory takes the newest release of Cluster API that may judge the change, or zero.
+func newInventory(base *model.Snapshot, live bool, release install.Release) *inventory {
 	inv := &inventory{
 		base: base, live: live, workers: map[poolKey]*Worker{}, workersByCluster: map[clusterKey][]poolKey{},
 		hasKind: map[clusterAndKind]bool{}, controlPlanes: map[clusterKey]*model.Object{},
@@ -46,7 +48,7 @@ func newInventory(base *model.Snapshot, live bool) *inventory {
 	for _, kind := range workerKinds {
 		inv.addWorkers(kind.Lane)
 	}
-	inv.addMachines()
+	inv.addMachines(release)
 	inv.addNodes()
 	for _, gk := range base.Kinds() {
 		if !isControlPlaneKind(gk) {
@@ -100,13 +102,14 @@ func (inv *inventory) addWorkers(kind plan.Lane) {
 	}
 }
 
-func (inv *inventory) addMachines() {
+func (inv *inventory) addMachines(release install.Release) {
 	for _, o := range inv.listUnambiguous(machineKind) {
 		owner := clusterKeyOf(o)
 		inv.hasKind[clusterAndKind{owner, machineKind}] = true
 		name, ok := o.Label(wellknown.TopologyDeploymentNameLabel)
 		if w := inv.workers[poolKey{owner, MachineDeployment, name}]; ok && w != nil {
 			w.machines = append(w.machines, o)
+			w.ignoresKubelets = install.IgnoresKubeletsOfMachines(release)
 		}
 	}
 }

@@ -23,6 +23,9 @@ func (c *Change) makePlan() {
 	}
 	c.plannerRan = true
 	c.plan, c.planErr = plan.Compute(c.planInput())
+	if wait := c.findEndlessWait(); wait != nil {
+		c.plan.Steps, c.plan.Stall, c.planErr = nil, nil, wait
+	}
 }
 
 func (c *Change) planInputOrZero() plan.Input {

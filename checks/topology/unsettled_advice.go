@@ -12,7 +12,7 @@ import (
 
 func (c *Change) unsettledControlPlaneAdvice() string {
 	if c.controlPlane.hasUnreadableVersion {
-		return "use a release of the control plane provider that reports valid versions. Until then, " + skipVersionCheckAdvice
+		return unreadableVersionAdvice
 	}
 	return c.waitAdvice("the control plane", c.From())
 }
@@ -23,7 +23,7 @@ func (c *Change) unsettledPoolAdvice(p *Pool) string {
 	_, manualReason := c.manualReplacement(p)
 	switch {
 	case c.differsOnlyInKubeletSuffix(p):
-		return skipVersionCheckAdvice
+		return kubeletSuffixAdvice(p)
 	case !hasWantedSpec && p.Old.upgradeHeld:
 		return "remove the annotation that defers the pool's upgrade, in a change that keeps spec.topology.version; " + c.waitAdvice("the pool", wanted)
 	case manualReason == pausedReason:
@@ -42,16 +42,54 @@ func (c *Change) waitAdvice(subject string, wanted version.Version) string {
 	return advice
 }
 
-const skipVersionCheckAdvice = "make sure that every Node has finished upgrading, and annotate the Cluster with " + skipVersionAnnotation +
-	". Remove the annotation after this upgrade, because it also permits downgrades"
+const unreadableVersionAdvice = "use a release of the control plane provider that reports valid versions, and then apply the new version"
+
+const kubeletSuffixIssue = "https://github.com/kubernetes-sigs/cluster-api/issues/14086"
+
+func kubeletSuffixAdvice(p *Pool) string {
+	releases := "no known release of Cluster API"
+	if p.Lane == MachineDeployment {
+		releases += " from v1.14 on"
+	}
+	return "keep the current spec.topology.version, because " + releases + " upgrades a Cluster with this pool, even with the webhook's checks turned off. " +
+		"For a fix, follow " + kubeletSuffixIssue
+}
+
+// endlessWait is the error of an upgrade that the topology controller never starts.
+type endlessWait struct{ reason, advice string }
+
+func (w *endlessWait) Error() string { return w.reason }
+
+// findEndlessWait is for a new version that an annotation lets past the webhook. The topology controller makes
+// the same checks, and does not read the annotation. The result is nil if the upgrade can start.
+func (c *Change) findEndlessWait() *endlessWait {
+	if !c.changesVersion() || !c.bypassesVersionChecks() {
+		return nil
+	}
+	if c.controlPlane.hasUnreadableVersion {
+		return &endlessWait{reason: c.controlPlane.versionProblem, advice: unreadableVersionAdvice}
+	}
+	if version.SameNormalForm(c.controlPlane.desiredVersion, c.To()) {
+		return nil // The change takes back a version that the control plane never got.
+	}
+	for _, p := range c.Pools {
+		if p.New != nil && !p.wasPinned() && c.hasKubeletsWithOtherSuffix(p) {
+			reason := fmt.Sprintf("it waits for %s, whose kubelets report %s instead of %s", p, p.worker.kubeletVersionWithOtherSuffix(), p.worker.versionText())
+			return &endlessWait{reason: reason, advice: kubeletSuffixAdvice(p)}
+		}
+	}
+	return nil
+}
+
+// hasKubeletsWithOtherSuffix reports whether a pool counts as upgrading, although its Machines have its version.
+func (c *Change) hasKubeletsWithOtherSuffix(p *Pool) bool {
+	return c.stability.poolReasons[p] != "" && p.worker.kubeletVersionWithOtherSuffix() != ""
+}
 
 // differsOnlyInKubeletSuffix reports whether a pool counts as upgrading only because its kubelets report a
 // version such as v1.36.3-eks-cb19647 for v1.36.3.
 func (c *Change) differsOnlyInKubeletSuffix(p *Pool) bool {
-	if c.stability.poolReasons[p] == "" {
-		return false
-	}
-	return version.SameNormalForm(p.worker.version, c.oldDesiredVersion(p)) && p.worker.kubeletVersionWithOtherSuffix() != ""
+	return c.hasKubeletsWithOtherSuffix(p) && version.SameNormalForm(p.worker.version, c.oldDesiredVersion(p))
 }
 
 // neverSettles reports whether Cluster API will treat the Cluster as upgrading, however long the user waits.

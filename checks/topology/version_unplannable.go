@@ -15,7 +15,8 @@ var versionUnplannable = Rule{Meta: model.Meta{
 	Why: "Cluster API's webhook accepts some version changes for which its topology controller cannot plan an upgrade, such as from v1.31.4 to v1.31.4-rc.1. " +
 		"The controller then stops reconciling the Cluster. You cannot simply revert the change, because the webhook refuses another version until the control plane has reached the new one. " +
 		"Planning also fails if the workers are too far behind, and the ClusterClass lists no intermediate version for them. " +
-		"The controller then upgrades the control plane completely before it fails, which leaves the workers outside the supported version skew.",
+		"The controller then upgrades the control plane completely before it fails, which leaves the workers outside the supported version skew. " +
+		"The annotation " + skipVersionAnnotation + " turns off only the webhook's checks. The controller still starts no upgrade while it cannot read the control plane's version, or while kubelets report another version suffix than their pool has.",
 	Fix: "Set spec.topology.version to a version that is newer than the current one. " +
 		"To change between builds of the same release, use a ClusterClass without kubernetesVersions.",
 	Source: "webhooks and topology controller of Cluster API",
@@ -33,10 +34,14 @@ func checkUnplannable(c *Change, out *model.Sink) {
 	if c.class != nil && c.class.hasPlanExtension {
 		out.Skip(c.planExtensionNote())
 	}
-	if c.unplannableError() == nil {
+	if c.stuckMessage() == "" {
 		return
 	}
 	f := c.newFinding(c.New.version.Value, "%s%s", c.admissionPrefix(), c.stuckMessage())
+	if wait, isEndless := errors.AsType[*endlessWait](c.planErr); isEndless {
+		out.Report(withAdvice(f, "%s", wait.advice))
+		return
+	}
 	poolVersionsAssumed := slices.ContainsFunc(c.planInputOrZero().Pools, func(p plan.Pool) bool { return p.Assumed })
 	if _, assumed := c.currentControlPlaneVersion(); assumed || poolVersionsAssumed {
 		f = markAssumed(f)
@@ -54,6 +59,9 @@ func (c *Change) admissionPrefix() string {
 
 // stuckMessage says what the topology controller does with a change that it cannot plan, or returns "".
 func (c *Change) stuckMessage() string {
+	if wait, isEndless := errors.AsType[*endlessWait](c.planErr); isEndless {
+		return "the topology controller would never start the upgrade, because " + wait.reason
+	}
 	err := c.unplannableError()
 	switch {
 	case err == nil:

@@ -14,6 +14,8 @@ type Worker struct {
 	version version.Version
 	// machines are those of a MachineDeployment.
 	machines []*model.Object
+	// ignoresKubelets is true if the user's Cluster API compares only spec.version of those.
+	ignoresKubelets bool
 	// nodes are those of a MachinePool. missingNodes names the ones that the input lacks.
 	nodes        []*model.Object
 	missingNodes []string
@@ -44,7 +46,7 @@ func (w *Worker) firstOutdatedMachine() string {
 		if spec := m.Get("spec", "version").Text(); spec != w.versionText() {
 			return fmt.Sprintf("Machine/%s is at %s", m.Name, orNone(spec))
 		}
-		if kubelet := kubeletVersion(m); kubelet != "" && kubelet != w.versionText() {
+		if kubelet := kubeletVersion(m); !w.ignoresKubelets && kubelet != "" && kubelet != w.versionText() {
 			return fmt.Sprintf("the kubelet of Machine/%s reports %s", m.Name, kubelet)
 		}
 	}
@@ -59,6 +61,9 @@ func (w *Worker) firstOutdatedMachine() string {
 // kubeletVersionWithOtherSuffix returns a kubelet's version if suffixes, which distributions add, are
 // the only difference from the worker's version. Otherwise it returns "".
 func (w *Worker) kubeletVersionWithOtherSuffix() string {
+	if w.ignoresKubelets {
+		return ""
+	}
 	found := ""
 	for _, o := range append(append([]*model.Object{}, w.machines...), w.nodes...) {
 		if o.Kind == machineKind.Kind && o.Get("spec", "version").Text() != w.versionText() {

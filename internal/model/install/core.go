@@ -21,6 +21,8 @@ var (
 	firstThatMayHonorPins = version.ParseOrZero("v1.16.0")
 	// firstWithChains is the first release with chained upgrades, which step through several minors.
 	firstWithChains = version.ParseOrZero("v1.12.0")
+	// firstToCompareKubelets is the first release that compares the kubelets of a MachineDeployment with its version.
+	firstToCompareKubelets = version.ParseOrZero("v1.14.0")
 )
 
 // Release is the version of a controller, and the object that shows it. The zero value means that the
@@ -45,6 +47,10 @@ func (r Release) IgnoresPins() bool { return r.precedes(firstThatMayHonorPins) }
 // LacksChainedUpgrades reports whether the release is known to refuse a version that skips a minor,
 // whatever the ClusterClass says.
 func (r Release) LacksChainedUpgrades() bool { return r.precedes(firstWithChains) }
+
+// IgnoresKubeletsOfMachines reports whether a release is known to take a MachineDeployment for upgraded as soon as
+// its Machines have the new spec.version. It is a function, because methods of Release are part of the public API.
+func IgnoresKubeletsOfMachines(r Release) bool { return r.precedes(firstToCompareKubelets) }
 
 func (r Release) precedes(first version.Version) bool {
 	return !r.Version.IsZero() && version.Older(r.Version, first, version.CoreOnly)
