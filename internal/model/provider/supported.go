@@ -35,6 +35,9 @@ type Support struct {
 	From   string `json:"from"`
 	Oldest int    `json:"oldest"`
 	Newest int    `json:"newest"`
+	// Guessed is true for a release that was not seen. The row only spares its users a warning that may be
+	// false, so neither advice nor the manual names it.
+	Guessed bool `json:"guessed"`
 }
 
 var supportTables = sync.OnceValue(func() (tables map[Product]supportTable) {
@@ -68,10 +71,10 @@ func (p Product) Supports(release version.Version) Support {
 	return Support{}
 }
 
-// FirstToSupport returns the oldest release in the table that supports a version, or "" if there is none.
+// FirstToSupport returns the oldest release that is known to support a version, or "" if there is none.
 func (p Product) FirstToSupport(kubernetes version.Version) string {
 	for _, row := range supportTables()[p].Releases {
-		if !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {
+		if !row.Guessed && !row.TooOld(kubernetes) && !row.TooNew(kubernetes) {
 			return row.From
 		}
 	}
@@ -93,7 +96,11 @@ func (s Support) String() string {
 	if s.Newest == 0 {
 		return "no minor before " + version.MinorOf(1, s.Oldest)
 	}
-	return version.MinorOf(1, s.Oldest) + " to " + version.MinorOf(1, s.Newest)
+	minors := version.MinorOf(1, s.Oldest) + " to " + version.MinorOf(1, s.Newest)
+	if s.Guessed {
+		return "at most " + minors
+	}
+	return minors
 }
 
 // writeSupportDocs writes the section of docs/providers.md.
@@ -103,6 +110,10 @@ func writeSupportDocs(b *bytes.Buffer) {
 		table := supportTables()[product]
 		fmt.Fprintf(b, "\n| [%s](%s) release | Supported Kubernetes versions |\n|---|---|\n", product, table.Source)
 		for _, row := range table.Releases {
+			if row.Guessed {
+				fmt.Fprintf(b, "| Patch releases that are newer than this table | Not known; `check` assumes %s |\n", row)
+				continue
+			}
 			fmt.Fprintf(b, "| %s | %s |\n", row.From, row)
 		}
 	}

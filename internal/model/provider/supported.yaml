@@ -31,7 +31,7 @@ Cluster API:
   - {from: v1.13.6, oldest: 30, newest: 37}
   - {from: v1.14.0, oldest: 31, newest: 36}
   - {from: v1.14.1, oldest: 31, newest: 37}
-  - {from: v1.14.3, oldest: 31, newest: 38} # not read: the most that the support policy adds to a branch
+  - {from: v1.14.5, oldest: 31, newest: 38, guessed: true} # The notes of v1.14.4 end at v1.37. This is the most that the support policy adds to a branch.
 
 Talos:
   source: https://github.com/siderolabs/talos/tree/ad8823176/pkg/machinery/compatibility

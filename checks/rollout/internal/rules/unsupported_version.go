@@ -113,16 +113,19 @@ func (c releaseChange) leavesRange(p compare.Pool) bool {
 func (r productRelease) finding(p compare.Pool) model.Finding {
 	target := p.After().Version
 	f := p.Finding(p.VersionField(), fmt.Sprintf("Kubernetes %s of %s is not supported: %s supports %s", target, p.Title(), r.title, r.Support))
-
-	advice := "upgrade " + string(r.product) + " first"
-	if r.TooOld(target) {
-		advice = "upgrade the pool to Kubernetes " + version.MinorOf(1, r.Oldest) + " or later first"
-	} else if first := r.product.FirstToSupport(target); first != "" {
-		advice += ", to at least " + first
-	}
-
-	f.Fix = &model.Fix{Description: advice}
+	f.Fix = &model.Fix{Description: r.advice(target)}
 	return f
+}
+
+func (r productRelease) advice(target version.Version) string {
+	if r.TooOld(target) {
+		return "upgrade the pool to Kubernetes " + version.MinorOf(1, r.Oldest) + " or later first"
+	}
+	upgrade := "upgrade " + string(r.product) + " first"
+	if first := r.product.FirstToSupport(target); first != "" {
+		return upgrade + ", to at least " + first
+	}
+	return upgrade + ", once the notes of a release list Kubernetes " + version.MinorOf(1, target.Minor()) + "; this plugin knows of no such release"
 }
 
 func usesKubeadm(spec *compare.MachineSpec) bool {
