@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/Masterminds/semver/v3"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/version"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -53,6 +56,38 @@ func (t tool) helmOf(v version.Version) Helm {
 	return Helm4
 }
 
+// seriesOf tells apart installations whose Helm is unknown. It names the kind of Helm, or else returns the range
+// of a FluxInstance that spans several kinds, so that any edit of such a range is a possible switch.
+func (t tool) seriesOf(o *model.Object) string {
+	kindOfHelm := func(v version.Version) string { return fmt.Sprint("Helm ", t.helmOf(v)) }
+	if o.GroupKind() != manifest.FluxInstance {
+		return kindOfHelm(t.versionOf(o))
+	}
+	versions := o.Find("spec", "distribution", "version").Text()
+	if kinds := lists.Distinct(lists.Map(helmControllersIn(versions), kindOfHelm)); len(kinds) == 1 {
+		return kinds[0]
+	}
+	return versions
+}
+
+// helmControllersIn lists the helm-controller of each Flux release, present or future, that a range matches.
+// The Flux Operator reads the range with the same library.
+func helmControllersIn(versions string) (found []version.Version) {
+	constraint, err := semver.NewConstraint(versions)
+	if err != nil {
+		return nil
+	}
+	const minors, patches = 40, 20
+	for minor := range minors {
+		for patch := range patches {
+			if constraint.Check(semver.New(2, uint64(minor), uint64(patch), "", "")) {
+				found = append(found, helmControllerOfFlux(minor, patch))
+			}
+		}
+	}
+	return found
+}
+
 // HelmSwitch describes the installations of Flux or Argo CD that a change gives another Helm.
 type HelmSwitch struct {
 	// Objects has entries such as "Deployment helm-controller in flux-system/gotk-components.yaml".
@@ -79,18 +114,18 @@ type helmSwitchKey struct {
 
 func helmSwitchBetween(before, after []installation) *HelmSwitch {
 	lost, gained := installationsNotIn(after, before), installationsNotIn(before, after)
-	growth := map[Helm]int{}
+	growth := map[string]int{}
 	for _, in := range gained {
-		growth[in.helm]++
+		growth[in.series]++
 	}
 	for _, in := range lost {
-		growth[in.helm]--
+		growth[in.series]--
 	}
 
 	var objects, digests []string
 	for _, in := range gained {
 		// An upgrade may also rename the installation. The counts tell that from a move of two different ones.
-		isReplaced := func(old installation) bool { return old.id == in.id || growth[old.helm] < 0 && growth[in.helm] > 0 }
+		isReplaced := func(old installation) bool { return old.id == in.id || growth[old.series] < 0 && growth[in.series] > 0 }
 		if slices.ContainsFunc(lost, isReplaced) {
 			o := in.object
 			objects = append(objects, fmt.Sprintf("%s %s in %s", o.Kind, o.Name, o.At(o.Value).File))
@@ -103,9 +138,9 @@ func helmSwitchBetween(before, after []installation) *HelmSwitch {
 	return &HelmSwitch{Objects: lists.SortedUnique(objects), Digest: manifest.Hash(lists.SortedUnique(digests)...)}
 }
 
-// installationsNotIn returns the candidates that others lacks, or has with another Helm.
+// installationsNotIn returns the candidates that others lacks, or may have with another Helm.
 func installationsNotIn(others, candidates []installation) []installation {
 	return lists.Filter(candidates, func(in installation) bool {
-		return !slices.ContainsFunc(others, func(other installation) bool { return other.helm == in.helm && other.id == in.id })
+		return !slices.ContainsFunc(others, func(other installation) bool { return other.series == in.series && other.id == in.id })
 	})
 }

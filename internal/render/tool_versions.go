@@ -150,6 +150,8 @@ type installation struct {
 	// version is zero for a FluxInstance whose range spans minor versions.
 	version version.Version
 	helm    Helm
+	// series is the same for two installations only if they certainly have the same kind of Helm.
+	series string
 }
 
 // installations lists those in the revision of a unit.
@@ -170,7 +172,7 @@ func (t tool) installations(u *Unit) []installation {
 				if t.isInstalledBy(o.Object) {
 					v := t.versionOf(o.Object)
 					id := manifest.Hash(n.rootFile(), n.id.Kind, n.id.Namespace, n.id.Name, o.Kind, o.Namespace, o.Name)
-					found = append(found, installation{id: id, object: o, version: v, helm: t.helmOf(v)})
+					found = append(found, installation{id: id, object: o, version: v, helm: t.helmOf(v), series: t.seriesOf(o.Object)})
 				}
 			}
 		}
@@ -277,7 +279,12 @@ func helmControllerVersionOf(o *model.Object) version.Version {
 		return version.Version{}
 	}
 	minor, _ := strconv.Atoi(match[1]) // the pattern has only digits
-	if patch, _ := strconv.Atoi(match[2]); minor == 8 && patch >= 8 {
+	patch, _ := strconv.Atoi(match[2])
+	return helmControllerOfFlux(minor, patch)
+}
+
+func helmControllerOfFlux(minor, patch int) version.Version {
+	if minor == 8 && patch >= 8 {
 		return version.ParseOrZero("v1.5.5") // Flux 2.8.8 is the first with this release.
 	}
 	const minorsAhead = 3 // Flux 2.7 has helm-controller 1.4
