@@ -157,7 +157,11 @@ func objectsMissingFrom(others []render.PossibleSource, source render.PossibleSo
 func setMayPrune(set *target.Unit, source render.PossibleSource, o render.SourceObject) bool {
 	spec := set.Definition.Find("spec")
 	mayDifferFromTemplate := spec.Find("templatePatch").Exists() || spec.Find("ignoreApplicationDifferences").Exists() || spec.Find("syncPolicy", "applicationsSync").Exists()
-	return mayDifferFromTemplate || pruneByApplication(asApplication(set, source), o.Object.Object).action.mayDelete()
+	app, stored := asApplication(set, source), o.Object.Object
+	if settingThatSkipsUpdates(target.DeliveredObject{Object: o.Object, Unit: app}) != "" {
+		stored = objectWithoutOverrides() // Argo CD may never have applied its Prune=false.
+	}
+	return mayDifferFromTemplate || pruneByApplication(app, stored).action.mayDelete()
 }
 
 // asApplication lets the functions for an Application decide about one that a set may generate.

@@ -214,6 +214,11 @@ func TestNamespaceThatLeavesAHomeOfPools(t *testing.T) {
 			base: []edits{set, namespacesFolder(kept, "web")}, change: losesFleet,
 		},
 		{
+			name: "5, fleet leaves, and Argo CD has skipped its opt-out",
+			base: []edits{set, namespacesFolder(textedit.First(kept, "}", ", argocd.argoproj.io/hook: Skip}"), "web")}, change: losesFleet,
+			wantBlocked: fleetGoes,
+		},
+		{
 			name: "5, pruning ends in the same commit",
 			base: []edits{set, folder}, change: losesFleet.and(withoutPruning),
 			wantBlocked: fleetGoes,
