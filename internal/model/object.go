@@ -55,6 +55,8 @@ type Object struct {
 
 	// asRead is the original of an object whose status or metadata was dropped; see AsRead.
 	asRead *Object
+	// disputes backs Disputes.
+	disputes []Dispute
 }
 
 // NewObject is like ObjectOf, but takes a yaml.Node.

@@ -22,7 +22,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	// In a file, `status: {}` must not make a manifest look like a dump. Live objects stay as they are.
 	head = head.withoutEmptyStatuses()
 	if !mode.Live {
-		base = base.withoutEmptyStatuses()
+		base = base.withoutEmptyStatuses().asAppliedBefore(head)
 	}
 	c := &Change{Mode: mode, head: head, base: base, Units: new(target.Comparison)}
 
@@ -30,7 +30,7 @@ func Compare(head, base *Side, mode Mode) (*Change, error) {
 	c.DeletionsUnchecked = c.mayMissDeletions(headUnits)
 	if headIsPlain := head.Plain != nil && len(headUnits) == 0; headIsPlain {
 		if len(baseUnits) == 0 && !c.plainHeadNeedsOutcomes() {
-			c.Scopes = []*Scope{{Desired: head.Plain, Base: c.storedObjects()}}
+			c.Scopes = []*Scope{{Desired: plainManifestsAsApplied(head.Plain, c.storedObjects()), Base: c.storedObjects()}}
 			c.Stats = head.Stats()
 			return c, nil
 		}

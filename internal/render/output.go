@@ -80,6 +80,10 @@ func (out *Output) finish(namespace, digest string) {
 	})
 	for _, o := range out.Objects {
 		o.markEncrypted()
+		// An Application is rendered before its own tool is known. Outside kustomize, that is kubectl or Argo CD.
+		if gk := o.GroupKind(); gk == manifest.Application || gk == manifest.ApplicationSet {
+			o.Object = manifest.MergedAsKubectlDoes(o.Object)
+		}
 	}
 	for i := range out.Gaps {
 		out.Gaps[i].Digests.Inputs = cmp.Or(out.Gaps[i].Digests.Inputs, digest)

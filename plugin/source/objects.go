@@ -118,7 +118,7 @@ func (c *collector) addValue(v model.Value, defaults itemDefaults) {
 		c.addInlineList(o, items)
 	default:
 		o.Value = v.Alone() // An item becomes the root of its own tree, without its list.
-		c.addObject(c.variables.substitute(o))
+		c.addObject(c.variables.substitute(model.WithDisputes(o, model.FindDisputes(o.Value))))
 	}
 }
 

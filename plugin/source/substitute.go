@@ -21,7 +21,7 @@ func (v *Variables) forStream() *Variables {
 
 // substitute fills in the ${NAME} placeholders of an object, from the given values or else Flux's.
 func (v *Variables) substitute(o *model.Object) *model.Object {
-	if v == nil || !o.Mentions("${") {
+	if v == nil || !o.Mentions("${") && !manifest.AsKubectlReads(o).Mentions("${") {
 		return o
 	}
 	v.sawPlaceholder = true

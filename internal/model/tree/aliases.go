@@ -101,15 +101,19 @@ func copyOfTarget(alias *yaml.Node) *yaml.Node {
 	return &n
 }
 
-// merge applies the "<<" keys of a mapping: its own keys win, then the earlier
+// merge applies the "<<" keys of a mapping as kustomize does: its own keys win, then the earlier
 // of several merged mappings.
 func (p *Preparer) merge(n *yaml.Node) error {
 	seenKeys := map[string]bool{}
+	above := map[string]*yaml.Node{}
 	var own, sources []*yaml.Node
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if isMerge(n.Content[i]) {
 			sources = append(sources, n.Content[i+1])
 			continue
+		}
+		if len(sources) == 0 {
+			above[n.Content[i].Value] = n.Content[i+1]
 		}
 		seenKeys[n.Content[i].Value] = true
 		own = append(own, n.Content[i], n.Content[i+1])
@@ -123,6 +127,7 @@ func (p *Preparer) merge(n *yaml.Node) error {
 			if m.Kind != yaml.MappingNode {
 				return faultAt(m, errors.New(`"<<" needs a map, or a list of maps, to merge`))
 			}
+			p.recordOverridden(above, m.Content)
 			own = mergeInto(own, m.Content, seenKeys)
 		}
 	}

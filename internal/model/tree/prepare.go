@@ -20,6 +20,7 @@ type Preparer struct {
 	weight        int // This is the size of the document before its aliases are resolved.
 	hasAliases    bool
 	duplicateKeys map[*yaml.Node][]Repeat
+	kubectlValues map[*yaml.Node]*yaml.Node
 	sizes         map[*yaml.Node]expandedSize
 }
 
@@ -76,12 +77,13 @@ func (p *Preparer) Tree(root *yaml.Node) (*Tree, error) {
 			return nil, err
 		}
 	}
-	return FromNode(root, func(n *yaml.Node) []Repeat {
+	c := converter{kubectlValues: p.kubectlValues, duplicateKeys: func(n *yaml.Node) []Repeat {
 		if n.Alias != nil {
 			n = n.Alias
 		}
 		return p.duplicateKeys[n]
-	}), nil
+	}}
+	return c.convert(root), nil
 }
 
 // TooDeep returns the error for a document that is nested too deeply.
@@ -92,12 +94,7 @@ func TooDeep(limit int) error {
 // inspect corrects the positions and values of the nodes, checks their depth and keys, and adds up
 // their weight. It does not follow aliases.
 func (p *Preparer) inspect(n *yaml.Node, depth int) error {
-	if p.Position != nil {
-		n.Line, n.Column = p.Position(n.Line, n.Column)
-	}
-	if p.Restore != nil {
-		n.Value = p.Restore.Replace(n.Value)
-	}
+	p.locateAndRestore(n)
 	p.weight += weight(n)
 	if depth > p.Depth {
 		return faultAt(n, TooDeep(p.Depth))
@@ -115,6 +112,15 @@ func (p *Preparer) inspect(n *yaml.Node, depth int) error {
 		return p.inspectKeys(n)
 	}
 	return nil
+}
+
+func (p *Preparer) locateAndRestore(n *yaml.Node) {
+	if p.Position != nil {
+		n.Line, n.Column = p.Position(n.Line, n.Column)
+	}
+	if p.Restore != nil {
+		n.Value = p.Restore.Replace(n.Value)
+	}
 }
 
 // weight returns the size of a node without its children. Long text counts for more, since rules

@@ -88,6 +88,7 @@ func (x *extra) forNodeRange(from, to int) *extra {
 	return &extra{
 		decodedTexts: x.decodedTexts, sharedMaps: x.sharedMaps, positions: x.positions, keys: x.keys.forCopy(),
 		tags: entriesInRange(x.tags, from, to), repeats: entriesInRange(x.repeats, from, to),
+		kubectlValues: entriesInRange(x.kubectlValues, from, to),
 	}
 }
 

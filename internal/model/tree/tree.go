@@ -36,6 +36,8 @@ type extra struct {
 	positions []Place
 	// repeats has the duplicate keys of each map, by node index.
 	repeats map[int][]Repeat
+	// kubectlValues has what kubectl reads in place of some nodes, by node index.
+	kubectlValues map[int]*Tree
 	// keys is nil unless a map has too many keys to search one by one.
 	keys *keyIndex
 	// checkpoints is nil unless the text is long.

@@ -110,12 +110,13 @@ func (x *extra) clone() *extra {
 
 // afterRemoval corrects the tables whose keys are node indexes, after size nodes were removed at from.
 func (x *extra) afterRemoval(from, size int) *extra {
-	if x == nil || x.tags == nil && x.repeats == nil {
+	if x == nil || x.tags == nil && x.repeats == nil && x.kubectlValues == nil {
 		return x
 	}
 	out := *x
 	out.tags = renumber(x.tags, from, size)
 	out.repeats = renumber(x.repeats, from, size)
+	out.kubectlValues = renumber(x.kubectlValues, from, size)
 	return &out
 }
 

@@ -6,19 +6,30 @@ import "go.yaml.in/yaml/v3"
 // followed by its descendants. An unresolved alias becomes the text "*name", and a key that is not a
 // scalar becomes empty. duplicateKeys, which may be nil, returns the duplicate keys of a map.
 func FromNode(root *yaml.Node, duplicateKeys func(*yaml.Node) []Repeat) *Tree {
-	c := converter{duplicateKeys: duplicateKeys, t: &Tree{extra: &extra{positions: []Place{}}}}
-	c.add(root)
-	return c.t
+	c := converter{duplicateKeys: duplicateKeys}
+	return c.convert(root)
 }
 
 type converter struct {
 	t             *Tree
 	duplicateKeys func(*yaml.Node) []Repeat
+	// kubectlValues has the nodes that kubectl reads in place of others. With readsAsKubectl, they replace those.
+	kubectlValues  map[*yaml.Node]*yaml.Node
+	readsAsKubectl bool
+}
+
+func (c *converter) convert(root *yaml.Node) *Tree {
+	c.t = &Tree{extra: &extra{positions: []Place{}}}
+	c.add(root)
+	return c.t
 }
 
 // add appends n and its descendants. The tree has no source text, so every position and every scalar's
 // value is stored in a table.
 func (c *converter) add(n *yaml.Node) {
+	for c.readsAsKubectl && c.kubectlValues[n] != nil {
+		n = c.kubectlValues[n]
+	}
 	text, tag := n.Value, n.ShortTag()
 	if n.Kind == yaml.AliasNode {
 		text, tag = "*"+text, "!alias"
@@ -35,6 +46,7 @@ func (c *converter) add(n *yaml.Node) {
 
 	c.recordTag(i, tag)
 	c.recordDuplicateKeys(i, n)
+	c.recordKubectlValue(i, n)
 	c.addChildren(n)
 	c.t.nodes[i].subtreeSize = uint32(len(c.t.nodes) - i)
 }

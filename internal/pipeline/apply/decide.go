@@ -51,14 +51,7 @@ type Options struct {
 }
 
 func (options Options) decide(o *Outcome) {
-	object := func(rendered target.DeliveredObject) *model.Object { return rendered.Object.Object }
-	o.Desired = lists.Map(o.RenderedInHead, object)
-	o.Old = lists.Map(o.RenderedInBase, object)
-	if options.Stored != nil {
-		if stored, ok := options.Stored.Get(o.GroupKind, o.Namespace, o.Name); ok {
-			o.Old = []*model.Object{stored}
-		}
-	}
+	o.Old, o.Desired = options.manifestsAsApplied(o.Entry)
 
 	switch {
 	case len(o.RenderedInHead) == 0:

@@ -110,7 +110,7 @@ func parseRelease(r *render.Recipe, rel *Release, rendered *helm.Output, text fu
 				continue
 			}
 			if len(o.Duplicates) > 0 {
-				o = model.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin)
+				o = model.WithDisputes(model.NewObject(manifest.LastKeyWins(o.Value).Node(), o.Origin), model.Disputes(o))
 			}
 			copied := *o
 			copied.Origin.Template = m.Template

@@ -20,6 +20,7 @@ var templateKey = []string{"metadata", "annotations", "rollout-pin.dev/template"
 
 // postRenderAll runs the post-renderers of a HelmRelease.
 func postRenderAll(r *render.Recipe, objects []*model.Object, renderers []model.Value) ([]*model.Object, error) {
+	objects = lists.Map(objects, manifest.BuiltByKustomize) // helm-controller always adds its labels with kustomize.
 	for _, renderer := range renderers {
 		var err *manifest.Error
 		objects, err = postRender(r, objects, renderer.Find("kustomize"))

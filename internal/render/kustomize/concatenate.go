@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // concatenate joins the files itself if kustomize would do nothing else, since kustomize takes
@@ -24,6 +25,7 @@ func (p *Plan) concatenate() (out Result, ok bool) {
 		}
 		out.add(f)
 	}
+	out.Objects = lists.Map(out.Objects, manifest.BuiltByKustomize)
 	return out, out.hasDistinctNames()
 }
 

@@ -7,6 +7,8 @@ import (
 	"cmp"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 // Scope is what is known about the variables of an object.
@@ -28,6 +30,17 @@ const substituteKey = "kustomize.toolkit.fluxcd.io/substitute"
 // Fill returns the object with values in place of its placeholders. Those without a value
 // stay, except in names and replica counts, where they would only cause errors.
 func (s Scope) Fill(o *model.Object) *model.Object {
+	filled := s.fill(o)
+	if len(model.Disputes(o)) == 0 {
+		return filled
+	}
+	filledForKubectl := s.fill(manifest.AsKubectlReads(o))
+	return model.WithDisputes(filled, lists.Map(model.Disputes(o), func(d model.Dispute) model.Dispute {
+		return model.Dispute{Keys: d.Keys, Kustomize: manifest.ValueAt(filled.Value, d.Keys), Kubectl: manifest.ValueAt(filledForKubectl.Value, d.Keys)}
+	}))
+}
+
+func (s Scope) fill(o *model.Object) *model.Object {
 	hasDuplicateKeys := o.Repeated()
 	if !s.mayHaveVariables(o) || hasDuplicateKeys || Disabled(o) {
 		return o

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
@@ -78,6 +79,9 @@ func (s Items) loadBase(ctx context.Context, r reader, options pipeline.Options)
 	}
 	if r.Policy.IsGated() && isEmpty(base.Snapshot()) {
 		return nil, errors.New("functionConfig: the base contains no objects to compare with: give the manifests as they are before your change")
+	}
+	if base.Plain != nil { // These files were applied through kustomize, as the items will be.
+		base.Plain = model.MapObjects(base.Plain, manifest.BuiltByKustomize)
 	}
 	return base, nil
 }

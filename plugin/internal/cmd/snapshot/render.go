@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/coverage"
@@ -37,7 +38,7 @@ func (o *snapshotOptions) render(ctx context.Context) (*model.Snapshot, error) {
 	// Warn of the inputs that gave no object, which suggests that the command that made them failed.
 	o.WarnOfSkippedInputs(inputs.With(coverage.Blank, coverage.Foreign, coverage.EmptyList, coverage.ErrorMessage))
 
-	rendered := workTree.Snapshot()
+	rendered := model.MapObjects(workTree.Snapshot(), manifest.AsKubectlReads) // What kustomize has built stays as it is.
 	for _, problem := range rendered.Problems() {
 		if !problem.Idle { // An idle file is not applied to any cluster.
 			o.warnOfOmission(problem.File + ": " + problem.Message + "; " + problem.How)

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/provider"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // manifestCollector decides what the approval of one pool covers. It starts at the pool's manifest, and
@@ -25,6 +26,8 @@ type manifestCollector struct {
 	mask func(string) string
 	// manifestAsWritten, if set, returns a desired object without the defaults of its CRD.
 	manifestAsWritten func(model.Reference) Written
+	// readsAsKubectl is set only to compute a supplement; see kubectl_reading.go.
+	readsAsKubectl bool
 
 	excerpts []*excerpt
 }
@@ -75,10 +78,14 @@ func (s *manifestCollector) include(ref model.Reference, pick func(*excerpt)) {
 
 // find returns an object as it will be after the change.
 func (s *manifestCollector) find(ref model.Reference) *model.Object {
-	if o := getObject(s.desired, ref); o != nil {
-		return cmp.Or(s.asWritten(ref).Object, o)
+	o := getObject(s.base, ref)
+	if desired := getObject(s.desired, ref); desired != nil {
+		o = cmp.Or(s.asWritten(ref).Object, desired)
 	}
-	return getObject(s.base, ref)
+	if s.readsAsKubectl {
+		return manifest.AsKubectlReads(o)
+	}
+	return manifest.AsKustomizeReads(o)
 }
 
 func (s *manifestCollector) asWritten(ref model.Reference) Written {

@@ -71,7 +71,7 @@ func (s Subject) manifestMismatch(stored Entry, insideCluster bool) string {
 		switch {
 		case !recorded && !mayBeMissing:
 			return "the approval does not include " + manifest.id()
-		case recorded && !manifest.matches(source, insideCluster):
+		case recorded && !manifest.matchesInEitherReading(stored, source, insideCluster):
 			return manifest.id() + " changed after the approval"
 		}
 	}

@@ -58,7 +58,7 @@ func (m *Matcher) PoolSubject(r rollout.Rollout) Subject {
 		upgrade:   r.Upgrade,
 		scaleDown: r.GatedScaleDown,
 		sizes:     func() []int { return sizesOf(r, manifests.find(definitionOf(r))) },
-		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collect(r) }),
+		excerpts:  sync.OnceValue(func() []*excerpt { return manifests.collectWithKubectlReading(r) }),
 	}
 	if m.OwnerState != nil {
 		s.ownerState = m.OwnerState(r)

@@ -55,5 +55,5 @@ func asWritten(mgmt management.Cluster, desired *model.Object) *render.Object {
 	if o := mgmt.Scope.Outcome(ref); o != nil && len(o.RenderedInHead) > 0 {
 		return o.RenderedInHead[0].Object
 	}
-	return &render.Object{Object: cmp.Or(management.Find(ref, mgmt.Written), desired)}
+	return &render.Object{Object: manifest.AsKustomizeReads(cmp.Or(management.Find(ref, mgmt.Written), desired))}
 }

@@ -221,7 +221,9 @@ func (p parser) decode(c chunk, file string, restore *strings.Replacer) (out []D
 		if isEmptyDocument(&doc) {
 			continue
 		}
-		v, err := p.toTree(doc.Content[0], file, tree.Preparer{Position: lines.position, Restore: restore})
+		prep := tree.Preparer{Position: lines.position, Restore: restore}
+		noteFinalNewline(&prep, doc.Content[0], c.data)
+		v, err := p.toTree(doc.Content[0], file, prep)
 		if err != nil {
 			return nil, err
 		}
