@@ -20,11 +20,18 @@ type (
 	props      = apiextensionsv1.JSONSchemaProps
 )
 
-func moduleFiles(t *testing.T, module, pattern string) []*definition {
+const clusterAPI = "sigs.k8s.io/cluster-api"
+
+func moduleDir(t *testing.T, module string) string {
 	t.Helper()
 	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", module).Output()
 	require.NoError(t, err)
-	names, err := filepath.Glob(filepath.Join(strings.TrimSpace(string(dir)), pattern))
+	return strings.TrimSpace(string(dir))
+}
+
+func moduleFiles(t *testing.T, module, pattern string) []*definition {
+	t.Helper()
+	names, err := filepath.Glob(filepath.Join(moduleDir(t, module), pattern))
 	require.NoError(t, err)
 	require.NotEmpty(t, names, pattern)
 	var out []*definition
@@ -38,14 +45,10 @@ func moduleFiles(t *testing.T, module, pattern string) []*definition {
 	return out
 }
 
-// upstreamCRDs are those of the kinds that people write.
+// upstreamCRDs are those of the kinds that describe machines.
 func upstreamCRDs(t *testing.T) []*definition {
 	t.Helper()
-	const clusterAPI = "sigs.k8s.io/cluster-api"
 	out := slices.Concat(moduleFiles(t, clusterAPI, "core/config/crd/bases/cluster.*"), moduleFiles(t, clusterAPI, "*/kubeadm/config/crd/bases/*"))
-	out = slices.DeleteFunc(out, func(d *definition) bool {
-		return slices.Contains([]string{"Machine", "MachineSet", "MachineDrainRule"}, d.Spec.Names.Kind)
-	})
 	for _, plural := range []string{"hostedclusters", "nodepools"} {
 		// The module has a variant for each feature gate, and the scale subresource apart.
 		variants := moduleFiles(t, "github.com/openshift/hypershift/api", "hypershift/v1beta1/zz_generated.featuregated-crd-manifests/"+plural+".*/*")

@@ -101,7 +101,7 @@ func editable(path string, value any, s props) []field {
 	switch value := value.(type) {
 	case map[string]any:
 		for _, key := range slices.Sorted(maps.Keys(s.Properties)) {
-			if key != "selector" { // a webhook fills it in, and this server runs none
+			if key != "selector" && key != "rollout" { // a webhook fills them in, and this server runs none
 				out = append(out, field{value, key, path + "." + key, s.Properties[key]})
 				out = append(out, editable(path+"."+key, value[key], s.Properties[key])...)
 			}

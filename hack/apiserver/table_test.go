@@ -1,6 +1,7 @@
 package apiserver
 
 import (
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -13,8 +14,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/utils/ptr"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/crd"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
 var update = flag.Bool("update", false, "rewrite the built-in table")
@@ -32,6 +37,12 @@ func TestTable(t *testing.T) {
 					s.Minimum = new(0.0)
 				}
 				kept := constraint(d.Spec.Names.Kind, path, s, required)
+				if v.Name == "v1beta2" {
+					kept = withSizeLimits(kept, s)
+				}
+				if crd.HasMutatingWebhook(model.GroupKind{Group: d.Spec.Group, Kind: d.Spec.Names.Kind}) {
+					kept.ZeroFilled = lists.Filter(kept.Required, func(name string) bool { return isZeroFilled(v.Name, s.Properties[name]) })
+				}
 				for _, rule := range kept.Rules {
 					_, err := rule.Compile()
 					require.NoError(t, err, path)
@@ -88,11 +99,14 @@ func constraint(kind, path string, s props, required bool) crd.Constraint {
 			c.Rules = append(c.Rules, crd.Rule{Rule: r.Rule, Message: r.Message})
 		}
 	}
+	c.Required = lists.Filter(s.Required, func(name string) bool { return s.Properties[name].Default == nil })
 	if kind == "HostedCluster" {
+		c.Type = s.Type
 		return c
 	}
 	if kind == "NodePool" {
 		c.Type, c.Permanent = s.Type, required && s.Default == nil && !strings.Contains(path, "[]")
+		c.NotEmpty = excludesEmptyString(s)
 	}
 	for _, value := range s.Enum {
 		if text, err := strconv.Unquote(string(value.Raw)); err == nil {
@@ -109,4 +123,32 @@ func constraint(kind, path string, s props, required bool) crd.Constraint {
 		c.Maximum = new(int(*s.Maximum))
 	}
 	return c
+}
+
+// withSizeLimits adds the limits on lengths, lists and empty values. Only v1beta2 has had them from its first
+// release. Cluster API's v1beta1 and HyperShift gained theirs later, and older releases accept more.
+func withSizeLimits(c crd.Constraint, s props) crd.Constraint {
+	c.NotEmpty = ptr.Deref(cmp.Or(s.MinLength, s.MinItems, s.MinProperties), 0) > 0 || excludesEmptyString(s)
+	c.MaxLength, c.MaxItems = int(ptr.Deref(s.MaxLength, 0)), int(ptr.Deref(s.MaxItems, 0))
+	c.Unique, c.Keys = ptr.Deref(s.XListType, "atomic") != "atomic", s.XListMapKeys
+	return c
+}
+
+// isZeroFilled reports whether a required field has a valid zero value that its Go type encodes. In v1beta2,
+// only the strings in types of Kubernetes itself do, such as the effect of a taint.
+func isZeroFilled(version string, s props) bool {
+	if s.Type == "string" {
+		return s.MinLength == nil && s.Format == "" && !excludesEmptyString(s)
+	}
+	hasValidZero := s.Type != "array" && s.MinProperties == nil && ptr.Deref(s.Minimum, 0) <= 0 &&
+		!slices.ContainsFunc(s.Required, func(name string) bool { return !isZeroFilled(version, s.Properties[name]) })
+	return version == "v1beta1" && hasValidZero
+}
+
+// excludesEmptyString reports whether the enum or the pattern of a field refuses "".
+func excludesEmptyString(s props) bool {
+	if len(s.Enum) > 0 {
+		return !slices.ContainsFunc(s.Enum, func(value apiextensionsv1.JSON) bool { return string(value.Raw) == `""` })
+	}
+	return !regexp.MustCompile(s.Pattern).MatchString("")
 }

@@ -37,4 +37,4 @@ const bootstrapEmptyExample = poolExample + `spec:
       clusterName: prod
       bootstrap:
         dataSecretName: ""
-`
+` + referenceExample

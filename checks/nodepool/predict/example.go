@@ -14,6 +14,8 @@ metadata:
   name: workers
 spec:
   clusterName: demo
+  platform:
+    type: None
   release:
     image: quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64
   management:

@@ -61,6 +61,7 @@ var (
 	decodeMachineSet           = newDecoder(conversion.ConvertMachineSetV1Beta1ToHub)
 	decodeMachine              = newDecoder(conversion.ConvertMachineV1Beta1ToHub)
 	decodeHealthCheck          = newDecoder(conversion.ConvertMachineHealthCheckV1Beta1ToHub)
+	decodeDrainRule            = newDecoder(conversion.ConvertMachineDrainRuleV1Beta1ToHub)
 	decodeControlPlane         = newDecoder(controlplaneconversion.ConvertKubeadmControlPlaneV1Beta1ToHub)
 	decodeControlPlaneTemplate = newDecoder(controlplaneconversion.ConvertKubeadmControlPlaneTemplateV1Beta1ToHub)
 	decodeKubeadmConfig        = newDecoder(bootstrapconversion.ConvertKubeadmConfigV1Beta1ToHub)

@@ -20,6 +20,7 @@ func Hooks() map[string]Hook {
 		"Machine":                     newHook(decodeMachine, &admission.Machine{}),
 		"MachineSet":                  newHook(decodeMachineSet, &admission.MachineSet{}),
 		"MachineHealthCheck":          newHook(decodeHealthCheck, &admission.MachineHealthCheck{}),
+		"MachineDrainRule":            newHook(decodeDrainRule, &admission.MachineDrainRule{}),
 		"KubeadmConfig":               newHook(decodeKubeadmConfig, &bootstrapadmission.KubeadmConfig{}),
 		"KubeadmConfigTemplate":       newHook(decodeConfigTemplate, &bootstrapadmission.KubeadmConfigTemplate{}),
 		"KubeadmControlPlaneTemplate": newHook(decodeControlPlaneTemplate, &controlplaneadmission.KubeadmControlPlaneTemplate{}),

@@ -120,7 +120,7 @@ func (d *definition) check(o, old *model.Object) []Violation {
 		req.ratcheting = common.NewCorrelatedObject(req.object, req.oldObject, &celmodel.Structural{Structural: d.schema})
 	}
 
-	errs := slices.DeleteFunc(d.schemaErrors(req), func(e *field.Error) bool { return isFilledByWebhook(o, e) })
+	errs := d.schemaErrors(req)
 
 	// The API server skips CEL after a schema error. But our caller discards some schema errors, such as
 	// those about an unset ${VARIABLE}, so the rules run anyway. Those that cannot be evaluated on such an
@@ -177,11 +177,6 @@ func (d *definition) celErrors(req request) field.ErrorList {
 
 func failedToEvaluate(e *field.Error) bool {
 	return strings.Contains(e.Detail, "evaluating rule") || strings.Contains(e.Detail, "no such overload")
-}
-
-// isFilledByWebhook reports whether e is about a required field that a mutating webhook would have set.
-func isFilledByWebhook(o *model.Object, e *field.Error) bool {
-	return e.Type == field.ErrorTypeRequired && e.Field == "spec.selector" && (o.Kind == "MachineDeployment" || o.Kind == "MachineSet")
 }
 
 // message returns the text of an error without the rejected value, which may be secret.

@@ -1,6 +1,7 @@
 package crd
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
@@ -57,6 +58,13 @@ func referenceViolations(o *model.Object) []Violation {
 		out = append(out, Violation{field, message})
 	}
 	return out
+}
+
+// isAboutUnconvertedReference reports whether referenceViolations already explains a fault of the field.
+func isAboutUnconvertedReference(o *model.Object, path string) bool {
+	return slices.ContainsFunc(unconvertedReferences(o), func(ref string) bool {
+		return path == ref+".apiGroup" || ref == v1beta1ControlPlaneRef && isAtOrBelow(v1beta2ControlPlaneRef, path)
+	})
 }
 
 // WithCurrentReferences converts the v1beta1 references in a v1beta2 object to the form that a cluster

@@ -19,8 +19,8 @@ type Rule struct {
 	Message string `json:"message"`
 }
 
-// These cache the programs by their rule, and the tables by API version and kind.
-var programs, sharedTables sync.Map
+// programs caches the compiled rules by their text.
+var programs sync.Map
 
 var ruleEnvironment = sync.OnceValues(func() (*cel.Env, error) { return cel.NewEnv(cel.Variable("self", cel.DynType)) })
 
@@ -65,12 +65,7 @@ func (f *tableField) brokenRules(path string, value any) []Violation {
 func BrokenRules(object map[string]any) []Violation {
 	apiVersion, _ := object["apiVersion"].(string)
 	kind, _ := object["kind"].(string)
-	key := [2]string{apiVersion, kind}
-	root, ok := sharedTables.Load(key)
-	if !ok {
-		root, _ = sharedTables.LoadOrStore(key, parseTables(apiVersion, kind))
-	}
-	return root.(*tableField).children["spec"].brokenRulesBelow("spec", object["spec"])
+	return sharedTable(apiVersion, kind).children["spec"].brokenRulesBelow("spec", object["spec"])
 }
 
 func (f *tableField) brokenRulesBelow(path string, value any) []Violation {

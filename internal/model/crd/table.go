@@ -4,16 +4,12 @@ import (
 	_ "embed" // for the tables
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
-	"unicode/utf8"
 
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apimachinery/pkg/util/json"
 
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/poolspec"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/embedded"
 )
 
@@ -45,12 +41,23 @@ type Constraint struct {
 	// Immutable fields cannot change while they are set.
 	Immutable bool `json:"immutable,omitempty"`
 	// Permanent fields cannot be removed, except together with their parent.
-	Permanent bool     `json:"permanent,omitempty"`
+	Permanent bool `json:"permanent,omitempty"`
+	// Required lists the fields that a mapping must have.
+	Required []string `json:"required,omitempty"`
+	// ZeroFilled lists those of them that are valid with the zero value that a mutating webhook adds.
+	ZeroFilled []string `json:"zeroFilled,omitempty"`
+	// NotEmpty forbids "", [] and {}.
+	NotEmpty  bool     `json:"notEmpty,omitempty"`
 	Enum      []string `json:"enum,omitempty"`
 	Pattern   string   `json:"pattern,omitempty"`
 	MaxLength int      `json:"maxLength,omitempty"`
+	MaxItems  int      `json:"maxItems,omitempty"`
 	Minimum   *int     `json:"minimum,omitempty"`
 	Maximum   *int     `json:"maximum,omitempty"`
+	// Unique lists cannot have two items with the same values in the fields Keys, or two equal items if
+	// there are no keys.
+	Unique bool     `json:"unique,omitempty"`
+	Keys   []string `json:"keys,omitempty"`
 	// Rules are the validation rules that the fields above cannot express.
 	Rules []Rule `json:"rules,omitempty"`
 }
@@ -108,6 +115,29 @@ func parseTables(apiVersion, kind string) *tableField {
 	return root
 }
 
+// sharedTables caches the results of sharedTable, by API version and kind.
+var sharedTables sync.Map
+
+// sharedTable is parseTables for callers that only read the result.
+func sharedTable(apiVersion, kind string) *tableField {
+	key := [2]string{apiVersion, kind}
+	root, ok := sharedTables.Load(key)
+	if !ok {
+		root, _ = sharedTables.LoadOrStore(key, parseTables(apiVersion, kind))
+	}
+	return root.(*tableField)
+}
+
+// find returns the constraints at a path of an object, such as spec.files[2].contentFrom.
+func (f *tableField) find(path string) Constraint {
+	for step := range strings.SplitSeq(listIndex.ReplaceAllString(path, "."+eachItem), ".") {
+		if f = f.children[step]; f == nil {
+			return Constraint{}
+		}
+	}
+	return f.Constraint
+}
+
 func (f *tableField) findOrAdd(path string) *tableField {
 	for step := range strings.SplitSeq(strings.ReplaceAll(path, eachItem, "."+eachItem), ".") {
 		if f.children == nil {
@@ -136,115 +166,4 @@ func (f *tableField) structural() *structural.Structural {
 		}
 	}
 	return s
-}
-
-// checkObject returns the violations of an update, or of a creation if old is nil. It includes the rules
-// that involve several fields, which the tables cannot express.
-func (f *tableField) checkObject(o, old *model.Object) []Violation {
-	var before model.Value
-	if old != nil {
-		before = old.Value
-	}
-	violations := append(crossFieldViolations(o, before), referenceViolations(o)...)
-	return f.check(violations, o.Value, before)
-}
-
-// check appends the violations of v and its children. old is the value before the change.
-func (f *tableField) check(out []Violation, v, old model.Value) []Violation {
-	if f == nil || !v.Exists() {
-		return out
-	}
-	if problem := f.ownViolation(v, old); problem != "" {
-		return append(out, Violation{v.Path(), problem})
-	}
-	if len(f.Rules) > 0 {
-		plain, _ := poolspec.Decode(v) // Other rules report what JSON cannot hold.
-		out = append(out, f.brokenRules(v.Path(), plain)...)
-	}
-	for key, field := range v.Fields() {
-		child := f.children[key]
-		if child == nil {
-			child = f.children[eachKey]
-		}
-		out = child.check(out, field, old.Find(key))
-	}
-	for key, oldField := range old.Fields() {
-		if child := f.children[key]; child != nil && child.Permanent && oldField.Exists() && !v.Find(key).Exists() {
-			out = append(out, Violation{v.Get(key).Path(), "cannot be removed"})
-		}
-	}
-	for _, item := range v.Items() {
-		out = f.children[eachItem].check(out, item, model.Value{})
-	}
-	return out
-}
-
-// ownViolation returns the message for the first constraint that v itself violates, or "".
-func (f *tableField) ownViolation(v, old model.Value) string {
-	text := v.Text()
-	n, integer := v.Int()
-	switch {
-	case f.Type != "" && typeOf(v) != f.Type:
-		return wrongType(f.Type, v)
-	case f.Immutable && hasValue(old) && !Equal(v, old):
-		return "is immutable"
-	case integer && f.Minimum != nil && n < *f.Minimum:
-		return fmt.Sprintf("must be at least %d", *f.Minimum)
-	case integer && f.Maximum != nil && n > *f.Maximum:
-		return fmt.Sprintf("must be at most %d", *f.Maximum)
-	case text == "" || v.Tag() != "!!str":
-		// The remaining constraints are for strings. A webhook may fill in an empty one.
-	case len(f.Enum) > 0 && !slices.Contains(f.Enum, text):
-		return "must be one of " + strings.TrimPrefix(strings.Join(f.Enum, ", "), ", ") // The first value may be "".
-	case f.MaxLength > 0 && utf8.RuneCountInString(text) > f.MaxLength:
-		return fmt.Sprintf("must be at most %d characters long", f.MaxLength)
-	case f.Pattern != "" && !f.matches(text):
-		return "must match " + f.Pattern
-	}
-	return ""
-}
-
-// hasValue is false for an absent field, null and the empty string.
-func hasValue(v model.Value) bool { return v.Exists() && (!v.IsScalar() || v.Text() != "") }
-
-func (f *tableField) matches(text string) bool {
-	if f.pattern == nil {
-		f.pattern = regexp.MustCompile(f.Pattern)
-		f.matched = map[string]bool{}
-	}
-	if !f.matched[text] {
-		f.matched[text] = f.pattern.MatchString(text)
-	}
-	return f.matched[text]
-}
-
-// typeOf returns the OpenAPI type of a value after kubectl has converted it to JSON.
-func typeOf(v model.Value) string {
-	switch {
-	case v.IsMap():
-		return "object"
-	case v.IsList():
-		return "array"
-	}
-	switch plain, _ := poolspec.Decode(v); plain := plain.(type) {
-	case string:
-		return "string"
-	case bool:
-		return "boolean"
-	case int64:
-		return "integer"
-	case float64:
-		if plain == float64(int64(plain)) {
-			return "integer"
-		}
-	}
-	return "number"
-}
-
-func wrongType(want string, v model.Value) string {
-	message := "must be of type " + want + ", not " + typeOf(v)
-	if want == "string" && v.IsScalar() {
-		message += "; quote the value"
-	}
-	return message
 }

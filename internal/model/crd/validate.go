@@ -32,7 +32,15 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 	case !Equal(old.Find("spec"), o.Find("spec")):
 		found = append(found, s.introducedViolations(o, old)...)
 	}
-	found = slices.DeleteFunc(found, func(v Violation) bool { return HasUnknownValue(o, v.Field) || HasUnknownValue(old, v.Field) })
+	if len(found) == 0 {
+		return nil
+	}
+
+	omitted := s.omissionsOfPatch(o, old)
+	found = slices.DeleteFunc(found, func(v Violation) bool {
+		isUnknown := HasUnknownValue(o, v.Field) || HasUnknownValue(old, v.Field)
+		return isUnknown || mayBeRepairedByWebhook(o, old, v.Field) || slices.Contains(omitted, v)
+	})
 	slices.SortFunc(found, func(a, b Violation) int {
 		return cmp.Or(cmp.Compare(a.Field, b.Field), cmp.Compare(a.Message, b.Message))
 	})
@@ -41,13 +49,30 @@ func (s *Schema) Validate(o, old *model.Object) []Violation {
 
 // violationsAcrossAPIVersions validates a manifest that moves to another API version. The API server
 // accepts an invalid value that does not change, but fields move between versions, and only a conversion
-// webhook could match them. So a value counts as unchanged if the old spec has it in any field.
+// webhook could match them. So a value counts as unchanged if the old spec has it in any field. Likewise, a
+// field is not missing if the mapping that lacks it has only moved.
 func (s *Schema) violationsAcrossAPIVersions(o, old *model.Object) []Violation {
 	return lists.Filter(s.validate(o, nil), func(v Violation) bool {
+		if dot := strings.LastIndexByte(v.Field, '.'); dot >= 0 && !o.Follow(v.Field).Exists() {
+			return !hasMoved(o.Follow(v.Field[:dot]), old.Find("spec"))
+		}
 		text := o.Follow(v.Field).Text()
 		isUnchanged := text != "" && anyScalar(old.Find("spec"), func(stored string) bool { return stored == text })
 		return !isUnchanged
 	})
+}
+
+// hasMoved reports whether an equal mapping lies at or below old, at another path.
+func hasMoved(mapping, old model.Value) bool {
+	if old.IsMap() && old.Path() != mapping.Path() && Equal(old, mapping) {
+		return true
+	}
+	for _, field := range old.Fields() {
+		if hasMoved(mapping, field) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(old.Items(), func(item model.Value) bool { return hasMoved(mapping, item) })
 }
 
 // introducedViolations validates an update. If the old object has a violation too, then the cluster

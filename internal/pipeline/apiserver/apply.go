@@ -136,12 +136,12 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 		old = nil
 	}
 	violations := schema.Validate(o, old)
-	if len(violations) > 0 && mergeable(o, old) && !ownership.Of(old, nil).Certain {
-		// Neither managedFields nor a last-applied annotation shows whether the fields that the manifest omits
-		// stay or go. Refuse only what fails either way.
-		withAllStoredFields := merge(manifest, old, ownership.None())
-		violationsIfKept := schema.Validate(schema.Default(withAllStoredFields), old)
-		violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
+	if len(violations) > 0 && old != nil {
+		// Refuse only what fails whether the fields that the manifest omits stay or go.
+		if fuller, mayKeep := withFieldsThatMayStay(manifest, findSameObject(c.Base, manifest), old); mayKeep {
+			violationsIfKept := schema.Validate(schema.Default(fuller), old)
+			violations = lists.Filter(violations, func(v crd.Violation) bool { return slices.Contains(violationsIfKept, v) })
+		}
 	}
 	out.reject(o, violations)
 	isAboutSpec := func(v crd.Violation) bool { return strings.HasPrefix(v.Field, "spec") }
@@ -151,6 +151,20 @@ func (out *Outcome) validateManifest(c Change, manifest *model.Object, schema *c
 
 	serverSide := c.UsesServerSideApply != nil && c.UsesServerSideApply(manifest)
 	out.reportUnknownFields(o, old, schema, serverSide)
+}
+
+// withFieldsThatMayStay adds to a manifest the omitted fields that the cluster may keep, although the base does not
+// prove it. base is the old object as it was read, and stored is the same with its defaults.
+func withFieldsThatMayStay(manifest, base, stored *model.Object) (_ *model.Object, mayKeep bool) {
+	if mergeable(manifest, stored) {
+		// Without managedFields or a last-applied annotation, any stored field may stay.
+		return merge(manifest, stored, ownership.None()), !ownership.Of(stored, nil).Certain
+	}
+	if !stored.Rendered() || stored.APIVersion != manifest.APIVersion {
+		return nil, false
+	}
+	fuller := withEarlierDefaults(manifest, base, stored)
+	return fuller, fuller != manifest
 }
 
 // editsProviderObject reports whether a manifest adds an object that only a CRD describes, or changes its spec.

@@ -16,10 +16,22 @@ import (
 // earlier apply set, are removed, and those inside a list that is replaced as a whole.
 func merge(manifest, stored *model.Object, owned ownership.Fields) *model.Object {
 	manifest = withRetainedHolds(manifest, stored, owned)
+	return withRetainedFields(manifest, stored, owned, func(path string) bool { return !isFilledInByClusterAPI(manifest, path) })
+}
+
+// withEarlierDefaults adds to a manifest the defaults that the API server stored with the old manifest, since no
+// apply removes those. stored is the old manifest with its defaults. If the old NodePool has no
+// management.replace, for example, the new one may set a field in it and still omit the defaulted strategy.
+func withEarlierDefaults(manifest, oldManifest, stored *model.Object) *model.Object {
+	return withRetainedFields(manifest, stored, ownership.None(), func(path string) bool { return !oldManifest.Follow(path).Exists() })
+}
+
+// withRetainedFields copies the selected fields of the stored spec that the manifest omits and does not own.
+func withRetainedFields(manifest, stored *model.Object, owned ownership.Fields, selects func(path string) bool) *model.Object {
 	retained := map[string]bool{}
 	omittedAndUnowned := owned.Get("spec").Unowned(stored.Find("spec"), manifest.Find("spec"))
 	for _, f := range omittedAndUnowned {
-		if !f.InAtomicList && !isFilledInByClusterAPI(manifest, f.Path()) {
+		if !f.InAtomicList && selects(f.Path()) {
 			retained[f.Path()] = true
 		}
 	}

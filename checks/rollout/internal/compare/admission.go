@@ -96,8 +96,10 @@ func canRunWebhooks(old, changed *model.Object) bool {
 	return !incomparable && !targetsOlderClusterAPI(old, changed)
 }
 
-// isUnchanged reports whether old exists, and has the same spec, labels and annotations as changed.
-func isUnchanged(old, changed *model.Object) bool { return old != nil && Same(old, changed) }
+// isUnchanged reports whether old exists, and has the same API version, spec, labels and annotations as changed.
+func isUnchanged(old, changed *model.Object) bool {
+	return old != nil && old.APIVersion == changed.APIVersion && Same(old, changed)
+}
 
 // shouldCheck reports whether the user selected an object, and it has no duplicate YAML keys.
 func (m *assessment) shouldCheck(o *model.Object) bool { return len(o.Duplicates) == 0 && m.Selects(o) }

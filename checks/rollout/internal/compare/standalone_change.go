@@ -29,7 +29,7 @@ func (change *standaloneChange) admit() ([]engine.Refusal, error) {
 		if old, err = objectData(change.old); err != nil {
 			return nil, err
 		}
-		if Same(change.old, change.new) && change.old.Ref().APIVersion == change.new.Ref().APIVersion {
+		if isUnchanged(change.old, change.new) {
 			return nil, nil
 		}
 	}
@@ -115,10 +115,6 @@ func (change *standaloneChange) jointCauses(old engine.Object, list []edit) ([]C
 
 func (change *standaloneChange) cause(e edit) Cause {
 	return editedObject{old: change.old, new: change.new}.cause(e)
-}
-
-func (change *standaloneChange) isUnchanged() bool {
-	return change.old.APIVersion == change.new.APIVersion && Same(change.old, change.new)
 }
 
 // orphansMachines reports whether a MachineDeployment's new selector no longer matches its Machines.

@@ -36,7 +36,7 @@ func (p *pool) compareWithController(change *standaloneChange) outcome {
 	reasons, causes, err := change.reasonsAndCauses()
 	result := unchanged()
 	switch {
-	case err != nil && change.isUnchanged(): // unreadable, but not edited
+	case err != nil && isUnchanged(change.old, change.new): // unreadable, but not edited
 	case err != nil:
 		result = unknown(model.NotEvaluated{
 			ID:      "rollout-base",

@@ -8,3 +8,5 @@ spec:
     image: quay.io/openshift-release-dev/ocp-release:4.19.2-x86_64
   management:
     upgradeType: Replace
+  platform:
+    type: None

@@ -8,3 +8,5 @@ spec:
     image: quay.io/openshift-release-dev/ocp-release:4.18.10-x86_64
   management:
     upgradeType: Replace
+  platform:
+    type: None

@@ -13,5 +13,5 @@ items:
     clusterName: shop
     replicas: 4
     management: {upgradeType: Replace}
-    platform: {type: AWS, aws: {instanceType: m5.large}}
+    platform: {type: AWS, aws: {instanceType: m5.large, subnet: {id: subnet-1}}}
     release: {image: "quay.io/openshift-release-dev/ocp-release:4.18.5-x86_64"}

@@ -1,0 +1,3 @@
+package apiserver
+
+func knownMiss(mode schemaSource, tr trial) (string, bool) { return "unknown", false }

@@ -1,0 +1,72 @@
+package crd
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
+)
+
+// The API server calls Cluster API's mutating webhooks before it validates an object against its CRD. So a
+// manifest may break the schema in a field that a webhook repairs. TestAdmissionSweep in hack/apiserver
+// compares this file with the running webhooks.
+
+// webhookDefaults is what the mutating webhook of a kind does to the fields that the CRD restricts.
+type webhookDefaults struct {
+	// filled fields may be absent or empty.
+	filled []string
+	// overwritten fields may have any value.
+	overwritten []string
+}
+
+// mutatingWebhooks has the paths of both API versions, by kind.
+var mutatingWebhooks = map[string]webhookDefaults{
+	"Cluster": {},
+	"KubeadmControlPlane": {
+		filled:      []string{"spec.rollout", "spec.rollout.strategy", "spec.rollout.strategy.rollingUpdate"},
+		overwritten: []string{"spec.rollout.strategy.type", "spec.rolloutStrategy.type"},
+	},
+	"Machine": {filled: []string{"spec.deletion"}},
+	"MachineDeployment": {filled: []string{
+		"spec.selector", "spec.template.metadata", "spec.strategy.type",
+		"spec.rollout", "spec.rollout.strategy", "spec.rollout.strategy.type", "spec.rollout.strategy.rollingUpdate",
+	}},
+	"MachineHealthCheck": {filled: []string{"spec.checks"}},
+	"MachinePool":        {filled: []string{"spec.template.spec.deletion"}},
+	"MachineSet":         {filled: []string{"spec.selector", "spec.template.metadata"}},
+}
+
+// HasMutatingWebhook reports whether Cluster API sets defaults in the objects of a kind.
+func HasMutatingWebhook(gk model.GroupKind) bool {
+	_, found := mutatingWebhooks[gk.Kind]
+	return found && strings.HasSuffix(gk.Group, wellknown.ClusterAPIGroup)
+}
+
+// mayBeRepairedByWebhook reports whether a mutating webhook can make the field valid. old is nil for a creation.
+func mayBeRepairedByWebhook(o, old *model.Object, path string) bool {
+	if !HasMutatingWebhook(o.GroupKind()) {
+		return false
+	}
+	hook := mutatingWebhooks[o.Kind]
+	if slices.Contains(hook.overwritten, path) || slices.Contains(hook.filled, path) && isEmpty(o.Follow(path)) {
+		return true
+	}
+	// A stored object has its defaults already, so the webhook leaves an update as it is.
+	return old == nil && isRepairedByEncoding(o, path)
+}
+
+// isRepairedByEncoding reports whether a field becomes valid when a webhook encodes the object from its Go type,
+// as it does once it has set any default. That adds the zero value of a missing field without omitempty. For
+// v1beta1, the conversion to v1beta2 and back also drops optional fields that are empty.
+func isRepairedByEncoding(o *model.Object, path string) bool {
+	dot := strings.LastIndexByte(path, '.')
+	if dot < 0 || strings.HasSuffix(path, "]") {
+		return false
+	}
+	parent, name := sharedTable(o.APIVersion, o.Kind).find(path[:dot]), path[dot+1:]
+	if !o.Follow(path).Exists() {
+		return slices.Contains(parent.ZeroFilled, name)
+	}
+	return o.Version() == "v1beta1" && isEmpty(o.Follow(path)) && !slices.Contains(parent.Required, name)
+}
