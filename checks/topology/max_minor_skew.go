@@ -23,7 +23,7 @@ var maxMinorSkew = Rule{Meta: model.Meta{
 	if !c.isHeldBehind(p) || version.Skew(c.To(), heldVersion) <= *c.MaxMinorSkew {
 		return
 	}
-	f := c.heldPoolFinding(p, "%s would be at %s, %s behind the control plane at %s, but --max-minor-skew allows only %d",
+	f := c.heldPoolFinding(p, "%s would be at %s, %s behind the control plane at %s, but the limit is %d (maxMinorSkew or --max-minor-skew)",
 		p, c.heldVersionText(p), plural.Count(version.Skew(c.To(), heldVersion), "minor version"), c.To(), *c.MaxMinorSkew)
 	out.Report(withAdvice(f, "%s", c.maxMinorSkewAdvice(p)))
 })}

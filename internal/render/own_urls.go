@@ -105,9 +105,16 @@ func (g *Graph) findCertainOwnURLs(named []namedPath) []string {
 
 // isDeclaredOwn reports whether a git remote has a normalized URL, or --source gives this clone as its copy.
 func (g *Graph) isDeclaredOwn(url string) bool {
-	isGivenAsCopy := g.Remote != nil && g.GitDir != "" && g.Remote.Local[url] == g.GitDir
-	return isGivenAsCopy || slices.Contains(g.RemoteURLs, url)
+	return g.isGivenAsOwn(url) || slices.Contains(g.RemoteURLs, url)
 }
+
+func (g *Graph) isGivenAsOwn(url string) bool {
+	return g.Remote != nil && g.GitDir != "" && g.Remote.Local[url] == g.GitDir
+}
+
+// IsGivenAsOwn reports whether --source URL=. declares the URL of one of a unit's revisions to be this repository.
+// Revision has no field for that, because the digests of approvals hash all its fields.
+func IsGivenAsOwn(u *Unit, r Revision) bool { return u.node != nil && u.node.Graph.isGivenAsOwn(r.URL) }
 
 // isForeign reports whether a normalized git URL is known to be that of another repository.
 func (g *Graph) isForeign(url string) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wellknown"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
 )
 
 // How a change can be made smaller depends on what was edited:
@@ -21,7 +22,17 @@ import (
 
 const maxNamedPools = 5
 
-const wavesAdvice = "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (docs/waves.md)"
+// limitNames has both ways to set the limit, because the rules do not know which of them the user chose.
+const limitNames = "(maxMachines or --max-machines)"
+
+func raiseAdvice(machines int) string {
+	return fmt.Sprintf("raise the limit to %d (with --max-machines, or with the setting maxMachines in a pull request of its own)", machines)
+}
+
+func wavesAdvice() string {
+	return "roll the Clusters in waves: copy the ClusterClass, edit the copy, and move a few Clusters at a time to the copy (" +
+		project.FileURL("docs/waves.md") + ")"
+}
 
 // limitAdvice says how to bring a change within --max-machines. For a deletion it first says how to avoid the
 // loss, because an edit such as kustomize's namePrefix deletes objects by accident.
@@ -50,13 +61,13 @@ func (in *Input) sizeAdvice() string {
 	}
 
 	largest := slices.MaxFunc(pools, func(a, b rollout.Rollout) int { return machinesAtMost(a) - machinesAtMost(b) })
-	raise := fmt.Sprintf("raise --max-machines to %d", worstCase.machines)
+	raise := raiseAdvice(worstCase.machines)
 	if clusters := groupByCluster(pools); len(clusters) > 1 && in.editsClass() {
 		// A Cluster moves to the copy with all its pools.
 		if smallestWave := slices.Max(lists.Map(clusters, totalAtMost)); smallestWave > limit {
-			return fmt.Sprintf("raise --max-machines to %d, which one Cluster needs, and %s", smallestWave, wavesAdvice)
+			return raiseAdvice(smallestWave) + ", which one Cluster needs, and " + wavesAdvice()
 		}
-		return wavesAdvice + "; or " + raise
+		return wavesAdvice() + "; or " + raise
 	}
 	// The verdict of a deleted Cluster stands for all pools of its topology, which can go one by one.
 	if machinesAtMost(largest) > limit && (!largest.IsCluster() || limit == 0) {
@@ -87,7 +98,7 @@ func (in *Input) splitAdvice(pools []rollout.Rollout) string {
 	case fits:
 		entries := lists.Map(later, func(r rollout.Rollout) string { return r.Pool })
 		return "annotate " + strings.Join(entries, ", ") + " in spec.topology.workers with " + wellknown.DeferUpgradeAnnotation +
-			", and remove the annotation from one pool in each later change"
+			", and remove the annotation from one pool in each later change (while a pool is a minor version behind, Cluster API may be unable to scale it up or remediate it)"
 	case slices.ContainsFunc(pools, followsClusterVariable):
 		return "split the change: keep the old value for some pools with variables.overrides in spec.topology.workers, and remove one override in each later change"
 	}

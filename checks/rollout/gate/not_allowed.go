@@ -24,14 +24,14 @@ var notAllowed = Rule{Meta: model.Meta{
 			continue
 		}
 
-		detail := outcomeSuffix(r) + ", which --no-rollout forbids"
+		detail := outcomeSuffix(r) + ", which the gate forbids (noRollout or --no-rollout)"
 		if in.RequireApproval {
 			detail = outcomeSuffix(r) + " without a valid approval"
 		}
 		detail += causeSentence(r)
 
 		text := refusalText{statement: poolName(r), cause: detail, withoutCause: " needs an approval"}
-		f := in.refusalFinding(r, text, model.Remedy{Text: "revert the change"})
+		f := in.refusalFinding(r, text, model.Remedy{Kind: model.RemedyKind(99), Text: "revert the change"})
 		if advice := renameAdvice(r, created); advice != "" && in.Approval(r).Opens.IsZero() {
 			f.Fix = model.PrependRemedy(f.Fix, advice)
 		}

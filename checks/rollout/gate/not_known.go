@@ -52,7 +52,7 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 			} else if r.How == rollout.Deleted {
 				outcome = " is deleted"
 			}
-			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed --max-machines %d", poolName(r)+outcome, *in.MaxMachines)
+			statement := fmt.Sprintf("%s, and the input does not show how many machines it has, so the change may exceed the limit of %d %s", poolName(r)+outcome, *in.MaxMachines, limitNames)
 			f := in.refusalFinding(r, refusalText{statement: statement}, model.Remedy{Text: in.unknownSizeAdvice()})
 			for i := range f.Former {
 				f.Former[i].Rule = notKnownID // The size was unknown to earlier releases too.
@@ -64,7 +64,7 @@ func (in *Input) reportUnknownPools(out *model.Sink) {
 
 // limitRemedy says how to bring the worst case of a change within --max-machines.
 func (in *Input) limitRemedy() model.Remedy {
-	return model.Remedy{Text: in.limitAdvice() + "; an approval does not override --max-machines"}
+	return model.Remedy{Text: in.limitAdvice() + "; an approval does not override the limit"}
 }
 
 // reportUnrenderedChanges reports each changed HelmRelease, Kustomization or the like that could not be

@@ -89,7 +89,7 @@ type refusalText struct {
 func (in *Input) refusalFinding(r rollout.Rollout, text refusalText, remedy model.Remedy) model.Finding {
 	remedies := []model.Remedy{remedy, {Kind: model.RemedyApprove, Text: "record an approval with `kubectl rollout-pin approve`"}}
 	if in.RequireApproval && in.annotatedReason(r) != "" {
-		remedies = append(remedies, model.Remedy{Kind: model.RemedyCaveat, Text: "--require-approval ignores the " + AllowAnnotation + " annotation"})
+		remedies = append(remedies, model.Remedy{Kind: model.RemedyCaveat, Text: "with requireApproval or --require-approval, the gate ignores the " + AllowAnnotation + " annotation"})
 	}
 
 	f := in.newFinding(r, text.statement+text.cause)

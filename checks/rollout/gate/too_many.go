@@ -13,8 +13,8 @@ import (
 var tooMany = Rule{Meta: model.Meta{
 	ID: ruleid.TooMany, Severity: model.Error, Assumes: model.AssumesNothing,
 	Title:  "More machines would roll than is allowed",
-	Why:    "--max-machines limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
-	Fix:    "Roll fewer pools in one change. To upgrade a Cluster in parts, put the annotation topology.cluster.x-k8s.io/defer-upgrade on some pools of its topology, and remove it in later changes. If one pool alone exceeds the limit, raise --max-machines for this change.",
+	Why:    "The setting maxMachines, or --max-machines, limits how many machines one change may replace, even if the change is approved. Pools that may roll count too, and a pool of unknown size is assumed to have as many machines as its autoscaler allows. A small edit of a shared template or ClusterClass can roll many pools. If you suppress this rule for some pools, the limit still applies to the others.",
+	Fix:    "Roll fewer pools in one change. To upgrade a Cluster in parts, put the annotation topology.cluster.x-k8s.io/defer-upgrade on some pools of its topology, and remove it in later changes. If one pool alone exceeds the limit, raise the limit. An edit of maxMachines needs a pull request of its own.",
 	Source: ruleSource,
 	Fails:  example("--max-machines 3", "v1.32.4", ""),
 	Passes: example("--max-machines 4", "v1.32.4", ""),
@@ -141,7 +141,7 @@ func (in *Input) certainExcess(certain machineCount) (model.Finding, bool) {
 			verb = "may replace or delete"
 		}
 
-		f := in.limitFinding(r, fmt.Sprintf("the change %s %s%d machines, but --max-machines allows %d", verb, qualifier, certain.machines, *in.MaxMachines))
+		f := in.limitFinding(r, fmt.Sprintf("the change %s %s%d machines, but the limit is %d %s", verb, qualifier, certain.machines, *in.MaxMachines, limitNames))
 		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		return f, true // one finding is enough, at the first pool that rolls
 	}
@@ -173,10 +173,10 @@ func (in *Input) possibleExcess() (model.Finding, bool) {
 			continue
 		}
 
-		f := in.limitFinding(r, fmt.Sprintf("the change may roll up to %d machines, but --max-machines allows %d", worstCase.machines, *in.MaxMachines))
+		f := in.limitFinding(r, fmt.Sprintf("the change may roll up to %d machines, but the limit is %d %s", worstCase.machines, *in.MaxMachines, limitNames))
 		f.Fix = &model.Fix{Description: in.limitAdvice()}
 		if worstCase.hasUnknownSize {
-			f.Message = fmt.Sprintf("the change may exceed --max-machines %d, because the input does not show the size of a pool that may roll", *in.MaxMachines)
+			f.Message = fmt.Sprintf("the change may exceed the limit of %d %s, because the input does not show the size of a pool that may roll", *in.MaxMachines, limitNames)
 			f.Fix.Description = in.unknownSizeAdvice() + ", or " + f.Fix.Description
 		}
 

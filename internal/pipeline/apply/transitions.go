@@ -65,7 +65,7 @@ func sourceAdvice(u *target.Unit) string {
 		if slices.ContainsFunc(slices.Concat(u.Revisions, u.OtherSide.Revisions), lacksURL) {
 			return render.RenderIt // Both --source and --fetch need a URL.
 		}
-		return "if both URLs are this repository, as after a fork, give --source URL=. for each; otherwise run with --fetch"
+		return "if both URLs are this repository, as after a move, give --source URL=. for each; otherwise run with --fetch"
 	}
 	// Fetching a branch does not help, because the work tree always stands in for it.
 	if slices.ContainsFunc(slices.Concat(u.Revisions, u.OtherSide.Revisions), render.Revision.MayBeOtherBranch) {
@@ -124,7 +124,13 @@ func hidesSourceChange(u, other *target.Unit) bool {
 		return false
 	}
 	for _, r := range u.Revisions {
-		if !r.Exact && !slices.ContainsFunc(other.Revisions, func(o render.Revision) bool { return isSameSource(r, o) }) {
+		isSame := func(o render.Revision) bool {
+			if render.IsGivenAsOwn(u.Unit, r) && render.IsGivenAsOwn(other.Unit, o) { // The repository has moved.
+				o.URL = r.URL
+			}
+			return isSameSource(r, o)
+		}
+		if !r.Exact && !slices.ContainsFunc(other.Revisions, isSame) {
 			return true
 		}
 	}

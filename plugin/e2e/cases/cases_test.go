@@ -46,6 +46,7 @@ func TestCases(t *testing.T) {
 	t.Cleanup(func() {
 		if selected == len(files) {
 			assert.Greater(t, invalidatedApprovals.Load(), int64(30), "hardly any approval was tried")
+			assert.Greater(t, followedFlags.Load(), int64(5), "hardly any advice to pass a flag was followed")
 		}
 	})
 
@@ -96,6 +97,9 @@ func runCase(t *testing.T, dir string, c testCase) error {
 		a, err := r.execute(t, command)
 		if err == nil {
 			err = r.judgeOn(runtime.GOOS, a)
+		}
+		if err == nil && r.fitsWorker() {
+			err = followsAdvisedFlags(dir, command, a)
 		}
 		if err == nil && r.fitsWorker() && c.Git && sweep.Includes(t) {
 			err = agreesWithChangedOnly(command, a)

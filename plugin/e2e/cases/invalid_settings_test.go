@@ -178,6 +178,16 @@ func TestTheReportNamesAMisspelledKeyOfTheBase(t *testing.T) {
 	assert.Contains(t, report, `unknown key "noRolout": did you mean "noRollout"?`)
 }
 
+func TestTheReportSaysThatAnInvalidLimitOfTheBaseIsStrict(t *testing.T) {
+	before := map[string]string{config.FileName: "maxMachines: many\n", "pools/a.yaml": deliveredPool("a", "old")}
+
+	answer, err := pool.run(request{commitAndEdit(t, before, gatedRepository("", nil)), []string{"check", "--base-ref", "HEAD"}, nil})
+	require.NoError(t, err)
+
+	assert.Contains(t, string(answer.Stdout), "so maxMachines has its strictest value, 0.")
+	assert.NotContains(t, string(answer.Stdout), "were ignored")
+}
+
 func TestInvalidSettingsInAFolderOfTheBaseAreSkipped(t *testing.T) {
 	dir := writeFiles(t, map[string]string{
 		"old/" + config.FileName: "noSuchSetting: 1\n",

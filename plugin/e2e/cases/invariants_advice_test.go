@@ -1,14 +1,19 @@
 package cases
 
 import (
+	"encoding/json"
+	"os"
 	"regexp"
 	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 var (
 	pointerToMessage = regexp.MustCompile(`(?i)fix:.*(finding|message) (names|says)`)
 	checkOfRendered  = regexp.MustCompile(`check -f (-|NEW).*`)
-	requestForInput  = regexp.MustCompile(`Supply the missing input|needs more input`)
+	requestForInput  = regexp.MustCompile(`needs more input`)
 	// printedAdvice matches a fix, the advice of a note, and a step for an object.
 	printedAdvice = regexp.MustCompile(`(?m)^ +(?:fix:|->|For .*?:) (.*)`)
 )
@@ -40,4 +45,52 @@ func findNeedlessRequestForInput(r printedReport) string {
 		}
 	}
 	return requestForInput.FindString(r.body)
+}
+
+var gateRule = regexp.MustCompile(`\brollout/(not-allowed|not-known|too-many)($|[^-])`)
+
+func readGateFixes(t *testing.T, file string) []string {
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	var report struct {
+		Findings []struct {
+			Rule       string
+			Suppressed any
+			Fix        struct{ Description string }
+		}
+	}
+	require.NoError(t, json.Unmarshal(text, &report))
+
+	var fixes []string
+	for _, f := range report.Findings {
+		if gateRule.MatchString(f.Rule) && (f.Suppressed == nil || f.Suppressed == false) {
+			fixes = append(fixes, f.Fix.Description)
+		}
+	}
+	return fixes
+}
+
+var (
+	nextBeforeApproval = regexp.MustCompile(`(?s)\n(?:#### )?Next\n(.*?)(?:\n *kubectl rollout-pin approve|\z)`)
+	// withoutOwnStep matches the remedies that refer to the notes, or that are the approval itself.
+	withoutOwnStep = regexp.MustCompile(`^(supply any input|review the change)`)
+	// replacesSteps matches a shortened list, and the advice for a pool that needs no protection from Argo CD.
+	replacesSteps = regexp.MustCompile(`more like these|more did not fit|Argo CD does not delete`)
+	markup        = regexp.MustCompile(`&#?\w+;|</?code>|[^a-z0-9]`)
+)
+
+func findRemedyMissingFromNext(r printedReport) string {
+	const comparedLength = 40 // Markdown clips a long text.
+	lettersOf := func(text string) string { return markup.ReplaceAllString(strings.ToLower(text), "") }
+
+	next := nextBeforeApproval.FindString(r.body)
+	for _, fix := range r.gateFixes {
+		first, _, _ := strings.Cut(fix, ", or ")
+		start := lettersOf(first)
+		start = start[:min(len(start), comparedLength)]
+		if !strings.Contains(lettersOf(next), start) && !withoutOwnStep.MatchString(first) && !replacesSteps.MatchString(next) {
+			return first
+		}
+	}
+	return ""
 }

@@ -68,6 +68,9 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	// The flag goes before a "--", after which the command line of a renderer follows.
 	end := slices.Index(slices.Concat(r.Args, []string{"--"}), "--")
 	command.Args = slices.Insert(slices.Clone(r.Args), end, "--report", "markdown="+file)
+	if r.Args[0] == "check" {
+		command.Args = slices.Insert(command.Args, end, "--report", "json="+file+".json")
+	}
 	a, err := pool.run(command)
 	require.NoError(t, err)
 
@@ -86,6 +89,9 @@ func printReports(t *testing.T, dir string, c testCase, r run) []printedReport {
 	return lists.Map([][]byte{a.Stdout, markdown}, func(body []byte) printedReport {
 		report := readText(string(body), string(a.Stderr))
 		report.command, report.exitCode = r.Args[0], a.Code
+		if report.command == "check" {
+			report.gateFixes = readGateFixes(t, file+".json")
+		}
 		return report
 	})
 }
@@ -126,6 +132,7 @@ var invariants = []struct {
 			{body: "error  a/b\n  it is wrong\n\nerror  a/c\n  fix: mend it\n"},
 			{body: "Findings\n  error  a/b  it is wrong\n  error  a/c  so is this\n    fix: mend it\n"},
 			{body: "| **error** | a/b | here | it is wrong |\n| warning | a/c | here | **Fix:** mend it |\n"},
+			{body: "error  rollout/too-many\n  it rolls too many\n"},
 			{body: "  needs an approval [error rollout/not-allowed]\n"},
 			{body: "  needs an approval [error rollout/not-allowed]\n\nNext\n  Help: blocked.md\n"},
 		},
@@ -150,6 +157,15 @@ var invariants = []struct {
 		examples:   []printedReport{{body: "Verdict: needs an approval: rolls 1 machine\n"}},
 	},
 	{
+		name:       "Next has the first remedy of each blocking finding, before any approval",
+		findBreach: findRemedyMissingFromNext,
+		examples: []printedReport{
+			{gateFixes: []string{"use two commits, or record an approval"}, body: "  fix: use two commits\n\nNext\n  Run this:\n    kubectl rollout-pin approve\n"},
+			{gateFixes: []string{"use two commits, or record an approval"}, body: "\nNext\n  Run this:\n    kubectl rollout-pin approve\n  Use two commits.\n"},
+			{gateFixes: []string{"split the change"}, body: "  fix: split the change\n"},
+		},
+	},
+	{
 		name:       "no fix of check points to its message",
 		findBreach: findFixWithoutContent,
 		examples:   []printedReport{{command: "check", body: "  fix: Correct the field that the finding names.\n"}},
@@ -166,7 +182,7 @@ var invariants = []struct {
 		name:       "no report asks for input if its only fix is an approval",
 		findBreach: findNeedlessRequestForInput,
 		examples: []printedReport{
-			{body: "  fix: review the change and approve it\n\nNext\n  Supply the missing input\n"},
+			{body: "Verdict: needs more input or an approval\n\n  fix: review the change and approve it\n"},
 			{body: "Verdict: needs more input or an approval\n"},
 		},
 	},
@@ -280,12 +296,15 @@ var (
 )
 
 func findErrorWithoutFix(r printedReport) string {
+	hasSteps := adviceHeading.MatchString(r.body) && !onlyHelpUnderNext.MatchString(r.body)
 	for _, block := range errorBlock.FindAllString(r.body, -1) {
-		if !fixOrReason.MatchString(block) {
+		heading, _, _ := strings.Cut(block, "\n")
+		isAdvisedByNext := hasSteps && gateRule.MatchString(heading)
+		if !fixOrReason.MatchString(block) && !isAdvisedByNext {
 			return block
 		}
 	}
-	if adviceHeading.MatchString(r.body) && !onlyHelpUnderNext.MatchString(r.body) {
+	if hasSteps {
 		return ""
 	}
 	return errorTag.FindString(r.body)

@@ -13,6 +13,8 @@ type printedReport struct {
 	// command is the first argument of the run.
 	command  string
 	exitCode int
+	// gateFixes has the advice of each finding by which the gate blocks the change, as JSON gives it.
+	gateFixes []string
 }
 
 var summaryCounts = regexp.MustCompile(`[\d,]+ errors?( of \d+ kinds?)?, [\d,]+ warnings?( of \d+ kinds?)?, [\d,]+ infos?`)

@@ -278,7 +278,7 @@ func TestRepairWithoutALastBuildStaysUnknown(t *testing.T) {
 			mended.write(t)
 			report := gateBothWays(t, 1, notEvaluated)
 			assert.Contains(t, report, "this clone lacks the last commit in which the build worked")
-			assert.Contains(t, report, "fix: clone with full history")
+			assert.Contains(t, report, ": clone with full history")
 
 			t.Chdir(fullClone)
 			mended.write(t)

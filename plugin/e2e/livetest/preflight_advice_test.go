@@ -13,7 +13,7 @@ import (
 
 var (
 	printedApproval = regexp.MustCompile(`(?m)^ +kubectl rollout-pin (approve .*)$`)
-	printedLimit    = regexp.MustCompile(`raise --max-machines to (\d+)`)
+	printedLimit    = regexp.MustCompile(`(?i)raise\s+the\s+limit\s+to\s+(\d+)\s+\(with\s+--max-machines`)
 )
 
 func TestAdviceOfPreflightsWorks(t *testing.T) {

@@ -1,11 +1,13 @@
 package settings
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -130,7 +132,7 @@ func (r *Revisions) parseCommitted(data []byte, name string) committedSettings {
 	loaded, err := config.Parse(data, name)
 	if err != nil {
 		loaded, skippedKeys = salvageSettings(data, name)
-		problem = describeInvalidFile(name, skippedKeys, err)
+		problem = describeInvalidFile(name, loaded, skippedKeys, err)
 		r.warnOnce(problem)
 	}
 
@@ -145,14 +147,32 @@ func (r *Revisions) parseCommitted(data []byte, name string) committedSettings {
 }
 
 // describeInvalidFile names all skipped keys, because err is only about the first.
-func describeInvalidFile(name string, skippedKeys []string, err error) string {
+func describeInvalidFile(name string, usable *config.Loaded, skippedKeys []string, err error) string {
 	const maxKeys = 5
 
-	consequence := "only its valid settings apply"
-	if len(skippedKeys) > 0 {
-		consequence = "its invalid settings (" + lists.JoinAtMost(lists.Distinct(skippedKeys), maxKeys) + ") were ignored"
+	var consequences, ignored []string
+	for _, key := range lists.Distinct(skippedKeys) {
+		if strictest, isLimit := strictestValues[key]; isLimit && usesStrictestValue(usable, key) {
+			consequences = append(consequences, key+" has its strictest value, "+strictest)
+		} else {
+			ignored = append(ignored, key)
+		}
 	}
+	if len(ignored) > 0 {
+		consequences = append(consequences, "its invalid settings ("+lists.JoinAtMost(ignored, maxKeys)+") were ignored")
+	}
+	consequence := cmp.Or(strings.Join(consequences, ", and "), "only its valid settings apply")
 	return report.Clean(fmt.Sprintf("%s is not valid in the base revision, so %s. The first problem is in %v", name, consequence, err))
+}
+
+// usesStrictestValue is false for a limit whose value could still be read from broken YAML.
+func usesStrictestValue(s *config.Loaded, key string) bool {
+	return map[string]bool{
+		"noRollout":       Enabled(s.NoRollout),
+		"requireApproval": Enabled(s.RequireApproval),
+		"gateScaleDown":   Enabled(s.GateScaleDown),
+		"maxMachines":     s.MaxMachines != nil && *s.MaxMachines == 0,
+	}[key]
 }
 
 // InBaseFolder returns what is usable of the settings in a folder that holds a copy of the base. They

@@ -49,7 +49,15 @@ func isHealthy(c engine.Condition) bool {
 
 const annotationReason = "the annotation " + RemediateAnnotation + " is copied to every Machine"
 
-const annotationAdvice = "remove the annotation from the template; to replace all machines once, set rollout.after (rolloutAfter in v1beta1) instead"
+// annotationAdvice does not name a Cluster's spec.topology.rolloutAfter, on which no controller acts.
+func annotationAdvice(annotation model.Value) string {
+	field := "rollout.after (rolloutAfter in v1beta1)"
+	isWithin := func(section string) bool { return strings.HasPrefix(annotation.Path(), section) }
+	if isWithin("spec.topology.") || isWithin("spec.workers.") || isWithin("spec.controlPlane.") { // It is in a Cluster or ClusterClass.
+		field = "rollout.after in the pool's entry of the Cluster's topology"
+	}
+	return "remove the annotation from the template; to replace all machines once, set " + field + " instead"
+}
 
 func conditionAdvice(c engine.Condition) string {
 	unhealthy := "True"
@@ -111,7 +119,7 @@ func findTriggers(v model.Value) []RemediationTrigger {
 		case "variables", "patches": // their effect shows in the generated objects
 		case "annotations":
 			if annotation := field.Get(RemediateAnnotation); annotation.Exists() {
-				out = append(out, RemediationTrigger{annotation, annotationReason, annotationAdvice})
+				out = append(out, RemediationTrigger{annotation, annotationReason, annotationAdvice(annotation)})
 			}
 		case "unhealthyConditions", "unhealthyNodeConditions", "unhealthyMachineConditions":
 			for _, item := range field.Items() {

@@ -18,6 +18,9 @@ var immutableWords = regexp.MustCompile(`(?i)immutable|cannot (change|be (modifi
 // inUseWords are those with which the webhook refuses to remove a worker class or health check from a ClusterClass.
 const inUseWords = "cannot be deleted because it is used by Cluster"
 
+// autoscalerWords are those with which the webhook refuses replicas for an autoscaled pool of a topology.
+const autoscalerWords = "has autoscaler annotations"
+
 const classMigrationAdvice = "make three commits, and let each sync: first keep the old entries of the ClusterClass beside any new ones, " +
 	"then move the Clusters off the old entries, and then remove those entries"
 
@@ -38,6 +41,8 @@ func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 		return immutableFieldAdvice(r.Object, r.Field)
 	case r.Field == "spec.autoScaling" && r.Object.Find("spec", "replicas").Exists():
 		return "remove spec.replicas to let the autoscaler size the pool, or else remove spec.autoScaling"
+	case strings.HasSuffix(r.Field, ".replicas") && strings.Contains(r.Message, autoscalerWords):
+		return "remove " + r.Field + " to let the autoscaler size the pool, or else remove the autoscaler's annotations"
 	case r.Field == "spec.template.metadata.labels" && old != nil && !compare.Equal(old.Get("spec", "selector"), r.Object.Get("spec", "selector")):
 		return "restore spec.selector, which must keep matching the existing Machines"
 	case kinds.NamedLikeControlPlane(r.Object.Kind):
@@ -46,13 +51,23 @@ func refusalAdvice(change *compare.Change, r compare.Refusal) string {
 		}
 	}
 
-	switch {
-	case old == nil:
-		return "give " + r.Field + " a valid value"
-	case !old.Follow(value.Path()).Exists():
-		return "give " + r.Field + " a valid value, or remove it again"
+	return fallbackAdvice(old, r, value)
+}
+
+// fallbackAdvice claims neither that a valid value exists, nor that the refused object has the faulty edit. If a
+// ClusterClass drops a variable, for example, the webhook refuses a Cluster that nobody has edited.
+func fallbackAdvice(old *model.Object, r compare.Refusal, value model.Value) string {
+	correct, object := "correct "+r.Field, r.Object.Kind+" "+r.Object.Name
+	if old == nil {
+		return correct
 	}
-	return "give " + r.Field + " a valid value, or revert the edit of " + r.Object.Kind + " " + r.Object.Name
+	switch oldValue := old.Follow(value.Path()); {
+	case !oldValue.Exists():
+		return correct + ", or remove it again"
+	case compare.Equal(oldValue, value):
+		return correct + " in " + object + ", or undo any edit that conflicts with it; the field itself is unchanged"
+	}
+	return correct + ", or revert the edit of " + object
 }
 
 func immutableFieldAdvice(o *model.Object, field string) string {
@@ -104,7 +119,7 @@ func generatedRefusalAdvice(p compare.Pool, r engine.Refusal) string {
 	}
 
 	if source.IsScalar() {
-		return "give " + source.Path() + " a valid value"
+		return "correct " + source.Path()
 	}
 	return "correct the value that " + r.Field + " gets from " + source.Path() + ", or from a variable, patch or template of the ClusterClass"
 }

@@ -109,7 +109,6 @@ func fixOf(f *model.Finding) string {
 
 // settingNames translates the flags in shared advice, because a function has only its functionConfig.
 var settingNames = strings.NewReplacer(
-	"--max-machines", "maxMachines",
 	"pass --prune", "set prune: true",
 	"run with --base live", "run `check -k . --base live`",
 	"use --base live", "run `check -k . --base live`",

@@ -22,7 +22,7 @@ var tooManyTogether = model.Meta{
 func TooManyTogether(waiting []approval.Entry, machines, limit int) model.Finding {
 	pools := lists.JoinAtMost(lists.Map(waiting, func(e approval.Entry) string { return e.Subject }), 3)
 	f := tooManyTogether.Finding(fmt.Sprintf(
-		"this change and the waiting rollout of %s may together replace or delete %d machines, but --max-machines allows %d; a preflight Job with that limit will then block the sync",
+		"this change and the waiting rollout of %s may together replace or delete %d machines, but the limit is %d (maxMachines or --max-machines); a preflight Job with that limit will then block the sync",
 		pools, machines, limit))
 	f.Subject, f.Position = waiting[0].Subject, waiting[0].Position
 	return *f

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/approval"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/verdict"
 )
@@ -30,8 +31,26 @@ func (g *gatekeeper) enforce(v Verdicts, in *gate.Input, matcher *approval.Match
 	v.setPools(g.lookUpPoolApprovals(v.Pools(), in, matcher, &result))
 	g.lookUpUnitApprovals(in, matcher, &result)
 
-	v.Merge(gate.Evaluate(in))
+	enforced := gate.Evaluate(in)
+	g.keepIgnoresMatching(enforced.Findings, in.Units)
+	v.Merge(enforced)
 	return gatedVerdicts{Verdicts: v, approvals: result}, nil
+}
+
+// keepIgnoresMatching lets an entry of the setting ignore name the file of a deleted object, even if the finding
+// points at a reference to that object.
+func (g *gatekeeper) keepIgnoresMatching(findings []model.Finding, requests []approvalRequest) {
+	for _, request := range requests {
+		needed := g.neededByRequest[request]
+		if needed == nil || needed.formerFile == "" || needed.formerFile == request.Position.File {
+			continue
+		}
+		for i := range findings {
+			if findings[i].About == request.Digest {
+				findings[i].FormerFile = needed.formerFile
+			}
+		}
+	}
 }
 
 // lookUpPoolApprovals notes in each pool why it may roll, and adds those that may not to result. A rollout is

@@ -70,6 +70,9 @@ func EndangersMorePools(first, second []Gap) bool {
 	})
 }
 
+// KeepNamespacesAdvice is for a change that may delete the Namespace of pools. No further input would let it pass.
+const KeepNamespacesAdvice = "keep each Namespace that has pools, or " + model.ReviewAdvice
+
 // adviceForRisks does not offer --unrelated, which would either fail or hide the risk.
 func adviceForRisks(g Gap) render.Advice {
 	switch {
@@ -78,7 +81,7 @@ func adviceForRisks(g Gap) render.Advice {
 	case !g.risks.refutesUnrelated:
 		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, render.ReviewIt))
 	case len(g.risks.namespaces) > 0:
-		return render.FinalAdvice("keep each Namespace that has pools, or " + render.ReviewIt)
+		return render.FinalAdvice(KeepNamespacesAdvice)
 	}
 	return render.FinalAdvice(render.ReviewIt)
 }

@@ -47,7 +47,9 @@ type objectChange struct {
 
 	coverage  verdictCoverage
 	referrers referrerState
-	base      baseKind
+	// stillUsedBy has the current referrers of a deleted object, sorted by kind and name.
+	stillUsedBy []*model.Object
+	base        baseKind
 }
 
 func (c *objectChange) object() *model.Object { return cmp.Or(c.new, c.old) }

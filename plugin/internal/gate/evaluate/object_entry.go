@@ -1,11 +1,13 @@
 package evaluate
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/gate"
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout/upgrade"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/wording"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/inventory"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
@@ -61,6 +63,9 @@ func (r objectReporter) approvalFor(c *objectChange, mgmt management.Cluster, en
 		},
 	}
 	needed.request.ManagementCluster = entry.managementCluster
+	if len(c.stillUsedBy) > 0 {
+		needed.formerFile = c.namePosition().File
+	}
 	if c.isPrunedInstaller() { // An approval from git is for the removed unit.
 		needed.formerDigests = []string{needed.request.Digest}
 		needed.request.Digest = removalDigest(render.ID{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
@@ -119,8 +124,44 @@ func (c *objectChange) position() model.Position {
 			return c.new.At(f.new)
 		}
 	}
+	at := c.namePosition()
+	if at.Line > 0 {
+		return at
+	}
+	// No file has an object from a configMapGenerator, so the reference to it is the better place.
+	for _, referrer := range c.stillUsedBy {
+		if reference := findName(referrer.Get("spec"), c.object().Name); reference.Exists() {
+			return referrer.At(reference)
+		}
+	}
+	return at
+}
+
+func (c *objectChange) namePosition() model.Position {
 	o := c.object()
 	return o.At(o.Get("metadata", "name"))
+}
+
+// findName returns the first field `name` below v that has the given value, if any.
+func findName(v model.Value, name string) model.Value {
+	children := v.Items()
+	for key, child := range v.Fields() {
+		if key == "name" && child.Text() == name {
+			return child
+		}
+		children = append(children, child)
+	}
+	for _, child := range children {
+		if found := findName(child, name); found.Exists() {
+			return found
+		}
+	}
+	return model.Value{}
+}
+
+func (c *objectChange) remainingUsersText() string {
+	names := lists.Map(c.stillUsedBy, func(o *model.Object) string { return wording.Object(o.Kind, o.Namespace, o.Name) })
+	return cmp.Or(lists.JoinAtMost(lists.Distinct(names), 3), "a pool or cluster")
 }
 
 // wrongNamespaceHint names a Cluster that looks for a ClusterClass of this name in another namespace, or returns "".

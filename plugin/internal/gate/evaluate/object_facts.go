@@ -2,7 +2,9 @@ package evaluate
 
 import (
 	"cmp"
+	"slices"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/ownership"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
@@ -53,6 +55,9 @@ func (f *objectExaminer) fillInFacts(c *objectChange, evaluated mgmtResult) {
 	}
 
 	c.referrers, c.usedByClass = f.referrersInAllClusters(c, key)
+	if c.action == deleted && c.referrers == currentReferrers {
+		c.stillUsedBy = f.remainingReferrers(key)
+	}
 	if c.relation == embedsManifests {
 		c.contents = classifyContents(c, evaluated, f.mgmtResults, f.options)
 	}
@@ -77,6 +82,27 @@ func (f *objectExaminer) referrersInAllClusters(c *objectChange, key objectKey) 
 		usedByClass = usedByClass || usedByClassHere
 	}
 	return found, usedByClass
+}
+
+// remainingReferrers returns the pools and clusters that depend on an object after the change.
+func (f *objectExaminer) remainingReferrers(key objectKey) []*model.Object {
+	var referrers []*model.Object
+	for i := range f.mgmtResults {
+		mgmt := f.mgmtResults[i].mgmt
+		if objectKeyOf(mgmt, key.Reference) != key {
+			continue
+		}
+		refs := f.dependencies.Get(i, func() dependencies { return findDependencies(mgmt) })
+		for ref := range refs.after.Users(key.Reference) {
+			if o := mgmt.Latest(ref); o != nil && ref != key.Reference && kinds.OwnsMachines(ref.GroupKind) && mgmt.NeedsVerdict(o) {
+				referrers = append(referrers, o)
+			}
+		}
+	}
+	slices.SortStableFunc(referrers, func(a, b *model.Object) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	return referrers
 }
 
 // baseKindOf says how much of the old state is known: all that the cluster has (clusterBase), all of the

@@ -119,7 +119,7 @@ func (c *objectChange) dispositionOfDeletion() (Disposition, string) {
 	case c.role == kinds.BootstrapConfig && c.referrers == noVisibleReferrers:
 		return NoEffect, "no pool uses it"
 	case c.referrers == currentReferrers:
-		return Unaccounted, "the change deletes this object, although a pool or cluster still refers to it"
+		return Unaccounted, "the change deletes this object, although it is still used by " + c.remainingUsersText()
 	}
 	return Unaccounted, joinReasons(c.whyRelated, "the change deletes the object, which may delete machines")
 }

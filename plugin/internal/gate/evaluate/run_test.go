@@ -120,7 +120,7 @@ func TestAWrittenSizeMayNotBeReal(t *testing.T) {
 		"a maximum within it":      rolls(minSize+", "+strings.Replace(maxSize, "9", "5", 1), "2", "", ""),
 		"a maximum above it":       rolls(minSize+", "+maxSize, "2", "", "rollout/not-known"),
 		"allowed, above the limit": rolls(minSize+", "+maxSize+", "+allowed, "2", "", "rollout/too-many: the change may roll up to 9 machines"),
-		"allowed, of any size":     rolls(allowed, "2", ignored, "rollout/too-many: the change may exceed --max-machines"),
+		"allowed, of any size":     rolls(allowed, "2", ignored, "rollout/too-many: the change may exceed the limit"),
 	})
 }
 

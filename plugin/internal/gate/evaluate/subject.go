@@ -25,6 +25,8 @@ type neededApproval struct {
 	// formerDigests are those under which earlier versions of this program may have approved the same
 	// change.
 	formerDigests []string
+	// formerFile, if set, is the file at which earlier releases reported the change.
+	formerFile string
 }
 
 // note returns the entry for the report's list of what was not evaluated.

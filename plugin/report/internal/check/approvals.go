@@ -64,11 +64,11 @@ func (d *Check) pendingApprovals(pools []verdict.Pool) pendingApprovals {
 	return pending
 }
 
-// isCoveredByTag reports whether the finding of a pool advises only what NextSteps and the notes do.
+// isCoveredByTag reports whether the finding of a pool says only what the pool's lines, the notes and NextSteps do.
+// A finding about an unknown size says more.
 func isCoveredByTag(f *model.Finding) bool {
-	const usualRemedies = 2 // The second is the approval.
-	remedies := f.Fix.Remedies
-	return len(remedies) == usualRemedies && (!isUnknownRolloutFinding(f) || remedies[0].Kind == model.RemedyFollowNotes)
+	hasUsualStatement := !isUnknownRolloutFinding(f) || hasRemedy(f, model.RemedyFollowNotes) || hasRemedy(f, model.RemedyKeepPool)
+	return hasUsualStatement && !advisesMoreThanNext(f)
 }
 
 // Tag names a finding that gets no block. Its zero value names none.

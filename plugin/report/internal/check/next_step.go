@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rollout-pin/kubectl-rollout-pin/checks/rollout"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
@@ -18,65 +19,62 @@ type Step struct {
 	Edits         []string
 }
 
-// NextSteps returns what the user should do, with the approval last.
+// NextSteps returns what the user should do: the safe remedy of whatever blocks the change, then the planned
+// edits, and the approval last.
 func NextSteps(d *Check, style display.Style) []Step {
 	v := VerdictOf(d)
-	var steps []Step
+	var texts []string
 	if others := v.run.unapprovable; len(others) > 0 && len(d.Approve) > 0 {
 		rules := lists.Distinct(lists.Map(others, func(f *model.Finding) string { return f.Rule }))
-		steps = append(steps, Step{Text: "First resolve " + display.Some(rules, shownExamples) + ", because approving the rollout is not enough."})
+		texts = append(texts, "First resolve "+display.Some(rules, shownExamples)+", because approving the rollout is not enough.")
 	}
-	steps = append(steps, d.editSteps(style)...)
-	for _, text := range d.manualSteps(style) {
-		steps = append(steps, Step{Text: text})
+	texts = append(texts, display.Sentence(v.unknown.refusedReads.remedy()))
+	texts = slices.Concat(texts, d.remedySteps(style), d.noteSteps(style), d.manualSteps(style))
+	if d.isIncomplete() {
+		texts = append(texts, "Supply the input of each check that was not evaluated, because requireComplete or --require-complete fails the run without it.")
 	}
-	steps = append(steps, d.noteSteps(style)...)
-	if text := d.inputStep(); text != "" {
-		steps = append(steps, Step{Text: text})
-	}
+	steps := lists.FilterMap(texts, func(text string) (Step, bool) { return Step{Text: text}, text != "" })
+	return slices.Concat(steps, d.editSteps(style), d.approvalSteps())
+}
+
+func (d *Check) approvalSteps() []Step {
+	var steps []Step
 	for i, command := range d.Approve {
 		text := "Or run this, to approve exactly the changes that this report lists:"
 		if i == 0 {
-			text = v.alternativeToApproval() + " To approve it, run this with your reason, and commit the files that it writes:"
+			text = d.approvalOffer() + " run this with your reason, and commit the files that it writes:"
 		}
 		steps = append(steps, Step{Text: text, Command: command})
 	}
 	return steps
 }
 
-func (d *Check) inputStep() string {
-	v := VerdictOf(d)
-	switch note := v.unknown.firstMissing.note; {
-	case len(v.unknown.refusedReads) > 0:
-		return display.Sentence(v.unknown.refusedReads.remedy())
-	case d.isIncomplete():
-		return "Supply the input of each check that was not evaluated, because --require-complete fails without it."
-	case v.run.status == statusAllowed, d.hasOwnStep()(note):
-		return ""
-	case v.lacksInput():
-		return "Supply the missing input and run the check again, to learn what rolls."
-	case v.unknown.firstMissing.scope == missingForUnit && v.hasUnrenderablePart && !v.breaksBuild && !advisesReview(note):
-		return "For " + v.unknown.firstMissing.unit.title() + ": " + note.How + "."
+// approvalOffer names the worst that an approval accepts.
+func (d *Check) approvalOffer() string {
+	v, hasOwnStep := VerdictOf(d), d.hasOwnStep()
+	// If a pool certainly rolls, only a note says that it may be deleted too.
+	mayDelete := slices.ContainsFunc(d.NotEvaluated(), func(n model.NotEvaluated) bool { return n.ID == possibleDeletionNoteID && hasOwnStep(n) })
+	revert, isUnknown := "", false
+	for _, f := range lists.Filter(d.Findings(), d.isResolvedByApproval) {
+		switch {
+		case hasRemedy(f, model.RemedyKind(99)), v.unprunedObjects.has(f.Object):
+			revert = "If you do not intend this, revert the change. "
+		case hasRemedy(f, model.RemedyKeepPool):
+			mayDelete = true
+		default:
+			isUnknown = true
+		}
 	}
-	return ""
-}
 
-func (v *Verdict) alternativeToApproval() string {
 	switch {
-	case v.breaksBuild:
-		return "Correct the change so that it builds, or revert it."
-	case v.inputMayReplaceApproval():
-		return "If you cannot, review the change yourself."
-	case slices.ContainsFunc(v.run.approvable, v.mayDeleteUnprotected):
-		return "If the machines must stay, do not approve the change, because the sync may then delete them."
-	case v.knowsOfRollouts(), !v.unknown.mayRoll():
-		return "If you do not intend this, revert the change."
+	case mayDelete:
+		return revert + "Only if you accept that the sync may delete the machines,"
+	case slices.ContainsFunc(v.Impact[Deleted], func(r rollout.Rollout) bool { return r.Allowed == "" }):
+		return revert + "To approve it, including the deletion of machines,"
+	case isUnknown:
+		return revert + "If you have reviewed the change, and accept its unknown effect on machines,"
 	}
-	return "If you do not accept the risk, revert the change."
-}
-
-func (v *Verdict) mayDeleteUnprotected(f *model.Finding) bool {
-	return hasRemedy(f, model.RemedyKeepPool) && !v.unprunedObjects.has(f.Object)
+	return revert + "To approve it,"
 }
 
 // editSteps lists the edits by which the refused change of each Cluster can be made, unless the fixes of the

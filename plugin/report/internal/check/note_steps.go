@@ -14,17 +14,16 @@ import (
 //
 //	Next
 //	  For MachineDeployment prod/web: use two commits, and let the first sync before you merge the second.
-//	  If you do not accept the risk, revert the change. To approve it, run this ...
+//	  If you have reviewed the change, and accept its unknown effect on machines, run this ...
 
 const intermediateStateNoteID = "chart-and-values"
 
-func (d *Check) noteSteps(style display.Style) []Step {
+func (d *Check) noteSteps(style display.Style) []string {
 	notes := lists.Filter(d.NotEvaluated(), d.hasOwnStep())
 	advice := lists.Map(lists.GroupBy(notes, func(n model.NotEvaluated) string { return n.How }), func(same []model.NotEvaluated) string {
-		objects := lists.Distinct(lists.Map(same, func(n model.NotEvaluated) string { return document.About(n.Object, "") }))
-		return display.Sentence("For " + display.Some(objects, shownExamples) + ": " + same[0].How)
+		return adviceText(lists.Map(same, func(n model.NotEvaluated) string { return document.About(n.Object, "") }), same[0].How)
 	})
-	return lists.Map(firstOfSeries(advice, style), func(text string) Step { return Step{Text: text} })
+	return firstOfSeries(advice, style)
 }
 
 // hasOwnStep selects the notes whose advice is a step. It leaves out the advice that a finding gives.
@@ -33,7 +32,7 @@ func (d *Check) hasOwnStep() func(model.NotEvaluated) bool {
 	first, repeatsNodePoolCause, inFindings := v.unknown.firstMissing, v.repeatsNodePoolCause(), d.remedyTexts()
 	return func(n model.NotEvaluated) bool {
 		switch {
-		case v.run.status == statusAllowed, n.Object == nil, advisesReview(n), inFindings[n.How]:
+		case v.run.status == statusAllowed, n.Object == nil, advisesReview(n.How), inFindings[n.How]:
 			return false
 		case n.ID == intermediateStateNoteID, repeatsNodePoolCause(n):
 			return true
@@ -62,16 +61,21 @@ func (d *Check) remedyTexts() map[string]bool {
 // offers, and only if it helps. It also drops the note about a skipped file that leaves nothing to do.
 func (d *Check) withoutAdviceOfNext(notes []model.NotEvaluated) []model.NotEvaluated {
 	notes = lists.Filter(notes, func(n model.NotEvaluated) bool { return n.ID != "unreadable-file" || n.How != "" })
-	hasOwnStep := d.hasOwnStep()
+	hasOwnStep, isInNext := d.hasOwnStep(), map[string]bool{model.ReviewAdvice: true}
+	for _, f := range d.Findings() {
+		if remedy, found := leadingRemedy(f); found {
+			isInNext[remedy.Text] = true
+		}
+	}
 	for i, n := range notes {
-		if n.How == model.ReviewAdvice || hasOwnStep(n) {
+		if isInNext[n.How] || hasOwnStep(n) {
 			notes[i].How = ""
 		}
 	}
 	return notes
 }
 
-// advisesReview reports whether a note knows nothing better than an approval. Advice has its best remedy first.
-func advisesReview(n model.NotEvaluated) bool {
-	return n.How == "" || strings.HasPrefix(n.How, model.ReviewAdvice)
+// advisesReview reports whether advice knows nothing better than an approval. It has its best remedy first.
+func advisesReview(advice string) bool {
+	return advice == "" || strings.HasPrefix(advice, model.ReviewAdvice)
 }

@@ -79,7 +79,8 @@ func TestBlockedChangeIsToldOnce(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(page, "rolls 3 machines"))
 	assert.Equal(t, 1, strings.Count(page, "rollout-pin approve"))
 	assert.Contains(t, page, "templates/pool.yaml)\n    needs an approval [error rollout/not-allowed]\n")
-	assert.Equal(t, 1, strings.Count(page, "error  rollout/not-allowed"), "only the pool that has a successor has advice of its own")
+	assert.NotContains(t, page, "error  rollout/not-allowed", "the tags and Next say all that the findings do")
+	assert.Equal(t, 1, strings.Count(page, "use two commits"))
 	assert.NotRegexp(t, `\([^)\n]*\(`, page)
 	assert.NotContains(t, d.SummaryLine(), "machines")
 }

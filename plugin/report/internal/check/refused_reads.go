@@ -26,8 +26,11 @@ func (r refusedReads) causeAnyOf(notes []model.NotEvaluated) bool {
 	return slices.ContainsFunc(notes, func(n model.NotEvaluated) bool { return r.hasRemedy(n.How) })
 }
 
-// remedy is the advice for all refusals together.
+// remedy is the advice for all refusals together, or "" if there are none.
 func (r refusedReads) remedy() string {
+	if len(r) == 0 {
+		return ""
+	}
 	resources := lists.Map(r, func(p model.Problem) string {
 		plural, _ := meta.UnsafeGuessKindToResource(schema.GroupVersionKind{Group: p.Kind.Group, Kind: p.Kind.Kind})
 		return plural.GroupResource().String()

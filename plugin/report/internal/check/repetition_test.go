@@ -68,7 +68,7 @@ func TestSeveralUnknownUnitsKeepTheirReasonsAndShareTheFix(t *testing.T) {
 		assert.Contains(t, text, "\n  - HelmRelease prod/"+name+": "+name+" has a remote chart\n")
 	}
 	assert.Equal(t, 1, strings.Count(text, alternative), text)
-	assert.Contains(t, text, "dns has a remote chart\n  fix: "+longStep)
+	assert.Contains(t, text, "Next\n  For HelmRelease prod/cni, HelmRelease prod/csi, HelmRelease prod/dns: "+longStep)
 }
 
 func TestOnlyPassingAndWideReportsNameMissingSchemas(t *testing.T) {

@@ -24,8 +24,8 @@ func (d *Check) shortenedFindings() []*model.Finding {
 		if gate.Approvable(f.Rule) {
 			short.Message = cmp.Or(f.Statement, f.Message)
 		}
+		short.Fix = d.shortenedFix(f)
 		if f.Fix != nil && len(f.Fix.Remedies) > 0 {
-			short.Fix = withRemedies(f.Fix, d.shortenedRemedies(f))
 			short.Message = withoutRepeatedAdvice(short.Message, f.Fix.Remedies[0].Text)
 		}
 		return &short
@@ -40,17 +40,21 @@ func withoutRepeatedAdvice(message, advice string) string {
 	return message
 }
 
-func (d *Check) shortenedRemedies(f *model.Finding) []model.Remedy {
-	return lists.FilterMap(f.Fix.Remedies, func(r model.Remedy) (model.Remedy, bool) {
-		switch {
-		case r.Kind == model.RemedyApprove && d.isResolvedByApproval(f):
+// shortenedFix returns the advice that remains for the block of a finding, or nil if "Next" has it all.
+func (d *Check) shortenedFix(f *model.Finding) *model.Fix {
+	if len(remediesOf(f)) == 0 && !isAboutLimit(f) {
+		return f.Fix
+	}
+	remedies, isApprovalOffered := otherRemedies(f), d.isResolvedByApproval(f)
+	if len(remedies) == 0 || isApprovalOffered && !advisesMoreThanNext(f) {
+		return nil
+	}
+	return withRemedies(f.Fix, lists.FilterMap(remedies, func(r model.Remedy) (model.Remedy, bool) {
+		if r.Kind == model.RemedyApprove && isApprovalOffered {
 			r.Text = "approve the change"
-		case r.Kind == model.RemedyKeepPool && VerdictOf(d).unprunedObjects.has(f.Object): // Its owner keeps it.
-			r.Text = "revert the change"
 		}
-		// The verdict says what follows if an error is accepted, and each note has its own advice.
-		return r, r.Kind != model.RemedyConsequence && r.Kind != model.RemedyFollowNotes
-	})
+		return r, r.Kind != model.RemedyConsequence // The verdict says what follows if an error is accepted.
+	}))
 }
 
 func isUnknownRolloutFinding(f *model.Finding) bool { return f.Rule == "rollout/not-known" }

@@ -29,5 +29,6 @@ func breaksBuild(r *evaluate.Result) bool {
 func isUnrenderable(g evaluate.Gap) bool {
 	kinds := []render.GapKind{render.ToolNotRun, render.LimitReached, render.FolderRemoved}
 	needsSeparateChanges := g.Advice.Remedy == render.MergeItFirst || g.Digests.Inputs == intermediateStateNoteID
-	return g.Blocks() && (g.Cause == render.Broken || needsSeparateChanges || slices.Contains(kinds, g.Kind))
+	needsEdit := g.Cause == render.Broken || g.Advice.Text() == evaluate.KeepNamespacesAdvice
+	return g.Blocks() && (needsEdit || needsSeparateChanges || slices.Contains(kinds, g.Kind))
 }

@@ -81,7 +81,7 @@ func (v *Verdict) lacksInput() bool {
 	switch {
 	case len(v.unknown.refusedReads) > 0, slices.ContainsFunc(v.gatedScaleDowns, hasUnreadableSize):
 		return true
-	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart, advisesReview(missing.note):
+	case missing.scope == nothingMissing, v.breaksBuild, v.hasUnrenderablePart, advisesReview(missing.note.How):
 		return false
 	case missing.note.ID == "template-missing": // No input brings back a template that the change deletes.
 		return !slices.ContainsFunc(v.run.unapprovable, func(f *model.Finding) bool { return f.Rule == "rollout/missing-template" })

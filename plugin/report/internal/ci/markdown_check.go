@@ -18,9 +18,9 @@ import (
 // GitHub refuses a comment of more than 65,536 characters. Each part has a budget in bytes, so that no
 // part can push another one out; together they leave room for headings and for what a workflow adds.
 const (
-	stepsBudget        = 3000
+	stepsBudget        = 6000
 	causesBudget       = 18000
-	errorsBudget       = 12000
+	errorsBudget       = 9000
 	notEvaluatedBudget = 9000
 	coverageBudget     = 2000
 	commandBudget      = 4000

@@ -18,6 +18,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/inputfile"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/display"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/document"
+	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report/internal/explain"
 )
 
 const (
@@ -37,6 +38,8 @@ func TemplateFormats() []string {
 // Template prints the JSON form of a value with a user's template, as kubectl does.
 type Template struct {
 	print func(io.Writer, map[string]any) error
+	// printRows, if set, is like print without the headers.
+	printRows func(io.Writer, map[string]any) error
 }
 
 // NewTemplate parses a format such as jsonpath=TEMPLATE. It returns nil if the format is not one of
@@ -67,14 +70,14 @@ func NewTemplate(format string) (*Template, error) {
 	if err != nil {
 		return nil, fmt.Errorf("-o %s: %w", name, err)
 	}
-	return &Template{func(w io.Writer, data map[string]any) error {
+	return &Template{print: func(w io.Writer, data map[string]any) error {
 		return p.PrintObj(&unstructured.Unstructured{Object: data}, w)
 	}}, nil
 }
 
 // YAML returns a Template that prints the whole value as YAML.
 func YAML() *Template {
-	return &Template{func(w io.Writer, data map[string]any) error {
+	return &Template{print: func(w io.Writer, data map[string]any) error {
 		text, err := yaml.Marshal(data)
 		if err != nil {
 			return fmt.Errorf("encode report: %w", err)
@@ -142,6 +145,9 @@ func poolRows(data map[string]any) []any {
 
 // Report prints a document.
 func (t *Template) Report(w io.Writer, doc document.Document, _ document.Context) error {
+	if d, ok := doc.(*explain.Explain); ok && d.NoHeaders && t.printRows != nil {
+		return (&Template{print: t.printRows}).Print(w, doc)
+	}
 	return t.Print(w, doc)
 }
 
@@ -163,7 +169,7 @@ func newColumns(text string) (*Template, error) {
 			return nil, err
 		}
 	}
-	return &Template{c.print}, nil
+	return &Template{print: c.print, printRows: c.printRows}, nil
 }
 
 // columnsFile reads a line of headers and one of paths.
@@ -182,7 +188,7 @@ func columnsFile(text string) (*Template, error) {
 			return nil, err
 		}
 	}
-	return &Template{c.print}, nil
+	return &Template{print: c.print, printRows: c.printRows}, nil
 }
 
 func (c *templateColumns) add(header, path string) error {
@@ -198,7 +204,9 @@ func (c *templateColumns) add(header, path string) error {
 // print writes a row for each pool, or a single row if the report has no list of items.
 func (c templateColumns) print(out io.Writer, data map[string]any) error {
 	w := printers.GetNewTabWriter(out)
-	fmt.Fprintln(w, strings.Join(c.headers, "\t"))
+	if len(c.headers) > 0 {
+		fmt.Fprintln(w, strings.Join(c.headers, "\t"))
+	}
 	lines := poolRows(data)
 	if _, list := data["items"]; !list {
 		lines = []any{data}
@@ -214,6 +222,10 @@ func (c templateColumns) print(out io.Writer, data map[string]any) error {
 		fmt.Fprintln(w, strings.Join(cells, "\t"))
 	}
 	return w.Flush()
+}
+
+func (c templateColumns) printRows(out io.Writer, data map[string]any) error {
+	return templateColumns{paths: c.paths}.print(out, data)
 }
 
 func columnText(p *jsonpath.JSONPath, row any) (string, error) {

@@ -23,7 +23,7 @@ var (
 	}
 )
 
-const newForceAdvice = "leave that option off until --base live shows that the cluster has taken the earlier edit"
+const newForceAdvice = "leave the option force off until --base live shows that the cluster has taken the earlier edit"
 
 // deletionsByNewForce finds what may be deleted because the change turns on force for an object that may be stuck.
 func deletionsByNewForce(scope *pipeline.Scope, mayBeStuck map[model.Reference]bool) map[model.Reference]deletion {
