@@ -10,7 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// NamespacePattern is a Namespace that leaves a cluster, or a home: a namespace that has pools.
+// NamespacePattern is a Namespace that has pools, or one that a change may delete.
 type NamespacePattern struct {
 	// Name has a * for each part that git does not determine, as in machines-*.
 	Name string
@@ -23,13 +23,13 @@ type NamespacePattern struct {
 // IsUnknown reports whether git determines no part of the name.
 func (n NamespacePattern) IsUnknown() bool { return n.Name != "" && strings.Trim(n.Name, "*-") == "" }
 
-// IsDeletedWith reports whether the home n may be a Namespace that leaves.
-func (n NamespacePattern) IsDeletedWith(leaving NamespacePattern) bool {
-	if n.IsAssumed && (n.IsUnknown() || leaving.IsAssumed) {
+// IsDeletedWith reports whether n, which has pools, may be the deleted Namespace.
+func (n NamespacePattern) IsDeletedWith(deleted NamespacePattern) bool {
+	if n.IsAssumed && (n.IsUnknown() || deleted.IsAssumed) {
 		return false // Otherwise, every remote add-on would protect Namespaces that have no pools.
 	}
-	ours, theirs := fixedHost(n.Server), fixedHost(leaving.Server)
-	return (ours == theirs || ours == "" || theirs == "") && GlobsOverlap(n.Name, leaving.Name)
+	ours, theirs := fixedHost(n.Server), fixedHost(deleted.Server)
+	return (ours == theirs || ours == "" || theirs == "") && GlobsOverlap(n.Name, deleted.Name)
 }
 
 // fixedHost returns "" for a cluster's name and for the controller's own cluster, which may have any URL.
@@ -66,26 +66,26 @@ func DestinationNamespace(u *Unit) string {
 }
 
 // HiddenPoolNamespaces lists where the pools in the gaps of a unit would go.
-func HiddenPoolNamespaces(u *Unit) (homes []NamespacePattern) {
+func HiddenPoolNamespaces(u *Unit) (found []NamespacePattern) {
 	for _, gap := range u.Gaps {
 		isAddOnChart := gap.Extent == OnlyListed && len(gap.Items) == 0
 		switch {
 		case gap.Excluded, u.Definition == nil, isAddOnChart:
 		case gap.possibleSources != nil:
-			homes = append(homes, lists.FlatMap(PossibleSources(gap), func(s PossibleSource) []NamespacePattern { return s.Render().Homes })...)
+			found = append(found, lists.FlatMap(PossibleSources(gap), func(s PossibleSource) []NamespacePattern { return s.Render().PoolNamespaces })...)
 		case strings.Contains(u.Definition.Find("spec", "templatePatch").Text(), "namespace"):
-			homes = append(homes, NamespacePattern{Name: "*", IsAssumed: true})
+			found = append(found, NamespacePattern{Name: "*", IsAssumed: true})
 			fallthrough
 		case gap.Extent == AnyObjects:
-			homes = append(homes, NamespacePattern{Name: allActions.ReplaceAllString(DestinationNamespace(u), "*"), Server: u.Destination, IsAssumed: true})
+			found = append(found, NamespacePattern{Name: allActions.ReplaceAllString(DestinationNamespace(u), "*"), Server: u.Destination, IsAssumed: true})
 		}
 	}
-	for i, home := range homes {
-		if home.IsUnknown() && (u.ShowsPools() || u.ValuesShowMachines()) {
-			homes[i].IsAssumed = false // The files show pools, even if no render does.
+	for i, namespace := range found {
+		if namespace.IsUnknown() && (u.ShowsPools() || u.ValuesShowMachines()) {
+			found[i].IsAssumed = false // The files show pools, even if no render does.
 		}
 	}
-	return lists.Distinct(homes)
+	return lists.Distinct(found)
 }
 
 // allActions also matches the text between two actions, which may be conditional.

@@ -24,8 +24,8 @@ type PossibleSource struct {
 // SourceOutput is what a PossibleSource gives with placeholders for the unknown parameters.
 type SourceOutput struct {
 	Objects []SourceObject
-	// Homes are the namespaces of its pools.
-	Homes []NamespacePattern
+	// PoolNamespaces are the namespaces of its pools.
+	PoolNamespaces []NamespacePattern
 	// IsBuilt is false if objects are missing, as for a chart that was not downloaded.
 	IsBuilt bool
 	// IsExact is true if no unknown parameter can add or remove an object.

@@ -195,22 +195,22 @@ func (d deletions) deletionRisk(u *target.Unit) wording.Reason {
 		return o.Why
 	}
 
-	homes := sync.OnceValue(func() []render.NamespacePattern { return render.HiddenPoolNamespaces(u.OtherSide.Unit) })
-	isHome := func(o *Outcome) bool {
+	poolNamespaces := sync.OnceValue(func() []render.NamespacePattern { return render.HiddenPoolNamespaces(u.OtherSide.Unit) })
+	hasPools := func(o *Outcome) bool {
 		if u.Kind != manifest.ApplicationSet.Kind {
 			return o.Target == u.Target && o.Name == render.DestinationNamespace(u.Unit)
 		}
 		// The generators choose the destination. Pools that leave the set need an approval anyway.
 		reached := target.Key{Folder: u.Target.Folder, Destination: o.Target.Destination}
-		leaving := render.NamespacePattern{Name: o.Name, Server: o.Target.Destination}
+		deleted := render.NamespacePattern{Name: o.Name, Server: o.Target.Destination}
 		return (reached.Contains(o.Target) || o.Target.Contains(reached)) &&
-			slices.ContainsFunc(homes(), func(home render.NamespacePattern) bool { return home.IsDeletedWith(leaving) })
+			slices.ContainsFunc(poolNamespaces(), func(n render.NamespacePattern) bool { return n.IsDeletedWith(deleted) })
 	}
 
 	// An approval stores the reason, so it must name every Namespace.
 	var risk, separator wording.Reason
 	for _, name := range slices.Sorted(maps.Keys(d.namespaces)) {
-		if i := slices.IndexFunc(d.namespaces[name], isHome); i >= 0 {
+		if i := slices.IndexFunc(d.namespaces[name], hasPools); i >= 0 {
 			risk = wording.Join(risk, separator, targetNamespaceRemoved.With(d.namespaces[name][i].Kind, name))
 			separator = wording.Name(", ")
 		}

@@ -10,66 +10,111 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// SetChange is what rendering shows of a change to the Applications that an ApplicationSet may generate.
-type SetChange struct {
-	// Leaving are the Namespaces that are pruned, deleted with their Application, or deleted and created again.
-	Leaving []render.NamespacePattern
-	// Edited are the ConfigMaps and Secrets that are added, edited or removed.
-	Edited []render.SourceObject
-	// IsExact is true if no other Namespace can leave.
+// AppSetChange is what rendering shows of a change to the Applications that an ApplicationSet may generate.
+type AppSetChange struct {
+	// DeletedNamespaces are pruned, deleted with their Application, or deleted and created again.
+	DeletedNamespaces []render.NamespacePattern
+	// EditedConfigs are the ConfigMaps and Secrets that are added, edited or removed.
+	EditedConfigs []render.SourceObject
+	// IsExact is true if no other Namespace can be deleted.
 	IsExact bool
 }
 
-// CompareSet renders the changed sources of an ApplicationSet. Either revision may be nil.
-func CompareSet(base, head *target.Unit) SetChange {
-	before, after := sourcesOfSet(base), sourcesOfSet(head)
-	change := SetChange{IsExact: before.isComplete && after.isComplete}
-	if head != nil && len(TransitionGaps(head)) > 0 {
-		change.IsExact = false // For example, the new targetRevision cannot be read.
+// CompareAppSet renders the possible sources of an ApplicationSet that a change edits. Either revision may be nil.
+func CompareAppSet(base, head *target.Unit) AppSetChange {
+	before, after := sourcesOfAppSet(base), sourcesOfAppSet(head)
+	c := appSetComparison{
+		before: before, after: after,
+		oldSources: append(before.changedIn(after), before.defaultsOverriddenIn(after)...),
+		newSources: after.changedIn(before),
 	}
-	for _, source := range append(before.changedIn(after), before.defaultsOverriddenIn(after)...) {
-		successors := after.counterpartsOf(source)
-		change.IsExact = change.IsExact && source.Render().IsExact && (len(successors) == 0 || successors[0].Selection == source.Selection)
-		if !after.shows(source, before) {
-			continue // The objects may only look removed.
-		}
-		for _, o := range objectsMissingFrom(successors, source) {
-			switch {
-			case !manifest.IsNamespace(o.GroupKind()):
-				change.Edited = append(change.Edited, o)
-			case len(successors) == 0, setMayPrune(base, source, o), setMayPrune(head, successors[0], o):
-				change.Leaving = append(change.Leaving, leavingNamespace(source, o))
-			}
-		}
-	}
-
-	for _, source := range after.changedIn(before) {
-		change.IsExact = change.IsExact && source.Render().IsExact
-		for _, o := range source.Render().Objects {
-			if manifest.IsNamespace(o.GroupKind()) && !whyArgoCDRecreates(target.DeliveredObject{Object: o.Object, Unit: asApplication(head, source)}, true).IsZero() {
-				change.Leaving = append(change.Leaving, leavingNamespace(source, o))
-			}
-		}
-		if before.shows(source, after) && !after.copiesOnly(before) {
-			added := objectsMissingFrom(before.counterpartsOf(source), source)
-			change.Edited = append(change.Edited, lists.Filter(added, func(o render.SourceObject) bool { return !manifest.IsNamespace(o.GroupKind()) })...)
-		}
-	}
-	return change
+	return AppSetChange{DeletedNamespaces: c.deletedNamespaces(), EditedConfigs: c.editedConfigs(), IsExact: c.isExact()}
 }
 
-// setSources are the sources of an ApplicationSet in one revision.
-type setSources struct {
-	gaps  []render.Gap
+type appSetComparison struct {
+	before, after appSetSources
+	// oldSources are those that the change edits or removes, and newSources those that it edits or adds.
+	oldSources, newSources []render.PossibleSource
+}
+
+func (c appSetComparison) deletedNamespaces() (deleted []render.NamespacePattern) {
+	for _, source := range c.oldSources {
+		successors := c.after.counterpartsOf(source)
+		for _, o := range lists.Filter(c.objectsLostBy(source), isNamespace) {
+			losesApplication := len(successors) == 0
+			if losesApplication || appSetMayPrune(c.before.appSet, source, o) || appSetMayPrune(c.after.appSet, successors[0], o) {
+				deleted = append(deleted, namespacePattern(source, o))
+			}
+		}
+	}
+	// Argo CD deletes a Namespace that is a hook, for example, before it creates it again.
+	for _, source := range c.newSources {
+		for _, o := range lists.Filter(source.Render().Objects, isNamespace) {
+			if !whyArgoCDRecreates(target.DeliveredObject{Object: o.Object, Unit: asApplication(c.after.appSet, source)}, true).IsZero() {
+				deleted = append(deleted, namespacePattern(source, o))
+			}
+		}
+	}
+	return deleted
+}
+
+// editedConfigs has both versions of an edited object.
+func (c appSetComparison) editedConfigs() []render.SourceObject {
+	changed := append(lists.FlatMap(c.oldSources, c.objectsLostBy), lists.FlatMap(c.newSources, c.objectsGainedBy)...)
+	return slices.DeleteFunc(changed, isNamespace)
+}
+
+// isExact reports whether the renders show all that happens to the real Applications.
+func (c appSetComparison) isExact() bool {
+	if !c.before.isComplete || !c.after.isComplete {
+		return false
+	}
+	if head := c.after.appSet; head != nil && len(TransitionGaps(head)) > 0 {
+		return false // For example, the new targetRevision cannot be read.
+	}
+	for _, source := range c.oldSources {
+		successors := c.after.counterpartsOf(source)
+		mayLoseClusters := len(successors) > 0 && successors[0].Selection != source.Selection
+		if mayLoseClusters || !source.Render().IsExact {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(c.newSources, func(source render.PossibleSource) bool { return !source.Render().IsExact })
+}
+
+// objectsLostBy lists the Namespaces, ConfigMaps and Secrets of an old source that its clusters no longer get.
+func (c appSetComparison) objectsLostBy(source render.PossibleSource) []render.SourceObject {
+	if !c.after.canProveAbsence(source, c.before) {
+		return nil
+	}
+	return objectsMissingFrom(c.after.counterpartsOf(source), source)
+}
+
+// objectsGainedBy lists those of a new source that its clusters did not get before.
+func (c appSetComparison) objectsGainedBy(source render.PossibleSource) []render.SourceObject {
+	if !c.before.canProveAbsence(source, c.after) || c.after.hasOnlyCopiesOf(c.before) {
+		return nil
+	}
+	return objectsMissingFrom(c.before.counterpartsOf(source), source)
+}
+
+func isNamespace(o render.SourceObject) bool { return manifest.IsNamespace(o.GroupKind()) }
+
+// appSetSources are the sources of an ApplicationSet in one revision.
+type appSetSources struct {
+	// appSet is nil if the revision lacks it.
+	appSet *target.Unit
+	gaps   []render.Gap
+	// byKey has the sources by render.PossibleSource.Key.
 	byKey map[string][]render.PossibleSource
 	// isComplete is false if the sources of some gap cannot be listed.
 	isComplete bool
 }
 
-func sourcesOfSet(set *target.Unit) setSources {
-	found := setSources{byKey: map[string][]render.PossibleSource{}, isComplete: true}
-	if set != nil {
-		found.gaps = set.Gaps
+func sourcesOfAppSet(appSet *target.Unit) appSetSources {
+	found := appSetSources{appSet: appSet, byKey: map[string][]render.PossibleSource{}, isComplete: true}
+	if appSet != nil {
+		found.gaps = appSet.Gaps
 	}
 	for _, gap := range found.gaps {
 		found.isComplete = found.isComplete && len(render.PossibleSources(gap)) > 0
@@ -80,12 +125,13 @@ func sourcesOfSet(set *target.Unit) setSources {
 	return found
 }
 
-func (s setSources) changedIn(other setSources) []render.PossibleSource {
+// changedIn lists the sources that the other revision lacks, or has with other inputs.
+func (s appSetSources) changedIn(other appSetSources) []render.PossibleSource {
 	return lists.Filter(lists.FlatMap(s.gaps, render.PossibleSources), func(source render.PossibleSource) bool { return !other.has(source) })
 }
 
 // defaultsOverriddenIn lists what a cluster got before it gained a values file, under the key of that file.
-func (s setSources) defaultsOverriddenIn(head setSources) (defaults []render.PossibleSource) {
+func (s appSetSources) defaultsOverriddenIn(head appSetSources) (defaults []render.PossibleSource) {
 	for _, added := range head.changedIn(s) {
 		if len(s.byKey[added.Key]) > 0 {
 			continue
@@ -99,20 +145,20 @@ func (s setSources) defaultsOverriddenIn(head setSources) (defaults []render.Pos
 }
 
 // forClustersOf lists what the same clusters get. Without their values file, that is the default.
-func (s setSources) forClustersOf(source render.PossibleSource) []render.PossibleSource {
+func (s appSetSources) forClustersOf(source render.PossibleSource) []render.PossibleSource {
 	if found := s.byKey[source.Key]; len(found) > 0 {
 		return found
 	}
 	return s.byKey[source.DefaultKey]
 }
 
-func (s setSources) has(source render.PossibleSource) bool {
+func (s appSetSources) has(source render.PossibleSource) bool {
 	return slices.ContainsFunc(s.byKey[source.Key], func(own render.PossibleSource) bool { return own.Digest == source.Digest })
 }
 
 // counterpartsOf lists the sources of the same Applications. Two generators can give the same key, so it
 // prefers those with the same selection.
-func (s setSources) counterpartsOf(source render.PossibleSource) []render.PossibleSource {
+func (s appSetSources) counterpartsOf(source render.PossibleSource) []render.PossibleSource {
 	alike := lists.Filter(s.forClustersOf(source), func(own render.PossibleSource) bool { return own.Selection == source.Selection })
 	if len(alike) > 0 {
 		return alike
@@ -120,16 +166,17 @@ func (s setSources) counterpartsOf(source render.PossibleSource) []render.Possib
 	return s.forClustersOf(source)
 }
 
-// shows is false if an object of the other revision may have moved into a source that was not rendered.
-func (s setSources) shows(source render.PossibleSource, other setSources) bool {
-	countUnbuilt := func(side setSources) int {
+// canProveAbsence reports whether an object that this revision seems to lack is really absent. Suppose that a
+// change moves the Namespace fleet into a chart that was not downloaded. It then only looks removed.
+func (s appSetSources) canProveAbsence(source render.PossibleSource, other appSetSources) bool {
+	countUnbuilt := func(side appSetSources) int {
 		return len(lists.Filter(side.forClustersOf(source), func(own render.PossibleSource) bool { return !own.Render().IsBuilt }))
 	}
 	return s.isComplete && countUnbuilt(s) <= countUnbuilt(other)
 }
 
-// copiesOnly reports whether all gaps are as they were, as when a folder is copied for a new cluster.
-func (s setSources) copiesOnly(base setSources) bool {
+// hasOnlyCopiesOf reports whether all gaps are as they were, as when a folder is copied for a new cluster.
+func (s appSetSources) hasOnlyCopiesOf(base appSetSources) bool {
 	return !slices.ContainsFunc(s.gaps, func(gap render.Gap) bool { return !slices.ContainsFunc(base.gaps, gap.Equal) })
 }
 
@@ -154,24 +201,25 @@ func objectsMissingFrom(others []render.PossibleSource, source render.PossibleSo
 	return lists.Filter(source.Render().Objects, func(o render.SourceObject) bool { return !present[identity(o)] })
 }
 
-func setMayPrune(set *target.Unit, source render.PossibleSource, o render.SourceObject) bool {
-	spec := set.Definition.Find("spec")
+// appSetMayPrune assumes pruning if the real Applications can have another sync policy than the template.
+func appSetMayPrune(appSet *target.Unit, source render.PossibleSource, o render.SourceObject) bool {
+	spec := appSet.Definition.Find("spec")
 	mayDifferFromTemplate := spec.Find("templatePatch").Exists() || spec.Find("ignoreApplicationDifferences").Exists() || spec.Find("syncPolicy", "applicationsSync").Exists()
-	app, stored := asApplication(set, source), o.Object.Object
+	app, stored := asApplication(appSet, source), o.Object.Object
 	if settingThatSkipsUpdates(target.DeliveredObject{Object: o.Object, Unit: app}) != "" {
 		stored = objectWithoutOverrides() // Argo CD may never have applied its Prune=false.
 	}
 	return mayDifferFromTemplate || pruneByApplication(app, stored).action.mayDelete()
 }
 
-// asApplication lets the functions for an Application decide about one that a set may generate.
-func asApplication(set *target.Unit, source render.PossibleSource) *target.Unit {
-	unit, rendered := *set, *set.Unit
+// asApplication lets the functions for an Application decide about one that an ApplicationSet may generate.
+func asApplication(appSet *target.Unit, source render.PossibleSource) *target.Unit {
+	unit, rendered := *appSet, *appSet.Unit
 	rendered.Definition = source.Application
 	unit.Unit = &rendered
 	return &unit
 }
 
-func leavingNamespace(source render.PossibleSource, o render.SourceObject) render.NamespacePattern {
+func namespacePattern(source render.PossibleSource, o render.SourceObject) render.NamespacePattern {
 	return render.NamespacePattern{Name: o.NameGlob, Server: appset.NameGlob(render.DestinationOf(source.Application.Object))}
 }

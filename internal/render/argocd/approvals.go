@@ -39,25 +39,25 @@ func addBuildVariablesToApproval(r *render.Recipe, helmOptions model.Value) {
 	r.Approval().Add(env.expand(manifest.Canonical(helmOptions)))
 }
 
-// addCandidateIdentityToApproval adds the name and target namespace of a candidate: an Application that
+// addApplicationIdentityToApproval adds the name and target namespace of an Application that
 // an ApplicationSet may generate.
-func addCandidateIdentityToApproval(r *render.Recipe) {
+func addApplicationIdentityToApproval(r *render.Recipe) {
 	app := r.Definition()
 	r.Approval().Add(app.Name, app.Find("spec", "destination", "namespace").Text())
 }
 
-// approvalCoversCandidates chooses between the two digests that users have stored for an ApplicationSet whose
-// Applications are not all known: that of addCandidatesToApproval, or else that of addFixedSourceToApproval.
-func (set *applicationSet) approvalCoversCandidates(result generationResult) bool {
+// approvalCoversPossibleSources chooses between the two digests that users have stored for an ApplicationSet whose
+// Applications are not all known: that of addPossibleSourcesToApproval, or else that of addFixedSourceToApproval.
+func (set *applicationSet) approvalCoversPossibleSources(result generationResult) bool {
 	// The input registers clusters in ordinary Secrets, and the only doubt is whether Argo CD has more.
 	return result == mayLackClusters && set.hasPlainSecrets
 }
 
-// addCandidatesToApproval adds the digest of each Application that the set may generate. With the path
+// addPossibleSourcesToApproval adds the digest of each Application that the set may generate. With the path
 // clusters/{{name}}, an edit in any folder of clusters then needs a new approval.
-func (set *applicationSet) addCandidatesToApproval(candidates []candidate) {
-	for _, c := range candidates {
-		set.Approval().Add(c.job.Digests().Approval)
+func (set *applicationSet) addPossibleSourcesToApproval(possible []possibleSource) {
+	for _, p := range possible {
+		set.Approval().Add(p.job.Digests().Approval)
 	}
 }
 

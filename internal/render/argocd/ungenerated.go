@@ -20,8 +20,8 @@ import (
 //
 // Without Argo CD's cluster Secrets, those Applications cannot be rendered, so they become a gap that
 // fails `check` if its digest changes. If that digest covered all of clusters/, every edit of an add-on
-// would fail. So each folder that the path can match (a candidate) is examined, and the digest covers
-// only the candidates that can affect machines.
+// would fail. So each folder that the path can match (a possible source) is examined, and the digest covers
+// only the possible sources that can affect machines.
 
 // generationResult says how completely the generators of a set could be run.
 type generationResult int
@@ -65,19 +65,19 @@ func (set *applicationSet) recordUngenerated(generated []appset.Application, err
 	}
 
 	if result != generationFailed {
-		// Listing the candidates also extends what an approval of the set covers.
-		if candidates, ok := set.planCandidatesWithApproval(result); ok {
+		// Listing the possible sources also extends what an approval of the set covers.
+		if possible, ok := set.planPossibleSourcesWithApproval(result); ok {
 			// A set that is marked Remote is rendered only on demand, which saves downloads. That is no option if it
 			// has generated some Applications, because only rendering outputs them.
-			needsDownloads := slices.ContainsFunc(candidates, func(c candidate) bool { return c.job.Remote })
+			needsDownloads := slices.ContainsFunc(possible, func(p possibleSource) bool { return p.job.Remote })
 			set.Remote = needsDownloads && len(generated) == 0
 			set.RecordInCacheKey(gap.Reason)
-			set.AddStep(func(out *render.Output) { out.Gaps = append(out.Gaps, set.gapsOfCandidates(gap, candidates)...) })
+			set.AddStep(func(out *render.Output) { out.Gaps = append(out.Gaps, set.gapsOfPossibleSources(gap, possible)...) })
 			return
 		}
 	}
 
-	// The candidates cannot be listed, so the gap depends on every file that the set's paths match.
+	// The possible sources cannot be listed, so the gap depends on every file that the set's paths match.
 	_, isOtherRepository := errors.AsType[*render.RemoteError](err)
 	set.readGlobs(isOtherRepository)
 	set.AddGap(gap)
@@ -107,10 +107,10 @@ func ungeneratedGap(result generationResult, generated []appset.Application, err
 	}
 }
 
-// gapsOfCandidates divides the gap of the ungenerated Applications. All candidates that may make
+// gapsOfPossibleSources divides the gap of the ungenerated Applications. All possible sources that may make
 // machines share one gap. An add-on gets its own if it has objects that a pool may refer to, and
 // otherwise none.
-func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates []candidate) []render.Gap {
+func (set *applicationSet) gapsOfPossibleSources(ungenerated render.Gap, possible []possibleSource) []render.Gap {
 	def := set.Definition()
 	specWithoutSyncSettings := manifest.Canonical(def.Find("spec"), "syncPolicy", "strategy")
 	digestOfUnreadableFields := def.Tokens()
@@ -119,26 +119,26 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	var gaps, missingDownloads []render.Gap
 	var machineDigests []string
 	var machineItems []render.GapItem
-	var withMachines []candidate
-	for _, c := range candidates {
-		output := c.output()
-		digest := manifest.Hash(output.digest, c.application, spec)
+	var withMachines []possibleSource
+	for _, p := range possible {
+		examined := p.examine()
+		digest := manifest.Hash(examined.digest, p.application, spec)
 		switch {
-		case output.mayMakeMachines():
-			withMachines = append(withMachines, c)
+		case examined.mayMakeMachines():
+			withMachines = append(withMachines, p)
 			machineDigests = append(machineDigests, digest)
-			machineItems = append(machineItems, c.items(output, spec)...)
-			if missing, found := c.missingDownload(output); found {
+			machineItems = append(machineItems, p.items(examined, spec)...)
+			if missing, found := p.missingDownload(examined); found {
 				missingDownloads = append(missingDownloads, missing)
 			}
-		case len(output.bounds.Listed) > 0:
+		case len(examined.bounds.Listed) > 0:
 			addOn := ungenerated
 			addOn.Cause = render.MattersIfChanged
-			addOn.Bounds = output.bounds
+			addOn.Bounds = examined.bounds
 			addOn.Digests.Inputs = digest
-			render.SetPossibleSources(&addOn, set.sourcesOfCandidates(c))
-			if c.buildsExactly(output) {
-				addOn.Items = c.items(output, spec)
+			render.SetPossibleSources(&addOn, set.listForComparison(p))
+			if p.buildsExactly(examined) {
+				addOn.Items = p.items(examined, spec)
 			}
 			gaps = append(gaps, addOn)
 		}
@@ -150,7 +150,7 @@ func (set *applicationSet) gapsOfCandidates(ungenerated render.Gap, candidates [
 	machines := ungenerated
 	machines.Digests.Inputs = manifest.Hash(lists.SortedUnique(machineDigests)...)
 	machines.Items = machineItems
-	render.SetPossibleSources(&machines, set.sourcesOfCandidates(withMachines...))
+	render.SetPossibleSources(&machines, set.listForComparison(withMachines...))
 	hasOwnError := machines.Err != nil
 	if len(missingDownloads) > 0 && !hasOwnError {
 		inGit := slices.IndexFunc(missingDownloads, func(gap render.Gap) bool { return gap.Kind == render.SourceUnread })
@@ -194,14 +194,14 @@ func (set *applicationSet) readGlobs(isOtherRepository bool) {
 	}
 }
 
-// planCandidatesWithApproval is planCandidates, and also extends the digest that approvals of the set hold.
-func (set *applicationSet) planCandidatesWithApproval(result generationResult) (candidates []candidate, canBeListed bool) {
-	if !set.approvalCoversCandidates(result) {
+// planPossibleSourcesWithApproval is planPossibleSources, and also extends the digest that approvals of the set hold.
+func (set *applicationSet) planPossibleSourcesWithApproval(result generationResult) (possible []possibleSource, canBeListed bool) {
+	if !set.approvalCoversPossibleSources(result) {
 		set.addFixedSourceToApproval()
-		return set.planCandidates()
+		return set.planPossibleSources()
 	}
 
-	candidates, canBeListed = set.planCandidates()
-	set.addCandidatesToApproval(candidates)
-	return candidates, canBeListed
+	possible, canBeListed = set.planPossibleSources()
+	set.addPossibleSourcesToApproval(possible)
+	return possible, canBeListed
 }

@@ -14,6 +14,12 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
+// A NodePool rolls if a ConfigMap in its spec.config changes. Normally the pool's verdict shows that. This file
+// matches pools with their ConfigMaps if an ApplicationSet may generate either of them, so that no verdict does:
+//
+//	charts/hosted   a NodePool with config: [{name: "{{name}}-kubelet"}]   gives the use of the ConfigMap *-kubelet
+//	sites/east      the ConfigMap east-kubelet                             matches that use, so its edit is a risk
+
 // configUse is a ConfigMap or Secret that configures the nodes of a pool. Its names may be globs.
 type configUse struct {
 	model.Reference
@@ -21,8 +27,8 @@ type configUse struct {
 	outcome *apply.Outcome
 }
 
-// isCompared reports whether the pool's verdict shows the edit, because the source of o is also rendered alone.
-func (use configUse) isCompared(o render.SourceObject) bool {
+// isShownByVerdict reports whether the pool's verdict shows the edit, because the source of o is also rendered alone.
+func (use configUse) isShownByVerdict(o render.SourceObject) bool {
 	if use.outcome == nil || !use.outcome.Changes() {
 		return false
 	}
@@ -31,6 +37,7 @@ func (use configUse) isCompared(o render.SourceObject) bool {
 	})
 }
 
+// mayName reports whether o may be the object that the pool uses.
 func (use configUse) mayName(o render.SourceObject) bool {
 	if use.Name == "*" && o.NameGlob != "*" && !kinds.IsNodeConfig(o.Object.Object) {
 		return false // It would match every ConfigMap of every add-on.
@@ -53,8 +60,9 @@ func (f *gapFinder) findConfigUses() (uses []configUse) {
 	return lists.Distinct(uses)
 }
 
-func (f *gapFinder) configUsesOfGeneratedPools(set *target.Unit) (uses []configUse) {
-	withMachines := lists.Filter(set.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
+// configUsesOfGeneratedPools renders the possible sources of an ApplicationSet. It is empty for any other unit.
+func (f *gapFinder) configUsesOfGeneratedPools(appSet *target.Unit) (uses []configUse) {
+	withMachines := lists.Filter(appSet.Gaps, func(gap render.Gap) bool { return gap.Extent != render.OnlyListed && !gap.Excluded })
 	for _, o := range lists.FlatMap(withMachines, render.PossibleObjects) {
 		if gk := o.GroupKind(); gk != manifest.NodePool && gk != manifest.HostedCluster {
 			continue
@@ -69,23 +77,23 @@ func (f *gapFinder) configUsesOfGeneratedPools(set *target.Unit) (uses []configU
 
 // configsEditedByOtherUnits lists the new versions of what an Application or the like delivers to the generated
 // pools of an ApplicationSet of the head, unless the verdicts of those pools show the edit.
-func (f *gapFinder) configsEditedByOtherUnits(set *target.Unit) (edited []target.DeliveredObject) {
-	base, head := f.revisionsOfSet(set)
-	if base == nil || set != head || hasGeneratedApplications(set) {
+func (f *gapFinder) configsEditedByOtherUnits(appSet *target.Unit) (edited []target.DeliveredObject) {
+	base, head := f.revisionsOfAppSet(appSet)
+	if base == nil || appSet != head || hasGeneratedApplications(appSet) {
 		return nil
 	}
-	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(set) })
+	uses := sync.OnceValue(func() []configUse { return f.configUsesOfGeneratedPools(appSet) })
 	for _, e := range f.change.Units.Entries {
 		if manifest.ContentOf(e.GroupKind) != manifest.ConfigMapsAndSecrets || len(e.RenderedInBase) == 0 || len(e.RenderedInHead) == 0 {
 			continue
 		}
 		old, changed := e.RenderedInBase[0], e.RenderedInHead[0]
-		mayReachPools := isControllerManaged(changed.Unit) && mayBeSameTarget(target.Key{Folder: set.Target.Folder}, target.Key{Folder: e.Target.Folder})
+		mayReachPools := isControllerManaged(changed.Unit) && mayBeSameTarget(target.Key{Folder: appSet.Target.Folder}, target.Key{Folder: e.Target.Folder})
 		if !mayReachPools || !changed.Unit.Changed() || haveSameContent(old.Object, changed.Object) {
 			continue
 		}
 		o := render.SourceObject{Object: changed.Object, NameGlob: changed.Link().Name, NamespaceGlob: e.Namespace}
-		if slices.ContainsFunc(uses(), func(use configUse) bool { return use.mayName(o) && !use.isCompared(o) }) {
+		if slices.ContainsFunc(uses(), func(use configUse) bool { return use.mayName(o) && !use.isShownByVerdict(o) }) {
 			edited = append(edited, changed)
 		}
 	}

@@ -27,7 +27,7 @@ func (f *gapFinder) mayContainDependency(u *target.Unit, contents []kinds.Link) 
 			return true
 		}
 	}
-	return len(f.homesAssumedToLeave(u, contents)) > 0
+	return len(f.poolNamespacesAssumedDeleted(u, contents)) > 0
 }
 
 // isKindOfMachines reports whether a link may match a host, or a kind of the setting machineKinds.

@@ -38,21 +38,21 @@ func baseApprovalDigest(u *target.Unit) string {
 	return manifest.Hash(u.ApprovalDigest, u.OtherSide.ApprovalDigest)
 }
 
-// withDigestsOfSet keeps the stored approvals of an edited ApplicationSet valid. They have the digest of the head if
+// withDigestsOfAppSet keeps the stored approvals of an edited ApplicationSet valid. They have the digest of the head if
 // a changed gap of the head may have pools or their objects, and otherwise that of the base. Either covers the
 // change, because both have the new spec, and a supplement has the files.
-func (f *gapFinder) withDigestsOfSet(g Gap) Gap {
-	base, head := f.revisionsOfSet(g.Unit)
+func (f *gapFinder) withDigestsOfAppSet(g Gap) Gap {
+	base, head := f.revisionsOfAppSet(g.Unit)
 	if !g.Blocks() || base == nil || head == nil || len(render.PossibleSources(g.Gap)) == 0 {
 		return g
 	}
 	ofHead, ofBase := head.ApprovalDigest, baseApprovalDigest(base)
 	concernsPools := func(gap render.Gap) bool {
-		hasPoolsOrHome := gap.Extent != render.OnlyListed || slices.ContainsFunc(namespacesAmong(gap.Listed), f.poolNamespaces().has)
+		hasPoolsOrTheirNamespace := gap.Extent != render.OnlyListed || slices.ContainsFunc(namespacesAmong(gap.Listed), f.poolNamespaces().has)
 		if len(g.risks.namespaces) > 0 {
-			return f.gapChanged(head, gap) && hasPoolsOrHome && !gap.Excluded
+			return f.gapChanged(head, gap) && hasPoolsOrTheirNamespace && !gap.Excluded
 		}
-		return f.gapChanged(head, gap) && (hasPoolsOrHome || f.mayContainDependency(head, gap.Listed))
+		return f.gapChanged(head, gap) && (hasPoolsOrTheirNamespace || f.mayContainDependency(head, gap.Listed))
 	}
 	switch {
 	case g.approvalDigest != ofHead && g.approvalDigest != ofBase: // It also covers changes outside the set.

@@ -14,15 +14,24 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// One rule decides about the Namespaces in gaps: a change needs an approval if a Namespace leaves a server, and
-// its name matches a home of pools on that server (render.NamespacePattern). For pools in "fleet":
+// Deleting a Namespace deletes the pools in it, even if the Namespace comes from a gap. Suppose that pools are in
+// the Namespace fleet, which this ApplicationSet installs in clusters that only Argo CD knows:
 //
-//	The chart of an ApplicationSet                           Result
+//	generators: [{clusters: {}}]
+//	template: {spec: {source: {path: charts/base}}}
+//
+//	charts/base/templates/namespaces.yaml   has a Namespace for each entry of .Values.namespaces
+//	charts/base/values.yaml                 the change edits namespaces: [fleet, tools] to [tools]
+//
+// apply.CompareAppSet renders the chart in both revisions, with placeholders for the generator's parameters. The
+// change needs an approval if a deleted Namespace matches one with pools on the same server:
+//
+//	The chart                                                Result
 //	renders fleet in both revisions                          passes
-//	renders it only in the base                              needs an approval, even with --unrelated
-//	is edited, and a generator's parameter may select it     is assumed to lose it, which --unrelated excuses
+//	renders it only in the base, as above                    needs an approval, even with --unrelated
+//	is edited, and a generator's parameter may select it     is assumed to delete it, which --unrelated excuses
 //
-// An edit of a NodePool's ConfigMap that rendering shows is treated like the second row.
+// An edit of a NodePool's ConfigMap that rendering shows is treated like the second row; see gap_configs.go.
 
 // gapRisks names the objects of pools that a change may delete or edit. A * is an unknown part of a name.
 type gapRisks struct {
@@ -31,8 +40,8 @@ type gapRisks struct {
 	configs []string
 	// digestsOfOtherUnits are those of the units that edit some of the configs. An approval must cover them.
 	digestsOfOtherUnits []string
-	// refutesUnrelated is true if rendering shows one of the risks, and nothing else judges it.
-	refutesUnrelated bool
+	// blocksDespiteUnrelated is true if rendering shows one of the risks, and nothing else judges it.
+	blocksDespiteUnrelated bool
 }
 
 func (r gapRisks) exist() bool { return len(r.namespaces)+len(r.configs) > 0 }
@@ -51,11 +60,11 @@ func (r gapRisks) describe() (text string) {
 	return strings.ReplaceAll(text, "*", "{{...}}")
 }
 
-// risksOf gives the verdict, the message and the advice of a gap their common list.
+// risksOf lists the risks of a gap, from which its verdict, its message and its advice all follow.
 func (f *gapFinder) risksOf(g Gap) gapRisks {
 	risks := f.renderedRisks(g.Unit)
 	if g.Changed && g.Extent == render.OnlyListed && !g.Excluded {
-		risks.namespaces = slices.Concat(risks.namespaces, f.homesAssumedToLeave(g.Unit, g.Listed))
+		risks.namespaces = slices.Concat(risks.namespaces, f.poolNamespacesAssumedDeleted(g.Unit, g.Listed))
 	}
 	return risks
 }
@@ -64,7 +73,7 @@ func (f *gapFinder) risksOf(g Gap) gapRisks {
 // their Namespace, or get another ConfigMap.
 func EndangersMorePools(first, second []Gap) bool {
 	return slices.ContainsFunc(second, func(g Gap) bool {
-		endangersPools := g.risks.refutesUnrelated || !g.Unit.DeletionRisk.IsZero() && g.Unit.ShowsPools()
+		endangersPools := g.risks.blocksDespiteUnrelated || !g.Unit.DeletionRisk.IsZero() && g.Unit.ShowsPools()
 		isSame := func(known Gap) bool { return known.Blocks() && known.approvalDigest == g.approvalDigest }
 		return g.Blocks() && endangersPools && !slices.ContainsFunc(first, isSame)
 	})
@@ -78,7 +87,7 @@ func adviceForRisks(g Gap) render.Advice {
 	switch {
 	case hasGeneratedApplications(g.Unit):
 		return g.Advice
-	case !g.risks.refutesUnrelated:
+	case !g.risks.blocksDespiteUnrelated:
 		return render.FinalAdvice(cmp.Or(g.Advice.Remedy, render.ReviewIt))
 	case len(g.risks.namespaces) > 0:
 		return render.FinalAdvice(KeepNamespacesAdvice)
@@ -86,21 +95,21 @@ func adviceForRisks(g Gap) render.Advice {
 	return render.FinalAdvice(render.ReviewIt)
 }
 
-// homesAssumedToLeave lists the homes among the possible objects of a changed unit, unless rendering shows exactly
-// which Namespaces leave. A name from hidden values is left to add_on_names.go.
-func (f *gapFinder) homesAssumedToLeave(u *target.Unit, possible []kinds.Link) (homes []string) {
+// poolNamespacesAssumedDeleted lists the Namespaces with pools that a changed unit may contain, unless rendering
+// shows exactly which ones it deletes. A name from hidden values is left to add_on_names.go.
+func (f *gapFinder) poolNamespacesAssumedDeleted(u *target.Unit, possible []kinds.Link) (names []string) {
 	// Beside a computed name, the list has every word of the values.
 	hasGuesses := slices.Contains(possible, kinds.Link{Kind: manifest.Namespace.Kind, Name: render.ComputedName})
 	for _, name := range namespacesAmong(possible) {
-		homes = append(homes, f.poolNamespaces().matching(name)...)
-		if name != anyName && !hasGuesses && f.poolNamespaces().loses(render.NamespacePattern{Name: name, IsAssumed: true}) && f.onlyParameterSelects(u, name) {
-			homes = append(homes, name)
+		names = append(names, f.poolNamespaces().matching(name)...)
+		if name != anyName && !hasGuesses && f.poolNamespaces().mayInclude(render.NamespacePattern{Name: name, IsAssumed: true}) && f.onlyParameterSelects(u, name) {
+			names = append(names, name)
 		}
 	}
-	if len(homes) == 0 || f.compareSet(u).IsExact {
+	if len(names) == 0 || f.compareAppSet(u).IsExact {
 		return nil
 	}
-	return homes
+	return names
 }
 
 func namespacesAmong(links []kinds.Link) []string {
@@ -113,12 +122,12 @@ func namespacesAmong(links []kinds.Link) []string {
 // onlyParameterSelects reports whether an ApplicationSet of the base does not render a Namespace that it may have.
 func (f *gapFinder) onlyParameterSelects(u *target.Unit, namespace string) bool {
 	isIt := func(o render.SourceObject) bool { return manifest.IsNamespace(o.GroupKind()) && o.Name == namespace }
-	base, _ := f.revisionsOfSet(u)
+	base, _ := f.revisionsOfAppSet(u)
 	return u == base && !slices.ContainsFunc(lists.FlatMap(u.Gaps, render.PossibleObjects), isIt)
 }
 
-// revisionsOfSet returns nil twice unless u is an ApplicationSet, and the base is rendered too.
-func (f *gapFinder) revisionsOfSet(u *target.Unit) (base, head *target.Unit) {
+// revisionsOfAppSet returns nil twice unless u is an ApplicationSet, and the base is rendered too.
+func (f *gapFinder) revisionsOfAppSet(u *target.Unit) (base, head *target.Unit) {
 	switch {
 	case u.Kind != manifest.ApplicationSet.Kind, !f.change.HasBase(), f.change.BaseIsPlain():
 		return nil, nil
@@ -128,40 +137,41 @@ func (f *gapFinder) revisionsOfSet(u *target.Unit) (base, head *target.Unit) {
 	return baseVersionOf(u), u
 }
 
-func (f *gapFinder) compareSet(u *target.Unit) apply.SetChange {
-	base, head := f.revisionsOfSet(u)
+// compareAppSet returns an empty result, which is not exact, unless u is an ApplicationSet that changes.
+func (f *gapFinder) compareAppSet(u *target.Unit) apply.AppSetChange {
+	base, head := f.revisionsOfAppSet(u)
 	isUnchanged := !u.Changed() && slices.EqualFunc(u.Gaps, u.OtherSide.Gaps, render.Gap.Equal)
 	if isUnchanged || base == nil && head == nil {
-		return apply.SetChange{}
+		return apply.AppSetChange{}
 	}
-	return f.setChanges.Get(cmp.Or(head, base), func() apply.SetChange { return apply.CompareSet(base, head) })
+	return f.appSetChanges.Get(cmp.Or(head, base), func() apply.AppSetChange { return apply.CompareAppSet(base, head) })
 }
 
 // renderedRisks is empty unless u is an ApplicationSet, of either revision.
 func (f *gapFinder) renderedRisks(u *target.Unit) gapRisks {
-	return f.setRisks.Get(u, func() gapRisks { return f.findRenderedRisks(u) })
+	return f.appSetRisks.Get(u, func() gapRisks { return f.findRenderedRisks(u) })
 }
 
 func (f *gapFinder) findRenderedRisks(u *target.Unit) (risks gapRisks) {
-	change := f.compareSet(u)
-	for _, leaving := range lists.Distinct(change.Leaving) {
-		if f.poolNamespaces().loses(leaving) || f.supportingNamespaces().loses(leaving) {
-			risks.namespaces = append(risks.namespaces, leaving.Name)
-			risks.refutesUnrelated = true
+	change := f.compareAppSet(u)
+	for _, namespace := range lists.Distinct(change.DeletedNamespaces) {
+		if f.poolNamespaces().mayInclude(namespace) || f.supportingNamespaces().mayInclude(namespace) {
+			risks.namespaces = append(risks.namespaces, namespace.Name)
+			risks.blocksDespiteUnrelated = true
 		}
 	}
-	for _, o := range change.Edited {
+	for _, o := range change.EditedConfigs {
 		for _, use := range lists.Filter(f.configUses(), func(use configUse) bool { return use.mayName(o) }) {
 			risks.configs = append(risks.configs, describeLink(kinds.Link{Kind: use.Kind, Name: o.NameGlob}))
-			risks.refutesUnrelated = risks.refutesUnrelated || !use.isCompared(o)
+			risks.blocksDespiteUnrelated = risks.blocksDespiteUnrelated || !use.isShownByVerdict(o)
 		}
 	}
 	for _, o := range f.configsEditedByOtherUnits(u) {
 		risks.configs = append(risks.configs, describeLink(o.Link()))
 		risks.digestsOfOtherUnits = append(risks.digestsOfOtherUnits, o.Unit.ApprovalDigest)
-		risks.refutesUnrelated = true
+		risks.blocksDespiteUnrelated = true
 	}
-	risks.refutesUnrelated = risks.refutesUnrelated && !hasGeneratedApplications(u)
+	risks.blocksDespiteUnrelated = risks.blocksDespiteUnrelated && !hasGeneratedApplications(u)
 	return risks
 }
 

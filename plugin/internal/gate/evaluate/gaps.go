@@ -66,8 +66,8 @@ type gapFinder struct {
 	copiesOfRemoved func() map[string][]string
 	// hasOnlyUnusedEdits caches the comparison of an ApplicationSet, which may have a gap for each folder.
 	hasOnlyUnusedEdits manifest.Memo[*target.Unit, bool]
-	setChanges         manifest.Memo[*target.Unit, apply.SetChange]
-	setRisks           manifest.Memo[*target.Unit, gapRisks]
+	appSetChanges      manifest.Memo[*target.Unit, apply.AppSetChange]
+	appSetRisks        manifest.Memo[*target.Unit, gapRisks]
 	found              []Gap
 	// buildErr is the error for the first unit that the change breaks.
 	buildErr error
@@ -152,7 +152,7 @@ func (f *gapFinder) isAssumedToStay(u *target.Unit) bool {
 func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.risks = f.risksOf(g)
 	refutation := f.whyNotUnrelated(g)
-	if refutation != "" || g.risks.refutesUnrelated {
+	if refutation != "" || g.risks.blocksDespiteUnrelated {
 		g.Gap = g.Unit.RefuteByEdit(g.Gap)
 	}
 	g.Message = describe(g.Gap)
@@ -161,12 +161,12 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	g.Disposition, g.Why = facts.disposition()
 	g.passesOnlyByOutput = facts.passesOnlyByOutput()
 	g.Excluded = g.Disposition == Excluded
-	if refutation != "" && !g.risks.refutesUnrelated {
+	if refutation != "" && !g.risks.blocksDespiteUnrelated {
 		g.Message += "; " + refutation
 	}
 	if g.Blocks() && g.risks.exist() {
 		g.Message += g.risks.describe()
 		g.Advice = adviceForRisks(g)
 	}
-	f.found = append(f.found, f.withDigestsOfSet(g))
+	f.found = append(f.found, f.withDigestsOfAppSet(g))
 }

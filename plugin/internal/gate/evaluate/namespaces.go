@@ -69,17 +69,17 @@ func isKindWithMachines(gk model.GroupKind, machineKinds []kinds.Link) bool {
 // anyName stands for a name that cannot be computed, as it does in a kinds.Link.
 const anyName = ""
 
-// matching lists the Namespaces of a name in which pools were seen. It is for a Namespace that is only assumed to
-// leave, so a fixed name does not match an unknown home: that would block every add-on with a Namespace.
+// matching lists the Namespaces of a name in which pools were seen. It is for a Namespace that is only assumed to be
+// deleted, so a fixed name does not match an unknown one: that would block every add-on with a Namespace.
 func (l poolNamespaceList) matching(name string) []string {
 	return lists.FilterMap(l, func(n render.NamespacePattern) (string, bool) {
 		return cmp.Or(name, n.Name), !n.IsAssumed && (name == anyName || !n.IsUnknown() && render.GlobsOverlap(n.Name, name))
 	})
 }
 
-// loses reports whether a Namespace that leaves may be one of the list.
-func (l poolNamespaceList) loses(leaving render.NamespacePattern) bool {
-	return manifest.CanDeleteNamespace(leaving.Name) && slices.ContainsFunc(l, func(home render.NamespacePattern) bool { return home.IsDeletedWith(leaving) })
+// mayInclude reports whether a deleted Namespace may be one of the list.
+func (l poolNamespaceList) mayInclude(namespace render.NamespacePattern) bool {
+	return manifest.CanDeleteNamespace(namespace.Name) && slices.ContainsFunc(l, func(n render.NamespacePattern) bool { return n.IsDeletedWith(namespace) })
 }
 
 func (l poolNamespaceList) has(name string) bool { return len(l.matching(name)) > 0 }
@@ -96,7 +96,7 @@ func wrapperHazard(c *objectChange, poolNamespaces func() poolNamespaceList) str
 		switch {
 		case manifest.IsComputed(name) && poolNamespaces().has(anyName):
 			return "the change deletes an embedded Namespace whose name is unknown, and that Namespace may contain a pool or cluster"
-		case poolNamespaces().loses(render.NamespacePattern{Name: name, IsAssumed: true}): // A wrapper may go to any cluster.
+		case poolNamespaces().mayInclude(render.NamespacePattern{Name: name, IsAssumed: true}): // A wrapper may go to any cluster.
 			return `this object manages the Namespace "` + name + `", and the change deletes that Namespace. A pool or cluster is in a Namespace of that name, and may be deleted too`
 		}
 	}

@@ -15,16 +15,16 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// candidate is a source that an Application may have, if its ApplicationSet generates it from data that
-// is not in the repository. For example:
+// possibleSource is a folder or chart that an Application may apply, if its ApplicationSet generates it from data
+// that is not in the repository. For example:
 //
 //	generators: [{clusters: {}}]
 //	template: {spec: {source: {path: "clusters/{{name}}"}}}
 //
 // Only Argo CD knows the names of the clusters. So the template is expanded with a placeholder for the
 // name, which package appset calls an opaque value. Each folder that the path can then match, such as
-// clusters/east and clusters/west, is a candidate.
-type candidate struct {
+// clusters/east and clusters/west, is a possible source.
+type possibleSource struct {
 	// build has the chart and values of the source, and job renders it.
 	build  *sourceBuild
 	job    *render.Job
@@ -44,12 +44,12 @@ type candidate struct {
 	hasUnknownOption bool
 }
 
-// maxCandidates limits the sources that are tried for one ApplicationSet.
-const maxCandidates = 2000
+// maxPossibleSources limits the sources that are tried for one ApplicationSet.
+const maxPossibleSources = 2000
 
-// planCandidates plans every source that the ungenerated Applications may have. ok is false if those
+// planPossibleSources plans every source that the ungenerated Applications may have. ok is false if those
 // cannot be listed.
-func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
+func (set *applicationSet) planPossibleSources() (found []possibleSource, ok bool) {
 	applications, err := set.generateWithPlaceholders()
 	if err != nil {
 		return nil, false
@@ -67,15 +67,15 @@ func (set *applicationSet) planCandidates() (found []candidate, ok bool) {
 		app.Origin.File, app.Namespace = set.Definition().Origin.File, set.Definition().Namespace
 
 		for _, templated := range sourcesOf(app.Find("spec")) {
-			sources, ok := set.possibleSources(app, templated)
-			if !ok || len(found)+len(sources) > maxCandidates {
+			sources, ok := set.sourcesForEachFolder(app, templated)
+			if !ok || len(found)+len(sources) > maxPossibleSources {
 				return nil, false
 			}
 			for _, source := range sources {
-				c := set.planCandidate(app, source, string(a.JSON)+a.Parameters)
-				c.generatorResult = fmt.Sprint(a.Parameters, timesGenerated[a.Parameters])
-				c.selectors = a.Selectors
-				found = append(found, c)
+				p := set.planPossibleSource(app, source, string(a.JSON)+a.Parameters)
+				p.generatorResult = fmt.Sprint(a.Parameters, timesGenerated[a.Parameters])
+				p.selectors = a.Selectors
+				found = append(found, p)
 			}
 		}
 	}
@@ -97,10 +97,10 @@ func (set *applicationSet) generateWithPlaceholders() ([]appset.Application, err
 	return applications, err
 }
 
-// planCandidate plans one possible source of app, and makes the set depend on what that source reads.
-func (set *applicationSet) planCandidate(app *render.Object, source model.Value, application string) candidate {
+// planPossibleSource plans one possible source of app, and makes the set depend on what that source reads.
+func (set *applicationSet) planPossibleSource(app *render.Object, source model.Value, application string) possibleSource {
 	build := &sourceBuild{Recipe: set.Scratch(app), revision: someRevision, clusters: set.clusters}
-	addCandidateIdentityToApproval(build.Recipe)
+	addApplicationIdentityToApproval(build.Recipe)
 	build.RecordField(source)
 	build.planSource(source)
 	set.RecordInputsOf(build.Recipe)
@@ -108,7 +108,7 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 	job := build.Seal() // This ends the planning, so it must follow RecordInputsOf.
 
 	text := manifest.Canonical(source)
-	return candidate{
+	return possibleSource{
 		build:            build,
 		job:              job,
 		folder:           source.Find("path").Text(),
@@ -119,9 +119,9 @@ func (set *applicationSet) planCandidate(app *render.Object, source model.Value,
 	}
 }
 
-// possibleSources returns a copy of a source for each folder that its path can match. ok is false if
+// sourcesForEachFolder returns a copy of a source for each folder that its path can match. ok is false if
 // unknown data decides in another way which files are read.
-func (set *applicationSet) possibleSources(app *render.Object, source model.Value) (sources []model.Value, ok bool) {
+func (set *applicationSet) sourcesForEachFolder(app *render.Object, source model.Value) (sources []model.Value, ok bool) {
 	if !source.IsMap() || hasPlaceholderInLocation(source) {
 		return nil, false
 	}

@@ -13,44 +13,44 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// candidateOutput is what one possible source of an ApplicationSet may apply. For example, a set has the
-// path clusters/{{name}}, and only Argo CD knows the names. Each folder in clusters is then a candidate.
+// sourceBounds say what one possible source of an ApplicationSet may apply. For example, a set has the
+// path clusters/{{name}}, and only Argo CD knows the names. Each folder in clusters is then a possible source.
 //
 // A folder with a MachineDeployment may make machines, so its bounds allow any objects. For a folder
 // with a Deployment and a ConfigMap, the bounds list only the ConfigMap, which a pool may refer to.
-type candidateOutput struct {
+type sourceBounds struct {
 	bounds render.Bounds
 	// digest changes if the objects that matter to pools may change.
 	digest string
-	// gaps say why the candidate could not be rendered, if that was tried and failed.
+	// gaps say why the possible source could not be rendered, if that was tried and failed.
 	gaps []render.Gap
 }
 
-func (o candidateOutput) mayMakeMachines() bool { return o.bounds.Extent != render.OnlyListed }
+func (b sourceBounds) mayMakeMachines() bool { return b.bounds.Extent != render.OnlyListed }
 
-// output examines the candidate. It starts from the worst case: any objects, which change with any input.
+// examine finds the bounds. It starts from the worst case: any objects, which change with any input.
 // Then it narrows that by the text of the chart, if there is one, and by the rendered objects.
-func (c candidate) output() candidateOutput {
-	digests := c.job.Digests()
+func (p possibleSource) examine() sourceBounds {
+	digests := p.job.Digests()
 	digestOfAllInputs := digests.Change + digests.PossibleInputs
-	result := candidateOutput{bounds: render.Bounds{Extent: render.AnyObjects}, digest: digestOfAllInputs}
+	result := sourceBounds{bounds: render.Bounds{Extent: render.AnyObjects}, digest: digestOfAllInputs}
 
-	isChart := c.helmChart() != nil
+	isChart := p.helmChart() != nil
 	if isChart {
-		if bounds, isAddOn := c.boundsAsAddOn(digestOfAllInputs); isAddOn {
+		if bounds, isAddOn := p.boundsAsAddOn(digestOfAllInputs); isAddOn {
 			result.bounds = bounds
 			return result
 		}
-		result.bounds = c.boundsOfChartText()
+		result.bounds = p.boundsOfChartText()
 		if textRulesOutMachines := !result.mayMakeMachines(); textRulesOutMachines {
 			return result
 		}
-		if !c.oneRenderCanRuleOutMachines() {
+		if !p.oneRenderCanRuleOutMachines() {
 			return result
 		}
 	}
 
-	rendered := c.job.Render()
+	rendered := p.job.Render()
 	if len(rendered.Gaps) > 0 {
 		result.gaps = rendered.Gaps
 		return result
@@ -66,21 +66,21 @@ func (c candidate) output() candidateOutput {
 	return result
 }
 
-// helmChart is nil if the candidate is not a chart.
-func (c candidate) helmChart() *chart.Chart { return c.build.lastChart }
+// helmChart is nil if the possible source is not a chart.
+func (p possibleSource) helmChart() *chart.Chart { return p.build.lastChart }
 
 // oneRenderCanRuleOutMachines reports whether our render of a chart stands for the real release, which has
 // another name, and perhaps other values. It does if all Helm options are known, and the chart mentions no kind
 // of machines, Flux or Argo CD that other values could switch on.
-func (c candidate) oneRenderCanRuleOutMachines() bool {
-	otherRelevantKinds := c.job.Content &^ manifest.ConfigMapsAndSecrets
-	return otherRelevantKinds == 0 && !c.hasUnknownOption
+func (p possibleSource) oneRenderCanRuleOutMachines() bool {
+	otherRelevantKinds := p.job.Content &^ manifest.ConfigMapsAndSecrets
+	return otherRelevantKinds == 0 && !p.hasUnknownOption
 }
 
-// boundsOfChartText returns what the text of the candidate's chart and values can produce.
-func (c candidate) boundsOfChartText() render.Bounds {
-	build := c.build
-	loaded, err := c.helmChart().Load()
+// boundsOfChartText returns what the text of the possible source's chart and values can produce.
+func (p possibleSource) boundsOfChartText() render.Bounds {
+	build := p.build
+	loaded, err := p.helmChart().Load()
 	if err != nil {
 		return render.Bounds{Extent: render.AnyObjects}
 	}
@@ -120,11 +120,11 @@ func linkTo(o *render.Object) kinds.Link {
 	return link
 }
 
-// missingDownload returns the gap of a chart or source of the candidate that --fetch would download.
-func (c candidate) missingDownload(output candidateOutput) (render.Gap, bool) {
-	gaps := slices.Clip(output.gaps)
-	if c.helmChart() != nil {
-		if _, err := c.helmChart().Load(); err != nil {
+// missingDownload returns the gap of a chart or source of the possible source that --fetch would download.
+func (p possibleSource) missingDownload(examined sourceBounds) (render.Gap, bool) {
+	gaps := slices.Clip(examined.gaps)
+	if p.helmChart() != nil {
+		if _, err := p.helmChart().Load(); err != nil {
 			gaps = append(gaps, render.UnavailableGap(err))
 		}
 	}

@@ -12,29 +12,29 @@ import (
 )
 
 // buildsExactly reports whether every Application with this source gets the objects that were rendered here.
-func (c candidate) buildsExactly(output candidateOutput) bool {
-	return c.helmChart() == nil && len(output.gaps) == 0 && !c.hasUnknownOption
+func (p possibleSource) buildsExactly(examined sourceBounds) bool {
+	return p.helmChart() == nil && len(examined.gaps) == 0 && !p.hasUnknownOption
 }
 
 // items returns one item for each object of a folder that may matter to pools, so that the edit of a
 // ConfigMap can be told from that of the pool beside it. spec is the text of the ApplicationSet's spec.
-func (c candidate) items(output candidateOutput, spec string) []render.GapItem {
-	source := manifest.Hash(c.folder, c.application, spec)
-	if !c.buildsExactly(output) {
-		used := sync.OnceValue(c.namesUsedByPools)
+func (p possibleSource) items(examined sourceBounds, spec string) []render.GapItem {
+	source := manifest.Hash(p.folder, p.application, spec)
+	if !p.buildsExactly(examined) {
+		used := sync.OnceValue(p.namesUsedByPools)
 		mayUse := func(o *render.Object) bool { return used().mayInclude(o) }
-		return []render.GapItem{{Digest: manifest.Hash(source, output.digest), Folder: c.folder, MayUse: mayUse}}
+		return []render.GapItem{{Digest: manifest.Hash(source, examined.digest), Folder: p.folder, MayUse: mayUse}}
 	}
 
 	var items []render.GapItem
 	// Argo CD applies the last definition of an object, so the order of namesakes counts.
 	namesakes := map[kinds.Link]int{}
-	for _, o := range c.job.Render().Objects {
+	for _, o := range p.job.Render().Objects {
 		if objectMayMakeMachines(o) || mayBeUsedByPool(o) {
 			namesakes[o.Link()]++
 			digest := manifest.Hash(source, strconv.Itoa(namesakes[o.Link()]), comparedText(o))
 			isSafeToAdd := manifest.IsNamespace(o.GroupKind()) && len(syncAnnotations(o)) == 0
-			items = append(items, render.GapItem{Digest: digest, Folder: c.folder, Object: o, IsSafeToAdd: isSafeToAdd})
+			items = append(items, render.GapItem{Digest: digest, Folder: p.folder, Object: o, IsSafeToAdd: isSafeToAdd})
 		}
 	}
 	return items

@@ -10,26 +10,26 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
-// addOnKey lets two revisions share the result for a candidate that is the same in both.
+// addOnKey lets two revisions share the result for a possible source that is the same in both.
 type addOnKey string
 
-// boundsAsAddOn returns the bounds of a candidate's chart, if that is an add-on. digest covers its inputs.
-func (c candidate) boundsAsAddOn(digest string) (_ render.Bounds, isAddOn bool) {
-	build := c.build
+// boundsAsAddOn returns the bounds of a possible source's chart, if that is an add-on. digest covers its inputs.
+func (p possibleSource) boundsAsAddOn(digest string) (_ render.Bounds, isAddOn bool) {
+	build := p.build
 	if !render.MaySkipTracing(build.UnitInfo) {
 		return render.Bounds{}, false
 	}
 
 	// The render merges all files that values/{{name}}.yaml may name, so that one can override another.
-	otherValues := slices.Concat(build.valuesFiles, templateTexts(c.setSpec))
-	key := addOnKey(manifest.Hash(append([]string{digest, c.application}, otherValues...)...))
+	otherValues := slices.Concat(build.valuesFiles, templateTexts(p.setSpec))
+	key := addOnKey(manifest.Hash(append([]string{digest, p.application}, otherValues...)...))
 	bounds := render.OncePerRenderer(build.Graph, key, func() render.Bounds {
 		return chart.AddOnBounds(build.Recipe, build.lastRelease, otherValues)
 	})
 	return bounds, bounds.Extent == render.OnlyListed
 }
 
-// templateTexts lists the strings of an ApplicationSet that have an action. The candidate has only a placeholder
+// templateTexts lists the strings of an ApplicationSet that have an action. The possible source has only a placeholder
 // for a block such as {{ if .gpu }}...{{ end }}, although the text inside may add a pool to the values.
 func templateTexts(spec model.Value) (texts []string) {
 	manifest.VisitScalars(spec, func(v model.Value) {

@@ -11,13 +11,13 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// usedNames are the names that the pools of a candidate may refer to. They may have placeholders. If one set
+// usedNames are the names that the pools of a possible source may refer to. They may have placeholders. If one set
 // installs a HostedCluster with the trust bundle {{name}}-ca, the ConfigMap east-ca in another's folder is in use.
 type usedNames []string
 
-// namesUsedByPools renders a candidate that does not build exactly, with placeholders for what is unknown.
-func (c candidate) namesUsedByPools() usedNames {
-	rendered := c.job.Render()
+// namesUsedByPools renders a possible source that does not build exactly, with placeholders for what is unknown.
+func (p possibleSource) namesUsedByPools() usedNames {
+	rendered := p.job.Render()
 	machines := lists.Filter(rendered.Objects, func(o *render.Object) bool { return kinds.ShapesMachines(o.Object, nil) })
 
 	var used []string
@@ -25,10 +25,10 @@ func (c candidate) namesUsedByPools() usedNames {
 		manifest.VisitScalars(o.Find("spec"), func(v model.Value) { used = append(used, v.Text()) })
 	}
 	// With the values file values/{{name}}.yaml, for example, one render does not show every cluster's names.
-	mayMissNames := c.hasUnknownOption || len(rendered.Gaps) > 0
-	hasPools := len(machines) > 0 || c.job.Content.Has(manifest.Clusters|manifest.Machines)
+	mayMissNames := p.hasUnknownOption || len(rendered.Gaps) > 0
+	hasPools := len(machines) > 0 || p.job.Content.Has(manifest.Clusters|manifest.Machines)
 	if hasPools && mayMissNames {
-		used = slices.Concat(used, render.NamesInText(c.build.helmOptions), lists.FlatMap(c.build.valuesFiles, render.NamesInText))
+		used = slices.Concat(used, render.NamesInText(p.build.helmOptions), lists.FlatMap(p.build.valuesFiles, render.NamesInText))
 	}
 	// A value such as clusterName: {{name}} would match every object.
 	return lists.Filter(lists.Distinct(used), appset.HasFixedText)
