@@ -58,7 +58,7 @@ func (s suite) gate(l layout, clusters int, branch string, flags ...string) comm
 }
 
 func (s suite) works() []work {
-	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.chartSourceWorks(), s.releaseWorks(), s.tagWorks(), s.scriptWorks(), s.scalingWorks(), s.fluxInstallationWorks(), []work{s.hiddenValuesWork(), s.checksWork(), s.historyWork(), s.functionWork()}, s.fileWorks(), s.workloadWorks(), s.watchWorks())
+	return slices.Concat(s.repositoryWorks(), s.addOnWorks(), s.chartSourceWorks(), s.releaseWorks(), s.tagWorks(), s.scriptWorks(), s.scalingWorks(), s.fluxInstallationWorks(), []work{s.hiddenValuesWork(), s.checksWork(), s.largeConfigWork(), s.historyWork(), s.functionWork()}, s.fileWorks(), s.workloadWorks(), s.watchWorks())
 }
 
 func (s suite) repositoryWorks() []work {

@@ -7,6 +7,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/gctune"
 )
 
 // History loads many revisions of one folder in a git repository. They share a renderer, so
@@ -19,6 +20,7 @@ type History struct {
 
 // OpenHistory prepares to read a folder until ctx ends.
 func OpenHistory(ctx context.Context, o Options, folder string) (*History, error) {
+	gctune.ExpectGarbage()
 	locations, err := locate([]string{folder})
 	if err != nil {
 		return nil, err

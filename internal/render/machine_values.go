@@ -28,6 +28,14 @@ func HasMachineValues(text string) bool {
 	return machineValuesPattern.MatchString(text) || kinds.MentionsMachineAPI(text)
 }
 
+// machineValuesKey is the hash of a text.
+type machineValuesKey string
+
+// hasMachineValues is HasMachineValues for texts that each revision repeats. Hashing is much faster than the search.
+func (g *Graph) hasMachineValues(text string) bool {
+	return OncePerRenderer(g, machineValuesKey(manifest.Hash(text)), func() bool { return HasMachineValues(text) })
+}
+
 // ValuesShowMachines reports whether the definition of a unit, or the values that it gives a chart,
 // suggest machines.
 func (u *Unit) ValuesShowMachines() bool { return u.node != nil && u.node.valuesShowMachines() }
@@ -42,12 +50,12 @@ func (n *node) valuesShowMachines() bool {
 	switch {
 	case n.hasMachineValues:
 		return true
-	case n.isDefined() && HasMachineValues(manifest.Canonical(n.definition.Find("spec"))):
+	case n.isDefined() && n.Graph.hasMachineValues(manifest.Canonical(n.definition.Find("spec"))):
 		return true
 	case !isHelmRelease:
 		return false
 	}
-	return slices.ContainsFunc(n.lookups, lookup.findsMachineValues) || slices.ContainsFunc(n.inputFiles, n.isFileOfMachineValues)
+	return slices.ContainsFunc(n.lookups, n.Graph.findsMachineValues) || slices.ContainsFunc(n.inputFiles, n.isFileOfMachineValues)
 }
 
 // descendantValuesShowMachines reports whether the values of a unit below n suggest machines.
@@ -63,13 +71,13 @@ func (n *node) descendantValuesShowMachines() bool {
 	return false
 }
 
-func (l lookup) findsMachineValues() bool {
+func (g *Graph) findsMachineValues(l lookup) bool {
 	for _, found := range l.found {
 		if found.GroupKind() != manifest.ConfigMap && found.GroupKind() != manifest.Secret {
 			continue
 		}
 		for _, text := range manifest.DecodedData(found.Object.Object) {
-			if HasMachineValues(text) {
+			if g.hasMachineValues(text) {
 				return true
 			}
 		}
@@ -86,5 +94,5 @@ func (n *node) isFileOfMachineValues(name string) bool {
 	}
 	file := n.Graph.Manifests(name)
 	hasNonKubernetesDocument := file != nil && len(file.Other) > 0
-	return hasNonKubernetesDocument && HasMachineValues(manifest.Canonical(file.Document()))
+	return hasNonKubernetesDocument && n.Graph.hasMachineValues(manifest.Canonical(file.Document()))
 }

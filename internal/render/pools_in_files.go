@@ -22,14 +22,22 @@ func (info *UnitInfo) fileShowsPools(name string) bool {
 		return false // searchCharts covers a chart's own files, some of which are only examples
 	}
 
-	f := info.Graph.Manifests(name)
+	g := info.Graph
+	return OncePerRenderer(g, poolsInFileKey{name, g.Tree.ID(name)}, func() bool { return g.contentShowsPools(name) })
+}
+
+// poolsInFileKey lets all units and revisions share the search of a file, which may be a large Secret.
+type poolsInFileKey struct{ name, id string }
+
+func (g *Graph) contentShowsPools(name string) bool {
+	f := g.Manifests(name)
 	isValidYAML := f != nil && f.Err == nil
 	if hasOnlyObjects := isValidYAML && len(f.Other) == 0; hasOnlyObjects {
 		return slices.ContainsFunc(f.Objects, showsPool)
 	}
 
 	// Values, templates and programs hold a pool as text.
-	text, _ := info.Graph.Tree.ReadFile(name) // a file that cannot be read shows nothing
+	text, _ := g.Tree.ReadFile(name) // a file that cannot be read shows nothing
 	if isValidYAML {
 		return len(kinds.ManifestsInText(string(text))) > 0
 	}

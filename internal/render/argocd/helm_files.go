@@ -5,12 +5,14 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/chart"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
@@ -124,7 +126,7 @@ func (r *sourceBuild) readFromGit(into *helmFiles, s *render.Source, pattern, pa
 	}
 
 	for _, name := range inGlobOrder(pattern, names) {
-		text, err := s.Tree.ReadFile(name)
+		text, err := r.readShared(s.Tree, name, hasPlaceholder)
 		r.Content |= manifest.ContentMentionedIn(string(text))
 		isEncrypted := render.IsHidden(string(text))
 		into.hasCiphertext = into.hasCiphertext || isEncrypted
@@ -136,6 +138,20 @@ func (r *sourceBuild) readFromGit(into *helmFiles, s *render.Source, pattern, pa
 			into.add(helmFile{File: render.File{Name: s.Show(name), Text: text}, parameter: parameter, missing: err != nil, fromGlob: isPattern})
 		}
 	}
+}
+
+type sharedFileKey struct {
+	tree *revision.Tree
+	name string
+}
+
+// readShared reads a file only once if it is the file of a cluster, since every ApplicationSet may name those.
+func (r *sourceBuild) readShared(t *revision.Tree, name string, isOfCluster bool) ([]byte, error) {
+	read := func() ([]byte, error) { return t.ReadFile(name) }
+	if isOfCluster {
+		read = render.OncePerGraph(r.Graph, sharedFileKey{t, name}, func() func() ([]byte, error) { return sync.OnceValues(read) })
+	}
+	return read()
 }
 
 // resolvePath returns the source that holds a file, and its path there. The entry may start at the chart,

@@ -56,7 +56,7 @@ func (p possibleSource) examine() sourceBounds {
 		return result
 	}
 
-	relevant := lists.Filter(rendered.Objects, func(o *render.Object) bool { return objectMayMakeMachines(o) || mayBeUsedByPool(o) })
+	relevant := lists.Filter(rendered.Objects, mayMatterToPools)
 	if !slices.ContainsFunc(relevant, objectMayMakeMachines) {
 		result.bounds = render.Bounds{Extent: render.OnlyListed, Listed: lists.Map(relevant, linkTo)}
 	}
@@ -93,6 +93,9 @@ func (p possibleSource) boundsOfChartText() render.Bounds {
 	// With all values readable, "any Namespace" can be replaced by the actual names.
 	return chart.NarrowNamespaces(bounds, loaded, build.helmOptions, build.valuesFiles)
 }
+
+// mayMatterToPools tests the kind first, which spares it the search of each large Secret for a manifest.
+func mayMatterToPools(o *render.Object) bool { return mayBeUsedByPool(o) || objectMayMakeMachines(o) }
 
 // objectMayMakeMachines is true for machine-related objects, their CRDs, and Flux and Argo CD objects.
 func objectMayMakeMachines(o *render.Object) bool {

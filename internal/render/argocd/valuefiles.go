@@ -9,6 +9,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/appset"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/helm"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
@@ -16,8 +17,18 @@ import (
 func isGlob(name string) bool { return strings.ContainsAny(name, "*?[") }
 
 // matchFiles lists the files that a glob, or a path with ApplicationSet placeholders, names. They are
-// sorted.
+// sorted, and callers must not edit the list: a chart is planned again for each file in it.
 func (r *sourceBuild) matchFiles(s *render.Source, pattern string) []string {
+	key := matchKey{s.Tree, pattern, manifest.Hash(lists.Map(r.clusters, func(c appset.Cluster) string { return c.Name })...)}
+	return render.OncePerGraph(r.Graph, key, func() []string { return slices.Clip(r.searchFiles(s, pattern)) })
+}
+
+type matchKey struct {
+	tree                  *revision.Tree
+	pattern, clusterNames string
+}
+
+func (r *sourceBuild) searchFiles(s *render.Source, pattern string) []string {
 	base, _ := doublestar.SplitPattern(pattern)
 	match := func(name string) bool { return doublestar.MatchUnvalidated(pattern, name) }
 	if appset.IsOpaque(pattern) {

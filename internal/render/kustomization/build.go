@@ -75,10 +75,13 @@ func Plan(r *render.Recipe, s *render.Source, dir string, options Options) {
 	}
 	// The build drops the schemas of CRDs for speed, but a ${variable} in one can make Flux's postBuild fail.
 	plan.KeepVariables = options.FindSubstitutionErrors != nil
+	plan.Cache = render.OncePerRenderer(r.Graph, cacheKey{}, func() *kustomize.Cache { return new(kustomize.Cache) })
 	planRemotePatches(r, plan)
 	planGeneratorFiles(r, s, plan)
 	r.AddStep(b.run)
 }
+
+type cacheKey struct{}
 
 // planOmittedPart records the part as an input, so that an edit of it counts even if it cannot be rendered.
 func (b *folderBuild) planOmittedPart(o kustomize.Omission) omittedPart {

@@ -69,22 +69,24 @@ func (p *Plan) Build(patches []model.Source) (Result, *manifest.Error) {
 func buildEach(batches []*Plan, patches []model.Source) (Result, *manifest.Error) {
 	var out Result
 	for _, batch := range batches {
-		text, err := batch.runWithRetries()
+		output, err := batch.runWithRetries()
 		if err != nil {
 			return Result{}, batch.explainError(err)
 		}
 
-		f := batch.store.Parse(path.Dir(batch.root.file), text, manifest.WithoutPositions)
-		if hasFatalSyntaxError(f) {
+		f := *output // Other builds may share the output.
+		if hasFatalSyntaxError(&f) {
 			return Result{}, cmp.Or(batch.syntaxError(), f.Err)
 		}
 		if len(f.Objects) > 0 {
 			sources := append(batch.sources(), patches...)
-			for _, o := range f.Objects {
-				o.Sources = sourcesOf(o, sources)
-			}
+			f.Objects = lists.Map(f.Objects, func(shared *model.Object) *model.Object {
+				o := *shared
+				o.Sources = sourcesOf(&o, sources)
+				return &o
+			})
 		}
-		out.add(f)
+		out.add(&f)
 		batch.addPartEdits(&out)
 	}
 	return out, nil
@@ -95,7 +97,7 @@ func (p *Plan) YAML() ([]byte, *manifest.Error) {
 	if p.Err != nil {
 		return nil, p.Err
 	}
-	text, err := p.runKustomize(fullInput)
+	text, err := p.runKustomize(newSandbox(p, fullInput))
 	if err != nil {
 		return nil, p.explainError(err)
 	}
@@ -115,7 +117,7 @@ func (p *Plan) batches() []*Plan {
 	for chunk := range slices.Chunk(resources, resourcesPerBatch) {
 		manifest.SetAt(root, []string{"resources"}, &yaml.Node{Kind: yaml.SequenceNode, Content: lists.Map(chunk, model.Value.Node)})
 		batch := Load(p.tree, p.store, path.Dir(p.root.file), model.NewValue(root))
-		batch.KeepVariables = p.KeepVariables
+		batch.KeepVariables, batch.Cache = p.KeepVariables, p.Cache
 		out = append(out, batch)
 	}
 	return out

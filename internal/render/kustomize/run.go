@@ -1,7 +1,6 @@
 package kustomize
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"path"
@@ -9,22 +8,23 @@ import (
 	"sync"
 
 	"sigs.k8s.io/kustomize/api/krusty"
-	"sigs.k8s.io/kustomize/api/resmap"
 	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/kustomize/kyaml/openapi"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
 )
 
 // runWithRetries runs kustomize, and tries again after the two failures that this package may have caused:
 //
 //   - A patch finds no target, which may be in a remote base that was not downloaded. The patch is left out.
 //   - A patch needs something that trimmedInput removed. The next attempt gets the full input.
-func (p *Plan) runWithRetries() ([]byte, error) {
+func (p *Plan) runWithRetries() (*manifest.File, error) {
 	mode := trimmedInput
 	for {
-		text, err := p.runKustomize(mode)
+		output, err := p.Cache.run(p, mode)
 		switch {
 		case err == nil:
-			return text, nil
+			return output, nil
 		case p.leaveOutFailedEdit(err):
 			continue
 		case mode == fullInput:
@@ -43,8 +43,16 @@ const (
 	trimmedInput
 )
 
+func (p *Plan) runAndParse(files *sandbox) (*manifest.File, error) {
+	text, err := p.runKustomize(files)
+	if err != nil {
+		return nil, err
+	}
+	return p.store.Parse(path.Dir(p.root.file), text, manifest.WithoutPositions), nil
+}
+
 // runKustomize runs kustomize in this process, on a file system that has only the plan's inputs.
-func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
+func (p *Plan) runKustomize(files *sandbox) (text []byte, err error) {
 	replacesSchema := p.usesAnyField("openapi")
 	if replacesSchema || p.usesAnyField(deprecatedFields...) {
 		globals.Lock()
@@ -67,14 +75,12 @@ func (p *Plan) runKustomize(mode inputMode) (text []byte, err error) {
 	options := krusty.MakeDefaultOptions()
 	options.Reorder = krusty.ReorderOptionUnspecified     // the default of `kustomize build`
 	options.LoadRestrictions = types.LoadRestrictionsNone // the file system already limits what can be read
-	built, err := krusty.MakeKustomizer(options).Run(newSandbox(p, mode), path.Join("/", path.Dir(p.root.file)))
+	built, err := krusty.MakeKustomizer(options).Run(files, path.Join("/", path.Dir(p.root.file)))
 	if err != nil {
 		return nil, err
 	}
-	if mode == trimmedInput {
-		if text, ok := asJSON(built); ok {
-			return text, nil
-		}
+	if files.mode == trimmedInput {
+		return p.Cache.serialize(built)
 	}
 	return built.AsYaml()
 }
@@ -94,19 +100,6 @@ func (p *Plan) usesAnyField(fields ...string) bool {
 	return slices.ContainsFunc(p.layers, func(l *layer) bool {
 		return slices.ContainsFunc(fields, func(name string) bool { return l.field(name).Present() })
 	})
-}
-
-// asJSON is AsYaml without its slow conversion of JSON to YAML. ok is false if there are variables
-// such as ${REPLICAS}: JSON would quote them, and so turn the substituted number into a string.
-func asJSON(built resmap.ResMap) (text []byte, ok bool) {
-	for _, resource := range built.Resources() {
-		document, err := resource.MarshalJSON()
-		if err != nil || bytes.Contains(document, []byte("${")) {
-			return nil, false
-		}
-		text = append(append(text, document...), '\n')
-	}
-	return text, true
 }
 
 func silenceStderr() (restore func()) {

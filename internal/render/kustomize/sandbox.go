@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
+	"maps"
 	"path"
 	"path/filepath"
 	"slices"
@@ -27,6 +28,8 @@ type sandbox struct {
 	// mode is trimmedInput to speed up the build: CRDs then lose their schemas, and a base that only
 	// lists files is replaced by those files.
 	mode inputMode
+	// followedLink is true once a path has led through a symbolic link.
+	followedLink bool
 }
 
 func newSandbox(p *Plan, mode inputMode) *sandbox {
@@ -61,7 +64,13 @@ func (s *sandbox) resolve(name string) (string, error) {
 	if _, supplied := s.plan.suppliedFiles[name]; supplied || s.layers[name] != nil {
 		return name, nil
 	}
-	return s.plan.tree.Resolve(name)
+	resolved, err := s.plan.tree.Resolve(name)
+	s.followedLink = s.followedLink || err == nil && resolved != name
+	return resolved, err
+}
+
+func (s *sandbox) hasFollowedLink() bool {
+	return s.followedLink || slices.ContainsFunc(slices.Collect(maps.Values(s.mounts)), (*sandbox).hasFollowedLink)
 }
 
 func (s *sandbox) Exists(name string) bool {

@@ -1,0 +1,68 @@
+package kustomize
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shortcut"
+)
+
+// Cache shares the work of kustomize between the builds of one manifest.Store. The same folder is often built
+// several times: by itself, as a source of an ApplicationSet, and for each commit that `init` replays. And after an
+// edit of one file, a build has all its other objects in common with the previous one.
+//
+// The zero value is ready for concurrent use, and a nil Cache keeps nothing.
+type Cache struct {
+	runs      manifest.Memo[string, cachedRun]
+	documents manifest.Memo[nodeDigest, *document]
+}
+
+type cachedRun struct {
+	output *manifest.File
+	err    error
+	// followedLink is true if the result depends on the target of a symbolic link, which the key does not cover.
+	followedLink bool
+}
+
+// run returns the parsed output of kustomize. Callers share it, and must not edit its objects.
+func (c *Cache) run(p *Plan, mode inputMode) (*manifest.File, error) {
+	if c == nil || !shortcut.Allowed() {
+		return p.runAndParse(newSandbox(p, mode))
+	}
+
+	isOwnRun := false
+	result := c.runs.Get(manifest.Hash(append(p.visibleInputs(), strconv.Itoa(int(mode)))...), func() cachedRun {
+		isOwnRun = true
+		files := newSandbox(p, mode)
+		output, err := p.runAndParse(files)
+		return cachedRun{output: output, err: err, followedLink: files.hasFollowedLink()}
+	})
+	if result.followedLink && !isOwnRun {
+		return p.runAndParse(newSandbox(p, mode))
+	}
+	return result.output, result.err
+}
+
+// visibleInputs identifies all that the sandbox shows to kustomize. It is equal only for plans with the same output.
+func (p *Plan) visibleInputs() []string {
+	parts := []string{p.root.file, strconv.FormatBool(p.KeepVariables)}
+	for _, l := range p.layers {
+		text, _ := l.text() // After an error, the text is empty and the file's id below tells plans apart.
+		parts = append(parts, "kustomization", l.file, string(text), strconv.Itoa(len(l.removedEntries)), strconv.Itoa(len(l.substitutes)))
+	}
+	for _, name := range p.Inputs {
+		parts = append(parts, "input", name, p.tree.ID(name))
+	}
+	for _, name := range p.resources {
+		parts = append(parts, "resource", name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.suppliedFiles)) {
+		parts = append(parts, "supplied", name, string(p.suppliedFiles[name]))
+	}
+	for _, folder := range slices.Sorted(maps.Keys(p.mounts)) {
+		parts = append(parts, "mount", folder, manifest.Hash(p.mounts[folder].visibleInputs()...))
+	}
+	return parts
+}

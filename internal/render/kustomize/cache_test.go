@@ -1,0 +1,62 @@
+package kustomize_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/e2e/pipelinetest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/kustomize"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/manifest"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+)
+
+// Each edit is built with the cache that the previous builds have filled. YAML uses no cache, so it is the reference.
+func TestCachedBuildsAreWhatKustomizePrints(t *testing.T) {
+	const base = `-- app/kustomization.yaml --
+nameSuffix: -x
+resources: [../base]
+configMapGenerator: [{name: script, files: [run.sh]}]
+-- app/run.sh --
+echo one
+-- base/kustomization.yaml --
+namespace: fleet
+resources: [a.yaml]
+-- base/a.yaml --
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: a}
+size: 1
+text: >
+  folded
+    and indented
+`
+	store, cache := pipelinetest.Store(), new(kustomize.Cache)
+	canonical := func(o *model.Object) string { return manifest.Canonical(o.Value) }
+	for _, edit := range [][]string{
+		nil, nil,
+		{"echo one", "echo two"},
+		{"echo one", "echo ${ONE}"},
+		{"size: 1", `size: "1"`},
+		{"size: 1", "size: ${SIZE}"},
+		{"size: 1", "size: 1.0", "echo one", "echo ${ONE}"},
+		{"text: >", "text: |"},
+		{"-x", "-y"},
+		{"namespace: fleet", "namespace: other"},
+		{"[../base]", "[../base/a.yaml]"},
+		nil,
+	} {
+		plan := kustomize.Load(pipelinetest.Tree(strings.NewReplacer(edit...).Replace(base)), store, "app", model.Value{})
+		plan.Cache = cache
+		got, err := plan.Build(nil)
+		require.Nil(t, err, edit)
+		text, err := plan.YAML()
+		require.Nil(t, err, edit)
+
+		require.Len(t, got.Objects, 2, edit)
+		assert.Equal(t, lists.Map(store.Parse("app", text, 0).Objects, canonical), lists.Map(got.Objects, canonical), edit)
+	}
+}
