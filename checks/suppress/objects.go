@@ -21,12 +21,14 @@ type locatedObject struct {
 	// folder is what reports and baselines record of the cluster: "prod" for the pool above, and nothing
 	// if the name of the object is unique.
 	folder string
+	// aliases are other folders that a baseline may have recorded for the cluster.
+	aliases []string
 }
 
 // isIn reports whether the object belongs to the management cluster that a baseline entry names.
 func (l locatedObject) isIn(folder string) bool {
 	if l.folder != "" {
-		return l.folder == folder
+		return l.folder == folder || slices.Contains(l.aliases, folder)
 	}
 	// The entry may come from a run that saw several clusters, whereas this one checks only a part of one.
 	return l.cluster.Name() == folder || l.cluster.LiesIn(folder)
@@ -66,6 +68,7 @@ func (s Suppressor) locateAmongClusters(f *model.Finding) locatedObject {
 	if len(candidates) == 1 {
 		found.cluster = candidates[0].Cluster
 		found.folder = found.cluster.Name()
+		found.aliases = identity.Aliases(candidates[0])
 	}
 	// A finding about a deleted pool refers to it without an API version.
 	if isAboutDeletedPool := f.Object.APIVersion == ""; isAboutDeletedPool {

@@ -21,18 +21,29 @@ func Identities(c *Change) []identity.Object {
 	}
 
 	// Each outcome is one object in one management cluster, with its manifests before and after the change.
-	isReported := c.reportedOutcomes()
+	isReported, listings := c.reportedOutcomes(), c.listingsByOriginal()
 	for _, o := range c.outcomes {
 		rendered := slices.Concat(o.RenderedInHead, o.RenderedInBase)
 		neverExists := len(o.Desired) == 0 && len(o.Old) == 0
 		if isListed[o.Reference] || len(rendered) == 0 || neverExists {
 			continue
 		}
-		objects = append(objects, identity.Object{
-			Cluster: ClusterOfOutput(rendered[0].Unit), New: firstOrNil(o.Desired), Old: firstOrNil(o.Old), Reported: isReported[o],
-		})
+		object := identity.Object{Cluster: ClusterOfOutput(rendered[0].Unit), New: firstOrNil(o.Desired), Old: firstOrNil(o.Old), Reported: isReported[o]}
+		objects = append(objects, identity.WithAliases(object, listings[o.Entry]))
 	}
 	return objects
+}
+
+// listingsByOriginal names, for an object that Flux or Argo CD delivers, the kustomizations that only repeat it.
+// A baseline may have recorded its findings under such a name.
+func (c *Change) listingsByOriginal() map[*target.Entry][]string {
+	names := map[*target.Entry][]string{}
+	for _, o := range c.outcomes {
+		if o.CopyOf != nil {
+			names[o.CopyOf] = append(names[o.CopyOf], ClusterOfOutput(slices.Concat(o.RenderedInHead, o.RenderedInBase)[0].Unit).Name())
+		}
+	}
+	return names
 }
 
 // reportedOutcomes has the objects that can get a verdict or finding. The others are only context.

@@ -62,6 +62,7 @@ func (c *Change) unitsToRenderNext() []*render.Unit {
 		c.unchangedUnitsToRender,
 		c.possibleUsersOfSkippedObjects,
 		c.possibleUsersOfAddOns,
+		unitsRepeatedByListings,
 	}
 
 	units := slices.Concat(c.Units.Head, c.Units.Base)
@@ -86,6 +87,11 @@ func unitsToCompare(units []*target.Unit) []*render.Unit {
 // template or a ConfigMap.
 func changedUnselectedUnits(units []*target.Unit) []*render.Unit {
 	return pendingUnits(units, func(u *target.Unit) bool { return unitOrDeliveryChanges(u) && mentionsRelevantKinds(u) })
+}
+
+// unitsRepeatedByListings lists the units that show whether a rendered kustomization only repeats what they deliver.
+func unitsRepeatedByListings(units []*target.Unit) []*render.Unit {
+	return pendingUnits(target.UnitsRepeatedByListings(units), func(*target.Unit) bool { return true })
 }
 
 func mentionsRelevantKinds(u *target.Unit) bool { return u.Content.Has(relevantContent) }

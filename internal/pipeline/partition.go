@@ -175,7 +175,8 @@ func (p *partition) newScope(c *Change, key target.Key) *Scope {
 		s.outcomes[o.Reference] = o
 		belongsToOtherScope := p.keys.scopeOf(o.Target) != key
 		standsForSeveralCopies := isMerged(o)
-		if belongsToOtherScope || standsForSeveralCopies {
+		repeatsOtherScope := o.CopyOf != nil && p.keys.scopeOf(o.CopyOf.Target) != key
+		if belongsToOtherScope || standsForSeveralCopies || repeatsOtherScope {
 			s.unreported[o.Reference] = true
 		}
 	}

@@ -3,6 +3,7 @@ package identity
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
@@ -15,6 +16,20 @@ type Object struct {
 	New, Old *model.Object
 	// Reported is false for an object that the run reads only as context.
 	Reported bool
+
+	// aliases has a name in each line. A slice would make the type incomparable.
+	aliases string
+}
+
+// WithAliases records other names of an object's cluster, such as that of a kustomization which only repeats the object.
+func WithAliases(o Object, names []string) Object {
+	o.aliases = strings.Join(names, "\n")
+	return o
+}
+
+// Aliases returns the names from WithAliases.
+func Aliases(o Object) []string {
+	return strings.FieldsFunc(o.aliases, func(c rune) bool { return c == '\n' })
 }
 
 // Latest returns the object after the change, or before it if the change removes it.

@@ -38,6 +38,7 @@ func Compare(head, base []*render.Unit, singleCluster bool) *Comparison {
 	findHidden(c.Base, c.Head)
 
 	c.collectEntries()
+	c.markListings()
 	return c
 }
 
@@ -72,6 +73,8 @@ type Unit struct {
 	// Undelivered is true for files that are in the repository but reach no cluster, although a unit
 	// delivers them on the other side. An example is a folder that the change takes out of `resources`.
 	Undelivered bool
+	// IsListing is true for a kustomization that only repeats what Flux or Argo CD delivers; see listings.go.
+	IsListing bool
 	// Bundle names the Rancher Fleet bundle that contains a unit without a definition.
 	Bundle string
 	// InputsChanged is true if the unit exists on one side only, and its files may have changed too.
@@ -119,6 +122,8 @@ type Entry struct {
 	RenderedInHead, RenderedInBase []DeliveredObject
 	// UndeliveredManifest is a manifest of this name that the head has but does not deliver.
 	UndeliveredManifest *render.Object
+	// CopyOf is set if only a listing has this entry. It is the entry of the object that is really delivered.
+	CopyOf *Entry
 }
 
 // Comparison is the units and objects of both sides of a change, matched with each other.
