@@ -29,11 +29,14 @@ func (outcome CheckOutcome) advice(findings []*model.Finding, parent string) (fi
 }
 
 func (outcome CheckOutcome) remedyFor(f *model.Finding) string {
+	lacksFile := slices.ContainsFunc(outcome.Unrendered, func(g evaluate.Gap) bool { return g.Causes(f) && !g.InBase && isMissingFile(g.Gap) })
 	switch {
 	case outcome.result() == NeedsDownload:
 		return "run `kubectl rollout-pin init --fetch`"
 	case outcome.ClusterctlTemplates[f.File]:
 		return evaluate.IgnoreTemplate(f.File)
+	case lacksFile:
+		return missingFileAdvice
 	case f.Rule == "rollout/not-allowed":
 		return "if you want to replace or delete these machines, " + approveAdvice
 	case isUnknownEffect(f) && (outcome.isCausedByParent(f) || f.Fix == nil):
@@ -47,15 +50,9 @@ func (outcome CheckOutcome) isCausedByParent(f *model.Finding) bool {
 	return slices.ContainsFunc(outcome.Unrendered, func(part evaluate.Gap) bool { return part.InBase && part.Causes(f) })
 }
 
-const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
+const missingFileAdvice = "commit that file, or remove its entry from the kustomization"
 
-// needsRelease reports whether the first failure is about a Helm values file that no release uses.
-func (outcome CheckOutcome) needsRelease() bool {
-	if len(outcome.Failing) == 0 || outcome.result() != NotKnown {
-		return false
-	}
-	return slices.Contains(outcome.UnusedValuesFiles, outcome.Failing[0].File)
-}
+const approveAdvice = "record an approval with `kubectl rollout-pin approve --base-ref BASE --reason TEXT`"
 
 func fileAndLine(at model.Position) string {
 	if at.File == "" || at.Line == 0 {

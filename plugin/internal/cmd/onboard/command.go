@@ -47,8 +47,9 @@ func NewCommand(sh *cli.Shared) *cobra.Command {
 that replace or delete machines without an approval.
 
 Without --write, init only reports. It lists the management clusters and pools in the repository,
-and the charts, HelmReleases, Kustomizations and Applications that it cannot render. It then checks
-the most recent commits, and lists the commits that the gate would have blocked.
+and counts the charts, HelmReleases, Kustomizations and Applications that it cannot render. It checks
+the most recent commits, and lists the commits that the gate would have blocked. It ends with the
+steps that would unblock the most commits. With -o wide, it lists everything that it found.
 
 With --write, init creates the settings file .rollout-pin.yaml and a job for GitHub or GitLab. The
 job installs the same release or commit of the plugin that you are running.
@@ -174,20 +175,21 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return err
 	}
 	result := &Report{
-		APIVersion:     report.APIVersion,
-		Kind:           "Init",
-		Survey:         survey,
-		Commits:        commits,
-		Proposals:      Propose(survey, commits), // for the setting "unrelated"
-		Releases:       survey.releases,          // for the setting "releases"
-		Files:          []File{},
-		Notes:          []string{},
-		hasReleaseNote: survey.hasOnlyValuesFiles(),
+		APIVersion:  report.APIVersion,
+		Kind:        "Init",
+		Survey:      survey,
+		Commits:     commits,
+		Proposals:   Propose(survey, commits), // for the setting "unrelated"
+		IgnorePaths: proposeIgnorePaths(survey, commits),
+		Releases:    survey.releases, // for the setting "releases"
+		Files:       []File{},
+		Notes:       []string{},
 	}
 	o.setup.adaptTo(survey, r.mask)
 
 	result.Notes = append(result.Notes, o.repositoryNotes(survey)...)
-	result.Notes = append(result.Notes, r.replayNotes(historyNote)...)
+	result.releaseNote, result.refusedHostsNote = o.setup.releaseNote(survey), r.refusedHostsNote()
+	result.Notes = append(result.Notes, lists.Filter([]string{result.releaseNote, historyNote, result.refusedHostsNote}, func(note string) bool { return note != "" })...)
 	if o.setup.Checks, err = checkrun.UsefulChecks(ctx, r.request); err != nil {
 		return err
 	}
@@ -197,6 +199,7 @@ func (o *setupOptions) Run(ctx context.Context) error {
 		return err
 	}
 	if o.output == "json" {
+		result.Notes = append(result.Notes, result.conclusion...)
 		return o.JSON(result)
 	}
 
@@ -221,11 +224,15 @@ func likelyValuesFile(names []string) string {
 }
 
 func (o *setupOptions) writeIfAsked(ctx context.Context, out *Report) error {
+	if falseBlocks := out.falseBlocks(); falseBlocks > 0 {
+		o.setup.HasFalseBlocks = true
+		out.conclusion = append(out.conclusion, falseBlocksNote(falseBlocks, len(out.Commits)))
+	}
 	if !o.write {
-		out.Notes = append(out.Notes, "Nothing was written. Add --write to create the settings and the CI job.")
+		out.conclusion = append(out.conclusion, "Nothing was written. Add --write to create the settings and the CI job.")
 		return nil
 	}
-	o.setup.Proposals = out.Proposals
+	o.setup.Proposals, o.setup.IgnoreProposals = out.Proposals, out.IgnorePaths
 	o.setup.Units = out.units
 	o.setup.DefaultBranch = defaultBranch(ctx, o.setup.Root)
 	o.setup.CI = cmp.Or(o.ci, DetectCI(ctx, o.setup.Root))
@@ -235,6 +242,9 @@ func (o *setupOptions) writeIfAsked(ctx context.Context, out *Report) error {
 	}
 	files, steps, err := o.setup.Write()
 	out.Files = files
+	if last := len(steps) - 1; o.setup.CI != NoCI && last >= 0 { // The last step says whether to require the job.
+		steps, out.conclusion = steps[:last], append(out.conclusion, steps[last])
+	}
 	out.Notes = append(out.Notes, steps...)
 	return err
 }

@@ -31,6 +31,10 @@ type Setup struct {
 	Unrelated, IgnorePaths, FetchAllow []string
 	// Proposals name what could not be rendered, and might be exempted with the setting "unrelated".
 	Proposals []Proposal
+	// IgnoreProposals name the charts and templates that nothing installs.
+	IgnoreProposals []IgnoreProposal
+	// HasFalseBlocks is true if the gate would have blocked past commits that may be harmless.
+	HasFalseBlocks bool
 	// Checks are the groups of --checks for which the repository has files.
 	Checks []string
 	// ReleaseWithoutPins is the installed Cluster API release, if it lacks worker version pins.
@@ -190,8 +194,8 @@ func (s Setup) nextSteps(root *os.Root, files []File, pipeline *gitlabConfig) []
 	var steps []string
 	if !settings.Written {
 		steps = append(steps, "Check that "+settings.Path+" has noRollout: true and fetch: true, and the settings that you gave as flags. With gateScaleDown: true, the gate also stops a scale to zero.")
-	} else if len(s.Proposals) > 0 {
-		steps = append(steps, "In "+settings.Path+", init proposed some charts or folders as comments under `unrelated:`. If you know that one of them creates no machines, uncomment its line, so that its changes pass the gate without an approval.")
+	} else if len(s.Proposals)+len(s.IgnoreProposals) > 0 {
+		steps = append(steps, settings.Path+" lists the charts and folders that you could exempt, as comments. An entry takes effect when you uncomment it.")
 	}
 	cannotRun := lacksPlugin(root, job)
 	if job.Written {
@@ -233,6 +237,9 @@ func (s Setup) finalStep(jobCannotRun bool, enforce string) string {
 	}
 	if jobCannotRun {
 		return "Do not commit or require the job until it can run: it would block every change."
+	}
+	if s.HasFalseBlocks {
+		return "Commit the files, but leave the job optional for now. When you accept the blocks that remain, " + enforce + "."
 	}
 	return "Commit the files, and " + enforce + "."
 }

@@ -42,10 +42,7 @@ type Commit struct {
 	// NewHosts are the hosts that the parent did not use, and that no setting allows.
 	NewHosts []string `json:"newHosts,omitempty"`
 
-	// unrelatedGlobs are entries for the setting "unrelated" that would exempt the unrendered parts.
-	unrelatedGlobs []string
-	// needsRelease is true if Next advises to declare a Helm release for File.
-	needsRelease bool
+	obstacles []obstacle
 }
 
 // ShortID abbreviates the id of a commit.

@@ -5,11 +5,64 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/hashicorp/go-version"
+
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/install"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model/kinds"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/discover"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/repo/revision"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
+
+// unitsOfManagementClusters omits what only repeats pools: a kustomization that lists the folders which Flux or
+// Argo CD applies, and packaged copies of a chart. The other units get their targets anew.
+func unitsOfManagementClusters(all []*target.Unit) []*target.Unit {
+	kept := lists.Filter(target.WithoutListings(all), func(u *target.Unit) bool {
+		archive := archiveAbove(u)
+		return archive == nil || !isCopyOfChart(archive, all)
+	})
+	units := assignManagementClusters(lists.Map(kept, func(u *target.Unit) *render.Unit { return u.Unit }))
+	for _, u := range units {
+		if archive := archiveAbove(u); archive != nil && u.Destination == archive.Destination {
+			u.Target.Destination = "" // That of an archive only pairs it with its next version.
+		}
+	}
+	return units
+}
+
+// archiveAbove returns the packaged chart that u is, or that defines u. It returns nil if there is none.
+func archiveAbove(u *target.Unit) *target.Unit {
+	for u.ParentUnit != nil {
+		u = u.ParentUnit
+	}
+	if u.Kind == string(discover.Chart) && revision.IsArchive(u.File) {
+		return u
+	}
+	return nil
+}
+
+// isCopyOfChart reports whether the repository also has the source or a release of a packaged chart, or a newer archive.
+func isCopyOfChart(archive *target.Unit, all []*target.Unit) bool {
+	return slices.ContainsFunc(all, func(other *target.Unit) bool {
+		if other == archive || other.Chart == "" || other.Chart != archive.Chart {
+			return false
+		}
+		return archiveAbove(other) == nil || isNewerArchive(other, archive)
+	})
+}
+
+// isNewerArchive goes by file names if the versions are equal or invalid.
+func isNewerArchive(a, b *target.Unit) bool {
+	versionOfA, errOfA := version.NewVersion(a.ChartVersion)
+	versionOfB, errOfB := version.NewVersion(b.ChartVersion)
+	if errOfA != nil || errOfB != nil || versionOfA.Equal(versionOfB) {
+		return a.File > b.File
+	}
+	return versionOfA.GreaterThan(versionOfB)
+}
 
 // managementClustersOf groups the rendered Clusters and pools of a repository by the management cluster
 // that Flux or Argo CD applies them to. If the repository also installs Cluster API there, it records

@@ -1,13 +1,14 @@
 package onboard
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/checks/topology"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/render/fetch"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/project"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/checkrun"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate"
@@ -24,14 +25,19 @@ func (o *setupOptions) repositoryNotes(survey Survey) []string {
 		notes = append(notes, "This repository installs Cluster API "+o.setup.ReleaseWithoutPins+", which does not support worker version pins, so the settings need `profile: released`. "+
 			"If init --write creates the settings file, the file gets that line.")
 	}
-	if len(o.setup.Releases) > 0 {
-		notes = append(notes, releasesNote(o.setup.Releases))
-	}
-	if survey.hasOnlyValuesFiles() {
-		notes = append(notes, "No Kustomization, HelmRelease or Application reads "+lists.JoinAtMost(survey.unreadValues, maxFiles)+", so an edit of such a file fails the gate. For "+
-			o.setup.UnusedValuesFile+": "+evaluate.DeclareRelease(o.setup.UnusedValuesFile)+".")
-	}
 	return notes
+}
+
+// releaseNote shows the entries that the setting "releases" needs, or returns "".
+func (s Setup) releaseNote(survey Survey) string {
+	switch {
+	case len(s.Releases) > 0:
+		return releasesNote(s.Releases)
+	case survey.hasOnlyValuesFiles():
+		return "No Kustomization, HelmRelease or Application reads " + lists.JoinAtMost(survey.unreadValues, maxFiles) + ", so an edit of such a file fails the gate. For " +
+			s.UnusedValuesFile + ": " + evaluate.DeclareRelease(s.UnusedValuesFile) + "."
+	}
+	return ""
 }
 
 // hasOnlyValuesFiles reports whether Helm values files that nothing reads are the only sign of clusters.
@@ -40,16 +46,19 @@ func (s Survey) hasOnlyValuesFiles() bool {
 	return len(s.releases) == 0 && s.isEmpty() && len(s.unreadValues) > 0
 }
 
-// replayNotes says what limited the trial of the gate on past commits.
-func (r *replayer) replayNotes(whyFewerCommits string) []string {
-	var notes []string
-	if whyFewerCommits != "" {
-		notes = append(notes, whyFewerCommits)
+// refusedHostsNote is "" unless the trial of the gate on past commits was refused a download.
+func (r *replayer) refusedHostsNote() string {
+	hosts := r.history.RefusedHosts()
+	if len(hosts) == 0 {
+		return ""
 	}
-	if hosts := r.history.RefusedHosts(); len(hosts) > 0 {
-		notes = append(notes, r.mask("Downloads were refused. If you trust these hosts, add "+shell.Command("--fetch-allow %s", strings.Join(hosts, ","))+"."))
-	}
-	return notes
+	return r.mask("Downloads were refused. If you trust these hosts, add " + shell.Command("--fetch-allow %s", strings.Join(hosts, ",")) + ".")
+}
+
+// falseBlocksNote comes before any advice to require the job.
+func falseBlocksNote(falseBlocks, replayed int) string {
+	return fmt.Sprintf("For %d of %s, the block may be a false alarm. A required job would stop each such change, "+
+		"so first reduce those blocks, and run init again.", falseBlocks, plural.Count(replayed, "commit"))
 }
 
 // jobNotes says what the CI job still needs, and how it differs from the trial on past commits.
@@ -66,7 +75,7 @@ func (o *setupOptions) jobNotes(survey Survey, input checkrun.Input, hideSecrets
 	}
 	if o.write && o.flags.Options().Fetch {
 		notes = append(notes, "init downloads with your Helm, Docker and git logins, which the CI job does not have. "+
-			"If a chart or repository is private, add a login to the job: "+project.FileURL("docs/ci.md")+"#private-charts-and-repositories")
+			"If a chart or repository is private, add a login to the job: "+privateSourcesURL())
 	}
 	if o.write && input.FetchStrict {
 		notes = append(notes, "The CI job does not use --fetch-strict yet. Add that flag to the job's arguments.")

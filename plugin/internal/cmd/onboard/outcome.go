@@ -25,8 +25,6 @@ type CheckOutcome struct {
 	Failing []*model.Finding
 	// Unrendered are the charts, Kustomizations and the like that could not be rendered in full.
 	Unrendered []evaluate.Gap
-	// UnusedValuesFiles are failing Helm values files that may lack an entry in the setting "releases".
-	UnusedValuesFiles []string
 	// ClusterctlTemplates is a set of file names.
 	ClusterctlTemplates map[string]bool
 	// NotEvaluated says why the effect on some pools is unknown.
@@ -66,12 +64,7 @@ func (c *Commit) Record(outcome CheckOutcome, mask func(string) string) {
 	file, next := outcome.advice(findings, ShortID(c.Parent))
 	c.File = mask(strings.TrimPrefix(file, c.Parent+":")) // A file of the parent is named COMMIT:PATH.
 	c.Next = mask(next)
-	c.needsRelease = len(certain) == 0 && outcome.needsRelease()
-	for _, unrendered := range outcome.Unrendered {
-		if unrendered.Blocks() {
-			c.unrelatedGlobs = append(c.unrelatedGlobs, unrelatedGlobs(unrendered.Unit.Unit, unrendered.Gap)...)
-		}
-	}
+	c.obstacles = outcome.obstacles(c.Parent, mask)
 }
 
 func (outcome CheckOutcome) result() Result {

@@ -31,7 +31,7 @@ func Propose(s Survey, commits []Commit) []Proposal {
 		}
 		p := Proposal{Glob: u.unrelatedGlob, NeedsDownload: u.NeedsDownload}
 		for _, c := range commits {
-			if slices.Contains(c.unrelatedGlobs, u.unrelatedGlob) {
+			if slices.ContainsFunc(c.obstacles, func(o obstacle) bool { return slices.Contains(o.unrelatedGlobs, u.unrelatedGlob) }) {
 				p.Blocked++
 			}
 		}
@@ -55,7 +55,7 @@ var plainName = regexp.MustCompile(`^\w[\w.-]*$`)
 // u itself. It returns none if the setting would not help, or if u may create machines.
 func unrelatedGlobs(u *render.Unit, missing render.Gap) []string {
 	outputIsUsable := missing.Cause == render.MattersIfChanged
-	if outputIsUsable || !missing.Advice.MayBeUnrelated || mayCreateMachines(u, missing) {
+	if outputIsUsable || !missing.Advice.MayBeUnrelated || isMissingFile(missing) || mayCreateMachines(u, missing) {
 		return nil
 	}
 

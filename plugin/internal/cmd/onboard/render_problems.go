@@ -17,10 +17,22 @@ func (s *Survey) addRenderProblems(u *target.Unit, all []*render.Unit, mask func
 		s.addRelease(release)
 	}
 	for _, problem := range actionableProblems(u.Unit) {
-		if lacksValues {
-			problem.Advice.SetText(declareReleaseAdvice)
+		part := newUnreadable(u, problem, mask)
+		folder, isIgnorable := render.FindIgnorableFolder(u.Unit, problem)
+		switch {
+		case lacksValues:
+			part.Remedy, part.repair = declareReleaseAdvice, ""
+		case isIgnorable && mask(folder.Path) == folder.Path: // A glob that contains a secret is not proposed.
+			advice := folder.Advice(problem)
+			part.ignorable, part.Remedy, part.repair = folder, mask(advice.Text()), ""
 		}
-		s.Unreadable = append(s.Unreadable, newUnreadable(u, problem, proposedGlob(u.Unit, problem, all), mask))
+		if glob := proposedGlob(u.Unit, problem, all); glob != "" && mask(glob) == glob {
+			part.unrelatedGlob = glob
+			if part.repair != "" {
+				part.repair = mask(problem.Advice.Remedy) // Another step is about --unrelated.
+			}
+		}
+		s.Unreadable = append(s.Unreadable, part)
 	}
 }
 
@@ -43,16 +55,19 @@ func actionableProblems(u *render.Unit) []render.Gap {
 	return others
 }
 
-func newUnreadable(u *target.Unit, problem render.Gap, glob string, mask func(string) string) Unreadable {
+func newUnreadable(u *target.Unit, problem render.Gap, mask func(string) string) Unreadable {
 	out := Unreadable{
 		Unit: mask(u.String()), ManagementCluster: mask(u.Target.String()),
 		Position: problem.Position, Reason: mask(problem.Reason), Remedy: mask(problem.Advice.Text()),
 		NeedsDownload: errors.Is(problem.Err, fetch.ErrDisabled),
+		download:      downloadProblemOf(problem), showsPools: u.LeadsToPools(),
 	}
 	out.File = mask(out.File)
-	// A glob that contains a secret is not proposed.
-	if mask(glob) == glob {
-		out.unrelatedGlob = glob
+	if isMissingFile(problem) {
+		out.Remedy = missingFileAdvice
+	}
+	if out.download == noDownloadProblem || errors.Is(problem.Err, fetch.ErrNotInCopy) {
+		out.repair = out.Remedy
 	}
 	return out
 }

@@ -76,7 +76,6 @@ func (r *replayer) checkCommit(ctx context.Context, commit Commit) CheckOutcome 
 	}
 	doc.Seal()
 	outcome := CheckOutcome{Verdict: doc.Effect(), Unrendered: result.Evaluation.Gaps, NewHosts: source.NewHosts(), Rolls: rollsMachines(doc)}
-	outcome.UnusedValuesFiles = evaluate.UndeclaredValues(doc.Changes)
 	outcome.ClusterctlTemplates = evaluate.ClusterctlTemplates(result.Change)
 	outcome.NotEvaluated = doc.Result.NotEvaluated
 	switch r.output.ExitCode(doc) {

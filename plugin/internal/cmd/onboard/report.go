@@ -14,6 +14,8 @@ type Report struct {
 	Commits []Commit `json:"commits"`
 	// Proposals are candidates for the setting unrelated.
 	Proposals []Proposal `json:"proposedUnrelated"`
+	// IgnorePaths are candidates for the setting ignorePaths.
+	IgnorePaths []IgnoreProposal `json:"proposedIgnorePaths,omitempty"`
 	// Releases are candidates for the setting releases.
 	Releases []Release `json:"proposedReleases,omitempty"`
 	// Files is empty without --write.
@@ -21,6 +23,8 @@ type Report struct {
 	// Notes are caveats and next steps.
 	Notes []string `json:"notes"`
 
-	// hasReleaseNote is true if a note shows an example for the setting "releases".
-	hasReleaseNote bool
+	// releaseNote and refusedHostsNote are those of the notes that the text lists among its steps. Each may be "".
+	releaseNote, refusedHostsNote string
+	// conclusion has the last of the notes, which follow the steps in the text.
+	conclusion []string
 }

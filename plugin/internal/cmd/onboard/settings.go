@@ -43,6 +43,7 @@ fetch: true
 	}
 	writeList(&b, "fetchAllow", s.FetchAllow)
 	writeList(&b, "ignorePaths", s.IgnorePaths)
+	s.writeIgnoreProposals(&b)
 	writeList(&b, "unrelated", s.Unrelated)
 	if len(s.Proposals) == 0 {
 		return b.String()
@@ -58,6 +59,23 @@ fetch: true
 		fmt.Fprintf(&b, "# - %s%s\n", strconv.Quote(p.Glob), p.trailingComment())
 	}
 	return b.String()
+}
+
+// writeIgnoreProposals must directly follow the list ignorePaths, so that an uncommented entry extends it.
+func (s Setup) writeIgnoreProposals(b *strings.Builder) {
+	if len(s.IgnoreProposals) == 0 {
+		return
+	}
+	b.WriteString(`
+# No Flux or Argo CD object installs the charts or templates below, and they could not be rendered.
+# Uncomment an entry only if nothing else installs it. The gate then no longer reads that folder.
+`)
+	if len(s.IgnorePaths) == 0 {
+		b.WriteString("# ignorePaths:\n")
+	}
+	for _, p := range s.IgnoreProposals {
+		fmt.Fprintf(b, "# - %s%s\n", strconv.Quote(p.Glob), p.trailingComment())
+	}
 }
 
 func writeList(b *strings.Builder, name string, items []string) {

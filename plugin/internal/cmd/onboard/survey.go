@@ -75,6 +75,12 @@ type Unreadable struct {
 
 	// unrelatedGlob is the proposed entry for the setting "unrelated", if any.
 	unrelatedGlob string
+	// ignorable is the proposed entry for the setting "ignorePaths", if any.
+	ignorable render.IgnorableFolder
+	// repair is the remedy, unless a download, a release or an ignored path is proposed in its place.
+	repair     string
+	download   downloadProblem
+	showsPools bool
 }
 
 // NewSurvey describes the rendered work tree for the report of `init`. machineKinds are extra kinds that
@@ -84,8 +90,9 @@ func NewSurvey(workTree *pipeline.Side, machineKinds []kinds.Link, mask func(str
 	units := assignManagementClusters(workTree.Selected())
 	s.unreadValues = lists.Map(workTree.UnreadValues(), mask)
 	s.toolWarnings = toolWarnings(workTree, mask)
-	s.OtherKinds = countOtherKinds(units, machineKinds, mask)
-	s.ManagementClusters = managementClustersOf(units, mask)
+	withoutCopies := unitsOfManagementClusters(units)
+	s.OtherKinds = countOtherKinds(withoutCopies, machineKinds, mask)
+	s.ManagementClusters = managementClustersOf(withoutCopies, mask)
 
 	rendered := lists.Map(units, func(u *target.Unit) *render.Unit { return u.Unit })
 	for _, u := range units {

@@ -5,14 +5,12 @@ import (
 	"fmt"
 	"io"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
-	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/report"
 )
 
@@ -23,23 +21,25 @@ const (
 	maxUnits    = 5
 	maxReasons  = 2
 	maxClusters = 3
-	maxRemedies = 3
 	maxCommits  = 3
+	maxSteps    = 4
+	maxFlags    = 5
 )
 
-// Print writes the report of `init` for people: the pools, the units (charts, Kustomizations, ...) that
-// could not be rendered, and the past commits that the gate would have blocked.
+// Print writes the report of `init` for people: the pools, the past commits that the gate would have blocked, and
+// the steps that would unblock them. The wide output also lists each part that could not be rendered.
 func (r *Report) Print(w io.Writer, style report.Style) error {
-	p := &printer{wide: style.Wide, width: lineWidth(style), hasReleaseNote: r.hasReleaseNote}
+	p := &printer{wide: style.Wide, width: lineWidth(style), printedRemedies: map[string]bool{}}
+	var omittedSteps int
+	p.steps, omittedSteps = p.selectSteps(r.steps())
+
 	p.printOverview(r)
 	p.printUnreadable(r.Unreadable)
 	p.printHistory(r.Commits)
-	p.printProposals(r.Proposals)
 	p.printFiles(r.Files)
-	for _, note := range r.Notes {
-		p.line("")
-		p.line(note)
-	}
+	p.printNotes(slices.DeleteFunc(slices.Clone(r.Notes), p.isShownAsStep))
+	p.printSteps(omittedSteps)
+	p.printNotes(r.conclusion)
 	_, err := io.WriteString(w, p.out.String())
 	return err
 }
@@ -48,8 +48,16 @@ type printer struct {
 	out   strings.Builder
 	wide  bool
 	width int
-	// hasReleaseNote is true if the report ends with an example for the setting releases.
-	hasReleaseNote bool
+	// steps are those at the end of the report. No other section repeats their remedies.
+	steps           []step
+	printedRemedies map[string]bool
+}
+
+func (p *printer) printNotes(notes []string) {
+	for _, note := range notes {
+		p.line("")
+		p.line(note)
+	}
 }
 
 func (p *printer) line(text string) {
@@ -158,59 +166,27 @@ func (p *printer) printUnreadable(all []Unreadable) {
 	if len(all) == 0 {
 		return
 	}
-	if !p.wide {
-		all = withFirstRemedy(lists.Map(all, withoutSourceURL))
-	}
 	p.line("")
-	p.line("Could not render " + plural.Count(countUnits(all), "part") + " of the repository. A change to such a part may fail the gate.")
+	heading := "Could not render " + plural.Count(countUnits(all), "part") + " of the repository"
+	if !p.wide {
+		names := lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit }))
+		p.line(heading + ": " + lists.JoinAtMost(names, maxFiles) + ". A change to such a part may fail the gate (-o wide says why).")
+		return
+	}
 
-	groups := lists.GroupBy(all, func(u Unreadable) string { return u.Remedy })
-	shown := p.shownCount(len(groups), maxRemedies)
-	for _, same := range groups[:shown] {
+	p.line(heading + ". A change to such a part may fail the gate.")
+	for _, same := range lists.GroupBy(all, func(u Unreadable) string { return u.Remedy }) {
 		p.line("")
-		p.list("  ", p.unreadableLines(same), maxUnits)
+		for _, line := range lists.Distinct(lists.Map(same, Unreadable.describe)) {
+			p.line("  " + line)
+		}
 		p.line("  Remedy: " + same[0].Remedy + ".")
 	}
-	if shown < len(groups) {
-		p.line("")
-		p.printOmitted("  ", countUnits(slices.Concat(groups[shown:]...)))
-	}
-}
-
-var localCopyAdvice = regexp.MustCompile(`(local copy with --source )\S+=PATH`)
-
-// withoutSourceURL lets the charts of all repositories share one remedy.
-func withoutSourceURL(u Unreadable) Unreadable {
-	u.Remedy = localCopyAdvice.ReplaceAllString(u.Remedy, "${1}URL=PATH")
-	return u
 }
 
 // countUnits counts distinct units, although several management clusters may each have a copy.
 func countUnits(all []Unreadable) int {
 	return len(lists.Distinct(lists.Map(all, func(u Unreadable) string { return u.Unit })))
-}
-
-// withFirstRemedy keeps only each unit's first remedy, so that the lines add up to the heading's count.
-func withFirstRemedy(all []Unreadable) []Unreadable {
-	var kept []Unreadable
-	for _, ofUnit := range lists.GroupBy(all, func(u Unreadable) string { return u.Unit }) {
-		kept = append(kept, lists.Filter(ofUnit, func(u Unreadable) bool { return u.Remedy == ofUnit[0].Remedy })...)
-	}
-	return kept
-}
-
-// unreadableLines returns one line for each unit, so that one unit cannot fill the list.
-func (p *printer) unreadableLines(all []Unreadable) []string {
-	var lines []string
-	for _, ofUnit := range lists.GroupBy(all, func(u Unreadable) string { return u.Unit }) {
-		described := lists.Distinct(lists.Map(ofUnit, Unreadable.describe))
-		if p.wide || len(described) == 1 {
-			lines = append(lines, described...)
-			continue
-		}
-		lines = append(lines, fmt.Sprintf("%s, and %d more like it", described[0], len(described)-1))
-	}
-	return lines
 }
 
 func (u Unreadable) describe() string {
@@ -232,7 +208,7 @@ var blockedResultHeadings = []struct {
 	{Rolls, "Machines are replaced or deleted, so an approval is needed"},
 	{Invalid, "The manifests do not build, or a rule reports an error"},
 	{NotKnown, "The effect on machines is unknown, so these may be false alarms"},
-	{NeedsDownload, "A download is needed; run init --fetch to see what the CI job will say"},
+	{NeedsDownload, "A download is needed, so the CI job may pass these"},
 }
 
 func (p *printer) printHistory(commits []Commit) {
@@ -276,32 +252,27 @@ func (p *printer) printCommit(c Commit) {
 	}
 }
 
-// printNextStep prints the remedy for a group of commits.
+// printNextStep prints the remedy for a group of commits, unless the report has it elsewhere.
 func (p *printer) printNextStep(sameRemedy []Commit) {
+	remedy := p.remedyOf(sameRemedy[0])
+	if remedy == "" || p.printedRemedies[remedy] {
+		return
+	}
+	p.printedRemedies[remedy] = true
+
 	label := "    Next: "
 	if len(sameRemedy) > 1 {
 		label = "  Next, for these " + plural.Count(len(sameRemedy), "commit") + ": "
 	}
-	p.line(label + p.remedyOf(sameRemedy[0]))
+	p.line(label + remedy)
 }
 
+// remedyOf returns "" for a commit that the steps at the end are about.
 func (p *printer) remedyOf(c Commit) string {
-	if c.needsRelease && p.hasReleaseNote {
-		return declareReleaseAdvice
+	if c.isUnblockedBy(p.steps) {
+		return ""
 	}
 	return c.Next
-}
-
-// printProposals lists the candidates for --unrelated, so that the user can try them before --write.
-func (p *printer) printProposals(proposals []Proposal) {
-	if len(proposals) == 0 {
-		return
-	}
-	p.line("")
-	p.line("Each of these flags names a part of the repository that could not be rendered. If you know that a part creates no machines, run init again with its flag, so that changes to that part pass the gate without an approval:")
-	p.list("  ", lists.Map(proposals, func(proposal Proposal) string {
-		return shell.Command("--unrelated %s", proposal.Glob) + proposal.trailingComment()
-	}), maxUnits)
 }
 
 func (p *printer) printFiles(files []File) {

@@ -29,7 +29,7 @@ func TestLinesFitWithAndWithoutTerminal(t *testing.T) {
 	}
 
 	for terminal, width := range map[int]int{0: pipedWidth, 60: 60} {
-		text := printed(t, r, report.Style{Width: terminal})
+		text := printed(t, r, report.Style{Width: terminal, Wide: true})
 
 		for line := range strings.SplitSeq(text, "\n") {
 			assert.LessOrEqual(t, len(line), width, line)
@@ -70,11 +70,11 @@ func TestUnitWithManyObstaclesIsListedOnce(t *testing.T) {
 		{Unit: "Kustomize apps", Reason: "c.yaml is remote"},
 	}}}
 
-	assert.Contains(t, printed(t, r, report.Style{}), "  Kustomize crds: a.yaml is remote, and 1 more like it\n  Kustomize apps: c.yaml is remote\n")
+	assert.Contains(t, printed(t, r, report.Style{}), "Could not render 2 parts of the repository: Kustomize crds, Kustomize apps.")
 	assert.Contains(t, printed(t, r, report.Style{Wide: true}), "  Kustomize crds: b.yaml is remote\n")
 }
 
-func TestALongReportIsCutAndItsUnitsAddUp(t *testing.T) {
+func TestALongReportIsCut(t *testing.T) {
 	r := new(Report)
 	for i := range 40 {
 		name := fmt.Sprint("unit-", i)
@@ -88,8 +88,8 @@ func TestALongReportIsCutAndItsUnitsAddUp(t *testing.T) {
 	text := printed(t, r, report.Style{})
 	assert.Less(t, strings.Count(text, "\n"), 70)
 	assert.Contains(t, text, "Could not render 40 parts")
-	assert.Equal(t, 12, strings.Count(text, ": why"))
-	assert.Contains(t, text, "and 28 more")
+	assert.NotContains(t, text, ": why")
+	assert.Contains(t, text, "and 37 more")
 	assert.NotContains(t, printed(t, r, report.Style{Wide: true}), "more (")
 }
 
@@ -107,7 +107,30 @@ func TestAnUnknownPoolHasItsReason(t *testing.T) {
 func TestProposalsAreShownAsFlags(t *testing.T) {
 	r := &Report{Proposals: []Proposal{{Glob: "cert-manager", Blocked: 2}, {Glob: `apps/$\{name\}`}}}
 
-	text := printed(t, r, report.Style{})
+	assert.Contains(t, printed(t, r, report.Style{}), "and 1 more")
+	text := printed(t, r, report.Style{Wide: true})
 	assert.Contains(t, text, "  --unrelated cert-manager # blocked 2 commits\n")
 	assert.Contains(t, text, `  --unrelated 'apps/$\{name\}'`+"\n")
+}
+
+func TestStepsAreOrderedByTheCommitsThatTheyUnblock(t *testing.T) {
+	blockedBy := func(result Result, obstacles ...obstacle) Commit {
+		return Commit{Result: result, Next: "its own remedy", obstacles: obstacles}
+	}
+	private, refused := obstacle{unit: "HelmRelease private", download: downloadFailed}, obstacle{unit: "HelmRelease new", download: hostRefused}
+	const allowHost = "add --fetch-allow charts.example.com"
+	r := &Report{
+		Notes: []string{allowHost}, refusedHostsNote: allowHost,
+		Commits: []Commit{
+			blockedBy(NotKnown, private), blockedBy(NotKnown, private, refused),
+			// No step unblocks these.
+			blockedBy(Rolls, refused), blockedBy(Rolls, refused), blockedBy(NotKnown, refused, obstacle{file: "pool.yaml"}),
+		},
+	}
+
+	text := strings.Join(strings.Fields(printed(t, r, report.Style{})), " ")
+	assert.Regexp(t, `1\. \(may unblock 2 commits\) A download failed for HelmRelease private .* add a login .* 2\. \(may unblock 1 commit\) `+allowHost+`$`, text)
+	assert.Equal(t, 1, strings.Count(text, allowHost))
+	assert.Equal(t, 1, strings.Count(text, "its own remedy"))
+	assert.Equal(t, 3, r.falseBlocks())
 }

@@ -62,7 +62,7 @@ func (f *gapFinder) errorFor(u *target.Unit, gap render.Gap) error {
 	if existed && gap.Cause.FailsForReal() && gap.Kind != render.LimitReached {
 		err.Problem += "; the change does not build" + repairHint(u, gap)
 	}
-	if f.mayBeTemplateFolder(u) {
+	if _, isIgnorable := ignorableInBothRevisions(u, gap); isIgnorable && f.mayBeTemplateFolder(u) {
 		err.Problem += "; " + ignoreUndelivered(u.Name)
 	}
 	return err

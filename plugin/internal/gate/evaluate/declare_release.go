@@ -7,11 +7,6 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 )
 
-// UndeclaredValues lists the changed files that fail the gate with the remedy of DeclareRelease.
-func UndeclaredValues(changes []Change) []string {
-	return lists.FilterMap(changes, func(c Change) (string, bool) { return c.Name, c.needsRelease })
-}
-
 // DeclareRelease returns the advice on how to add a values file to the setting `releases`. It only
 // mentions the unread files beside it: they may be more of its values, or those of other clusters,
 // which would override it.

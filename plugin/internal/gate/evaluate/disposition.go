@@ -77,8 +77,6 @@ type Change struct {
 	managementCluster string
 	// needed is nil if the change is accounted for, or if the approval of another change covers it.
 	needed *neededApproval
-	// needsRelease is true if the remedy is to declare the file in the setting `releases`.
-	needsRelease bool
 }
 
 // Title is "Kind namespace/name", or the path of a file.

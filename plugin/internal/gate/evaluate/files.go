@@ -112,7 +112,6 @@ func (c fileChange) toChange(name string, file pipeline.ChangedFile) Change {
 		return entry
 	}
 
-	entry.needsRelease = c.risk.needsRelease
 	entry.needed = &neededApproval{request: approvalRequest{
 		Kind: "File", Name: name, Position: model.Position{File: name, Line: 1, Column: 1}, Digest: file.Digest(),
 		Message: name + ": " + entry.Reason, How: c.risk.how,

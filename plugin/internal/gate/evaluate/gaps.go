@@ -167,6 +167,8 @@ func (f *gapFinder) add(g Gap, describe func(render.Gap) string) {
 	if g.Blocks() && g.risks.exist() {
 		g.Message += g.risks.describe()
 		g.Advice = adviceForRisks(g)
+	} else if folder, found := IgnorableFolder(g); found {
+		g.Advice = folder.Advice(g.Gap)
 	}
 	f.found = append(f.found, f.withDigestsOfAppSet(g))
 }

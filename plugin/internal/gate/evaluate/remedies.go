@@ -10,6 +10,7 @@ import (
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/model"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/pipeline/target"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/render"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
 	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/shell"
 	"github.com/rollout-pin/kubectl-rollout-pin/plugin/internal/gate/evaluate/internal/delivered"
@@ -96,6 +97,23 @@ func withPlaceholderRemedies(findings []model.Finding, change *pipeline.Change) 
 func isOnlyInPlainUnits(change *pipeline.Change, file string) bool {
 	readers := lists.Filter(change.Units.Head, func(u *target.Unit) bool { return slices.Contains(u.InputFiles, file) })
 	return len(readers) > 0 && !slices.ContainsFunc(readers, isControllerManaged)
+}
+
+// IgnorableFolder returns the folder to leave out, if a gap blocks only because of a template that nothing installs.
+func IgnorableFolder(g Gap) (render.IgnorableFolder, bool) {
+	if !g.Blocks() || !g.Changed {
+		return render.IgnorableFolder{}, false
+	}
+	return ignorableInBothRevisions(g.Unit, g.Gap)
+}
+
+// ignorableInBothRevisions keeps a report from proposing to hide a change that takes the pools out of a folder.
+func ignorableInBothRevisions(u *target.Unit, gap render.Gap) (render.IgnorableFolder, bool) {
+	folder, found := render.FindIgnorableFolder(u.Unit, gap)
+	if found && inBothRevisions(u) {
+		_, found = render.FindIgnorableFolder(u.OtherSide.Unit, gap)
+	}
+	return folder, found
 }
 
 // ignoreUndelivered is the remedy for a file or folder that is probably a template.

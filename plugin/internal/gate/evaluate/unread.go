@@ -27,8 +27,6 @@ import (
 // fileRisk says why a file whose edit shows in no output may reach a machine, and what the user can do.
 type fileRisk struct {
 	reason, how string
-	// needsRelease is true if the remedy is to add the file to the setting `releases`.
-	needsRelease bool
 }
 
 // scriptInputDetector looks for those signs. Its function fields compute their results when first needed.
@@ -93,7 +91,7 @@ func (d scriptInputDetector) riskAsHelmValues(name, evidence string) *fileRisk {
 	if !d.change.Files[name].InHead() { // the setting `releases` cannot name a removed file
 		return &fileRisk{reason: reason, how: "find out what happens to any cluster that was installed with the removed file, and then approve the change"}
 	}
-	return &fileRisk{reason: reason, how: DeclareRelease(name, d.unreferencedValuesFiles()...), needsRelease: true}
+	return &fileRisk{reason: reason, how: DeclareRelease(name, d.unreferencedValuesFiles()...)}
 }
 
 // riskAsValuesOfOwnChart checks a file in the folder of a chart, which can be values only for that chart.

@@ -1,0 +1,54 @@
+package onboard
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/lists"
+	"github.com/rollout-pin/kubectl-rollout-pin/internal/util/plural"
+)
+
+// selectSteps returns the steps that the output shows, and counts the others that would help.
+func (p *printer) selectSteps(all []step) (shown []step, omitted int) {
+	if !p.wide {
+		all = lists.Filter(all, func(s step) bool { return s.commits > 0 || !s.isOnlyForBlocks })
+	}
+	count := p.shownCount(len(all), maxSteps)
+	return all[:count], len(all) - count
+}
+
+func (p *printer) printSteps(omitted int) {
+	if len(p.steps) == 0 {
+		return
+	}
+	p.line("")
+	p.line("Next steps:")
+	for i, s := range p.steps {
+		effect := ""
+		if s.commits > 0 {
+			effect = "(may unblock " + plural.Count(s.commits, "commit") + ") "
+		}
+		p.line("  " + strconv.Itoa(i+1) + ". " + effect + s.text)
+		p.printFlags(s.flags)
+	}
+	p.printOmitted("  ", omitted)
+}
+
+// printFlags omits the proposals that have blocked no commit, if others have.
+func (p *printer) printFlags(flags []proposedFlag) {
+	const indent = "      "
+	useful := flags
+	hasBlocked := func(f proposedFlag) bool { return f.blocked > 0 }
+	if !p.wide && slices.ContainsFunc(flags, hasBlocked) {
+		useful = lists.Filter(flags, hasBlocked)
+	}
+	shown := p.shownCount(len(useful), maxFlags)
+	for _, f := range useful[:shown] {
+		p.line(indent + f.text)
+	}
+	p.printOmitted(indent, len(flags)-shown)
+}
+
+func (p *printer) isShownAsStep(note string) bool {
+	return slices.ContainsFunc(p.steps, func(s step) bool { return s.text == note })
+}
